@@ -4,7 +4,7 @@ using Trading.Grains.Law;
 namespace Trading.Web.Demo;
 
 /// <summary>
-/// What the command line asks of the demo: <c>--demo[=methods] [--from DATE] [--exit] [--joined] [--data DIR] [--database DATABASE] [--urls URL]</c>.
+/// What the command line asks of the demo: <c>--demo[=methods [--way=NAME,…]] [--from DATE] [--exit] [--joined] [--data DIR] [--database DATABASE] [--urls URL]</c>.
 /// </summary>
 /// <param name="From">The day the play begins on, as it was written; null for today.</param>
 /// <param name="IsJoined">Whether everybody comes through a second node, which joined the one that leads.</param>
@@ -14,8 +14,13 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
 
     private const string OfMethods = "--demo=methods";
 
+    private const string OfWay = "--way=";
+
     /// <summary>Whether the methods of procurement other than tenders are played, in the place of the main job.</summary>
     public bool HasMethods { get; private init; }
+
+    /// <summary>Which of them, as it was written; null for all.</summary>
+    public string? Ways { get; private init; }
 
     private const string DefaultUrl = "http://localhost:5080";
 
@@ -26,13 +31,15 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     {
         var from = Array.IndexOf(args, Start);
         var rest = args.Where((arg, i) =>
-            arg is not ("--demo" or OfMethods or "--exit" or "--joined" or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal) && (from < 0 || i != from + 1)).ToArray();
+            arg is not ("--demo" or OfMethods or "--exit" or "--joined" or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal)
+            && !arg.StartsWith(OfWay, StringComparison.Ordinal) && (from < 0 || i != from + 1)).ToArray();
         var urls = ValueOf(rest, "--urls") ?? Environment.GetEnvironmentVariable("ASPNETCORE_URLS") ?? DefaultUrl;
         return new DemoOptions(
             args.Contains("--demo") || args.Contains(OfMethods), from == args.Length - 1 && from >= 0 ? "" : ValueOf(args, Start), args.Contains("--exit"), args.Contains("--joined"), ValueOf(rest, "--data") ?? "./data",
             ValueOf(rest, "--database") is { Length: > 0 } database ? $"{database};Search Path={Schema}" : null, urls.Split(';')[0], rest)
         {
             HasMethods = args.Contains(OfMethods),
+            Ways = args.FirstOrDefault(arg => arg.StartsWith(OfWay, StringComparison.Ordinal))?[OfWay.Length..],
         };
     }
 

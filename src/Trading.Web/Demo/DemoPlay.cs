@@ -27,6 +27,7 @@ internal static class DemoPlay
         try
         {
             days = options.Days(machine);
+            _ = DemoMethods.Named(options.Ways);
             options.BeginAfresh();
         }
         catch (InvalidOperationException e)
@@ -85,7 +86,7 @@ internal static class DemoPlay
             var tender = new DemoTender(Tender, cast, clock, story, entropy, url);
             if (options.HasMethods)
             {
-                await new DemoMethods(tender).Play();
+                await DemoMethods.Play(tender, DemoMethods.Named(options.Ways));
                 output.WriteLine($"\n{story.Steps} 步全部成立。 All {story.Steps} steps held.");
                 return (0, cast);
             }

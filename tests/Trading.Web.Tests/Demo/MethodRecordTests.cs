@@ -1,5 +1,3 @@
-using System.IO.Compression;
-using System.Text;
 using Trading.Grains.Records;
 using Trading.Web.Demo;
 using Trading.Web.Tests.ClientModules;
@@ -7,53 +5,27 @@ using Trading.Web.Tests.ClientModules;
 namespace Trading.Web.Tests.Demo;
 
 /// <summary>The methods of procurement other than tenders, each played once as people play it, to a record that tells nothing of who lost.</summary>
-public sealed class MethodRecordTests
+[Collection(nameof(MethodsPlay))]
+public sealed class MethodRecordTests(MethodsPlay play)
 {
     [NodeFact]
     public async Task A_request_for_quotations_ends_in_a_record_that_names_the_winner_alone()
     {
-        var data = Path.Combine(Directory.CreateTempSubdirectory("trading-methods-").FullName, "data");
-        try
-        {
-            using var output = new StringWriter();
-            var code = await DemoPlay.Run(
-                DemoOptions.Read(["--demo=methods", "--exit", "--urls", $"http://127.0.0.1:{DemoRecords.FreePort()}", "--data", data]), output,
-                new DemoClock(new DateTimeOffset(2026, 12, 23, 1, 0, 0, TimeSpan.Zero), TimeProvider.System));
-            Assert.True(code == 0, output.ToString());
+        var zip = await play.Record("TEST-0001");
+        using var record = OpenedRecord.Open(new MemoryStream(zip));
+        var results = await RecordVerifier.VerifyAsync(record).ToListAsync();
+        Assert.Empty(results.Where(result => result.IsFailed).Select(result => $"{result.Number} {result.Detail}"));
+        int[] ofOffers = [17, 19, 20, 21, 22, 23, 24, 25, 27, 28, 29, 30, 31, 32, 33, 34, 38, 42, 43, 44, 46, 50, 57];
+        Assert.Subset(results.Where(result => result.Outcome == CheckOutcome.NotApplicable).Select(result => result.Number).ToHashSet(), ofOffers.ToHashSet());
 
-            var zip = await File.ReadAllBytesAsync(Path.Combine(data, "records", $"{DemoPlay.Tender}.zip"));
-            using var record = OpenedRecord.Open(new MemoryStream(zip));
-            var results = await RecordVerifier.VerifyAsync(record).ToListAsync();
-            Assert.Empty(results.Where(result => result.IsFailed).Select(result => $"{result.Number} {result.Detail}"));
-            int[] ofOffers = [17, 19, 20, 21, 22, 23, 24, 25, 27, 28, 29, 30, 31, 32, 33, 34, 38, 42, 43, 44, 46, 50, 57];
-            Assert.Subset(results.Where(result => result.Outcome == CheckOutcome.NotApplicable).Select(result => result.Number).ToHashSet(), ofOffers.ToHashSet());
+        using var node = await NodeProcess.StartAsync("cross");
+        Assert.Empty((await BrowserRecordTests.Check(node, zip)).Where(end => end.Outcome == "failed"));
 
-            using var node = await NodeProcess.StartAsync("cross");
-            Assert.Empty((await BrowserRecordTests.Check(node, zip)).Where(end => end.Outcome == "failed"));
-
-            var winner = record.Tender.LotsInOrder.Single().Award.Awarded!.Winner;
-            var told = TextOf(zip);
-            var losers = Enumerable.Range(101, 4).Select(number => DemoCode.Of(number)).Where(code => code != winner.Value).ToArray();
-            Assert.Equal(3, losers.Length);
-            Assert.All([.. losers, "48200000", "49800000", "53000000"], word => Assert.DoesNotContain(word, told, StringComparison.Ordinal));
-            Assert.Contains("46500000", told, StringComparison.Ordinal);
-        }
-        finally
-        {
-            Directory.Delete(Path.GetDirectoryName(data)!, recursive: true);
-        }
-    }
-
-    private static string TextOf(byte[] zip)
-    {
-        using var archive = new ZipArchive(new MemoryStream(zip));
-        var told = new StringBuilder();
-        foreach (var entry in archive.Entries)
-        {
-            using var reader = new StreamReader(entry.Open(), Encoding.UTF8);
-            told.Append(entry.FullName).Append(reader.ReadToEnd());
-        }
-
-        return told.ToString();
+        var winner = record.Tender.LotsInOrder.Single().Award.Awarded!.Winner;
+        var told = MethodsPlay.TextOf(zip);
+        var losers = Enumerable.Range(101, 4).Select(number => DemoCode.Of(number)).Where(code => code != winner.Value).ToArray();
+        Assert.Equal(3, losers.Length);
+        Assert.All([.. losers, "48200000", "49800000", "53000000"], word => Assert.DoesNotContain(word, told, StringComparison.Ordinal));
+        Assert.Contains("46500000", told, StringComparison.Ordinal);
     }
 }

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.Demo;
+
+/// <summary>One way of buying as the demo plays it.</summary>
+/// <param name="Name">By which <c>--way</c> asks for it.</param>
+/// <param name="Tender">The number of its tender; a way that has several adds a letter.</param>
+internal sealed record DemoWay(string Name, string Tender, Func<DemoTender, Task> Play);
+
+/// <summary>
+/// 采购方式 other than open tenders, each played once by the same acts that people use, to records that anybody can check: <c>--demo=methods</c>.
+/// </summary>
+internal static class DemoMethods
+{
+    public static ImmutableArray<DemoWay> Ways { get; } =
+    [
+        new("quotation", "TEST-0001", tender => new DemoQuotation(tender).Play()),
+    ];
+
+    /// <summary>The ways of a list of names with commas between them; all where there is none.</summary>
+    /// <exception cref="InvalidOperationException">A name is no way's.</exception>
+    public static ImmutableArray<DemoWay> Named(string? names) => names is null ? Ways :
+    [
+        .. names.Split(',').Distinct().Select(name => Ways.FirstOrDefault(way => way.Name == name)
+            ?? throw new InvalidOperationException($"--way takes some of {string.Join(',', Ways.Select(way => way.Name))}, and \"{name}\" is none.")),
+    ];
+
+    public static async Task Play(DemoTender stage, ImmutableArray<DemoWay> ways)
+    {
+        foreach (var way in ways)
+        {
+            await way.Play(stage with { Id = TenderId.Create(way.Tender) });
+        }
+    }
+}

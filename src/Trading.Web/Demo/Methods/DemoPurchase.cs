@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using System.Text;
+using Trading.Client;
+using Trading.Evaluation;
+using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Documents;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
+using Trading.Web.Demo.Practice;
+using ScoredKind = Trading.Evaluation.Scoring.TransactionKind;
+
+namespace Trading.Web.Demo;
+
+/// <summary>The steps that the ways of buying have in common, each as early as its pack of law allows.</summary>
+internal sealed class DemoPurchase(DemoTender tender, RulePack pack)
+{
+    private const string Appointed = "测试：不经抽取，直接确定（仅供测试）。";
+
+    private DemoCast Cast => tender.Cast;
+
+    /// <summary>Goods for the lowest price within a budget.</summary>
+    public static LotTerms LowestPrice(Money budget) => new(
+        DemoTender.Lot, budget, Money.Zero,
+        new OpeningListSchema(
+        [
+            new("price", "报价", OpeningListFieldKind.Price, Money.FromYuan(10_000_000).Fen), new("delivery_days", "交货期（日历天）", OpeningListFieldKind.Integer, 3_650),
+            new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2), new("domestic", "本国产品声明（1 是，0 否）", OpeningListFieldKind.Integer, 1),
+        ]),
+        null, null, null, 90, UnconfirmedBid.Counts, FewOpened.Retender)
+    {
+        OtherMethod = new LowestEvaluatedPrice
+        {
+            Transaction = ScoredKind.GovernmentProcurement, TieBreaks = [TieBreak.Lottery],
+            Price = new EvaluatedPrice { Policy = PolicyDeductions.Customary(ProcurementObject.Goods) },
+        },
+        TieRule = "报价相同的，交货期短的在前。",
+    };
+
+    /// <summary>The opening list of such a lot, filled in.</summary>
+    public static byte[] ListOf(long yuan) => CanonicalJson.Serialize(new GoodsList(Money.FromYuan(yuan), 15, 0, 1));
+
+    /// <summary>Documents of one file with these terms.</summary>
+    public async Task<TenderDocuments> Documents(string name, LotTerms terms)
+    {
+        using var text = new MemoryStream(Encoding.UTF8.GetBytes($"{tender.Id} {name}（仅供测试）\n"));
+        return new TenderDocuments([new PublishedFile($"{name}.txt", await Cast.Organisation.Client.Upload(text, DocumentClass.Public), text.Length, "text/plain")], [terms]);
+    }
+
+    /// <summary>The notice; the clock goes on to where responses are taken.</summary>
+    public async Task Publish(TenderDocuments documents)
+    {
+        var from = tender.Now.AddHours(1);
+        var deadline = DemoCalendar.First(from, new TimeSpan(9, 30, 0), at => DemoCalendar.IsWorkingDay(at) && Keeps(RuleIds.Preparation, from, at) && Keeps(RuleIds.DocumentSale, from, at));
+        await DemoNotice.Publish(tender, documents, new DemoTimes(from, deadline, deadline, ReleaseWindowMinutes: 30));
+        tender.Story.Say(new Uri(tender.Centre, $"tenders/{tender.Id}").ToString());
+        tender.Clock.JumpTo(from.AddHours(1));
+    }
+
+    /// <summary>A supplier seals its opening list and one paper, and hands them in.</summary>
+    public async Task Respond(DemoPerson supplier, byte[] list, byte[]? paper = null)
+    {
+        var policy = await tender.Policy();
+        var parts = new Dictionary<string, byte[]> { ["summary"] = list, ["all"] = paper ?? Encoding.UTF8.GetBytes($"{supplier.Name} 响应文件（仅供测试）\n") };
+        var files = ImmutableArray.CreateBuilder<SealedFile>();
+        foreach (var part in policy.Parts)
+        {
+            using var content = new MemoryStream(parts[part]);
+            var output = new MemoryStream();
+            await Sealer.SealAsync(DemoBid.Request(supplier, policy, part, 1, supplier.EncryptionCertificates), SealSecrets.Draw(tender.Entropy), content, output);
+            files.Add(await SealedFile.Read(output));
+        }
+
+        await supplier.Client.Submit(tender.Id, DemoTender.Lot, files.ToImmutable(), supplier.EncryptionCertificates, replaces: false);
+    }
+
+    /// <summary>The deadline passes, and suppliers and custodians decrypt.</summary>
+    public async Task Decrypt(IReadOnlyCollection<DemoPerson> suppliers)
+    {
+        tender.Clock.JumpTo((await Cast.Tenderee.Client.Tender(tender.Id)).Schedule!.Deadline.AddMilliseconds(1));
+        await DemoOpening.Decrypt(tender, suppliers);
+    }
+
+    /// <summary>So many members, the last of them the purchaser's representative.</summary>
+    public ImmutableArray<DemoPerson> Group(int size) => [.. Cast.Committee.Take(size - 1), Cast.Committee[^1]];
+
+    /// <summary>A group of this size does all that is open to it, until its report is signed.</summary>
+    public Task Examine(int size) => DemoAward.Evaluate(tender, Group(size), Appointed);
+
+    /// <summary>The result is published, and the first candidate is awarded the lot.</summary>
+    public async Task<(PartyId Winner, Money Price)> Award()
+    {
+        await DemoAward.Publish(tender, pack.Due(RuleIds.Publicity, tender.Now, DemoCalendar.Days).NotBefore!.Value.ToUniversalTime());
+        if (await Cast.Tenderee.CanDo(tender, DemoCredit.Command))
+        {
+            await DemoCredit.LookUp(Cast.Tenderee.Client, tender.Id, DemoTender.Lot);
+        }
+
+        var result = (await tender.View()).Result!;
+        var (winner, price) = (result.Candidates[0], DemoAward.PriceOf(result));
+        await tender.Do(Cast.Tenderee, DemoAward.Signed(tender, winner, price.Fen));
+        return (winner, price);
+    }
+
+    /// <summary>The time to object runs out, the record is closed, and both its forms are checked.</summary>
+    public async Task Close()
+    {
+        var end = (await tender.View()).Result!.ObjectionsUntil!;
+        // What comes some days later is still taken.
+        tender.Clock.JumpTo(DemoCalendar.First((end.TakenUntil ?? end.At).AddDays(7), new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
+        await DemoAward.Archive(tender, "测试项目，不签订合同（仅供测试）。");
+        await DemoVerification.Records(tender, []);
+    }
+
+    private bool Keeps(string clock, DateTimeOffset from, DateTimeOffset to) => !pack.HasClock(clock) || pack.Check(clock, from, to, DemoCalendar.Days).IsKept;
+
+    /// <summary>The fields of the opening list as the documents' schema names them.</summary>
+    private sealed record GoodsList(Money Price, int DeliveryDays, int Supplier, int Domestic);
+}

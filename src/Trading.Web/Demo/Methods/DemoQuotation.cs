@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+
+namespace Trading.Web.Demo;
+
+/// <summary>询价: four quotations, of which nobody outside the group ever learns but the lowest.</summary>
+internal sealed class DemoQuotation(DemoTender tender)
+{
+    private static readonly RulePack Pack = RulePack.Load("quotation/2026");
+
+    /// <summary>What the suppliers offer, in yuan; the last one is above the budget.</summary>
+    private static readonly ImmutableArray<long> Quotations = [482_000, 465_000, 498_000, 530_000];
+
+    private static readonly Money Budget = Money.FromYuan(500_000);
+
+    private readonly DemoPurchase _purchase = new(tender, Pack);
+
+    private DemoCast Cast => tender.Cast;
+
+    private DemoStory Story => tender.Story;
+
+    public async Task Play()
+    {
+        Story.Chapter("询价", "Request for quotations");
+        await DemoNotice.Register(tender, "测试办公设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "办公设备", Budget));
+        await _purchase.Publish(await _purchase.Documents("询价通知书", DemoPurchase.LowestPrice(Budget)));
+        await Story.Step("询价通知书发布：货物，每家一次报价，最低者成交。", "The request is published: goods, one price each, and the lowest wins.");
+        foreach (var (supplier, yuan) in Cast.Bidders.Zip(Quotations))
+        {
+            await _purchase.Respond(supplier, DemoPurchase.ListOf(yuan));
+        }
+
+        await Story.Step("四家供应商各自密封报价并递交。", "Four suppliers seal their quotations and hand them in.");
+        await Decrypt();
+        await _purchase.Examine(3);
+        await Story.Step("两名专家和一名采购人代表审查资格与响应，按报价由低到高推荐。", "Two experts and the purchaser's representative examine all, and name the lowest quotation first.");
+        var (winner, price) = await _purchase.Award();
+        if (winner != Cast.Bidders[1].Party || price != Money.FromYuan(Quotations.Min()))
+        {
+            throw new DemoFailedException("another than the lowest quotation wins");
+        }
+
+        await Story.Step($"成交结果公告：{winner}，{price} 元。其他供应商的名称和报价不公开。", "The result names the winner and its price, and nobody else.");
+        await _purchase.Close();
+    }
+
+    private async Task Decrypt()
+    {
+        await _purchase.Decrypt([.. Cast.Bidders.Take(Quotations.Length)]);
+        var (seen, host) = (await tender.View(), (await Cast.Organisation.Client.Mine(tender.Id)).Openings.Single().Opening);
+        if (seen.Opening is not null || seen.Stage != LotStage.Bidding || host.Rows.Length != Quotations.Length || host.Rows.Any(row => row.Price is not null))
+        {
+            throw new DemoFailedException("the responses are known to others than the group");
+        }
+
+        await Story.Step(
+            "响应文件由供应商与保管人共同解密，只交询价小组；外人看不到有几家，主持人看不到报价。",
+            "Suppliers and custodians decrypt the responses for the group alone. Nobody outside sees how many there are, and the host sees no price.");
+    }
+}
