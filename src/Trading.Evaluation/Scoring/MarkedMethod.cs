@@ -104,15 +104,20 @@ public sealed record ProcurementComposite : CompositeMethod
         ImmutableArray<BidResult> bids, MethodBids input, IReadOnlyDictionary<string, MethodBid> facts) =>
         Price.Score(bids, facts);
 
-    /// <summary>What the price weighs among all points.</summary>
-    private IEnumerable<MethodFault> PriceShare()
+    /// <summary>What the price weighs among all points; 0 where there are none.</summary>
+    public Rational PriceWeight()
     {
         var price = Price.Points * Ranking.PriceWeight;
         var total = price + (Marks.Maximum(ScoreGroup.Technical) * Ranking.TechnicalWeight)
             + (Marks.Maximum(ScoreGroup.Business) * Ranking.BusinessWeight);
+        return total.Sign > 0 ? price / total : Rational.Zero;
+    }
+
+    private IEnumerable<MethodFault> PriceShare()
+    {
         var limit = MethodLimits.Of($"{EvaluationJson.Word(Price.Object)}_price_share");
         return MethodFault.Check(
-            total.Sign > 0 && price / total >= limit.AtLeast, "price.points",
+            PriceWeight() >= limit.AtLeast, "price.points",
             $"is at least {ScoreStep.Percent(limit.AtLeast)} of all points ({limit.Source})");
     }
 }

@@ -76,6 +76,9 @@ public static class RecordVerifier
         Also(65, "contract", "合同由双方签署，与中标结果的差异均有理由", "tenderee and winner signed the same contract, and each difference from the bid has its reason",
             AwardChecks.ContractIsThere, "contract_drafted", "contract_signed", "contract_published", "contract_filing_noted"),
         new(66, "rulings", "投诉处理决定由监督部门作出并公开，依此办理的活动在档案中", "the authority decided and published on complaints; what was done by its decisions is in the record", RulingChecks.AreTheAuthoritys),
+        Also(68, "talks", "谈判机会平等，最后报价先密封后一并开启", "suppliers had equal chances in the talks, and last offers are those that were sealed before the hour",
+            TalkChecks.OffersAreTheSealed, "round_opened", "round_answered", "change_proposed", "change_decided", "talks_left", "last_offers_called", "last_offer_sealed",
+            "last_offers_closed", "last_offer_released", "last_offers_opened"),
     ];
 
     /// <summary>Runs all checks of a record of any kind; each result is told as soon as it is known.</summary>

@@ -53,7 +53,7 @@ internal static class SheetChecks
                 // What was marked under codes and by name are two sheets; of one mark the last counts.
                 .Reverse().DistinctBy(mark => (mark.Expert, mark.Bidder, mark.Item))
                 .Where(mark => marked.Contains(mark.Bidder)).ToHashSet();
-            var published = lot.Award.Published!.Result.Marks.Where(mark => !ObjectiveMarks.IsObjective(lot.Terms!, mark.Item)).ToHashSet();
+            var published = ResultOf(lot).Marks.Where(mark => !ObjectiveMarks.IsObjective(lot.Terms!, mark.Item)).ToHashSet();
             Expect.That(held.SetEquals(published), () => $"lot {lot.Id}: the published marks are not those of the sheets");
             count += sheets.DistinctBy(sheet => sheet.Member).Count();
         }
@@ -67,7 +67,8 @@ internal static class SheetChecks
         var count = 0;
         foreach (var lot in record.Tender.LotsInOrder.Where(lot => lot.Award.Published is not null && lot.Terms!.Objective is not null))
         {
-            var marks = lot.Award.Published!.Result.Marks;
+            record.NeedsOffers();
+            var marks = ResultOf(lot).Marks;
             var expected = (
                 from expert in marks.Select(mark => mark.Expert).Distinct()
                 from one in ObjectiveMarks.Of(record.Tender, lot)
@@ -80,4 +81,7 @@ internal static class SheetChecks
         return count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{count} marks")
             : throw new CheckNotApplicableException("the documents leave no mark to the machine");
     }
+
+    /// <summary>Where the notice names the winner alone, the marks stand in the group's own result.</summary>
+    private static EvaluationResult ResultOf(Lot lot) => lot.Award.Determined is null ? lot.Award.Published!.Result : lot.Award.Completed!.Result;
 }

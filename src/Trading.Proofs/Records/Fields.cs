@@ -15,6 +15,8 @@ internal static class Fields
 
     public static RecordField Member { get; } = new("member", "评委签名证书公钥摘要", RecordForm.Digest32);
 
+    public static RecordField Changes { get; } = new("changes", "已知悉的实质性变动次数", RecordForm.Number(0, RecordLimits.TalkRounds));
+
     public static RecordField Time { get; } = new("time", "时间", RecordForm.Time);
 
     public static RecordField LiveSet { get; } = new("live-set", "有效投标文件清单摘要", RecordForm.Digest32);

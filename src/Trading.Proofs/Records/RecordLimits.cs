@@ -57,6 +57,9 @@ public static class RecordLimits
     /// <summary>Files that go with one answer of a bidder to the committee.</summary>
     public const int AnswerFiles = 20;
 
+    /// <summary>Rounds of the talks about one lot, and changes of its needs that are proposed.</summary>
+    public const int TalkRounds = 50;
+
     /// <summary>Parties that one complaint accuses.</summary>
     public const int Accused = 20;
 

@@ -35,6 +35,7 @@ internal sealed class SealedFileCare(IJournal journal, IDocumentStore store, ILo
         BidSubmitted e => Keep((stream, e.Lot, e.Bidder), Files(e.Parts), cancellation),
         BidReplaced e => Keep((stream, e.Lot, e.Bidder), Files(e.Parts), cancellation),
         BidWithdrawn e => Keep((stream, e.Lot, e.Bidder), [], cancellation),
+        RoundAnswered e => Claim(stream, [.. (e.Files ?? []).Select(file => file.Sm3)], cancellation),
         ClarificationAnswered e => Claim(stream, [.. (e.Files ?? []).Select(file => file.Sm3)], cancellation),
         CreditLookedUp e => Claim(stream, [.. e.Answers.Select(answer => answer.Page).OfType<Digest>()], cancellation),
         StopOrdered e => Claim(stream, e.File is { } notice ? [notice] : [], cancellation),

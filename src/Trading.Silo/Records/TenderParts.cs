@@ -65,7 +65,7 @@ internal static class TenderParts
         }
 
         // Evidence of costs is the bidder's own: no public record holds it.
-        foreach (var file in acts.OfType<ClarificationAnswered>().Where(_ => restricted).SelectMany(answered => answered.Files ?? []))
+        foreach (var file in acts.Where(_ => restricted).SelectMany(act => AnswerFile.In(act)))
         {
             yield return new RecordFile(RecordPaths.Document(file.Sm3), file.Sm3);
         }

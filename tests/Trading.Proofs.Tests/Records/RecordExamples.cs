@@ -145,6 +145,12 @@ public static class RecordExamples
         {
             Files = [new AttachedFile(Digest.OfUtf8("成本测算"), "成本测算表.xlsx")],
         },
+        new ResponseRecord(Tender, "L1", Bidder, 2, 1, ["接受变动后的服务要求", "驻场人员增加到三人"], Noon)
+        {
+            Files = [new AttachedFile(Digest.OfUtf8("服务方案"), "服务方案.pdf")],
+        },
+        new LeaveRecord(Tender, "L1", Bidder, "无法满足变动后的服务要求", Noon),
+        new LastOfferRecord(Tender, "L1", Bidder, 1, LastOfferRecord.Commit(Sm3("salt"), Tender, "L1", Bidder, 912_000_000), Noon),
         new MarksRecord(
             Tender, "L1", Sm3("member"), [new(Bidder, "T1", 8.5m), new(Bidder, "T2", 10m), new(Bidder, "T3", 0m)], Noon),
         new SheetRecord(Tender, "L1", Sm3("member"), Sm3("session"), SheetRecord.Commit(Sm3("salt"), "marks/1\n"), Noon),

@@ -26,5 +26,6 @@ public enum ProcurementMethod
 public static class ProcurementMethods
 {
     /// <summary>Whether a tender by it can be played to its end here; until then none is registered.</summary>
-    public static bool IsPlayed(this ProcurementMethod method) => method is ProcurementMethod.OpenTender or ProcurementMethod.Quotation;
+    public static bool IsPlayed(this ProcurementMethod method) =>
+        method is ProcurementMethod.OpenTender or ProcurementMethod.Quotation or ProcurementMethod.Negotiation or ProcurementMethod.Consultation;
 }

@@ -18,7 +18,11 @@ public sealed record AnswerFile(Digest Sm3, long Size, string Kind)
     public static ImmutableArray<string> Kinds { get; } = ["pdf", "ofd", "xlsx", "docx", "png", "jpg"];
 
     /// <summary>The files that a signed answer names; none where it cannot be read.</summary>
-    public static ImmutableArray<AttachedFile> NamedIn(SignedText answer) => Statements.TryParse(answer.Text, ClarificationRecord.Parse)?.Files ?? [];
+    public static ImmutableArray<AttachedFile> NamedIn(SignedText answer) =>
+        Statements.TryParse(answer.Text, ClarificationRecord.Parse)?.Files ?? Statements.TryParse(answer.Text, ResponseRecord.Parse)?.Files ?? [];
+
+    /// <summary>The files that came with an answer, or with a response in the talks; none for any other event.</summary>
+    public static ImmutableArray<AnswerFile> In(object? @event) => (@event as ClarificationAnswered)?.Files ?? (@event as RoundAnswered)?.Files ?? [];
 
     /// <summary>The refusal of the first file that cannot go with an answer, or null.</summary>
     /// <param name="named">As the signed answer names them.</param>
@@ -35,6 +39,6 @@ public sealed record AnswerFile(Digest Sm3, long Size, string Kind)
 /// <param name="Name">The bidder's own.</param>
 public sealed record AnsweredFile(string Name, Digest Sm3, long Size, string Kind)
 {
-    internal static ImmutableArray<AnsweredFile> Of(ClarificationRecord? answer, ClarificationAnswered? answered) =>
-        [.. (answer?.Files ?? []).Zip(answered?.Files ?? [], (named, found) => new AnsweredFile(named.Name, found.Sm3, found.Size, found.Kind))];
+    internal static ImmutableArray<AnsweredFile> Of(ImmutableArray<AttachedFile> attached, ImmutableArray<AnswerFile>? files) =>
+        [.. attached.Zip(files ?? [], (named, found) => new AnsweredFile(named.Name, found.Sm3, found.Size, found.Kind))];
 }

@@ -28,6 +28,9 @@ internal static class CommitteeRules
         return !size.IsKept ? TenderRefusal.CommitteeSize with { Article = size.Article }
             : CheckLarge(tender, lot, members.Length) is { } large ? TenderRefusal.CommitteeSize with { Article = large.Article }
             : !share.IsKept ? TenderRefusal.CommitteeExperts with { Article = share.Article }
+            // Nobody else can confirm a change.
+            : lot.Terms?.Talks is { Changeable.IsEmpty: false } && members.All(member => member.Kind == MemberKind.Expert)
+                ? TalkRules.Cite(tender, EvaluationRefusal.RepresentativeMissing)
             : null;
     }
 

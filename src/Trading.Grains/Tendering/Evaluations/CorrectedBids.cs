@@ -19,8 +19,8 @@ internal static class CorrectedBids
     /// <summary>The ground by which a bid is rejected whose corrected price its bidder does not accept.</summary>
     public const string Ground = "law.correction";
 
-    /// <summary>The bids before the committee whose price is corrected, in the order of the opening; none in records of before prices were.</summary>
-    public static ImmutableArray<CorrectedBid> Of(Tender tender, Lot lot) => lot.Evaluation is not { Edition: >= 3 } evaluation ? [] :
+    /// <summary>The bids before the committee whose price is corrected, in the order of the opening; none in records of before prices were, and none where a last offer follows.</summary>
+    public static ImmutableArray<CorrectedBid> Of(Tender tender, Lot lot) => lot.Evaluation is not { Edition: >= 3, Talks: null } evaluation ? [] :
     [
         .. from bid in RankedBids.BeforeReview(tender, lot)
            from one in lot.Cleared?.Contradictory ?? []

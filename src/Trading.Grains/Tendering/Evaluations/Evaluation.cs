@@ -33,6 +33,12 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// <summary>双信封: what the committee decided before any price was open; null before it did, and where prices are opened with the rest.</summary>
     public FirstEnvelope? First { get; init; }
 
+    /// <summary>谈判, 磋商; null where the method has none.</summary>
+    public Talks? Talks { get; init; }
+
+    /// <summary>Whether last offers that are open are kept from the room: somebody who came later has still to mark.</summary>
+    internal bool HidesLastOffers => Talks?.Opened is not null && IsMarked && IsScored && Seats.Any(seat => seat.Sheet is null);
+
     /// <summary>Findings from outside the committee, in the order in which they came.</summary>
     public ImmutableArray<EvaluationFinding> Recorded { get; init; } = [];
 
@@ -107,15 +113,17 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     internal bool IsBlindForGood => IsBlind && Edition >= 8;
 
     /// <summary>Whether there is anything to rank: bids that conform, and still compete.</summary>
-    public bool IsScored => Review is not ({ Conforming: 0 } or { Competition.IsSufficient: false });
+    public bool IsScored => Review is not ({ Conforming: 0 } or { Competition.IsSufficient: false }) && Talks is not { AreTooFew: true };
 
     public EvaluationStage Stage =>
         IsCompleted ? EvaluationStage.Completed
         : Seats.Any(seat => seat.Declared is not { HasInterest: false }) ? EvaluationStage.Recusal
         : First is { ArePricesOpen: false } ? EvaluationStage.PriceOpening
         : Review is null && !MarksBlind ? EvaluationStage.Review
+        : IsScored && Talks is { IsClosed: false } ? Talks.Called is null ? EvaluationStage.Talks : EvaluationStage.LastOffers
         : MarksBlind || IsScored && IsMarked && (HasNamedItems || !IsBlindForGood) && Seats.Any(seat => seat.Sheet is null) ? EvaluationStage.Scoring
         : Review is null ? EvaluationStage.Review
+        : IsScored && Talks is { Opened: null } ? EvaluationStage.OfferRelease
         : Report is null ? EvaluationStage.Summary
         : EvaluationStage.Signing;
 
@@ -130,6 +138,7 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
             .. Clarifications.Select(one => one.Answered is null && one.Asked.Until > stopped
                 ? one with { Asked = one.Asked with { Until = one.Asked.Until + (lifted - stopped) } } : one),
         ],
+        Talks = Talks?.Resume(stopped, lifted, Stage == EvaluationStage.OfferRelease),
         SigningPaused = Report is null ? TimeSpan.Zero : SigningPaused + (lifted - stopped),
     };
 

@@ -97,7 +97,7 @@ public sealed partial record Evaluation
         // Blind sheets list every bid, whatever is rejected of them later.
         var isSame = IsBlind && !IsBlindForGood || First is not null || Rejected is not { } before || left.SetEquals(before.Select(one => one.Bidder));
         var isOpen = Edition >= 8 && First is null && Seats.All(seat => seat.Committed is null || seat.Sheet is not null);
-        PartyId[] back = [.. WereOut.Where(one => !left.Contains(one))];
+        PartyId[] back = [.. WereOut.Where(one => !left.Contains(one) && Talks?.Out(one) is null)];
         return this with
         {
             Review = e,

@@ -180,6 +180,52 @@ public static class EvaluationRefusal
     public static readonly Refusal WinnerBarred = Is(
         "The winner is barred from tenders: the next candidate follows.", "该候选人正在限制投标期限内，不得确定为中标人，由下一名递补。", Credit);
 
+    // ---- 谈判、磋商
+    public static readonly Refusal RepresentativeMissing = Is(
+        "Where needs may change, the purchaser's representative sits in the group.", "采购文件规定了可能变动的内容的，小组中应当有采购人代表。", Tenders.TalkArticles.Group);
+    public static readonly Refusal TalksNotOpen = Is(
+        "No talks are going on with this supplier.", "现在没有与该供应商进行的谈判或者磋商。", Tenders.TalkArticles.Rounds);
+    public static readonly Refusal RoundRunning = Is(
+        "A supplier has still time to respond in this round.", "本轮还有供应商没有响应，响应时间也还没有截止。", Tenders.TalkArticles.Rounds);
+    public static readonly Refusal ChangeUndecided = Is(
+        "A change waits for the purchaser's representative.", "有一项实质性变动正在等待采购人代表确认。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal SupplierLeft = Is(
+        "This supplier has left the talks.", "该供应商已经退出。", Tenders.TalkArticles.Leaving);
+    public static readonly Refusal ChancesUnequal = Is(
+        "A round goes to every supplier that remains, once, and to nobody else.", "每一轮都应当与仍在参加的每一家供应商分别进行，给予平等的机会。", Tenders.TalkArticles.Rounds);
+    public static readonly Refusal NotChangeable = Is(
+        "Only what the documents named as changeable can change.", "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal TooManyRounds = Is(
+        "There are at most 50 rounds, and as many proposed changes.", "最多进行 50 轮，最多提出 50 项变动。", "docs/talks.md");
+    public static readonly Refusal ChangeUnknown = Is(
+        "This change does not wait for a decision.", "这项变动不在等待确认。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal RoundMissing = Is(
+        "Last offers follow a round with all who remain, about the needs as they are now.", "先就现行的采购需求与仍在参加的全部供应商谈一轮，再要求最后报价。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal TalkTime = Is(
+        "Suppliers have at least 30 minutes, and at most 7 days.", "给供应商的时间不少于三十分钟，不超过七日。", "docs/talks.md");
+    public static readonly Refusal RoundUnknown = Is(
+        "No response of this supplier is awaited in this round.", "这一轮没有在等该供应商的响应：已经响应过，或者不是当前的一轮。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal RoundOver = Is(
+        "The time to respond in this round is over.", "本轮的响应时间已经截止。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal LastOfferMade = Is(
+        "This supplier has made its last offer, and is bound by it.", "该供应商已经提交最后报价，不能再次报价，也不能退出。", Tenders.TalkArticles.Leaving);
+    public static readonly Refusal LastOffersOver = Is(
+        "The time for last offers is over.", "提交最后报价的时间已经截止。", Tenders.TalkArticles.LastOffers);
+    public static readonly Refusal LastOfferNotAsked = Is(
+        "This supplier is not asked for a last offer.", "小组没有要求该供应商提交最后报价。", Tenders.TalkArticles.LastOffers);
+    public static readonly Refusal NeedsChanged = Is(
+        "It does not answer the needs as they were changed.", "所响应的不是变动后的采购需求，请先阅读全部变动。", Tenders.TalkArticles.Changes);
+    public static readonly Refusal OfferEnvelopeMalformed = Is(
+        "The envelope is not base64 of at most 16,384 characters.", "数字信封不是 16,384 个字符以内的 base64 文本。", "docs/talks.md");
+    public static readonly Refusal LastOffersRunning = Is(
+        "The hour for last offers has not come.", "提交最后报价的时间还没有截止。", Tenders.TalkArticles.LastOffers);
+    public static readonly Refusal OfferReleaseNotAsked = Is(
+        "No last offer of this supplier is to be released now.", "现在不需要该供应商解密最后报价。", Tenders.TalkArticles.LastOffers);
+    public static readonly Refusal OfferNotAsSealed = Is(
+        "Price and secret are not those that were sealed.", "报价和随机数与密封时签名的摘要不符。", Tenders.TalkArticles.LastOffers);
+    public static readonly Refusal OfferReleaseRunning = Is(
+        "A supplier has still time to release its last offer.", "还有供应商没有解密最后报价，解密时间也还没有截止。", Tenders.TalkArticles.LastOffers);
+
     /// <summary>All of them, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];
 

@@ -57,6 +57,9 @@ public sealed record EvaluationReport(
     /// <summary>重新评审: why this is another report beside the one before; null for a first.</summary>
     public ReevaluationOrder? Reevaluation { get; init; }
 
+    /// <summary>谈判情况; null where there were no talks.</summary>
+    public ReportTalks? Talks { get; init; }
+
     public Digest ToDigest() => CanonicalJson.DigestOf(this);
 
     /// <summary>The report of a lot whose sheets are open.</summary>
@@ -87,6 +90,7 @@ public sealed record EvaluationReport(
             evaluation.Review.Competition)
         {
             Clearing = evaluation.Edition < 4 || lot.Opening.Stage == OpeningStage.First ? null : new ReportClearing(lot.Cleared?.At, lot.Cleared?.Report, evaluation.Formed.HasBill == true, uncleared),
+            Talks = TalkViews.OfReport(lot),
             Credit = CreditRules.Reported(lot),
             Minority = evaluation.Edition < 8 ? null : ReviewRules.MinorityOf(tender, lot),
             Reevaluation = lot.Former is [.., var former] ? former.Order : null,

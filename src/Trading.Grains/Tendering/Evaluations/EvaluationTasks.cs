@@ -34,6 +34,9 @@ internal static class EvaluationTasks
     }
 
     public static IEnumerable<OpenTask> OfBidder(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        OfQuestions(tender, lot, actor, now).Concat(TalkTasks.OfSupplier(tender, lot, actor.Party, now));
+
+    private static IEnumerable<OpenTask> OfQuestions(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         from one in lot.Stage == LotStage.Evaluating ? lot.Evaluation?.Clarifications ?? [] : []
         where one.Asked.Bidder == actor.Party && !one.IsOver(now)
         select new OpenTask(lot.Id, "answer_clarification", null, one.Asked.Until, Article(tender, "招标投标法 第三十九条", "五十一"));
@@ -54,7 +57,7 @@ internal static class EvaluationTasks
             { HasInterest: true } => [],
             _ => [
                 .. OfElection(tender, lot.Id, evaluation, seat), .. OfStage(tender, lot, seat, actor, now), .. OfPrices(tender, lot, seat),
-                .. OfLeader(tender, lot, seat, now),
+                .. OfLeader(tender, lot, seat, now), .. TalkTasks.OfMember(tender, lot, seat, now),
             ],
         };
     }
@@ -90,7 +93,7 @@ internal static class EvaluationTasks
         var open = EvaluationFindings.Unanswered(tender, lot);
         return open.Any(finding => finding.Member is { } member ? member == seat.Number : isLeader)
                 ? [new(lot.Id, "answer_finding", null, null, open[0].Article)]
-            : isLeader && open.IsEmpty && (!ClearingRules.IsAwaited(lot) || ClearingRules.MayGoWithout(lot, now)) ? [new(lot.Id, "file_report", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十二条", "五十八"))]
+            : isLeader && open.IsEmpty && LowPrices.CheckLastOffers(tender, lot, now) is null && (!ClearingRules.IsAwaited(lot) || ClearingRules.MayGoWithout(lot, now)) ? [new(lot.Id, "file_report", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十二条", "五十八"))]
             : [];
     }
 
@@ -98,9 +101,9 @@ internal static class EvaluationTasks
     private static IEnumerable<OpenTask> OfPrices(Tender tender, Lot lot, Seat seat)
     {
         var evaluation = lot.Evaluation!;
-        var article = evaluation.Leader != seat.Number || evaluation.Stage != EvaluationStage.Review ? null
-            : CorrectedBids.Unasked(tender, lot).Any() ? CorrectedBids.Refuse(tender, EvaluationRefusal.CorrectionNotConfirmed).Article
-            : LowPrices.InReview(tender, lot).Any(finding => !evaluation.Clarifications.Any(
+        var article = evaluation.Leader != seat.Number ? null
+            : evaluation.Stage == EvaluationStage.Review && CorrectedBids.Unasked(tender, lot).Any() ? CorrectedBids.Refuse(tender, EvaluationRefusal.CorrectionNotConfirmed).Article
+            : LowPrices.InReview(tender, lot).Concat(LowPrices.InSummary(tender, lot)).Any(finding => !evaluation.Clarifications.Any(
                 one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder))) ? "财库〔2026〕2号"
             : null;
         return article is null ? [] : [new(lot.Id, "ask_clarification", null, null, article)];

@@ -15,8 +15,17 @@ public enum EvaluationStage
     /// <summary>初步评审: members say which bids fail, and bidders answer questions.</summary>
     Review,
 
+    /// <summary>谈判、磋商: the group talks in rounds with each supplier whose response conforms.</summary>
+    Talks,
+
+    /// <summary>最后报价: suppliers seal their last offers until the hour.</summary>
+    LastOffers,
+
     /// <summary>评分: sheets come in closed.</summary>
     Scoring,
+
+    /// <summary>最后报价解密: suppliers release their last offers, which are then opened together.</summary>
+    OfferRelease,
 
     /// <summary>汇总: sheets are open; findings are answered, the report is filed.</summary>
     Summary,

@@ -46,13 +46,16 @@ public sealed record EvaluationView(
     public bool MayChange(EvaluationFinding finding, ScoreItem item) =>
         Edition < SheetRules.OfTheAbnormal || finding.Weight == FindingWeight.Grave && (Codes.IsEmpty || Items?.Items.Contains(item) == true);
 
+    /// <summary>The talks, for members who see bids and for the supervisor; null for everybody else, and where there are none.</summary>
+    public TalksView? Talks { get; init; }
+
     /// <summary>By what a bid can be rejected.</summary>
     public ImmutableArray<ReviewGround> Grounds { get; init; } = [];
 
     /// <summary>The bids before the committee, in the order in which a sheet lists them.</summary>
     public ImmutableArray<MarkedBid> Bids { get; init; } = [];
 
-    /// <summary>Prices that their bidders have to explain before the review closes; empty at every other stage.</summary>
+    /// <summary>Prices that their bidders have to explain before the review closes, or last offers before the report; empty at every other stage.</summary>
     public ImmutableArray<EvaluationFinding> LowPrices { get; init; } = [];
 
     /// <summary>Bids whose corrected price is to be confirmed before the review closes; empty at every other stage.</summary>

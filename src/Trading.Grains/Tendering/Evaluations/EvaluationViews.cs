@@ -44,6 +44,7 @@ internal static class EvaluationViews
         };
         var watched = actor.Role != Role.Supervisor ? open : open with
         {
+            Talks = evaluation.Stage > EvaluationStage.Recusal ? TalkViews.OfGroup(tender, lot) : null,
             Signs = [.. EvaluationSigns.Of(tender, lot)],
             // It sees live what is asked, and who is rejected; never a mark before the members do.
             Clarifications = AskedIn(evaluation),
@@ -137,13 +138,14 @@ internal static class EvaluationViews
         Clarifications = AskedIn(lot.Evaluation!),
         // What clearing and comparison found stands beside the bids while they are reviewed, not after they are marked.
         Findings = lot.Evaluation!.Stage == EvaluationStage.Review ? [.. EvaluationFindings.Recorded(lot).Select(one => new ReportFinding(one, null))] : [],
-        LowPrices = LowPrices.InReview(tender, lot),
+        LowPrices = lot.Evaluation.HidesLastOffers ? [] : [.. LowPrices.InReview(tender, lot), .. LowPrices.InSummary(tender, lot)],
+            Talks = TalkViews.OfGroup(tender, lot),
         Corrected = lot.Evaluation!.Stage == EvaluationStage.Review ? CorrectedBids.Of(tender, lot) : [],
         Bids =
         [
             .. from bid in RankedBids.BeforeCommittee(tender, lot)
                where !lot.Evaluation!.IsMarkedBy(seat, bid.Bidder)
-               select new MarkedBid(bid.Bidder, bid.Price, [.. PartsOf(lot, bid.Bidder)]),
+               select new MarkedBid(bid.Bidder, lot.Evaluation.HidesLastOffers ? null : bid.Price, [.. PartsOf(lot, bid.Bidder)]),
         ],
         KeepsMarks = seat.Kept is not null,
     };
@@ -196,7 +198,7 @@ internal static class EvaluationViews
                one.Asked.Number, one.Asked.Bidder, one.Asked.Text, one.Asked.At, one.Asked.Until, answer?.Paragraphs, one.Asked.AboutPrice,
                one.Asked.Corrected, one.Asked.Corrected is null || answer is null ? null : answer.PriceFen is not null)
                {
-                   Files = AnsweredFile.Of(answer, one.Answered),
+                   Files = AnsweredFile.Of(answer?.Files ?? [], one.Answered?.Files),
                },
     ];
 

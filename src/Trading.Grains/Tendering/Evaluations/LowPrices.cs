@@ -45,6 +45,15 @@ internal static class LowPrices
             : Compare(tender, lot, evaluation.Seats.Any(seat => seat.Reviewed is null) ? [] : ReviewRules.RejectionsOf(tender, lot));
     }
 
+    /// <summary>Low last offers, which are known only after the review: they are explained before the report.</summary>
+    public static ImmutableArray<EvaluationFinding> InSummary(Tender tender, Lot lot) =>
+        lot.Evaluation is { Stage: EvaluationStage.Summary, Talks: not null } ? Of(tender, lot) : [];
+
+    /// <summary>The first of them whose supplier was not asked, or has still time to answer; null where there is none.</summary>
+    public static Refusal? CheckLastOffers(Tender tender, Lot lot, DateTimeOffset now) =>
+        InSummary(tender, lot).FirstOrDefault(one => !IsExplained(lot.Evaluation!, one.Bidders[0], now)) is { } low
+            ? (EvaluationRefusal.LowPriceNotExplained with { Article = low.Article }).With("bidder", low.Bidders[0]) : null;
+
     /// <summary>The refusal to close a review while a bidder that has to explain its price was not asked, or still has time to answer.</summary>
     /// <param name="isScored">Whether anything is ranked once it is closed: else no price matters but those that bids are rejected for.</param>
     public static Refusal? Check(Tender tender, Lot lot, ImmutableArray<Rejection> rejections, bool isScored, DateTimeOffset now)
@@ -101,7 +110,7 @@ internal static class LowPrices
     /// <summary>By the law's own share, then by the documents' method.</summary>
     private static ImmutableArray<EvaluationFinding> Find(Tender tender, Lot lot)
     {
-        var bids = RankedBids.Of(tender, lot).ToImmutableArray();
+        ImmutableArray<(PartyId Bidder, Money Price)> bids = RankedBids.AwaitsLastOffers(tender, lot) ? [] : [.. RankedBids.Of(tender, lot)];
         return [.. ByLaw(CommitteeRules.Pack(tender, lot), bids), .. bids.IsEmpty ? [] : ByMethod(tender, lot)];
     }
 

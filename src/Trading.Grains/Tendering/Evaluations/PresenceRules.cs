@@ -15,5 +15,7 @@ internal static class PresenceRules
     public static bool IsAnybodyGone(Evaluation evaluation, DateTimeOffset now) =>
         evaluation.Seats.Any(seat => AwaySince(evaluation, seat) is { } since && now - since >= SeatView.AwayAfter);
 
-    public static bool IsNeeded(Evaluation evaluation) => evaluation.Stage is not (EvaluationStage.PriceOpening or EvaluationStage.Completed);
+    public static bool IsNeeded(Evaluation evaluation) =>
+        evaluation.Stage is not (EvaluationStage.PriceOpening or EvaluationStage.LastOffers or EvaluationStage.Completed)
+        && !(evaluation.Stage == EvaluationStage.Talks && evaluation.Talks!.Awaited().Any());
 }

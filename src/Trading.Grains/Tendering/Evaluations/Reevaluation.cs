@@ -43,9 +43,9 @@ internal static class ReevaluationRules
         Award = new Award { Draw = new TieDraw { Number = lot.Award.Draw.Number + (lot.Award.Draw.Result is null ? 0 : 1), Voids = lot.Award.Draw.Voids } },
     };
 
-    /// <summary>What the first committee was told and asked stands: clearing and bidders' answers are nobody's opinion.</summary>
+    /// <summary>What the first committee was told and asked stands: clearing, bidders' answers and last offers are nobody's opinion.</summary>
     public static Evaluation Inherit(Evaluation evaluation, Lot lot) => lot.Former is [.., { Evaluation: { } before }]
-        ? evaluation with { Recorded = before.Recorded, Clarifications = before.Clarifications } : evaluation;
+        ? evaluation with { Recorded = before.Recorded, Clarifications = before.Clarifications, Talks = before.Talks } : evaluation;
 
     public static FormerCommittee? CommitteeOf(Lot? lot) => lot is not { Evaluation: null, Former: [.., { Evaluation: { } before, Order.IsNew: var isNew }] } ? null
         : new([.. (isNew ? lot.Former.Select(one => one.Evaluation).OfType<Evaluation>() : [before]).SelectMany(one => one.Seats).Select(seat => seat.Member)], isNew);

@@ -61,7 +61,7 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
         var isNeeded = !bid.IsWithdrawn && lot.Stage switch
         {
             _ when hasRefused => BeijingDay.Of(now) <= ValidUntil(tender, lot),
-            _ when lot.Failed is not null => false,
+            _ when lot.Failed is not null || TalkRules.HasLeft(lot, bid.Bidder) => false,
             LotStage.RecordClosed => isWithoutContract && BeijingDay.Of(now) <= ValidUntil(tender, lot),
             _ => lot.Award.Awarded is null || (isWinner && lot.Award.Contract is null),
         };

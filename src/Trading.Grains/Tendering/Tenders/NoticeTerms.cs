@@ -50,7 +50,7 @@ internal static class NoticeTerms
         var (pack, plan) = (TenderLaw.Pack(tender), MethodPlan.Of(tender));
         foreach (var terms in documents.Lots)
         {
-            if (FaultOf(terms) is { } field)
+            if ((FaultOf(terms) ?? (terms.Talks is null || plan.HasTalks ? null : "talks")) is { } field)
             {
                 return TenderRefusal.TermsMalformed.With("lot", terms.Lot).With("field", field);
             }
@@ -60,7 +60,7 @@ internal static class NoticeTerms
                 return (TenderRefusal.TermsMalformed with { Article = article }).With("lot", terms.Lot).With("field", "tie_rule");
             }
 
-            if (pack.IsProcurement && (plan.HasPublicOpening ? ProcurementTerms.FaultOf(terms) : MethodTerms.FaultOf(plan, terms)) is { } wrong)
+            if (pack.IsProcurement && (plan.HasPublicOpening ? ProcurementTerms.FaultOf(terms) : MethodTerms.FaultOf(tender, terms)) is { } wrong)
             {
                 return (TenderRefusal.TermsMalformed with { Article = wrong.Article }).With("lot", terms.Lot).With("field", wrong.Field);
             }

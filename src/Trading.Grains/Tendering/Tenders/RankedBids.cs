@@ -23,8 +23,8 @@ internal static class RankedBids
     /// <summary>The same without the committee's word: what it has before it, of qualified bidders, at the prices that were read out.</summary>
     public static IEnumerable<(PartyId Bidder, Money Price)> BeforeReview(Tender tender, Lot lot) =>
         from verdict in lot.Opening?.Verdicts?.Verdicts ?? []
-        let price = PriceOf(lot, verdict)
-        where price is not null && price <= lot.Terms!.Ceiling && Counts(tender, lot, verdict.Bidder)
+        let price = OfferOf(lot, verdict)
+        where price is not null && (price <= lot.Terms!.Ceiling || AwaitsLastOffers(tender, lot)) && Counts(tender, lot, verdict.Bidder)
             && !QualificationRules.IsRejected(lot, verdict.Bidder)
         select (verdict.Bidder, price.Value);
 
@@ -54,20 +54,26 @@ internal static class RankedBids
     public static StatedPrice? CorrectionOf(Lot lot, PartyId bidder) =>
         CorrectionsOf(lot)?.FirstOrDefault(one => one.Bidder == bidder.Value)?.Stated;
 
-    /// <summary>The price that is scored, and at which the contract is made: as it was read out, or as it was corrected and confirmed.</summary>
-    public static Money Corrected(Lot lot, PartyId bidder, Money read) =>
+    /// <summary>The price that is scored, and at which the contract is made: the last offer, or as it was read out, or as it was corrected and confirmed.</summary>
+    public static Money Corrected(Lot lot, PartyId bidder, Money read) => TalkRules.Of(lot)?.OfferOf(bidder) ??
         CorrectionOf(lot, bidder)?.Correct(read, lot.Terms!.Evaluation.Corrections).Price ?? read;
 
     /// <summary>The price that was read out.</summary>
     public static Money? PriceOf(Lot lot, BidVerdict verdict) =>
         verdict.IsOpened && verdict.OpeningList is { } list ? OpeningListForm.PriceOf(lot.Terms!.OpeningList, list) : null;
 
-    /// <summary>An unconfirmed bid is worth what the documents say.</summary>
+    /// <summary>The price that stands: the last offer once these are opened, and else the one that was read out.</summary>
+    public static Money? OfferOf(Lot lot, BidVerdict verdict) => TalkRules.Of(lot)?.OfferOf(verdict.Bidder) ?? PriceOf(lot, verdict);
+
+    /// <summary>Whether prices are still to be talked about, so that none is too high or too low yet.</summary>
+    public static bool AwaitsLastOffers(Tender tender, Lot lot) => MethodPlan.Of(tender).HasTalks && TalkRules.Of(lot)?.Opened is null;
+
+    /// <summary>Whom talks have left behind does not count. An unconfirmed bid is worth what the documents say.</summary>
     private static bool Counts(Tender tender, Lot lot, PartyId bidder) =>
-        lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder);
+        TalkRules.Of(lot)?.Out(bidder) is null && (lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder));
 
     /// <summary>否决投标, from the committee's review; where that is withheld, from the result that was published.</summary>
-    private static bool IsRejected(Lot lot, PartyId bidder) =>
+    public static bool IsRejected(Lot lot, PartyId bidder) =>
         ((lot.Evaluation?.Review ?? lot.Evaluation?.First?.Review)?.Rejections ?? lot.Award.Published?.Result.Rejections ?? []).Any(rejection => rejection.Bidder == bidder)
         || lot.Evaluation?.StandingRejections.Any(rejection => rejection.Bidder == bidder) == true;
 

@@ -32,6 +32,7 @@ public sealed class TenderGrain(GrainServices services)
                 Ties = TenderViews.TiesOf(State, actor),
                 Offered = [.. TroubleTasks.Offered(Current, actor, Services.Time.GetUtcNow())],
                 Openings = OwnOpenings.Of(State, actor),
+                Talks = TalkViews.OfSupplier(State, actor),
                 Seats = EvaluationViews.Seats(State, actor),
                 Clarifications = EvaluationViews.Clarifications(State, actor),
             });

@@ -112,6 +112,9 @@ public sealed record LotTerms(
     /// </summary>
     public string? Brand { get; init; }
 
+    /// <summary>What may change in the talks, and how many must remain; null where there are none, or the documents say neither.</summary>
+    public TalkTerms? Talks { get; init; }
+
     /// <summary>Any method of the schema, whole, in the place of the three parts; null where these are there.</summary>
     public EvaluationMethod? OtherMethod { get; init; }
 

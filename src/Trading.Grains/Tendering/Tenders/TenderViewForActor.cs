@@ -35,6 +35,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>What this person can do where something goes wrong, whether or not it has to.</summary>
     public ImmutableArray<OfferedAct> Offered { get; init; } = [];
 
+    /// <summary>The talks of the actor's own party; nobody else's.</summary>
+    public ImmutableArray<OwnTalks> Talks { get; init; } = [];
+
     /// <summary>What committees ask of the actor's own party; nobody else's.</summary>
     public ImmutableArray<OwnClarification> Clarifications { get; init; } = [];
 }

@@ -155,7 +155,7 @@ public sealed class MethodPackTests
     [Fact]
     public void No_tender_is_registered_by_a_method_that_cannot_be_played()
     {
-        var decided = Play.Empty.At(Terms.Beijing(2027, 3, 1, 9, 0)).Decide(Cast.Reception.As(Role.Reception), Terms.Registration with { RulePack = "consultation/2027" });
+        var decided = Play.Empty.At(Terms.Beijing(2027, 3, 1, 9, 0)).Decide(Cast.Reception.As(Role.Reception), Terms.Registration with { RulePack = "single-source/2027" });
 
         Assert.Equal("PackUnknown", Assert.IsType<Decision<TenderEvent>.Refused>(decided).Refusal.Code);
     }

@@ -24,18 +24,19 @@ internal sealed record Panel(Play Play, ImmutableArray<Person> People)
 
     public EvaluationStage Stage => Evaluation.Stage;
 
-    public static CommitteeMember SeatOf(Person person) => new(person.Sign.Id, person.Party, MemberKind.Expert, null);
+    public static CommitteeMember SeatOf(Person person) =>
+        new(person.Sign.Id, person.Party, person == Cast.Tenderee ? MemberKind.TendereeRepresentative : MemberKind.Expert, null);
 
     /// <summary>A committee that is formed now, after the bids were cleared.</summary>
-    public static Panel Form(Play evaluating, int size = 5, Digest? blinding = null, bool isCleared = true)
+    public static Panel Form(Play evaluating, int size = 5, Digest? blinding = null, bool isCleared = true, bool hasRepresentative = false)
     {
-        ImmutableArray<Person> people = [.. _experts.Take(size)];
+        ImmutableArray<Person> people = hasRepresentative ? [.. _experts.Take(size - 1), Cast.Tenderee] : [.. _experts.Take(size)];
         var formed = evaluating.When(Stages.Host, new FormCommittee(
             Terms.Lot, [.. people.Select(SeatOf)], Stages.Session(), blinding, Edition: Grains.Evaluations.Evaluation.LatestEdition));
         return new(!isCleared ? formed : formed.When(Actor.Platform, Stages.Reports(formed, ClearingBasis.CoefficientOf(formed.State.Lots[Terms.Lot]), findings: 0)), people);
     }
 
-    public Actor M(int member) => People[member - 1].As(Role.Expert);
+    public Actor M(int member) => People[member - 1].As(People[member - 1] == Cast.Tenderee ? Role.Tenderee : Role.Expert);
 
     public Panel When(int member, TenderCommand command) => this with { Play = Play.When(M(member), command) };
 

@@ -40,7 +40,7 @@ public sealed record FormCommittee(
             : new CommitteeFormed(
                 act.Id, members, Session!, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws)
             {
-                At = act.At, By = act.Actor,
+                At = act.At, By = act.Actor, HasTalks = MethodPlan.Of(act.Tender).HasTalks ? true : null,
             };
     }
 
@@ -81,12 +81,16 @@ public sealed record CommitteeFormed(
     ImmutableArray<Digest>? Drawn = null, string? Appointed = null, int? Edition = null, ImmutableArray<Digest>? Readers = null,
     ImmutableArray<CommitteeDraw>? Draws = null) : CommitteeEvent(Lot)
 {
+    /// <summary>True where the group talks with suppliers before their last offers; null else.</summary>
+    public bool? HasTalks { get; init; }
+
     internal override Lot Evolve(Lot lot) => lot with
     {
         Evaluation = ReevaluationRules.Inherit(
             new Evaluation(this)
             {
                 IsMarked = lot.Terms?.Evaluation.Marking is not null, HasNamedItems = lot.Terms is { IsBlind: true } terms && SheetForm.HasNamedItems(terms),
+                Talks = HasTalks == true ? new Talks() : null,
             },
             lot),
     };

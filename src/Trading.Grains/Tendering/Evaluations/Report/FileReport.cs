@@ -26,6 +26,7 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
         var refusal = member.Refusal
             ?? MemberAct.CheckLeader(act.Lot.Evaluation!, member.Seat)
             ?? (isAwaited && (Uncleared is null || !ClearingRules.MayGoWithout(act.Lot, act.At)) ? EvaluationRefusal.ClearingAwaited : null)
+            ?? LowPrices.CheckLastOffers(act.Tender, act.Lot, act.At)
             ?? (EvaluationFindings.Unanswered(act.Tender, act.Lot) is [var finding, ..]
                 ? EvaluationRefusal.FindingUnanswered.With("finding", finding.Id) : null);
         return refusal is not null ? refusal

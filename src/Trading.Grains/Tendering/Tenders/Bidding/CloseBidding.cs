@@ -31,7 +31,7 @@ public sealed record CloseBidding(LotId Lot) : LotCommand(Lot)
 
         var bids = act.Lot.LiveBids.ToImmutableArray();
         var minimum = TenderLaw.Pack(act.Tender).Check(RuleIds.MinimumBidders, new Rational(bids.Length, 1));
-        return minimum.IsKept
+        return minimum.IsKept || SupplierGates.AreEnoughByGround(act.Tender, act.Lot, bids.Length)
             ? new BiddingClosed(act.Id, bids.Length, LiveSetText(act.Tender, act.Lot)) { At = act.At, By = act.Actor }
             : new LotFailed(act.Id, minimum.Article) { At = act.At, By = act.Actor };
     }

@@ -9,6 +9,10 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 public sealed record MethodPlan
 {
+    internal const string Order74 = "政府采购非招标采购方式管理办法";
+
+    private const string Notice214 = "财库〔2014〕214号";
+
     private static readonly MethodPlan _openTender = new();
 
     private static readonly FrozenDictionary<ProcurementMethod, MethodPlan> _plans = new Dictionary<ProcurementMethod, MethodPlan>
@@ -17,7 +21,18 @@ public sealed record MethodPlan
         [ProcurementMethod.Quotation] = new()
         {
             HasPublicOpening = false, GroupQualifies = true, TakesLowestPrice = true, IsForGoodsAlone = true,
-            Measures = "政府采购非招标采购方式管理办法",
+            Measures = Order74,
+        },
+        [ProcurementMethod.Negotiation] = new() { HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, Measures = Order74 },
+        [ProcurementMethod.Consultation] = new()
+        {
+            HasPublicOpening = false, GroupQualifies = true, HasTalks = true, Measures = Notice214,
+            Articles = new Dictionary<string, string>
+            {
+                [TalkArticles.Changeable] = $"{Notice214} 第九条", [TalkArticles.Group] = $"{Notice214} 第十四条", [TalkArticles.Rounds] = $"{Notice214} 第十九条",
+                [TalkArticles.Changes] = $"{Notice214} 第二十条", [TalkArticles.LastOffers] = $"{Notice214} 第二十一条", [TalkArticles.Leaving] = $"{Notice214} 第二十二条",
+                [TalkArticles.Ranking] = $"{Notice214} 第二十三条、第二十五条", [TalkArticles.Ending] = $"{Notice214} 第三十四条",
+            }.ToFrozenDictionary(),
         },
     }.ToFrozenDictionary();
 
@@ -33,10 +48,19 @@ public sealed record MethodPlan
     /// <summary>Whether the lowest price among those who meet every need wins, without marks.</summary>
     public bool TakesLowestPrice { get; private init; }
 
+    /// <summary>Whether the group talks with those whose responses conform, and their last offers are ranked.</summary>
+    public bool HasTalks { get; private init; }
+
     public bool IsForGoodsAlone { get; private init; }
 
     /// <summary>The order or notice that rules the method beside the law of procurement; null for open tenders.</summary>
     public string? Measures { get; private init; }
+
+    /// <summary>Its own articles in the place of those of <see cref="TalkArticles"/>.</summary>
+    private FrozenDictionary<string, string> Articles { get; init; } = FrozenDictionary<string, string>.Empty;
+
+    /// <summary>The method's own article in the place of one on negotiations; any other as it is.</summary>
+    public string Cite(string article) => Articles.GetValueOrDefault(article, article);
 
     /// <summary>The plan of a pack's method.</summary>
     public static MethodPlan Of(RulePack pack) => _plans.GetValueOrDefault(pack.Method, _openTender);

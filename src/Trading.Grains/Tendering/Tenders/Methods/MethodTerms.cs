@@ -1,5 +1,6 @@
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Scoring;
+using Trading.Grains.Law;
 
 namespace Trading.Grains.Tenders;
 
@@ -7,7 +8,41 @@ namespace Trading.Grains.Tenders;
 internal static class MethodTerms
 {
     /// <summary>The first field that the law does not allow, with its article; null where all are lawful.</summary>
-    public static (string Field, string Article)? FaultOf(MethodPlan plan, LotTerms terms) =>
+    public static (string Field, string Article)? FaultOf(Tender tender, LotTerms terms) => MethodPlan.Of(tender) is var plan && plan.HasTalks
+        ? OfTalks(plan, TenderLaw.Pack(tender), tender.Lots[terms.Lot].Plan, terms) : OfOnePrice(plan, terms);
+
+    private static (string Field, string Article)? OfTalks(MethodPlan plan, RulePack pack, LotPlan lot, LotTerms terms)
+    {
+        var (bought, isOrdered) = terms.OtherMethod switch
+        {
+            LowestEvaluatedPrice one when plan.TakesLowestPrice => (one.Price.Policy?.Object, one.TieBreaks is [TieBreak.Lottery]),
+            ProcurementComposite one when !plan.TakesLowestPrice =>
+                (one.Price.Object, one.Ranking.TieBreaks.Remove(TieBreak.Lottery) is [TieBreak.PriceAscending, TieBreak.TechnicalDescending]),
+            _ => ((ProcurementObject?)null, false),
+        };
+        return bought is null ? ("other_method", plan.Cite(TalkArticles.Ranking))
+            : !isOrdered ? ("other_method.tie_breaks", plan.Cite(TalkArticles.Ranking))
+            : PriceWeight(pack, terms.OtherMethod) is { IsKept: false } weight ? ("other_method.price.points", weight.Article)
+            // Where the law's order ends, a draw would name those who lose.
+            : terms.TieRule is null ? ("tie_rule", "docs/talks.md")
+            : terms.FewOpened != FewOpened.Retender ? ("few_opened", plan.Cite(TalkArticles.Ending))
+            // Whoever talks with a supplier knows whose response it marks.
+            : terms.IsBlind == true ? ("is_blind", plan.Cite(TalkArticles.Rounds))
+            : terms.Talks?.IsWhole() == false ? ("talks.changeable", plan.Cite(TalkArticles.Changeable))
+            : terms.Talks?.TwoSuffice is not { } ground ? null
+            : !Enum.IsDefined(ground) || !pack.HasLimit(RuleIds.Of(ground)) ? ("talks.two_suffice", plan.Cite(TalkArticles.Ending))
+            : ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services
+                || ground == TwoSuffice.AfterTender && (bought == ProcurementObject.Works || lot.Follows?.Approval is null) ? ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source)
+            : null;
+    }
+
+    /// <summary>What the price weighs among all points; null where nothing is marked, or the pack names no range.</summary>
+    private static LimitCheck? PriceWeight(RulePack pack, EvaluationMethod? method) =>
+        method is ProcurementComposite { Price.Object: not ProcurementObject.Works } one
+        && (one.Price.Object == ProcurementObject.Goods ? RuleIds.PriceWeightGoods : RuleIds.PriceWeightServices) is var id && pack.HasLimit(id)
+            ? pack.Check(id, one.PriceWeight()) : null;
+
+    private static (string Field, string Article)? OfOnePrice(MethodPlan plan, LotTerms terms) =>
         terms.OtherMethod is LowestEvaluatedPrice { Price.Policy.Object: var bought } method
             ? plan.IsForGoodsAlone && bought != ProcurementObject.Goods ? ("object", $"{plan.Measures} 第三条")
                 : method.TieBreaks is not [TieBreak.Lottery] ? ("other_method.tie_breaks", $"{plan.Measures} 第四十八条")

@@ -23,6 +23,7 @@ const part = field('part', partForm);
 const custody = field('live-set', digestForm);
 const session = field('session', digestForm);
 const member = field('member', digestForm);
+const changes = field('changes', numberForm(0, 50));
 const draw = field('draw', tenderForm);
 const party = field('party', indexForm);
 const fileSm3 = field('file-sm3', digestForm);
@@ -164,6 +165,12 @@ const all: readonly Shape[] = [
     tender, lot, bidder, field('number', numberForm(1, 10_000)), many(field('price-fen', numberForm(1, Number.MAX_SAFE_INTEGER)), 0, 1),
     many(field('text', paragraphForm), 1, 40), many(field('file', digestForm, nameForm), 0, 20), time,
   ] },
+  { type: 'response/1', fields: [
+    tender, lot, bidder, field('round', numberForm(1, 50)), changes,
+    many(field('text', paragraphForm), 1, 40), many(field('file', digestForm, nameForm), 0, 20), time,
+  ] },
+  { type: 'leave/1', fields: [tender, lot, bidder, many(field('reason', freeForm), 0, 1), time] },
+  { type: 'last-offer/1', fields: [tender, lot, bidder, changes, field('offer-sm3', digestForm), time] },
   { type: 'marks/1', mostBytes: 4 * 1024 * 1024, fields: [
     tender, lot, member, many(field('mark', codeForm, shortForm, decimalForm), 1, 20_000), time,
   ] },

@@ -37,18 +37,21 @@ internal static class Quotations
         return terms with { OpeningList = new OpeningListSchema([.. terms.OpeningList.Fields, .. Grains.Evaluations.StatedFacts.MissingOf(terms)]) };
     }
 
-    public static Play Published(LotTerms? terms = null, LotPlan? plan = null) => Play.Empty
-        .When(Cast.Reception.As(Role.Reception), plan is null ? Registration : Registration with { Lots = [plan] })
+    public static Play Published(LotTerms? terms = null, LotPlan? plan = null, string pack = Pack) => Play.Empty
+        .When(Cast.Reception.As(Role.Reception), Registration with { RulePack = pack, Lots = plan is null ? Registration.Lots : [plan] })
         .When(Cast.Reception.As(Role.Reception), Stages.HandOver(Cast.Reception, Department.Reception, Department.Organisation))
         .At(Terms.Published)
-        .When(Stages.Host, Terms.Publish(Terms.Documents with { Lots = [terms ?? LotTerms] }))
+        .When(Stages.Host, Publish(Terms.Documents with { Lots = [terms ?? LotTerms] }))
         .At(Terms.SaleFrom);
 
     public static Play Submitted(Play published, int suppliers) => Enumerable.Range(0, suppliers).Aggregate(
         published, (play, n) => play.When(Stages.B(n), Bids.Submit(Cast.Bidders[n], documents: play.State.Notice!.DocumentsSm3)));
 
     /// <summary>Decrypted for the group, each with its price in yuan, and confirmed by host and attestation.</summary>
-    public static Play Opened(Play published, params long[] yuan)
+    public static Play Opened(Play published, params long[] yuan) => Opened(published, small: null, yuan);
+
+    /// <param name="small">Which of them says that it is a small firm.</param>
+    public static Play Opened(Play published, int? small, long[] yuan)
     {
         var begun = Stages.Begin(Stages.Close(Submitted(published, yuan.Length)));
         var shut = Stages.Shut(Enumerable.Range(0, yuan.Length).Aggregate(begun, (play, n) => play.When(Stages.B(n), Stages.Release(play, n)))
@@ -57,7 +60,7 @@ internal static class Quotations
         var verdicts = Stages.Verdicts(shares);
         var opened = shares.When(Actor.Platform, verdicts with
         {
-            Verdicts = [.. verdicts.Verdicts.Select(one => one with { OpeningList = ListOf(yuan[IndexOf(one.Bidder)]) })],
+            Verdicts = [.. verdicts.Verdicts.Select(one => one with { OpeningList = ListOf(yuan[IndexOf(one.Bidder)], IndexOf(one.Bidder) == small) })],
         });
         return opened.When(Stages.Host, Stages.ConfirmBy(opened, Cast.Host)).When(Cast.Officer.As(Role.Attestation), Stages.ConfirmBy(opened, Cast.Officer));
     }
@@ -71,8 +74,12 @@ internal static class Quotations
         return group.Closes(enough ? null : new Grains.Evaluations.Competition(false, "不足三家")).Files().Each((all, n) => all.Signs(n)).Play;
     }
 
-    private static JsonElement ListOf(long yuan) =>
-        JsonSerializer.SerializeToElement(new { price_fen = yuan * 100, days = 30, manager = "测试经理", supplier = 0, domestic = 1 });
+    /// <summary>The documents are on offer until the deadline, which is long enough for every method.</summary>
+    private static PublishTender Publish(TenderDocuments documents) =>
+        Terms.Publish(documents, schedule: Terms.Schedule with { Documents = Notice.DigestOf(documents), SaleTo = Terms.Deadline });
+
+    private static JsonElement ListOf(long yuan, bool isSmall) =>
+        JsonSerializer.SerializeToElement(new { price_fen = yuan * 100, days = 30, manager = "测试经理", supplier = isSmall ? 1 : 0, domestic = 1 });
 
     private static int IndexOf(PartyId bidder) => Cast.Bidders.IndexOf(Cast.Bidders.Single(one => one.Party == bidder));
 }

@@ -1,0 +1,38 @@
+using System.Globalization;
+using Trading.Grains.Evaluations;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Records;
+
+/// <summary>Last offers against what their suppliers signed, without the rules of the talks.</summary>
+internal static class TalkChecks
+{
+    /// <summary>Each last offer that was opened was sealed before the hour, released after it, and is the price that its supplier's signed digest stands for.</summary>
+    public static string OffersAreTheSealed(OpenedRecord record)
+    {
+        if (!Tenders.MethodPlan.Of(record.Tender).HasTalks)
+        {
+            throw new CheckNotApplicableException("the method has no talks");
+        }
+
+        record.NeedsOffers();
+        var (rounds, offers) = (0, 0);
+        foreach (var lot in record.Tender.LotsInOrder)
+        {
+            var talks = TalkRules.Of(lot);
+            rounds += talks?.Rounds.Length ?? 0;
+            foreach (var offer in talks?.Opened?.Offers ?? [])
+            {
+                var (signed, released) = (talks!.Sealed.FirstOrDefault(one => one.Bidder == offer.Bidder), talks.Released.FirstOrDefault(one => one.Bidder == offer.Bidder));
+                Expect.That(
+                    signed?.At < talks.Called?.Until && released?.At >= talks.Called?.Until,
+                    () => $"lot {lot.Id}: the last offer of {offer.Bidder} was not sealed before the hour and released after it");
+                Expect.That(
+                    LastOfferRecord.Parse(signed!.Statement.Text).Holds(released!.Salt, offer.Price.Fen), () => $"lot {lot.Id}: the last offer of {offer.Bidder} is not the one it signed");
+                offers++;
+            }
+        }
+
+        return string.Create(CultureInfo.InvariantCulture, $"{rounds} rounds, {offers} last offers");
+    }
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>A supplier's signed response in the round that runs (response/1); one in each round.</summary>
+/// <param name="Files">What the platform found of the files that it names, in their order; null where it names none.</param>
+[Act("提交本轮响应", "A supplier's signed response in a round of talks, with files that were uploaded before.")]
+[By(Role.Bidder), During(LotStage.Evaluating)]
+public sealed record AnswerRound(LotId Lot, SignedText Statement, string Certificate, ImmutableArray<AnswerFile>? Files = null) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var read = Statements.Read(act.Act, Statement, Certificate, ResponseRecord.Parse);
+        var (supplier, record, talks) = (act.Actor.Party, read.Record, act.Lot.Evaluation?.Talks);
+        var refusal = TalkRules.CheckSupplier(act) ?? read.Refusal
+            ?? Statements.Differs(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? (!talks!.Awaited().Contains(supplier) || record.Round != talks.Rounds.Length ? EvaluationRefusal.RoundUnknown
+                : act.At >= talks.Rounds[^1].Opened.Until ? EvaluationRefusal.RoundOver.With("until", UtcText.Of(talks.Rounds[^1].Opened.Until))
+                : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
+                : AnswerFile.Check(record.Files, Files));
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal)
+            : new RoundAnswered(act.Id, supplier, Statement, Certificate, record.Files.IsEmpty ? null : Files) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <param name="Files">The files that the response names, in its order; null where it names none.</param>
+[Title("提交本轮响应", "Round answered")]
+public sealed record RoundAnswered(LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, ImmutableArray<AnswerFile>? Files = null) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) =>
+        talks.Rounds is [.. var before, var last] ? talks with { Rounds = before.Add(last with { Responses = last.Responses.Add(this) }) } : talks;
+
+    internal override TenderCommand Behind(IGrounds grounds) => new AnswerRound(Lot, Statement, Certificate, Files);
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>The group ends the talks, and asks all who have responded to the needs as they are for a last offer (政府采购非招标采购方式管理办法 第三十三条).</summary>
+/// <param name="Until">The hour: the end of the time to seal one, exclusive.</param>
+[Act("要求提交最后报价", "The group ends the talks and asks all who remain for a sealed last offer.")]
+[By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : CommitteeCommand(Lot)
+{
+    /// <summary>Whether everybody who remains had its chance in a round about the needs as they are.</summary>
+    internal static bool HaveAllTalked(Tender tender, Lot lot) => lot.Evaluation!.Talks is { Rounds: [.., { Opened: var round }] } talks
+        && round.Changes == talks.Changes.Length && TalkRules.Remaining(tender, lot).All(supplier => round.Letters.Any(letter => letter.Bidder == supplier));
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var refusal = TalkRules.CheckLeader(act, null, EvaluationStage.Talks) ?? TalkRules.CheckQuiet(act)
+            ?? (HaveAllTalked(act.Tender, act.Lot) ? TalkRules.CheckTime(act, Until) : EvaluationRefusal.RoundMissing);
+        if (refusal is not null)
+        {
+            return TalkRules.Cite(act.Tender, refusal);
+        }
+
+        ImmutableArray<PartyId> asked = [.. TalkRules.Remaining(act.Tender, act.Lot).Where(act.Lot.Evaluation!.Talks!.IsCurrent)];
+        return new LastOffersCalled(act.Id, asked, Until, TalkRules.AreTooFew(act, asked)) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <param name="Suppliers">Who has responded to the needs as they are.</param>
+/// <param name="AreTooFew">Whether they are too few: then none of them is asked.</param>
+[Title("要求提交最后报价", "Last offers called for")]
+public sealed record LastOffersCalled(LotId Lot, ImmutableArray<PartyId> Suppliers, DateTimeOffset Until, bool AreTooFew) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Called = this, AreTooFew = AreTooFew };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new CallLastOffers(Lot, Until);
+}

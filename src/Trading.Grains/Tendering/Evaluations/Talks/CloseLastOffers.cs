@@ -1,0 +1,32 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>The hour is over: who sealed nothing has left. Where too few did, no last offer is ever read.</summary>
+[Act("最后报价截止", "After the hour the group notes whose last offers are in.")]
+[By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record CloseLastOffers(LotId Lot) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (TalkRules.CheckLeader(act, null, EvaluationStage.LastOffers) is { } early)
+        {
+            return early;
+        }
+
+        var talks = act.Lot.Evaluation!.Talks!;
+        var offering = TalkRules.Remaining(act.Tender, act.Lot).Intersect(talks.Sealed.Select(one => one.Bidder));
+        return act.At < talks.Called!.Until ? TalkRules.Cite(act.Tender, EvaluationRefusal.LastOffersRunning.With("until", UtcText.Of(talks.Called.Until)))
+            : new LastOffersClosed(act.Id, TalkRules.AreTooFew(act, offering)) { At = act.At, By = act.Actor };
+    }
+}
+
+[Title("最后报价截止", "Last offers closed")]
+public sealed record LastOffersClosed(LotId Lot, bool AreTooFew) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { IsClosed = true, AreTooFew = AreTooFew };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new CloseLastOffers(Lot);
+}

@@ -1,0 +1,29 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>The purchaser's representative confirms a change, which tells it to all suppliers at once; or does not, and none hears of it.</summary>
+/// <param name="Number">The proposal that it has read.</param>
+[Act("确认实质性变动", "The purchaser's representative confirms a change of needs, which all suppliers are told at once, or turns it down.")]
+[By(Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record DecideChange(LotId Lot, int Number, bool IsConfirmed) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act) =>
+        MemberAct.Of(act, null, EvaluationStage.Talks).Refusal is { } early ? early
+        : act.Lot.Evaluation!.Talks!.Proposed?.Number != Number ? TalkRules.Cite(act.Tender, EvaluationRefusal.ChangeUnknown)
+        : new ChangeDecided(act.Id, Number, IsConfirmed) { At = act.At, By = act.Actor };
+}
+
+[Title("确认实质性变动", "Change of needs decided")]
+public sealed record ChangeDecided(LotId Lot, int Number, bool IsConfirmed) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with
+    {
+        Proposed = null,
+        Changes = IsConfirmed && talks.Proposed is { } one ? talks.Changes.Add(new NeedsChange(talks.Changes.Length + 1, one.Subject, one.Text, At)) : talks.Changes,
+    };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new DecideChange(Lot, Number, IsConfirmed);
+}

@@ -1,0 +1,39 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>A supplier leaves before its last offer, and its bond goes back (leave/1). Like a withdrawal it is held by no stop.</summary>
+[Act("退出谈判", "A supplier leaves the talks before its last offer; its bond goes back.")]
+[Within]
+[By(Role.Bidder), During(LotStage.Evaluating)]
+public sealed record LeaveTalks(LotId Lot, SignedText Statement, string Certificate) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var read = Statements.Read(act.Act, Statement, Certificate, LeaveRecord.Parse);
+        var (supplier, record) = (act.Actor.Party, read.Record);
+        var refusal = TalkRules.CheckSupplier(act) ?? read.Refusal
+            ?? Statements.Differs(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? (act.Lot.Evaluation!.Talks!.Sealed.Any(one => one.Bidder == supplier) ? EvaluationRefusal.LastOfferMade
+                : !TalkRules.MayLeave(act.Tender, act.Lot, supplier) ? EvaluationRefusal.TalksNotOpen
+                : null);
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal)
+            : new TalksLeft(act.Id, supplier, Statement, Certificate, TalkRules.AreTooFew(act, TalkRules.Remaining(act.Tender, act.Lot).Remove(supplier)))
+            {
+                At = act.At, By = act.Actor,
+            };
+    }
+}
+
+/// <param name="AreTooFew">Whether too few remain without it.</param>
+[Title("退出谈判", "Supplier left the talks")]
+public sealed record TalksLeft(LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, bool AreTooFew) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Left = talks.Left.Add(this), AreTooFew = AreTooFew };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new LeaveTalks(Lot, Statement, Certificate);
+}

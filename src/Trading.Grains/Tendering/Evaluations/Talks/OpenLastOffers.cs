@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Evaluations;
+
+public sealed record LastOffer(PartyId Bidder, Money Price);
+
+/// <summary>All have released, or their time is over: the group sees the last offers together. Those within the budget count at the second gate.</summary>
+[Act("一并开启最后报价", "The last offers are opened to the group together.")]
+[By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record OpenLastOffers(LotId Lot) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (TalkRules.CheckLeader(act, null, EvaluationStage.OfferRelease) is { } early)
+        {
+            return early;
+        }
+
+        if (TalkRules.ReleaseEnds(act.Tender, act.Lot) is { } ends && act.At < ends && TalkRules.Unreleased(act.Tender, act.Lot).Any())
+        {
+            return TalkRules.Cite(act.Tender, EvaluationRefusal.OfferReleaseRunning.With("until", UtcText.Of(ends)));
+        }
+
+        ImmutableArray<LastOffer> offers =
+        [
+            .. from supplier in TalkRules.Remaining(act.Tender, act.Lot)
+               join released in act.Lot.Evaluation!.Talks!.Released on supplier equals released.Bidder
+               select new LastOffer(supplier, released.Price),
+        ];
+        var counted = offers.Where(one => one.Price <= act.Terms.Ceiling).Select(one => one.Bidder);
+        return new LastOffersOpened(act.Id, offers, TalkRules.AreTooFew(act, counted)) { At = act.At, By = act.Actor };
+    }
+}
+
+[Title("一并开启最后报价", "Last offers opened together")]
+public sealed record LastOffersOpened(LotId Lot, ImmutableArray<LastOffer> Offers, bool AreTooFew) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Opened = this, AreTooFew = AreTooFew };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new OpenLastOffers(Lot);
+}

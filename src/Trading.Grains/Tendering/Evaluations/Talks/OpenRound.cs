@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>What the group says to one supplier; no other reads it.</summary>
+public sealed record TalkLetter(PartyId Bidder, string Text);
+
+/// <summary>
+/// The leader opens a round for the group: it speaks to each supplier by itself, and to all who remain, with one time for all (政府采购非招标采购方式管理办法 第三十一条).
+/// </summary>
+/// <param name="Until">End of the time to respond, exclusive.</param>
+[Act("发起一轮谈判", "The group writes to each supplier that remains, by itself; all have the same time to respond.")]
+[By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, DateTimeOffset Until) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var malformed = Letters.IsDefault || Letters.Any(letter => !EnquiryRules.IsText(letter?.Text)) ? TenderRefusal.TextMalformed : null;
+        if (TalkRules.CheckLeader(act, malformed, EvaluationStage.Talks) is { } early)
+        {
+            return early;
+        }
+
+        var (talks, remaining) = (act.Lot.Evaluation!.Talks!, TalkRules.Remaining(act.Tender, act.Lot));
+        var refusal = TalkRules.CheckQuiet(act)
+            ?? (Letters.FirstOrDefault(letter => talks.Out(letter.Bidder) is not null) is { } gone ? EvaluationRefusal.SupplierLeft.With("bidder", gone.Bidder)
+                : Letters.Length != remaining.Length || !remaining.ToHashSet().SetEquals(Letters.Select(letter => letter.Bidder)) ? EvaluationRefusal.ChancesUnequal
+                : talks.Rounds.Length >= RecordLimits.TalkRounds ? EvaluationRefusal.TooManyRounds
+                : TalkRules.CheckTime(act, Until));
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal)
+            : new RoundOpened(act.Id, talks.Rounds.Length + 1, talks.Changes.Length, Letters, Until) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <param name="Changes">How many changes of the needs had been told by then.</param>
+[Title("发起一轮谈判", "Round of talks opened")]
+public sealed record RoundOpened(LotId Lot, int Number, int Changes, ImmutableArray<TalkLetter> Letters, DateTimeOffset Until) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Rounds = talks.Rounds.Add(new TalkRound(this, [])) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new OpenRound(Lot, Letters, Until);
+}

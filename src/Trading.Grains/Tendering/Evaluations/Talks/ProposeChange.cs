@@ -1,0 +1,35 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>
+/// Between two rounds the group would change the purchaser's needs, in what the documents named as changeable and in nothing else (政府采购非招标采购方式管理办法 第三十二条).
+/// </summary>
+/// <param name="Subject">One of <see cref="TalkTerms.Changeable"/>.</param>
+[Act("提出实质性变动", "The group would change needs that the documents named as changeable; no supplier hears of it yet.")]
+[By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
+public sealed record ProposeChange(LotId Lot, string Subject, string Text) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        // Each change needs a round in which it is answered.
+        var refusal = TalkRules.CheckLeader(act, MemberAct.CheckText(Text), EvaluationStage.Talks) ?? TalkRules.CheckQuiet(act)
+            ?? (act.Terms.Talks?.Changeable.Contains(Subject) != true ? EvaluationRefusal.NotChangeable
+                : act.Lot.Evaluation!.Talks is { Proposals: >= RecordLimits.TalkRounds } or { Rounds.Length: >= RecordLimits.TalkRounds } ? EvaluationRefusal.TooManyRounds
+                : null);
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal)
+            : new ChangeProposed(act.Id, act.Lot.Evaluation!.Talks!.Proposals + 1, Subject, Text) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <param name="Number">Among the proposals of the lot.</param>
+[Title("提出实质性变动", "Change of needs proposed")]
+public sealed record ChangeProposed(LotId Lot, int Number, string Subject, string Text) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Proposed = this, Proposals = Number };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ProposeChange(Lot, Subject, Text);
+}

@@ -1,0 +1,36 @@
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>
+/// A supplier says what it sealed: after the hour, and where responses are marked after the marks are in. It is taken until the offers are opened, for by then nobody
+/// has seen another's. Its signature is the one under the digest.
+/// </summary>
+[Act("解密最后报价", "A supplier releases price and secret of its last offer; the group sees all together.")]
+[By(Role.Bidder), During(LotStage.Evaluating)]
+public sealed record ReleaseLastOffer(LotId Lot, Money Price, Digest Salt) : CommitteeCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var (supplier, evaluation) = (act.Actor.Party, act.Lot.Evaluation);
+        var refusal = TalkRules.CheckSupplier(act)
+            ?? (evaluation!.Stage != EvaluationStage.OfferRelease || !TalkRules.Unreleased(act.Tender, act.Lot).Contains(supplier) ? EvaluationRefusal.OfferReleaseNotAsked
+                : Price <= Money.Zero || !LastOfferRecord.Parse(evaluation.Talks!.Sealed.First(one => one.Bidder == supplier).Statement.Text).Holds(Salt, Price.Fen)
+                    ? EvaluationRefusal.OfferNotAsSealed
+                : null);
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal) : new LastOfferReleased(act.Id, supplier, Price, Salt) { At = act.At, By = act.Actor };
+    }
+}
+
+[Title("解密最后报价", "Last offer released")]
+public sealed record LastOfferReleased(LotId Lot, PartyId Bidder, Money Price, Digest Salt) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Released = talks.Released.Add(this) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ReleaseLastOffer(Lot, Price, Salt);
+}

@@ -1,0 +1,45 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>最后报价: a supplier signs the digest of its price (last-offer/1), once and before the hour. The centre is given nothing that opens it.</summary>
+/// <param name="Envelope">Secret and price, enveloped to a key of the supplier's own and kept for it; base64. Null where it keeps them itself.</param>
+[Act("密封提交最后报价", "A supplier binds itself to a last offer that nobody can read before it releases it.")]
+[By(Role.Bidder), During(LotStage.Evaluating)]
+public sealed record SealLastOffer(LotId Lot, SignedText Statement, string Certificate, string? Envelope = null) : CommitteeCommand(Lot)
+{
+    /// <summary>Characters of the envelope at most.</summary>
+    public const int MaximumEnvelope = 16_384;
+
+    /// <summary>Whether a supplier is asked for a last offer and has made none, whatever the time.</summary>
+    internal static bool IsAwaited(Lot lot, PartyId supplier) => lot.Evaluation is { IsScored: true, Talks: { Called: not null } talks }
+        && TalkRules.StandingOf(lot, supplier) == TalkStanding.In && talks.Sealed.All(one => one.Bidder != supplier);
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var read = Statements.Read(act.Act, Statement, Certificate, LastOfferRecord.Parse);
+        var (supplier, record, talks) = (act.Actor.Party, read.Record, act.Lot.Evaluation?.Talks);
+        var refusal = TalkRules.CheckSupplier(act) ?? read.Refusal
+            ?? Statements.Differs(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? (talks!.Sealed.Any(one => one.Bidder == supplier) ? EvaluationRefusal.LastOfferMade
+                : talks.Called is { } called && (talks.IsClosed || act.At >= called.Until) ? EvaluationRefusal.LastOffersOver.With("until", UtcText.Of(called.Until))
+                : !IsAwaited(act.Lot, supplier) ? EvaluationRefusal.LastOfferNotAsked
+                : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
+                : Envelope is not null && (Envelope.Length is 0 or > MaximumEnvelope || !System.Buffers.Text.Base64.IsValid(Envelope)) ? EvaluationRefusal.OfferEnvelopeMalformed
+                : null);
+        return refusal is not null ? TalkRules.Cite(act.Tender, refusal)
+            : new LastOfferSealed(act.Id, supplier, Statement, Certificate, Envelope) { At = act.At, By = act.Actor };
+    }
+}
+
+[Title("密封提交最后报价", "Last offer sealed")]
+public sealed record LastOfferSealed(LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, string? Envelope = null) : TalkEvent(Lot)
+{
+    internal override Talks Evolve(Talks talks) => talks with { Sealed = talks.Sealed.Add(this) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new SealLastOffer(Lot, Statement, Certificate, Envelope);
+}

@@ -1,0 +1,26 @@
+namespace Trading.Proofs.Records;
+
+/// <summary>退出谈判 <c>leave/1</c>: a supplier leaves the talks before its last offer (政府采购非招标采购方式管理办法 第三十四条).</summary>
+/// <param name="Reason">Null where it gives none; it owes none.</param>
+public sealed record LeaveRecord(string Tender, string Lot, string Bidder, string? Reason, DateTimeOffset Time) : LineRecord
+{
+    /// <summary>The shape of <c>leave/1</c>.</summary>
+    public static RecordShape Layout { get; } = new("leave/1", "退出谈判、磋商", "供应商",
+        [Fields.Tender, Fields.Lot, Fields.Bidder, Fields.OptionalText("reason", "退出原因"), Fields.Time]);
+
+    /// <inheritdoc/>
+    public override RecordShape Shape => Layout;
+
+    /// <summary>Reads it strictly.</summary>
+    /// <exception cref="RecordException">The named cause.</exception>
+    public static LeaveRecord Parse(string text) => Read(text, Layout, g => new LeaveRecord(
+        g.Text("tender"), g.Text("lot"), g.Text("bidder"), g.OptionalText("reason"), g.Time("time")));
+
+    /// <inheritdoc/>
+    protected override void Write(LineWriter lines) => lines
+        .Line("tender", Tender)
+        .Line("lot", Lot)
+        .Line("bidder", Bidder)
+        .Optional("reason", Reason)
+        .Line("time", Time);
+}

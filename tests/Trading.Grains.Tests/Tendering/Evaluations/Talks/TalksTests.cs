@@ -1,0 +1,373 @@
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+using static Trading.Grains.Tests.Evaluations.Talking;
+
+namespace Trading.Grains.Tests.Evaluations;
+
+/// <summary>竞争性谈判 and 竞争性磋商: who wins, when the procurement ends, and who learns what.</summary>
+public sealed class TalksTests
+{
+    private const string Order = "政府采购非招标采购方式管理办法";
+
+    private static readonly Lazy<Panel> _negotiating = new(() => Begin(Negotiation, Lowest, 4));
+
+    private static readonly Lazy<Panel> _consulting = new(() => Begin(Consultation, Composite(), 3));
+
+    private static readonly long[] _offers = [5_010_000, 4_920_000, 5_230_000, 5_340_000];
+
+    private static Panel Negotiating => _negotiating.Value;
+
+    private static Panel Consulting => _consulting.Value;
+
+    [Fact] // Compared as 4,500,000, 4,600,000 and 4,550,000.
+    public void The_lowest_last_offer_after_deductions_wins_and_the_contract_is_at_what_it_offered()
+    {
+        var published = Publish(Begin(Negotiation, Lowest, 3, small: 0).Offers([5_000_000, 4_600_000, 4_550_000]).Reports());
+        var awarded = published.When(Quotations.Tenderee, Stages.Award(published)).State.Lots[Terms.Lot].Award;
+
+        Assert.Equal((S(0), Money.FromYuan(5_000_000)), (awarded.Awarded!.Winner, awarded.Awarded.Price));
+        Assert.Equal([S(0), S(2), S(1)], awarded.Determined!.Candidates.ToArray());
+    }
+
+    [Fact]
+    public void Price_points_are_the_lowest_last_offer_over_the_own_by_the_weight()
+    {
+        var ranking = Consulting.Offers([5_000_000, 4_800_000, 6_000_000]).Reports().Lot.Award.Completed!.Result.Ranking;
+
+        Assert.Equal(["28.80", "30.00", "24.00"], Enumerable.Range(0, 3).Select(n => ranking.Single(one => one.Bid.Bidder == S(n).Value).Bid.PriceScore.ToFixed(2)));
+    }
+
+    [Fact] // 29.84, 30 and 30 for the price: all have 88.50.
+    public void Equal_points_are_ordered_by_the_last_offer_and_then_by_technical_points()
+    {
+        (decimal Plan, decimal Team)[] marks = [(53m, 5.66m), (51m, 7.5m), (52m, 6.5m)];
+        var terms = Composite();
+        var method = (ProcurementComposite)terms.OtherMethod!;
+        var ranking = Begin(Consultation, terms with { OtherMethod = method with { Marks = method.Marks with { MarkDecimals = 2 } } }, 3)
+            .Offers([4_750_000, 4_725_000, 4_725_000], (_, bidder, item) => marks[Enumerable.Range(0, 3).Single(n => S(n) == bidder)] is var one && item == "plan" ? one.Plan : one.Team)
+            .Reports().Lot.Award.Completed!.Result.Ranking;
+
+        Assert.Equal([(S(2).Value, "88.50"), (S(1).Value, "88.50"), (S(0).Value, "88.50")], ranking.Select(one => (one.Bid.Bidder, one.Total.ToFixed(2))));
+    }
+
+    [Theory] // A ministry buys public services; a hospital buys a service.
+    [InlineData(TwoSuffice.PublicServices, LotStage.Evaluated)]
+    [InlineData(null, LotStage.Failed)]
+    public void With_one_of_three_last_offers_above_the_budget_only_a_ground_of_law_lets_two_go_on(TwoSuffice? ground, LotStage stage)
+    {
+        var terms = Composite(ProcurementObject.Services) with { Talks = new TalkTerms([], ground) };
+        var end = Begin(Consultation, terms, 3).Offers([5_000_000, 6_000_001, 6_000_000]).Reports();
+
+        Assert.Equal((stage, ground is null ? "财库〔2014〕214号 第二十一条、第三十四条" : null), (end.Lot.Stage, end.Lot.Failed?.Article));
+        Assert.Equal(TalkStanding.AboveBudget, end.Evaluation.Report!.Report.Talks!.Suppliers.Single(one => one.Bidder == S(1)).Standing);
+    }
+
+    [Fact]
+    public void Two_go_on_after_a_failed_tender_and_with_one_the_procurement_ends_and_the_bond_goes_back()
+    {
+        var plan = Terms.Registration.Lots[0] with { Follows = new FollowedLot(TenderId.Create("T-FIRST"), Terms.Lot, 1, null, "财采批〔2026〕1号") };
+        var two = Begin(Negotiation, Lowest with { Talks = new TalkTerms([], TwoSuffice.AfterTender) }, 2, plan);
+
+        Assert.Equal(LotStage.Evaluated, two.Offers([5_000_000, 5_100_000]).Reports().Lot.Stage);
+        var end = two.Talks().Leaves(1).Reports();
+        Assert.Equal($"{Order} 第三十三条、第三十七条", end.Lot.Failed!.Article);
+        Assert.All(LotBonds.Of(end.Play.State, Terms.Lot, end.Play.Now)!.Bonds!.Value, bond => Assert.False(bond.IsNeeded));
+    }
+
+    [Fact]
+    public void Of_four_one_makes_no_last_offer_and_one_is_above_the_budget_so_it_ends() =>
+        Assert.Equal(LotStage.Failed, Negotiating.Offers([5_000_000, 0, 6_000_001, 5_100_000]).Reports().Lot.Stage);
+
+    [Fact]
+    public void Where_too_few_have_sealed_nobody_releases_anything()
+    {
+        var closed = Negotiating.Talks().Calls().Seals(5_000_000, 5_100_000).EndsOffers();
+
+        closed.Play.Refuses(EvaluationRefusal.OfferReleaseNotAsked, Stages.B(0), Release(0, 5_000_000));
+        Assert.Equal(LotStage.Failed, closed.Reports().Lot.Stage);
+    }
+
+    [Fact]
+    public void Two_responses_end_it_at_the_deadline_and_two_that_conform_before_any_talk()
+    {
+        Assert.Equal($"{Order} 第十二条、第三十七条", Stages.Close(Quotations.Submitted(Quotations.Published(Lowest, pack: Negotiation), 2)).State.Lots[Terms.Lot].Failed!.Article);
+
+        var group = Reviewing(Negotiation, Lowest, 3);
+        var found = group.When(1, new AskClarification(Terms.Lot, S(1), "请说明", group.Play.Now.AddMinutes(30))).After(30)
+            .Each((all, n) => all.Reviews(n, new Proofs.Records.ReviewFault(S(1).Value, "law.response", "未响应实质性要求")));
+        found.Refuses(EvaluationRefusal.TooFewConform, 1, new CloseReview(Terms.Lot, new Competition(true, "仍有竞争")));
+        var closed = found.Closes(new Competition(false, "不足三家"));
+        Assert.Equal((TalkStanding.Rejected, "未响应实质性要求"), (closed.SeenBy(1).Own.Standing, closed.SeenBy(1).Faults.Single().Reasons.Single()));
+        Assert.Equal(LotStage.Failed, closed.Reports().Lot.Stage);
+    }
+
+    [Fact]
+    public void Who_left_needs_its_bond_no_more_and_the_others_go_on()
+    {
+        var published = Publish(Negotiating.Talks().Leaves(3).Offers(_offers[..3]).Reports());
+
+        Assert.Equal([S(3)], LotBonds.Of(published.State, Terms.Lot, published.Now)!.Bonds!.Value.Where(bond => !bond.IsNeeded).Select(bond => bond.Bidder));
+    }
+
+    [Fact]
+    public void A_change_reaches_all_with_its_confirmation_and_who_does_not_respond_to_it_is_asked_for_no_last_offer()
+    {
+        var proposed = Negotiating.Talks().Proposes();
+        Assert.Empty(proposed.SeenBy(0).Changes);
+        Assert.Equal(["decide_change"], proposed.TasksOf(proposed.M(3)));
+        Assert.Empty(proposed.Decides(isConfirmed: false).SeenBy(0).Changes);
+
+        var told = proposed.Decides();
+        Assert.All(Enumerable.Range(0, 4), n => Assert.Equal("驻场人员增加到三人", told.SeenBy(n).Changes.Single().Text));
+        var called = told.Opens().Responds(0, 1, 3).After(30).Calls();
+        Assert.Equal([S(0), S(1), S(3)], called.Evaluation.Talks!.Called!.Suppliers.OrderBy(one => one.Value, StringComparer.Ordinal));
+        called.Play.Refuses(EvaluationRefusal.LastOfferNotAsked, Stages.B(2), called.Offer(2, 5_000_000));
+    }
+
+    [Fact]
+    public void A_supplier_sees_its_own_talks_alone_and_the_host_none()
+    {
+        var opened = Negotiating.Offers(_offers);
+        var own = JsonSerializer.Serialize(opened.SeenBy(1), GrainJson.Options);
+
+        Assert.Contains($"致 {S(1)}", opened.SeenBy(1).Own.Talks.Single().Text, StringComparison.Ordinal);
+        Assert.All(new[] { 0, 2, 3 }, other => Assert.DoesNotContain(S(other).Value, own, StringComparison.Ordinal));
+        Assert.Null(opened.RoomOf(Stages.Host).Talks);
+        Assert.Empty(TalkViews.OfSupplier(opened.Play.State, Stages.B(4)));
+    }
+
+    [Fact]
+    public void No_event_holds_a_last_offer_before_the_marks_are_open_and_no_room_shows_one_before_all_are()
+    {
+        var marked = Consulting.Talks().Calls().Seals(_offers[..3]).EndsOffers();
+        Assert.Equal(EvaluationStage.Scoring, marked.Stage);
+        marked.Play.Refuses(EvaluationRefusal.OfferReleaseNotAsked, Stages.B(0), Release(0, _offers[0]));
+        marked = marked.Marks();
+        Assert.DoesNotContain("501000000", string.Concat(marked.Play.Events.Select(one => EventCodec<TenderEvent>.Instance.Encode(one).Body)), StringComparison.Ordinal);
+
+        var released = marked.Releases(_offers[..3]);
+        string Seen(Panel group, Actor actor) => JsonSerializer.Serialize(new object[] { group.RoomOf(actor), OwnOpenings.Of(group.Play.State, actor) }, GrainJson.Options);
+        foreach (var actor in new[] { released.M(1), released.M(3), Cast.Supervisor.As(Role.Supervisor) })
+        {
+            Assert.DoesNotContain("501000000", Seen(released, actor), StringComparison.Ordinal);
+            Assert.Contains("501000000", Seen(released.OpensOffers(), actor), StringComparison.Ordinal);
+        }
+
+        // Who takes a seat afterwards marks without them.
+        var replaced = released.OpensOffers().Replaces(2, Panel.Reserves[0]).Declares(2).Reviews(2).Closes();
+        Assert.Equal(EvaluationStage.Scoring, replaced.Stage);
+        Assert.DoesNotContain("501000000", Seen(replaced, replaced.M(2)), StringComparison.Ordinal);
+        Assert.Equal(LotStage.Evaluated, replaced.Marks().Reports().Lot.Stage);
+    }
+
+    [Fact]
+    public void Who_does_not_release_in_time_is_out()
+    {
+        var three = Negotiating.Talks().Calls().Seals(_offers).EndsOffers().Releases(_offers[0], 0, _offers[2], _offers[3]);
+        var end = three.After(three.Play.State.Notice!.Schedule.ReleaseWindowMinutes).OpensOffers().Reports();
+
+        Assert.Equal((TalkStanding.NotReleased, S(0)), (end.SeenBy(1).Own.Standing, end.Evaluation.Report!.Report.Candidates[0]));
+    }
+
+    [Fact]
+    public void A_low_last_offer_is_explained_before_the_report()
+    {
+        var opened = Negotiating.Offers([1_000_000, 4_920_000, 5_230_000, 5_340_000]);
+
+        opened.Refuses(EvaluationRefusal.LowPriceNotExplained, 1, new FileReport(Terms.Lot, null));
+        Assert.Contains("ask_clarification", opened.TasksOf(opened.M(1)));
+        Assert.Equal(LotStage.Evaluated, opened.When(1, new AskClarification(Terms.Lot, S(0), "请说明成本", opened.Play.Now.AddMinutes(30), AboutPrice: true)).After(30).Reports().Lot.Stage);
+    }
+
+    [Fact]
+    public void The_public_learns_the_winner_and_its_last_offer_alone_and_every_act_is_decided_again_from_its_event()
+    {
+        var whole = Publish(Consulting.Talks().Proposes().Decides().Offers(_offers[..3]).Reports());
+        var codec = EventCodec<TenderEvent>.Instance;
+        var told = string.Concat(whole.Events.Select(codec.Encode).Where(one => one.Visibility == Visibility.Public).Select(one => one.Body))
+            + JsonSerializer.Serialize(TenderViews.Of(whole.State), GrainJson.Options);
+
+        Assert.Contains("492000000", told, StringComparison.Ordinal);
+        Assert.All(new[] { S(0).Value, S(2).Value, "501000000", "523000000", "599000000" }, secret => Assert.DoesNotContain(secret, told, StringComparison.Ordinal));
+        foreach (var (before, act) in whole.Acts)
+        {
+            if (TenderRules.Decide(before, act) is Decision<TenderEvent>.Accepted { Events: [TalkEvent first] })
+            {
+                var again = (Decision<TenderEvent>.Accepted)TenderRules.Decide(before, act with { Command = first.Behind(null!)! });
+                Assert.Equal(codec.Encode(first).Body, codec.Encode(again.Events.Single()).Body);
+            }
+        }
+    }
+
+    [Fact]
+    public void Each_step_is_the_task_of_who_does_it()
+    {
+        void Next(Panel group, string? leader, string? supplier) => Assert.Equal(
+            (leader, supplier), (group.TasksOf(group.M(1)).SingleOrDefault(), group.TasksOf(Stages.B(0)).SingleOrDefault()));
+
+        Next(Negotiating, "open_round", null);
+        Next(Negotiating.Opens(), null, "answer_round");
+        Next(Negotiating.Opens().After(30), "call_last_offers", null);
+        Next(Negotiating.Talks().Proposes().Decides(), "open_round", null);
+        var called = Negotiating.Talks().Calls();
+        Next(called, null, "seal_last_offer");
+        Next(called.Seals(_offers).After(30), "close_last_offers", null);
+        Next(called.Seals(_offers).EndsOffers(), null, "release_last_offer");
+        Next(called.Seals(_offers).EndsOffers().Releases(_offers), "open_last_offers", null);
+    }
+
+    [Fact]
+    public void A_stop_holds_every_act_but_leaving_and_gives_the_time_back()
+    {
+        var round = Negotiating.Opens().After(10);
+        var called = Negotiating.Talks().Calls().After(10);
+        var releasing = called.Seals(_offers).EndsOffers().After(1);
+        var proposed = Negotiating.Proposes();
+        foreach (var (group, actor, command) in new (Panel, Actor, TenderCommand)[]
+        {
+            (Negotiating, round.M(1), Negotiating.Round()), (round, Stages.B(0), round.Response(0)), (Negotiating, round.M(1), new ProposeChange(Terms.Lot, Service, "变动")),
+            (proposed, round.M(3), new DecideChange(Terms.Lot, 1, true)), (Negotiating.Talks(), round.M(1), Negotiating.Call()), (called, Stages.B(0), called.Offer(0, 1)),
+            (called.After(20), round.M(1), new CloseLastOffers(Terms.Lot)), (releasing, Stages.B(0), Release(0, _offers[0])),
+            (releasing.Releases(_offers), round.M(1), new OpenLastOffers(Terms.Lot)),
+        })
+        {
+            Assert.Single(group.Play.Then(actor, command));
+            group.Stopped().Play.Refuses(TenderRefusal.Stopped, actor, command);
+            Assert.Single(group.Stopped().After(600).Lifted().Play.Then(actor, command is OpenRound ? group.After(600).Round() : command is CallLastOffers ? group.After(600).Call() : command));
+        }
+
+        Assert.Equal(TalkStanding.Left, round.Stopped().Leaves(0).SeenBy(0).Own.Standing);
+        round.Stopped().After(600).Lifted().After(20).Play.Refuses(EvaluationRefusal.RoundOver, Stages.B(0), round.Response(0));
+        called.Stopped().After(600).Lifted().After(20).Play.Refuses(EvaluationRefusal.LastOffersOver, Stages.B(0), called.Offer(0, 1));
+        Assert.Equal(releasing.RoomOf(1).Talks!.ReleaseEnds!.Value.AddMinutes(600), releasing.Stopped().After(600).Lifted().RoomOf(1).Talks!.ReleaseEnds);
+    }
+
+    [Theory]
+    [InlineData("a round without one supplier", "ChancesUnequal", "第三十一条")]
+    [InlineData("a round that names one twice", "ChancesUnequal", "第三十一条")]
+    [InlineData("a round while one runs", "RoundRunning", "第三十一条")]
+    [InlineData("a round before the representative decided", "ChangeUndecided", "第三十二条")]
+    [InlineData("a round of less than 30 minutes", "TalkTime", null)]
+    [InlineData("the 51st round", "TooManyRounds", null)]
+    [InlineData("a round by a member who does not lead", "NotLeader", null)]
+    [InlineData("a talk with one who left", "SupplierLeft", "第三十四条")]
+    [InlineData("a response of one who left", "SupplierLeft", "第三十四条")]
+    [InlineData("a last offer of one who left", "SupplierLeft", "第三十四条")]
+    [InlineData("a second response", "RoundUnknown", "第三十二条")]
+    [InlineData("a response at the end of the time", "RoundOver", "第三十二条")]
+    [InlineData("a response to the needs of before", "NeedsChanged", "第三十二条")]
+    [InlineData("a response in another's name", "StatementDiffers", null)]
+    [InlineData("a response of a stranger", "NoLiveBid", null)]
+    [InlineData("a change of the criteria", "NotChangeable", "第三十二条")]
+    [InlineData("a change confirmed by an expert", "RoleNotAllowed", null)]
+    [InlineData("a change confirmed twice", "ChangeUnknown", "第三十二条")]
+    [InlineData("last offers without a talk", "RoundMissing", "第三十二条")]
+    [InlineData("last offers right after a change", "RoundMissing", "第三十二条")]
+    [InlineData("a last offer before the call", "LastOfferNotAsked", "第三十三条")]
+    [InlineData("a last offer at the hour", "LastOffersOver", "第三十三条")]
+    [InlineData("a second last offer", "LastOfferMade", "第三十四条")]
+    [InlineData("an envelope that is too long", "OfferEnvelopeMalformed", null)]
+    [InlineData("leaving after the last offer", "LastOfferMade", "第三十四条")]
+    [InlineData("closing before the hour", "LastOffersRunning", "第三十三条")]
+    [InlineData("a release before the hour", "OfferReleaseNotAsked", "第三十三条")]
+    [InlineData("a release of another price", "OfferNotAsSealed", "第三十三条")]
+    [InlineData("a release of a copied digest", "OfferNotAsSealed", "第三十三条")]
+    [InlineData("opening while one has time", "OfferReleaseRunning", "第三十三条")]
+    public void Bad_input_is_refused_by_its_article(string what, string code, string? article)
+    {
+        var (start, round, leader, own) = (Negotiating, Negotiating.Opens(), Negotiating.M(1), Stages.B(0));
+        Panel Called() => start.Talks().Calls();
+        (Panel Group, Actor Actor, TenderCommand Command) act = what switch
+        {
+            "a round without one supplier" => (start, leader, start.Round(0, 1, 2)),
+            "a round that names one twice" => (start, leader, start.Round(0, 1, 2, 3, 3)),
+            "a round while one runs" => (round, leader, round.Round()),
+            "a round before the representative decided" => (start.Proposes(), leader, start.Round()),
+            "a round of less than 30 minutes" => (start, leader, start.Round() with { Until = start.Play.Now.AddMinutes(30).AddMilliseconds(-1) }),
+            "the 51st round" => (Enumerable.Range(0, 50).Aggregate(start, (all, _) => all.Opens().After(30)), leader, start.After(1_500).Round()),
+            "a round by a member who does not lead" => (start, start.M(2), start.Round()),
+            "a talk with one who left" => (start.Leaves(0), leader, start.Round()),
+            "a response of one who left" => (round.Leaves(0), own, round.Response(0)),
+            "a last offer of one who left" => (Called().Leaves(0), own, start.Offer(0, 1)),
+            "a second response" => (round.Responds(0), own, round.Response(0)),
+            "a response at the end of the time" => (round.After(30), own, round.Response(0)),
+            "a response to the needs of before" => (start.Proposes().Decides().Opens(), own, round.Response(0)),
+            "a response in another's name" => (round, own, round.Response(0, of: 1)),
+            "a response of a stranger" => (round, Stages.B(4), round.Response(4)),
+            "a change of the criteria" => (start, leader, new ProposeChange(Terms.Lot, "评审标准", "价格分改为 10 分")),
+            "a change confirmed by an expert" => (start.Proposes(), leader, new DecideChange(Terms.Lot, 1, true)),
+            "a change confirmed twice" => (start.Proposes().Decides(), start.M(3), new DecideChange(Terms.Lot, 1, true)),
+            "last offers without a talk" => (start, leader, start.Call()),
+            "last offers right after a change" => (start.Talks().Proposes().Decides(), leader, start.Call()),
+            "a last offer before the call" => (round, own, start.Offer(0, 1)),
+            "a last offer at the hour" => (Called().After(30), own, start.Offer(0, 1)),
+            "a second last offer" => (Called().Seals(2), own, start.Offer(0, 1)),
+            "an envelope that is too long" => (Called(), own, start.Offer(0, 1) with { Envelope = new string('A', SealLastOffer.MaximumEnvelope + 4) }),
+            "leaving after the last offer" => (Called().Seals(2), own, start.Leave(0)),
+            "closing before the hour" => (Called().Seals(_offers).After(29), leader, new CloseLastOffers(Terms.Lot)),
+            "a release before the hour" => (Called().Seals(_offers), own, Release(0, _offers[0])),
+            "a release of another price" => (Called().Seals(_offers).EndsOffers(), own, Release(0, _offers[0] - 1)),
+            "a release of a copied digest" => (Called().When(own, start.Offer(0, 2, copies: 1)).Seals(0, 2, 3).EndsOffers(), own, Release(1, 2)),
+            _ => (Called().Seals(_offers).EndsOffers().Releases(_offers[..3]), leader, new OpenLastOffers(Terms.Lot)),
+        };
+
+        var refusal = Assert.IsType<Decision<TenderEvent>.Refused>(act.Group.Play.Decide(act.Actor, act.Command)).Refusal;
+
+        Assert.Equal((code, article is null ? refusal.Article : $"{Order} {article}"), (refusal.Code, refusal.Article));
+    }
+
+    [Fact]
+    public void A_consultation_cites_its_own_articles() => Assert.Equal(
+        "财库〔2014〕214号 第十九条", Assert.IsType<Decision<TenderEvent>.Refused>(Consulting.Play.Decide(Consulting.M(1), Consulting.Round(0))).Refusal.Article);
+
+    [Fact]
+    public void Where_needs_may_change_the_purchaser_s_representative_sits_in_the_group() =>
+        Quotations.Opened(Quotations.Published(Lowest, pack: Negotiation), 1_000, 2_000, 3_000).Refuses(
+            EvaluationRefusal.RepresentativeMissing, Stages.Host, new FormCommittee(Terms.Lot, [.. Cast.Experts.Take(3).Select(Panel.SeatOf)], Stages.Session()));
+
+    [Theory]
+    [InlineData(Negotiation, "marks", "other_method", Order + " 第三十五条")]
+    [InlineData(Consultation, "lowest", "other_method", "财库〔2014〕214号 第二十三条、第二十五条")]
+    [InlineData(Consultation, "goods 60", null, null)]
+    [InlineData(Consultation, "goods 61", "other_method.price.points", "财库〔2014〕214号 第二十四条")]
+    [InlineData(Consultation, "services 31", "other_method.price.points", "财库〔2014〕214号 第二十四条")]
+    [InlineData(Consultation, "works 70", null, null)]
+    [InlineData(Consultation, "blind", "is_blind", "财库〔2014〕214号 第十九条")]
+    [InlineData(Negotiation, "the budget may change", "talks.changeable", Order + " 第十一条")]
+    [InlineData(Negotiation, "21 things may change", "talks.changeable", Order + " 第十一条")]
+    [InlineData(Negotiation, "two for research", "talks.two_suffice", Order + " 第三十七条")]
+    [InlineData(Negotiation, "two without a failed tender", "talks.two_suffice", Order + " 第二十七条")]
+    [InlineData(Consultation, "goods as public services", "talks.two_suffice", "财库〔2015〕124号")]
+    public void Terms_that_the_method_does_not_allow_are_refused_by_their_article(string pack, string what, string? field, string? article)
+    {
+        var terms = what switch
+        {
+            "marks" => Composite(),
+            "lowest" => Lowest,
+            "goods 60" => Composite(points: 60),
+            "goods 61" => Composite(points: 61),
+            "services 31" => Composite(ProcurementObject.Services, 31),
+            "works 70" => Composite(ProcurementObject.Works, 70),
+            "blind" => Composite() with { IsBlind = true },
+            "the budget may change" => Lowest with { Talks = new TalkTerms(["采购预算"]) },
+            "21 things may change" => Lowest with { Talks = new TalkTerms([.. Enumerable.Range(0, 21).Select(n => $"第 {n} 项")]) },
+            "two for research" => Lowest with { Talks = new TalkTerms([], TwoSuffice.Research) },
+            "two without a failed tender" => Lowest with { Talks = new TalkTerms([], TwoSuffice.AfterTender) },
+            _ => Composite() with { Talks = new TalkTerms([], TwoSuffice.PublicServices) },
+        };
+
+        var refusal = NoticeTerms.CheckTerms((pack == Negotiation ? Negotiating : Consulting).Play.State, Terms.Documents with { Lots = [terms] }, Terms.Published);
+
+        Assert.Equal((field, article), (refusal?.Facts["field"], refusal?.Article));
+    }
+
+    private static Play Publish(Panel group) => group.Play.When(Quotations.Tenderee, new PublishCandidates(Terms.Lot, Quotations.Until));
+}
