@@ -94,7 +94,8 @@ internal sealed class DemoCommittee(TenderId tender, LotId lot, IReadOnlyList<Ce
 
     private async Task Close(CentreClient leader)
     {
-        var isFew = (await leader.Evaluation(tender, lot)).Bids.Length < 3;
+        var room = await leader.Evaluation(tender, lot);
+        var isFew = room.Bids.Length < (room.Talks?.Fewest ?? 3);
         await leader.Execute(tender, new CloseReview(lot, isFew ? new Competition(true, "有效报价之间差距明显，仍具有竞争性（测试论证）。") : null));
     }
 

@@ -23,9 +23,10 @@ internal static class DraftAgain
         }
 
         var documents = former.Documents with { Lots = [.. former.Documents.Lots.Where(terms => terms.Lot == lot)] };
+        var isOtherMethod = RulePacks.Find(template.RulePack)?.Method != RulePacks.Find(former.Registered.RulePack)?.Method;
         foreach (var (field, value) in DraftForm.Write(documents, ScheduleRecord.Parse(former.Schedule.Text)))
         {
-            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline"))
+            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline") && !(isOtherMethod && IsOfMethod(field)))
             {
                 fields[field] = value;
             }
@@ -50,6 +51,9 @@ internal static class DraftAgain
         };
         return fields.ToImmutable();
     }
+
+    /// <summary>What another method of procurement has of its own, so that its template says it.</summary>
+    private static bool IsOfMethod(string field) => field.Split('/') is ["lot", _, "ranking" or "tie_rule" or "blind" or DraftTalks.Changeable or DraftTalks.Two];
 
     /// <summary>A lot as its draft has it: what the platform found of the former one stands in the registration alone.</summary>
     public static LotPlan AsAsked(LotPlan plan) => plan.Follows is not { } follows ? plan : plan with { Follows = new FollowedLot(follows.Tender, follows.Lot) };

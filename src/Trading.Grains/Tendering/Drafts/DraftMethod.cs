@@ -31,6 +31,11 @@ internal static class DraftMethod
             {
                 Transaction = TransactionKind.GovernmentProcurement, Marks = marks(), Price = PriceOf(reader, of),
             },
+            "consulted" => new ProcurementComposite
+            {
+                Transaction = TransactionKind.GovernmentProcurement, Marks = marks(), Price = PriceOf(reader, of),
+                Ranking = new RankingMethod { TieBreaks = [TieBreak.PriceAscending, TieBreak.TechnicalDescending, TieBreak.Lottery] },
+            },
             "procured_lowest" => new LowestEvaluatedPrice
             {
                 Transaction = TransactionKind.GovernmentProcurement, Price = new EvaluatedPrice { Policy = PolicyOf(reader, of) },
@@ -80,8 +85,8 @@ internal static class DraftMethod
     /// <summary>The fields of a method beside those of its marks and benchmark; the first says its kind.</summary>
     public static IEnumerable<(string Field, string Value)> Write(EvaluationMethod method) => method switch
     {
-        ProcurementComposite { Price: var price } =>
-            [("ranking", "procurement"), ("full_score", price.Points.ToString()), .. Write(price.Policy)],
+        ProcurementComposite { Price: var price, Ranking.TieBreaks: var ties } =>
+            [("ranking", ties.Contains(TieBreak.TechnicalDescending) ? "consulted" : "procurement"), ("full_score", price.Points.ToString()), .. Write(price.Policy)],
         LowestEvaluatedPrice { Price.Policy: { } policy } => [("ranking", "procured_lowest"), .. Write(policy)],
         LowestEvaluatedPrice one => [("ranking", "lowest_evaluated"), ("deviations", Write(one.Price))],
         ReasonableLowPrice one => [("ranking", "reasonable_low"), ("order", Orders.First(order => order.Value == one.Order).Word)],

@@ -13,6 +13,8 @@ internal static class MethodWords
 
     private const string OfOthers = "政府采购非招标采购方式管理办法";
 
+    private const string Negotiation = "竞争性谈判";
+
     private static readonly FrozenDictionary<ProcurementMethod, string> Groups = new Dictionary<ProcurementMethod, string>
     {
         [ProcurementMethod.Quotation] = "询价小组",
@@ -44,6 +46,12 @@ internal static class MethodWords
         ["第六十九条"] = " 第十八条",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
+    /// <summary>The same for consultations, which have a notice of their own.</summary>
+    private static readonly FrozenDictionary<string, string> OfConsultations = new Dictionary<string, string>
+    {
+        ["第三十三条"] = " 第十三条", ["第三十八条"] = " 第十三条", ["第四十七条"] = " 第十四条", ["第六十九条"] = " 第二十九条",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
     /// <summary>A text in the words of a method; the same for tenders.</summary>
     public static string Of(string text, ProcurementMethod method, bool isEnglish)
     {
@@ -52,7 +60,9 @@ internal static class MethodWords
             return text;
         }
 
-        text = isEnglish ? text : text.Replace("评标委员会", group, StringComparison.Ordinal);
+        // The group is named after its talks; a method's own name stays.
+        text = isEnglish ? text : string.Join(Negotiation, text.Split(Negotiation).Select(part => part.Replace("谈判", group[..2], StringComparison.Ordinal)))
+            .Replace("评标委员会", group, StringComparison.Ordinal);
         foreach (var (tender, other) in isEnglish ? English : Chinese)
         {
             text = text.Replace(tender, other, StringComparison.Ordinal);
@@ -64,5 +74,6 @@ internal static class MethodWords
     /// <summary>What holds for a method in the place of an article of tenders.</summary>
     public static string ArticleFor(ProcurementMethod method, string procured) =>
         !Groups.ContainsKey(method) || !procured.StartsWith(OfTenders, StringComparison.Ordinal) ? procured
-            : OfOthers + Articles.GetValueOrDefault(procured[OfTenders.Length..], "");
+            : method == ProcurementMethod.Consultation ? "财库〔2014〕214号" + OfConsultations.GetValueOrDefault(procured[OfTenders.Length..], "")
+        : OfOthers + Articles.GetValueOrDefault(procured[OfTenders.Length..], "");
 }

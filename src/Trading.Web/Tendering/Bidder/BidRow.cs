@@ -12,6 +12,9 @@ internal sealed record BidRow(LotRow Notice, OwnBid? Own, bool MustRelease, bool
     /// <summary>Whether its committee asked something of the own party, answered or not.</summary>
     public bool WasAsked { get; init; }
 
+    /// <summary>Whether a group has the own response before it, to talk about.</summary>
+    public bool HasTalks { get; init; }
+
     /// <summary>What became of it; null before the result, and where nothing was handed in.</summary>
     public OwnOutcome? Outcome { get; init; }
 

@@ -30,6 +30,7 @@ internal static class OwnTenders
                 {
                     HasEnquired = mine?.OwnEnquiries.IsEmpty == false,
                     WasAsked = mine?.Clarifications.Any(one => one.Lot == row.Lot) == true,
+                    HasTalks = mine?.Talks.Any(one => one.Lot == row.Lot) == true,
                     Outcome = own.Contains(row.Lot) && view?.Lots.FirstOrDefault(lot => lot.Id == row.Lot) is { } lot ? OwnOutcome.Of(view, lot, visitor.Id) : null,
                 }));
         }

@@ -27,6 +27,7 @@ internal static class EvaluationActs
         TenderEndpoints.Of<FormCommitteeRequest, FormCommittee>(Form),
         TenderEndpoints.Of<ReplaceMember, ReplaceMember>(Replace),
         TenderEndpoints.Of<CommitSheetRequest, CommitSheet>(Commit, After),
+        TenderEndpoints.Of<AnswerRound, AnswerRound>(AnswerFiles.Find),
         TenderEndpoints.Then<SignReport>(After),
         TenderEndpoints.Then<NoteSilence>(After),
         TenderEndpoints.Of<PublishCandidates, PublishCandidates>(Publish),

@@ -63,7 +63,7 @@ internal sealed class CommitteeModel(
 
     public string Here => $"{LotAddress}/evaluation";
 
-    public ImmutableArray<RoomStep> Steps => RoomStep.Of(Room, Terms);
+    public ImmutableArray<RoomStep> Steps => RoomStep.Of(Room, Terms, MethodPlan.Of(Rules).HasTalks);
 
     /// <summary>Since the stage began; never nothing, so that it has words.</summary>
     public TimeSpan Elapsed => TimeSpan.FromTicks(Math.Max(1, (Now - Room.Since).Ticks));
@@ -78,7 +78,8 @@ internal sealed class CommitteeModel(
     public string Readable => Digest.OfUtf8(string.Join(' ', Room.Bids.Select(bid => bid.Bidder))).ToString()[..16];
 
     /// <summary>Whether so few bids would be left that the committee must say whether they still compete (评标委员会和评标方法暂行规定 第二十七条).</summary>
-    public bool MustArgue => !Pack.Check(EvaluationLaw.CompetingBids, Room.Bids.Length - Room.Rejections.Length).IsKept;
+    public bool MustArgue => Room.Talks is { } talks ? Room.Bids.Select(bid => bid.Bidder).Except(Room.Rejections.Select(one => one.Bidder)).Count() < talks.Fewest
+        : !Pack.Check(EvaluationLaw.CompetingBids, Room.Bids.Length - Room.Rejections.Length).IsKept;
 
     private EvaluationPack Pack => EvaluationPack.For(Rules.Kind);
 
@@ -214,7 +215,8 @@ internal sealed class CommitteeModel(
     private IEnumerable<PartyId> Spoken() =>
         (Room.Stage == EvaluationStage.Recusal ? (Lot.Opening?.Rows ?? []).SelectMany(row => new[] { row.Bidder }.Concat(ControllersOf(row.Bidder))) : [])
             .Concat(Room.Bids.Select(bid => bid.Bidder))
-            .Concat(Room.Rejections.Select(one => one.Bidder))
+            .Concat(Room.Talks?.Suppliers.Select(one => one.Bidder) ?? [])
+        .Concat(Room.Rejections.Select(one => one.Bidder))
             .Concat(Room.Clarifications.Select(one => one.Bidder))
             .Concat(Room.Findings.SelectMany(one => one.Finding.Bidders))
             .Concat(Room.Marks.Select(mark => new PartyId(mark.Bidder)));

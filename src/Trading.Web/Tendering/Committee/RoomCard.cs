@@ -46,6 +46,11 @@ internal sealed record RoomCard(string Name, ReportFinding? Finding = null, bool
         Add("low_prices", room.LowPrices.Length > 0);
         // Until the review is closed a member may sign another one: the last counts.
         Add("review_bids", room.Stage == EvaluationStage.Review && room.Bids.Length > 0, !due.Contains("review_bids"));
+        // Between two rounds the leader may begin another, change the needs, or end the talks.
+        var isBetweenRounds = due.Contains("open_round") || due.Contains("call_last_offers");
+        Add("open_round", isBetweenRounds, canWait: !due.Contains("open_round"));
+        Add("propose_change", isBetweenRounds && room.Talks?.Changeable.IsEmpty == false, canWait: true);
+        Add("call_last_offers", due.Contains("call_last_offers"));
         Add("commit_sheet", due.Contains("commit_sheet"));
         cards.AddRange(room.Findings
             .Where(one => room.Stage == EvaluationStage.Summary && one.Answer is null && room.Own is not null && (one.Finding.Member ?? room.Leader) == room.Own)
@@ -57,6 +62,7 @@ internal sealed record RoomCard(string Name, ReportFinding? Finding = null, bool
                 && room.Own is not null && (one.Finding.Member ?? room.Leader) == room.Own)
             .Select(one => new RoomCard("answer_finding", one)));
         cards.AddRange(tasks.Select(task => task.Command).Distinct().Where(command => TaskWords.Find(command)?.IsCardWhileDue == true).Select(command => new RoomCard(command)));
+        Add("talks", room.Talks is not null && room.Stage > EvaluationStage.Review);
         Add("closed_sheet", room.Stage == EvaluationStage.Scoring && room.Own is not null && !due.Contains("commit_sheet") && room.Bids.Length > 0);
         Add("ask_clarification", isLeader && !room.IsBlind && room.Bids.Length > 0
             && room.Stage is EvaluationStage.Review or EvaluationStage.Scoring or EvaluationStage.Summary, canWait: !due.Contains("ask_clarification"));

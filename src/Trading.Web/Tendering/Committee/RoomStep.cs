@@ -17,16 +17,25 @@ internal sealed record RoomStep(string Name, string State)
     /// <summary>双信封: between the two rounds the committee waits, and in the second it marks nothing.</summary>
     private const string PriceOpening = "第二信封开标";
 
-    public static ImmutableArray<RoomStep> Of(EvaluationView room, LotTerms? terms)
+    public static ImmutableArray<RoomStep> Of(EvaluationView room, LotTerms? terms, bool hasTalks = false)
     {
         var names = terms is { Evaluation.Marking: null } ? ByName.Remove("评分") : terms?.IsBlind == true ? ByCode : ByName;
         names = terms?.Evaluation.HasTwoOpenings != true ? names
             : room.HasDecidedFirst ? names.Remove("评分").Insert(1, PriceOpening) : names.Add(PriceOpening);
+        if (hasTalks)
+        {
+            names = names.InsertRange(names.IndexOf("澄清") + 1, "谈判", "最后报价");
+            names = names.Insert(names.IndexOf("汇总"), "报价解密");
+        }
+
         var now = room.Stage switch
         {
             EvaluationStage.Recusal => "回避",
             // Questions are part of the review: while one is open, the answer is what the committee waits for.
             EvaluationStage.Review => room.Clarifications.Any(one => one.Answer is null) ? "澄清" : "初步评审",
+            EvaluationStage.Talks => "谈判",
+            EvaluationStage.LastOffers => "最后报价",
+            EvaluationStage.OfferRelease => "报价解密",
             EvaluationStage.Scoring => "评分",
             // Whoever sees no findings cannot tell whether any is left to answer.
             EvaluationStage.Summary => SeesNothing(room) || Left(room).Any() ? "汇总" : "报告",
@@ -48,7 +57,7 @@ internal sealed record RoomStep(string Name, string State)
         EvaluationStage.Summary => Left(room).All(finding => (finding.Finding.Member ?? room.Leader) != seat.Number),
         EvaluationStage.Signing => seat.HasSigned,
         // The committee waits for bidders and custodians.
-        EvaluationStage.PriceOpening => null,
+        EvaluationStage.PriceOpening or EvaluationStage.Talks or EvaluationStage.LastOffers or EvaluationStage.OfferRelease => null,
         _ => true,
     };
 

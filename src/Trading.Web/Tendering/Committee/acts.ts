@@ -65,6 +65,17 @@ export async function actInRoom(card: HTMLElement, keys: KeyBox | null, now: () 
     case 'close_review':
       return confirm(card.querySelector('[data-competition]') === null
         ? {} : { competition: { is_sufficient: choiceOf(card) === 'yes', reasons: reasonOf(find(card, '[data-reason]')) } });
+    case 'open_round':
+      return send(command, { letters: lettersOf(card), until: endOf(card, now()) });
+    case 'propose_change':
+      return send(command, { subject: find<HTMLSelectElement>(card, '[data-subject]').value, text: paragraphsOf(find(card, '[data-reason]')).join('\n') });
+    case 'decide_change':
+      return send(command, { number: Number(find<HTMLElement>(card, '[data-change]').dataset['change']), is_confirmed: choiceOf(card) === 'yes' });
+    case 'call_last_offers':
+      return send(command, { until: endOf(card, now()) });
+    case 'close_last_offers':
+    case 'open_last_offers':
+      return send(command, {});
     case 'commit_sheet': {
       const write = sheetOf(card);
       return agreed(write, (text) => commitSheet({ tender, lot, role }, text, box, now()));
@@ -134,6 +145,31 @@ export async function actInRoom(card: HTMLElement, keys: KeyBox | null, now: () 
 function wordsOf(card: HTMLElement): Parameters<typeof agree>[0] {
   const said = (selector: string): string => (find<HTMLElement>(card, selector).textContent ?? '').trim();
   return { title: said('h2'), about: document.querySelector('h1')?.dataset['about'] ?? '', sentence: said('[data-sentence]'), button: said('[data-do]') };
+}
+
+/** What each supplier is told: what is said to all, then what is said to it alone. */
+function lettersOf(card: HTMLElement): readonly { readonly bidder: string; readonly text: string }[] {
+  const common = find<HTMLTextAreaElement>(card, '[data-reason]').value;
+  return Array.from(card.querySelectorAll<HTMLTextAreaElement>('[data-letter]'), (field) => {
+    const text = `${common}\n${field.value}`.split('\n').map((line) => line.trim()).filter((line) => line !== '').join('\n');
+    if (text === '') {
+      throw wrong(field, '每一家都要谈到：请写明对这一家说的话，或者对各家都说的话。', 'Every supplier has its turn: write to this one, or to all.');
+    }
+
+    return { bidder: field.dataset['letter'] ?? '', text };
+  });
+}
+
+/** The end of the suppliers' time, on a whole minute that leaves them all of it however long the request is on its way. */
+function endOf(card: HTMLElement, now: Date): string {
+  const minute_ms = 60_000;
+  const field = find<HTMLInputElement>(card, '[data-minutes]');
+  const [minutes, least] = [minutesOf(field), Number(field.dataset['least'])];
+  if (minutes < least) {
+    throw wrong(field, `不少于 ${least} 分钟。`, `At least ${least} minutes.`);
+  }
+
+  return new Date((Math.round(now.getTime() / minute_ms) + 1 + minutes) * minute_ms).toISOString();
 }
 
 /** A whole number from 1 to what the field allows. */

@@ -121,6 +121,7 @@ internal sealed class ReportAccess(IGrainFactory grains, IPartyNames names, Peop
         foreach (var party in new[] { report.Basics.Tenderee, report.Basics.Agency ?? report.Basics.Tenderee }
             .Concat(report.Members.Select(member => member.Party))
             .Concat(report.Conforming.Select(bid => bid.Bidder))
+            .Concat(report.Talks?.Suppliers.Select(one => one.Bidder) ?? [])
             .Concat(report.Rejections.Select(one => one.Bidder))
             .Concat(report.Credit?.Select(one => one.Answer.Bidder) ?? [])
             .Concat(report.Clarifications.Select(one => one.Bidder))

@@ -5,6 +5,7 @@ using Trading.Evaluation.Tables;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Web.Resources;
+using Trading.Web.Talks;
 
 namespace Trading.Web.Report;
 
@@ -12,7 +13,19 @@ namespace Trading.Web.Report;
 internal static class ReportTables
 {
     public static byte[] Workbook(NamedReport report) => TableFile.ToWorkbook(
-        [Basics(report), Members(report), Bids(report), Method(report), Ranking(report), Marks(report), Amendments(report), Clarifications(report), Findings(report)]);
+    [
+        Basics(report), Members(report), Bids(report), .. Talks(report), Method(report), Ranking(report), Marks(report), Amendments(report), Clarifications(report),
+        Findings(report),
+    ]);
+
+    private static IEnumerable<TableFile> Talks(NamedReport named) => named.View.Report.Talks is not { } talks ? [] :
+    [
+        Table(
+            "最后报价", ["供应商", "状态", "响应次数", "首次报价", "最后报价"],
+            from one in talks.Suppliers
+            select (object?[])[named.NameOf(one.Bidder), TalkWords.Of(one.Standing), one.Responses, one.First, one.Last]),
+        Table("实质性变动", ["序号", "项目", "内容", "告知时间（北京时间）"], from one in talks.Changes select (object?[])[one.Number, one.Subject, one.Text, BeijingTime.Second(one.At)]),
+    ];
 
     private static TableFile Basics(NamedReport named)
     {

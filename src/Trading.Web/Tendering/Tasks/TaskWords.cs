@@ -109,6 +109,26 @@ internal static class TaskWords
             { IsInEvaluation = true },
         new("answer_clarification", "答复评标委员会的澄清要求", "签署答复", "澄清、说明不得超出投标文件的范围或者改变实质性内容。")
             { Form = TaskForm.Clarify },
+        new("open_round", "发起一轮谈判", "发给各家供应商", "小组与每一家供应商分别谈，各家只看到写给自己的；不得透露其他供应商的技术资料、价格和其他信息。")
+            { IsInEvaluation = true },
+        new("propose_change", "提出实质性变动", "提请采购人代表确认", "只能变动招标文件写明可能变动的内容；采购人代表确认之后，同时告知所有参加的供应商。")
+            { IsInEvaluation = true },
+        new("decide_change", "确认实质性变动", "提交意见", "一经确认即同时告知所有参加的供应商，成为招标文件的组成部分，不能收回。")
+            { IsInEvaluation = true, IsCardWhileDue = true },
+        new("call_last_offers", "要求提交最后报价", "结束谈判并要求报价", "此后不再谈判，也不能再变动采购需求。")
+            { IsInEvaluation = true },
+        new("close_last_offers", "最后报价截止", "确认截止", "没有按时提交最后报价的，视为退出。")
+            { IsInEvaluation = true, IsCardWhileDue = true },
+        new("open_last_offers", "一并开启最后报价", "开启", "全体成员同时看到各家的最后报价；还没有解密的不再参加评审。")
+            { IsInEvaluation = true, IsCardWhileDue = true },
+        new("answer_round", "提交本轮响应", "签署响应", "每轮响应一次，签署之后成为投标文件的组成部分。")
+            { Page = task => $"{task.LotAddress}/talks#{task.Command}" },
+        new("seal_last_offer", "密封提交最后报价", "密封并提交", "只能提交一次；提交之后不能更改，也不能退出。")
+            { Page = task => $"{task.LotAddress}/talks#{task.Command}" },
+        new("release_last_offer", "解密最后报价", "解密", "不按时解密的，最后报价不参加评审。")
+            { Page = task => $"{task.LotAddress}/talks#{task.Command}" },
+        new("leave_talks", "退出谈判", "签署退出书", "提交最后报价之前可以退出，保证金退还；退出之后不能再参加。")
+            { Page = task => $"{task.LotAddress}/talks#{task.Command}", IsOptional = _ => true },
         new("commit_sheet", "提交评分", "密封并提交", "评分表密封提交，全部收齐后一并开启；提交后不可更改。")
             { IsInEvaluation = true },
         new("answer_finding", "书面说明提示事项", "提交答复", "重要提示没有书面说明，不能形成评标报告。")

@@ -4,6 +4,7 @@ using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Opening;
 using Trading.Web.Refusals;
@@ -26,7 +27,18 @@ internal static class AnswerFiles
             return answer with { Files = answered.Files };
         }
 
-        var named = AnswerFile.NamedIn(answer.Statement);
+        return answer with { Files = await FilesOf(call, answer.Statement) };
+    }
+
+    /// <summary>The same for a response in a round of talks.</summary>
+    public static async Task<AnswerRound> Find(ApiCall call, ActRequest<AnswerRound> request, AnswerRound response) => response with
+    {
+        Files = await OpeningActs.Recorded<RoundAnswered>(call, request.CommandId) is { } answered ? answered.Files : await FilesOf(call, response.Statement),
+    };
+
+    private static async Task<ImmutableArray<AnswerFile>?> FilesOf(ApiCall call, SignedText statement)
+    {
+        var named = AnswerFile.NamedIn(statement);
         var found = ImmutableArray.CreateBuilder<AnswerFile>(named.Length);
         foreach (var file in named)
         {
@@ -38,7 +50,7 @@ internal static class AnswerFiles
                 file.Sm3, document.Size, document.Size > AnswerFile.MaximumBytes ? "bin" : await call.Get<BidPapers>().KindOf(file.Sm3, call.Aborted)));
         }
 
-        return answer with { Files = found.Count == 0 ? null : found.ToImmutable() };
+        return found.Count == 0 ? null : found.ToImmutable();
     }
 
     /// <summary>For whom the answer itself is open in the evaluation room, and for whose it is.</summary>
@@ -48,8 +60,9 @@ internal static class AnswerFiles
         var tender = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
         var room = await tender.EvaluationFor(call.Lot, call.Actor);
         var own = call.Roles.Contains(Role.Bidder) ? await tender.ViewFor(call.Actor with { Role = Role.Bidder }) : null;
+        var talking = (room?.Talks?.Suppliers ?? []).Concat(own?.Talks.Where(one => one.Lot == call.Lot).Select(one => one.Own) ?? []);
         var file = (room?.Clarifications ?? []).Concat<IClarification>(own?.Clarifications.Where(one => one.Lot == call.Lot) ?? [])
-            .SelectMany(one => one.Files).FirstOrDefault(one => one.Sm3 == digest);
+            .SelectMany(one => one.Files).Concat(talking.SelectMany(one => one.Talks).SelectMany(talk => talk.Files)).FirstOrDefault(one => one.Sm3 == digest);
         var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
         if (content is null)
         {

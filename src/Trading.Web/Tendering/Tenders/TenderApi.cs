@@ -27,6 +27,7 @@ internal static class TenderApi
         var own = ImmutableArray<OwnBid>.Empty;
         var enquiries = ImmutableArray<OwnEnquiry>.Empty;
         var clarifications = ImmutableArray<OwnClarification>.Empty;
+        var talks = ImmutableArray<OwnTalks>.Empty;
         AnswerQueue? queue = null;
         var credit = ImmutableArray<CreditLookUpView>.Empty;
         var openings = ImmutableArray<OwnOpening>.Empty;
@@ -39,6 +40,7 @@ internal static class TenderApi
                 own = own.IsEmpty ? view.OwnBids : own;
                 enquiries = enquiries.IsEmpty ? view.OwnEnquiries : enquiries;
                 clarifications = clarifications.IsEmpty ? view.Clarifications : clarifications;
+                talks = talks.IsEmpty ? view.Talks : talks;
                 queue ??= view.Queue;
                 credit = credit.IsEmpty ? view.Credit : credit;
                 openings = openings.IsEmpty ? view.Openings : openings;
@@ -51,6 +53,7 @@ internal static class TenderApi
             OwnEnquiries = enquiries,
             Openings = openings,
             Clarifications = clarifications,
+            Talks = talks,
             Queue = queue,
             Credit = credit,
         });

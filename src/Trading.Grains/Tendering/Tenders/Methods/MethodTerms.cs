@@ -31,8 +31,10 @@ internal static class MethodTerms
             : terms.Talks?.IsWhole() == false ? ("talks.changeable", plan.Cite(TalkArticles.Changeable))
             : terms.Talks?.TwoSuffice is not { } ground ? null
             : !Enum.IsDefined(ground) || !pack.HasLimit(RuleIds.Of(ground)) ? ("talks.two_suffice", plan.Cite(TalkArticles.Ending))
+            // A draft names the lot that it follows; what was approved of that the platform says at the registration.
             : ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services
-                || ground == TwoSuffice.AfterTender && (bought == ProcurementObject.Works || lot.Follows?.Approval is null) ? ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source)
+                || ground == TwoSuffice.AfterTender && (bought == ProcurementObject.Works || lot.Follows is null or { Failures: not null, Approval: null })
+                ? ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source)
             : null;
     }
 

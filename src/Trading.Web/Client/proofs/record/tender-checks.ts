@@ -17,6 +17,7 @@ import type { JsonFields } from './json-fields';
 import { failuresAreProved, filesAreTheSubmitted, filesOpenAgain, releasesMatch, verdictsAreComplete } from './sealed-checks';
 import { rulingFileOf, rulingPaths, rulingsAreTheAuthoritys, rulingsOf } from './rulings';
 import { signaturesHold } from './signatures';
+import { fewestOf, lastOffersAreTheSealed } from './talks';
 import { coefficientsOf, liveBids, openingsOf, publicPart, storyOf, type HeldDraw } from './tender-story';
 
 const bidding = ['bid_submitted', 'bid_replaced', 'bid_withdrawn'];
@@ -98,7 +99,8 @@ export const tenderChecks: Checks = {
   'three-bids': async ({ record }) => {
     const opened = [...(await storyOf(record)).lots.values()].filter(({ openings }) => openings.length > 0);
     const counts = opened.map((lot) => [lot.id, liveBids(lot).length] as const);
-    const few = counts.find(([, count]) => count < 3);
+    const acts = await actsOf(record);
+    const few = counts.find(([id, count]) => count < fewestOf(acts, id));
     expect(few === undefined, `标段 ${few?.[0]} 只有 ${few?.[1]} 个投标`, `lot ${few?.[0]}: ${few?.[1]} live bids`);
     const text = counts.map(([id, count]) => `${id}: ${count}`).join(', ');
     return opened.length === 0 ? found('none', '没有开过标', 'no lot was opened') : held(text, text);
@@ -167,6 +169,8 @@ export const tenderChecks: Checks = {
     return signaturesHold(checking);
   },
   rulings: rulingsAreTheAuthoritys,
+
+  talks: lastOffersAreTheSealed,
   custody: async (checking) => {
     const [{ policy, policySm3 }, acts] = [await storyOf(checking.record), await actsOf(checking.record)];
     for (const { event: { version }, body } of acts.filter(({ event }) => event.type === 'custody_accepted')) {
@@ -200,7 +204,7 @@ function drawnAgain(lot: string, { result, record, reveals }: HeldDraw, pool: re
 
 /** What bidders handed in with their answers, and what look-ups of credit showed: in the restricted form alone. */
 function papersOf({ event: { type }, body }: SaidAct): readonly string[] {
-  return type === 'clarification_answered' && body.has('files') ? body.many('files').map((file) => file.text('sm3'))
+  return (type === 'clarification_answered' || type === 'round_answered') && body.has('files') ? body.many('files').map((file) => file.text('sm3'))
     : type === 'credit_looked_up' ? body.many('answers').flatMap((answer) => answer.has('page') ? [answer.text('page')] : [])
     : [];
 }

@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using ScoredKind = Trading.Evaluation.Scoring.TransactionKind;
+
+namespace Trading.Web.Demo;
+
+/// <summary>竞争性磋商 for a public service, for which two suppliers suffice: marks come before the last offers are read, and the better plan wins.</summary>
+internal sealed class DemoConsultation(DemoTender tender)
+{
+    private static readonly RulePack Pack = RulePack.Load("consultation/2026");
+
+    private static readonly Money Budget = Money.FromYuan(800_000);
+
+    /// <summary>In yuan.</summary>
+    private static readonly ImmutableArray<long> First = [790_000, 775_000];
+
+    private static readonly ImmutableArray<long> Last = [762_000, 741_000];
+
+    private readonly DemoPurchase _purchase = new(tender, Pack);
+
+    /// <summary>Services by 80 points of marks and 20 of the price.</summary>
+    public static LotTerms Terms { get; } = DemoPurchase.LowestPrice(Budget) with
+    {
+        OpeningList = new OpeningListSchema(
+        [
+            new("price", "首次报价", OpeningListFieldKind.Price, Money.FromYuan(10_000_000).Fen),
+            new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2),
+        ]),
+        OtherMethod = new ProcurementComposite
+        {
+            Transaction = ScoredKind.GovernmentProcurement, Price = ProcurementPrice.Customary(ProcurementObject.Services, 20),
+            Marks = new MarkMethod { Items = [new("plan", ScoreGroup.Technical, 60) { Name = "服务方案" }, new("team", ScoreGroup.Business, 20) { Name = "服务团队" }] },
+            Ranking = new RankingMethod { TieBreaks = [TieBreak.PriceAscending, TieBreak.TechnicalDescending, TieBreak.Lottery] },
+        },
+        TieRule = "得分、最后报价和技术得分都相同的，由采购人集体研究确定。",
+        Talks = new TalkTerms(["服务要求"], TwoSuffice.PublicServices),
+    };
+
+    private DemoStory Story => tender.Story;
+
+    /// <summary>The opening list of that lot, filled in.</summary>
+    public static byte[] ListOf(long yuan) => CanonicalJson.Serialize(new ServiceList(Money.FromYuan(yuan), 0));
+
+    public async Task Play()
+    {
+        Story.Chapter("竞争性磋商", "Competitive consultation");
+        var suppliers = tender.Cast.Bidders[..First.Length];
+        await DemoNotice.Register(tender, "测试居家养老服务采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "居家养老服务", Budget));
+        await _purchase.Publish(await _purchase.Documents("磋商文件", Terms));
+        foreach (var (supplier, yuan) in suppliers.Zip(First))
+        {
+            await _purchase.Respond(supplier, ListOf(yuan));
+        }
+
+        await _purchase.Decrypt(suppliers);
+        var talks = new DemoTalks(tender, _purchase.Group(3));
+        await talks.Begin();
+        await Story.Step("只有两家响应；这是政府购买服务项目，可以继续。", "Two respond, which is enough where a state organ buys a public service.");
+
+        await talks.Round("请说明上门服务的人员安排（测试）。", "每个街道两名护理员（测试）。", suppliers);
+        await talks.Seal(suppliers.Zip(Last));
+        await Story.Step("磋商一轮，两家密封提交最后报价。", "After one round both seal their last offers.");
+
+        await talks.Open();
+        await talks.Report();
+        await Story.Step("小组先评分，供应商才解密最后报价；价格分由系统计算。", "The group marks first, and only then suppliers release their last offers; the price's points are computed.");
+
+        var (winner, price) = await _purchase.Award();
+        if (winner != suppliers[0].Party || price != Money.FromYuan(Last[0]))
+        {
+            throw new DemoFailedException("another than the one with the most points wins");
+        }
+
+        await Story.Step($"综合得分最高的成交：{winner}，{price} 元。", "The most points win, at the last offer.");
+        await _purchase.Close();
+    }
+
+    private sealed record ServiceList(Money Price, int Supplier);
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+
+namespace Trading.Web.Demo;
+
+/// <summary>竞争性谈判: four suppliers, two rounds with a change between them, one who leaves, and the lowest last offer.</summary>
+internal sealed class DemoNegotiation(DemoTender tender)
+{
+    private const string Changeable = "服务要求";
+
+    private static readonly RulePack Pack = RulePack.Load("negotiation/2026");
+
+    private static readonly Money Budget = Money.FromYuan(500_000);
+
+    /// <summary>In yuan. The third begins above the budget, and wins.</summary>
+    private static readonly ImmutableArray<long> First = [492_000, 487_000, 515_000, 499_000];
+
+    private static readonly ImmutableArray<long> Last = [476_000, 481_000, 468_000];
+
+    private readonly DemoPurchase _purchase = new(tender, Pack);
+
+    private DemoStory Story => tender.Story;
+
+    public async Task Play()
+    {
+        Story.Chapter("竞争性谈判", "Competitive negotiation");
+        var suppliers = tender.Cast.Bidders[..First.Length];
+        await DemoNotice.Register(tender, "测试检验设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "检验设备", Budget));
+        await _purchase.Publish(await _purchase.Documents("谈判文件", DemoPurchase.LowestPrice(Budget) with { Talks = new TalkTerms([Changeable]) }));
+        foreach (var (supplier, yuan) in suppliers.Zip(First))
+        {
+            await _purchase.Respond(supplier, DemoPurchase.ListOf(yuan));
+        }
+
+        await _purchase.Decrypt(suppliers);
+        var talks = new DemoTalks(tender, _purchase.Group(3));
+        await talks.Begin();
+        await Story.Step("四家的首次响应文件只解密给谈判小组，都符合要求。", "Four first responses are decrypted for the group alone, and all conform.");
+
+        await talks.Round("请说明安装调试和保修的安排（测试）。", "到货后五日内完成安装，保修两年（测试）。", suppliers);
+        await talks.Change(Changeable, "保修期由两年改为三年（测试）。");
+        await Story.Step("第一轮之后，小组变动保修期；采购人代表确认，同时告知四家。", "After the first round the group changes the warranty; the purchaser's representative confirms it, which tells all four.");
+
+        await talks.Round("请按变动后的服务要求重新响应（测试）。", "接受三年保修（测试）。", suppliers[..Last.Length]);
+        await suppliers[^1].Client.LeaveTalks(tender.Id, DemoTender.Lot, "不能提供三年保修（测试）");
+        await Story.Step("三家签名重新响应，一家退出。", "Three sign a new response, and one leaves.");
+
+        await talks.Seal(suppliers.Zip(Last));
+        await Story.Step("三家密封提交最后报价：中心只有签名的摘要，谁也读不到。", "Three seal their last offers: the centre has signed digests, and nobody can read them.");
+        await talks.Open();
+        await talks.Report();
+
+        var (winner, price) = await _purchase.Award();
+        if (winner != suppliers[2].Party || price != Money.FromYuan(Last.Min()))
+        {
+            throw new DemoFailedException("another than the lowest last offer wins");
+        }
+
+        await Story.Step($"截止后各家解密，一并开启；最后报价最低的成交：{winner}，{price} 元。", "After the hour they release them, and all are opened together: the lowest wins, at its last offer.");
+        await _purchase.Close();
+    }
+}

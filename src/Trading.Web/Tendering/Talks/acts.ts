@@ -1,0 +1,114 @@
+// What a supplier does in the talks, each act from its own card. Whatever is signed is shown as a whole before.
+import { answerFiles } from '../../Client/acts/answer-files';
+import { paragraphsOf, wrong } from '../../Client/acts/fields';
+import { agree } from '../../Client/pages/agree';
+import { amountInWords, fenOf } from '../../Client/pages/amounts';
+import { tenderAct, type ActAnswer } from '../../Client/pages/centre';
+import { find } from '../../Client/pages/form';
+import { newest, type KeyBox } from '../../Client/pages/key-box';
+import { save } from '../../Client/pages/saving';
+import { say, Sentence } from '../../Client/pages/say';
+import { base64, fromBase64, fromUtf8, hex, utf8 } from '../../Client/proofs/primitives/bytes';
+import { draw, systemEntropy } from '../../Client/proofs/primitives/entropy';
+import { SignedText } from '../../Client/proofs/records/signed-text';
+import { lastOfferText, leaveText, offerCommitment, responseText } from '../../Client/proofs/records/talks';
+import { openEnvelope, sealForSession } from '../../Client/proofs/sealing/envelope';
+
+/** What opens a last offer, as the act of its release says it: fen, and the secret in hex. */
+interface Opener {
+  readonly price: number;
+  readonly salt: string;
+}
+
+/** No file that this page saved is longer. */
+const most_kept_bytes = 1_000;
+
+export async function actInTalks(card: HTMLElement, keys: KeyBox | null, now: () => Date): Promise<ActAnswer> {
+  const { command = '', tender = '', lot = '', role = '', bidder = '' } = card.dataset;
+  if (keys === null) {
+    throw new Sentence('本页没有密钥栏，请刷新。', 'This page has no place for keys; reload it.');
+  }
+
+  const [who, changes] = [{ tender, lot, bidder }, Number(card.dataset['changes'])];
+  const signed = async (text: string, content: object = {}, first = ''): Promise<ActAnswer> => {
+    const { key, certificate } = await keys.signing();
+    const said = (selector: string): string => (find<HTMLElement>(card, selector).textContent ?? '').trim();
+    const about = document.querySelector('h1')?.dataset['about'] ?? '';
+    const { closed } = await agree({ title: said('h2'), about, sentence: first + said('[data-sentence]'), button: said('[data-do]') }, text);
+    try {
+      return await tenderAct(tender, command, { lot, ...content, statement: (await SignedText.sign(text, key)).toWire(), certificate: certificate.toPem() }, role);
+    } finally {
+      await closed;
+    }
+  };
+  switch (command) {
+    case 'answer_round': {
+      const [round, paragraphs] = [Number(find<HTMLElement>(card, '[data-round]').dataset['round']), paragraphsOf(find(card, '[data-reason]'))];
+      await keys.signing();
+      return signed(responseText(who, { round, changes, paragraphs, files: await answerFiles(find(card, '[data-files]')) }, now()));
+    }
+    case 'leave_talks': {
+      const reason = find<HTMLInputElement>(card, '[data-why]').value.replace(/\s+/g, ' ').trim();
+      return signed(leaveText(who, reason === '' ? null : reason, now()));
+    }
+    case 'seal_last_offer': {
+      const [price, salt] = [priceOf(find(card, '[data-price]')), draw(systemEntropy, 32)];
+      const own = newest((await keys.open('both')).encryption)!.certificate;
+      const kept = JSON.stringify({ price, salt: hex(salt) } satisfies Opener);
+      const yuan = (price / 100).toLocaleString('en', { minimumFractionDigits: 2 });
+      const answer = await signed(
+        lastOfferText(who, changes, offerCommitment(who, salt, price), now()), { envelope: base64(sealForSession(utf8(kept), own, systemEntropy)) },
+        say(`最后报价 ${yuan} 元（${amountInWords(price)}）。`, `Your last offer is ${yuan} yuan. `));
+      save(find(card, '[data-do]'), { name: `${tender}-${lot}-last-offer.json`, content: new Blob([kept], { type: 'application/json' }) });
+      return answer;
+    }
+    case 'release_last_offer':
+      return tenderAct(tender, command, { lot, ...await openerOf(card, keys) }, role);
+    default:
+      throw new Error(`No way to do ${command}.`);
+  }
+}
+
+/** An offer above the budget counts for nothing and cannot be made again: the page seals none. */
+function priceOf(field: HTMLInputElement): number {
+  const price = fenOf(field.value.normalize('NFKC').trim());
+  if (price === null || price <= 0) {
+    throw wrong(field, '请填写金额（元），精确到分，如 480,000.00。', 'Enter an amount in yuan, to the fen, such as 480,000.00.');
+  }
+
+  if (price > Number(field.dataset['ceiling'])) {
+    throw wrong(field, '超过预算的最后报价无效；不能更低的，可以退出。', 'A last offer above the budget does not count; if you cannot go lower, you may leave.');
+  }
+
+  return price;
+}
+
+/** From the file where one is chosen, and else from the envelope that the centre kept. */
+async function openerOf(card: HTMLElement, keys: KeyBox): Promise<Opener> {
+  const field = find<HTMLInputElement>(card, '[data-kept]');
+  const file = field.files?.[0];
+  if (file !== undefined) {
+    return (file.size > most_kept_bytes ? null : read(await file.text()))
+      ?? fail(wrong(field, '这不是提交最后报价时保存的文件。', 'This is not the file that was saved with the last offer.'));
+  }
+
+  const envelope = fromBase64(find<HTMLElement>(card, '[data-envelope]').dataset['envelope'] ?? '');
+  for (const { key } of (await keys.open('encrypt')).encryption) {
+    const content = envelope === null ? null : await openEnvelope(envelope, key);
+    const opener = content === null ? null : read(fromUtf8(content));
+    if (opener !== null) {
+      return opener;
+    }
+  }
+
+  throw wrong(field, '这把加密密钥打不开您的最后报价：请换用提交时的密钥，或者选择备用文件。', 'This encryption key does not open your last offer: use the key of then, or choose the saved file.');
+}
+
+function read(text: string): Opener | null {
+  const [, price, salt] = /^\{"price":(\d{1,16}),"salt":"([\da-f]{64})"\}$/.exec(text.trim()) ?? [];
+  return salt === undefined ? null : { price: Number(price), salt };
+}
+
+function fail(sentence: Sentence): never {
+  throw sentence;
+}

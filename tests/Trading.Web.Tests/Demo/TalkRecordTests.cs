@@ -1,0 +1,34 @@
+using Trading.Grains.Records;
+using Trading.Web.Demo;
+using Trading.Web.Tests.ClientModules;
+
+namespace Trading.Web.Tests.Demo;
+
+/// <summary>What is public of a negotiation and of a consultation: the winner and its last offer.</summary>
+[Collection(nameof(MethodsPlay))]
+public sealed class TalkRecordTests(MethodsPlay play)
+{
+    [NodeFact]
+    public Task A_negotiation_ends_in_a_record_without_talks_first_prices_and_losers() =>
+        Holds("TEST-TALK-1", "46800000", ["49200000", "48700000", "51500000", "49900000", "47600000", "48100000", "保修"]);
+
+    [NodeFact]
+    public Task So_does_a_consultation() => Holds("TEST-TALK-2", "76200000", ["79000000", "77500000", "74100000", "护理员"]);
+
+    private async Task Holds(string tender, string price, string[] secrets)
+    {
+        var zip = await play.Record(tender);
+        using var record = OpenedRecord.Open(new MemoryStream(zip));
+        var results = await RecordVerifier.VerifyAsync(record).ToListAsync();
+        using var node = await NodeProcess.StartAsync("cross");
+
+        Assert.DoesNotContain(results, result => result.IsFailed);
+        Assert.Equal(CheckOutcome.NotApplicable, results.Single(result => result.Id == "talks").Outcome);
+        Assert.DoesNotContain(await BrowserRecordTests.Check(node, zip), end => end.Outcome == "failed");
+        var (told, winner) = (MethodsPlay.TextOf(zip), record.Tender.LotsInOrder.Single().Award.Awarded!.Winner);
+        Assert.Contains(price, told, StringComparison.Ordinal);
+        Assert.All(
+            [.. Enumerable.Range(101, 4).Select(number => DemoCode.Of(number)).Where(code => code != winner.Value), .. secrets],
+            word => Assert.DoesNotContain(word, told, StringComparison.Ordinal));
+    }
+}

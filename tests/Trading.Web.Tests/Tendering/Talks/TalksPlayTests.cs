@@ -1,0 +1,199 @@
+using System.Security.Cryptography;
+using Microsoft.Playwright;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+using Trading.Web.Demo;
+using Trading.Web.Tests.ClientModules;
+using Trading.Web.Tests.Demo;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Talks;
+
+/// <summary>
+/// A consultation in browsers: the leader and the purchaser's representative in their room, two suppliers on a phone, and one who leaves. What only a browser does
+/// is the sealing of a last offer, and its release by the own key or by the saved file.
+/// </summary>
+public sealed class TalksPlayTests
+{
+    private const string Lot = "/tenders/TEST-TALK-3/lots/";
+
+    private static readonly string Room = $"{Lot}{DemoTender.Lot}/evaluation";
+
+    private static readonly string Own = $"{Lot}{DemoTender.Lot}/talks";
+
+    [ChromiumFact]
+    public async Task Group_and_suppliers_talk_and_last_offers_are_sealed_released_and_checked_in_browsers()
+    {
+        var data = Directory.CreateTempSubdirectory("trading-talks-");
+        var (clock, url) = (new DemoClock(DemoRecords.Days.Start, TimeProvider.System), new Uri($"http://127.0.0.1:{DemoRecords.FreePort()}/"));
+        await using (var centre = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock))
+        {
+            await centre.StartAsync();
+            var (story, door) = (new DemoStory(TextWriter.Null, clock, TimeSpan.Zero), new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(data.FullName, "keys")));
+            var cast = await DemoCast.Assemble(door, await door.Known("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), story);
+            await using var browser = await InChromium.Visit();
+            await Play(new DemoTender(TenderId.Create("TEST-TALK-3"), cast, clock, story, RandomNumberGenerator.Fill, url), browser);
+            await centre.StopAsync();
+        }
+
+        data.Delete(recursive: true);
+    }
+
+    private static async Task Play(DemoTender tender, BrowserVisit browser)
+    {
+        var (pack, suppliers) = (RulePack.Load("consultation/2026"), tender.Cast.Bidders[..3]);
+        var purchase = new DemoPurchase(tender, pack);
+        await DemoNotice.Register(tender, "测试居家养老服务采购", pack.Name, "测试采购计划", new LotPlan(DemoTender.Lot, "居家养老服务", DemoConsultation.Terms.Ceiling));
+        await purchase.Publish(await purchase.Documents("磋商文件", DemoConsultation.Terms));
+        foreach (var (index, supplier) in suppliers.Index())
+        {
+            await purchase.Respond(supplier, DemoConsultation.ListOf(790_000 - (index * 7_000)));
+        }
+
+        await purchase.Decrypt(suppliers);
+        var talks = new DemoTalks(tender, purchase.Group(3));
+        await talks.Begin();
+        var desks = new List<Desk>();
+        async Task<Desk> At(DemoPerson person, string path, int width = 1280)
+        {
+            var desk = await Desk.Open(browser, tender.Centre, width);
+            desks.Add(desk);
+            await desk.Enter(KeysOf(person), path);
+            return desk;
+        }
+
+        var (leader, representative) = (await At(purchase.Group(3)[0], Room), await At(purchase.Group(3)[^1], Room, 360));
+        var (first, second, leaving) = (await At(suppliers[0], Own, 360), await At(suppliers[1], Own), await At(suppliers[2], Own));
+        foreach (var (desk, person) in new[] { first, second, leaving }.Zip(suppliers))
+        {
+            await desk.Choose(KeysOf(person));
+        }
+
+        await Change(leader, representative);
+        await Round(leader, suppliers[0].Party, first, second, leaving);
+        await leader.Page.FillAsync("#call_last_offers-minutes", "29");
+        await leader.Page.ClickAsync("#call_last_offers [data-do]");
+        await leader.Page.Locator("#call_last_offers-minutes-error:visible").WaitForAsync();
+        await leader.Page.FillAsync("#call_last_offers-minutes", "30");
+        await leader.Fits("talks-room-call");
+        await Do(leader, "call_last_offers");
+        await Seal(first, "762,000.50");
+        var file = await Seal(second, "741000");
+
+        // The pages are closed while the clock moves, and who sat before them comes again.
+        await Task.WhenAll(desks.Select(desk => desk.Page.GotoAsync("about:blank")));
+        tender.Clock.JumpTo((await talks.Room()).Talks!.Hour!.Value);
+        leader = await At(purchase.Group(3)[0], Room);
+        await Do(leader, "close_last_offers");
+        await talks.Mark();
+        (first, second) = (await At(suppliers[0], Own, 360), await At(suppliers[1], Own));
+        await first.Choose(KeysOf(suppliers[0]));
+        await first.Fits("talks-release-phone");
+        await Do(first, "release_last_offer");
+        await second.Page.SetInputFilesAsync("#offer-file", new FilePayload { Name = "other.json", MimeType = "application/json", Buffer = "{}"u8.ToArray() });
+        await second.Page.ClickAsync("#release_last_offer [data-do]");
+        await second.Page.Locator("#offer-file-error:visible").WaitForAsync();
+        await second.Page.SetInputFilesAsync("#offer-file", file);
+        await Do(second, "release_last_offer");
+        await leader.Page.Locator("#open_last_offers").WaitForAsync();
+        Assert.DoesNotContain("762,000.50", await leader.Page.ContentAsync(), StringComparison.Ordinal);
+        await Do(leader, "open_last_offers");
+        await leader.Page.Locator("#talks").Says("762,000.50");
+        await leader.Fits("talks-room-opened");
+        await talks.Report();
+        await leader.Go($"{Lot}{DemoTender.Lot}/report");
+        await leader.Page.Locator("main").Says("已经退出");
+        await leader.Fits("talks-report");
+
+        Assert.Equal((suppliers[0].Party, new Money(76_200_050)), await purchase.Award());
+        await Read(second, suppliers[0], suppliers[2]);
+        Assert.Empty(desks.SelectMany(desk => desk.Complaints));
+        await Task.WhenAll(desks.Select(desk => desk.Page.CloseAsync()));
+        await purchase.Close();
+        using var zip = new MemoryStream();
+        await (await tender.Cast.Auditor.Client.Record(tender.Id, true)).CopyToAsync(zip);
+        using var node = await NodeProcess.StartAsync("cross");
+        Assert.DoesNotContain(await BrowserRecordTests.Check(node, zip.ToArray()), end => end.Outcome == "failed");
+    }
+
+    private static async Task Change(Desk leader, Desk representative)
+    {
+        await leader.Page.ClickAsync("#propose_change summary");
+        await leader.Page.FillAsync("#propose_change-reason", "每周上门由两次改为<b>三次</b>");
+        await leader.Fits("talks-room-first");
+        await Do(leader, "propose_change");
+        await representative.Page.CheckAsync("#change-yes");
+        await representative.Fits("talks-room-change-phone");
+        await Do(representative, "decide_change");
+    }
+
+    /// <summary>Each reads what is said to all, and its own; one responds with a file, and one leaves.</summary>
+    private static async Task Round(Desk leader, PartyId addressed, Desk first, Desk second, Desk leaving)
+    {
+        await leader.Page.ClickAsync("#open_round [data-do]");
+        await leader.Page.Locator("#open_round .field .error:visible").WaitForAsync();
+        await leader.Page.FillAsync("#open_round-reason", "请按变动后的要求重新响应");
+        await leader.Page.FillAsync($"#letter-{addressed}", "另请说明夜间值班");
+        await Do(leader, "open_round");
+
+        await first.Page.FillAsync("#answer_round-reason", "接受每周三次");
+        await first.Page.Locator("main").Says("每周上门由两次改为<b>三次</b>");
+        await first.Page.Locator("main").Says("另请说明夜间值班");
+        await first.Page.SetInputFilesAsync("#response-files", new FilePayload { Name = "服务方案.pdf", MimeType = "application/pdf", Buffer = "%PDF-1.7"u8.ToArray() });
+        await first.Fits("talks-round-phone");
+        await Do(first, "answer_round");
+        await second.Page.FillAsync("#answer_round-reason", "可以做到");
+        Assert.DoesNotContain("夜间值班", await second.Page.ContentAsync(), StringComparison.Ordinal);
+        await Do(second, "answer_round");
+        await leaving.Page.ClickAsync("#leave_talks summary");
+        await Do(leaving, "leave_talks");
+        await leaving.Page.Locator("#standing-title").Says("已经退出");
+
+        var link = (await leader.Page.GetByRole(AriaRole.Link, new() { Name = "服务方案.pdf" }).GetAttributeAsync("href"))!;
+        Task<int> Status(Desk desk) => desk.Page.EvaluateAsync<int>("async (link) => (await fetch(link)).status", link);
+        Assert.Equal((200, 200, 404), (await Status(leader), await Status(first), await Status(second)));
+    }
+
+    /// <returns>The file that the page gave to keep.</returns>
+    private static async Task<string> Seal(Desk desk, string price)
+    {
+        foreach (var wrong in new[] { "七十万", "800000.01" })
+        {
+            await desk.Page.FillAsync("#last-price", wrong);
+            await desk.Page.ClickAsync("#seal_last_offer [data-do]");
+            await desk.Page.Locator("#last-price-error:visible").WaitForAsync();
+        }
+
+        await desk.Page.FillAsync("#last-price", price);
+        await desk.Fits($"talks-seal-{desk.Page.ViewportSize!.Width}");
+        return await (await desk.Page.RunAndWaitForDownloadAsync(() => Do(desk, "seal_last_offer"))).PathAsync();
+    }
+
+    /// <summary>Who lost reads who won and at which price, and nothing of the one who left.</summary>
+    private static async Task Read(Desk loser, DemoPerson winner, DemoPerson left)
+    {
+        foreach (var page in new[] { "talks", "method", "notices", "results" })
+        {
+            await loser.Go($"{Lot}{DemoTender.Lot}/{page}");
+            await loser.Fits($"talks-after-{page}");
+            Assert.DoesNotContain(left.Name, await loser.Page.ContentAsync(), StringComparison.Ordinal);
+        }
+
+        await loser.Page.Locator("main").Says(winner.Name);
+        await loser.Page.Locator("main").Says("762,000.50");
+    }
+
+    private static async Task Do(Desk desk, string command)
+    {
+        await desk.Press($"#{command} [data-do]");
+        await desk.Finish(desk.Page.Locator($"#{command}"), desk.Page.Locator("[data-cards]"));
+    }
+
+    private static string KeysOf(DemoPerson person) =>
+        person.Certificate.ToPem() + KeyFile.Write((Sm2PrivateKey)person.Identity.Key) + person.Encryption.ToPem() + KeyFile.Write(person.Locks[0].Key);
+}
