@@ -15,6 +15,7 @@ namespace Trading.Evaluation.Scoring;
 [JsonDerivedType(typeof(ReasonableLowPrice), "reasonable_low_price")]
 [JsonDerivedType(typeof(TwoEnvelope), "two_envelope")]
 [JsonDerivedType(typeof(TechnicalThenLowestPrice), "technical_then_lowest_price")]
+[JsonDerivedType(typeof(PassOrFail), "pass_or_fail")]
 public abstract record EvaluationMethod
 {
     /// <summary>Whose law decides between ties and asks for reviews.</summary>

@@ -10,7 +10,8 @@ public sealed record MethodSentence(string Zh, string En);
 /// <summary>A method in sentences for people, in the order in which it works; each parameter that has an effect is in one of them.</summary>
 public static class MethodDescription
 {
-    public static ImmutableArray<MethodSentence> Describe(this EvaluationMethod method) =>
+    public static ImmutableArray<MethodSentence> Describe(this EvaluationMethod method) => method is PassOrFail
+        ? [new("不报价，不评分，不排名；符合全部条件的都进入下一阶段。", "There is no price, no mark and no rank: whoever meets every condition goes on.")] :
     [
         .. method.Mismatch == Mismatch.Reject
             ? [new("报价前后不一致的投标不通过评审。", "A bid that contradicts itself about its price is not conforming.")]

@@ -111,9 +111,9 @@ internal static class AwardChecks
     /// <summary>The award is to a published candidate at the price of its opening list, as it was corrected where it was, after the publicity.</summary>
     public static string AwardFollows(OpenedRecord record) => Each(record, (lot, result) =>
     {
-        if (lot.Failed is not null)
+        if (lot.Failed is not null || lot.Award.Notified is not null)
         {
-            // Every candidate fell out: that this was by the rules the check before this one says.
+            // Every candidate fell out, or several entered: that this was by the rules other checks say.
             return;
         }
 

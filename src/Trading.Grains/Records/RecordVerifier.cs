@@ -76,6 +76,10 @@ public static class RecordVerifier
         Also(65, "contract", "合同由双方签署，与中标结果的差异均有理由", "tenderee and winner signed the same contract, and each difference from the bid has its reason",
             AwardChecks.ContractIsThere, "contract_drafted", "contract_signed", "contract_published", "contract_filing_noted"),
         new(66, "rulings", "投诉处理决定由监督部门作出并公开，依此办理的活动在档案中", "the authority decided and published on complaints; what was done by its decisions is in the record", RulingChecks.AreTheAuthoritys),
+        Also(70, "invitations", "受邀名单在公告和抽取之前锁定，只有受邀者投标", "the list of invitees stood before draw and notice, and nobody else bid",
+            InvitationChecks.OnlyInviteesBid, "invitees_listed", "invitee_list_closed", "invitees_drawn"),
+        Also(71, "shortlist", "合格或者入围名单由审查和排名得出", "who passed, or entered, follows from the examination and the ranking",
+            InvitationChecks.ShortlistIsThere, "shortlist_determined", "shortlist_notified"),
     ];
 
     /// <summary>Runs all checks of a record of any kind; each result is told as soon as it is known.</summary>

@@ -33,6 +33,8 @@ internal sealed class TenderReplay(OpenedRecord record)
 
     private static readonly string TakenBack = GrainJson.NameOf(typeof(WrittenObjectionTakenBack));
 
+    private static readonly string Listed = GrainJson.NameOf(typeof(InviteesListed));
+
     private static readonly string Question = GrainJson.NameOf(typeof(QuestionAsked));
 
     private readonly WithheldResults _withheld = new(record);
@@ -68,17 +70,18 @@ internal sealed class TenderReplay(OpenedRecord record)
     /// </summary>
     protected override bool IsEndOfWithheld(Tender state, TenderEvent first, int at) =>
         (first is WrittenObjectionLodged && IsWithheld(at - 1, Stated)) || (first is WrittenObjectionWithdrawn && IsWithheld(at - 1, TakenBack))
+        || (first is InviteeListClosed && IsWithheld(at - 1, Listed))
         || (record.HidesOffers ? RestsOnOffers(state, first) : IsEndOfEvaluation(state, first, at));
 
     private bool IsWithheld(int at, string type) => at >= 0 && Acts[at] is { Event: null, Shown.Line.Type: var found } && found == type;
 
     private bool IsEndOfEvaluation(Tender state, TenderEvent first, int at) =>
-        first is LotFailed { Article: ReportRules.AllRejected or ReportRules.TooFewProcured or QualificationRules.TooFewQualified } or FirstEnvelopeJudged
+        (first is LotFailed { Article: QualificationRules.TooFewQualified } or FirstEnvelopeJudged || (first is LotFailed failed && ReportRules.IsTooFewLeft(state, failed)))
         && state.Lots.GetValueOrDefault(((LotEvent)first).Lot) is { Stage: LotStage.Evaluating, AwaitsSecondOpening: false }
         && at > 0 && Acts[at - 1] is { Event: null, Shown.Line.Type: var type } && OfEvaluation.Contains(type);
 
     /// <summary>Who won, and who follows; and the end of a lot but for the one that the deadline itself brings.</summary>
-    private static bool RestsOnOffers(Tender state, TenderEvent first) => first is CandidatesPublished or CandidatePassedOver or OpeningCalled
+    private static bool RestsOnOffers(Tender state, TenderEvent first) => first is CandidatesPublished or CandidatePassedOver or OpeningCalled or ShortlistNotified
         || first is LotFailed { Article: var article } && article != TenderLaw.Pack(state).Limit(RuleIds.MinimumBidders).Source;
 
     /// <summary>It belongs to the evaluation or its clearing, or is a question; or it is one of those that only the group may read.</summary>

@@ -16,6 +16,7 @@ internal sealed class LotConditions
         case
           when l.stage = {(int)LotStage.Failed} then {(int)NoticeState.Failed}
           when l.stage = {(int)LotStage.RecordClosed} then {(int)NoticeState.Closed}
+          when l.stage = {(int)LotStage.Shortlisted} then {(int)NoticeState.Shortlisted}
           when l.stage = {(int)LotStage.Awarded} then {(int)NoticeState.Awarded}
           when l.stage = {(int)LotStage.CandidatesPublished} then {(int)NoticeState.Candidates}
           when l.stage >= {(int)LotStage.Evaluating} then {(int)NoticeState.Evaluating}

@@ -125,6 +125,9 @@ public sealed class NoticeProjection : IProjection
                 tender.Award(e);
                 tender.Announce(NoticeKind.Award, e.Lot, e.At, null);
                 break;
+            case ShortlistNotified e:
+                tender.Stage(e.Lot, LotStage.Shortlisted);
+                break;
             case RecordClosed e:
                 tender.Stage(e.Lot, LotStage.RecordClosed);
                 tender.Close(e.Lot, e.At);

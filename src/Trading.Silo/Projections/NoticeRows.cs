@@ -104,7 +104,8 @@ internal readonly struct NoticeRows(SqliteConnection connection, string tender)
 
     // Stages only go forward: what was withheld before the opening comes after the event that began it.
     public void Stage(LotId lot, LotStage stage) => connection.Run(
-        "update notice_lot set stage = $stage where tender = $tender and lot = $lot and stage < $stage",
+        "update notice_lot set stage = $stage where tender = $tender and lot = $lot and (stage < $stage or stage = $listed)",
+        ("$listed", (int)LotStage.Shortlisted),
         ("$stage", (int)stage),
         ("$tender", tender),
         ("$lot", lot.Value));

@@ -48,6 +48,7 @@ const result = await build({
     'Tendering/Tenderee/answers.ts',
     'Tendering/Tenders/stops.ts',
     'Tendering/Trouble/trouble.ts',
+    'Tendering/Invitations/invitations.ts',
     'Complaints/complaints.ts',
     'Records/records.ts',
     'Client/proofs/record/record-worker.ts',

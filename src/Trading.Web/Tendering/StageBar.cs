@@ -26,7 +26,7 @@ internal static class StageBar
 
     private static readonly ImmutableArray<string> Names = ["登记", "公告", "投标", "开标", "评标", "公示", "中标", "合同"];
 
-    /// <summary>The eight marks.</summary>
+    /// <summary>The marks: eight where a lot is awarded.</summary>
     /// <param name="tender">The tender's public view.</param>
     /// <param name="lot">The lot.</param>
     /// <param name="stage">The lot's stage as of now.</param>
@@ -35,10 +35,10 @@ internal static class StageBar
         var now = stage == LotStage.Awarded && lot.Result?.Contract?.Day is not null ? Contract : lot.Failure is { } failure ? ReachedBy(tender, lot, failure) : NowOf(stage);
         return
         [
-            .. Names.Select((word, i) =>
+            .. NamesOf(MethodPlan.Of(tender.Rules)).Select((word, i) =>
             {
                 // What works publish are candidates; a procurement publishes its result.
-                var name = i == Result && !tender.Rules.AwardsAfterPublicity ? "结果公告" : word;
+                var name = word == Names[Result] && !tender.Rules.AwardsAfterPublicity ? "结果公告" : word;
                 var (due, at, article) = i == now && lot.Failure is { } failed ? (failed.Cause == FailureCause.Terminated ? "终止" : "流标", failed.At, failed.Article) : ClockOf(i, tender, lot);
                 var state = i < now ? StageState.Done : i > now ? StageState.Ahead
                     : lot.Failure is not null ? StageState.Failed : StageState.Now;
@@ -50,6 +50,9 @@ internal static class StageBar
     private const int Result = 5;
 
     private const int Contract = 7;
+
+    /// <summary>Where a lot ends with a list there is no contract, and of applications nothing is published.</summary>
+    private static ImmutableArray<string> NamesOf(MethodPlan plan) => plan.IsUnpriced ? [.. Names[..Result], "结果通知"] : plan.Shortlists is null ? Names : Names[..Contract];
 
     private static int NowOf(LotStage stage) => stage switch
     {
@@ -75,6 +78,7 @@ internal static class StageBar
             1 => ("发售至", tender.Schedule?.SaleTo, ArticleOf(tender, "document_sale")),
             2 => ("截止", tender.Schedule?.Deadline, ArticleOf(tender, "preparation")),
             3 => ("开标", lot.Opening?.Began ?? lot.NewOpening ?? tender.Schedule?.Opening, "招标投标法 第三十四条"),
+            Result or 6 when lot.Shortlist is { } list && (stage == 6 || lot.Result is null) => ("发出", list.At, null),
             Result => (tender.Rules.AwardsAfterPublicity ? "公示至" : "公告至", lot.Result?.Until, ArticleOf(tender, "publicity")),
             6 => ("中标通知", lot.Result?.AwardedAt, "招标投标法 第四十五条"),
             Contract when lot.Result?.Contract?.Day is { } signed => ("签订", BeijingDay.Begins(signed).ToUniversalTime(), tender.Rules.Article("招标投标法 第四十六条", "政府采购法 第四十六条")),

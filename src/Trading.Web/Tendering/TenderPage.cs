@@ -48,6 +48,10 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
         || (visitor.Is(Role.Bidder) && visitor.Id != Tender.Tenderee && visitor.Id != Tender.Agency
             && Policy?.Custodians.Any(custodian => custodian.Code == visitor.Id.Value) != true);
 
+    /// <summary>Whether the lot takes bids of invitees alone, and the company of this visitor is none.</summary>
+    public async Task<bool> IsUninvited(Visitor? visitor) => Lot.Invitation is not null && visitor?.Is(Role.Bidder) == true
+        && (await Grain.ViewFor(visitor.As(Role.Bidder)))?.Invitations.Any(one => one.Lot == Lot.Id) != true;
+
     /// <summary>Whether a bid is out by the purchaser's check of qualifications, and not by the committee's review.</summary>
     public bool IsUnqualified(IEnumerable<RejectionGround> grounds) =>
         grounds.Any(ground => EvaluationPack.For(Rules.Kind).IsQualification(ground.Ground, Terms?.Review));

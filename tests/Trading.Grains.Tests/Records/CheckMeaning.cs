@@ -67,6 +67,8 @@ internal static class CheckMeaning
         ["qualifications"] = "purchaser or agency signed a result for every opened bidder, by grounds of law or documents, before a committee was named; fewer than three qualified were not evaluated (restricted form)",
         ["stops"] = "whoever stopped the tender did so in writing, nothing that it held was done meanwhile, and times that fell into the stop were given back",
         ["rulings"] = "each published decision on a complaint is the authority's own, and the acts that it ordered followed it (restricted form)",
+        ["invitations"] = "nobody chose the invitees after the draw, or let in a bid that was not invited; of a lot that was never opened the draw alone",
+        ["shortlist"] = "nobody was added to the list or struck off (of a prequalification and a first stage: restricted form)",
         ["custody"] = "who told a test envelope's value held the key that bids were then sealed to; each envelope is built again from its value",
     };
 

@@ -48,7 +48,7 @@ internal sealed class PurchaseRows(TradedTender tender, ReportingCentre centre, 
                 [
                     .. Part(plan.Id), ("PURCHASE_SECTION_NAME", plan.Name), ("RELATE_CODE", stated?.InvestmentCode is null ? "0" : "1"), ("INVEST_PROJECT_CODE", stated?.InvestmentCode),
                     ("TENDER_PROJECT_TYPE", tender.CodeOf(plan.Id)!.Value.Class), ("PURCHASER_NAME", facts.NameOf(registered.Tenderee, at)), ("PURCHASER_CODE", registered.Tenderee.Value),
-                    ("PURCHASER_ROLE", Purchaser), .. Price(facts.TermsOf(plan.Id).Ceiling, "PROGRAM_BUDGET", "BUDGET_CURRENCY", "UNIT_BUDGET"), ("PURCHASER_MODE", "1"),
+                    ("PURCHASER_ROLE", Purchaser), .. Price(facts.TermsOf(plan.Id).Ceiling, "PROGRAM_BUDGET", "BUDGET_CURRENCY", "UNIT_BUDGET"), ("PURCHASER_MODE", MethodCodes.National(facts.Registered)),
                     ("PURCHASER_ORGANIZE_FORM", stated?.IsCentral is { } isCentral ? isCentral ? "1" : "2" : null), ("PURCHASER_CONTENT", $"{Name} {plan.Name}"),
                     ("PURCHASER_AGENCY_NAME", facts.NameOf(agency, at)), ("PURCHASER_AGENCY_CODE", agency.Value), ("PURCHASER_AGENCY_ROLE", registered.Agency is null ? Purchaser : PurchasingAgency),
                     ("TRA_PLACE_CODE", centre.Division), ("CREATE_TIME", Time(registered.At)),

@@ -55,14 +55,14 @@ internal sealed class WorksRows(TradedTender tender, ReportingCentre centre, Ten
             ("TENDER_CONTENT", string.Join("；", registered.Lots.Select(plan => $"{plan.Id} {plan.Name}"))), ("OWNER_NAME", buyer.Length <= 200 ? buyer : null), ("TENDERER_NAME", buyer),
             ("TENDERER_CODE_TYPE", Company), ("TENDERER_CODE", registered.Tenderee.Value),
             ("TENDER_AGENCY_NAME", registered.Agency is { } agency ? facts.NameOf(agency, at) : null), ("TENDER_AGENCY_CODE_TYPE", registered.Agency is null ? null : Company),
-            ("TENDER_AGENCY_CODE", registered.Agency?.Value), ("TENDER_MODE", "1"), ("TENDER_ORGANIZE_FORM", registered.Agency is null ? "1" : "2"),
+            ("TENDER_AGENCY_CODE", registered.Agency?.Value), ("TENDER_MODE", MethodCodes.National(registered)), ("TENDER_ORGANIZE_FORM", registered.Agency is null ? "1" : "2"),
             ("CREATE_TIME", Time(registered.At)), ("SUPERVISE_DEPT_NAME", stated?.Supervisor));
         foreach (var plan in registered.Lots)
         {
             messages.Put(
                 "BID_SECTION", plan.Id, "", at, TitleOf(plan.Id),
                 [
-                    .. Lot(plan.Id), ("BID_SECTION_NAME", plan.Name), ("BID_ECTION_NUM", facts.TurnOf(plan.Id).ToString(CultureInfo.InvariantCulture)), ("BID_TENDER_MODE", "1"), ("REGION_CODE", region), ("TRA_PLACE_CODE", centre.Division),
+                    .. Lot(plan.Id), ("BID_SECTION_NAME", plan.Name), ("BID_ECTION_NUM", facts.TurnOf(plan.Id).ToString(CultureInfo.InvariantCulture)), ("BID_TENDER_MODE", MethodCodes.National(registered)), ("REGION_CODE", region), ("TRA_PLACE_CODE", centre.Division),
                     ("BID_SECTION_CONTENT", $"{Name} {plan.Name}"), .. Amount(plan.Estimate, "CONTRACT_RECKON_PRICE", "CURRENCY_CODE", "PRICE_UNIT"), ("CREATE_TIME", Time(registered.At)),
                     ("TENDER_PROJECT_CLASSIFY_CODE", ClassOf(plan)), ("BID_QUALIFICATION", stated?.Qualification),
                 ]);

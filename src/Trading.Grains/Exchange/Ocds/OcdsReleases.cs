@@ -240,7 +240,7 @@ public sealed class OcdsReleases
         ["status"] = "active",
         ["procuringEntity"] = Reference(_registered.Agency ?? _registered.Tenderee, at),
         ["value"] = Value(Terms.Ceiling),
-        ["procurementMethod"] = "open",
+        ["procurementMethod"] = MethodCodes.Ocds(_registered, _lot),
         ["mainProcurementCategory"] = CategoryOf(),
         ["awardCriteria"] = Terms.Evaluation is LowestEvaluatedPrice or ReasonableLowPrice ? "priceOnly" : "ratedCriteria",
         ["awardCriteriaDetails"] = MethodNames.Of(Terms.Evaluation),

@@ -20,11 +20,23 @@ public enum ProcurementMethod
 
     /// <summary>单一来源 (财政部令第74号).</summary>
     SingleSource,
+
+    /// <summary>资格预审: a procedure of its own before a tender, to which those are invited who pass.</summary>
+    Prequalification,
+
+    /// <summary>两阶段招标的第一阶段: technical proposals without a price (招标投标法实施条例 第三十条).</summary>
+    Proposals,
+
+    /// <summary>封闭式框架协议的征集: a tender by which several enter (财政部令第110号).</summary>
+    Framework,
 }
 
 /// <summary>What is asked of a method where no pack is at hand.</summary>
 public static class ProcurementMethods
 {
     /// <summary>Whether a tender by it can be played to its end here; until then none is registered.</summary>
-    public static bool IsPlayed(this ProcurementMethod method) => method is ProcurementMethod.OpenTender or ProcurementMethod.Quotation;
+    public static bool IsPlayed(this ProcurementMethod method) => method is not (ProcurementMethod.Consultation or ProcurementMethod.Negotiation or ProcurementMethod.SingleSource);
+
+    /// <summary>Whether a tender that failed may be followed by it with an approval: the others are tenders themselves, or a stage of one.</summary>
+    public static bool IsOtherWay(this ProcurementMethod method) => method is > ProcurementMethod.OpenTender and <= ProcurementMethod.SingleSource;
 }

@@ -127,6 +127,24 @@ public static class RuleIds
     /// <summary>Years for which the file of an emergency purchase is kept (紧急采购管理暂行办法 18).</summary>
     public const string EmergencyFileYears = "emergency_file_years";
 
+    /// <summary>Those who are invited to bid (招标投标法 17, 87号令 14).</summary>
+    public const string Invitees = "invitees";
+
+    /// <summary>The list that invitees are drawn from, by their number (87号令 14); absent where none are drawn.</summary>
+    public const string InviteePool = "invitee_pool";
+
+    /// <summary>The purchaser's staff who watch that draw (87号令 14).</summary>
+    public const string InviteeWitnesses = "invitee_witnesses";
+
+    /// <summary>Those who must be left where a lot ends with a list (实施条例 19, 110号令 27).</summary>
+    public const string Shortlisted = "shortlisted";
+
+    /// <summary>The share of conforming suppliers that does not enter a framework agreement (110号令 27).</summary>
+    public const string Eliminated = "eliminated_share";
+
+    /// <summary>The same for equipment that is chosen by quality.</summary>
+    public const string EliminatedEquipment = "eliminated_share_equipment";
+
     /// <summary>The limit that holds where two suppliers are enough.</summary>
     public static string Of(TwoSuffice ground) => ground switch
     {
@@ -152,6 +170,10 @@ public static class RuleIds
         ProcurementMethod.SingleSource => [SourcePublicity, SourceObjectionAnswer, PublicityStart, Publicity, Contract, BondRefund, MinimumBidders, CommitteeMembers, BondShare, Additions],
         ProcurementMethod.Consultation => [.. Required.Remove(SupervisorReport), NoticePeriod, Report, Determination, LastOffers],
         ProcurementMethod.Negotiation or ProcurementMethod.Quotation => RequiredOf(kind, ProcurementMethod.Consultation).Remove(DocumentSale),
+        ProcurementMethod.InvitedTender => [.. RequiredOf(kind, ProcurementMethod.OpenTender), Invitees],
+        ProcurementMethod.Prequalification or ProcurementMethod.Proposals =>
+            [Preparation, DocumentSale, Clarification, DocumentObjection, MinimumBidders, OpeningDelay, CommitteeMembers, BondShare, Shortlisted],
+        ProcurementMethod.Framework => [.. RequiredOf(kind, ProcurementMethod.OpenTender), Shortlisted, Eliminated, EliminatedEquipment],
         _ => RulePack.IsReported(kind) ? Required : Required.Remove(SupervisorReport),
     };
 

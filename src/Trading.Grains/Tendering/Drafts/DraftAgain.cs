@@ -6,7 +6,10 @@ using Trading.Proofs.Records;
 
 namespace Trading.Grains.Drafts;
 
-/// <summary>重新招标: a draft that begins with the documents of a lot that failed. Times are entered anew, and so is what no field says.</summary>
+/// <summary>
+/// 重新招标: a draft that begins with the documents of a lot that failed. Times are entered anew, and so is what no field says.
+/// Where the method changes, or a tender follows a list, the terms are the template's.
+/// </summary>
 internal static class DraftAgain
 {
     public static Refusal? Fault(DraftCommand.StartDraft command, DraftTemplate template, FollowedLot lot) =>
@@ -23,9 +26,11 @@ internal static class DraftAgain
         }
 
         var documents = former.Documents with { Lots = [.. former.Documents.Lots.Where(terms => terms.Lot == lot)] };
+        var isSameWay = RulePacks.Find(template.RulePack)?.Method == RulePacks.Find(former.Registered.RulePack)?.Method;
         foreach (var (field, value) in DraftForm.Write(documents, ScheduleRecord.Parse(former.Schedule.Text)))
         {
-            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline"))
+            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline")
+                && (isSameWay || field == DraftFields.Lots || field == DraftFields.Of(lot.Value, "ceiling") || field.StartsWith("authority", StringComparison.Ordinal)))
             {
                 fields[field] = value;
             }

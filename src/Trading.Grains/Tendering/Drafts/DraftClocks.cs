@@ -18,22 +18,25 @@ internal sealed class DraftClocks(WorkingCalendar calendar)
     public IEnumerable<DraftCheck> OfNotice(RulePack pack, DraftTimes times, DateTimeOffset now)
     {
         var offered = times.SaleFrom is { } from && from > now ? from : now;
-        var preparation = pack.Due(RuleIds.Preparation, offered, calendar);
         // Where the law names no time of sale, the documents are on offer as long as their notice stands.
         var saleClock = pack.HasClock(RuleIds.DocumentSale) ? RuleIds.DocumentSale : RuleIds.NoticePeriod;
         var saleTo = After(pack.Due(saleClock, offered, calendar), Evening, times.SaleTo);
-        var earliest = After(preparation, Morning, times.Deadline);
+        var prepared = NoticeTerms.PreparedFrom(pack, offered, times.SaleTo ?? saleTo ?? offered);
+        var earliest = After(pack.Due(RuleIds.Preparation, prepared, calendar), Morning, times.Deadline);
         if (earliest is { } deadline && saleTo is { } end && end > deadline)
         {
             earliest = calendar.FirstWorking(end, Morning);
         }
 
         yield return Of(pack, saleClock, offered, times.SaleTo, "sale_to", ["sale_to", "sale_from"], Suggest("sale_to", saleTo));
-        yield return Of(pack, RuleIds.Preparation, offered, times.Deadline, "deadline", ["deadline", "sale_from"], Suggest("deadline", earliest));
+        yield return Of(pack, RuleIds.Preparation, prepared, times.Deadline, "deadline", ["deadline", "sale_from"], Suggest("deadline", earliest));
         yield return LastObjection(pack, times, offered, now);
         yield return LastDay(pack, RuleIds.Clarification, offered, times.Deadline);
         yield return AtDeadline(pack);
-        yield return Follows(pack);
+        if (pack.HasClock(RuleIds.Publicity))
+        {
+            yield return Follows(pack);
+        }
     }
 
     /// <summary>Of a change that would be published now: fifteen days, or the deadline moves.</summary>

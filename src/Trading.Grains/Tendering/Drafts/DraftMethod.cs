@@ -36,6 +36,8 @@ internal static class DraftMethod
                 Transaction = TransactionKind.GovernmentProcurement, Price = new EvaluatedPrice { Policy = PolicyOf(reader, of) },
                 TieBreaks = [TieBreak.Lottery],
             },
+            "pass_or_fail" => new PassOrFail { Transaction = TransactionKind.Works },
+            "procured_pass_or_fail" => new PassOrFail { Transaction = TransactionKind.GovernmentProcurement },
             "lowest_evaluated" => new LowestEvaluatedPrice { Transaction = TransactionKind.Works, Price = DeviationsOf(reader, of("deviations")) },
             "reasonable_low" => new ReasonableLowPrice
             {
@@ -84,6 +86,7 @@ internal static class DraftMethod
             [("ranking", "procurement"), ("full_score", price.Points.ToString()), .. Write(price.Policy)],
         LowestEvaluatedPrice { Price.Policy: { } policy } => [("ranking", "procured_lowest"), .. Write(policy)],
         LowestEvaluatedPrice one => [("ranking", "lowest_evaluated"), ("deviations", Write(one.Price))],
+        PassOrFail one => [("ranking", one.Transaction.IsProcurement() ? "procured_pass_or_fail" : "pass_or_fail")],
         ReasonableLowPrice one => [("ranking", "reasonable_low"), ("order", Orders.First(order => order.Value == one.Order).Word)],
         TwoEnvelope one => [("ranking", "gated"), ("pass", one.PassPoints.ToString()), ("openings", OpeningsOf(one.OpenedAtOnce))],
         TechnicalThenLowestPrice one =>

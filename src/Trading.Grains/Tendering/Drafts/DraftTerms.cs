@@ -33,7 +33,7 @@ internal static class DraftTerms
             lot,
             reader.Amount(Of("ceiling")),
             reader.Amount(Of("bond"), mayBeZero: true),
-            ListOf(reader, Of("list")),
+            ListOf(reader, Of("list"), isPriced: other is not PassOrFail),
             ranking is null ? null : MethodOf(reader, Of, basis),
             ranking is null ? null : MarksOf(reader, Of, published?.Marks, IsSame(ranking, LowestPrice)),
             ranking,
@@ -46,6 +46,7 @@ internal static class DraftTerms
             Review = DraftReview.GroundsOf(reader, Of(DraftReview.Grounds), published?.Review),
             IsBlind = reader.Raw(Of("blind")) == "yes" ? true : null,
             TieRule = reader.Raw(Of("tie_rule")) is { Length: > 0 } rule ? rule : null,
+            EliminatedPercent = reader.Raw(Of("eliminated")).Length == 0 ? null : reader.Number(Of("eliminated"), 1, 99),
         };
         if (terms.Evaluation.Marking is not null)
         {
@@ -77,6 +78,7 @@ internal static class DraftTerms
         ("few_opened", terms.FewOpened == FewOpened.Evaluate ? "evaluate" : "retender"),
         ("blind", terms.IsBlind == true ? "yes" : "no"),
         ("tie_rule", terms.TieRule ?? ""),
+        .. terms.EliminatedPercent is { } percent ? [("eliminated", percent.ToString(CultureInfo.InvariantCulture))] : Array.Empty<(string, string)>(),
         .. DraftReview.Write(terms),
         .. DraftClearing.Write(terms.Clearing),
         .. terms.OtherMethod is { } other ? Write(terms, other) : [.. Write(terms.Method!), .. Write(terms.Marks!), Write(terms.Ranking!)],
@@ -181,7 +183,7 @@ internal static class DraftTerms
         return found.Count == 0 ? [Rational.Zero] : found.ToImmutable();
     }
 
-    private static OpeningListSchema ListOf(FieldReader reader, string field)
+    private static OpeningListSchema ListOf(FieldReader reader, string field, bool isPriced)
     {
         var rows = reader.Rows(field);
         if (rows.IsEmpty)
@@ -204,7 +206,9 @@ internal static class DraftTerms
         }
 
         var schema = new OpeningListSchema(list.ToImmutable());
-        return OpeningListForm.FaultOf(schema) is not { } fault ? schema : reader.Fault(
+        return OpeningListForm.FaultOf(schema, isPriced) is not { } fault ? schema
+            : fault == "price" && !isPriced ? reader.Fault(field, "资格预审和两阶段招标的第一阶段不得要求报价。", "Applications and proposals have no price.", schema)
+            : reader.Fault(
             field,
             fault == "price" ? "开标一览表须有且只有一项报价。" : $"开标一览表此项不可用或重复：{fault}",
             fault == "price" ? "The opening list has one price, and only one." : $"This row cannot be used or stands twice: {fault}", schema);

@@ -104,7 +104,7 @@ internal static class CreditRules
         where rule is not null
         let seat = lot.Stage == LotStage.Evaluating ? MemberAct.SeatOf(lot, actor) : null
         let isOfCommittee = seat is not null && IsOfCommittee(tender)
-        where isOfCommittee ? lot.Evaluation!.Stage == EvaluationStage.Review && seat!.Declared is { HasInterest: false } : IsOfTenderee(tender, actor) && (lot.Stage == LotStage.CandidatesPublished || MethodPlan.Of(tender).HasPublicOpening)
+        where isOfCommittee ? lot.Evaluation!.Stage == EvaluationStage.Review && seat!.Declared is { HasInterest: false } : IsOfTenderee(tender, actor) && (lot.Stage == LotStage.CandidatesPublished || MethodPlan.Of(tender).HasPublicOpening || (lot.Stage == LotStage.Evaluating && QualificationRules.IsOfPurchaser(tender)))
         let bidders = isOfCommittee ? RankedBids.BeforeCommittee(tender, lot).Select(bid => bid.Bidder) : Opened(lot)
         select new CreditLookUpView(
             lot.Id, rule.Source, isOfCommittee ? !Unseen(tender, lot).IsEmpty : IsAwaitedOfTenderee(tender, lot, now),

@@ -9,8 +9,8 @@ namespace Trading.Grains.Evaluations;
 internal static class EvaluationResults
 {
     /// <summary>The result as the open sheets make it; null where nothing is left to rank, or no bid passed the method.</summary>
-    public static EvaluationResult? Of(Tender tender, Lot lot) =>
-        lot.Evaluation is { IsScored: true } evaluation && Of(tender, lot, MarksOf(tender, lot)) is var result
+    public static EvaluationResult? Of(Tender tender, Lot lot) => lot.Terms?.OtherMethod is PassOrFail ? ShortlistRules.ResultOf(tender, lot)
+        : lot.Evaluation is { IsScored: true } evaluation && Of(tender, lot, MarksOf(tender, lot)) is var result
             && (lot.Opening!.Stage == OpeningStage.First ? result.Admitted is [_, ..] : !result.Ranking.IsEmpty)
             ? result with
             {

@@ -18,10 +18,14 @@ internal static class ReportRules
     public const string TooFewProcured = "政府采购法 第三十六条";
 
     /// <summary>By which article a lot ends that has nothing left to rank.</summary>
-    private static string TooFewLeft(RulePack pack) => pack.HasLimit(RuleIds.LastOffers) ? pack.Limit(RuleIds.LastOffers).Source : pack.Article(AllRejected, TooFewProcured);
+    private static string TooFewLeft(RulePack pack) => pack.HasLimit(RuleIds.Shortlisted) ? pack.Limit(RuleIds.Shortlisted).Source
+        : pack.HasLimit(RuleIds.LastOffers) ? pack.Limit(RuleIds.LastOffers).Source : pack.Article(AllRejected, TooFewProcured);
 
     /// <summary>Whether a lot ended so.</summary>
-    public static bool IsTooFewLeft(Tender tender, Lot lot) => lot.Failed is { Article: var article }
+    public static bool IsTooFewLeft(Tender tender, Lot lot) => IsTooFewLeft(tender, lot.Failed);
+
+    /// <inheritdoc cref="IsTooFewLeft(Tender, Lot)"/>
+    public static bool IsTooFewLeft(Tender tender, LotFailed? failed) => failed is { Article: var article }
         && (article is AllRejected or TooFewProcured || (TenderLaw.IsKnown(tender) && article == TooFewLeft(TenderLaw.Pack(tender))));
 
     /// <summary>The last member's word completes the evaluation.</summary>

@@ -20,6 +20,12 @@ public sealed record Award
 
     public LotAwarded? Awarded { get; init; }
 
+    /// <summary>Who goes on, where the lot ends with a list; null else, and wherever it is withheld.</summary>
+    public ShortlistDetermined? Shortlist { get; init; }
+
+    /// <summary>That they were told; null before.</summary>
+    public ShortlistNotified? Notified { get; init; }
+
     /// <summary>Whether somebody who was awarded fell out again.</summary>
     public bool HasLostWinner { get; init; }
 

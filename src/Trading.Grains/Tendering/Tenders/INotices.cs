@@ -91,6 +91,9 @@ public enum NoticeState
     Awarded,
     Closed,
     Failed,
+
+    /// <summary>名单已确定: the lot ended with a list.</summary>
+    Shortlisted,
 }
 
 /// <summary>What is looked for; null everywhere is everything.</summary>

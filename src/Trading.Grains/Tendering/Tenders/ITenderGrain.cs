@@ -23,6 +23,10 @@ public interface ITenderGrain : IDecidingGrain<TenderCommand>
     [AlwaysInterleave]
     Task<DrawDossier?> DrawOf(LotId lot);
 
+    /// <summary>The list with which a lot ended, for the platform to invite from; null where none stands. It may be secret.</summary>
+    [AlwaysInterleave]
+    Task<ShortlistDetermined?> ShortlistOf(LotId lot);
+
     /// <summary>What a complaint on this tender is about; null where there is no such tender or lot.</summary>
     /// <param name="complainant">Null where the letter names no registered party.</param>
     [AlwaysInterleave]

@@ -17,6 +17,9 @@ public sealed record Lot
 
     public LotStage Stage { get; init; }
 
+    /// <summary>Who alone may bid, where not anybody may.</summary>
+    public Invitation Invitation { get; init; } = new();
+
     /// <summary>The last version of every bidder's bid, withdrawn ones included.</summary>
     public ImmutableDictionary<PartyId, Bid> Bids { get; init; } = ImmutableDictionary<PartyId, Bid>.Empty;
 
@@ -77,6 +80,9 @@ public sealed record Lot
     public CustodyGap Gap { get; init; } = new();
 
     public LotId Id => Plan.Id;
+
+    /// <summary>The list with which the lot ended, as long as it stands.</summary>
+    public ShortlistDetermined? Shortlist => Failed is null ? Award.Shortlist : null;
 
     /// <summary>The bids that count, in the order in which their last version was received.</summary>
     public IEnumerable<Bid> LiveBids =>
@@ -147,9 +153,10 @@ public sealed record Lot
     internal Lot InEvaluation(LotEvent e, Func<Evaluations.Evaluation, Evaluations.Evaluation> change) =>
         Evaluation is null ? this : this with { Evaluation = Evaluation.After(e, change) };
 
-    /// <summary>The lot after a step of the draw that it holds: among ties once the candidates are published, and else of the coefficient.</summary>
-    internal Lot InDraw(LotEvent step) => Stage == LotStage.CandidatesPublished
-        ? this with { Award = Award with { Draw = TieDraw.Evolve(Award.Draw, step) } }
+    /// <summary>The lot after a step of the draw that it holds: of invitees before the notice, among ties once the candidates are published, and else of the coefficient.</summary>
+    internal Lot InDraw(LotEvent step) =>
+        Stage == LotStage.Registered ? this with { Invitation = Invitation with { Draw = InviteeDraw.Evolve(Invitation.Draw, step) } }
+        : Stage == LotStage.CandidatesPublished ? this with { Award = Award with { Draw = TieDraw.Evolve(Award.Draw, step) } }
         : InOpening(step, opening => opening with { Draw = CoefficientDraw.Evolve(opening.Draw, step) });
 
     /// <summary>The lot as it goes on after a stop: what ran when it began has the time again that was left.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Trading.Evaluation;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
@@ -5,7 +6,7 @@ using Trading.Proofs.Draws;
 
 namespace Trading.Grains.Tenders;
 
-/// <summary>抽取系数, 并列抽取: the rounds of a draw in front of everybody, and what follows from them.</summary>
+/// <summary>抽取系数, 并列抽取, 抽取受邀供应商: the rounds of a draw in front of everybody, and what follows from them.</summary>
 internal static class LotDrawRules
 {
     /// <summary>
@@ -17,11 +18,16 @@ internal static class LotDrawRules
     public static LotDraw? Of(Tender tender, Lot lot) =>
         lot.Stage == LotStage.Opened && ConfirmationRules.NeedsDraw(lot) ? lot.Opening!.Draw
         : TieRules.NeedsDraw(tender, lot) ? lot.Award.Draw
+        : lot.Invitation.AwaitsDraw() ? lot.Invitation.Draw
         : null;
 
-    /// <summary>The public pool: the coefficients as the documents published them, or who shares a rank.</summary>
-    public static PoolSnapshot PoolOf(Lot lot, LotDraw draw) => PublicPool.Of(draw is TieDraw
-        ? TieRules.PoolOf(lot) : lot.Terms!.Coefficients.Select(coefficient => coefficient.ToString()));
+    /// <summary>The public pool: the coefficients as the documents published them, who shares a rank, or the places of a list of invitees.</summary>
+    public static PoolSnapshot PoolOf(Lot lot, LotDraw draw) => PublicPool.Of(draw switch
+    {
+        TieDraw => TieRules.PoolOf(lot),
+        InviteeDraw => InvitationRules.PoolOf(lot),
+        _ => lot.Terms!.Coefficients.Select(coefficient => coefficient.ToString()),
+    });
 
     public static Decision<TenderEvent> Step(LotAct act, Func<RoundAct, LotDraw, Decision<RoundEvent>> decide)
     {
@@ -42,8 +48,9 @@ internal static class LotDrawRules
         var seed = DrawCore.Seed(record, rounds.Secrets);
         var indices = DrawCore.Draw(record, rounds.Secrets).Indices;
         var pool = PoolOf(act.Lot, draw).Entries;
-        return draw is TieDraw
-            ? new TiesDrawn(act.Id, seed, [.. indices.Select(index => new PartyId(pool[index].Entry))]) { At = act.At, By = act.Actor }
+        return draw is InviteeDraw
+            ? new InviteesDrawn(act.Id, seed, [.. indices.Select(index => int.Parse(pool[index].Entry, CultureInfo.InvariantCulture))]) { At = act.At, By = act.Actor }
+            : draw is TieDraw ? new TiesDrawn(act.Id, seed, [.. indices.Select(index => new PartyId(pool[index].Entry))]) { At = act.At, By = act.Actor }
             : new CoefficientDrawn(act.Id, seed, indices[0], Rational.Parse(pool[indices[0]].Entry)) { At = act.At, By = act.Actor };
     }
 }

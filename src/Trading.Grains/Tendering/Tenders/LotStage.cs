@@ -1,7 +1,7 @@
 namespace Trading.Grains.Tenders;
 
 /// <summary>
-/// Where a lot stands. The stages follow each other in this order; <see cref="Failed"/> is an end of its own.
+/// Where a lot stands. The stages follow each other in this order; <see cref="Failed"/> and <see cref="Shortlisted"/> are ends of their own.
 /// </summary>
 public enum LotStage
 {
@@ -49,4 +49,10 @@ public enum LotStage
 
     /// <summary>流标: from <c>lot_failed</c> on; a new tender follows.</summary>
     Failed,
+
+    /// <summary>
+    /// 名单已确定: from <c>shortlist_notified</c> on, where a lot ends with a list and not with an award: a prequalification, the first of two stages, the entry to a
+    /// framework agreement. Attestation closes the record.
+    /// </summary>
+    Shortlisted,
 }

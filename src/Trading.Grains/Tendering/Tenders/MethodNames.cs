@@ -12,6 +12,7 @@ public static class MethodNames
         LowestEvaluatedPrice { Price.Policy: not null } => "最低评标价法",
         LowestEvaluatedPrice => "经评审的最低投标价法",
         ReasonableLowPrice => "合理低价法",
+        PassOrFail => "合格制",
         TwoEnvelope => "双信封",
         TechnicalThenLowestPrice => "技术评分最低标价法",
         _ => throw new ArgumentOutOfRangeException(nameof(method), method.GetType().Name, "This method has no name."),

@@ -60,7 +60,8 @@ internal static class NoticeTerms
                 return (TenderRefusal.TermsMalformed with { Article = article }).With("lot", terms.Lot).With("field", "tie_rule");
             }
 
-            if (pack.IsProcurement && (plan.HasPublicOpening ? ProcurementTerms.FaultOf(terms) : MethodTerms.FaultOf(plan, terms)) is { } wrong)
+            var ofProcurement = !pack.IsProcurement || plan.IsUnpriced ? null : plan.HasPublicOpening ? ProcurementTerms.FaultOf(terms) : MethodTerms.FaultOf(plan, terms);
+            if ((ShortlistRules.FaultOf(pack, plan, terms) ?? ofProcurement) is { } wrong)
             {
                 return (TenderRefusal.TermsMalformed with { Article = wrong.Article }).With("lot", terms.Lot).With("field", wrong.Field);
             }
@@ -113,11 +114,15 @@ internal static class NoticeTerms
     public static DateTimeOffset OfferedFrom(ScheduleRecord schedule, DateTimeOffset published) =>
         schedule.SaleFrom > published ? schedule.SaleFrom : published;
 
+    /// <summary>The time to prepare runs from the documents' offer; for applications of works from its last day (实施条例 第十七条).</summary>
+    public static DateTimeOffset PreparedFrom(RulePack pack, DateTimeOffset offered, DateTimeOffset saleTo) =>
+        pack.Clock(RuleIds.Preparation).Start == "documents_closed" ? saleTo.AddMilliseconds(-1) : offered;
+
     /// <param name="at">When the notice is published.</param>
     public static Refusal? CheckClocks(Tender tender, ScheduleRecord schedule, DateTimeOffset at)
     {
         var (pack, offered) = (TenderLaw.Pack(tender), OfferedFrom(schedule, at));
-        var preparation = pack.Check(RuleIds.Preparation, offered, schedule.Deadline, tender.Law.Calendar);
+        var preparation = pack.Check(RuleIds.Preparation, PreparedFrom(pack, offered, schedule.SaleTo), schedule.Deadline, tender.Law.Calendar);
         var sale = pack.HasClock(RuleIds.DocumentSale) ? pack.Check(RuleIds.DocumentSale, offered, schedule.SaleTo, tender.Law.Calendar) : null;
         return new[] { preparation, sale }.FirstOrDefault(check => check?.Outcome == ClockOutcome.BeyondCalendar) is { } beyond
             ? TenderLaw.Refuse(beyond, TenderRefusal.BeyondCalendar)
@@ -131,7 +136,7 @@ internal static class NoticeTerms
         TenderLaw.ObjectionsEnd(tender, schedule, at) is { } end ? TenderLaw.Refuse(end, TenderRefusal.BeyondCalendar) : null;
 
     private static string? FaultOf(LotTerms terms) =>
-        OpeningListForm.FaultOf(terms.OpeningList) is { } field ? $"opening_list.{field}"
+        OpeningListForm.FaultOf(terms.OpeningList, terms.OtherMethod is not PassOrFail) is { } field ? $"opening_list.{field}"
         : MethodFaultOf(terms) is { } parameter ? parameter
         : ObjectiveMarks.FaultOf(terms) is { } item ? $"objective.{item}"
         : ReviewRules.FaultOf(terms.Review ?? []) is { } ground ? $"review.{ground}"

@@ -14,11 +14,12 @@ public static class OpeningListForm
     public const int MaximumFields = 32;
 
     /// <summary>The first thing wrong with a schema, or null: names, labels, exactly one price, limits.</summary>
-    public static string? FaultOf(OpeningListSchema? schema) =>
+    /// <param name="isPriced">False for applications and proposals, which must not have one.</param>
+    public static string? FaultOf(OpeningListSchema? schema, bool isPriced = true) =>
         schema is null || schema.Fields.IsDefaultOrEmpty || schema.Fields.Length > MaximumFields ? "fields"
         : schema.Fields.FirstOrDefault(field => !IsUsable(field)) is { } field ? field.Name
         : schema.Fields.DistinctBy(one => one.Name).Count() != schema.Fields.Length ? "names"
-        : schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != 1 ? "price"
+        : schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != (isPriced ? 1 : 0) ? "price"
         : null;
 
     /// <summary>
@@ -44,10 +45,10 @@ public static class OpeningListForm
             : list.EnumerateObject().Count() == schema.Fields.Length ? null : "names";
     }
 
-    /// <summary>The price of a list that has no fault; null where it has.</summary>
+    /// <summary>The price of a list that has no fault; null where it has, or asks for none.</summary>
     public static Money? PriceOf(OpeningListSchema schema, JsonElement list) =>
-        FaultOf(schema, list) is null
-            ? new Money(list.GetProperty(schema.Fields.First(field => field.Kind == OpeningListFieldKind.Price).Name).GetInt64())
+        FaultOf(schema, list) is null && schema.Fields.FirstOrDefault(field => field.Kind == OpeningListFieldKind.Price) is { } price
+            ? new Money(list.GetProperty(price.Name).GetInt64())
             : null;
 
     /// <summary>The fields as they are read out, in the order of the schema.</summary>

@@ -116,9 +116,9 @@ internal static class OpeningViews
         return new DrawView(
             draw.IdOf(tender.Id, lot.Id),
             [.. DrawParties.Names.Select((name, index) => PartyOf(tender, draw.Rounds, name, index + 1))],
-            draw is TieDraw ? TieRules.PoolOf(lot) : [.. lot.Terms!.Coefficients.Select(one => one.ToString())],
+            draw is TieDraw ? TieRules.PoolOf(lot) : draw is InviteeDraw ? [.. InvitationRules.PoolOf(lot)] : [.. lot.Terms!.Coefficients.Select(one => one.ToString())],
             draw.Rounds.Record,
-            coefficient?.Seed ?? (draw as TieDraw)?.Result?.Seed,
+            coefficient?.Seed ?? (draw as TieDraw)?.Result?.Seed ?? (draw as InviteeDraw)?.Result?.Seed,
             coefficient?.Index,
             coefficient?.Coefficient);
     }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -28,9 +29,11 @@ internal static class RankedBids
             && !QualificationRules.IsRejected(lot, verdict.Bidder)
         select (verdict.Bidder, price.Value);
 
-    /// <summary>The bids that the committee reviews: as <see cref="Of"/>, or without prices while these are sealed (双信封).</summary>
+    /// <summary>The bids that the committee reviews: as <see cref="Of"/>, or without prices while these are sealed (双信封) and where there are none.</summary>
     public static IEnumerable<(PartyId Bidder, Money? Price)> BeforeCommittee(Tender tender, Lot lot) =>
         lot.Opening is { Stage: OpeningStage.First } ? Marked(tender, lot).Select(bidder => (bidder, (Money?)null))
+        : lot.Terms?.OtherMethod is PassOrFail
+            ? (lot.Opening?.Verdicts?.Verdicts ?? []).Where(one => one.IsOpened && IsConforming(tender, lot, one.Bidder)).Select(one => (one.Bidder, (Money?)null))
         : Of(tender, lot).Select(bid => (bid.Bidder, (Money?)bid.Price));
 
     /// <summary>

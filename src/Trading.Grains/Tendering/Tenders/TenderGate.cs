@@ -28,6 +28,7 @@ internal static class TenderGate
             : tender.Registration is { } registration && CentreRefusal.Check(registration.Centre, act.Actor) is { } elsewhere ? elsewhere
             : ActsForTwo(tender, act.Actor) ? TenderRefusal.ActedInOtherDepartment
             : !HasDesk(tender, act.Actor, entry) ? TenderRefusal.DeskElsewhere.With("desk", tender.Desk)
+            : ShortlistRules.Lacks(tender, entry.Command) ? TenderRefusal.NotOfThisMethod
             : lot is not null && entry.IsUntilDeadline ? CheckBidding(tender, lot, act)
             : lot is not null && !entry.Stages.Contains(lot.Stage)
                 ? TenderRefusal.WrongStage.With("stage", TenderViews.PublicStage(Confidentiality.PublicOf(tender).Lots[lot.Id].Stage))

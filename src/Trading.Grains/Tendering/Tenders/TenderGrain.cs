@@ -32,12 +32,16 @@ public sealed class TenderGrain(GrainServices services)
                 Ties = TenderViews.TiesOf(State, actor),
                 Offered = [.. TroubleTasks.Offered(Current, actor, Services.Time.GetUtcNow())],
                 Openings = OwnOpenings.Of(State, actor),
+                Invitations = InvitationViews.For(State, actor),
+                Shortlists = ShortlistViews.For(State, actor),
                 Seats = EvaluationViews.Seats(State, actor),
                 Clarifications = EvaluationViews.Clarifications(State, actor),
             });
 
     public Task<ComplaintMatter?> MatterOf(LotId? lot, ComplaintSubject subject, int? objection, PartyId? complainant) =>
         Task.FromResult(ComplaintMatter.Of(Current, lot, subject, objection, complainant));
+
+    public Task<ShortlistDetermined?> ShortlistOf(LotId lot) => Task.FromResult(State.Lots.GetValueOrDefault(lot)?.Shortlist);
 
     public Task<DrawDossier?> DrawOf(LotId lot) => Task.FromResult(TenderViews.DrawOf(State, lot));
 

@@ -46,7 +46,7 @@ internal static class TenderLaw
         var (pack, deadline, offered) = (Pack(tender), schedule.Deadline, NoticeTerms.OfferedFrom(schedule, published));
         return
         [
-            Of(pack.Check(RuleIds.Preparation, offered, deadline, tender.Law.Calendar)),
+            Of(pack.Check(RuleIds.Preparation, NoticeTerms.PreparedFrom(pack, offered, schedule.SaleTo), deadline, tender.Law.Calendar)),
             .. pack.HasClock(RuleIds.DocumentSale) ? [Of(pack.Check(RuleIds.DocumentSale, offered, deadline, tender.Law.Calendar))] : ImmutableArray<ComputedDeadline>.Empty,
             ObjectionsEnd(tender, schedule, published) is { Before: { } end } late
                 ? new(late.Clock.Id, late.Article, late.Pack, late.Calendar, end.ToUniversalTime())

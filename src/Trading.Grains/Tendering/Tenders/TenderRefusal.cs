@@ -27,6 +27,7 @@ public static class TenderRefusal
         "该证书已在本项目的其他科室办理过业务，一人不得跨科室。", "docs/specification.md 三科室相互制约");
     public static readonly Refusal DeskElsewhere = Is(
         "Another department has the tender now.", "项目现由其他科室办理。", "docs/specification.md 移交");
+    public static readonly Refusal NotOfThisMethod = Is("This way of buying has no such step.", "本项目的采购方式没有这个环节。", "docs/invitations.md");
 
     // ---- when
     public static readonly Refusal AlreadyPublished = Is("The notice is published already.", "招标公告已发布。");
@@ -93,6 +94,7 @@ public static class TenderRefusal
         "招标人、代理机构、交易中心与保管人不得投标。", "招标投标法实施条例 第三十四条；电子招标投标办法 第二十三条");
     public static readonly Refusal RefusedBefore = Is(
         "This party refused the contract of the lot that is tendered again here.", "该主体曾在本标段此前的招标中拒签合同，不得参加重新开展的采购活动。", "政府采购非招标采购方式管理办法 第二十二条");
+    public static readonly Refusal NotInvited = Is("Only those bid on this lot who are invited, and you are not.", "本标段只接受受邀单位的投标，贵单位不在其中。", "招标投标法实施条例 第三十六条");
     public static readonly Refusal NoLiveBid = Is("This party has no live bid here.", "该主体在此没有有效的投标文件。");
     public static readonly Refusal NotCustodian = Is(
         "This certificate is not a custodian's of this tender.", "该证书不是本项目保管人的证书。", "docs/sealing.md policy/1");
@@ -345,6 +347,26 @@ public static class TenderRefusal
         "The signed contract is not here: the record closes after it, or says why there is none.", "档案中没有已签订的合同：签订之后再归档，或者写明原因。", "招标投标法 第四十六条");
     public static readonly Refusal ContractUnpublished = Is(
         "The signed contract is not published yet.", "已签订的合同尚未公告。", "政府采购法实施条例 第五十条");
+
+    // ---- invitations and shortlists
+    public static readonly Refusal InviteesListedAlready = Is("The list of invitees stands: there is no second one.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
+    public static readonly Refusal InviteeSourceOther = Is(
+        "The law does not let this lot's invitees come from there.", "本标段的受邀名单不能这样产生。", "政府采购货物和服务招标投标管理办法 第十四条");
+    public static readonly Refusal InviteesMalformed = Is(
+        "Each invitee stands once, by its credit code, is none of those who conduct the tender, and has its reason where it is recommended.",
+        "受邀单位须填写正确的统一社会信用代码，不得重复，不得是招标人、代理机构或者交易中心；书面推荐的须写明理由。");
+    public static readonly Refusal InviteesNotDrawn = Is("All of the list are invited here: no draw chooses bidders.", "名单中的单位应当全部邀请，不得抽签、摇号选择投标人。", "发改法规规〔2022〕1117号");
+    public static readonly Refusal TooFewInvitees = Is("Three at least are invited.", "应当邀请三家以上。", "招标投标法 第十七条");
+    public static readonly Refusal InviteePoolTooSmall = Is(
+        "The list is too short to draw so many: one of the pool or of recommendations holds twice their number.",
+        "备选名单不足：从供应商库选取或者书面推荐的，不得少于拟抽取数量的两倍。", "政府采购货物和服务招标投标管理办法 第十四条");
+    public static readonly Refusal InviteeWitnessesMissing = Is(
+        "Two of the purchaser's staff at least watch the draw, and are named.", "随机抽取时应当有不少于两名采购人工作人员在场监督，请写明姓名。", "政府采购货物和服务招标投标管理办法 第十四条");
+    public static readonly Refusal InviteesMissing = Is("It is not yet listed or drawn who is invited.", "受邀名单尚未确定或者尚未抽取，不能发布。", "招标投标法 第十七条");
+    public static readonly Refusal ShortlistNotDue = Is(
+        "The examination or the published ranking that the list rests on is still to come.", "审查尚未结束，或者排名尚未公告，还不能确定名单。", "招标投标法实施条例 第十九条");
+    public static readonly Refusal ShortlistMissing = Is(
+        "The lot that this one follows has no list that stands.", "前一阶段没有有效的名单。", "招标投标法实施条例 第十九条");
 
     /// <summary>All of them, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -19,9 +19,9 @@ public static class TenderTasks
         : !TenderGate.IsOpenTo(tender, actor) ? []
         : [.. OfTender(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => OfLot(tender, lot, actor, now))).Where(task => !IsHeld(tender, task))];
 
-    /// <summary>A stop holds it: what nobody may do is nobody's task.</summary>
-    private static bool IsHeld(Tender tender, OpenTask task) => TenderAct.Find(task.Command) is { } act && StopRules.Holding(
-        tender, task.Lot is { } lot ? tender.Lots[lot] : null, act) is not null;
+    /// <summary>A stop holds it, or the way of buying does without it: what nobody may do is nobody's task.</summary>
+    private static bool IsHeld(Tender tender, OpenTask task) => TenderAct.Find(task.Command) is { } act
+        && (ShortlistRules.Lacks(tender, act.Command) || StopRules.Holding(tender, task.Lot is { } lot ? tender.Lots[lot] : null, act) is not null);
 
     private static IEnumerable<OpenTask> OfTender(Tender tender, Actor actor, DateTimeOffset now)
     {
@@ -45,7 +45,7 @@ public static class TenderTasks
             yield return answers;
         }
 
-        if (actor.Role == Role.Organisation && tender.Desk == Role.Organisation && tender.Notice is null)
+        if (actor.Role == Role.Organisation && tender.Desk == Role.Organisation && tender.Notice is null && InvitationRules.CheckNotice(tender) is null)
         {
             yield return new(null, "publish_tender", null, null, null);
         }
@@ -82,7 +82,7 @@ public static class TenderTasks
     }
 
     private static IEnumerable<OpenTask> OfLot(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
-        [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now)];
+        [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now), .. InvitationRules.TasksOf(tender, lot, actor), .. ShortlistViews.TasksOf(tender, lot, actor)];
 
     private static IEnumerable<OpenTask> OfRole(Tender tender, Lot lot, Actor actor, DateTimeOffset now) => actor.Role switch
     {
@@ -100,7 +100,7 @@ public static class TenderTasks
     private static IEnumerable<OpenTask> OfBidder(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
         if (tender.Notice is { } notice && now < notice.Schedule.Deadline && lot.Stage == LotStage.Bidding
-            && !BiddingRules.IsBarred(tender, actor.Party))
+            && !BiddingRules.IsBarred(tender, actor.Party) && InvitationRules.MayBid(tender, lot, actor))
         {
             yield return new(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条");
             if (notice.Schedule.Number > 1 && lot.Confirmed.GetValueOrDefault(actor.Party) != notice.DocumentsSm3)
@@ -303,10 +303,10 @@ public static class TenderTasks
     }
 
     private static IEnumerable<OpenTask> OfArchive(Tender tender, Lot lot) =>
-        tender.Desk == Role.Attestation && lot.Stage is LotStage.Awarded or LotStage.Failed
+        tender.Desk == Role.Attestation && lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed
             ? [new(lot.Id, "close_record", null, null, null)]
             : [];
 
     private static bool IsFinished(Tender tender) =>
-        tender.Notice is not null && tender.Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Failed);
+        tender.Notice is not null && tender.Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed);
 }

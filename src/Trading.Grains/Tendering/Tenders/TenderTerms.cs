@@ -112,6 +112,9 @@ public sealed record LotTerms(
     /// </summary>
     public string? Brand { get; init; }
 
+    /// <summary>淘汰比例 of a framework agreement, in percent of the conforming suppliers; null for the least that the law allows, and where one wins.</summary>
+    public int? EliminatedPercent { get; init; }
+
     /// <summary>Any method of the schema, whole, in the place of the three parts; null where these are there.</summary>
     public EvaluationMethod? OtherMethod { get; init; }
 

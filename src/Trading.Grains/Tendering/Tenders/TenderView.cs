@@ -101,7 +101,7 @@ public sealed record LotView(
     /// <summary>Whose price envelopes are opened; null until the committee said so, and where one opening opens all.</summary>
     public ImmutableArray<PartyId>? Admitted { get; init; }
 
-    /// <summary>Until when it can be objected to that the lot failed; null where it did not, and where that is no matter for an objection.</summary>
+    /// <summary>Until when it can be objected to that the lot failed, or to the result of a prequalification; null before, and where that is no matter for an objection.</summary>
     public LegalTime? FailureObjectionsUntil { get; init; }
 
     /// <summary>When the second envelopes are opened, or were to be; null until the host said so.</summary>
@@ -118,6 +118,12 @@ public sealed record LotView(
 
     /// <summary>重新招标: the lot that failed, and that this one follows; null where it is tendered for the first time.</summary>
     public FollowedLot? Follows { get; init; }
+
+    /// <summary>Who alone may bid; null where anybody may.</summary>
+    public InvitationView? Invitation { get; init; }
+
+    /// <summary>That the lot ended with a list; null before, and where it is awarded.</summary>
+    public ShortlistView? Shortlist { get; init; }
 
     /// <summary>Custodians that are missing, and until when they are waited for; null where none is.</summary>
     public CustodyWait? CustodyWait { get; init; }

@@ -29,6 +29,12 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>Openings that are not public, as this person has a part in them; none for everybody else.</summary>
     public ImmutableArray<OwnOpening> Openings { get; init; } = [];
 
+    /// <summary>Lists of invitees, as far as this person may know them.</summary>
+    public ImmutableArray<InviteeList> Invitations { get; init; } = [];
+
+    /// <summary>Lists with which lots end, as far as this person may know them.</summary>
+    public ImmutableArray<OwnShortlist> Shortlists { get; init; } = [];
+
     /// <summary>The committees on which this very certificate sits; nobody else's, and no other member's name.</summary>
     public ImmutableArray<CommitteeSeat> Seats { get; init; } = [];
 
@@ -59,6 +65,9 @@ public sealed record DrawDossier(
 {
     /// <summary>Whose order is drawn; null where a coefficient is.</summary>
     public ImmutableArray<PartyId>? Tied { get; init; }
+
+    /// <summary>Of how many places in a list of invitees the order is drawn; null where something else is.</summary>
+    public int? Places { get; init; }
 }
 
 public sealed record OwnBid(LotId Lot, long Version, DateTimeOffset ReceivedAt, ImmutableArray<SealedPart> Parts, bool IsWithdrawn)

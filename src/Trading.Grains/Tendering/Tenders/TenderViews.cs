@@ -99,6 +99,9 @@ public static class TenderViews
     /// <summary>Whether the purchaser has still to check who is qualified, before a committee is named.</summary>
     public static bool AwaitsQualification(Tender tender, Lot lot) => QualificationRules.IsAwaited(tender, lot);
 
+    /// <summary>Whether it is still to be listed or drawn who is invited.</summary>
+    public static bool AwaitsInvitees(Tender tender, Lot lot) => InvitationRules.IsNeeded(tender, lot) && !lot.Invitation.IsReady();
+
     /// <summary>Whether who comes first among equals is still to be drawn.</summary>
     public static bool AwaitsTieDraw(Tender tender, Lot lot) => TieRules.NeedsDraw(tender, lot);
 
@@ -119,6 +122,7 @@ public static class TenderViews
             [.. draw.Voids.Select(one => new VoidDraw(one.Party, one.Cause, one.At))])
             {
                 Tied = draw is TieDraw ? [.. TieRules.PoolOf(lot).Select(one => new PartyId(one))] : null,
+            Places = draw is InviteeDraw ? lot.Invitation.Closed!.Places : null,
             };
     }
 
@@ -187,11 +191,13 @@ public static class TenderViews
             Postponed = lot.Postponed?.Reason,
             Failure = FailureView.Of(lot),
             Follows = lot.Plan.Follows,
+        Invitation = InvitationViews.Of(tender, lot),
+        Shortlist = ShortlistViews.Of(lot),
             // That bidding closed with enough bids is nobody's business before the opening.
             CustodyWait = lot.Stage != LotStage.Closed ? CustodyGapRules.Of(tender, lot) : null,
             Upheld = tender.Notice is null ? [] : [.. UpheldRules.Outstanding(tender, lot).Where(one => one.Decision is null)],
             Refusals = lot.Refusals,
-            FailureObjectionsUntil = lot.Failed is { } failed ? Clocks.FailureObjectionsEnd(tender, failed.At) : null,
+            FailureObjectionsUntil = (lot.Failed?.At ?? (lot.Award.Published is null ? lot.Award.Notified?.At : null)) is { } ended ? Clocks.FailureObjectionsEnd(tender, ended) : null,
         };
 
     /// <summary>The award that stands: of a lot that failed afterwards nobody is the winner.</summary>

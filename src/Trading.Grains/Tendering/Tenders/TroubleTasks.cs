@@ -9,7 +9,7 @@ internal static class TroubleTasks
     {
         Role.Organisation or Role.Supervisor when CustodyGapRules.Of(tender, lot) is { } wait && now >= wait.Until =>
             [new(lot.Id, "decide_custody", null, null, "docs/sealing.md C.3")],
-        Role.Tenderee when lot.Stage is LotStage.Evaluated or LotStage.CandidatesPublished or LotStage.Awarded && UpheldRules.Check(tender, lot) is { } refusal
+        Role.Tenderee when lot.Stage is LotStage.Evaluated or LotStage.CandidatesPublished or LotStage.Awarded or LotStage.Shortlisted && UpheldRules.Check(tender, lot) is { } refusal
             && UpheldRules.Outstanding(tender, lot).First() is var matter =>
             [new(lot.Id, CommandOf(lot, matter), null, null, refusal.Article)],
         _ => [],
@@ -56,7 +56,8 @@ internal static class TroubleTasks
     }
 
     private static string CommandOf(Lot lot, UpheldMatter matter) =>
-        matter.Remedies.Contains(RulingRemedy.EvaluateAgain) && !lot.Terms!.Evaluation.HasTwoOpenings ? "order_reevaluation"
+        lot.Stage == LotStage.Shortlisted ? "annul_lot"
+        : matter.Remedies.Contains(RulingRemedy.EvaluateAgain) && !lot.Terms!.Evaluation.HasTwoOpenings ? "order_reevaluation"
         : matter.Remedies.Contains(RulingRemedy.NextCandidate) && lot.Stage != LotStage.Evaluated ? "pass_over_candidate"
         : matter.Decision is not null || lot.Stage == LotStage.Awarded ? "annul_lot" : "terminate_lot";
 }

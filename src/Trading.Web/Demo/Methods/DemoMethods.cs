@@ -16,6 +16,10 @@ internal static class DemoMethods
     public static ImmutableArray<DemoWay> Ways { get; } =
     [
         new("quotation", "TEST-0001", tender => new DemoQuotation(tender).Play()),
+        new("invited", "TEST-INVITED", tender => new DemoInvitations(tender).Invited()),
+        new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
+        new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),
+        new("entry", "TEST-ENTRY", tender => new DemoEntry(tender).Play()),
     ];
 
     /// <summary>The ways of a list of names with commas between them; all where there is none.</summary>

@@ -54,10 +54,16 @@ internal sealed class DemoPurchase(DemoTender tender, RulePack pack)
     public async Task Publish(TenderDocuments documents)
     {
         var from = tender.Now.AddHours(1);
-        var deadline = DemoCalendar.First(from, new TimeSpan(9, 30, 0), at => DemoCalendar.IsWorkingDay(at) && Keeps(RuleIds.Preparation, from, at) && Keeps(RuleIds.DocumentSale, from, at));
-        await DemoNotice.Publish(tender, documents, new DemoTimes(from, deadline, deadline, ReleaseWindowMinutes: 30));
+        var saleTo = Morning(at => Keeps(RuleIds.DocumentSale, from, at));
+        // Applications for works are counted from the last day of the sale; else the documents are on offer until the deadline.
+        var isAfterSale = pack.HasClock(RuleIds.Preparation) && pack.Clock(RuleIds.Preparation).Start == "documents_closed";
+        var deadline = Morning(at => at >= saleTo && Keeps(RuleIds.Preparation, isAfterSale ? saleTo : from, at));
+        await DemoNotice.Publish(tender, documents, new DemoTimes(from, isAfterSale ? saleTo : deadline, deadline, ReleaseWindowMinutes: 30));
         tender.Story.Say(new Uri(tender.Centre, $"tenders/{tender.Id}").ToString());
         tender.Clock.JumpTo(from.AddHours(1));
+
+        DateTimeOffset Morning(Func<DateTimeOffset, bool> holds) =>
+            DemoCalendar.First(from.AddHours(2), new TimeSpan(9, 30, 0), at => DemoCalendar.IsWorkingDay(at) && holds(at));
     }
 
     /// <summary>A supplier seals its opening list and one paper, and hands them in.</summary>
@@ -87,18 +93,35 @@ internal sealed class DemoPurchase(DemoTender tender, RulePack pack)
     /// <summary>So many members, the last of them the purchaser's representative.</summary>
     public ImmutableArray<DemoPerson> Group(int size) => [.. Cast.Committee.Take(size - 1), Cast.Committee[^1]];
 
-    /// <summary>A group of this size does all that is open to it, until its report is signed.</summary>
-    public Task Examine(int size) => DemoAward.Evaluate(tender, Group(size), Appointed);
+    /// <summary>The purchaser finds all qualified, where that is its task; then a group of this size does all that is open to it, until its report is signed.</summary>
+    public async Task Examine(int size)
+    {
+        await LookUpCredit();
+        if (await Cast.Tenderee.CanDo(tender, "check_qualifications"))
+        {
+            var opened = (await Cast.Tenderee.Client.Mine(tender.Id)).Qualifications.Single().Bids;
+            await Cast.Tenderee.Client.CheckQualifications(tender.Id, DemoTender.Lot, [.. opened.Select(bid => bid.Bidder)], []);
+        }
+
+        await DemoAward.Evaluate(tender, Group(size), Appointed);
+    }
+
+    /// <summary>The result is published; where the award waits for the end of its publicity, the clock goes on to that.</summary>
+    public async Task PublishResult()
+    {
+        var until = pack.Due(RuleIds.Publicity, tender.Now, DemoCalendar.Days).NotBefore!.Value.ToUniversalTime();
+        await DemoAward.Publish(tender, until);
+        if (pack.AwardsAfterPublicity)
+        {
+            tender.Clock.JumpTo(until.AddHours(9));
+        }
+    }
 
     /// <summary>The result is published, and the first candidate is awarded the lot.</summary>
     public async Task<(PartyId Winner, Money Price)> Award()
     {
-        await DemoAward.Publish(tender, pack.Due(RuleIds.Publicity, tender.Now, DemoCalendar.Days).NotBefore!.Value.ToUniversalTime());
-        if (await Cast.Tenderee.CanDo(tender, DemoCredit.Command))
-        {
-            await DemoCredit.LookUp(Cast.Tenderee.Client, tender.Id, DemoTender.Lot);
-        }
-
+        await PublishResult();
+        await LookUpCredit();
         var result = (await tender.View()).Result!;
         var (winner, price) = (result.Candidates[0], DemoAward.PriceOf(result));
         await tender.Do(Cast.Tenderee, DemoAward.Signed(tender, winner, price.Fen));
@@ -108,11 +131,23 @@ internal sealed class DemoPurchase(DemoTender tender, RulePack pack)
     /// <summary>The time to object runs out, the record is closed, and both its forms are checked.</summary>
     public async Task Close()
     {
-        var end = (await tender.View()).Result!.ObjectionsUntil!;
-        // What comes some days later is still taken.
-        tender.Clock.JumpTo(DemoCalendar.First((end.TakenUntil ?? end.At).AddDays(7), new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
+        var lot = await tender.View();
+        if (pack.IsProcurement && (lot.Result?.ObjectionsUntil ?? lot.FailureObjectionsUntil) is { } end)
+        {
+            // What comes some days later is still taken.
+            tender.Clock.JumpTo(DemoCalendar.First((end.TakenUntil ?? end.At).AddDays(7), new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
+        }
+
         await DemoAward.Archive(tender, "测试项目，不签订合同（仅供测试）。");
         await DemoVerification.Records(tender, []);
+    }
+
+    private async Task LookUpCredit()
+    {
+        if (await Cast.Tenderee.CanDo(tender, DemoCredit.Command))
+        {
+            await DemoCredit.LookUp(Cast.Tenderee.Client, tender.Id, DemoTender.Lot);
+        }
     }
 
     private bool Keeps(string clock, DateTimeOffset from, DateTimeOffset to) => !pack.HasClock(clock) || pack.Check(clock, from, to, DemoCalendar.Days).IsKept;

@@ -12,13 +12,13 @@ using Trading.Web.Following;
 namespace Trading.Web.Draws;
 
 /// <summary>
-/// Draws that are part of something else, by the same three rounds: coefficients at openings, the first of tied bids, and lots at auctions.
+/// Draws that are part of something else, by the same three rounds: coefficients at openings, the first of tied bids and of invitees, and lots at auctions.
 /// From public events alone, for the test of evenness.
 /// </summary>
 internal sealed class OtherDraws : IFollower
 {
     private static readonly ImmutableHashSet<string> OfTenders =
-        [GrainJson.NameOf(typeof(DrawRecordClosed)), GrainJson.NameOf(typeof(CoefficientDrawn)), GrainJson.NameOf(typeof(TiesDrawn))];
+        [GrainJson.NameOf(typeof(DrawRecordClosed)), GrainJson.NameOf(typeof(CoefficientDrawn)), GrainJson.NameOf(typeof(TiesDrawn)), GrainJson.NameOf(typeof(InviteesDrawn))];
 
     private static readonly ImmutableHashSet<string> OfAuctions = [GrainJson.NameOf(typeof(LotteryMoved)), GrainJson.NameOf(typeof(LotDrawn))];
 
@@ -59,6 +59,9 @@ internal sealed class OtherDraws : IFollower
                 Add((stream, e.Lot), e.Seed);
                 break;
             case TiesDrawn e:
+                Add((stream, e.Lot), e.Seed);
+                break;
+            case InviteesDrawn e:
                 Add((stream, e.Lot), e.Seed);
                 break;
             case LotteryMoved { Step: RecordFixed e }:

@@ -36,7 +36,7 @@ public sealed class Texts
         get
         {
             var text = IsEnglish && English.TryGetValue(chinese, out var english) ? english : chinese;
-            return Kind.IsProcurement() ? MethodWords.Of(ProcurementWords.Of(text, IsEnglish), Method, IsEnglish) : text;
+            return ShortlistWords.Of(Kind.IsProcurement() ? MethodWords.Of(ProcurementWords.Of(text, IsEnglish), Method, IsEnglish) : text, Method, IsEnglish);
         }
     }
 

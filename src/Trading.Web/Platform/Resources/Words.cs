@@ -25,6 +25,7 @@ internal static class Words
         NoticeState.Evaluating => "评标",
         NoticeState.Candidates => "候选人公示",
         NoticeState.Awarded => "已中标",
+        NoticeState.Shortlisted => "名单已确定",
         NoticeState.Closed => "已归档",
         _ => "流标",
     };
@@ -33,7 +34,7 @@ internal static class Words
     {
         NoticeState.Bidding or NoticeState.Opening => "live",
         NoticeState.Evaluating or NoticeState.Candidates => "wait",
-        NoticeState.Awarded or NoticeState.Closed => "good",
+        NoticeState.Awarded or NoticeState.Shortlisted or NoticeState.Closed => "good",
         _ => "bad",
     };
 
@@ -60,6 +61,7 @@ internal static class Words
         LotStage.Evaluated => "评标完成",
         LotStage.CandidatesPublished => "候选人公示",
         LotStage.Awarded => "已中标",
+        LotStage.Shortlisted => "名单已确定",
         LotStage.RecordClosed => "已归档",
         _ => "流标",
     };
@@ -69,7 +71,7 @@ internal static class Words
         LotStage.Registered => "",
         <= LotStage.Opened => "live",
         <= LotStage.CandidatesPublished => "wait",
-        <= LotStage.RecordClosed => "good",
+        <= LotStage.RecordClosed or LotStage.Shortlisted => "good",
         _ => "bad",
     };
 

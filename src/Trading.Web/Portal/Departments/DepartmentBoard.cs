@@ -58,6 +58,9 @@ internal sealed class DepartmentBoard(SupervisedTenders tenders, TimeProvider cl
             case LotStage.Registered when tender.Desk == Role.Reception:
                 yield return ("移交组织部门", Role.Reception, null, null, false);
                 break;
+            case LotStage.Registered when TenderViews.AwaitsInvitees(tender, lot):
+                yield return lot.Invitation.AwaitsDraw() ? ("抽取受邀供应商", Role.Organisation, null, null, false) : ("确定受邀名单", Role.Tenderee, null, null, false);
+                break;
             case LotStage.Registered:
                 yield return ("发布公告与招标文件", Role.Organisation, null, "招标投标法 第十六条", false);
                 break;
@@ -100,6 +103,9 @@ internal sealed class DepartmentBoard(SupervisedTenders tenders, TimeProvider cl
             case LotStage.CandidatesPublished when TenderViews.AwaitsTieDraw(tender, lot):
                 yield return ("公开抽取并列候选人的先后", Role.Organisation, null, "政府采购货物和服务招标投标管理办法 第六十八条", false);
                 break;
+            case LotStage.CandidatesPublished when MethodPlan.Of(tender).Shortlists is not null:
+                yield return ("确定名单并发出结果通知", Role.Tenderee, null, null, false);
+                break;
             case LotStage.CandidatesPublished:
                 yield return Clocks.Rules(tender) is { AwardsAfterPublicity: false } pack
                     ? ("发出中标通知书", Role.Tenderee, null, pack.Clock(RuleIds.Publicity).Source, false)
@@ -134,7 +140,7 @@ internal sealed class DepartmentBoard(SupervisedTenders tenders, TimeProvider cl
 
                 yield return Filing(tender);
                 break;
-            case LotStage.Failed:
+            case LotStage.Failed or LotStage.Shortlisted:
                 yield return Filing(tender);
                 break;
         }
@@ -157,6 +163,7 @@ internal sealed class DepartmentBoard(SupervisedTenders tenders, TimeProvider cl
         LotStage.Evaluating => lot.Opening?.Confirmations.LastOrDefault()?.At,
         LotStage.CandidatesPublished => lot.Award.Published?.At,
         LotStage.Awarded => lot.Award.Awarded?.At,
+        LotStage.Shortlisted => lot.Award.Notified?.At,
         _ => null,
     };
 }

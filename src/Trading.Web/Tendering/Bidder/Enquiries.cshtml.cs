@@ -49,7 +49,7 @@ internal sealed class EnquiriesModel(IGrainFactory grains, IPartyNames names, Ti
     public IEnumerable<(LotView Lot, ImmutableArray<ObjectionSubject> Subjects, LegalTime? Until)> Heard =>
         from lot in Tender.Lots
         let subjects = SubjectsOf(lot)
-        let until = lot.Stage == LotStage.Failed ? lot.FailureObjectionsUntil : lot.Result?.ObjectionsUntil
+        let until = lot.Stage == LotStage.Failed ? lot.FailureObjectionsUntil : lot.Result?.ObjectionsUntil ?? lot.FailureObjectionsUntil
         where MayBid(Visitor) && subjects.Length > 0 && (until is null || Now < (until.TakenUntil ?? until.At))
         select (lot, subjects, until);
 
@@ -58,7 +58,7 @@ internal sealed class EnquiriesModel(IGrainFactory grains, IPartyNames names, Ti
     private ImmutableArray<ObjectionSubject> SubjectsOf(LotView lot) => lot.Stage switch
     {
         LotStage.CandidatesPublished or LotStage.Awarded when lot.Result?.Until is not null => IsProcured ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Result],
-        LotStage.Failed when IsProcured => [ObjectionSubject.Result, ObjectionSubject.Process],
+        LotStage.Failed or LotStage.Shortlisted when IsProcured => [ObjectionSubject.Result, ObjectionSubject.Process],
         LotStage.Opened or LotStage.Evaluating or LotStage.Evaluated when IsProcured => [ObjectionSubject.Process],
         _ => [],
     };

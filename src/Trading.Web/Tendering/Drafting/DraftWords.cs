@@ -98,7 +98,7 @@ internal static class DraftWords
 
     private const string Procured = "procurement procured_lowest";
 
-    private const string ForWorks = "composite lowest_price lowest_evaluated reasonable_low gated finalists";
+    private const string ForWorks = "composite lowest_price lowest_evaluated reasonable_low gated finalists pass_or_fail";
 
     private const string ByBenchmark = "composite lowest_price reasonable_low gated";
 
@@ -107,7 +107,8 @@ internal static class DraftWords
         new("ranking", "评标办法", "选定之后，旁边逐句说明它怎样评。", FieldKind.Choice,
             ("composite", "综合评估法：得分由高到低"), ("lowest_price", "最低投标价法：报价由低到高"), ("lowest_evaluated", "经评审的最低投标价法：偏差折价"),
             ("reasonable_low", "合理低价法：按基准价排序"), ("gated", "技术商务合格后评审报价"), ("finalists", "技术评分最低标价法：入围后比价"),
-            ("procurement", "综合评分法：政府采购，低价优先"), ("procured_lowest", "最低评标价法：政府采购，扣除后价低者先"), ("*", "与原公告相同")),
+            ("procurement", "综合评分法：政府采购，低价优先"), ("procured_lowest", "最低评标价法：政府采购，扣除后价低者先"),
+            ("pass_or_fail", "合格制：工程的资格预审、两阶段招标的第一阶段"), ("procured_pass_or_fail", "合格制：政府采购的资格预审"), ("*", "与原公告相同")),
         new("pass", "入围条件", "合格后评审报价的：技术与商务的最低合计分。入围后比价的：入围家数，不少于 3。", FieldKind.Number) { Methods = "gated finalists" },
         new("openings", "报价何时开启", "分两次的，投标人把报价单独封存；没有入围的，报价始终不开启。各标段须相同。", FieldKind.Choice,
             ("one", "和技术标一起开启"), ("two", "入围之后再开启（双信封）")) { Methods = "gated finalists" },
@@ -133,6 +134,7 @@ internal static class DraftWords
         new("drop_from", "去掉最高最低分的起点（人）", "委员达到这个人数时各去掉一个；留空即不去。", FieldKind.Number) { Methods = Marked },
         new("blind", "技术标暗评（暗标）", "技术标单独封存，评委打分时不知是谁的；发布之后不能再改。", FieldKind.Choice, ("no", "否"), ("yes", "是")) { Methods = Marked },
         new("tie_rule", "仍然并列时怎样确定先后", "留空：政府采购公开随机抽取；工程由招标人集体研究确定，写明理由，不得抽签。", FieldKind.Text),
+        new("eliminated", "框架协议的淘汰比例（%）", "只有封闭式框架协议的征集填写；留空即按法定下限。", FieldKind.Number) { Methods = Procured },
         new("unbalanced", "清标：不平衡报价与什么比较", "留空即按惯例与平均单价比较。", FieldKind.Choice,
             ("mean", "各投标的平均单价"), ("ceiling", "最高投标限价的单价"), ("lowest", "最低单价"), ("second_lowest", "次低单价"),
             ("nearest_bid", "总价最接近的另一投标的单价")),

@@ -93,6 +93,7 @@ const stages: Readonly<Record<string, number>> = {
   evaluated: 4,
   candidates_published: 5,
   awarded: 6,
+  shortlisted: 7,
   record_closed: 7,
 };
 

@@ -39,6 +39,10 @@ internal static class TaskWords
             { Page = _ => "/drafts" },
         new("hand_over", "移交下一科室", "签署移交书", "移交之后，本科室不能再改动这个项目。")
             { Form = TaskForm.Sign },
+        new("list_invitees", "确定受邀名单", "去确定", "名单只能确定一次，开标之前保密；邀请随公告同时发出。")
+        { Page = task => $"{task.LotAddress}/invitation" },
+        new("determine_shortlist", "确定名单并发出结果通知", "去确定", "名单由审查结果或者排名得出，不能增减；发出之后不能收回。")
+        { Page = task => $"{task.LotAddress}/shortlist" },
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人封标之前看得到。")

@@ -25,7 +25,7 @@ internal static class EnquiryWords
         { Stage: LotStage.Failed or LotStage.RecordClosed } => "",
         _ when !rules.PausesForObjections => "答复之前暂停签订合同；已经签订的，中止履行。",
         null => "答复之前不能开标。",
-        { Stage: LotStage.Awarded } => "",
+        { Stage: LotStage.Awarded or LotStage.Shortlisted } => "",
         _ => "答复之前不能定标。",
     };
 }

@@ -6,7 +6,7 @@ using Trading.Web.Refusals;
 
 namespace Trading.Web.Tenders;
 
-/// <summary>重新招标: what the platform knows of the lots that a new tender follows.</summary>
+/// <summary>重新招标, and tenders after a prequalification or a first stage: what the platform knows of the lots that a new tender follows.</summary>
 internal static class Retendering
 {
     public static async Task<RegisterTender> Complete(ApiCall call, RegisterTender command)
@@ -25,10 +25,15 @@ internal static class Retendering
         return command with { Lots = lots.ToImmutable() };
     }
 
-    /// <summary>How often it failed by now, who refused its contract, and by which approval it is bought in another way.</summary>
+    /// <summary>By which method its list was made; or how often it failed by now, who refused its contract, and by which approval it is bought in another way.</summary>
     private static async Task<FollowedLot> Find(ApiCall call, PartyId tenderee, FollowedLot follows)
     {
         var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(follows.Tender.Value).View();
+        if (tender?.Tenderee == tenderee && MethodPlan.Of(tender.Rules).IsUnpriced && tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is { Shortlist: not null } first)
+        {
+            return (first.Follows ?? follows with { Failures = null, Refused = null, Approval = null }) with { Tender = follows.Tender, Lot = follows.Lot, After = tender.Rules.Method };
+        }
+
         if (tender?.Tenderee != tenderee || tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is not { Failure: { } failure } former)
         {
             throw new RefusedException(TenderRefusal.FollowedNotFailed.With("tender", follows.Tender).With("lot", follows.Lot));

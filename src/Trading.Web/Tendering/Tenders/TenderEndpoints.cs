@@ -7,6 +7,7 @@ using Trading.Web.Bidder;
 using Trading.Web.Committee;
 using Trading.Web.Credit;
 using Trading.Web.Custody;
+using Trading.Web.Invitations;
 using Trading.Web.Opening;
 using Trading.Web.Parties;
 using Trading.Web.Selections;
@@ -26,7 +27,7 @@ internal static class TenderEndpoints
     [
         Of<RegisterTender, RegisterTender>(async (call, request, command) => await Retendering.Complete(call, await SelectionApi.Register(call, request, command))),
         Of<ConfirmCustodianKeyRequest, ConfirmCustodianKey>((call, _, request) => SuccessionApi.ConfirmCustodian(call, request)),
-        CustodyActs.Endpoint, BiddingActs.Endpoint, CreditActs.Endpoint, AnswerFiles.Endpoint, StopActs.Endpoint,
+        CustodyActs.Endpoint, BiddingActs.Endpoint, CreditActs.Endpoint, AnswerFiles.Endpoint, StopActs.Endpoint, InvitationActs.Endpoint,
         .. NoticeActs.Endpoints, .. ContractActs.Endpoints, .. OpeningActs.Endpoints, .. EvaluationActs.Endpoints,
     ];
 

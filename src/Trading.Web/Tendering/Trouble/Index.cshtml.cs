@@ -24,8 +24,9 @@ internal sealed class TroubleModel(IGrainFactory grains, IPartyNames names, Time
 
     public EndingPack Law => EndingPack.For(Rules.Kind);
 
-    /// <summary>The template that stands behind what the former documents do not say.</summary>
-    public string Template => DraftTemplates.All.First(template => RulePacks.Find(template.RulePack)?.Kind == Rules.Kind).Id;
+    /// <summary>The template that stands behind what the former documents do not say: one of the method that was approved, or of the same.</summary>
+    public string Template => DraftTemplates.All.Select(template => (template.Id, Pack: RulePack.Load(template.RulePack))).Where(one => one.Pack.Kind == Rules.Kind)
+        .OrderBy(one => one.Pack.Method != Lot.Failure?.Method?.Method).ThenBy(one => one.Pack.Method != Rules.Method).First().Id;
 
     /// <summary>Objections that were upheld and concern this lot.</summary>
     public IEnumerable<int> Upheld => Lot.Upheld.Select(matter => matter.Objection).OfType<int>();

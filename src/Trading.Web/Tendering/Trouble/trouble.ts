@@ -1,14 +1,12 @@
 // 异常处理: each card confirmed by a fresh signature; a new draft begins with the documents of the lot that failed.
 import { startCards } from '../../Client/acts/cards';
 import { contentOf } from '../../Client/acts/content';
-import { act } from '../../Client/pages/centre';
 import { centreTime, find } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { Sentence } from '../../Client/pages/say';
 import { finalTenderAct } from '../../Client/pages/step-up';
-import { hex } from '../../Client/proofs/primitives/bytes';
-import { draw, systemEntropy } from '../../Client/proofs/primitives/entropy';
 import type { Json } from '../../Client/proofs/records/canonical';
+import { startFollowing } from '../Drafting/following';
 
 const root = document.querySelector<HTMLElement>('#trouble');
 if (root !== null) {
@@ -16,7 +14,7 @@ if (root !== null) {
   startCards(root, new KeyBox(keys), centreTime(keys), async (card, box) => {
     const { command = '', tender = '', lot = '', role = '' } = card.dataset;
     if (command === 'start_draft') {
-      return startAgain(card, tender, lot, role);
+      return startFollowing(card, card.dataset['template'] ?? '');
     }
 
     for (const choice of card.querySelectorAll<HTMLElement>('[data-needed]')) {
@@ -43,15 +41,4 @@ function withNames(content: Readonly<Record<string, Json>>): Readonly<Record<str
   const experts = opinion?.['experts'];
   return typeof experts === 'string'
     ? { ...content, opinion: { ...opinion, experts: experts.split(/[、，,;；\s]+/).filter((name) => name !== '') } } : content;
-}
-
-async function startAgain(card: HTMLElement, tender: string, lot: string, role: string): Promise<never> {
-  const { tenderee = '', agency = '', template = '', centre = '' } = card.dataset;
-  const id = hex(draw(systemEntropy, 8));
-  await act(`/api/drafts/${id}/acts/start_draft`, {
-    tenderee, template, follows: { tender, lot }, ...(agency === '' ? {} : { agency }), ...(centre === '' ? {} : { centre }),
-  }, role);
-  window.location.href = `/drafts/${id}`;
-  // The page is left: the card stays busy until then.
-  return new Promise<never>(() => undefined);
 }

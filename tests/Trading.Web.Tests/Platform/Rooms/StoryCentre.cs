@@ -102,6 +102,8 @@ internal sealed class StoryCentre : IPartyNames, IDisposable
 
         public Task<DrawDossier?> DrawOf(LotId lot) => Task.FromResult<DrawDossier?>(null);
 
+        public Task<ShortlistDetermined?> ShortlistOf(LotId lot) => throw new NotSupportedException();
+
         public Task<EvaluationView?> EvaluationFor(LotId lot, Actor actor) => throw new NotSupportedException();
 
         public Task<ReportView?> ReportFor(LotId lot, Actor actor, int? former = null) => throw new NotSupportedException();

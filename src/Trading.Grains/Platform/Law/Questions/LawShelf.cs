@@ -8,6 +8,9 @@ public sealed class LawShelf
 {
     private static readonly ConcurrentDictionary<string, LawShelf> Shelves = new();
 
+    private static readonly ImmutableArray<string> BesideWorks =
+        ["works-answers", "works-complaints", "works-deposits", "works-evaluation", "contracts/works", "contracts/small-firms"];
+
     private static readonly ImmutableArray<string> BesidePurchases = ["procurement-answers", "procurement-complaints", "contracts/procurement", "contracts/small-firms"];
 
     private LawShelf(string? parameters) => Packs =
@@ -30,8 +33,14 @@ public sealed class LawShelf
     /// <summary>Those of each method of procurement first, then auctions and the market of agencies.</summary>
     public static ImmutableArray<LawSubject> Subjects { get; } =
     [
-        new("works", "工程建设招标", "Works tenders", ["works-answers", "works-complaints", "works-deposits", "works-evaluation", "contracts/works", "contracts/small-firms"]),
+        new("works", "工程建设招标", "Works tenders", BesideWorks),
         new("procurement", "政府采购公开招标", "Government procurement: open tenders", [.. BesidePurchases, "procurement-deposits", "procurement-evaluation"]),
+        new("works-invited", "工程建设邀请招标", "Works tenders by invitation", BesideWorks),
+        new("works-prequalification", "工程建设资格预审", "Prequalification for works", BesideWorks),
+        new("works-proposals", "两阶段招标的第一阶段", "First stage of a two-stage tender", BesideWorks),
+        new("procurement-invited", "政府采购邀请招标", "Government procurement: tenders by invitation", BesidePurchases),
+        new("procurement-prequalification", "政府采购资格预审", "Government procurement: prequalification", BesidePurchases),
+        new("framework", "封闭式框架协议的征集", "Entry to a closed framework agreement", BesidePurchases),
         new("consultation", "竞争性磋商", "Competitive consultation", BesidePurchases),
         new("negotiation", "竞争性谈判", "Competitive negotiation", BesidePurchases),
         new("quotation", "询价", "Request for quotations", BesidePurchases),

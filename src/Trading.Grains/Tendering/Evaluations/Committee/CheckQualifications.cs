@@ -34,7 +34,8 @@ public sealed record CheckQualifications(LotId Lot, SignedText Statement, string
         }
 
         var done = new QualificationsChecked(act.Id, Statement, Certificate, RejectionsOf(act.Tender, act.Lot, read.Record)) { At = act.At, By = act.Actor };
-        return pack.Check(EvaluationLaw.QualifiedBidders, Brands.Count(act.Lot, read.Record.Qualified.Select(one => new PartyId(one)))).IsKept ? done
+        var left = Brands.Count(act.Lot, read.Record.Qualified.Select(one => new PartyId(one)));
+        return (ShortlistRules.CheckLeft(act.Tender, left) ?? pack.Check(EvaluationLaw.QualifiedBidders, left)).IsKept ? done
             : ImmutableArray.Create<TenderEvent>(done, new LotFailed(act.Id, QualificationRules.TooFewQualified) { At = act.At, By = act.Actor });
     }
 

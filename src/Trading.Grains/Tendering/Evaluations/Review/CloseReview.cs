@@ -36,7 +36,8 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
         var rejections = ReviewRules.RejectionsOf(act.Tender, act.Lot, act.At);
         var conforming = Brands.Count(
             act.Lot, RankedBids.BeforeCommittee(act.Tender, act.Lot).Select(bid => bid.Bidder).Where(bidder => rejections.All(one => one.Bidder != bidder)));
-        var competes = CommitteeRules.Pack(act.Tender, act.Lot).Check(EvaluationLaw.CompetingBids, conforming);
+        var byPack = ShortlistRules.CheckLeft(act.Tender, conforming);
+        var competes = byPack ?? CommitteeRules.Pack(act.Tender, act.Lot).Check(EvaluationLaw.CompetingBids, conforming);
         var competition = Competition;
         var refusal = rejections.FirstOrDefault(one => !CouldClarify(evaluation, one.Bidder, act.At)) is { } unheard
                 ? EvaluationRefusal.ClarificationNotGiven.With("bidder", unheard.Bidder)
@@ -46,7 +47,7 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
             : CreditRules.CheckReview(act.Tender, act.Lot, rejections, act.At) is { } unseen ? unseen
             : !competes.IsKept && !EnquiryRules.IsText(competition?.Reasons) ? EvaluationRefusal.CompetitionNotArgued.With("conforming", conforming)
             : competes.IsKept && competition is not null ? EvaluationRefusal.CompetitionNotAsked
-            : competition is { IsSufficient: true } && CommitteeRules.Pack(act.Tender, act.Lot).CheckWhere(EvaluationLaw.ConformingBids, conforming) is { IsKept: false } few
+            : competition is { IsSufficient: true } && (byPack ?? CommitteeRules.Pack(act.Tender, act.Lot).CheckWhere(EvaluationLaw.ConformingBids, conforming)) is { IsKept: false } few
                 ? EvaluationRefusal.TooFewConform with { Article = few.Article }
             // What is to be corrected only clearing knows.
             : ClearingRules.IsAwaitedByReview(act.Lot, act.At) ? EvaluationRefusal.ClearingAwaited

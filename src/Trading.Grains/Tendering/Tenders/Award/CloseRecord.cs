@@ -8,7 +8,7 @@ namespace Trading.Grains.Tenders;
 /// <param name="NoContract">Why an awarded lot's contract is not here; null where it is, and where nobody asks for it.</param>
 [Act("归档", "Closes the record.", IsFinal = true)]
 [Within(TenderPhase.Record)]
-[By(Role.Attestation, IsOfDesk = true), During(LotStage.Awarded, LotStage.Failed)]
+[By(Role.Attestation, IsOfDesk = true), During(LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
 public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotCommand(Lot)
 {
     /// <summary>Where the calendar of the first release ended.</summary>
@@ -22,6 +22,7 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     {
         var refusal = (act.Lot.Award.Published is { } published ? ObjectionsRun(act, published.Until) : null)
             ?? (act.Lot.Failed is { } failed && act.Tender.Law.Rules >= 2 ? FailureRuns(act, failed.At) : null)
+            ?? (act.Lot.Award is { Published: null, Notified: { } notified } ? FailureRuns(act, notified.At) : null)
             ?? EnquiryRules.Unanswered(act.Tender, act.Id)
             ?? (act.Lot.Award.Contract is not null && Refunds.Due(act.Tender, act.Lot).Any() ? TenderRefusal.BondsOutstanding : null)
             ?? ContractMissing(act);
@@ -46,7 +47,7 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
         : act.At < (end.TakenUntil ?? end.At) ? TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(end.TakenUntil ?? end.At))
         : null;
 
-    /// <summary>In procurement a failed lot can be objected to for some days (政府采购法 第五十二条).</summary>
+    /// <summary>In procurement a failed lot, and the result of a prequalification, can be objected to for some days (政府采购法 第五十二条).</summary>
     private static Refusal? FailureRuns(LotAct act, DateTimeOffset failed) =>
         !TenderLaw.HearsOfSteps(act.Tender) ? null
         : TenderLaw.FailureObjectionsEnd(act.Tender, failed) is not { } end ? TenderRefusal.BeyondCalendar.With("clock", AnswerLaw.FailureObjection)

@@ -33,6 +33,11 @@ public sealed record SubmitBid(
             return TenderRefusal.RefusedBefore;
         }
 
+        if (InvitationRules.CheckBidder(act) is { } stranger)
+        {
+            return stranger;
+        }
+
         var last = act.Lot.Bids.GetValueOrDefault(act.Actor.Party);
         var isLive = last is { IsWithdrawn: false };
         var read = Statements.Read(act.Act, Statement, Certificate, SubmitRecord.Parse);

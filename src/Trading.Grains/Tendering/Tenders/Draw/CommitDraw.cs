@@ -7,9 +7,9 @@ using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
-[Act("抽取承诺", "Commits to a secret for the draw of the coefficient.")]
+[Act("抽取承诺", "Commits to a secret for the draw of the coefficient, among equals, or of invitees.")]
 [Within(TenderPhase.Opening, TenderPhase.Award)]
-[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Opened, LotStage.CandidatesPublished)]
+[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Registered, LotStage.Opened, LotStage.CandidatesPublished)]
 public sealed record CommitDraw(LotId Lot, SignedText Statement, string Certificate, string EncryptionCertificate) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act) =>
@@ -19,12 +19,12 @@ public sealed record CommitDraw(LotId Lot, SignedText Statement, string Certific
                 round, new Commitment(Statement, Certificate, EncryptionCertificate),
                 parties => RecordOf(act, now, parties)));
 
-    /// <summary>One coefficient is taken; of those who are tied all, in their order.</summary>
+    /// <summary>One coefficient is taken; of those who are tied, and of places, all, in their order.</summary>
     private static DrawRecord RecordOf(LotAct act, LotDraw draw, ImmutableArray<DrawParty> parties)
     {
         var pool = LotDrawRules.PoolOf(act.Lot, draw);
         return new DrawRecord(
-            draw.IdOf(act.Tender.Id, act.Id), act.Tender.Id.Value, pool.Size, pool.Root, Take: draw is TieDraw ? pool.Size : 1, Reserve: 0, parties);
+            draw.IdOf(act.Tender.Id, act.Id), act.Tender.Id.Value, pool.Size, pool.Root, Take: draw is CoefficientDraw ? 1 : pool.Size, Reserve: 0, parties);
     }
 }
 

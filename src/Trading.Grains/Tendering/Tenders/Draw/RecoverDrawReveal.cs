@@ -10,7 +10,7 @@ namespace Trading.Grains.Tenders;
 /// came.</param>
 [Act("恢复抽取揭示", "Opens a share of a secret that another party withholds.")]
 [Within(TenderPhase.Opening, TenderPhase.Award)]
-[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Opened, LotStage.CandidatesPublished)]
+[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Registered, LotStage.Opened, LotStage.CandidatesPublished)]
 public sealed record RecoverDrawReveal(LotId Lot, int Party, string Share) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act) =>

@@ -7,7 +7,7 @@ namespace Trading.Grains.Tenders;
 
 [Act("抽取揭示", "Reveals the committed secret.")]
 [Within(TenderPhase.Opening, TenderPhase.Award)]
-[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Opened, LotStage.CandidatesPublished)]
+[By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Registered, LotStage.Opened, LotStage.CandidatesPublished)]
 public sealed record RevealDraw(LotId Lot, Digest Reveal) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act) => LotDrawRules.Step(act, (round, _) => RoundRules.Reveal(round, Reveal));

@@ -41,7 +41,7 @@ public sealed record ChangeMethod(LotId Lot, ProcurementMethod Method, string Ap
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         var refusal = act.Lot.Method is not null ? TenderRefusal.NotedAlready
-            : !Enum.IsDefined(Method) || Method == ProcurementMethod.OpenTender ? TenderRefusal.NameMissing.With("field", "method")
+            : !Method.IsOtherWay() ? TenderRefusal.NameMissing.With("field", "method")
             : !IsOpen(act.Tender, act.Lot) ? TenderRefusal.TenderedOnce
             : !StopRules.IsNumber(Approval) ? TenderRefusal.NameMissing.With("field", "approval")
             : AwardRules.CheckDay(act, Day) is { } impossible ? impossible

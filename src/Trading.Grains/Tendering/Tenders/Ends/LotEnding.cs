@@ -65,8 +65,10 @@ public sealed record FailureView(DateTimeOffset At, string Article, FailureCause
         });
 }
 
-/// <summary>重新招标: the lot of another tender that failed, and that this one follows.</summary>
+/// <summary>The lot of another tender that this one follows: one that failed (重新招标), or that ended with the list of who may bid here.</summary>
 /// <param name="Failures">Put in by the platform: how often it has failed in a row by then.</param>
 /// <param name="Refused">Put in by the platform: winners that refused its contract, who cannot bid again; null for nobody.</param>
 /// <param name="Approval">转为其他采购方式: by whose number another method is used; null where the method is the same.</param>
-public sealed record FollowedLot(TenderId Tender, LotId Lot, int? Failures = null, ImmutableArray<PartyId>? Refused = null, string? Approval = null);
+/// <param name="After">Put in by the platform: by which method its list was made; null where it failed.</param>
+public sealed record FollowedLot(
+    TenderId Tender, LotId Lot, int? Failures = null, ImmutableArray<PartyId>? Refused = null, string? Approval = null, Law.ProcurementMethod? After = null);

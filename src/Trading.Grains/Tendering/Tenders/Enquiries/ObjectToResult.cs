@@ -8,7 +8,7 @@ namespace Trading.Grains.Tenders;
 /// 对评标结果的异议, during the publicity (objection/1, 实施条例 第五十四条); in procurement 对采购过程、中标结果、废标的质疑 (政府采购法 第五十二条).
 /// </summary>
 [Act("对评标结果提出异议", "Objects in writing to a result; the award pauses.")]
-[By(Role.Bidder), During(LotStage.Opened, LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed)]
+[By(Role.Bidder), During(LotStage.Opened, LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
 public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
 {
     /// <summary>
@@ -18,7 +18,7 @@ public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Cert
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         var (tender, lot, hearsOfSteps) = (act.Tender, act.Lot, TenderLaw.HearsOfSteps(act.Tender));
-        var isPublished = lot.Stage is LotStage.CandidatesPublished or LotStage.Awarded;
+        var isPublished = lot.Stage is LotStage.CandidatesPublished or LotStage.Awarded || (lot.Stage == LotStage.Shortlisted && hearsOfSteps);
         if (!isPublished && !hearsOfSteps)
         {
             return TenderRefusal.WrongStage.With("stage", TenderViews.PublicStage(lot.Stage));
@@ -26,6 +26,7 @@ public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Cert
 
         var end = lot.Failed is { } failed ? TenderLaw.FailureObjectionsEnd(tender, failed.At)
             : lot.Award.Published is { } published ? TenderLaw.ResultObjectionsEnd(tender, published.Until)
+            : lot.Award.Notified is { } notified ? TenderLaw.FailureObjectionsEnd(tender, notified.At)
             : null;
         ObjectionSubject[] subjects = !hearsOfSteps ? [ObjectionSubject.Result]
             : isPublished || lot.Failed is not null ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Process];

@@ -17,7 +17,7 @@ public static class Confidentiality
         typeof(LotFailed), typeof(LotAnnulled), typeof(LotTerminated), typeof(MethodChanged), typeof(OpeningCalled), typeof(OpeningPostponed), typeof(CustodyDecided),
         typeof(CandidatesPublished), typeof(ResultWithdrawn), typeof(CandidatePassedOver),
         typeof(LotAwarded), typeof(ContractRefused), typeof(WrittenReportNoted), typeof(ContractDrafted), typeof(ContractSigned), typeof(ContractNoted), typeof(ContractPublished),
-        typeof(ContractFilingNoted), typeof(RefundNoted), typeof(RecordClosed),
+        typeof(ContractFilingNoted), typeof(RefundNoted), typeof(RecordClosed), typeof(ShortlistNotified),
     }.ToFrozenSet();
 
     private static readonly FrozenSet<string> _withheld =
@@ -57,7 +57,7 @@ public static class Confidentiality
         Method = lot.Method,
         Postponed = lot.Postponed,
         Gap = lot.Gap with { Proposals = lot.Gap.Proposals.Clear() },
-        Award = lot.Award with { Completed = null, Determined = null, Draw = new TieDraw() },
+        Award = lot.Award with { Completed = null, Determined = null, Shortlist = null, Draw = new TieDraw() },
     };
 
     private static TenderEvent Mark(TenderEvent @event) =>

@@ -14,6 +14,10 @@ public sealed record MethodPlan
     private static readonly FrozenDictionary<ProcurementMethod, MethodPlan> _plans = new Dictionary<ProcurementMethod, MethodPlan>
     {
         [ProcurementMethod.OpenTender] = _openTender,
+        [ProcurementMethod.InvitedTender] = new() { IsByInvitation = true },
+        [ProcurementMethod.Prequalification] = new() { HasPublicOpening = false, Shortlists = Shortlisting.Qualified },
+        [ProcurementMethod.Proposals] = new() { HasPublicOpening = false, Shortlists = Shortlisting.Proposers },
+        [ProcurementMethod.Framework] = new() { Shortlists = Shortlisting.Ranked },
         [ProcurementMethod.Quotation] = new()
         {
             HasPublicOpening = false, GroupQualifies = true, TakesLowestPrice = true, IsForGoodsAlone = true,
@@ -37,6 +41,15 @@ public sealed record MethodPlan
 
     /// <summary>The order or notice that rules the method beside the law of procurement; null for open tenders.</summary>
     public string? Measures { get; private init; }
+
+    /// <summary>Whether only those bid who are invited; so it is too on any lot that follows a list.</summary>
+    public bool IsByInvitation { get; private init; }
+
+    /// <summary>Who goes on, where a lot ends with a list; null where it is awarded.</summary>
+    public Shortlisting? Shortlists { get; private init; }
+
+    /// <summary>Whether what is sent in has no price: applications, and proposals.</summary>
+    public bool IsUnpriced => Shortlists is Shortlisting.Qualified or Shortlisting.Proposers;
 
     /// <summary>The plan of a pack's method.</summary>
     public static MethodPlan Of(RulePack pack) => _plans.GetValueOrDefault(pack.Method, _openTender);

@@ -18,7 +18,7 @@ public sealed record HandOver(SignedText Statement, Role To, string Certificate)
         var statement = Statements.Read(act, Statement, Certificate, HandoverRecord.Parse);
         var next = tender.Desk == Role.Reception ? Role.Organisation : Role.Attestation;
         var refusal = tender.Desk == Role.Organisation && tender.Notice is null ? TenderRefusal.NotPublished
-            : tender.Desk == Role.Organisation && tender.Lots.Values.Any(lot => lot.Stage is not (LotStage.Awarded or LotStage.Failed))
+            : tender.Desk == Role.Organisation && tender.Lots.Values.Any(lot => lot.Stage is not (LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed))
                 ? TenderRefusal.LotsNotFinished
             : statement.Refusal
             ?? Statements.Differs(

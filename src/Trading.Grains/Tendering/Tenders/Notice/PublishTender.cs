@@ -35,7 +35,8 @@ public sealed record PublishTender(
                     ("schedule.tender", schedule.Tender == tender.Id.Value),
                     ("schedule.number", schedule is { Number: 1, Supersedes: null }),
                     ("schedule.documents", schedule.Documents == documents)))
-            ?? NoticeRules.CheckNotice(tender, Documents, policy!, schedule!, act.ReceivedAt);
+            ?? NoticeRules.CheckNotice(tender, Documents, policy!, schedule!, act.ReceivedAt)
+            ?? InvitationRules.CheckNotice(tender);
         return refusal is not null ? refusal : new TenderPublished(
             Documents, documents, Policy!, Schedule!, Certificates,
             TenderLaw.Deadlines(tender, act.ReceivedAt, schedule!), AsRead)

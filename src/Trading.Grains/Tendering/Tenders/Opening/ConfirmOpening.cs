@@ -58,7 +58,7 @@ public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Cert
     {
         var opened = lot.Opening!.Verdicts!.Verdicts.Count(verdict => verdict.IsOpened);
         // How many are left for the second envelope is the committee's word, not the opening's.
-        return opened < FewOpenedBids && lot is { Terms.FewOpened: FewOpened.Retender, Opening.Stage: not OpeningStage.Second }
+        return !(ShortlistRules.CheckLeft(tender, opened)?.IsKept ?? opened >= FewOpenedBids) && lot is { Terms.FewOpened: FewOpened.Retender, Opening.Stage: not OpeningStage.Second }
                 ? "docs/specification.md 开启少于三家"
             : !RankedBids.BeforeCommittee(tender, lot).Any() ? "招标投标法 第四十二条"
             : null;

@@ -79,6 +79,11 @@ internal static class Golden
         new LotAnnulled(Terms.Lot, "建监决〔2026〕1号", "中标无效") { At = _at, By = _host },
         new CandidatePassedOver(Terms.Lot, _bidder, "放弃中标") { At = _at, By = _host },
         new WinnerDetermined(Terms.Lot, [_bidder], _at, null, new TieChoice([_bidder], "按采购文件"), new DateOnly(2026, 3, 24)) { At = _at, By = _host },
+        new InviteesListed(Terms.Lot, InviteeSource.Recommended, [new Invitee(_bidder, "生产过同类设备")], 3, ["测试甲", "测试乙"]) { At = _at, By = _host },
+        new InviteeListClosed(Terms.Lot, InviteeSource.Recommended, 100) { At = _at, By = _host },
+        new InviteesDrawn(Terms.Lot, Digest.OfUtf8("seed"), [2, 3, 1]) { At = _at, By = _host },
+        new ShortlistDetermined(Terms.Lot, [new Shortlisted(_bidder, Money.FromYuan(980))], "讨论纪要") { At = _at, By = _host },
+        new ShortlistNotified(Terms.Lot) { At = _at, By = _host },
         new ContractNoted(Terms.Lot, new DateOnly(2026, 4, 10)) { At = _at, By = _host },
         new ContractDrafted(
             Terms.Lot, 1,

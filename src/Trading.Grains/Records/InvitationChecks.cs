@@ -1,0 +1,46 @@
+using System.Globalization;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Records;
+
+/// <summary>Who was invited, and who went on from a lot that nobody won.</summary>
+internal static class InvitationChecks
+{
+    /// <summary>The drawn order follows from the reveals, and where the record shows who bid, each of them was invited.</summary>
+    public static string OnlyInviteesBid(OpenedRecord record)
+    {
+        var lots = record.Tender.LotsInOrder.Where(lot => InvitationRules.IsNeeded(record.Tender, lot)).ToArray();
+        foreach (var lot in lots)
+        {
+            if (lot.Invitation.Draw is { Result: { } drawn } draw)
+            {
+                var order = DrawChecks.Again(lot, draw, drawn.Seed).Select(place => int.Parse(place, CultureInfo.InvariantCulture));
+                Expect.That(order.SequenceEqual(drawn.Order), () => $"lot {lot.Id}: the order of the places is not the one drawn");
+            }
+
+            foreach (var bid in record.Acts.Select(act => act.Event).OfType<BidSubmitted>().Where(bid => bid.Lot == lot.Id))
+            {
+                Expect.That(InvitationRules.MayBid(record.Tender, lot, bid.By), () => $"lot {lot.Id}: {bid.Bidder} bid, and was not invited");
+            }
+        }
+
+        return lots.Length == 0 ? throw new CheckNotApplicableException("anybody could bid") : string.Join(", ", lots.Select(lot => lot.Invitation.Listed is null
+            ? $"lot {lot.Id}: never opened, so that its list is withheld"
+            : string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {lot.Invitation.Invited().Count()} invited")));
+    }
+
+    /// <summary>That the list follows from the rules is decided again; here it is said what this form shows of it.</summary>
+    public static string ShortlistIsThere(OpenedRecord record)
+    {
+        var lots = record.Tender.LotsInOrder.Where(lot => lot.Award.Notified is not null).ToArray();
+        if (lots.Length == 0)
+        {
+            throw new CheckNotApplicableException("no lot ended with a list");
+        }
+
+        record.NeedsOffers();
+        return string.Join(", ", lots.Select(lot => string.Create(
+            CultureInfo.InvariantCulture,
+            $"lot {lot.Id}: {(lot.Award.Shortlist ?? throw new CheckFailedException($"lot {lot.Id}: results were sent, and there is no list")).Parties.Length} go on")));
+    }
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>That only those bid on a lot who are invited, as anybody may see it.</summary>
+/// <param name="Article">By which nobody else does.</param>
+/// <param name="Sources">Where the list may come from; once it is made, where it came from.</param>
+/// <param name="ClosedAt">When the list was made; null before.</param>
+/// <param name="Draw">The draw of its places; null where none is held, and before the list is made.</param>
+/// <param name="Order">The places as they were drawn; none before.</param>
+/// <param name="List">From the opening on; null before.</param>
+public sealed record InvitationView(
+    string Article, ImmutableArray<InviteeSource> Sources, DateTimeOffset? ClosedAt, DrawView? Draw, ImmutableArray<int> Order, InviteeList? List);
+
+/// <summary>A list of invitees as far as somebody may know it: tenderee, agency and supervisor all of it, an invitee its own line once the notice is out.</summary>
+/// <param name="Witnesses">Who watched the draw.</param>
+public sealed record InviteeList(LotId Lot, ImmutableArray<InviteeLine> Lines, ImmutableArray<string> Witnesses);
+
+/// <param name="IsInvited">False for who was not drawn, and for all before the draw.</param>
+public sealed record InviteeLine(PartyId Party, string? Reason, bool IsInvited);
+
+internal static class InvitationViews
+{
+    public static InvitationView? Of(Tender tender, Lot lot) => !InvitationRules.IsNeeded(tender, lot) ? null : new(
+        InvitationRules.ArticleOf(tender, lot),
+        lot.Invitation.Closed is { } closed ? [closed.Source] : InvitationRules.SourcesOf(tender, lot),
+        lot.Invitation.Closed?.At,
+        lot.Invitation.Closed?.Places is null ? null : OpeningViews.DrawOf(tender, lot, lot.Invitation.Draw),
+        lot.Invitation.Draw.Result?.Order ?? [],
+        tender.IsShown(lot.Id) ? ListOf(lot) : null);
+
+    public static ImmutableArray<InviteeList> For(Tender tender, Actor actor) => !TenderGate.IsOpenTo(tender, actor) ? [] :
+    [
+        .. from lot in tender.LotsInOrder
+           where lot.Invitation.Listed is not null
+           let list = actor.Role switch
+           {
+               Role.Tenderee or Role.Agency or Role.Supervisor => ListOf(lot),
+               Role.Bidder when tender.Notice is not null && InvitationRules.MayBid(tender, lot, actor) => new InviteeList(lot.Id, [new(actor.Party, null, true)], []),
+               _ => null,
+           }
+           where list is not null
+           select list,
+    ];
+
+    private static InviteeList? ListOf(Lot lot)
+    {
+        var invited = lot.Invitation.Invited().Select(one => one.Party).ToHashSet();
+        return lot.Invitation.Listed is not { } listed ? null
+            : new(lot.Id, [.. listed.Parties.Select(one => new InviteeLine(one.Party, one.Reason, invited.Contains(one.Party)))], listed.Witnesses ?? []);
+    }
+}

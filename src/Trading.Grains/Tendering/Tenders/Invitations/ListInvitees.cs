@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>
+/// 确定受邀名单, once and before the notice: whoever could make a second list could draw again. The invitations go out together, with the notice.
+/// </summary>
+/// <param name="Parties">The platform's to fill in where they are the list of the lot before.</param>
+/// <param name="Take">How many are drawn from them; null where all are invited.</param>
+/// <param name="Witnesses">The purchaser's staff who watch the draw, by name; null where nothing is drawn.</param>
+[Act("确定受邀名单", "Says who alone may bid, or from whom they are drawn; the list is secret until the opening.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(LotStage.Registered)]
+public sealed record ListInvitees(LotId Lot, InviteeSource Source, ImmutableArray<Invitee>? Parties = null, int? Take = null, ImmutableArray<string>? Witnesses = null)
+    : LotCommand(Lot)
+{
+    /// <summary>Companies on one list of invitees at most.</summary>
+    public const int MaximumInvitees = 1_000;
+
+    /// <summary>Characters of the reason for one invitee at most.</summary>
+    public const int MaximumReason = 300;
+
+    private const int MaximumWitnesses = 20;
+
+    private const int MaximumName = 50;
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var (pack, parties) = (TenderLaw.Pack(act.Tender), Parties is { IsDefault: false } named ? named : []);
+        var isDrawn = pack.HasLimit(RuleIds.InviteePool);
+        var refusal = !InvitationRules.IsNeeded(act.Tender, act.Lot) ? TenderRefusal.NotOfThisMethod
+            : act.Lot.Invitation.Closed is not null ? TenderRefusal.InviteesListedAlready
+            : !InvitationRules.SourcesOf(act.Tender, act.Lot).Contains(Source)
+                ? (TenderRefusal.InviteeSourceOther with { Article = InvitationRules.ArticleOf(act.Tender, act.Lot) }).With("source", Source)
+            : CheckParties(act.Tender, parties) ?? (isDrawn ? CheckDraw(pack, parties.Length) : CheckAll(pack, parties.Length));
+        int? places = isDrawn ? (parties.Length + InviteeDraw.Step - 1) / InviteeDraw.Step * InviteeDraw.Step : null;
+        return refusal is not null ? refusal : ImmutableArray.Create<TenderEvent>(
+            new InviteesListed(act.Id, Source, parties, Take, Witnesses) { At = act.At, By = act.Actor },
+            new InviteeListClosed(act.Id, Source, places) { At = act.At, By = act.Actor });
+    }
+
+    private Refusal? CheckParties(Tender tender, ImmutableArray<Invitee> parties)
+    {
+        if (parties.Length > MaximumInvitees)
+        {
+            return TenderRefusal.InviteesMalformed.With("maximum", MaximumInvitees);
+        }
+
+        var (registration, seen) = (tender.Registration!, new HashSet<PartyId>());
+        foreach (var (line, one) in parties.Index())
+        {
+            var field = one is null || !CreditCode.IsValid(one.Party.Value) || !seen.Add(one.Party)
+                || one.Party == registration.Tenderee || one.Party == registration.Agency || one.Party == registration.By.Party ? "party"
+                : (one.Reason is null ? Source == InviteeSource.Recommended : !IsLine(one.Reason, MaximumReason)) ? "reason"
+                : null;
+            if (field is not null)
+            {
+                return TenderRefusal.InviteesMalformed.With("line", line + 1).With("field", field);
+            }
+        }
+
+        return null;
+    }
+
+    private Refusal? CheckAll(RulePack pack, int listed) => Take is not null || Witnesses is not null
+        ? TenderRefusal.InviteesNotDrawn with { Article = pack.Article(RuleIds.NoDraws, "政府采购货物和服务招标投标管理办法 第二十一条") }
+        : TooFew(pack, listed);
+
+    private Refusal? CheckDraw(RulePack pack, int listed)
+    {
+        var (take, witnesses) = (Take ?? 0, Witnesses is { IsDefault: false } names ? names : []);
+        // Those who passed a prequalification need not be more than are drawn.
+        var times = Source == InviteeSource.Shortlist ? Rational.One : pack.Limit(RuleIds.InviteePool).AtLeast!.Value;
+        return TooFew(pack, take)
+            ?? (listed < times * take ? (TenderRefusal.InviteePoolTooSmall with { Article = pack.Limit(RuleIds.InviteePool).Source }).With("needed", times * take).With("found", listed)
+                : witnesses.Length > MaximumWitnesses || !witnesses.All(name => IsLine(name, MaximumName))
+                    || !pack.Check(RuleIds.InviteeWitnesses, witnesses.Distinct(StringComparer.Ordinal).Count()).IsKept ? TenderRefusal.InviteeWitnessesMissing
+                : null);
+    }
+
+    private static Refusal? TooFew(RulePack pack, int invited) =>
+        pack.Check(pack.HasLimit(RuleIds.Invitees) ? RuleIds.Invitees : RuleIds.MinimumBidders, invited) is { IsKept: false } few
+            ? (TenderRefusal.TooFewInvitees with { Article = few.Article }).With("found", invited) : null;
+
+    private static bool IsLine(string? text, int most) => !string.IsNullOrWhiteSpace(text) && text.Length <= most && !text.Any(char.IsControl);
+}
+
+/// <summary>The list, which nobody but tenderee, agency and supervisor sees before the opening (招标投标法 第二十二条).</summary>
+/// <param name="Parties">Their places in it, from 1 on, are what is drawn.</param>
+[Title("确定受邀名单", "Invitees listed")]
+[Visible(Visibility.AtOpening)]
+public sealed record InviteesListed(LotId Lot, InviteeSource Source, ImmutableArray<Invitee> Parties, int? Take = null, ImmutableArray<string>? Witnesses = null)
+    : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { Invitation = lot.Invitation with { Listed = this } };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ListInvitees(Lot, Source, Parties, Take, Witnesses);
+}
+
+/// <summary>That the list stands, before anything is drawn from it.</summary>
+/// <param name="Places">Of how many places an order is drawn; null where all of the list are invited.</param>
+[Title("受邀名单锁定", "List of invitees closed")]
+public sealed record InviteeListClosed(LotId Lot, InviteeSource Source, int? Places = null) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { Invitation = lot.Invitation with { Closed = this } };
+}
+
+/// <param name="Order">All places in the order in which they were drawn: the first of them that the list has are invited.</param>
+[Title("抽取受邀供应商", "Invitees drawn")]
+public sealed record InviteesDrawn(LotId Lot, Digest Seed, ImmutableArray<int> Order) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { Invitation = lot.Invitation with { Draw = lot.Invitation.Draw with { Result = this } } };
+}

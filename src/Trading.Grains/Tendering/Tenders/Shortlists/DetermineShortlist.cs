@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>
+/// 确定资格预审结果, 结束第一阶段, 确定入围供应商: who goes on follows from what was examined or ranked, and the tenderee says that it stands. Each who took part
+/// reads its own result from then on.
+/// </summary>
+/// <param name="Note">What the tenderee adds, such as the minutes of talks about proposals; as secret as the list.</param>
+[Act("确定名单并发出结果通知", "Says who passed a prequalification, goes on to the second stage or enters a framework agreement; the list is computed.", IsFinal = true)]
+[Within(TenderPhase.Award)]
+[By(Role.Tenderee), During(LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished)]
+public sealed record DetermineShortlist(LotId Lot, string? Note = null) : LotCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (ShortlistRules.Due(act.Tender, act.Lot) is not { } parties)
+        {
+            return TenderRefusal.ShortlistNotDue;
+        }
+
+        var refusal = (Note is null || EnquiryRules.IsText(Note) ? null : TenderRefusal.TextMalformed)
+            ?? EnquiryRules.Pause(act.Tender, act.Id)
+            ?? UpheldRules.Check(act.Tender, act.Lot);
+        return refusal is not null ? refusal : ImmutableArray.Create<TenderEvent>(
+            new ShortlistDetermined(act.Id, parties, Note) { At = act.At, By = act.Actor },
+            new ShortlistNotified(act.Id) { At = act.At, By = act.Actor });
+    }
+}
+
+/// <summary>One who goes on.</summary>
+/// <param name="Price">The unit price with which it enters a framework agreement; null where nothing was priced.</param>
+public sealed record Shortlisted(PartyId Party, Money? Price);
+
+/// <summary>Who goes on: public where bids were opened in public, and else withheld for good (招标投标法 第二十二条).</summary>
+/// <param name="Parties">In the order of their ranks, or in which they came.</param>
+[Title("确定名单", "Shortlist determined")]
+public sealed record ShortlistDetermined(LotId Lot, ImmutableArray<Shortlisted> Parties, string? Note = null) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { Award = lot.Award with { Shortlist = this } };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new DetermineShortlist(Lot, Note);
+}
+
+/// <summary>结果通知: that everybody has been told, without a name or a number.</summary>
+[Title("发出结果通知", "Results sent")]
+public sealed record ShortlistNotified(LotId Lot) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { Stage = LotStage.Shortlisted, Award = lot.Award with { Notified = this } };
+}

@@ -1,0 +1,94 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>Who goes on from a lot that nobody wins.</summary>
+public enum Shortlisting
+{
+    /// <summary>资格预审: every applicant that is qualified (招标投标法实施条例 第十九条).</summary>
+    Qualified,
+
+    /// <summary>两阶段招标的第一阶段: everybody whose proposal was opened (招标投标法实施条例 第三十条).</summary>
+    Proposers,
+
+    /// <summary>封闭式框架协议的入围: the first of the ranking, without the share that is eliminated (政府采购框架协议采购方式管理暂行办法 第二十七条).</summary>
+    Ranked,
+}
+
+/// <summary>Lots that end with a list of those who go on, and not with an award.</summary>
+internal static class ShortlistRules
+{
+    /// <summary>Whether the way of this tender does without an act.</summary>
+    public static bool Lacks(Tender tender, Type command) => MethodPlan.Of(tender) is var plan && plan.Shortlists is null
+        ? command == typeof(DetermineShortlist)
+        : command == typeof(AwardLot) || (plan.IsUnpriced && command == typeof(PublishCandidates)) || (command == typeof(FormCommittee) && !HasCommittee(tender));
+
+    /// <summary>The list as it would be determined now; null while what it rests on is still to come.</summary>
+    public static ImmutableArray<Shortlisted>? Due(Tender tender, Lot lot) => (MethodPlan.Of(tender).Shortlists, lot.Stage) switch
+    {
+        (Shortlisting.Ranked, LotStage.CandidatesPublished) => Entrants(tender, lot),
+        (Shortlisting.Qualified, LotStage.Evaluated) or (Shortlisting.Proposers, LotStage.Evaluating) => Passed(tender, lot),
+        (Shortlisting.Qualified, LotStage.Evaluating) when !HasCommittee(tender) && lot.Qualification is not null => Passed(tender, lot),
+        _ => null,
+    };
+
+    /// <summary>Whether so many are enough to go on, where a lot ends with a list; null where it is awarded, and other limits hold.</summary>
+    public static LimitCheck? CheckLeft(Tender tender, int left) =>
+        TenderLaw.Pack(tender) is var pack && pack.HasLimit(RuleIds.Shortlisted) ? pack.Check(RuleIds.Shortlisted, left) : null;
+
+    /// <summary>How many of so many conforming suppliers enter: the share is rounded up, and one at least is out.</summary>
+    public static int Entering(int conforming, Rational eliminated) => conforming - Math.Max(1, -(int)(eliminated * -conforming).Floor());
+
+    /// <summary>The least share that the law eliminates: more where equipment is chosen by quality.</summary>
+    public static Limit EliminatedByLaw(RulePack pack, LotTerms terms) => pack.Limit(
+        terms.OtherMethod is ProcurementComposite { Price.Object: Trading.Evaluation.PriceMethods.ProcurementObject.Goods } ? RuleIds.EliminatedEquipment : RuleIds.Eliminated);
+
+    /// <summary>What a committee finds of applications: no ranks, and nothing where too few pass.</summary>
+    public static EvaluationResult? ResultOf(Tender tender, Lot lot) =>
+        lot.Evaluation is { IsScored: true, Review: { } review } && CheckLeft(tender, Passed(tender, lot).Length) is { IsKept: true }
+            ? new EvaluationResult(null, null, [], [], []) { Rejections = review.Rejections.IsEmpty ? null : review.Rejections }
+            : null;
+
+    /// <summary>The first field of a lot's terms that does not fit the way, with its article; null where all do.</summary>
+    public static (string Field, string Article)? FaultOf(RulePack pack, MethodPlan plan, LotTerms terms)
+    {
+        const string Page = "docs/invitations.md";
+        return plan.IsUnpriced != terms.OtherMethod is PassOrFail ? ("other_method", plan.IsUnpriced ? pack.Limit(RuleIds.Shortlisted).Source : Page)
+            : plan.Shortlists != Shortlisting.Ranked && terms.EliminatedPercent is not null ? ("eliminated_percent", Page)
+            : plan.Shortlists is null ? null
+            : terms.FewOpened != FewOpened.Retender ? ("few_opened", pack.Limit(RuleIds.MinimumBidders).Source)
+            : plan.IsUnpriced ? null
+            // A draw orders the first place alone, and here the last one that enters matters.
+            : terms.TieRule is null ? ("tie_rule", Page)
+            : EliminatedByLaw(pack, terms) is var least && terms.EliminatedPercent is { } percent && !least.Allows(new Rational(percent, 100)) ? ("eliminated_percent", least.Source)
+            : null;
+    }
+
+    /// <summary>Proposals are read by the tenderee, and in government procurement the purchaser examines applications itself.</summary>
+    private static bool HasCommittee(Tender tender) => MethodPlan.Of(tender).Shortlists switch
+    {
+        Shortlisting.Proposers => false,
+        Shortlisting.Qualified => !QualificationRules.IsOfPurchaser(tender),
+        _ => true,
+    };
+
+    private static ImmutableArray<Shortlisted> Passed(Tender tender, Lot lot) =>
+        [.. RankedBids.BeforeCommittee(tender, lot).Select(bid => new Shortlisted(bid.Bidder, null))];
+
+    /// <summary>The share is of all who were ranked; the place of one who was passed over goes to the next.</summary>
+    private static ImmutableArray<Shortlisted> Entrants(Tender tender, Lot lot)
+    {
+        var (terms, ranking) = (lot.Terms!, lot.Award.Published!.Result.Ranking);
+        var share = terms.EliminatedPercent is { } percent ? new Rational(percent, 100) : EliminatedByLaw(TenderLaw.Pack(tender), terms).AtLeast!.Value;
+        return
+        [
+            .. TieRules.Order(lot).Take(Math.Max(1, Entering(TieRules.Places(lot).Length, share)))
+                .Select(party => new Shortlisted(party, ranking.First(one => one.Bid.Bidder == party.Value).Bid.Price)),
+        ];
+    }
+}

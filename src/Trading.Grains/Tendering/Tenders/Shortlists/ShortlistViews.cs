@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>That a lot ended with a list, as anybody may see it.</summary>
+/// <param name="Parties">The entrants of a framework agreement; null where the list is secret.</param>
+public sealed record ShortlistView(DateTimeOffset At, ImmutableArray<Shortlisted>? Parties);
+
+/// <summary>A lot's list as one person may know it: tenderee, agency and supervisor all of it, one who took part its own line.</summary>
+/// <param name="Parties">Who goes on; before it is determined, who would.</param>
+/// <param name="Out">Who took part and does not go on.</param>
+/// <param name="At">When it was determined; null while the tenderee has still to do that.</param>
+public sealed record OwnShortlist(LotId Lot, ImmutableArray<Shortlisted> Parties, ImmutableArray<NotShortlisted> Out, DateTimeOffset? At)
+{
+    /// <summary>What the tenderee added; null for who took part, and where it added nothing.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>技术建议, which tenderee and agency read to write the documents of the second stage; none for everybody else.</summary>
+    public ImmutableArray<MarkedBid> Proposals { get; init; } = [];
+}
+
+/// <param name="Faults">Why; none where its files were not opened, or its rank was too low.</param>
+public sealed record NotShortlisted(PartyId Party, ImmutableArray<OwnFault> Faults);
+
+internal static class ShortlistViews
+{
+    public static ShortlistView? Of(Lot lot) => lot is { Failed: null, Award.Notified: { } notified } ? new(notified.At, lot.Shortlist?.Parties) : null;
+
+    public static ImmutableArray<OwnShortlist> For(Tender tender, Actor actor) => !TenderGate.IsOpenTo(tender, actor) ? [] :
+        [.. tender.LotsInOrder.Select(lot => For(tender, lot, actor)).OfType<OwnShortlist>()];
+
+    public static IEnumerable<OpenTask> TasksOf(Tender tender, Lot lot, Actor actor) =>
+        actor.Role == Role.Tenderee && ShortlistRules.Due(tender, lot) is not null && UpheldRules.Check(tender, lot) is null && EnquiryRules.Pause(tender, lot.Id) is null
+            ? [new(lot.Id, "determine_shortlist", null, null, TenderLaw.Pack(tender).Limit(Law.RuleIds.Shortlisted).Source)] : [];
+
+    private static OwnShortlist? For(Tender tender, Lot lot, Actor actor)
+    {
+        var isOwner = actor.Role is Role.Tenderee or Role.Agency;
+        if ((lot.Shortlist?.Parties ?? (isOwner ? ShortlistRules.Due(tender, lot) : null)) is not { } parties)
+        {
+            return null;
+        }
+
+        var listed = parties.Select(one => one.Party).ToHashSet();
+        var rejections = QualificationRules.With(lot, lot.Evaluation?.Review?.Rejections ?? []).ToLookup(one => one.Bidder);
+        var whole = new OwnShortlist(
+            lot.Id, parties,
+            [
+                .. from bid in lot.LiveBids
+                   where !listed.Contains(bid.Bidder)
+                   select new NotShortlisted(
+                       bid.Bidder, [.. rejections[bid.Bidder].SelectMany(one => one.Grounds).Select(ground => new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]))]),
+            ],
+            lot.Shortlist?.At);
+        return isOwner ? whole with { Note = lot.Shortlist?.Note, Proposals = ProposalsOf(tender, lot, parties) }
+            : actor.Role == Role.Supervisor ? whole with { Note = lot.Shortlist?.Note }
+            : actor.Role == Role.Bidder && lot.LiveBidOf(actor.Party) is not null
+                ? whole with { Parties = whole.Parties.RemoveAll(one => one.Party != actor.Party), Out = whole.Out.RemoveAll(one => one.Party != actor.Party) }
+            : null;
+    }
+
+    private static ImmutableArray<MarkedBid> ProposalsOf(Tender tender, Lot lot, ImmutableArray<Shortlisted> parties) =>
+        MethodPlan.Of(tender).Shortlists != Shortlisting.Proposers || lot.Stage == LotStage.RecordClosed ? []
+            : [.. parties.Select(one => new MarkedBid(one.Party, null, [.. EvaluationViews.PartsOf(lot, one.Party)]))];
+}

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+
+namespace Trading.Web.Demo;
+
+/// <summary>封闭式框架协议的征集: five offer a unit price in a sealed tender, and the dearest is eliminated.</summary>
+internal sealed class DemoEntry(DemoTender tender)
+{
+    private static readonly RulePack Pack = RulePack.Load("framework/2026");
+
+    /// <summary>In yuan, of the first five bidders of the cast.</summary>
+    private static readonly ImmutableArray<long> UnitPrices = [1_000, 980, 1_020, 1_050, 1_100];
+
+    private static readonly Money Ceiling = Money.FromYuan(1_200);
+
+    /// <summary>Plays it to its closed record.</summary>
+    /// <returns>Who entered, the cheapest first.</returns>
+    public async Task<ImmutableArray<Shortlisted>> Play()
+    {
+        var (cast, purchase) = (tender.Cast, new DemoPurchase(tender, Pack));
+        tender.Story.Chapter("封闭式框架协议：征集", "Closed framework agreement: entry");
+        await DemoNotice.Register(tender, "测试打印机框架协议征集", Pack.Name, "测试采购方案（仅供测试）", new LotPlan(DemoTender.Lot, "A4 黑白打印机", Money.FromYuan(2_000_000)));
+        await purchase.Publish(await purchase.Documents("征集文件", DemoPurchase.LowestPrice(Ceiling)));
+        foreach (var (supplier, yuan) in cast.Bidders.Zip(UnitPrices))
+        {
+            await purchase.Respond(supplier, DemoPurchase.ListOf(yuan));
+        }
+
+        await purchase.Decrypt([.. cast.Bidders.Take(UnitPrices.Length)]);
+        await purchase.Examine(5);
+        await purchase.PublishResult();
+        await tender.Do(cast.Tenderee, new DetermineShortlist(DemoTender.Lot));
+        var entrants = (await tender.View()).Shortlist!.Parties!.Value;
+        if (!entrants.Select(one => one.Price).SequenceEqual(UnitPrices.Order().SkipLast(1).Select(yuan => (Money?)Money.FromYuan(yuan))))
+        {
+            throw new DemoFailedException("others than the four cheapest enter");
+        }
+
+        await tender.Story.Step("五家密封报出单价，公开开标；淘汰百分之二十，其余四家入围。", "Five seal a unit price and are opened in public; a fifth is eliminated, and four enter.");
+        await purchase.Close();
+        return entrants;
+    }
+}

@@ -1,0 +1,172 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Demo.Practice;
+using ScoredKind = Trading.Evaluation.Scoring.TransactionKind;
+
+namespace Trading.Web.Demo;
+
+/// <summary>Tenders in which not everybody may bid: 邀请招标, and those after 资格预审 or the first of two stages.</summary>
+internal sealed class DemoInvitations(DemoTender tender)
+{
+    public static readonly Money Budget = Money.FromYuan(5_000_000);
+
+    private const string Approval = "测试核准文号（仅供测试）";
+
+    private DemoCast Cast => tender.Cast;
+
+    private DemoStory Story => tender.Story;
+
+    /// <summary>What applicants and proposers state beside their papers: no price.</summary>
+    public static LotTerms Unpriced { get; } = new(
+        DemoTender.Lot, Budget, Money.Zero, new OpeningListSchema([new("manager", "项目负责人", OpeningListFieldKind.Text, 64)]), null, null, null, 90, UnconfirmedBid.Counts,
+        FewOpened.Retender)
+    {
+        OtherMethod = new PassOrFail { Transaction = ScoredKind.Works },
+    };
+
+    /// <summary>邀请招标 in government procurement: three are drawn from six who were recommended.</summary>
+    public async Task Invited()
+    {
+        Story.Chapter("邀请招标", "Tender by invitation");
+        var purchase = await Register(tender, "procurement-invited/2026", "测试专用设备采购");
+        ImmutableArray<Invitee> six = [.. Cast.Bidders.Take(6).Select(one => new Invitee(one.Party, "生产过同类设备（测试理由）"))];
+        var list = new ListInvitees(DemoTender.Lot, InviteeSource.Recommended, six, 3, ["测试工作人员甲", "测试工作人员乙"]);
+        var why = await DemoTender.Refused(nameof(TenderRefusal.InviteePoolTooSmall), () => tender.Do(Cast.Tenderee, list with { Parties = six[..5] }));
+        await Story.Step($"从推荐的五家中抽三家被拒绝：{why}", "To draw three of five who were recommended is refused: the list holds twice as many.");
+        await tender.Do(Cast.Tenderee, list);
+        await Draw();
+        var invited = (await Cast.Tenderee.Client.Mine(tender.Id)).Invitations.Single().Lines.Where(line => line.IsInvited).Select(line => line.Party).ToHashSet();
+        await Story.Step(
+            "采购人推荐六家；中心、采购人、监督三方公开抽出一百个序号的先后，名单中最前的三家受邀。外人看不出有几家。",
+            "The purchaser recommends six. Centre, purchaser and supervisor draw an order of a hundred places, and the first three of the list are invited; outsiders learn no number.");
+        await Tender(tender, purchase, DemoPurchase.LowestPrice(Budget), [.. Cast.Bidders.Where(one => invited.Contains(one.Party))], Cast.Bidders.First(one => !invited.Contains(one.Party)));
+    }
+
+    /// <summary>资格预审 for works: four apply, a committee lets three pass, and these alone bid.</summary>
+    public async Task Prequalified()
+    {
+        Story.Chapter("资格预审", "Prequalification");
+        ImmutableArray<DemoPerson> applicants = [.. Cast.Bidders.Take(4)];
+        var purchase = await Apply("works-prequalification/2026", "测试隧道工程资格预审", "资格预审文件", applicants);
+        await Story.Step("四家申请人密封递交不含报价的申请文件，只解密给资格审查委员会。", "Four seal applications without a price, which are decrypted for the committee alone.");
+        await Examine(applicants[^1]);
+        await Story.Step($"{applicants[^1].Name} 资质不符，书面澄清后未通过。", $"{applicants[^1].Name} lacks the licence, is asked in writing, and does not pass.");
+        await Follow(purchase, "测试隧道工程", applicants[..^1], applicants[^1]);
+    }
+
+    /// <summary>两阶段招标: three propose without a price, the tenderee reads that, and these alone bid.</summary>
+    public async Task TwoStages()
+    {
+        Story.Chapter("两阶段招标", "Two-stage tender");
+        ImmutableArray<DemoPerson> proposers = [.. Cast.Bidders.Take(3)];
+        var purchase = await Apply("works-proposals/2026", "测试污水处理工程技术建议", "第一阶段文件", proposers);
+        if ((await Cast.Tenderee.Client.Mine(tender.Id)).Shortlists.Single().Proposals.Length != proposers.Length)
+        {
+            throw new DemoFailedException("the tenderee cannot read the proposals");
+        }
+
+        await Story.Step("三家递交不带报价的技术建议，只解密给招标人，供它编制招标文件。", "Three hand in proposals without a price, which the tenderee alone reads to write its documents.");
+        await Follow(purchase, "测试污水处理工程", proposers, Cast.Bidders[3]);
+    }
+
+    /// <summary>A procedure without prices, up to where what was sent in is decrypted.</summary>
+    public async Task<DemoPurchase> Apply(string pack, string name, string documents, ImmutableArray<DemoPerson> people)
+    {
+        var purchase = await Register(tender, pack, name);
+        await purchase.Publish(await purchase.Documents(documents, Unpriced));
+        foreach (var person in people)
+        {
+            await purchase.Respond(person, CanonicalJson.Serialize(new Stated("测试负责人")));
+        }
+
+        await purchase.Decrypt(people);
+        return purchase;
+    }
+
+    /// <summary>The three rounds of the draw of invitees.</summary>
+    public async Task Draw()
+    {
+        var draw = new DemoDraw(tender, (await tender.View()).Invitation!.Draw!.DrawId);
+        foreach (var round in new Func<int, Task>[] { draw.Commit, draw.HandIn, draw.Reveal })
+        {
+            for (var number = 1; number <= DemoDraw.Parties; number++)
+            {
+                await round(number);
+            }
+        }
+    }
+
+    /// <summary>The committee finds fault with one, and hears it.</summary>
+    public async Task Examine(DemoPerson unfit)
+    {
+        await DemoAward.Form(tender, "测试：不经抽取，直接确定（仅供测试）。");
+        var committee = DemoAward.Members(tender);
+        await committee.GoTo("review_bids");
+        foreach (var member in Cast.Committee)
+        {
+            await member.Client.ReviewBids(tender.Id, DemoTender.Lot, [new ReviewFault(unfit.Party.Value, "law.qualification", "没有要求的资质（测试理由）")]);
+        }
+
+        await tender.Do(Cast.Committee[0], new AskClarification(DemoTender.Lot, unfit.Party, "请说明资质证书在申请文件何处。", tender.Now.AddHours(1)));
+        await unfit.Client.AnswerClarification(tender.Id, DemoTender.Lot, 1, ["资质正在申请，尚未取得。"]);
+        await committee.Finish(() => Cast.Tenderee.CanDo(tender, "determine_shortlist"));
+    }
+
+    private static async Task<DemoPurchase> Register(DemoTender tender, string pack, string name, FollowedLot? follows = null)
+    {
+        await DemoNotice.Register(tender, name, pack, Approval, new LotPlan(DemoTender.Lot, "一标段", Budget) { Follows = follows });
+        return new DemoPurchase(tender, RulePack.Load(pack));
+    }
+
+    /// <summary>The first stage ends with its list, and a tender of works follows it.</summary>
+    private async Task Follow(DemoPurchase first, string name, ImmutableArray<DemoPerson> passed, DemoPerson other)
+    {
+        await tender.Do(Cast.Tenderee, new DetermineShortlist(DemoTender.Lot));
+        var (seen, own) = (await tender.View(), (await passed[0].Client.Mine(tender.Id)).Shortlists.Single());
+        if (seen.Shortlist is not { Parties: null } || own is not { Parties.Length: 1, Out.IsEmpty: true })
+        {
+            throw new DemoFailedException("the list is known to others than the tenderee");
+        }
+
+        await Story.Step("招标人确定名单；每家只看到自己的结果，外人只知道通知已经发出。", "The tenderee determines the list. Each reads its own result, and others only that results were sent.");
+        await first.Close();
+        var second = tender with { Id = TenderId.Create($"{tender.Id}-2") };
+        var purchase = await Register(second, DemoNotice.RulePack, name, new FollowedLot(tender.Id, DemoTender.Lot));
+        await second.Do(Cast.Tenderee, new ListInvitees(DemoTender.Lot, InviteeSource.Shortlist));
+        var terms = DemoPurchase.LowestPrice(Budget) with { OtherMethod = new LowestEvaluatedPrice { Transaction = ScoredKind.Works }, TieRule = null };
+        await Tender(second, purchase, terms, passed, other);
+    }
+
+    /// <summary>From the notice on it is a tender as any other, for those who are invited.</summary>
+    private async Task Tender(DemoTender of, DemoPurchase purchase, LotTerms terms, ImmutableArray<DemoPerson> invited, DemoPerson other)
+    {
+        await purchase.Publish(await purchase.Documents("招标文件", terms));
+        var why = await DemoTender.Refused(nameof(TenderRefusal.NotInvited), () => purchase.Respond(other, DemoPurchase.ListOf(4_500_000)));
+        await Story.Step($"没有受邀的单位投标被拒绝：{why}", "One who is not invited is refused.");
+        foreach (var (place, bidder) in invited.Index())
+        {
+            await purchase.Respond(bidder, DemoPurchase.ListOf(4_700_000 + (place * 100_000)));
+        }
+
+        var before = (await of.View()).Invitation!.List;
+        await purchase.Decrypt(invited);
+        if (before is not null || (await of.View()).Invitation!.List?.Lines.Count(line => line.IsInvited) != invited.Length)
+        {
+            throw new DemoFailedException("the list of invitees is not secret until the opening, and public from then on");
+        }
+
+        await Story.Step("受邀的三家投标；开标时受邀名单才公开。", "The three who are invited bid; with the opening their list becomes public.");
+        await purchase.Examine(5);
+        var (winner, price) = await purchase.Award();
+        await Story.Step($"中标：{winner}，{price} 元。", "The lowest bid is awarded the lot.");
+        await purchase.Close();
+    }
+
+    private sealed record Stated(string Manager);
+}

@@ -1,0 +1,55 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Invitations;
+
+/// <summary>投标邀请: the tenderee makes the list here, an invitee reads its letter, and everybody the draw and, from the opening on, who was invited.</summary>
+internal sealed class InvitationModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors) : TenderPage(grains, names, clock)
+{
+    public InvitationView Invitation => Lot.Invitation!;
+
+    /// <summary>The list, where this visitor may see it.</summary>
+    public InviteeList? List { get; private set; }
+
+    /// <summary>The visitor's company, where it is invited.</summary>
+    public PartyId? Invited { get; private set; }
+
+    /// <summary>As which this person makes the list now; null where it does not.</summary>
+    public Role? Lister { get; private set; }
+
+    public bool IsDrawn => Rules.HasLimit(RuleIds.InviteePool);
+
+    public static string WordOf(InviteeSource source) => source switch
+    {
+        InviteeSource.Chosen => "招标人选定",
+        InviteeSource.Shortlist => "前一阶段的名单",
+        InviteeSource.Pool => "从财政部门的供应商库中选取",
+        _ => "采购人书面推荐",
+    };
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || Lot.Invitation is null)
+        {
+            return NotFound();
+        }
+
+        List = Invitation.List;
+        var visitor = await visitors.Find();
+        foreach (var role in visitor?.Roles ?? [])
+        {
+            var mine = await Grain.ViewFor(visitor!.As(role));
+            var own = mine?.Invitations.FirstOrDefault(one => one.Lot == Lot.Id);
+            (Invited, List) = role == Role.Bidder ? (own is null ? Invited : visitor.Id, List) : (Invited, own ?? List);
+            Lister ??= mine?.Tasks.Any(task => task.Lot == Lot.Id && task.Command == "list_invitees") == true ? role : null;
+        }
+
+        await Learn([.. List?.Lines.Select(line => line.Party) ?? [], .. Invited is { } party ? [party] : Array.Empty<PartyId>()], cancellation);
+        return Page();
+    }
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Drafts;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Invitations;
+
+/// <summary>
+/// 资格预审结果, 第一阶段, 入围结果: the tenderee reads proposals, determines the list and begins the tender that follows; who took part reads its own letter.
+/// </summary>
+internal sealed class ShortlistModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors, BidPapers papers) : TenderPage(grains, names, clock)
+{
+    public MethodPlan Plan => MethodPlan.Of(Rules);
+
+    /// <summary>All of the list, where this visitor may see it.</summary>
+    public OwnShortlist? Whole { get; private set; }
+
+    /// <summary>The visitor's own line, where it took part.</summary>
+    public OwnShortlist? Own { get; private set; }
+
+    public bool MayDetermine { get; private set; }
+
+    /// <summary>As which this person drafts the tender that follows; null where it does not.</summary>
+    public Role? Writer { get; private set; }
+
+    public ILookup<PartyId, (OpenedPart Part, BidPaper Paper)> Proposals { get; private set; } = null!;
+
+    public string Title => Plan.Shortlists switch
+    {
+        Shortlisting.Qualified => "资格预审结果",
+        Shortlisting.Proposers => "第一阶段结果",
+        _ => "入围结果",
+    };
+
+    /// <summary>The templates of tenders under the same law.</summary>
+    public IEnumerable<DraftTemplate> Templates => DraftTemplates.All.Where(template =>
+        RulePacks.Find(template.RulePack) is { } pack && pack.Kind == Rules.Kind && MethodPlan.Of(pack) is { Shortlists: null, HasPublicOpening: true });
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || Plan.Shortlists is null)
+        {
+            return NotFound();
+        }
+
+        Whole = Lot.Shortlist is { Parties: { } entrants } told ? new OwnShortlist(Lot.Id, entrants, [], told.At) : null;
+        var visitor = await visitors.Find();
+        foreach (var role in visitor?.Roles ?? [])
+        {
+            var mine = await Grain.ViewFor(visitor!.As(role));
+            var seen = mine?.Shortlists.FirstOrDefault(one => one.Lot == Lot.Id);
+            (Own, Whole) = role == Role.Bidder ? (seen, Whole) : (Own, seen ?? Whole);
+            MayDetermine |= mine?.Tasks.Any(task => task.Lot == Lot.Id && task.Command == "determine_shortlist") == true;
+            Writer ??= role is Role.Tenderee or Role.Agency && seen?.At is not null && Plan.IsUnpriced ? role : null;
+        }
+
+        var lists = new[] { Whole, Own }.OfType<OwnShortlist>();
+        await Learn(lists.SelectMany(list => list.Parties.Select(one => one.Party).Concat(list.Out.Select(one => one.Party))), cancellation);
+        Proposals = await Read(Whole?.Proposals ?? [], cancellation);
+        return Page();
+    }
+
+    private async Task<ILookup<PartyId, (OpenedPart, BidPaper)>> Read(ImmutableArray<MarkedBid> proposals, CancellationToken cancellation)
+    {
+        var found = new List<(PartyId Party, OpenedPart Part, BidPaper Paper)>();
+        foreach (var proposal in proposals)
+        {
+            foreach (var part in proposal.Parts.Where(part => part.Part != VerdictLaw.PublicPart))
+            {
+                found.AddRange((await papers.List(part, cancellation)).Select(paper => (proposal.Bidder, part, paper)));
+            }
+        }
+
+        return found.ToLookup(one => one.Party, one => (one.Part, one.Paper));
+    }
+}

@@ -1,0 +1,143 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+using static Trading.Grains.Tests.Tenders.Support.Lists;
+
+namespace Trading.Grains.Tests.Tenders;
+
+/// <summary>邀请招标, and tenders that follow a list: who is invited, by what chance, and who may know it when.</summary>
+public sealed class InvitationTests
+{
+    private const string Works = "works-invited/2026";
+
+    private const string Procured = "procurement-invited/2026";
+
+    private const string Drawing = "政府采购货物和服务招标投标管理办法 第十四条";
+
+    private static readonly ImmutableArray<string> Two = ["测试甲", "测试乙"];
+
+    private static readonly LotTerms OfWorks = Terms.LotTerms with { Bond = Money.Zero };
+
+    private static readonly Dictionary<string, (string Pack, ProcurementMethod? After, ListInvitees List, Refusal Refusal, string? Article)> Wrong = new()
+    {
+        ["an open tender"] = ("works/2026", null, Chosen(0, 1, 2), TenderRefusal.NotOfThisMethod, "docs/invitations.md"),
+        ["two for works"] = (Works, null, Chosen(0, 1), TenderRefusal.TooFewInvitees, "招标投标法 第十七条"),
+        ["a draw for works"] = (Works, null, Chosen(0, 1, 2, 3, 4, 5) with { Take = 3 }, TenderRefusal.InviteesNotDrawn, "发改法规规〔2022〕1117号"),
+        ["chosen in procurement"] = (Procured, null, Chosen(0, 1, 2), TenderRefusal.InviteeSourceOther, Drawing),
+        ["three of five who were recommended"] = (Procured, null, Drawn(InviteeSource.Recommended, 5), TenderRefusal.InviteePoolTooSmall, Drawing),
+        ["three of five from the pool"] = (Procured, null, Drawn(InviteeSource.Pool, 5), TenderRefusal.InviteePoolTooSmall, Drawing),
+        ["two of six"] = (Procured, null, Drawn(InviteeSource.Pool, 6) with { Take = 2 }, TenderRefusal.TooFewInvitees, Drawing),
+        ["no number"] = (Procured, null, Drawn(InviteeSource.Pool, 6) with { Take = null }, TenderRefusal.TooFewInvitees, Drawing),
+        ["the greatest number"] = (Procured, null, Drawn(InviteeSource.Pool, 6) with { Take = int.MaxValue }, TenderRefusal.InviteePoolTooSmall, Drawing),
+        ["one witness twice"] = (Procured, null, Drawn(InviteeSource.Pool, 6) with { Witnesses = ["测试甲", "测试甲"] }, TenderRefusal.InviteeWitnessesMissing, Drawing),
+        ["a list that no lot made"] = (Procured, null, Drawn(InviteeSource.Shortlist, 5), TenderRefusal.InviteeSourceOther, Drawing),
+        ["others after a prequalification"] = ("works/2026", ProcurementMethod.Prequalification, Chosen(0, 1, 2), TenderRefusal.InviteeSourceOther, "招标投标法实施条例 第三十六条"),
+        ["a draw for an open tender after one"] =
+            ("procurement/2026", ProcurementMethod.Prequalification, Drawn(InviteeSource.Shortlist, 5), TenderRefusal.InviteesNotDrawn, "政府采购货物和服务招标投标管理办法 第二十一条"),
+        ["one company twice"] = (Works, null, Chosen(0, 1, 1), TenderRefusal.InviteesMalformed, null),
+        ["the tenderee itself"] = (Works, null, Chosen() with { Parties = [.. Of(0, 1), new(Cast.TendereeCode)] }, TenderRefusal.InviteesMalformed, null),
+        ["a mistyped code"] = (Works, null, Chosen() with { Parties = [.. Of(0, 1), new(new PartyId("91440300MA5TEST00O"))] }, TenderRefusal.InviteesMalformed, null),
+        ["recommended without a reason"] =
+            (Procured, null, Drawn(InviteeSource.Recommended, 6) with { Parties = [.. Of(0, 1, 2, 3, 4), new(Cast.Code(106))] }, TenderRefusal.InviteesMalformed, null),
+        ["one more than the limit"] = (Works, null, Chosen([.. Enumerable.Range(0, ListInvitees.MaximumInvitees + 1)]), TenderRefusal.InviteesMalformed, null),
+        ["no list at all"] = (Works, null, Chosen() with { Parties = null }, TenderRefusal.TooFewInvitees, "招标投标法 第十七条"),
+    };
+
+    public static TheoryData<string> Faults => [.. Wrong.Keys];
+
+    [Theory]
+    [MemberData(nameof(Faults))]
+    public void A_list_against_the_law_is_refused_with_its_article(string fault)
+    {
+        var (pack, after, list, expected, article) = Wrong[fault];
+
+        var refusal = Refusal(Registered(pack, after), Tenderee, list);
+
+        Assert.Equal((expected.Code, article), (refusal.Code, refusal.Article));
+    }
+
+    [Fact]
+    public void Three_of_five_who_passed_a_prequalification_are_drawn() =>
+        Assert.True(LotOf(Registered(Procured, ProcurementMethod.Prequalification).When(Tenderee, Drawn(InviteeSource.Shortlist, 5))).Invitation.AwaitsDraw());
+
+    [Fact]
+    public void The_notice_waits_for_list_and_draw_and_no_second_list_follows()
+    {
+        var registered = Registered(Procured).At(Terms.Published);
+        var listed = registered.When(Tenderee, Drawn(InviteeSource.Pool, 6));
+        var drawn = Stages.Draw(listed);
+
+        Assert.Equal(["list_invitees"], TasksOf(registered, Tenderee));
+        Assert.All(new[] { registered, listed }, play => play.Refuses(TenderRefusal.InviteesMissing, Stages.Host, Notice(UnitPriced)));
+        Assert.Empty(TasksOf(registered, Stages.Host));
+        Assert.All(new[] { 1, 2, 3 }, party => Assert.Equal(["commit_draw"], TasksOf(listed, Stages.D(party))));
+        Assert.All(new[] { listed, drawn }, play => play.Refuses(TenderRefusal.InviteesListedAlready, Tenderee, Drawn(InviteeSource.Pool, 7)));
+        drawn.Refuses(TenderRefusal.DrawNotNeeded, Stages.Host, Stages.Commit(listed, 1));
+        Assert.Equal(["publish_tender"], TasksOf(drawn, Stages.Host));
+        Assert.Single(drawn.Then(Stages.Host, Notice(UnitPriced)));
+    }
+
+    [Fact]
+    public void The_first_places_that_the_list_has_are_invited_and_the_public_draw_tells_no_number()
+    {
+        var few = Stages.Draw(Registered(Procured).When(Tenderee, Drawn(InviteeSource.Pool, 6)));
+        var many = Stages.Draw(Registered(Procured).When(Tenderee, Drawn(InviteeSource.Pool, 100) with { Take = 9 }));
+
+        var order = LotOf(few).Invitation.Draw.Result!.Order;
+        Assert.Equal(Enumerable.Range(1, 100), order.Order());
+        Assert.Equal(order.Where(place => place <= 6).Take(3).Select(place => Cast.Code(100 + place)), LotOf(few).Invitation.Invited().Select(one => one.Party));
+        Assert.Equal(9, LotOf(many).Invitation.Invited().Count());
+        Assert.Equal(Told(few), Told(many));
+    }
+
+    [Theory]
+    [InlineData(Works, null, InviteeSource.Chosen, "招标投标法 第十七条")]
+    [InlineData("works/2026", ProcurementMethod.Prequalification, InviteeSource.Shortlist, "招标投标法实施条例 第三十六条")]
+    [InlineData("works/2026", ProcurementMethod.Proposals, InviteeSource.Shortlist, "招标投标法实施条例 第三十条")]
+    public void Who_is_not_invited_is_refused_and_has_no_task(string pack, ProcurementMethod? after, InviteeSource source, string article)
+    {
+        var play = Published(Registered(pack, after).When(Tenderee, Chosen(0, 1, 2) with { Source = source }), OfWorks);
+        SubmitBid BidOf(int n) => Bids.Submit(Cast.Bidders[n], documents: play.State.Notice!.DocumentsSm3);
+
+        var refusal = Refusal(play, Stages.B(3), BidOf(3));
+
+        Assert.Equal((nameof(TenderRefusal.NotInvited), article), (refusal.Code, refusal.Article));
+        Assert.Empty(TasksOf(play, Stages.B(3)));
+        Assert.Equal(["submit_bid"], TasksOf(play, Stages.B(2)));
+        Assert.IsType<BidSubmitted>(Assert.Single(play.Then(Stages.B(2), BidOf(2))));
+    }
+
+    [Fact]
+    public void Who_was_invited_is_secret_until_the_opening_and_for_good_where_there_is_none()
+    {
+        var listed = Registered(Works).When(Tenderee, Chosen(0, 1, 2, 3));
+        var published = Published(listed, OfWorks);
+        var (closed, failed) = (Stages.Close(Quotations.Submitted(published, 3)), Stages.Close(Quotations.Submitted(published, 2)));
+        ImmutableArray<InviteeLine>? Seen(Play play, Actor actor) => InvitationViews.For(play.State, actor).SingleOrDefault()?.Lines;
+
+        foreach (var play in new[] { listed, published, closed, failed })
+        {
+            Assert.All(Cast.Bidders, bidder => Assert.DoesNotContain(bidder.Party.Value, Told(play), StringComparison.Ordinal));
+            Assert.All(new[] { Stages.Host, Stages.C(1), Stages.B(4), Cast.Stranger.As(Role.Tenderee) }, actor => Assert.Null(Seen(play, actor)));
+            Assert.All(new[] { Tenderee, Cast.Supervisor.As(Role.Supervisor) }, actor => Assert.Equal(4, Seen(play, actor)!.Value.Length));
+        }
+
+        Assert.Null(Seen(listed, Stages.B(0)));
+        Assert.Equal([Cast.Bidders[0].Party], Seen(published, Stages.B(0))!.Value.Select(line => line.Party));
+        Assert.Equal(4, TenderViews.Of(Stages.Begin(closed).State)!.Lots[0].Invitation!.List!.Lines.Length);
+    }
+
+    [Theory]
+    [InlineData("quotation/2026", ProcurementMethod.Prequalification)]
+    [InlineData("works-proposals/2026", ProcurementMethod.Prequalification)]
+    [InlineData("procurement/2026", ProcurementMethod.Framework)]
+    public void A_list_leads_to_a_tender_and_nowhere_else(string pack, ProcurementMethod after) =>
+        Play.Empty.Refuses(TenderRefusal.NotOfThisMethod, Cast.Reception.As(Role.Reception), Registration(pack, after));
+
+    private static ListInvitees Chosen(params int[] bidders) => new(Terms.Lot, InviteeSource.Chosen, Of(bidders));
+
+    private static ListInvitees Drawn(InviteeSource source, int listed) => new(Terms.Lot, source, Of([.. Enumerable.Range(0, listed)]), 3, Two);
+}

@@ -1,0 +1,176 @@
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Evaluations;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Records;
+using static Trading.Grains.Tests.Tenders.Support.Lists;
+
+namespace Trading.Grains.Tests.Tenders;
+
+/// <summary>资格预审, the first of two stages, and the entry to a framework agreement: lots that end with a list.</summary>
+public sealed class ShortlistTests
+{
+    private static readonly DetermineShortlist Determination = new(Terms.Lot);
+
+    [Theory] // From 2027-03-01 on: works sell until the end of 03-06, and count five days from then.
+    [InlineData("works-prequalification/2027", 7, 11, null)]
+    [InlineData("works-prequalification/2027", 7, 10, "招标投标法实施条例 第十七条")]
+    [InlineData("works-prequalification/2027", 6, 11, "招标投标法实施条例 第十六条")]
+    [InlineData("procurement-prequalification/2027", 8, 8, null)]
+    [InlineData("procurement-prequalification/2027", 7, 7, "政府采购法实施条例 第二十一条")]
+    public void Applications_are_due_no_sooner_than_the_law_says(string pack, int saleTo, int due, string? article)
+    {
+        var from = Terms.Beijing(2027, 3, 1, 9, 0);
+        var tender = Play.Empty.At(from).When(Cast.Reception.As(Role.Reception), Registration(pack, null)).State;
+        var schedule = Terms.Schedule with { SaleFrom = from, SaleTo = Terms.Beijing(2027, 3, saleTo, 0, 0), Deadline = Terms.Beijing(2027, 3, due, 0, 0) };
+
+        Assert.Equal(article, NoticeTerms.CheckClocks(tender, schedule, from)?.Article);
+    }
+
+    [Fact]
+    public void Who_passed_is_listed_and_each_learns_its_own_result_alone()
+    {
+        OwnShortlist? Seen(Actor actor) => ShortlistViews.For(Prequalified.State, actor).SingleOrDefault();
+
+        Assert.Equal(LotStage.Shortlisted, LotOf(Prequalified).Stage);
+        Assert.Equal(Cast.Bidders[..3].Select(one => one.Party).ToHashSet(), LotOf(Prequalified).Shortlist!.Parties.Select(one => one.Party).ToHashSet());
+        Assert.Equal((Cast.Bidders[1].Party, true), (Seen(Stages.B(1))!.Parties.Single().Party, Seen(Stages.B(1))!.Out.IsEmpty));
+        Assert.Empty(Seen(Stages.B(3))!.Parties);
+        Assert.Equal(["没有要求的资质"], Seen(Stages.B(3))!.Out.Single().Faults.Single().Reasons);
+        Assert.Equal((3, 1), (Seen(Tenderee)!.Parties.Length, Seen(Tenderee)!.Out.Length));
+        Assert.All(new[] { Stages.B(4), Stages.Host, Cast.Stranger.As(Role.Tenderee) }, actor => Assert.Null(Seen(actor)));
+    }
+
+    [Fact]
+    public void Of_applicants_and_proposers_the_public_learns_no_name_at_any_step()
+    {
+        foreach (var whole in new[] { Prequalified, Proposed })
+        {
+            for (var length = 1; length <= whole.Events.Length; length++)
+            {
+                var events = whole.Events[..length];
+                var told = Told(whole with { Events = events, State = events.Aggregate(Tender.Initial(Terms.Id.Value), Tender.Evolve) });
+                Assert.All(Cast.Bidders, bidder => Assert.DoesNotContain(bidder.Party.Value, told, StringComparison.Ordinal));
+            }
+        }
+    }
+
+    [Fact]
+    public void Where_fewer_than_three_pass_the_tender_is_held_again()
+    {
+        var applied = Applied("works-prequalification/2026", 3);
+
+        Assert.Equal("招标投标法实施条例 第十九条第二款", LotOf(Examined(applied, unfit: [0])).Failed!.Article);
+        Assert.NotNull(LotOf(Checked(Applied("procurement-prequalification/2026", 3), 0)).Failed);
+        Assert.NotNull(LotOf(Stages.Close(Quotations.Submitted(Published(Registered("works-proposals/2026"), Unpriced), 2))).Failed);
+    }
+
+    [Fact]
+    public void In_procurement_the_purchaser_examines_applications_and_there_is_no_committee()
+    {
+        var applied = Applied("procurement-prequalification/2026", 4);
+        var examined = Checked(applied, 0);
+
+        applied.Refuses(TenderRefusal.ShortlistNotDue, Tenderee, Determination);
+        examined.Refuses(TenderRefusal.NotOfThisMethod, Stages.Host, new FormCommittee(Terms.Lot, [], Stages.Session()));
+        Assert.Empty(TasksOf(examined, Stages.Host));
+        Assert.Equal(["determine_shortlist"], TasksOf(examined, Tenderee));
+        Assert.Equal(3, LotOf(Determine(examined)).Shortlist!.Parties.Length);
+    }
+
+    [Fact]
+    public void Proposals_are_read_by_the_tenderee_alone_until_the_record_is_closed()
+    {
+        int Readable(Play play, Actor actor) => ShortlistViews.For(play.State, actor).Sum(one => one.Proposals.Length);
+
+        Assert.Equal([3, 0, 0, 0], new[] { Tenderee, Stages.B(0), Stages.Host, Cast.Supervisor.As(Role.Supervisor) }.Select(actor => Readable(Proposed, actor)));
+        Assert.Equal(0, Readable(Prequalified, Tenderee));
+        Assert.Equal(0, Readable(Handed(Proposed).When(Cast.Officer.As(Role.Attestation), new CloseRecord(Terms.Lot)), Tenderee));
+    }
+
+    [Fact]
+    public void In_procurement_the_record_waits_for_objections_to_the_list()
+    {
+        var handed = Handed(Determine(Checked(Applied("procurement-prequalification/2026", 4), 0)));
+        var end = TenderViews.Of(handed.State)!.Lots[0].FailureObjectionsUntil!;
+        var (officer, over) = (Cast.Officer.As(Role.Attestation), end.TakenUntil ?? end.At);
+
+        handed.At(over.AddMilliseconds(-1)).Refuses(TenderRefusal.ObjectionsRunning, officer, new CloseRecord(Terms.Lot));
+        Assert.NotEmpty(handed.At(over.AddMilliseconds(-1)).Then(Stages.B(0), Stages.Enquire(Cast.Bidders[0], Terms.Lot)));
+        handed.At(over).Refuses(TenderRefusal.PublicityOver, Stages.B(0), Stages.Enquire(Cast.Bidders[0], Terms.Lot));
+        Assert.Single(handed.At(over).Then(officer, new CloseRecord(Terms.Lot)));
+    }
+
+    [Theory]
+    [InlineData(2, 20, 1)]
+    [InlineData(5, 20, 4)]
+    [InlineData(6, 20, 4)]
+    [InlineData(11, 20, 8)]
+    [InlineData(5, 40, 3)]
+    public void A_share_rounded_up_and_one_at_least_do_not_enter(int conforming, int percent, int entering) =>
+        Assert.Equal(entering, ShortlistRules.Entering(conforming, new Rational(percent, 100)));
+
+    [Fact]
+    public void The_cheapest_enter_in_public_at_their_own_prices() => Assert.Equal(
+        new[] { (1, 4_900_000), (0, 5_000_000), (2, 5_100_000), (3, 5_250_000) }.Select(one => new Shortlisted(Cast.Bidders[one.Item1].Party, Money.FromYuan(one.Item2))),
+        TenderViews.Of(Entered.State)!.Lots[0].Shortlist!.Parties!.Value);
+
+    [Fact]
+    public void Two_suppliers_are_enough_for_a_framework_and_the_documents_may_eliminate_more()
+    {
+        Assert.Equal([Cast.Bidders[1].Party], LotOf(Determine(Ranked(UnitPriced, 5_000_000, 4_900_000))).Shortlist!.Parties.Select(one => one.Party));
+        Assert.Equal(2, LotOf(Determine(Ranked(UnitPriced with { EliminatedPercent = 50 }, 5_000_000, 4_900_000, 5_100_000, 5_200_000))).Shortlist!.Parties.Length);
+    }
+
+    [Fact]
+    public void Nobody_wins_a_lot_that_ends_with_a_list_and_no_list_ends_a_tender()
+    {
+        var ranked = Ranked(UnitPriced, 5_000_000, 4_900_000);
+        var examined = Examined(Applied("works-prequalification/2026", 3), unfit: []);
+
+        ranked.Refuses(TenderRefusal.NotOfThisMethod, Tenderee, Stages.Award(ranked));
+        examined.Refuses(TenderRefusal.NotOfThisMethod, Tenderee, new PublishCandidates(Terms.Lot, Quotations.Until));
+        Assert.All(new[] { ranked, examined }, play => Assert.Equal(["determine_shortlist"], TasksOf(play, Tenderee)));
+        Stages.Candidates.Refuses(TenderRefusal.NotOfThisMethod, Tenderee, Determination);
+        Prequalified.Refuses(TenderRefusal.WrongStage, Tenderee, Determination);
+    }
+
+    [Fact]
+    public void A_list_that_the_authority_annuls_stands_no_more()
+    {
+        var annulled = Entered.When(Cast.Supervisor.As(Role.Supervisor), new AnnulLot(Terms.Lot, "财监决〔2026〕1号", "评审违法"));
+
+        Assert.Null(LotOf(annulled).Shortlist);
+        Assert.Null(TenderViews.Of(annulled.State)!.Lots[0].Shortlist);
+    }
+
+    [Theory]
+    [InlineData("works-proposals/2026", "a price", "opening_list.price")]
+    [InlineData("works-proposals/2026", "a method", "other_method")]
+    [InlineData("works-proposals/2026", "a bond", null)]
+    [InlineData("works/2026", "no price", "other_method")]
+    [InlineData("framework/2026", "a tenth out", "eliminated_percent")]
+    [InlineData("framework/2026", "no rule for ties", "tie_rule")]
+    [InlineData("procurement/2026", "a tenth out", "eliminated_percent")]
+    public void Terms_that_do_not_fit_the_way_are_refused(string pack, string fault, string? field)
+    {
+        var terms = fault switch
+        {
+            "a price" => Unpriced with { OpeningList = Terms.OpeningList },
+            "a method" => Terms.LotTerms,
+            "a bond" => Unpriced with { Bond = Money.FromYuan(1) },
+            "no price" => Unpriced,
+            "a tenth out" => UnitPriced with { EliminatedPercent = 10 },
+            _ => UnitPriced with { TieRule = null },
+        };
+
+        var refusal = Refusal(Registered(pack).At(Terms.Published), Stages.Host, Notice(terms));
+
+        Assert.Equal((field is null ? "BondTooHigh" : "TermsMalformed", field), (refusal.Code, refusal.Facts.GetValueOrDefault("field")));
+    }
+
+    private static Play Handed(Play play) => play.When(Stages.Host, Stages.HandOver(Cast.Host, Department.Organisation, Department.Attestation));
+}

@@ -1,0 +1,48 @@
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Builder;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+using Trading.Web.Demo;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Demo;
+
+/// <summary>A centre with the demo's cast and nothing else, in which robots play up to the step that a test does in a browser.</summary>
+internal sealed class DemoHost(WebApplication app, DemoTender stage, DirectoryInfo data) : IAsyncDisposable
+{
+    public DemoCast Cast => stage.Cast;
+
+    public static async Task<DemoHost> Begin()
+    {
+        var (data, clock) = (Directory.CreateTempSubdirectory("trading-cast-"), new DemoClock(DemoRecords.Days.Start, TimeProvider.System));
+        var (story, url) = (new DemoStory(TextWriter.Null, clock, TimeSpan.Zero), new Uri($"http://127.0.0.1:{DemoRecords.FreePort()}/"));
+        var app = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock);
+        await app.StartAsync();
+        var door = new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(data.FullName, "keys"));
+        var cast = await DemoCast.Assemble(door, await door.Known("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), story);
+        return new DemoHost(app, new DemoTender(DemoPlay.Tender, cast, clock, story, RandomNumberGenerator.Fill, url), data);
+    }
+
+    /// <summary>A person's keys and certificates in one file, as a browser takes them.</summary>
+    public static string KeysOf(DemoPerson person) => person.Certificate.ToPem() + KeyFile.Write((Sm2PrivateKey)person.Identity.Key)
+        + person.Encryption.ToPem() + KeyFile.Write(person.Locks[0].Key);
+
+    public DemoTender Tender(string id) => stage with { Id = TenderId.Create(id) };
+
+    /// <summary>A browser of this person's own, logged in and on a page; of nobody where there is none.</summary>
+    public async Task<Desk> Open(BrowserVisit browser, DemoPerson? person, string path, int width = 1280)
+    {
+        var desk = await Desk.Open(browser, stage.Centre, width);
+        await (person is null ? desk.Go(path) : desk.Enter(KeysOf(person), path));
+        return desk;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await app.StopAsync();
+        await app.DisposeAsync();
+        data.Delete(recursive: true);
+    }
+}

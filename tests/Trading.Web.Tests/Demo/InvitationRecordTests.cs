@@ -1,0 +1,33 @@
+using Trading.Grains.Records;
+using Trading.Web.Demo;
+using Trading.Web.Tests.ClientModules;
+
+namespace Trading.Web.Tests.Demo;
+
+/// <summary>The public records of tenders by invitation, and of the stages before them.</summary>
+[Collection(nameof(MethodsPlay))]
+public sealed class InvitationRecordTests(MethodsPlay play)
+{
+    [NodeFact]
+    public async Task Each_holds_in_tool_and_browser_and_says_what_it_cannot_check()
+    {
+        using var node = await NodeProcess.StartAsync("cross");
+        foreach (var (tender, invitations, shortlist, named) in new[]
+        {
+            ("TEST-INVITED", CheckOutcome.Held, CheckOutcome.NotApplicable, 6), ("TEST-QUALIFY", CheckOutcome.NotApplicable, CheckOutcome.NotApplicable, 0),
+            ("TEST-QUALIFY-2", CheckOutcome.Held, CheckOutcome.NotApplicable, 3), ("TEST-STAGES", CheckOutcome.NotApplicable, CheckOutcome.NotApplicable, 0),
+            ("TEST-STAGES-2", CheckOutcome.Held, CheckOutcome.NotApplicable, 3),
+        })
+        {
+            var zip = await play.Record(tender);
+            using var record = OpenedRecord.Open(new MemoryStream(zip));
+            var results = await RecordVerifier.VerifyAsync(record).ToListAsync();
+            var told = MethodsPlay.TextOf(zip);
+
+            Assert.Empty(results.Where(result => result.IsFailed).Select(result => $"{tender} {result.Number} {result.Detail}"));
+            Assert.Equal((tender, invitations, shortlist), (tender, results.Single(one => one.Id == "invitations").Outcome, results.Single(one => one.Id == "shortlist").Outcome));
+            Assert.Equal((tender, named), (tender, Enumerable.Range(101, 8).Count(number => told.Contains(DemoCode.Of(number), StringComparison.Ordinal))));
+            Assert.Empty((await BrowserRecordTests.Check(node, zip)).Where(end => end.Outcome == "failed"));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+using Trading.Web.Demo;
+using Trading.Web.Tests.Demo;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Desks;
+
+/// <summary>Lists of invitees and of those who passed, made and read in browsers.</summary>
+public sealed class InvitationPlayTests
+{
+    [ChromiumFact]
+    public async Task A_list_is_pasted_and_drawn_from_and_a_prequalification_leads_to_its_tender()
+    {
+        await using var host = await DemoHost.Begin();
+        await using var browser = await InChromium.Visit();
+        var tenderee = await host.Open(browser, host.Cast.Tenderee, "/desk");
+        await Invite(host, browser, tenderee);
+        await Prequalify(host, browser, tenderee);
+        Assert.Empty(tenderee.Complaints);
+    }
+
+    private static async Task Invite(DemoHost host, BrowserVisit browser, Desk tenderee)
+    {
+        var (tender, cast, pack) = (host.Tender("INVITED"), host.Cast, RulePack.Load("procurement-invited/2026"));
+        var lot = $"/tenders/{tender.Id}/lots/{DemoTender.Lot}";
+        await DemoNotice.Register(tender, "测试设备采购", pack.Name, "测试文号", new LotPlan(DemoTender.Lot, "一包", DemoInvitations.Budget));
+        await tenderee.Go("/desk");
+        await tenderee.Page.Locator("[data-command=list_invitees] a.act").ClickAsync();
+        await tenderee.Page.Locator("#list_invitees").Says("名单只能确定一次");
+        await tenderee.Choose(DemoHost.KeysOf(cast.Tenderee));
+        var lines = cast.Bidders.Take(6).Select(one => $"{one.Name}\t{one.Party}\t<b>生产过同类设备</b>").ToArray();
+        await tenderee.Page.FillAsync("#invitees", $"{lines[0]}\n测试公司");
+        await tenderee.Page.FillAsync("#invitees-witnesses", "测试甲、测试乙");
+        await tenderee.Press("#list_invitees [data-do]");
+        await tenderee.Page.Locator("#list_invitees").Says("第 2 行没有十八位");
+        await tenderee.Fits("invitees-form");
+        await tenderee.Page.FillAsync("#invitees", string.Join('\n', lines));
+        await Sign(tenderee, "list_invitees");
+        await tenderee.Page.Locator("main").Says("待抽取");
+        await tenderee.Page.Locator("main").Says("<b>生产过同类设备</b>");
+
+        var draw = new DemoDraw(tender, (await tender.View()).Invitation!.Draw!.DrawId);
+        foreach (var (command, round) in new (string, Func<int, Task>)[] { ("commit_draw", draw.Commit), ("hand_in_draw_envelope", draw.HandIn), ("reveal_draw", draw.Reveal) })
+        {
+            await round(1);
+            await round(3);
+            await tenderee.Do(command, DemoHost.KeysOf(cast.Tenderee));
+        }
+
+        var purchase = new DemoPurchase(tender, pack);
+        await purchase.Publish(await purchase.Documents("招标文件", DemoPurchase.LowestPrice(DemoInvitations.Budget)));
+        await tenderee.Go($"{lot}/invitation");
+        await tenderee.Fits("invitees-drawn");
+        var drawn = (await cast.Tenderee.Client.Mine(tender.Id)).Invitations.Single().Lines.ToLookup(line => line.IsInvited, line => cast.Bidders.Single(one => one.Party == line.Party));
+        var invited = await host.Open(browser, drawn[true].First(), $"{lot}/invitation", width: 360);
+        await invited.Page.Locator("article.sheet").Says(drawn[true].First().Name);
+        await invited.Fits("invitation-phone");
+        Assert.DoesNotContain(drawn[true].Last().Party.Value, await invited.Page.ContentAsync(), StringComparison.Ordinal);
+        await invited.Enter(DemoHost.KeysOf(drawn[false].First()), $"{lot}/bid");
+        await invited.Page.Locator("main").Says(TenderRefusal.NotInvited.Chinese);
+        Assert.Empty(invited.Complaints);
+    }
+
+    private static async Task Prequalify(DemoHost host, BrowserVisit browser, Desk tenderee)
+    {
+        var (tender, cast) = (host.Tender("QUALIFY"), host.Cast);
+        var (lot, play) = ($"/tenders/{tender.Id}/lots/{DemoTender.Lot}", new DemoInvitations(tender));
+        await play.Apply("works-prequalification/2026", "测试隧道工程", "资格预审文件", [.. cast.Bidders.Take(4)]);
+        await play.Examine(cast.Bidders[3]);
+        await tenderee.Go($"{lot}/report");
+        await tenderee.Page.Locator("main").Says("没有要求的资质");
+        await tenderee.Fits("prequalification-report");
+        await tenderee.Go($"{lot}/shortlist");
+        await tenderee.Choose(DemoHost.KeysOf(cast.Tenderee));
+        await tenderee.Fits("shortlist-due");
+        await Sign(tenderee, "determine_shortlist");
+        await tenderee.Page.Locator("main").Says("结果通知已发出");
+
+        var failed = await host.Open(browser, cast.Bidders[3], $"{lot}/shortlist", width: 360);
+        await failed.Page.Locator("article.sheet").Says("没有要求的资质");
+        await failed.Fits("shortlist-letter-phone");
+        Assert.DoesNotContain(cast.Bidders[0].Party.Value, await failed.Page.ContentAsync(), StringComparison.Ordinal);
+        await failed.Go($"/tenders/{tender.Id}");
+        await failed.Fits("prequalification-phone");
+        Assert.Empty(failed.Complaints);
+
+        await tenderee.Press("#start_draft [data-do]");
+        await tenderee.Page.WaitForURLAsync("**/drafts/*");
+        Assert.Equal("测试隧道工程", await tenderee.Page.InputValueAsync("[data-field=name]"));
+        Assert.Equal("composite", await tenderee.Page.InputValueAsync("[data-field$='/ranking']"));
+    }
+
+    private static async Task Sign(Desk desk, string command)
+    {
+        var card = desk.Page.Locator($"#{command}");
+        await desk.Press(card.Locator("[data-do]"));
+        await Desk.Either(desk.Page.Locator("dialog.step-up .act").First, desk.Page.Locator(".keys .error"));
+        await desk.Page.RunAndWaitForRequestFinishedAsync(() => desk.Confirm(), new() { Predicate = request => request.Url.EndsWith($"/acts/{command}", StringComparison.Ordinal) });
+    }
+}
