@@ -36,7 +36,8 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
         var rejections = ReviewRules.RejectionsOf(act.Tender, act.Lot, act.At);
         var conforming = Brands.Count(
             act.Lot, RankedBids.BeforeCommittee(act.Tender, act.Lot).Select(bid => bid.Bidder).Where(bidder => rejections.All(one => one.Bidder != bidder)));
-        var byPack = ShortlistRules.CheckLeft(act.Tender, conforming);
+        var byPack = evaluation.Talks is null ? ShortlistRules.CheckLeft(act.Tender, conforming)
+            : TenderLaw.Pack(act.Tender).CheckSuppliers(conforming, areLastOffers: true, act.Terms.Talks?.TwoSuffice);
         var competes = byPack ?? CommitteeRules.Pack(act.Tender, act.Lot).Check(EvaluationLaw.CompetingBids, conforming);
         var competition = Competition;
         var refusal = rejections.FirstOrDefault(one => !CouldClarify(evaluation, one.Bidder, act.At)) is { } unheard
