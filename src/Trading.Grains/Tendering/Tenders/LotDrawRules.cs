@@ -33,7 +33,7 @@ internal static class LotDrawRules
     {
         if (Of(act.Tender, act.Lot) is not { } draw)
         {
-            return TenderRefusal.DrawNotNeeded;
+            return act.Lot.Stage == LotStage.Registered ? TenderRefusal.WrongStage.With("stage", LotStage.Registered) : TenderRefusal.DrawNotNeeded;
         }
 
         var decision = decide(new RoundAct(draw.Rounds, draw.IdOf(act.Tender.Id, act.Id), act.Actor, act.At), draw);

@@ -75,7 +75,7 @@ public sealed class InvitationTests
         Assert.Empty(TasksOf(registered, Stages.Host));
         Assert.All(new[] { 1, 2, 3 }, party => Assert.Equal(["commit_draw"], TasksOf(listed, Stages.D(party))));
         Assert.All(new[] { listed, drawn }, play => play.Refuses(TenderRefusal.InviteesListedAlready, Tenderee, Drawn(InviteeSource.Pool, 7)));
-        drawn.Refuses(TenderRefusal.DrawNotNeeded, Stages.Host, Stages.Commit(listed, 1));
+        drawn.Refuses(TenderRefusal.WrongStage, Stages.Host, Stages.Commit(listed, 1));
         Assert.Equal(["publish_tender"], TasksOf(drawn, Stages.Host));
         Assert.Single(drawn.Then(Stages.Host, Notice(UnitPriced)));
     }
@@ -90,7 +90,8 @@ public sealed class InvitationTests
         Assert.Equal(Enumerable.Range(1, 100), order.Order());
         Assert.Equal(order.Where(place => place <= 6).Take(3).Select(place => Cast.Code(100 + place)), LotOf(few).Invitation.Invited().Select(one => one.Party));
         Assert.Equal(9, LotOf(many).Invitation.Invited().Count());
-        Assert.Equal(Told(few), Told(many));
+        // Signatures are not the same twice.
+        Assert.Equal(Unsigned(Told(few)), Unsigned(Told(many)));
     }
 
     [Theory]
@@ -136,6 +137,8 @@ public sealed class InvitationTests
     [InlineData("procurement/2026", ProcurementMethod.Framework)]
     public void A_list_leads_to_a_tender_and_nowhere_else(string pack, ProcurementMethod after) =>
         Play.Empty.Refuses(TenderRefusal.NotOfThisMethod, Cast.Reception.As(Role.Reception), Registration(pack, after));
+
+    private static string Unsigned(string told) => string.Concat(told.Split("\"value\":\"").Select((part, i) => i == 0 ? part : part[part.IndexOf('"', StringComparison.Ordinal)..]));
 
     private static ListInvitees Chosen(params int[] bidders) => new(Terms.Lot, InviteeSource.Chosen, Of(bidders));
 

@@ -39,7 +39,7 @@ public sealed class ShortlistTests
         Assert.Equal(Cast.Bidders[..3].Select(one => one.Party).ToHashSet(), LotOf(Prequalified).Shortlist!.Parties.Select(one => one.Party).ToHashSet());
         Assert.Equal((Cast.Bidders[1].Party, true), (Seen(Stages.B(1))!.Parties.Single().Party, Seen(Stages.B(1))!.Out.IsEmpty));
         Assert.Empty(Seen(Stages.B(3))!.Parties);
-        Assert.Equal(["没有要求的资质"], Seen(Stages.B(3))!.Out.Single().Faults.Single().Reasons);
+        Assert.Equal("没有要求的资质", Seen(Stages.B(3))!.Out.Single().Faults.Single().Reasons.Single());
         Assert.Equal((3, 1), (Seen(Tenderee)!.Parties.Length, Seen(Tenderee)!.Out.Length));
         Assert.All(new[] { Stages.B(4), Stages.Host, Cast.Stranger.As(Role.Tenderee) }, actor => Assert.Null(Seen(actor)));
     }

@@ -54,7 +54,12 @@ internal static class Lists
         Lots = [new LotPlan(Terms.Lot, "一标段", Money.FromYuan(9_000_000)) { Follows = after is null ? null : new FollowedLot(new TenderId("SZ2026-000"), Terms.Lot, After: after) }],
     };
 
-    public static PublishTender Notice(LotTerms terms) => Terms.Publish(Terms.Documents with { Lots = [terms] });
+    public static PublishTender Notice(LotTerms terms)
+    {
+        // On offer long enough for government procurement too.
+        var documents = Terms.Documents with { Lots = [terms] };
+        return Terms.Publish(documents, schedule: Terms.Schedule with { Documents = Grains.Tenders.Notice.DigestOf(documents), SaleTo = Terms.SaleTo.AddDays(1) });
+    }
 
     public static Play Published(Play registered, LotTerms terms) => registered.At(Terms.Published).When(Stages.Host, Notice(terms)).At(Terms.SaleFrom);
 
