@@ -68,6 +68,7 @@ internal static class Tool
             new VerifyCommand(host),
             new ReceiptCommand(host),
             new GuaranteeCommand(host),
+            new ConsortiumCommand(host),
             new RegisterCommand(host),
             new LoginCommand(host),
             new GrantCommand(host),

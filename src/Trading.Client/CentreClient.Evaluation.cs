@@ -29,7 +29,11 @@ public sealed partial class CentreClient
     /// <summary>Committee, tenderee or agency: what it saw of bidders' public credit, and about whom the centre asks its connector.</summary>
     public Task<ActAnswer> LookUpCredit(
         TenderId tender, LotId lot, ImmutableArray<SeenCredit>? seen, ImmutableArray<PartyId>? ask = null, CancellationToken cancellation = default) =>
-        Act($"api/tenders/{tender}/acts/look_up_credit", new LookUpCreditRequest(lot, seen, ask), null, cancellation);
+        LookUpCredit(tender, new LookUpCreditRequest(lot, seen, ask), cancellation);
+
+    /// <summary>The same, where what was seen is about the members of consortia too.</summary>
+    public Task<ActAnswer> LookUpCredit(TenderId tender, LookUpCreditRequest look, CancellationToken cancellation = default) =>
+        Act($"api/tenders/{tender}/acts/look_up_credit", look, null, cancellation);
 
     /// <summary>Host: names the committee; the two persons keep the halves of its session key.</summary>
     /// <param name="appointed">Why the experts are not those drawn; null where they are.</param>

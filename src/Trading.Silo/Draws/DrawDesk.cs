@@ -19,6 +19,8 @@ internal sealed class DrawDesk(
 {
     private static readonly string Opening = GrainJson.NameOf(typeof(OpeningBegan));
 
+    private static readonly string Opened = GrainJson.NameOf(typeof(BidsOpened));
+
     private static readonly string Unsealing = GrainJson.NameOf(typeof(NamesUnsealed));
 
     private static readonly string Telling = GrainJson.NameOf(typeof(SeatTold));
@@ -79,9 +81,9 @@ internal sealed class DrawDesk(
         {
             _pools[pool] = 0;
         }
-        else if (recorded.Type == Opening && recorded.Stream.KeyOf(TenderGrain.Kind) is { } tender)
+        else if ((recorded.Type == Opening || recorded.Type == Opened) && recorded.Stream.KeyOf(TenderGrain.Kind) is { } tender)
         {
-            // Names may have been open before the bids: only now is it known who of the drawn works for a bidder.
+            // Names may have been open before the bids: only now is it known who of the drawn works for a bidder, or for a member of its consortium.
             WakeAll(room => room.Terms.Tender.Value == tender);
         }
         else if (recorded.Type == Unsealing && recorded.Stream.KeyOf(DrawGrain.Kind) is { } draw)

@@ -20,7 +20,7 @@ internal static class Vacancies
             return [];
         }
 
-        var bidders = ((await LotOf(terms, journal, cancellation)) is { Opening: not null } lot ? lot.LiveBids.Select(bid => bid.Bidder) : []).SelectMany(bidder => parties.GroupOf(bidder)).ToHashSet();
+        var bidders = ((await LotOf(terms, journal, cancellation)) is { Opening: not null } lot ? Consortia.Companies(lot) : []).SelectMany(bidder => parties.GroupOf(bidder)).ToHashSet();
         SeatAnswer? Against(ExpertEntry entry) =>
             entry.Employer is { } employer && bidders.Contains(employer) ? SeatAnswer.Recused
             : before.Has(entry, terms) ? SeatAnswer.DrawnBefore

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Parties;
+using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Silo.Openings;
@@ -11,6 +12,12 @@ public sealed record OpeningOptions(ISm2PrivateKey CentreKey, Entropy Entropy)
 {
     /// <summary>How the centre came to this key from those before it: notices are signed by the key of their time.</summary>
     public ImmutableArray<SucceededKey> Successors { get; init; } = [];
+
+    /// <summary>The CAs that vouch for the members of consortia, who need not be registered here.</summary>
+    public IReadOnlyCollection<Certificate> Issuers { get; init; } = [];
+
+    /// <summary>Whether a CA that is for tests alone does.</summary>
+    public bool AllowTestOnly { get; init; }
 
     /// <summary>Bids opened beside one another; opening one is mostly arithmetic.</summary>
     public int Parallelism { get; init; } = Environment.ProcessorCount;

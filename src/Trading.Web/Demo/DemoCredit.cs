@@ -44,7 +44,8 @@ internal static class DemoCredit
         {
             using var page = new MemoryStream("测试页面：没有限制投标的信息\n"u8.ToArray());
             var digest = await person.Upload(page, DocumentClass.Restricted);
-            await person.LookUpCredit(tender, lot, [.. work.Bidders.Select(one => new SeenCredit(one.Bidder, digest))]);
+            await person.LookUpCredit(tender, new LookUpCreditRequest(
+                lot, [.. work.Bidders.Select(one => new SeenCredit(one.Bidder, digest))], null, [.. work.Bidders.Select(one => new Grains.Evaluations.Consortium(one.Bidder, one.Agreed))]));
         }
     }
 }

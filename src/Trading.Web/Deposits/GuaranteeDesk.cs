@@ -81,7 +81,7 @@ internal sealed partial class GuaranteeDesk(
             {
                 foreach (var paper in (await papers.List(part, cancellation)).Where(paper => paper.Extension == GuaranteeLetter.Extension))
                 {
-                    found.Add(letters.Of(bond.Bidder, part.Content, await Text(part, paper, cancellation), terms));
+                    found.Add(letters.Of(bond.Bidder, part.Content, await Text(part, paper, cancellation), terms with { Partners = bond.Partners }));
                 }
             }
         }

@@ -67,6 +67,7 @@ internal static class CheckMeaning
         ["qualifications"] = "purchaser or agency signed a result for every opened bidder, by grounds of law or documents, before a committee was named; fewer than three qualified were not evaluated (restricted form)",
         ["stops"] = "whoever stopped the tender did so in writing, nothing that it held was done meanwhile, and times that fell into the stop were given back",
         ["rulings"] = "each published decision on a complaint is the authority's own, and the acts that it ordered followed it (restricted form)",
+        ["consortia"] = "no agreement was hidden, added or changed at the opening, and a member's signature counted exactly where a CA vouched for it; check 30 verifies the signatures and finds the invalid bids again",
         ["custody"] = "who told a test envelope's value held the key that bids were then sealed to; each envelope is built again from its value",
     };
 

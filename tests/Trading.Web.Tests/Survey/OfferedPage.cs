@@ -69,6 +69,8 @@ internal sealed class OfferedPage(string template, string html)
         ("/tenders/{tender}/lots/{lot}/bid", "[data-seal], [data-save], [data-anew], [data-wipe], [data-take-in], [data-again], [data-records-save], [data-reseal], [data-save-list], [data-go-on], [data-receipt-save]", ""),
         ("/tenders/{tender}/lots/{lot}/bid", "[data-own-papers]", "papers paper_file"),
         ("/tenders/{tender}/lots/{lot}/bid", "[data-send]", "submit_bid"),
+        ("/tenders/{tender}/lots/{lot}/bid", "[data-alone]", ""),
+        ("/tenders/{tender}/lots/{lot}/consortium", "#consortium button", ""),
         ("/tenders/{tender}/lots/{lot}/withdraw", "#withdraw button", "withdraw_bid"),
         ("/tenders/{tender}/lots/{lot}/release", "[data-hand-in]", "hand_in_secret"),
         ("/tenders/{tender}/lots/{lot}/release", "[data-release], [data-by-record]", "fetch_for_release release_bid"),

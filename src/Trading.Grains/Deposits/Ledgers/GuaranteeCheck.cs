@@ -26,7 +26,7 @@ public enum GuaranteeFault
     /// <summary>In favour of somebody else than the tenderee.</summary>
     BeneficiaryOther,
 
-    /// <summary>Applied for by somebody else than the bidder.</summary>
+    /// <summary>Applied for by somebody else than the bidder or a member of its consortium.</summary>
     ApplicantOther,
 
     /// <summary>It pays only on a condition, or can be taken back.</summary>
@@ -44,7 +44,11 @@ public enum GuaranteeFault
 
 /// <summary>What a guarantee has to cover.</summary>
 /// <param name="LastDay">On which the bids of the lot are still valid.</param>
-public sealed record GuaranteeTerms(TenderId Tender, LotId Lot, ImmutableArray<PartyId> Beneficiaries, Money Needed, DateTimeOffset Deadline, DateOnly LastDay);
+public sealed record GuaranteeTerms(TenderId Tender, LotId Lot, ImmutableArray<PartyId> Beneficiaries, Money Needed, DateTimeOffset Deadline, DateOnly LastDay)
+{
+    /// <summary>The other members of the bidder's consortium, each of whom may have applied for it.</summary>
+    public ImmutableArray<PartyId> Partners { get; init; } = [];
+}
 
 /// <summary>A guarantee that was found in an opened bid. What it cost is no matter of the centre, and not asked.</summary>
 /// <param name="Bidder">In whose bid it was.</param>
@@ -83,7 +87,7 @@ public static class GuaranteeCheck
                 || CertificateChain.Check(letter.Issuer, issuers, said.Time, CertificateUsage.Sign, allowTestOnly) is not null ? GuaranteeFault.IssuerNotTrusted
             : said.Tender != terms.Tender.Value || said.Lot != terms.Lot.Value ? GuaranteeFault.LotOther
             : !terms.Beneficiaries.Contains(new PartyId(said.Beneficiary)) ? GuaranteeFault.BeneficiaryOther
-            : said.Applicant != bidder.Value ? GuaranteeFault.ApplicantOther
+            : said.Applicant != bidder.Value && !terms.Partners.Contains(new PartyId(said.Applicant)) ? GuaranteeFault.ApplicantOther
             : said.Payable != GuaranteePayable.OnDemand ? GuaranteeFault.Conditional
             : said.AmountFen < terms.Needed.Fen ? GuaranteeFault.AmountShort
             : (follows is null && said.Time > terms.Deadline) || said.From > (follows ?? terms.Deadline) || BeijingDay.Of(said.Until.AddMilliseconds(-1)) < terms.LastDay ? GuaranteeFault.PeriodShort

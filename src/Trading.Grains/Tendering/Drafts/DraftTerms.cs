@@ -45,6 +45,8 @@ internal static class DraftTerms
             Clearing = DraftClearing.Read(reader, Of, published?.Clearing),
             Review = DraftReview.GroundsOf(reader, Of(DraftReview.Grounds), published?.Review),
             IsBlind = reader.Raw(Of("blind")) == "yes" ? true : null,
+            // Templates of works begin with an answer, which cannot be taken away (招标投标法实施条例 第三十七条).
+            TakesConsortia = reader.Raw(Of("consortia")).Length == 0 && !reader.WasThere(Of("consortia")) ? null : reader.Choice(Of("consortia"), ("yes", true), ("no", false)),
             TieRule = reader.Raw(Of("tie_rule")) is { Length: > 0 } rule ? rule : null,
         };
         if (terms.Evaluation.Marking is not null)
@@ -77,6 +79,7 @@ internal static class DraftTerms
         ("few_opened", terms.FewOpened == FewOpened.Evaluate ? "evaluate" : "retender"),
         ("blind", terms.IsBlind == true ? "yes" : "no"),
         ("tie_rule", terms.TieRule ?? ""),
+        .. terms.TakesConsortia is { } takes ? [("consortia", takes ? "yes" : "no")] : Array.Empty<(string, string)>(),
         .. DraftReview.Write(terms),
         .. DraftClearing.Write(terms.Clearing),
         .. terms.OtherMethod is { } other ? Write(terms, other) : [.. Write(terms.Method!), .. Write(terms.Marks!), Write(terms.Ranking!)],

@@ -44,6 +44,9 @@ public sealed record LiveBid(
     /// </summary>
     public FixedFailure? Failure { get; init; }
 
+    /// <summary>When its last version was received.</summary>
+    public DateTimeOffset ReceivedAt { get; init; }
+
     /// <summary>The accepted secret/1, or null.</summary>
     public SignedText? Secret { get; init; }
 }

@@ -14,7 +14,7 @@ public static class OpeningListText
     private static readonly Encoding LittleUtf16 = new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true);
 
     /// <summary>
-    /// The list in its one form; or what is wrong with it: <c>json</c>, <c>object</c>, or the first field that is missing, unknown or not of its kind
+    /// The list in its one form, without a consortium's agreement; or what is wrong with it: <c>json</c>, <c>object</c>, or the first field that is missing, unknown or not of its kind
     /// and limit.
     /// </summary>
     public static (JsonElement? List, string? Fault) Read(OpeningListSchema schema, ReadOnlySpan<byte> content)
@@ -28,7 +28,7 @@ public static class OpeningListText
             }
 
             // Names that stand twice, halves of characters, and numbers that languages read differently have no canonical form.
-            var list = JsonSerializer.Deserialize<JsonElement>(CanonicalJson.Write(document.RootElement));
+            var list = SealedAgreement.Without(JsonSerializer.Deserialize<JsonElement>(CanonicalJson.Write(document.RootElement)));
             return OpeningListForm.FaultOf(schema, list) is { } fault ? (null, fault) : (list, null);
         }
         catch (CanonicalJsonException e) when (e.Fault == JsonFault.NotAnInteger)

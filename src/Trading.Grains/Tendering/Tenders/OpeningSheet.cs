@@ -58,14 +58,25 @@ public sealed record OpeningSheet(
             bid is null ? [] : [.. bid.Parts.Select(part => part.File)],
             verdict.Cause,
             verdict.Attribution,
-            verdict.OpeningList is { } list && lot.Terms is { } terms ? OpeningListForm.ReadOut(terms.OpeningList, list) : []);
+            verdict.OpeningList is { } list && lot.Terms is { } terms ? OpeningListForm.ReadOut(terms.OpeningList, list) : [])
+        {
+            Members = Consortia.Of(lot, verdict.Bidder)?.Members,
+            Invalid = Consortia.FaultOf(lot, verdict.Bidder),
+        };
     }
 }
 
 /// <summary>One bid of the sheet, in the order of its last version's receipt.</summary>
 public sealed record OpeningSheetRow(
     int Order, PartyId Bidder, long Version, DateTimeOffset? ReceivedAt, ImmutableArray<Digest> Files, string? Cause,
-    Attribution? Attribution, ImmutableArray<RowField> Fields);
+    Attribution? Attribution, ImmutableArray<RowField> Fields)
+{
+    /// <summary>联合体成员, the leader first; null where it bids alone.</summary>
+    public ImmutableArray<ConsortiumMember>? Members { get; init; }
+
+    /// <summary>Null unless the law of consortia makes it invalid.</summary>
+    public InvalidBid? Invalid { get; init; }
+}
 
 /// <param name="Frame">What it speaks of; null, and left out of the digest, where it names none.</param>
 public sealed record OpeningSheetObjection(int Number, PartyId Bidder, string Text, string? Answer, ShownFrame? Frame = null)

@@ -71,6 +71,9 @@ public sealed record BidVerdict(
     /// when only canonical JSON was read.
     /// </summary>
     public string? Fault { get; init; }
+
+    /// <summary>共同投标协议; null where it bids alone, and at a second opening.</summary>
+    public FoundAgreement? Agreement { get; init; }
 }
 
 /// <summary>The verdict on one sealed file: the three digests the law of evidence needs, and what it held.</summary>

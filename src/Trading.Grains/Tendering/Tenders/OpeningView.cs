@@ -76,6 +76,12 @@ public sealed record OpeningRow(
 
     /// <summary>Whose failure it is by the last word of host and supervisor each, until they agree.</summary>
     public ImmutableArray<FailureOpinion> Opinions { get; init; } = [];
+
+    /// <summary>联合体成员, the leader first; null where it bids alone.</summary>
+    public ImmutableArray<ConsortiumMember>? Members { get; init; }
+
+    /// <summary>Null unless the law of consortia makes it invalid.</summary>
+    public InvalidBid? Invalid { get; init; }
 }
 
 /// <summary>

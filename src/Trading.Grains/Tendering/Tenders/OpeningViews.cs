@@ -80,6 +80,8 @@ internal static class OpeningViews
                 : release.Released is null ? null
                 : release.Secret is null ? ReleaseWay.Secret : ReleaseWay.SecretAndRecord,
             OwnWindowEnds = release.WindowEnds,
+            Members = Consortia.Of(lot, bid.Bidder)?.Members,
+            Invalid = Consortia.FaultOf(lot, bid.Bidder),
             Opinions = release.Decided is not null ? [] :
             [
                 .. release.Proposals.Values.OrderBy(one => one.At)

@@ -140,6 +140,9 @@ public sealed record ResultView(
     /// <summary>The candidates who can still win, the next first; among those who are tied the order may still be drawn.</summary>
     public ImmutableArray<PartyId> Order { get; init; } = [];
 
+    /// <summary>The candidates that are consortia.</summary>
+    public ImmutableArray<OpenedConsortium> Consortia { get; init; } = [];
+
     /// <summary>Who does not win, and why.</summary>
     public ImmutableArray<PassedOverCandidate> PassedOver { get; init; } = [];
 

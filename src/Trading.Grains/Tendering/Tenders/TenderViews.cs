@@ -178,6 +178,7 @@ public static class TenderViews
             Ties = TiesOf(tender, lot),
             Contract = lot.Award.Signing is { } signing ? ContractOf(lot, signing) : null,
             ContractRows = ContractRow.Of(lot),
+            Consortia = [.. (lot.Award.Published?.Candidates ?? []).Select(candidate => Consortia.Of(lot, candidate)).OfType<OpenedConsortium>()],
         })
         {
             FirstOpening = lot.FirstOpening is null ? null : OpeningViews.OfFirst(tender, lot),
@@ -232,6 +233,7 @@ public static class TenderViews
             bid.Bidder, bid.Version, bid.Parts, bid.EncryptionCertificates, release.Released?.Statement, release.Copy?.Copies ?? [])
         {
             Secret = release.Secret?.Statement,
+            ReceivedAt = bid.ReceivedAt,
             Failure = lot.Opening is not null && !release.IsReleased && VerdictLaw.FixedCause(tender, lot, bid) is { } known
                 ? new FixedFailure(known.Cause, known.Attribution)
                 : null,

@@ -47,7 +47,13 @@ internal static class CreditActs
         if (look.Ask is { IsEmpty: false } asked)
         {
             // Nobody but whose bid is open is asked about, whoever is named.
-            var open = (await View(call, call.Actor, look.Lot))?.Bidders.Select(one => one.Bidder).Intersect(asked).ToImmutableArray() ?? [];
+            var bidders = (await View(call, call.Actor, look.Lot))?.Bidders ?? [];
+            var open = bidders.Select(one => one.Bidder).Intersect(asked).ToImmutableArray();
+            foreach (var consortium in bidders.Where(one => !one.Agreed.IsEmpty))
+            {
+                partners[consortium.Bidder] = [.. consortium.Agreed.Union(partners.GetValueOrDefault(consortium.Bidder, []))];
+            }
+
             if (open.FirstOrDefault(bidder => partners.TryGetValue(bidder, out var theirs) && !Consortium.IsWhole(bidder, theirs)) is { Value: not null } wrong)
             {
                 throw new RefusedException(EvaluationRefusal.CreditMalformed.With("bidder", wrong).With("field", "partners"));

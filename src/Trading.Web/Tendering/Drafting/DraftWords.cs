@@ -90,6 +90,7 @@ internal static class DraftWords
         new("validity_days", "投标有效期（天）", "自投标截止起算。", FieldKind.Number),
         new("unconfirmed", "未确认修改的投标", "招标文件修改后投标人没有签收的。", FieldKind.Choice, ("counts", "有效，按修改后的文件执行"), ("set_aside", "唱标但不参加排序")),
         new("few_opened", "开启成功不足三家", "收到不足三家的，依法不得开标。", FieldKind.Choice, ("evaluate", "继续评审，评标报告论证竞争性"), ("retender", "重新招标")),
+        new("consortia", "是否接受联合体", "工程必须载明；政府采购不写的，不得拒绝联合体。", FieldKind.Choice, ("yes", "接受联合体"), ("no", "不接受联合体")),
         new("list", "开标一览表", "投标人必须填写、开标时唱读的栏目；有且只有一项报价。", FieldKind.Table,
             ("code", "代码"), ("label", "名称"), ("kind", "类型"), ("maximum", "上限")),
     ];

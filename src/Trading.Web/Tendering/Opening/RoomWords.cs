@@ -85,6 +85,7 @@ internal static class RoomWords
             ["objection:frame"] = texts["关于 {0} 显示的内容（第 {1} 帧）"],
             ["line:frame"] = texts["第 {0} 帧"],
             ["page"] = texts["第 {0} / {1} 页"],
+            ["invalid"] = texts["投标无效"],
             ["parts"] = texts["{0} / {1} 个文件"],
         };
         foreach (var (name, text) in ClockWords.Drift(texts))

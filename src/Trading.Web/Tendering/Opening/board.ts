@@ -159,6 +159,8 @@ export class Board {
     fill(element, 'order', String(row.order));
     fill(element, 'name', view.names[row.bidder] ?? row.bidder);
     fill(element, 'code', row.bidder);
+    fill(element, 'members', (row.members ?? []).slice(1).filter((one) => one.has_signed).map((one) => `＋ ${one.name}`).join(' '));
+    fill(element, 'invalid', row.invalid ? `${word(this.words, 'invalid')} · ${row.invalid.article}` : '');
     fill(element, 'version', String(row.version));
     fill(element, 'received', millisecond(Date.parse(row.received_at)));
     const state = element.querySelector('[data-fill="state"]');

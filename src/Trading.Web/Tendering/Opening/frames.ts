@@ -56,6 +56,8 @@ export interface Row {
   readonly state: string;
   readonly cause?: string | null;
   readonly attribution?: string | null;
+  readonly members?: readonly { readonly name: string; readonly has_signed: boolean }[] | null;
+  readonly invalid?: { readonly article: string } | null;
   readonly price?: number | null;
   readonly fields: readonly { readonly name: string; readonly value: string }[];
 }

@@ -1,15 +1,19 @@
 // What the bidder fills in: the opening list and the documents, each checked as it lands.
 import { summarise } from '../../Client/pages/form';
+import { AgreementChoice } from '../Consortia/agreement-choice';
 import { FileChoices, type BidFiles } from './file-choice';
 import { listBytes, listFaults, showAmounts } from './opening-list';
 
 export class BidForm {
   private readonly fields: readonly HTMLInputElement[];
   private readonly files: FileChoices;
+  private readonly agreement: AgreementChoice | null;
 
   public constructor(private readonly form: HTMLFormElement) {
     this.fields = Array.from(form.querySelectorAll<HTMLInputElement>('[data-list]'));
     this.files = new FileChoices(form);
+    const [place, { tender = '', lot = '', party = '' }] = [form.querySelector<HTMLElement>('[data-consortium]'), form.dataset];
+    this.agreement = place === null ? null : new AgreementChoice(place, () => ({ tender, lot, bidder: party }));
     showAmounts(this.fields);
   }
 
@@ -21,9 +25,10 @@ export class BidForm {
   /** The list as it will be sealed, and the documents; null where something is missing, which is said. */
   public complete(): { readonly list: Blob; readonly files: BidFiles } | null {
     const faults = listFaults(this.fields);
+    const agreement = this.agreement?.complete(faults) ?? null;
     const files = this.files.complete(faults);
     return summarise(this.form, faults)
-      ? { list: new Blob([listBytes(this.fields)], { type: 'application/json' }), files } : null;
+      ? { list: new Blob([listBytes(this.fields, agreement)], { type: 'application/json' }), files } : null;
   }
 
   public forgetFiles(): void {

@@ -1,5 +1,6 @@
 // The opening list (开标一览表) as the person fills it in: read by the published schema, written as canonical JSON.
 import { canonicalBytes, type Json } from '../../Client/proofs/records/canonical';
+import { agreement_name } from '../../Client/proofs/records/consortium';
 import type { Bytes } from '../../Client/proofs/primitives/bytes';
 import { amountInWords, fenOf } from '../../Client/pages/amounts';
 import { fault } from '../../Client/pages/form';
@@ -33,8 +34,8 @@ export function showAmounts(fields: readonly HTMLInputElement[]): void {
 }
 
 /** The list in its one form, with no rounding anywhere: a price is a whole number of fen. */
-export function listBytes(fields: readonly HTMLInputElement[]): Bytes {
-  const list: Record<string, Json> = {};
+export function listBytes(fields: readonly HTMLInputElement[], agreement: string | null = null): Bytes {
+  const list: Record<string, Json> = agreement === null ? {} : { [agreement_name]: agreement };
   for (const field of fields) {
     list[field.dataset['list'] ?? ''] = valueOf(field) ?? '';
   }

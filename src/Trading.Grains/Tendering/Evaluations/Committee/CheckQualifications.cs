@@ -38,10 +38,10 @@ public sealed record CheckQualifications(LotId Lot, SignedText Statement, string
             : ImmutableArray.Create<TenderEvent>(done, new LotFailed(act.Id, QualificationRules.TooFewQualified) { At = act.At, By = act.Actor });
     }
 
-    /// <summary>Every opened bidder has one result.</summary>
+    /// <summary>Every opened bidder has one result, but those whose bids are invalid already.</summary>
     private static Refusal? CheckBidders(Lot lot, QualificationRecord record)
     {
-        var opened = lot.Opening!.Verdicts!.Verdicts.Where(verdict => verdict.IsOpened).Select(verdict => verdict.Bidder.Value).ToHashSet();
+        var opened = lot.Opening!.Verdicts!.Verdicts.Where(verdict => verdict.IsOpened && Consortia.FaultOf(lot, verdict.Bidder) is null).Select(verdict => verdict.Bidder.Value).ToHashSet();
         var named = record.Qualified.Concat(record.Faults.Select(fault => fault.Bidder)).ToHashSet();
         return named.SetEquals(opened) ? null
             : EvaluationRefusal.QualificationsIncomplete.With("bidders", string.Join(' ', opened.Except(named).Concat(named.Except(opened))));

@@ -60,6 +60,9 @@ public sealed record CandidatesPublished(
     LotId Lot, EvaluationResult Result, ImmutableArray<PartyId> Candidates, DateTimeOffset Until,
     ImmutableArray<PublishedMember>? Committee = null, TieChoice? Ties = null, DateOnly? Determined = null, ResultNotice? Notice = null) : LotEvent(Lot)
 {
+    /// <summary>The winner's members, where no public opening has named them; else null.</summary>
+    public OpenedConsortium? Consortium { get; init; }
+
     internal override Lot Evolve(Lot lot) => lot with { Stage = LotStage.CandidatesPublished, Award = lot.Award with { Published = this } };
 
     internal override TenderCommand Behind(IGrounds grounds) => new PublishCandidates(Lot, Until, Committee, Ties, Determined, Notice);

@@ -27,6 +27,8 @@ public sealed record ContractRow(string Name, string Label, string? Bid, string?
         return
         [
             Row(ContractItems.Price, "合同价（元）", awarded.Price.ToString(), terms?.Price.ToString()),
+            .. Consortia.InContract(lot, awarded.Winner) is { } members
+                ? [Row(Consortia.ContractRow, "联合体成员", members, items.GetValueOrDefault(Consortia.ContractRow))] : ImmutableArray<ContractRow>.Empty,
             .. from field in lot.Terms.OpeningList.Fields
                where field != price
                select Row(field.Name, field.Label, stated.GetValueOrDefault(field.Name), items.GetValueOrDefault(field.Name)),

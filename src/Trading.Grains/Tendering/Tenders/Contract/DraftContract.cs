@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -17,12 +18,12 @@ public sealed record DraftContract(LotId Lot, ContractTerms Terms) : LotCommand(
         var refusal = Terms?.Fault() is { } field ? TenderRefusal.ContractMalformed.With("field", field)
             : signing?.IsSigned == true ? TenderRefusal.NotedAlready
             : number > RecordLimits.ContractDrafts ? TenderRefusal.TooManyDrafts
-            : Compare(act.Lot);
+            : Compare(act.Lot, TenderLaw.Pack(act.Tender));
         return refusal is not null ? refusal : new ContractDrafted(act.Id, number, Terms!) { At = act.At, By = act.Actor };
     }
 
     /// <summary>Every row has its value, no other is there, and whatever differs has its reason.</summary>
-    private Refusal? Compare(Lot lot)
+    private Refusal? Compare(Lot lot, RulePack pack)
     {
         var rows = ContractRow.Of(lot, lot.Award.Awarded!, Terms);
         var names = rows.Select(row => row.Name).ToHashSet(StringComparer.Ordinal);
@@ -30,6 +31,9 @@ public sealed record DraftContract(LotId Lot, ContractTerms Terms) : LotCommand(
             : Terms.Items.FirstOrDefault(item => item.Name == ContractItems.Price || !names.Contains(item.Name)) is { } unknown
                 ? TenderRefusal.ContractMalformed.With("field", unknown.Name)
             : (Terms.Differences ?? []).FirstOrDefault(one => !names.Contains(one.Item)) is { } beside ? TenderRefusal.ContractMalformed.With("field", beside.Item)
+            // No reason lets other companies make the contract than those who won it.
+            : rows.Any(row => row is { Name: Consortia.ContractRow, Differs: true })
+                ? (TenderRefusal.ContractMalformed with { Article = pack.Article("招标投标法 第三十一条", "政府采购法 第二十四条") }).With("field", Consortia.ContractRow)
             : rows.FirstOrDefault(row => row is { Differs: true, Reason: null }) is { } differs
                 ? TenderRefusal.DifferenceUnexplained.With("field", differs.Name).With("bid", differs.Bid).With("contract", differs.Contract)
             : null;

@@ -36,7 +36,7 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
         }
 
         ImmutableArray<BidVerdict> ordered = [.. bids.Select(bid => verdicts.First(verdict => verdict.Bidder == bid.Bidder))];
-        var wrong = bids.Zip(ordered).FirstOrDefault(pair => !VerdictLaw.Follows(act.Tender, act.Lot, pair.First, pair.Second));
+        var wrong = bids.Zip(ordered).FirstOrDefault(pair => !VerdictLaw.Follows(act.Tender, act.Lot, pair.First, pair.Second) || !ConsortiumRules.Follows(act.Lot, pair.Second));
         if (wrong.First is not null)
         {
             return TenderRefusal.VerdictNotByRule.With("bidder", wrong.First.Bidder).With("cause", wrong.Second.Cause ?? "none");
@@ -48,11 +48,11 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
             return TenderRefusal.VerdictsIncomplete.With("field", "secrets");
         }
 
-        var opened = new BidsOpened(act.Id, ordered, [.. secrets.Where(secret => secret.Part == VerdictLaw.PublicPart)])
+        var opened = ConsortiumRules.Judge(act, new BidsOpened(act.Id, ordered, [.. secrets.Where(secret => secret.Part == VerdictLaw.PublicPart)])
         {
             At = act.At,
             By = act.Actor,
-        };
+        });
         var kept = secrets.RemoveAll(secret => secret.Part == VerdictLaw.PublicPart);
         return kept.IsEmpty ? opened : ImmutableArray.Create<TenderEvent>(
             opened, new SecretsKept(act.Id, kept) { At = act.At, By = act.Actor });
@@ -73,6 +73,12 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
 public sealed record BidsOpened(
     LotId Lot, ImmutableArray<BidVerdict> Verdicts, ImmutableArray<KeptSecret> SummarySecrets) : LotEvent(Lot)
 {
+    /// <summary>联合体, as the verdicts' agreements show them; null where there is none.</summary>
+    public ImmutableArray<OpenedConsortium>? Consortia { get; init; }
+
+    /// <summary>The bids that the law of consortia makes invalid; null where there is none.</summary>
+    public ImmutableArray<InvalidBid>? Invalid { get; init; }
+
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { Verdicts = this }) with { Stage = LotStage.Opened };
 
     internal override TenderCommand Behind(IGrounds grounds) => new RecordVerdicts(Lot, Verdicts, [.. SummarySecrets, .. grounds.KeptAfter(this)]);

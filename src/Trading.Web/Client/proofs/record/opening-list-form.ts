@@ -1,6 +1,7 @@
 // An opening list (开标一览表) by the schema that the documents published: nothing missing, nothing more. Programs of bidders write JSON in many
 // ways, and what was sealed cannot be mended: any order and spacing of the right members is read.
 import type { Bytes } from '../primitives/bytes';
+import { agreement_name } from '../records/consortium';
 import type { JsonFields } from './json-fields';
 
 type List = ReadonlyMap<string, string | number>;
@@ -11,7 +12,9 @@ const member = new RegExp(`${space}(${text})${space}:${space}(${text}|0|-?[1-9][
 
 /** The list, or null where it is none: not of the documents' form, or written so that two languages would read it differently. */
 export function readList(schema: JsonFields, content: Bytes): Readonly<Record<string, string | number>> | null {
-  const list = membersOf(content);
+  const all = membersOf(content);
+  // A consortium's agreement travels in the list, and is none of its fields.
+  const list = all === null ? null : new Map([...all].filter(([name, value]) => name !== agreement_name || typeof value !== 'string'));
   return list === null || listFault(schema, list) !== null ? null : Object.fromEntries(list);
 }
 

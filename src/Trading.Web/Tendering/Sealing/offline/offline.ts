@@ -19,6 +19,7 @@ import type { SealedPart, SealTasks } from '../seal-desk';
 import { Meter } from '../../../Client/pages/sealing-view';
 import { NoSpace } from '../store';
 import { WorkerLink, WorkFailed } from '../../../Client/sign/worker-link';
+import { AgreementChoice } from '../../Consortia/agreement-choice';
 import { canChooseFolder, keepInFolder } from './keeping';
 import { fieldsOf, showTerms } from './offline-view';
 import { ownOf } from './own-certificates';
@@ -29,6 +30,7 @@ class OfflinePage {
   private readonly link: WorkerLink<SealTasks>;
   private readonly meter: Meter;
   private readonly files: FileChoices;
+  private readonly agreement: AgreementChoice;
   private readonly lotField: HTMLSelectElement;
   private readonly sealButton: HTMLButtonElement;
   private readonly folderButton: HTMLButtonElement;
@@ -42,6 +44,7 @@ class OfflinePage {
     this.meter = new Meter(form, 'seal');
     this.files = new FileChoices(form);
     this.lotField = find(form, '#lot');
+    this.agreement = new AgreementChoice(find(form, '[data-consortium]'), () => ({ tender: this.terms?.tender ?? '', lot: this.lotField.value, bidder: null }));
     this.sealButton = find(form, '[data-seal]');
     this.folderButton = find(form, '[data-folder]');
     new ResealForm(find(form, '[data-reseal-form]'), this.link);
@@ -137,6 +140,8 @@ class OfflinePage {
   private showFields(): void {
     find<HTMLElement>(this.form, '[data-fields]').replaceChildren(...fieldsOf(this.lot));
     showAmounts(this.fields);
+    // Where prices are opened later, the agreement goes into the first envelope.
+    find<HTMLElement>(this.form, '[data-consortium]').hidden = !this.lot.takesConsortia || this.terms?.policy.parts.includes('price') === true;
   }
 
   private async seal(tell: (words: string) => void): Promise<void> {
@@ -145,6 +150,7 @@ class OfflinePage {
     const versionField = find<HTMLInputElement>(this.form, '#version');
     const isVersion = /^[1-9]\d{0,9}$/.test(versionField.value.trim());
     this.note(faults, versionField, isVersion, say('版本号是不小于 1 的整数。', 'The version is a whole number of at least 1.'));
+    this.agreement.complete(faults);
     const files = this.files.complete(faults);
     const phrase = find<HTMLInputElement>(this.form, '#passphrase');
     this.note(faults, phrase, phrase.value !== '', say('请输入口令，它也用来加密封存记录。', 'Enter the pass phrase; it also encrypts the seal records.'));
@@ -155,7 +161,12 @@ class OfflinePage {
     tell(say('正在打开密钥…', 'Opening your keys …'));
     const own = await ownOf(find(this.form, '#key-file'), this.box);
     const version = Number(versionField.value.trim());
-    const list = new Blob([listBytes(this.fields)], { type: 'application/json' });
+    const agreement = this.agreement.complete(faults, own.bidder);
+    if (!summarise(this.form, faults)) {
+      return;
+    }
+
+    const list = new Blob([listBytes(this.fields, agreement)], { type: 'application/json' });
     const bid = { tender: terms.tender, lot: lot.id, bidder: own.bidder };
     const name = fileNameOf(bid, version);
     tell(say('正在封标，可以切到别的窗口…', 'Sealing; you may use other windows …'));

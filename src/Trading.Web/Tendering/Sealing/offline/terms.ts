@@ -24,6 +24,7 @@ export interface LotTerms {
   /** 最高投标限价, in fen. */
   readonly ceiling: number;
   readonly fields: readonly ListField[];
+  readonly takesConsortia: boolean;
 }
 
 export interface SealingTerms {
@@ -51,7 +52,7 @@ interface TermsFile {
   readonly centre_certificate: string;
   readonly documents: {
     readonly lots: readonly {
-      readonly lot: string; readonly ceiling: number; readonly opening_list: { readonly fields: readonly ListField[] };
+      readonly lot: string; readonly ceiling: number; readonly takes_consortia?: boolean | null; readonly opening_list: { readonly fields: readonly ListField[] };
     }[];
   };
 }
@@ -121,7 +122,7 @@ function lotOf(file: TermsFile, id: string): LotTerms {
   }
 
   return {
-    id, name: file.lots.find((one) => one.id === id)?.name ?? id, ceiling: terms.ceiling,
+    id, name: file.lots.find((one) => one.id === id)?.name ?? id, ceiling: terms.ceiling, takesConsortia: terms.takes_consortia !== false,
     fields: terms.opening_list.fields.map(({ name, label, kind, maximum }) => ({ name, label, kind, maximum })),
   };
 }

@@ -1,0 +1,143 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using Trading.Cli.Files;
+using Trading.Cli.Help;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Records;
+
+namespace Trading.Cli.Commands;
+
+/// <summary>Writes, shows and signs a consortium's agreement, and puts it into an opening list. No server hears of it.</summary>
+internal sealed class ConsortiumCommand : ToolCommand
+{
+    private readonly Argument<string> _file = Symbols.File("FILE.consortium", "the agreement, which goes from member to member");
+    private readonly Option<string[]> _members = Symbols.Many("--member", "CODE:PERCENT:NAME:WORK", "writes a new agreement of these members, the leader first");
+    private readonly Option<string?> _tender = Symbols.Text("--tender", "T", "with --member: the tender's number");
+    private readonly Option<string?> _lot = Symbols.Text("--lot", "L", "with --member: the lot's number");
+    private readonly Option<string?> _key = Symbols.Text("--key", "sign.key", "signs it with this private key (PEM)");
+    private readonly Option<string?> _certificate = Symbols.Text("--cert", "sign.crt", "the certificate of that key");
+    private readonly Option<string?> _list = Symbols.Text("--list", "list.json", "an opening list to put it into, once all have signed");
+    private readonly Option<string?> _output = Symbols.Text("--output", "OUT.json", "with --list: the list with the agreement, to be sealed as part summary", "-o");
+    private readonly Option<string[]> _passphrases = Symbols.Passphrases();
+    private readonly Option<bool> _force = Symbols.Force();
+
+    public ConsortiumCommand(ToolHost host)
+        : base(
+            host,
+            "consortium",
+            "Writes, shows and signs the agreement of a consortium without any server, and puts it into an opening list.",
+            "trading consortium joint.consortium --tender E4403000001000123 --lot 1 \\\n"
+            + "  --member 91440300708461136T:60:甲公司:道路 --member 914403001922038216:40:乙公司:照明\n"
+            + "trading consortium joint.consortium --key sign.key --cert sign.crt\n"
+            + "trading consortium joint.consortium --list list.json -o joint-list.json") =>
+        Takes(_file, _members, _tender, _lot, _key, _certificate, _list, _output, _passphrases, _force);
+
+    protected override async Task RunAsync(ParseResult arguments, CancellationToken cancellation)
+    {
+        var (path, isNew, force) = (arguments.GetRequiredValue(_file), arguments.GetValue(_members)!.Length > 0, arguments.GetValue(_force));
+        var (key, certificate, list, output) = (arguments.GetValue(_key), arguments.GetValue(_certificate), arguments.GetValue(_list), arguments.GetValue(_output));
+        if (key is null != certificate is null || list is null != output is null || isNew != arguments.GetValue(_tender) is not null || isNew != arguments.GetValue(_lot) is not null)
+        {
+            throw Usage("--member goes with --tender and --lot, --key with --cert, and --list with --output.");
+        }
+
+        var agreement = isNew ? Written(arguments)
+            : ConsortiumAgreement.TryRead(await Inputs.ReadTextAsync(path, cancellation), out var read) ? read
+            : throw new ToolException($"{path} is no consortium/1 with its signatures and certificates; ask for the file as it was saved.");
+        if (key is not null)
+        {
+            agreement = await SignedAsync(agreement, key, certificate!, arguments, cancellation);
+        }
+
+        if (isNew || key is not null)
+        {
+            await WriteAsync(path, Encoding.UTF8.GetBytes(agreement.ToFile()), force || !isNew, cancellation);
+        }
+
+        var silent = Tell(agreement);
+        if (list is not null)
+        {
+            NewFile.CheckApart(output!, path, list);
+            await WriteAsync(
+                output!, silent == 0 ? await ListAsync(list, agreement, cancellation) : throw new ToolException("Not every member has signed: the bid would be invalid."), force, cancellation);
+            Host.Out.WriteLine($"{output} is the opening list with the agreement: {agreement.Record.Members[0].Code} seals it as part summary");
+        }
+    }
+
+    private ConsortiumAgreement Written(ParseResult arguments)
+    {
+        var now = Host.Time.GetUtcNow();
+        try
+        {
+            return ConsortiumAgreement.Of(new ConsortiumRecord(
+                arguments.GetValue(_tender)!, arguments.GetValue(_lot)!, [.. arguments.GetValue(_members)!.Select(MemberOf)], now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMillisecond))));
+        }
+        catch (RecordException e)
+        {
+            throw Usage($"An agreement has 2 to {ConsortiumRecord.MostMembers} members, each once, whose shares make 100: {e.Message}");
+        }
+    }
+
+    private static AgreedMember MemberOf(string text) =>
+        text.Normalize().Split(':', 4, StringSplitOptions.TrimEntries) is [var code, var percent, var name, var work]
+        && CreditCode.IsValid(code) && int.TryParse(percent, NumberStyles.None, CultureInfo.InvariantCulture, out var share)
+            ? new AgreedMember(code, name, share, work)
+            : throw Usage($"--member is a credit code, a whole number of percent, a name and its work, with colons between them, not '{text}'.");
+
+    private async Task<ConsortiumAgreement> SignedAsync(ConsortiumAgreement agreement, string keyPath, string certificatePath, ParseResult arguments, CancellationToken cancellation)
+    {
+        var certificate = await Keys.ReadCertificateAsync(certificatePath, cancellation);
+        if (agreement.Record.Members.All(member => member.Code != certificate.CreditCode))
+        {
+            throw new ToolException($"{certificatePath} is the certificate of no member; nothing was signed.");
+        }
+
+        var key = await Keys.ReadKeyAsync(Host, keyPath, await Passphrases.ReadAsync(Host, arguments.GetValue(_passphrases)!, cancellation), cancellation);
+        var signed = agreement.With(key, certificate);
+        return signed.SignerOf(certificate.CreditCode!) is not null ? signed
+            : throw new ToolException($"{certificatePath} is no signing certificate of {keyPath}; nothing was signed.");
+    }
+
+    /// <summary>How many have not signed.</summary>
+    private int Tell(ConsortiumAgreement agreement)
+    {
+        Host.Out.WriteLine($"tender {agreement.Record.Tender}, lot {agreement.Record.Lot}; the first member leads, and all answer for the whole");
+        var silent = 0;
+        foreach (var member in agreement.Record.Members)
+        {
+            var signer = agreement.SignerOf(member.Code);
+            silent += signer is null ? 1 : 0;
+            Host.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{member.Code} {member.Share,3} %  {(signer is null ? "not signed" : "signed"),-10}  {member.Name}: {member.Work}"));
+            if (signer?.NotAfter < Host.Time.GetUtcNow())
+            {
+                Host.Warn($"the certificate of {member.Code} has ended; it must be valid when the bid is received.");
+            }
+        }
+
+        return silent;
+    }
+
+    private static async Task<byte[]> ListAsync(string path, ConsortiumAgreement agreement, CancellationToken cancellation)
+    {
+        try
+        {
+            using var list = JsonDocument.Parse(await Inputs.ReadTextAsync(path, cancellation));
+            return SealedAgreement.Into(list.RootElement, agreement.ToFile());
+        }
+        catch (Exception e) when (e is JsonException or CanonicalJsonException or InvalidOperationException or ArgumentException)
+        {
+            throw new ToolException($"{path} is no opening list: a JSON object of texts and whole numbers, each name once.");
+        }
+    }
+
+    private async Task WriteAsync(string path, byte[] content, bool replaces, CancellationToken cancellation)
+    {
+        NewFile.CheckPlace(path, replaces);
+        await using var file = NewFile.Create(Host, path, replaces);
+        await file.Stream.WriteAsync(content, cancellation);
+        await file.CommitAsync(cancellation);
+    }
+}

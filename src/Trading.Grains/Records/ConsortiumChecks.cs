@@ -1,0 +1,75 @@
+using System.Globalization;
+using Trading.Grains.Revocations;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Records;
+
+/// <summary>
+/// 联合体: what the opening said of agreements is what the bids held, and of their certificates what the CAs say. The signatures themselves, and which bids
+/// are invalid, are decided again with the verdicts.
+/// </summary>
+internal static class ConsortiumChecks
+{
+    public static async Task<string> AgreementsAreTheSealed(OpenedRecord record)
+    {
+        var (agreements, elsewhere, unproved) = (0, 0, 0);
+        foreach (var lot in record.Tender.LotsInOrder)
+        {
+            foreach (var verdict in (lot.Openings.FirstOrDefault()?.Verdicts?.Verdicts ?? []).Where(verdict => verdict.IsOpened))
+            {
+                var part = SealedAgreement.PartOf(lot.Terms!, verdict.Parts.Select(one => one.Part));
+                if (part == VerdictLaw.PublicPart || (part is not null && record.Manifest.Restricted))
+                {
+                    await using var content = await record.OpenSeekableAsync(RecordPaths.Opened(lot.Id.Value, verdict.Bidder.Value, part));
+                    var file = SealedAgreement.In(part, content) is { } inside ? FoundAgreement.Of(inside, _ => true).File : null;
+                    Expect.That(file == verdict.Agreement?.File, () => $"{verdict.Bidder}: the agreement that was shown is not what its bid holds");
+                }
+                else if (verdict.Agreement is not null)
+                {
+                    elsewhere++;
+                }
+
+                if (verdict.Agreement is { } found)
+                {
+                    agreements++;
+                    unproved += Unproved(record, lot.Bids[verdict.Bidder], found);
+                }
+            }
+        }
+
+        return agreements == 0 ? throw new CheckNotApplicableException("no bid that this form shows holds an agreement")
+            : string.Create(CultureInfo.InvariantCulture, $"{agreements} agreements")
+                + (elsewhere > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {elsewhere} were in their bids the restricted form shows") : "")
+                + (unproved > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {unproved} certificates were revoked no list in the record says: ask their CA") : "");
+    }
+
+    /// <summary>How many certificates were called revoked where the record holds no list that could say so.</summary>
+    private static int Unproved(OpenedRecord record, Bid bid, FoundAgreement found)
+    {
+        var unproved = 0;
+        foreach (var certificate in ConsortiumAgreement.TryRead(found.File, out var agreement) ? agreement.Certificates : [])
+        {
+            var fault = ContainerChecks.ChainFault(record, certificate, bid.ReceivedAt, CertificateUsage.Sign);
+            var lists = record.Revocations.Where(one => CertificateChain.IsIssuedBy(certificate, one.Signer) && one.List.Covers(certificate)).ToArray();
+            if (found.Distrusted?.Contains(certificate.Id) != true)
+            {
+                Expect.That(fault is null, () => $"{bid.Bidder}: certificate {certificate.Id} of its agreement: {fault}");
+                Expect.That(
+                    !IsRevoked(lists.Where(one => one.Taken.TakenAt <= bid.ReceivedAt)), () => $"{bid.Bidder}: the CA had revoked the certificate {certificate.Id} of its agreement");
+            }
+            else if (fault is null && !IsRevoked(lists) && agreement!.Certificates.Count(one => one.Id == certificate.Id) == 1)
+            {
+                Expect.That(
+                    !lists.Any(one => one.Taken.ThisUpdate >= bid.ReceivedAt && one.Taken.ThisUpdate <= certificate.NotAfter),
+                    () => $"{bid.Bidder}: certificate {certificate.Id} of its agreement did not count, and nothing is wrong with it");
+                unproved++;
+            }
+
+            bool IsRevoked(IEnumerable<RecordRevocation> by) => new RevocationsInForce([.. by.Select(one => (one.List, one.Signer))]).Of(certificate)?.At <= bid.ReceivedAt;
+        }
+
+        return unproved;
+    }
+}

@@ -1,0 +1,133 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>Why the law of consortia makes a bid invalid; the first that holds.</summary>
+public enum ConsortiumFault
+{
+    /// <summary>The documents accept no consortium.</summary>
+    NotAllowed,
+
+    /// <summary>What stands in the agreement's place is none, or is that of another lot or leader.</summary>
+    NoAgreement,
+
+    /// <summary>A member's signature is missing or wrong, or its certificate does not count.</summary>
+    NotSigned,
+
+    /// <summary>A member is tenderee, agency or custodian here, or refused the contract that is tendered again.</summary>
+    MemberBarred,
+
+    /// <summary>A company stands behind this bid and another one.</summary>
+    BidsTwice,
+}
+
+/// <summary>A bid that was read out like every other, and is not evaluated.</summary>
+/// <param name="Member">The company that it is about; null where it is about none.</param>
+public sealed record InvalidBid(PartyId Bidder, ConsortiumFault Fault, string Article, PartyId? Member = null)
+{
+    [JsonIgnore]
+    public string Chinese => Fault switch
+    {
+        ConsortiumFault.NotAllowed => "本项目不接受联合体。",
+        ConsortiumFault.NoAgreement => "联合体没有提交本标段的、以它为牵头人的共同投标协议。",
+        ConsortiumFault.NotSigned => $"共同投标协议没有成员 {Member} 的有效签名。",
+        ConsortiumFault.MemberBarred => $"成员 {Member} 不得参加本项目。",
+        _ => $"{Member} 参加联合体，又单独或者在其他联合体中参加同一标段。",
+    };
+
+    [JsonIgnore]
+    public string English => Fault switch
+    {
+        ConsortiumFault.NotAllowed => "The documents accept no consortium.",
+        ConsortiumFault.NoAgreement => "The consortium handed in no agreement for this lot with this leader.",
+        ConsortiumFault.NotSigned => $"The agreement lacks a valid signature of the member {Member}.",
+        ConsortiumFault.MemberBarred => $"The member {Member} may not take part here.",
+        _ => $"{Member} is in a consortium, and bids for the same lot alone or in another one too.",
+    };
+}
+
+/// <summary>
+/// 联合体 are judged when bids are opened, by the rules and without a vote. Nothing is refused at the upload: the centre cannot read an agreement before,
+/// and a refusal would tell who else bids (招标投标法 第二十二条).
+/// </summary>
+public static class ConsortiumRules
+{
+    /// <summary>The ground by which result and report name such a bid.</summary>
+    public const string Ground = "law.consortium_invalid";
+
+    /// <summary>Whether consortia may bid. Silent documents keep none out (政府采购货物和服务招标投标管理办法 第十九条; for works 招标投标法 第三十一条).</summary>
+    public static bool AreAllowed(LotTerms terms) => terms.TakesConsortia != false;
+
+    /// <summary>The verdicts with the consortia that they show, and the bids that are invalid for it.</summary>
+    internal static BidsOpened Judge(LotAct act, BidsOpened opened)
+    {
+        if (opened.Verdicts.All(verdict => verdict.Agreement is null))
+        {
+            return opened;
+        }
+
+        var found = opened.Verdicts.Where(verdict => verdict.Agreement is not null).ToDictionary(verdict => verdict.Bidder, verdict => Read(act, verdict));
+
+        // A bid that stays sealed was handed in all the same: nobody gets out of bidding twice by holding one back.
+        var twice = opened.Verdicts.SelectMany(verdict => Behind(verdict.Bidder)).CountBy(company => company).Where(one => one.Value > 1).Select(one => one.Key).ToHashSet();
+        ImmutableArray<OpenedConsortium> consortia = [.. opened.Verdicts.Select(verdict => found.GetValueOrDefault(verdict.Bidder)).OfType<OpenedConsortium>()];
+        ImmutableArray<InvalidBid> invalid = [.. opened.Verdicts.Where(verdict => verdict.IsOpened).Select(verdict => FaultOf(verdict.Bidder)).OfType<InvalidBid>()];
+        return opened with { Consortia = consortia.IsEmpty ? null : consortia, Invalid = invalid.IsEmpty ? null : invalid };
+
+        // Only its own signature counts against a company: else anybody could spoil a rival's bid by naming it.
+        IEnumerable<PartyId> Behind(PartyId bidder) => Consortia.PartnersIn(found.GetValueOrDefault(bidder)).Prepend(bidder);
+
+        InvalidBid? FaultOf(PartyId bidder) =>
+            (found.TryGetValue(bidder, out var consortium) ? OwnFault(act, bidder, consortium) : null)
+            ?? (Behind(bidder).FirstOrDefault(twice.Contains) is { Value: not null } company ? Invalid(act, bidder, ConsortiumFault.BidsTwice, company) : null);
+    }
+
+    /// <summary>Whether an agreement stands only where one can: in a bid that the lot's first opening opened.</summary>
+    internal static bool Follows(Lot lot, BidVerdict verdict) => verdict.Agreement is not { } found
+        || (verdict.IsOpened && lot.FirstOpening is null && found.File is not null && (found.File.Length == 0 || ConsortiumAgreement.TryRead(found.File, out _)));
+
+    private static InvalidBid? OwnFault(LotAct act, PartyId bidder, OpenedConsortium? consortium) =>
+        !AreAllowed(act.Terms) ? Invalid(act, bidder, ConsortiumFault.NotAllowed)
+        : consortium is null ? Invalid(act, bidder, ConsortiumFault.NoAgreement)
+        : consortium.Members.FirstOrDefault(one => !one.HasSigned) is { } silent ? Invalid(act, bidder, ConsortiumFault.NotSigned, silent.Party)
+        : consortium.Members.Skip(1).FirstOrDefault(one => IsBarred(act, one.Party)) is { } barred ? Invalid(act, bidder, ConsortiumFault.MemberBarred, barred.Party)
+        : null;
+
+    /// <summary>Who could not have handed in a bid of its own.</summary>
+    private static bool IsBarred(LotAct act, PartyId company) =>
+        BiddingRules.IsBarred(act.Tender, company) || act.Lot.Plan.Follows?.Refused?.Contains(company) == true;
+
+    /// <summary>Null where it is no agreement of this bid.</summary>
+    private static OpenedConsortium? Read(LotAct act, BidVerdict verdict)
+    {
+        var (found, received) = (verdict.Agreement!, act.Lot.Bids[verdict.Bidder].ReceivedAt);
+        if (!ConsortiumAgreement.TryRead(found.File, out var agreement)
+            || agreement.Record.Tender != act.Tender.Id.Value || agreement.Record.Lot != act.Id.Value || agreement.Record.Members[0].Code != verdict.Bidder.Value)
+        {
+            return null;
+        }
+
+        return new OpenedConsortium(
+            verdict.Bidder, [.. agreement.Record.Members.Select(one => new ConsortiumMember(new PartyId(one.Code), one.Name, one.Share, one.Work, HasSigned(one.Code)))]);
+
+        bool HasSigned(string code) => CreditCode.IsValid(code) && agreement.SignerOf(code) is { } certificate && found.Distrusted?.Contains(certificate.Id) != true
+            && Statements.CheckHolder(certificate, new PartyId(code), CertificateUsage.Sign, received) is null;
+    }
+
+    private static InvalidBid Invalid(LotAct act, PartyId bidder, ConsortiumFault fault, PartyId? member = null)
+    {
+        var (works, procurement) = fault switch
+        {
+            ConsortiumFault.NotAllowed => ("招标投标法实施条例 第三十七条、第五十一条（三）", "政府采购货物和服务招标投标管理办法 第十九条、第六十三条（三）"),
+            ConsortiumFault.NoAgreement or ConsortiumFault.NotSigned => ("招标投标法 第三十一条；招标投标法实施条例 第五十一条（二）", "政府采购法 第二十四条"),
+            ConsortiumFault.MemberBarred => ("招标投标法实施条例 第三十四条", "政府采购法 第二十四条；政府采购法实施条例 第十八条"),
+            _ => ("招标投标法实施条例 第三十七条", "政府采购法实施条例 第二十二条"),
+        };
+        return new InvalidBid(bidder, fault, TenderLaw.Pack(act.Tender).Article(works, procurement), member);
+    }
+}

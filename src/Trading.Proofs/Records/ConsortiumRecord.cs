@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace Trading.Proofs.Records;
+
+/// <summary>A company in a consortium's agreement.</summary>
+/// <param name="Share">Of the contract's sum, in whole percent.</param>
+/// <param name="Work">Which part of the work it does.</param>
+public sealed record AgreedMember(string Code, string Name, int Share, string Work);
+
+/// <summary>
+/// 共同投标协议 <c>consortium/1</c> (招标投标法 第三十一条, 政府采购法 第二十四条). Who signs it bids for this lot together with the others and in no other way, answers
+/// with them for the whole, and empowers the first, the leader (牵头人), to hand in the bid, to act on it and to sign the contract for all.
+/// </summary>
+public sealed record ConsortiumRecord(string Tender, string Lot, ImmutableArray<AgreedMember> Members, DateTimeOffset Time) : LineRecord
+{
+    /// <summary>Members of one consortium, its leader among them.</summary>
+    public const int MostMembers = 10;
+
+    /// <summary>The shape of <c>consortium/1</c>.</summary>
+    public static RecordShape Layout { get; } = new("consortium/1", "共同投标协议", "联合体全体成员",
+    [
+        Fields.Tender,
+        Fields.Lot,
+        new("member", "成员（第一个是牵头人）与所占合同金额的百分比", [RecordForm.Code, RecordForm.Number(1, 99)])
+        {
+            Min = 2,
+            Max = MostMembers,
+            Inner = [new("name", "成员名称", RecordForm.NameText), Fields.Text("work", "承担的工作")],
+        },
+        new("liability", "各方承担连带责任，由牵头人代表各方", RecordForm.OneOf(Liability)),
+        Fields.Time,
+    ]);
+
+    /// <inheritdoc/>
+    public override RecordShape Shape => Layout;
+
+    private static string Liability => "joint-and-several";
+
+    /// <summary>Reads an agreement strictly.</summary>
+    /// <exception cref="RecordException">The named cause.</exception>
+    public static ConsortiumRecord Parse(string text) => Read(text, Layout, g => new ConsortiumRecord(
+        g.Text("tender"),
+        g.Text("lot"),
+        g.Many("member", member => new AgreedMember(member[0], member.Text("name"), int.Parse(member[1], CultureInfo.InvariantCulture), member.Text("work"))),
+        g.Time("time")));
+
+    /// <inheritdoc/>
+    protected override void Write(LineWriter lines) => lines
+        .Line("tender", Tender)
+        .Line("lot", Lot)
+        .Each(Members, (w, member) => w
+            .Line("member", member.Code, member.Share.ToString(CultureInfo.InvariantCulture))
+            .Line("name", member.Name)
+            .Line("work", member.Work))
+        .Line("liability", Liability)
+        .Line("time", Time);
+
+    /// <inheritdoc/>
+    protected override string? Contradiction() =>
+        !AreDistinct(Members.Select(member => member.Code)) ? "a company is a member once"
+        : Members.Sum(member => (long)member.Share) != 100 ? "the shares make 100"
+        : null;
+}

@@ -1,0 +1,29 @@
+using Trading.Grains.Clearings;
+using Trading.Grains.Revocations;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+
+namespace Trading.Silo.Openings;
+
+/// <summary>
+/// Takes a consortium's agreement out of a bid that was opened, and says for which of its certificates no CA vouched when the bid came. What follows
+/// from it the rules say.
+/// </summary>
+internal sealed class AgreementFinder(OpeningOptions options, IClearingFiles files, IRevocations revocations)
+{
+    public async Task<OpenedBid> Add(OpenedBid opened, LiveBid bid, OpeningDossier dossier, CancellationToken cancellation)
+    {
+        var verdict = opened.Verdict;
+        if (!verdict.IsOpened || dossier.Opens == OpeningStage.Second || SealedAgreement.PartOf(dossier.Terms, verdict.Parts.Select(one => one.Part)) is not { } part)
+        {
+            return opened;
+        }
+
+        await using var content = await files.Open(verdict.Parts.First(one => one.Part == part).ContentSm3!.Value, cancellation);
+        return SealedAgreement.In(part, content) is { } file ? opened with { Verdict = verdict with { Agreement = FoundAgreement.Of(file, IsTrusted) } } : opened;
+
+        bool IsTrusted(Certificate certificate) =>
+            CertificateChain.Check(certificate, options.Issuers, bid.ReceivedAt, CertificateUsage.Sign, options.AllowTestOnly) is null
+            && !(revocations.Now.Of(certificate)?.At <= bid.ReceivedAt);
+    }
+}

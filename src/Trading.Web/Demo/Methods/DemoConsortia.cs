@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Demo.Practice;
+
+namespace Trading.Web.Demo;
+
+/// <summary>联合体: a public tender that a consortium wins, while a company in two others spoils the two lowest bids.</summary>
+internal sealed class DemoConsortia(DemoTender tender)
+{
+    private static readonly RulePack Pack = RulePack.Load("procurement/2026");
+
+    private static readonly Money Budget = Money.FromYuan(5_000_000);
+
+    /// <summary>Who bids, with whom, and for how many yuan, by their places in the cast.</summary>
+    private static readonly ImmutableArray<(int Bidder, int? Partner, long Yuan)> Bids =
+        [(0, 5, 4_650_000), (1, 6, 4_400_000), (2, 6, 4_500_000), (3, null, 4_720_000), (4, null, 4_810_000)];
+
+    private readonly DemoPurchase _purchase = new(tender, Pack);
+
+    private DemoCast Cast => tender.Cast;
+
+    private DemoStory Story => tender.Story;
+
+    public async Task Play()
+    {
+        Story.Chapter("联合体", "Consortia");
+        await DemoNotice.Register(tender, "测试机房设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "机房设备", Budget));
+        await _purchase.Publish(await _purchase.Documents("招标文件", DemoPurchase.LowestPrice(Budget) with { TakesConsortia = true }));
+        await Story.Step("公开招标，招标文件载明接受联合体。", "A public tender, whose documents accept consortia.");
+
+        foreach (var (bidder, partner, yuan) in Bids)
+        {
+            var list = DemoPurchase.ListOf(yuan);
+            await _purchase.Respond(
+                Cast.Bidders[bidder], partner is { } other ? SealedAgreement.Into(JsonSerializer.Deserialize<JsonElement>(list), Agreement(Cast.Bidders[bidder], Cast.Bidders[other])) : list);
+        }
+
+        await Story.Step(
+            "三个联合体各自签署协议，封入牵头人的投标文件；投标人7 在其中两个里。五份投标都被接收：中心不知道谁和谁一起投。",
+            "Three consortia sign their agreements and seal them into their leaders' bids; bidder 7 is in two. All five bids are taken: the centre cannot know who bids with whom.");
+        await Open();
+        await Evaluate();
+
+        var (winner, price) = await _purchase.Award();
+        if ((await tender.View()).Result!.Consortia is not [{ Members: [_, var member] } won] || won.Bidder != winner || member.Party != Cast.Bidders[5].Party)
+        {
+            throw new DemoFailedException("the result does not name the consortium that wins");
+        }
+
+        await Story.Step($"投标人1 与投标人6 的联合体以 {price} 元中标，结果载明全体成员。", "The consortium of bidders 1 and 6 wins, and the result names its members.");
+        await _purchase.Close();
+    }
+
+    /// <summary>Each member signs with its own certificate.</summary>
+    private string Agreement(DemoPerson leader, DemoPerson member) => ConsortiumAgreement
+        .Of(new ConsortiumRecord(
+            tender.Id.Value, DemoTender.Lot.Value, [new(leader.Party.Value, leader.Name, 60, "服务器与存储"), new(member.Party.Value, member.Name, 40, "供电与空调")], tender.Now))
+        .With(leader.Identity.Key, leader.Certificate).With(member.Identity.Key, member.Certificate).ToFile();
+
+    private async Task Open()
+    {
+        await _purchase.Decrypt([.. Bids.Select(bid => Cast.Bidders[bid.Bidder])]);
+        var invalid = (await tender.View()).Opening!.Rows.Select(row => row.Invalid).OfType<InvalidBid>().ToArray();
+        if (invalid.Length != 2 || invalid.Any(one => one.Fault != ConsortiumFault.BidsTwice || one.Member != Cast.Bidders[6].Party))
+        {
+            throw new DemoFailedException("not exactly the two bids of the company in two consortia are invalid");
+        }
+
+        await Story.Step($"开标时公布各联合体的成员。报价最低的两份都无效：{invalid[0].Chinese}（{invalid[0].Article}）", "The opening names all members. The two lowest bids are invalid: one company is in both.");
+        Story.Say(new Uri(tender.Centre, $"tenders/{tender.Id}/lots/{DemoTender.Lot}/opening-record").ToString());
+    }
+
+    private async Task Evaluate()
+    {
+        var purchaser = Cast.Tenderee;
+        if (await purchaser.CanDo(tender, DemoCredit.Command))
+        {
+            await DemoCredit.LookUp(purchaser.Client, tender.Id, DemoTender.Lot);
+        }
+
+        var valid = (await tender.View()).Opening!.Rows.Where(row => row.Invalid is null).Select(row => row.Bidder.Value);
+        await tender.Do(purchaser, new Grains.Evaluations.CheckQualifications(
+            DemoTender.Lot, purchaser.Identity.Sign(new QualificationRecord(tender.Id.Value, DemoTender.Lot.Value, [.. valid], [], tender.Now)), purchaser.Certificate.ToPem()));
+        await _purchase.Examine(5);
+        await Story.Step("其余三份通过资格审查和评审；信用查询和评委回避都及于每个成员。", "The other three are qualified and evaluated; credit and recusal are judged for every member.");
+    }
+}

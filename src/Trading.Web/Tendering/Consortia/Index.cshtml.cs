@@ -1,0 +1,12 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Consortia;
+
+/// <summary>Where a consortium's agreement is written and signed. It asks for no login and sends nothing: the centre must not learn who bids with whom.</summary>
+internal sealed class AgreementModel(IGrainFactory grains, IPartyNames names, TimeProvider clock) : TenderPage(grains, names, clock)
+{
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation) =>
+        await Load(tender, lot, cancellation) && Terms is not null ? Page() : NotFound();
+}

@@ -1,0 +1,57 @@
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Cli.Tests;
+
+/// <summary><c>trading consortium</c>: an agreement goes from member to member, and into the leader's opening list.</summary>
+public sealed class ConsortiumTests : IDisposable
+{
+    private static readonly string Leader = TestTender.Code(7);
+    private static readonly string Member = TestTender.Code(8);
+
+    private readonly Bench _bench = new();
+
+    private string[] Agreement => ["consortium", _bench.At("joint.consortium")];
+
+    [Fact]
+    public async Task It_goes_into_an_opening_list_once_every_member_has_signed()
+    {
+        string[] into = [.. Agreement, "--list", _bench.Write("list.json", """{ "price": 939988000 }"""), "-o", _bench.At("joint.json")];
+        await _bench.SucceedsAsync([.. Write($"{Leader}:60:甲公司:道路: 全部", $"{Member}:40:乙公司:照明"), .. Keys(Leader)]);
+        Assert.Contains("not signed  乙公司", _bench.Out, StringComparison.Ordinal);
+        Assert.Contains("Not every member", await _bench.FailsAsync(1, into), StringComparison.Ordinal);
+
+        Assert.Contains("of no member", await _bench.FailsAsync(1, [.. Agreement, .. Keys(TestTender.Code(9))]), StringComparison.Ordinal);
+        Assert.Contains("no signing certificate of", await _bench.FailsAsync(1, [.. Agreement, .. Keys(Leader)[..2], .. Keys(Member)[2..]]), StringComparison.Ordinal);
+        await _bench.SucceedsAsync([.. Agreement, .. Keys(Member)]);
+        await _bench.SucceedsAsync(into);
+
+        await using var list = File.OpenRead(_bench.At("joint.json"));
+        Assert.True(ConsortiumAgreement.TryRead(SealedAgreement.In("summary", list)!, out var agreement));
+        Assert.Equal("道路: 全部", agreement.Record.Members[0].Work);
+        Assert.All([Leader, Member], code => Assert.NotNull(agreement.SignerOf(code)));
+    }
+
+    [Fact]
+    public async Task What_is_no_agreement_is_not_written()
+    {
+        Assert.Contains("shares make 100", await _bench.FailsAsync(2, Write($"{Leader}:60:甲:道路", $"{Member}:30:乙:照明")), StringComparison.Ordinal);
+        Assert.Contains("each once", await _bench.FailsAsync(2, Write($"{Leader}:60:甲:道路", $"{Leader}:40:甲:照明")), StringComparison.Ordinal);
+        Assert.Contains("--member is", await _bench.FailsAsync(2, Write("123:60:甲:道路", $"{Member}:40:乙:照明")), StringComparison.Ordinal);
+        Assert.Empty(_bench.Files());
+        Assert.Contains("is no consortium/1", await _bench.FailsAsync(1, "consortium", _bench.Write("words.consortium", "我们一起投标\n")), StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _bench.Dispose();
+
+    private string[] Write(params string[] members) => [.. Agreement, "--tender", "T-1", "--lot", "L1", .. members.SelectMany(member => new[] { "--member", member })];
+
+    private string[] Keys(string code)
+    {
+        var (made, key) = (_bench.Time.GetUtcNow().AddDays(-1), Sm2PrivateKey.Generate(_bench.Entropy));
+        var certificate = TestCa.Create(_bench.Entropy, made).Issue("测试公司", code, key.PublicKey, CertificateUsage.Sign, made);
+        return ["--key", _bench.Write($"{code}.key", KeyFile.Write(key)), "--cert", _bench.Write($"{code}.crt", certificate.ToPem())];
+    }
+}

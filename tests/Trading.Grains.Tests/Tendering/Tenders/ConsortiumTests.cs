@@ -1,0 +1,304 @@
+using System.Collections.Immutable;
+using System.IO.Compression;
+using System.Text;
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Evaluations;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tests.Tenders;
+
+/// <summary>联合体: one bid, sealed with an agreement that every member signed, and judged when it is opened.</summary>
+public sealed class ConsortiumTests
+{
+    private static readonly Person Partner = Cast.Make("测试成员公司", Cast.Code(901));
+
+    private static readonly Person Other = Cast.Make("测试另一成员公司", Cast.Code(902));
+
+    private static readonly Lazy<Play> _works = new(() => Released(Stages.Published, 4));
+
+    private static readonly Lazy<Play> _quoted = new(() => Released(Quotations.Published(), 4));
+
+    private static readonly Dictionary<string, (Func<FoundAgreement> Agreement, ConsortiumFault Fault, string Article)> _wrong = new()
+    {
+        ["no agreement at all"] = (() => FoundAgreement.Of("我们一起投标", _ => true), ConsortiumFault.NoAgreement, "第五十一条（二）"),
+        ["of another lot"] = (() => Found(Signed(Record(B(0), Partner) with { Lot = "2" }, B(0), Partner)), ConsortiumFault.NoAgreement, "第五十一条（二）"),
+        ["of another tender"] = (() => Found(Signed(Record(B(0), Partner) with { Tender = "X" }, B(0), Partner)), ConsortiumFault.NoAgreement, "第五十一条（二）"),
+        ["of another leader"] = (() => Agreed(Partner, B(0)), ConsortiumFault.NoAgreement, "第五十一条（二）"),
+        ["a member has not signed"] = (() => Found(Signed(Record(B(0), Partner), B(0))), ConsortiumFault.NotSigned, "第三十一条"),
+        ["the leader has not signed"] = (() => Found(Signed(Record(B(0), Partner), Partner)), ConsortiumFault.NotSigned, "第三十一条"),
+        ["another company signed for it"] = (() => Found(Signed(Record(B(0), Partner), B(0), Other)), ConsortiumFault.NotSigned, "第三十一条"),
+        ["another key signed under its certificate"] = (() => Found(Signed(Record(B(0), Partner), B(0), Partner with { SignKey = Other.SignKey })), ConsortiumFault.NotSigned, "第三十一条"),
+        ["signed by a key for encryption"] = (
+            () => Found(Signed(Record(B(0), Partner), B(0), Partner with { SignKey = Partner.EncryptKey, Sign = Partner.Encrypt })), ConsortiumFault.NotSigned, "第三十一条"),
+        ["a certificate has ended"] = (() => Agreed(Cast.Expired, Partner), ConsortiumFault.NotSigned, "第三十一条"),
+        ["no CA vouches for a member"] = (
+            () => FoundAgreement.Of(Agreed(B(0), Partner).File, one => one.Id != Partner.Sign.Id), ConsortiumFault.NotSigned, "第三十一条"),
+        ["the shares were changed after signing"] = (
+            () => FoundAgreement.Of(Agreed(B(0), Partner).File.Replace(" 60\n", " 70\n", StringComparison.Ordinal).Replace(" 40\n", " 30\n", StringComparison.Ordinal), _ => true),
+            ConsortiumFault.NotSigned, "第三十一条"),
+        ["the tenderee is a member"] = (() => Agreed(B(0), Cast.Tenderee), ConsortiumFault.MemberBarred, "第三十四条"),
+    };
+
+    public static TheoryData<string> Wrong => [.. _wrong.Keys];
+
+    [Fact]
+    public void Its_members_are_read_out_and_signed_with_the_opening_record()
+    {
+        var (alone, opened) = (Open(_works.Value), Open(_works.Value, (0, Agreed(B(0), Partner))));
+
+        Assert.Equal([B(0).Party, Partner.Party], Consortia.MembersOf(LotOf(opened), B(0).Party).ToArray());
+        Assert.Equal([B(1).Party], Consortia.MembersOf(LotOf(opened), B(1).Party).ToArray());
+        Assert.Equal([60, 40], TenderViews.Of(opened.State)!.Lots[0].Opening!.Rows.Single(row => row.Bidder == B(0).Party).Members!.Value.Select(one => one.Share));
+        Assert.Equal(4, Evaluated(opened).Length);
+        Assert.NotEqual(OpeningSheet.Of(alone.State, LotOf(alone)).ToDigest(), OpeningSheet.Of(opened.State, LotOf(opened)).ToDigest());
+    }
+
+    [Theory]
+    [MemberData(nameof(Wrong))]
+    public void A_wrong_agreement_makes_its_own_bid_invalid_and_no_other(string name)
+    {
+        var (agreement, fault, article) = _wrong[name];
+        var opened = Open(_works.Value, (0, agreement()));
+
+        var invalid = Consortia.FaultOf(LotOf(opened), B(0).Party)!;
+        Assert.Equal(fault, invalid.Fault);
+        Assert.Contains(article, invalid.Article, StringComparison.Ordinal);
+        Assert.Equal([1, 2, 3], Evaluated(opened));
+    }
+
+    [Theory]
+    [InlineData(true, 4)]
+    [InlineData(null, 4)]
+    [InlineData(false, 3)]
+    public void Only_documents_that_say_no_keep_consortia_out(bool? takes, int evaluated)
+    {
+        var opened = Open(With(_works.Value, lot => lot with { Terms = lot.Terms! with { TakesConsortia = takes } }), (0, Agreed(B(0), Partner)));
+
+        Assert.Equal(evaluated, Evaluated(opened).Length);
+        Assert.Equal(takes == false ? ConsortiumFault.NotAllowed : null, Consortia.FaultOf(LotOf(opened), B(0).Party)?.Fault);
+    }
+
+    [Fact] // A+B and A+C bid with D and E.
+    public void For_works_a_company_in_two_consortia_spoils_both_and_the_committee_argues_on_the_two_that_are_left()
+    {
+        var opened = Open(_works.Value, (0, Agreed(B(0), Partner)), (1, Agreed(B(1), Partner)));
+        Assert.All(LotOf(opened).Opening!.Verdicts!.Invalid!.Value, one => Assert.Equal((ConsortiumFault.BidsTwice, "招标投标法实施条例 第三十七条", Partner.Party), (one.Fault, one.Article, one.Member)));
+        Assert.Equal([2, 3], Evaluated(opened));
+
+        var reviewed = Panel.Form(Confirmed(Stages.Draw(opened))).Begins().Reviews();
+        reviewed.Refuses(EvaluationRefusal.CompetitionNotArgued, 1, new CloseReview(Terms.Lot, null));
+        var result = reviewed.Closes(new Competition(true, "两家报价相差明显，仍有竞争")).Marks().Files().Each((all, n) => all.Signs(n)).Lot.Award.Completed!.Result;
+
+        Assert.Equal(2, result.Ranking.Length);
+        Assert.Equal(["招标投标法实施条例 第三十七条", "招标投标法实施条例 第三十七条"], result.Rejections!.Value.Select(one => one.Grounds.Single().Source));
+    }
+
+    [Fact] // The same bids.
+    public void In_procurement_the_lot_fails_with_two_that_are_left_and_each_bidder_reads_why()
+    {
+        var procured = _works.Value with { State = _works.Value.State with { Registration = _works.Value.State.Registration! with { RulePack = "procurement/2026" } } };
+        var play = Confirmed(Stages.Draw(Open(procured, (0, Agreed(B(0), Partner)), (1, Agreed(B(1), Partner)))));
+
+        play.Refuses(EvaluationRefusal.QualificationsIncomplete, Quotations.Tenderee, Qualify(0, 1, 2, 3));
+        var end = play.When(Quotations.Tenderee, Qualify(2, 3));
+        Assert.Equal(LotStage.Failed, LotOf(end).Stage);
+        Assert.Equal("政府采购法实施条例 第二十二条", TenderViews.OwnBids(end.State, Stages.B(0)).Single().Faults.Single().Source);
+
+        CheckQualifications Qualify(params int[] bidders) => new(
+            Terms.Lot, Cast.Tenderee.Signs(new QualificationRecord(Terms.Id.Value, Terms.Lot.Value, [.. bidders.Select(n => B(n).Party.Value)], [], play.Now)), Cast.Tenderee.Pem);
+    }
+
+    [Fact]
+    public void A_member_that_bids_alone_too_spoils_both_bids() => Assert.Equal([2, 3], Evaluated(Open(_works.Value, (0, Agreed(B(0), B(1))))));
+
+    [Fact]
+    public void Holding_the_own_bid_back_does_not_save_the_consortiums()
+    {
+        var verdicts = Stages.Verdicts(_works.Value);
+        var opened = _works.Value.When(Actor.Platform, verdicts with
+        {
+            Verdicts = [.. verdicts.Verdicts.Select(one => one.Bidder == B(0).Party ? one with { Agreement = Agreed(B(0), B(1)) }
+                : one.Bidder == B(1).Party ? one with { Cause = VerdictLaw.FileMalformed, Attribution = Attribution.Bidder, OpeningList = null } : one)],
+        });
+
+        Assert.Equal([2, 3], Evaluated(opened));
+    }
+
+    [Fact]
+    public void Nobody_spoils_a_rivals_bid_by_naming_it_or_by_a_copy_of_its_agreement()
+    {
+        Assert.Equal([1, 2, 3], Evaluated(Open(_works.Value, (0, Found(Signed(Record(B(0), B(1)), B(0)))))));
+        Assert.Equal([1, 2, 3], Evaluated(Open(_works.Value, (0, Agreed(B(1), Partner)), (1, Agreed(B(1), Partner)))));
+    }
+
+    [Fact]
+    public void The_platform_records_nothing_as_an_agreement_that_is_none()
+    {
+        var verdicts = Stages.Verdicts(_works.Value);
+        _works.Value.Refuses(
+            TenderRefusal.VerdictNotByRule, Actor.Platform, verdicts with { Verdicts = verdicts.Verdicts.SetItem(0, verdicts.Verdicts[0] with { Agreement = new("words") }) });
+    }
+
+    [Fact]
+    public void Who_works_for_a_member_or_its_group_sits_on_no_committee()
+    {
+        var play = Confirmed(Stages.Draw(Open(_works.Value, (0, Agreed(B(0), Partner)))));
+        FormCommittee Form(CommitteeMember first) => Committee.Form(Committee.Members.SetItem(0, first));
+
+        play.Refuses(TenderRefusal.CommitteeConflict, Stages.Host, Form(Committee.Members[0] with { Employer = Partner.Party }));
+        play.Refuses(TenderRefusal.CommitteeConflict, Stages.Host, Form(Committee.Members[0] with { Employer = Other.Party, Group = [Partner.Party] }));
+        Assert.NotEmpty(play.Then(Stages.Host, Form(Committee.Members[0] with { Employer = Other.Party })));
+    }
+
+    [Fact]
+    public void No_look_up_of_credit_leaves_a_member_out()
+    {
+        var play = Open(_works.Value, (0, Agreed(B(0), Partner))).At(Terms.Beijing(2027, 1, 4, 10, 0));
+        var answer = new CreditAnswer(B(0).Party, play.Now, null, Digest.OfUtf8("page"), []);
+
+        Assert.Equal([Partner.Party], CreditRules.ViewsFor(play.State, Quotations.Tenderee, play.Now).Single().Bidders.Single(one => one.Bidder == B(0).Party).Agreed.ToArray());
+        play.Refuses(EvaluationRefusal.CreditMalformed, Quotations.Tenderee, new LookUpCredit(Terms.Lot, [answer]));
+        Assert.Single(play.Then(Quotations.Tenderee, new LookUpCredit(Terms.Lot, [answer with { Partners = [Partner.Party] }])));
+    }
+
+    [Fact]
+    public void Without_a_public_opening_the_group_alone_learns_the_members_and_everybody_those_of_the_winner()
+    {
+        var opened = Confirmed(Open(_quoted.Value, (0, Agreed(B(0), Partner)), (1, Agreed(B(1), Other))));
+        var group = Panel.Form(opened, 3);
+        string Seen(Actor actor) => JsonSerializer.Serialize(OwnOpenings.Of(group.Play.State, actor), GrainJson.Options);
+
+        Assert.Contains(Other.Party.Value, Seen(group.M(1)), StringComparison.Ordinal);
+        Assert.All([Stages.Host, Stages.C(1), Stages.B(0), Cast.Supervisor.As(Role.Supervisor)], actor => Assert.DoesNotContain(Other.Party.Value, Seen(actor), StringComparison.Ordinal));
+
+        var published = Published(opened);
+        var told = published.Events.Where(one => EventCodec<TenderEvent>.Instance.Encode(one).Visibility == Visibility.Public).ToArray();
+        Assert.DoesNotContain(Other.Party.Value, JsonSerializer.Serialize(told, GrainJson.Options), StringComparison.Ordinal);
+        Assert.Equal(
+            [B(0).Party, Partner.Party],
+            TenderViews.Of(told.Aggregate(Tender.Initial(Terms.Id.Value), Tender.Evolve))!.Lots[0].Result!.Consortia.Single().Members.Select(one => one.Party));
+    }
+
+    [Fact]
+    public void The_contract_names_the_members_that_won_and_no_reason_changes_them()
+    {
+        var published = Published(Confirmed(Open(_quoted.Value, (0, Agreed(B(0), Partner)))));
+        var awarded = published.When(Quotations.Tenderee, Stages.Award(published));
+        var rows = ContractRow.Of(LotOf(awarded));
+        DraftContract Draft(string? members) => new(Terms.Lot, new ContractTerms(
+            LotOf(awarded).Award.Awarded!.Price,
+            [.. from row in rows.Skip(1) let text = row.Name == Consortia.ContractRow ? members : "按采购文件" where text is not null select new ContractItem(row.Name, text)],
+            [new PublishedFile("合同.pdf", Digest.OfUtf8("合同"), 1, "application/pdf")], [new ContractDifference(Consortia.ContractRow, "协商一致")]));
+
+        var members = rows.Single(row => row.Name == Consortia.ContractRow).Bid;
+        Assert.Equal($"{B(0).Sign.CommonName}（{B(0).Party}，牵头人）60%；测试成员公司（{Partner.Party}）40%", members);
+        awarded.Refuses(TenderRefusal.ContractMalformed, Quotations.Tenderee, Draft(null));
+        awarded.Refuses(TenderRefusal.ContractMalformed, Quotations.Tenderee, Draft("另一家公司"));
+        Assert.Single(awarded.Then(Quotations.Tenderee, Draft(members)));
+    }
+
+    [Fact]
+    public void The_agreement_travels_in_the_opening_list_and_is_none_of_its_fields()
+    {
+        var file = Agreed(B(0), Partner).File;
+        var list = SealedAgreement.Into(Bids.OpeningList(1), file);
+
+        Assert.Equal(CanonicalJson.Write(Bids.OpeningList(1)), CanonicalJson.Write(OpeningListText.Read(Terms.OpeningList, list).List!.Value));
+        Assert.Equal(file, SealedAgreement.In("summary", new MemoryStream(list)));
+        Assert.Equal(file, SealedAgreement.In("summary", new MemoryStream([0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Encoding.UTF8.GetString(list))])));
+        Assert.Null(SealedAgreement.In("summary", new MemoryStream(CanonicalJson.Write(Bids.OpeningList(1)))));
+        Assert.Equal(SealedAgreement.Name, OpeningListText.Read(Terms.OpeningList, """{"price_fen":1,"days":3,"manager":"甲","consortium/1":7}"""u8).Fault);
+    }
+
+    [Theory]
+    [InlineData("协议", "资格/联合体.CONSORTIUM", "投标函.pdf")]
+    [InlineData(null, "投标函.pdf", "__MACOSX/._联合体.consortium")]
+    [InlineData("", "甲.consortium", "乙.consortium")]
+    public void With_two_openings_it_is_the_one_such_file_of_the_first_envelope(string? found, params string[] names)
+    {
+        using var package = new MemoryStream();
+        using (var zip = new ZipArchive(package, ZipArchiveMode.Create, leaveOpen: true))
+        {
+            foreach (var name in names)
+            {
+                using var entry = zip.CreateEntry(name).Open();
+                entry.Write("协议"u8);
+            }
+        }
+
+        Assert.Equal(found, SealedAgreement.In("technical", package));
+        Assert.Equal("qualify", SealedAgreement.PartOf(Terms.LotTerms with { IsBlind = true }, ["technical", "qualify"]));
+    }
+
+    [Theory]
+    [InlineData(true, 50, 50)]
+    [InlineData(false, 50, 49)]
+    [InlineData(false, 100)]
+    [InlineData(false, 100, 0)]
+    [InlineData(true, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10)]
+    [InlineData(false, 10, 10, 10, 10, 10, 10, 10, 10, 10, 5, 5)]
+    public void Two_to_ten_members_share_the_whole(bool isAgreement, params int[] shares)
+    {
+        var record = Record(B(0), Partner) with { Members = [.. shares.Select((share, n) => new AgreedMember(Cast.Code(n).Value, "测试公司", share, "-----BEGIN CERTIFICATE-----"))] };
+
+        Assert.Equal(isAgreement, Xunit.Record.Exception(record.ToText) is not RecordException);
+        Assert.True(!isAgreement || ConsortiumAgreement.TryRead(Signed(record, Partner).ToFile().ReplaceLineEndings("\r\n"), out _));
+    }
+
+    private static Person B(int bidder) => Cast.Bidders[bidder];
+
+    private static Lot LotOf(Play play) => play.State.Lots[Terms.Lot];
+
+    private static int[] Evaluated(Play play) =>
+        [.. RankedBids.BeforeCommittee(play.State, LotOf(play)).Select(bid => Enumerable.Range(0, 5).Single(n => B(n).Party == bid.Bidder)).Order()];
+
+    private static ConsortiumRecord Record(Person leader, Person member) => new(
+        Terms.Id.Value, Terms.Lot.Value, [new(leader.Party.Value, leader.Sign.CommonName, 60, "道路"), new(member.Party.Value, member.Sign.CommonName, 40, "照明")], Terms.SaleFrom);
+
+    private static ConsortiumAgreement Signed(ConsortiumRecord record, params ImmutableArray<Person> signers) =>
+        signers.Aggregate(ConsortiumAgreement.Of(record), (agreement, one) => agreement.With(one.SignKey, one.Sign));
+
+    private static FoundAgreement Found(ConsortiumAgreement agreement) => FoundAgreement.Of(agreement.ToFile(), _ => true);
+
+    private static FoundAgreement Agreed(Person leader, Person member) => Found(Signed(Record(leader, member), leader, member));
+
+    private static Play With(Play play, Func<Lot, Lot> change) => play with { State = play.State with { Lots = play.State.Lots.SetItem(Terms.Lot, change(LotOf(play))) } };
+
+    /// <summary>All that the platform needs to open so many bids is in.</summary>
+    private static Play Released(Play published, int bidders)
+    {
+        var begun = Stages.Begin(Stages.Close(Quotations.Submitted(published, bidders)));
+        var shut = Stages.Shut(Enumerable.Range(0, bidders).Aggregate(begun, (play, n) => play.When(Stages.B(n), Stages.Release(play, n))).When(Stages.Host, new CloseWindow(Terms.Lot)));
+        return shut.When(Stages.C(1), Stages.ReleaseShares(shut, 1)).When(Stages.C(3), Stages.ReleaseShares(shut, 3));
+    }
+
+    /// <summary>The first bidder is the cheapest.</summary>
+    private static Play Open(Play released, params (int Bidder, FoundAgreement Found)[] agreements)
+    {
+        var verdicts = Stages.Verdicts(released);
+        return released.When(Actor.Platform, verdicts with
+        {
+            Verdicts =
+            [
+                .. verdicts.Verdicts.Select((verdict, n) => verdict with
+                {
+                    Agreement = agreements.FirstOrDefault(one => B(one.Bidder).Party == verdict.Bidder).Found,
+                    OpeningList = MethodPlan.Of(released.State).HasPublicOpening ? verdict.OpeningList
+                        : JsonSerializer.SerializeToElement(new { price_fen = Money.FromYuan(5_000_000 + n).Fen, days = 30, manager = "测试经理", supplier = 0, domestic = 1 }),
+                }),
+            ],
+        });
+    }
+
+    private static Play Confirmed(Play opened) =>
+        opened.When(Stages.Host, Stages.ConfirmBy(opened, Cast.Host)).When(Cast.Officer.As(Role.Attestation), Stages.ConfirmBy(opened, Cast.Officer));
+
+    private static Play Published(Play confirmed) => Quotations.Evaluated(confirmed).When(Quotations.Tenderee, new PublishCandidates(Terms.Lot, Quotations.Until));
+}
