@@ -108,7 +108,7 @@ internal static class CreditRules
         let bidders = isOfCommittee ? RankedBids.BeforeCommittee(tender, lot).Select(bid => bid.Bidder) : Opened(lot)
         select new CreditLookUpView(
             lot.Id, rule.Source, isOfCommittee ? !Unseen(tender, lot).IsEmpty : IsAwaitedOfTenderee(tender, lot, now),
-            [.. bidders.Select(bidder => new CreditOfBidder(bidder, AnswerOf(lot, bidder, isOfCommittee)) { Partners = PartnersOf(lot, bidder, isOfCommittee) })]);
+            [.. bidders.Select(bidder => new CreditOfBidder(bidder, AnswerOf(lot, bidder, isOfCommittee)) { Partners = PartnersOf(lot, bidder, isOfCommittee), Agreed = Consortia.PartnersOf(lot, bidder) })]);
 
     /// <summary>As a side named them last; once the candidates are public, the tenderee takes over what the committee found in the bid.</summary>
     private static ImmutableArray<PartyId> PartnersOf(Lot lot, PartyId bidder, bool ofCommittee) => AnswerOf(lot, bidder, ofCommittee)?.Partners

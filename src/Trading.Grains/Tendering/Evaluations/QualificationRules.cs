@@ -26,7 +26,7 @@ internal static class QualificationRules
     public static bool IsRejected(Lot lot, PartyId bidder) => lot.Qualification?.Rejections.Any(one => one.Bidder == bidder) == true;
 
     /// <summary>Everybody who is out: by the purchaser's check, then by the committee's review.</summary>
-    public static ImmutableArray<Rejection> With(Lot lot, ImmutableArray<Rejection> reviewed) => [.. lot.Qualification?.Rejections ?? [], .. reviewed];
+    public static ImmutableArray<Rejection> With(Lot lot, ImmutableArray<Rejection> reviewed) => [.. Consortia.Rejections(lot), .. lot.Qualification?.Rejections ?? [], .. reviewed];
 
     /// <summary>What the purchaser or its agency works from until a committee is named; null for everybody else.</summary>
     public static ImmutableArray<QualificationView> ViewsFor(Tender tender, Actor actor) =>
@@ -39,7 +39,7 @@ internal static class QualificationRules
                lot.Id, GroundsOf(tender, lot),
                [
                    .. from verdict in lot.Opening!.Verdicts!.Verdicts
-                      where verdict.IsOpened
+                      where verdict.IsOpened && Consortia.FaultOf(lot, verdict.Bidder) is null
                       select new MarkedBid(verdict.Bidder, RankedBids.PriceOf(lot, verdict), [.. EvaluationViews.PartsOf(lot, verdict.Bidder)]),
                ],
                ResultOf(lot)),

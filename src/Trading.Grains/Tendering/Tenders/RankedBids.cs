@@ -71,9 +71,10 @@ internal static class RankedBids
     /// <summary>Whether prices are still to be talked about, so that none is too high or too low yet.</summary>
     public static bool AwaitsLastOffers(Tender tender, Lot lot) => MethodPlan.Of(tender).HasTalks && TalkRules.Of(lot)?.Opened is null;
 
-    /// <summary>Whom talks have left behind does not count. An unconfirmed bid is worth what the documents say.</summary>
+    /// <summary>Whom talks have left behind does not count. An unconfirmed bid is worth what the documents say, one against the law of consortia nothing.</summary>
     private static bool Counts(Tender tender, Lot lot, PartyId bidder) =>
-        TalkRules.Of(lot)?.Out(bidder) is null && (lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder));
+        TalkRules.Of(lot)?.Out(bidder) is null && Consortia.FaultOf(lot, bidder) is null
+        && (lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder));
 
     /// <summary>否决投标, from the committee's review; where that is withheld, from the result that was published.</summary>
     public static bool IsRejected(Lot lot, PartyId bidder) =>

@@ -118,6 +118,9 @@ public sealed record LotTerms(
     /// <summary>What may change in the talks, and how many must remain; null where there are none, or the documents say neither.</summary>
     public TalkTerms? Talks { get; init; }
 
+    /// <summary>是否接受联合体; null where the documents are silent (<see cref="ConsortiumRules.AreAllowed"/>).</summary>
+    public bool? TakesConsortia { get; init; }
+
     /// <summary>Any method of the schema, whole, in the place of the three parts; null where these are there.</summary>
     public EvaluationMethod? OtherMethod { get; init; }
 

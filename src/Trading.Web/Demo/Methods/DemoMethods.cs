@@ -20,6 +20,7 @@ internal static class DemoMethods
         new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
         new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),
         new("entry", "TEST-ENTRY", tender => new DemoEntry(tender).Play()),
+        new("consortia", "TEST-JOINT-1", tender => new DemoConsortia(tender).Play()),
     ];
 
     /// <summary>The ways of a list of names with commas between them; all where there is none.</summary>

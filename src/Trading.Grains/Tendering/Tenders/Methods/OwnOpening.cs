@@ -29,8 +29,8 @@ internal static class OwnOpenings
         : actor.Role switch
         {
             Role.Bidder when lot.LiveBidOf(actor.Party) is not null => OfSupplier(OpeningViews.Of(tender, lot), actor.Party),
-            Role.Organisation or Role.Attestation or Role.Supervisor when TenderGate.IsOpenTo(tender, actor) => WithoutOffers(OpeningViews.Of(tender, lot)),
-            Role.Custodian when tender.Notice?.CustodianOf(actor) is not null => WithoutOffers(OpeningViews.Of(tender, lot)),
+            Role.Organisation or Role.Attestation or Role.Supervisor when TenderGate.IsOpenTo(tender, actor) => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
+            Role.Custodian when tender.Notice?.CustodianOf(actor) is not null => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             _ => null,
         };
 
@@ -39,7 +39,7 @@ internal static class OwnOpenings
     /// <summary>Neither the others, nor how many there are: lines, signatures and the record's digest tell of them.</summary>
     private static OpeningView OfSupplier(OpeningView view, PartyId supplier) => view with
     {
-        Rows = [.. view.Rows.Where(row => row.Bidder == supplier).Select(row => row with { Order = 1 })],
+        Rows = [.. view.Rows.Where(row => row.Bidder == supplier).Select(row => row with { Order = 1, Invalid = null })],
         Objections = [.. view.Objections.Where(one => one.Bidder == supplier)],
         ConfirmedBy = [],
         Confirmations = [],
