@@ -22,6 +22,6 @@ internal static class InvitationActs
 
         var list = await grains.GetGrain<ITenderGrain>(before.Tender.Value).ShortlistOf(before.Lot)
             ?? throw new RefusedException(TenderRefusal.ShortlistMissing.With("tender", before.Tender).With("lot", before.Lot));
-        return command with { Parties = [.. list.Parties.Select(one => new Invitee(one.Party))] };
+        return command with { Parties = [.. list.Parties.Select(one => new Invitee(one.Party, Partners: one.Partners))] };
     }
 }

@@ -252,6 +252,23 @@ public sealed class ConsortiumTests
         Assert.True(!isAgreement || ConsortiumAgreement.TryRead(Signed(record, Partner).ToFile().ReplaceLineEndings("\r\n"), out _));
     }
 
+    /// <summary>The first passed the prequalification together with the fifth.</summary>
+    [Theory]
+    [InlineData(4, null, new int[0])]
+    [InlineData(3, null, new[] { 0 })]
+    [InlineData(null, null, new[] { 0 })]
+    [InlineData(4, 3, new[] { 1 })]
+    public void After_a_prequalification_a_bid_with_other_members_is_invalid(int? withFirst, int? withSecond, int[] invalid)
+    {
+        var listed = Lists.Registered("works/2026", Grains.Law.ProcurementMethod.Prequalification)
+            .When(Lists.Tenderee, new ListInvitees(Terms.Lot, InviteeSource.Shortlist, [new(B(0).Party, Partners: [B(4).Party]), new(B(1).Party), new(B(2).Party)]));
+        var released = Released(Lists.Published(listed, Terms.LotTerms with { Bond = Money.Zero }), 3);
+
+        var lot = LotOf(Open(released, [.. new[] { withFirst, withSecond }.Index().Where(one => one.Item is not null).Select(one => (one.Index, Agreed(B(one.Index), B(one.Item!.Value))))]));
+
+        Assert.Equal(invalid.Select(n => new InvalidBid(B(n).Party, ConsortiumFault.MembersChanged, "招标投标法实施条例 第三十七条")), lot.Opening!.Verdicts!.Invalid ?? []);
+    }
+
     private static Person B(int bidder) => Cast.Bidders[bidder];
 
     private static Lot LotOf(Play play) => play.State.Lots[Terms.Lot];

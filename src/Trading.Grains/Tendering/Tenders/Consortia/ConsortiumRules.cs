@@ -24,6 +24,9 @@ public enum ConsortiumFault
 
     /// <summary>A company stands behind this bid and another one.</summary>
     BidsTwice,
+
+    /// <summary>A member came, went or was exchanged since the prequalification.</summary>
+    MembersChanged,
 }
 
 /// <summary>A bid that was read out like every other, and is not evaluated.</summary>
@@ -37,6 +40,7 @@ public sealed record InvalidBid(PartyId Bidder, ConsortiumFault Fault, string Ar
         ConsortiumFault.NoAgreement => "联合体没有提交本标段的、以它为牵头人的共同投标协议。",
         ConsortiumFault.NotSigned => $"共同投标协议没有成员 {Member} 的有效签名。",
         ConsortiumFault.MemberBarred => $"成员 {Member} 不得参加本项目。",
+        ConsortiumFault.MembersChanged => "资格预审之后增减或者更换了联合体成员。",
         _ => $"{Member} 参加联合体，又单独或者在其他联合体中参加同一标段。",
     };
 
@@ -47,6 +51,7 @@ public sealed record InvalidBid(PartyId Bidder, ConsortiumFault Fault, string Ar
         ConsortiumFault.NoAgreement => "The consortium handed in no agreement for this lot with this leader.",
         ConsortiumFault.NotSigned => $"The agreement lacks a valid signature of the member {Member}.",
         ConsortiumFault.MemberBarred => $"The member {Member} may not take part here.",
+        ConsortiumFault.MembersChanged => "Its members are others than passed the prequalification together.",
         _ => $"{Member} is in a consortium, and bids for the same lot alone or in another one too.",
     };
 }
@@ -66,7 +71,7 @@ public static class ConsortiumRules
     /// <summary>The verdicts with the consortia that they show, and the bids that are invalid for it.</summary>
     internal static BidsOpened Judge(LotAct act, BidsOpened opened)
     {
-        if (opened.Verdicts.All(verdict => verdict.Agreement is null))
+        if (opened.Verdicts.All(verdict => verdict.Agreement is null) && (act.Lot.Plan.Follows?.After is null || act.Lot.FirstOpening is not null))
         {
             return opened;
         }
@@ -84,7 +89,8 @@ public static class ConsortiumRules
 
         InvalidBid? FaultOf(PartyId bidder) =>
             (found.TryGetValue(bidder, out var consortium) ? OwnFault(act, bidder, consortium) : null)
-            ?? (Behind(bidder).FirstOrDefault(twice.Contains) is { Value: not null } company ? Invalid(act, bidder, ConsortiumFault.BidsTwice, company) : null);
+            ?? (Behind(bidder).FirstOrDefault(twice.Contains) is { Value: not null } company ? Invalid(act, bidder, ConsortiumFault.BidsTwice, company) : null)
+            ?? (InvitationRules.HaveMembersChanged(act.Lot, bidder, Behind(bidder).Skip(1)) ? Invalid(act, bidder, ConsortiumFault.MembersChanged) : null);
     }
 
     /// <summary>Whether an agreement stands only where one can: in a bid that the lot's first opening opened.</summary>
@@ -126,6 +132,7 @@ public static class ConsortiumRules
             ConsortiumFault.NotAllowed => ("招标投标法实施条例 第三十七条、第五十一条（三）", "政府采购货物和服务招标投标管理办法 第十九条、第六十三条（三）"),
             ConsortiumFault.NoAgreement or ConsortiumFault.NotSigned => ("招标投标法 第三十一条；招标投标法实施条例 第五十一条（二）", "政府采购法 第二十四条"),
             ConsortiumFault.MemberBarred => ("招标投标法实施条例 第三十四条", "政府采购法 第二十四条；政府采购法实施条例 第十八条"),
+            ConsortiumFault.MembersChanged => ("招标投标法实施条例 第三十七条", "政府采购法实施条例 第二十一条"),
             _ => ("招标投标法实施条例 第三十七条", "政府采购法实施条例 第二十二条"),
         };
         return new InvalidBid(bidder, fault, TenderLaw.Pack(act.Tender).Article(works, procurement), member);

@@ -20,7 +20,8 @@ public enum InviteeSource
 }
 
 /// <param name="Reason">Why it was recommended or chosen; null where nobody has to say.</param>
-public sealed record Invitee(PartyId Party, string? Reason = null);
+/// <param name="Partners">Put in by the platform: the other members of the consortium as which it came onto the list of the lot before; else null.</param>
+public sealed record Invitee(PartyId Party, string? Reason = null, ImmutableArray<PartyId>? Partners = null);
 
 /// <summary>Who alone may bid on a lot. The list is secret until the opening, and that there is one is public.</summary>
 public sealed record Invitation

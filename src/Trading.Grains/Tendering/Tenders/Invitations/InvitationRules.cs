@@ -32,6 +32,10 @@ internal static class InvitationRules
     public static Refusal? CheckBidder(LotAct act) =>
         MayBid(act.Tender, act.Lot, act.Actor) ? null : TenderRefusal.NotInvited with { Article = ArticleOf(act.Tender, act.Lot) };
 
+    /// <summary>Whether a bid has other members behind it than passed the prequalification together (招标投标法实施条例 第三十七条).</summary>
+    public static bool HaveMembersChanged(Lot lot, PartyId bidder, IEnumerable<PartyId> partners) => lot.Plan.Follows?.After == ProcurementMethod.Prequalification
+        && lot.Invitation.Invited().FirstOrDefault(one => one.Party == bidder) is { } applied && !partners.ToHashSet().SetEquals(applied.Partners ?? []);
+
     /// <summary>The refusal of a notice while it is not known whom it invites.</summary>
     public static Refusal? CheckNotice(Tender tender) =>
         tender.LotsInOrder.FirstOrDefault(lot => IsNeeded(tender, lot) && !lot.Invitation.IsReady()) is { } waiting

@@ -58,6 +58,7 @@ public sealed record ListInvitees(LotId Lot, InviteeSource Source, ImmutableArra
             var field = one is null || !CreditCode.IsValid(one.Party.Value) || !seen.Add(one.Party)
                 || one.Party == registration.Tenderee || one.Party == registration.Agency || one.Party == registration.By.Party ? "party"
                 : (one.Reason is null ? Source == InviteeSource.Recommended : !IsLine(one.Reason, MaximumReason)) ? "reason"
+                : one.Partners is not null && Source != InviteeSource.Shortlist ? "partners"
                 : null;
             if (field is not null)
             {

@@ -33,7 +33,8 @@ public sealed record DetermineShortlist(LotId Lot, string? Note = null) : LotCom
 
 /// <summary>One who goes on.</summary>
 /// <param name="Price">The unit price with which it enters a framework agreement; null where nothing was priced.</param>
-public sealed record Shortlisted(PartyId Party, Money? Price);
+/// <param name="Partners">The other members of its consortium; null where it came alone.</param>
+public sealed record Shortlisted(PartyId Party, Money? Price, ImmutableArray<PartyId>? Partners = null);
 
 /// <summary>Who goes on: public where bids were opened in public, and else withheld for good (招标投标法 第二十二条).</summary>
 /// <param name="Parties">In the order of their ranks, or in which they came.</param>

@@ -78,7 +78,9 @@ internal static class ShortlistRules
     };
 
     private static ImmutableArray<Shortlisted> Passed(Tender tender, Lot lot) =>
-        [.. RankedBids.BeforeCommittee(tender, lot).Select(bid => new Shortlisted(bid.Bidder, null))];
+        [.. RankedBids.BeforeCommittee(tender, lot).Select(bid => Listed(lot, bid.Bidder, null))];
+
+    private static Shortlisted Listed(Lot lot, PartyId party, Money? price) => new(party, price, Consortia.PartnersOf(lot, party) is { IsEmpty: false } partners ? partners : null);
 
     /// <summary>The share is of all who were ranked; the place of one who was passed over goes to the next.</summary>
     private static ImmutableArray<Shortlisted> Entrants(Tender tender, Lot lot)
@@ -88,7 +90,7 @@ internal static class ShortlistRules
         return
         [
             .. TieRules.Order(lot).Take(Math.Max(1, Entering(TieRules.Places(lot).Length, share)))
-                .Select(party => new Shortlisted(party, ranking.First(one => one.Bid.Bidder == party.Value).Bid.Price)),
+                .Select(party => Listed(lot, party, ranking.First(one => one.Bid.Bidder == party.Value).Bid.Price)),
         ];
     }
 }

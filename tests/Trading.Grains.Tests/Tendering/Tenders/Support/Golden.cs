@@ -150,6 +150,8 @@ internal static class Golden
         Stages.HandOver(Cast.Host, Proofs.Records.Department.Organisation, Proofs.Records.Department.Attestation),
         Terms.Publish(),
         new AmendDocuments(Terms.Documents, Signed("x"), "澄清", ["x"]),
+        new ListInvitees(Terms.Lot, InviteeSource.Chosen, [new Invitee(_bidder)]),
+        new DetermineShortlist(Terms.Lot),
         new AskCustodyTest(null),
         new AcceptCustody(Signed("x"), "x"),
         new ConfirmCustodianKey(1, new RecordSignature(default, [1]), "x", null, null),
