@@ -120,6 +120,7 @@ public static class RecordExamples
         new GuaranteeRecord(
             "BH2026-0001", Tender, "L1", "91440300MA5TENDE0A", Bidder, "91440300MA5TESTB0K", "测试银行营业部", GuarantorKind.Bank, 800_000_00, GuaranteePayable.OnDemand, Noon,
             Noon.AddDays(118), "6217009900000001", Noon),
+        new ConsortiumRecord(Tender, "L1", [new(Bidder, "测试投标人一公司", 60, "道路与排水"), new("91440300MA5TESTC0X", "测试投标人二公司", 40, "照明")], Noon),
         new LiveSetRecord(Tender, "L1", Policy.Sm3(), Sm3("schedule 2"), Noon, 1, Sm3("root")),
         new SessionRecord(Tender, "L1", Key(3), Noon),
         new ReleaseRecord(

@@ -6,7 +6,10 @@ using Trading.Proofs.Records;
 
 namespace Trading.Grains.Drafts;
 
-/// <summary>重新招标: a draft that begins with the documents of a lot that failed. Times are entered anew, and so is what no field says.</summary>
+/// <summary>
+/// 重新招标: a draft that begins with the documents of a lot that failed. Times are entered anew, and so is what no field says.
+/// Where the method changes, or a tender follows a list, the terms are the template's.
+/// </summary>
 internal static class DraftAgain
 {
     public static Refusal? Fault(DraftCommand.StartDraft command, DraftTemplate template, FollowedLot lot) =>
@@ -23,10 +26,11 @@ internal static class DraftAgain
         }
 
         var documents = former.Documents with { Lots = [.. former.Documents.Lots.Where(terms => terms.Lot == lot)] };
-        var isOtherMethod = RulePacks.Find(template.RulePack)?.Method != RulePacks.Find(former.Registered.RulePack)?.Method;
+        var isSameWay = RulePacks.Find(template.RulePack)?.Method == RulePacks.Find(former.Registered.RulePack)?.Method;
         foreach (var (field, value) in DraftForm.Write(documents, ScheduleRecord.Parse(former.Schedule.Text)))
         {
-            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline") && !(isOtherMethod && IsOfMethod(field)))
+            if (value != DraftFields.AsPublished && field is not ("sale_from" or "sale_to" or "deadline")
+                && (isSameWay || field == DraftFields.Lots || field == DraftFields.Of(lot.Value, "ceiling") || field.StartsWith("authority", StringComparison.Ordinal)))
             {
                 fields[field] = value;
             }
@@ -51,9 +55,6 @@ internal static class DraftAgain
         };
         return fields.ToImmutable();
     }
-
-    /// <summary>What another method of procurement has of its own, so that its template says it.</summary>
-    private static bool IsOfMethod(string field) => field.Split('/') is ["lot", _, "ranking" or "tie_rule" or "blind" or DraftTalks.Changeable or DraftTalks.Two];
 
     /// <summary>A lot as its draft has it: what the platform found of the former one stands in the registration alone.</summary>
     public static LotPlan AsAsked(LotPlan plan) => plan.Follows is not { } follows ? plan : plan with { Follows = new FollowedLot(follows.Tender, follows.Lot) };

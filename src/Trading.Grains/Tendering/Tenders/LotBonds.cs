@@ -21,6 +21,9 @@ public sealed record LotBond(PartyId Bidder, bool IsNeeded, bool IsWithdrawn, Da
     /// <summary>依次递补: why its owner does not win although it was a candidate. Where it made no contract without good reason, the law has its bond kept.</summary>
     public string? PassedOver { get; init; }
 
+    /// <summary>The other members of its consortium: the bond of one binds all (工程建设项目施工招标投标办法 第四十五条).</summary>
+    public ImmutableArray<PartyId> Partners { get; init; } = [];
+
     /// <summary>What was opened of the bid, where a guarantee may be; what is marked blind is left out.</summary>
     public ImmutableArray<OpenedPart> Parts { get; init; } = [];
 }
@@ -73,6 +76,7 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
         return new LotBond(bid.Bidder, isNeeded, bid.IsWithdrawn, isWithoutContract || hasRefused ? ValidUntil(tender, lot).AddDays(1) : due)
         {
             Owners = owners,
+            Partners = Consortia.PartnersOf(lot, bid.Bidder),
             Article = isWithoutContract || hasRefused ? law.NoContract : due is null ? null : clock!.Article,
             PassedOver = lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bid.Bidder)?.Reason,
             Parts = [.. from part in lot.PartsFound(bid.Bidder) where part.ContentSm3 is not null && !(lot.Terms!.IsBlind == true && part.Part == Blinding.Part) select new OpenedPart(part.Part, part.ContentSm3!.Value)],

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -28,9 +29,11 @@ internal static class RankedBids
             && !QualificationRules.IsRejected(lot, verdict.Bidder)
         select (verdict.Bidder, price.Value);
 
-    /// <summary>The bids that the committee reviews: as <see cref="Of"/>, or without prices while these are sealed (双信封).</summary>
+    /// <summary>The bids that the committee reviews: as <see cref="Of"/>, or without prices while these are sealed (双信封) and where there are none.</summary>
     public static IEnumerable<(PartyId Bidder, Money? Price)> BeforeCommittee(Tender tender, Lot lot) =>
         lot.Opening is { Stage: OpeningStage.First } ? Marked(tender, lot).Select(bidder => (bidder, (Money?)null))
+        : lot.Terms?.OtherMethod is PassOrFail
+            ? (lot.Opening?.Verdicts?.Verdicts ?? []).Where(one => one.IsOpened && IsConforming(tender, lot, one.Bidder)).Select(one => (one.Bidder, (Money?)null))
         : Of(tender, lot).Select(bid => (bid.Bidder, (Money?)bid.Price));
 
     /// <summary>
@@ -68,9 +71,10 @@ internal static class RankedBids
     /// <summary>Whether prices are still to be talked about, so that none is too high or too low yet.</summary>
     public static bool AwaitsLastOffers(Tender tender, Lot lot) => MethodPlan.Of(tender).HasTalks && TalkRules.Of(lot)?.Opened is null;
 
-    /// <summary>Whom talks have left behind does not count. An unconfirmed bid is worth what the documents say.</summary>
+    /// <summary>Whom talks have left behind does not count. An unconfirmed bid is worth what the documents say, one against the law of consortia nothing.</summary>
     private static bool Counts(Tender tender, Lot lot, PartyId bidder) =>
-        TalkRules.Of(lot)?.Out(bidder) is null && (lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder));
+        TalkRules.Of(lot)?.Out(bidder) is null && Consortia.FaultOf(lot, bidder) is null
+        && (lot.Terms!.UnconfirmedBid == UnconfirmedBid.Counts || IsConfirmed(tender, lot, bidder));
 
     /// <summary>否决投标, from the committee's review; where that is withheld, from the result that was published.</summary>
     public static bool IsRejected(Lot lot, PartyId bidder) =>

@@ -32,6 +32,8 @@ public sealed class TenderGrain(GrainServices services)
                 Ties = TenderViews.TiesOf(State, actor),
                 Offered = [.. TroubleTasks.Offered(Current, actor, Services.Time.GetUtcNow())],
                 Openings = OwnOpenings.Of(State, actor),
+                Invitations = InvitationViews.For(State, actor),
+                Shortlists = ShortlistViews.For(State, actor),
                 Talks = TalkViews.OfSupplier(State, actor),
                 Seats = EvaluationViews.Seats(State, actor),
                 Clarifications = EvaluationViews.Clarifications(State, actor),
@@ -39,6 +41,8 @@ public sealed class TenderGrain(GrainServices services)
 
     public Task<ComplaintMatter?> MatterOf(LotId? lot, ComplaintSubject subject, int? objection, PartyId? complainant) =>
         Task.FromResult(ComplaintMatter.Of(Current, lot, subject, objection, complainant));
+
+    public Task<ShortlistDetermined?> ShortlistOf(LotId lot) => Task.FromResult(State.Lots.GetValueOrDefault(lot)?.Shortlist);
 
     public Task<DrawDossier?> DrawOf(LotId lot) => Task.FromResult(TenderViews.DrawOf(State, lot));
 

@@ -24,10 +24,9 @@ internal sealed class TroubleModel(IGrainFactory grains, IPartyNames names, Time
 
     public EndingPack Law => EndingPack.For(Rules.Kind);
 
-    /// <summary>The template that stands behind what the former documents do not say: of the method that was approved in its place, else of its own.</summary>
-    public string Template => DraftTemplates.All.Select(template => (template.Id, Pack: RulePacks.Find(template.RulePack)))
-        .Where(one => one.Pack?.Kind == Rules.Kind)
-        .OrderByDescending(one => one.Pack!.Method == Lot.Failure?.Method?.Method).ThenByDescending(one => one.Pack!.Method == Rules.Method).First().Id;
+    /// <summary>The template that stands behind what the former documents do not say: one of the method that was approved, or of the same.</summary>
+    public string Template => DraftTemplates.All.Select(template => (template.Id, Pack: RulePack.Load(template.RulePack))).Where(one => one.Pack.Kind == Rules.Kind)
+        .OrderBy(one => one.Pack.Method != Lot.Failure?.Method?.Method).ThenBy(one => one.Pack.Method != Rules.Method).First().Id;
 
     /// <summary>Objections that were upheld and concern this lot.</summary>
     public IEnumerable<int> Upheld => Lot.Upheld.Select(matter => matter.Objection).OfType<int>();

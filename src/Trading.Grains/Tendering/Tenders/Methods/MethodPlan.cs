@@ -18,6 +18,10 @@ public sealed record MethodPlan
     private static readonly FrozenDictionary<ProcurementMethod, MethodPlan> _plans = new Dictionary<ProcurementMethod, MethodPlan>
     {
         [ProcurementMethod.OpenTender] = _openTender,
+        [ProcurementMethod.InvitedTender] = new() { IsByInvitation = true },
+        [ProcurementMethod.Prequalification] = new() { HasPublicOpening = false, Shortlists = Shortlisting.Qualified },
+        [ProcurementMethod.Proposals] = new() { HasPublicOpening = false, Shortlists = Shortlisting.Proposers },
+        [ProcurementMethod.Framework] = new() { Shortlists = Shortlisting.Ranked },
         [ProcurementMethod.Quotation] = new()
         {
             HasPublicOpening = false, GroupQualifies = true, TakesLowestPrice = true, IsForGoodsAlone = true,
@@ -55,6 +59,15 @@ public sealed record MethodPlan
 
     /// <summary>The order or notice that rules the method beside the law of procurement; null for open tenders.</summary>
     public string? Measures { get; private init; }
+
+    /// <summary>Whether only those bid who are invited; so it is too on any lot that follows a list.</summary>
+    public bool IsByInvitation { get; private init; }
+
+    /// <summary>Who goes on, where a lot ends with a list; null where it is awarded.</summary>
+    public Shortlisting? Shortlists { get; private init; }
+
+    /// <summary>Whether what is sent in has no price: applications, and proposals.</summary>
+    public bool IsUnpriced => Shortlists is Shortlisting.Qualified or Shortlisting.Proposers;
 
     /// <summary>Its own articles in the place of those of <see cref="TalkArticles"/>.</summary>
     private FrozenDictionary<string, string> Articles { get; init; } = FrozenDictionary<string, string>.Empty;

@@ -32,7 +32,7 @@ public sealed record WinnerDetermined(
         var left = result.Candidates.RemoveAll(candidate => act.Lot.Award.PassedOver.Any(one => one.Candidate == candidate));
         return ImmutableArray.Create<TenderEvent>(
             new WinnerDetermined(act.Id, left, result.Until, result.Committee, result.Ties, result.Determined, result.Notice) { At = act.At, By = act.Actor },
-            result with { Candidates = [left[0]], Result = Told(result.Result, left[0]), Ties = null });
+            result with { Candidates = [left[0]], Result = Told(result.Result, left[0]), Ties = null, Consortium = Consortia.Of(act.Lot, left[0]) });
     }
 
     /// <summary>What is published of a result: the winner, its price, and its points where bids were marked.</summary>

@@ -117,6 +117,9 @@ const all: readonly Shape[] = [
     field('kind', oneOf('bank', 'finance-company', 'insurer', 'guarantee-company')), field('amount-fen', numberForm(1, Number.MAX_SAFE_INTEGER)),
     field('payable', oneOf('on-demand', 'conditional')), field('from', timeForm), field('until', timeForm), many(field('premium-account', shortForm), 0, 1), time,
   ] },
+  { type: 'consortium/1', fields: [
+    tender, lot, many(field('member', codeForm, numberForm(1, 99)), 2, 10, field('name', nameForm), field('work', freeForm)), field('liability', oneOf('joint-and-several')), time,
+  ] },
   { type: 'live-set/1', fields: [
     tender, lot, field('policy', digestForm), field('schedule', digestForm), field('closed', timeForm),
     field('count', numberForm(0, 14_000)), field('root', digestForm),
