@@ -86,6 +86,7 @@ internal sealed class PageAccess : IPageAccess
         ["/tenders/{tender}/lots/{lot}/trouble"] = ("/Trouble", Access.Of(Role.Tenderee, Role.Agency, Role.Bidder, Role.Organisation, Role.Supervisor)),
         ["/complaints/{complaint}"] = ("/Complaints/Case", Access.LoggedIn),
         ["/tenders/{tender}/lots/{lot}/bid"] = ("/Bidder/Seal", Access.Of(Role.Bidder)),
+        ["/tenders/{tender}/lots/{lot}/talks"] = ("/Talks/Own", Access.Of(Role.Bidder)),
         ["/tenders/{tender}/lots/{lot}/withdraw"] = ("/Bidder/Withdraw", Access.Of(Role.Bidder)),
         ["/tenders/{tender}/lots/{lot}/release"] = ("/Bidder/Release", Access.Of(Role.Bidder)),
         ["/papers"] = ("/Papers/Index", Access.Of(Role.Bidder, Role.Reception)),

@@ -30,6 +30,7 @@ const result = await build({
     'Tendering/Bidder/releasing.ts',
     'Tendering/Bidder/withdraw.ts',
     'Tendering/Consortia/consortium.ts',
+    'Tendering/Talks/talks.ts',
     'Supervision/supervision.ts',
     'Tendering/Custody/custody-desk.ts',
     'Tendering/Custody/custody-lot.ts',

@@ -42,6 +42,7 @@ internal static class DraftTerms
             reader.Choice(Of("few_opened"), ("evaluate", FewOpened.Evaluate), ("retender", FewOpened.Retender)))
         {
             OtherMethod = other,
+            Talks = DraftTalks.Read(reader, lot),
             Clearing = DraftClearing.Read(reader, Of, published?.Clearing),
             Review = DraftReview.GroundsOf(reader, Of(DraftReview.Grounds), published?.Review),
             IsBlind = reader.Raw(Of("blind")) == "yes" ? true : null,
@@ -84,6 +85,7 @@ internal static class DraftTerms
         .. terms.TakesConsortia is { } takes ? [("consortia", takes ? "yes" : "no")] : Array.Empty<(string, string)>(),
         .. DraftReview.Write(terms),
         .. DraftClearing.Write(terms.Clearing),
+        .. DraftTalks.Write(terms.Talks),
         .. terms.OtherMethod is { } other ? Write(terms, other) : [.. Write(terms.Method!), .. Write(terms.Marks!), Write(terms.Ranking!)],
     ];
 

@@ -16,6 +16,8 @@ internal static class DemoMethods
     public static ImmutableArray<DemoWay> Ways { get; } =
     [
         new("quotation", "TEST-0001", tender => new DemoQuotation(tender).Play()),
+        new("negotiation", "TEST-TALK-1", tender => new DemoNegotiation(tender).Play()),
+        new("consultation", "TEST-TALK-2", tender => new DemoConsultation(tender).Play()),
         new("invited", "TEST-INVITED", tender => new DemoInvitations(tender).Invited()),
         new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
         new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),

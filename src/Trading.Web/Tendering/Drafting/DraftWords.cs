@@ -95,9 +95,9 @@ internal static class DraftWords
             ("code", "代码"), ("label", "名称"), ("kind", "类型"), ("maximum", "上限")),
     ];
 
-    private const string Marked = "composite lowest_price procurement gated finalists";
+    private const string Marked = "composite lowest_price procurement consulted gated finalists";
 
-    private const string Procured = "procurement procured_lowest";
+    private const string Procured = "procurement consulted procured_lowest";
 
     private const string ForWorks = "composite lowest_price lowest_evaluated reasonable_low gated finalists pass_or_fail";
 
@@ -108,13 +108,13 @@ internal static class DraftWords
         new("ranking", "评标办法", "选定之后，旁边逐句说明它怎样评。", FieldKind.Choice,
             ("composite", "综合评估法：得分由高到低"), ("lowest_price", "最低投标价法：报价由低到高"), ("lowest_evaluated", "经评审的最低投标价法：偏差折价"),
             ("reasonable_low", "合理低价法：按基准价排序"), ("gated", "技术商务合格后评审报价"), ("finalists", "技术评分最低标价法：入围后比价"),
-            ("procurement", "综合评分法：政府采购，低价优先"), ("procured_lowest", "最低评标价法：政府采购，扣除后价低者先"),
+            ("procurement", "综合评分法：政府采购，低价优先"), ("consulted", "综合评分法：竞争性磋商，同分时技术得分高者先"), ("procured_lowest", "最低评标价法：政府采购，扣除后价低者先"),
             ("pass_or_fail", "合格制：工程的资格预审、两阶段招标的第一阶段"), ("procured_pass_or_fail", "合格制：政府采购的资格预审"), ("*", "与原公告相同")),
         new("pass", "入围条件", "合格后评审报价的：技术与商务的最低合计分。入围后比价的：入围家数，不少于 3。", FieldKind.Number) { Methods = "gated finalists" },
         new("openings", "报价何时开启", "分两次的，投标人把报价单独封存；没有入围的，报价始终不开启。各标段须相同。", FieldKind.Choice,
             ("one", "和技术标一起开启"), ("two", "入围之后再开启（双信封）")) { Methods = "gated finalists" },
         new("object", "采购对象", "法定扣除比例因此不同。", FieldKind.Choice, ("works", "工程"), ("goods", "货物"), ("services", "服务")) { Methods = Procured },
-        new("full_score", "报价满分", "报价等于评标基准价，或评审价最低时的得分。", FieldKind.Number) { Methods = ByBenchmark + " procurement" },
+        new("full_score", "报价满分", "报价等于评标基准价，或评审价最低时的得分。", FieldKind.Number) { Methods = ByBenchmark + " procurement consulted" },
         new("small_micro", "小微企业价格扣除（%）", "留空即按法定下限。", FieldKind.Number) { Methods = Procured },
         new("shared", "分给小微企业三成以上的扣除（%）", "留空即按法定下限。", FieldKind.Number) { Methods = Procured },
         new("domestic", "本国产品价格扣除（%）", "货物留空即 20；服务项目包含货物的填 20；其他留空即不扣。", FieldKind.Number) { Methods = Procured },
@@ -146,7 +146,7 @@ internal static class DraftWords
 
     private static readonly FieldSpec[] OfTender = [.. Project, .. Fairness, .. Times, .. Opening, Explanation];
 
-    private static readonly FieldSpec[] OfLot = [.. LotPlan, .. LotTerms, .. LotMethod];
+    private static readonly FieldSpec[] OfLot = [.. LotPlan, .. LotTerms, .. LotMethod, .. DraftTalkWords.Fields];
 
     public static readonly (DraftState State, string Word, string Class)[] States =
     [

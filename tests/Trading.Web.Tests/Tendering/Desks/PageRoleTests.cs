@@ -71,6 +71,7 @@ public sealed partial class PageRoleTests
         ["/complaints/{complaint}"] = LoggedIn,
         ["/my-record"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/bid"] = "Bidder",
+        ["/tenders/{tender}/lots/{lot}/talks"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/withdraw"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/release"] = "Bidder",
     };
