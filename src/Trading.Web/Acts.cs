@@ -25,6 +25,7 @@ using Trading.Web.Deposits;
 using Trading.Web.Drafting;
 using Trading.Web.Draws;
 using Trading.Web.Exchange;
+using Trading.Web.Frameworks;
 using Trading.Web.Login;
 using Trading.Web.Opening;
 using Trading.Web.Papers;
@@ -232,6 +233,7 @@ internal static class Acts
         .. AuctionEndpoints.All,
 
         .. ContractApi.All,
+        .. FrameworkApi.All,
 
         .. LedgerEndpoints.All,
 

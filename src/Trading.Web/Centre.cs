@@ -23,6 +23,7 @@ using Trading.Silo.Draws;
 using Trading.Silo.Engines;
 using Trading.Silo.Evaluations;
 using Trading.Silo.Exchange;
+using Trading.Silo.Frameworks;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
 using Trading.Silo.Log;
@@ -266,6 +267,7 @@ public static class Centre
         builder.Services.AddSelections();
         builder.Services.AddAuctions();
         builder.Services.AddContracts();
+        builder.Services.AddFrameworks();
         builder.Services.AddDrafts();
         builder.Services.AddComplaints();
         builder.Services.AddTradingIdentity(options, sessions, keys, limits);

@@ -23,6 +23,7 @@ using Trading.Web.Deposits;
 using Trading.Web.Drafting;
 using Trading.Web.Draws;
 using Trading.Web.Following;
+using Trading.Web.Frameworks;
 using Trading.Web.Identity;
 using Trading.Web.Papers;
 using Trading.Web.Portal;
@@ -65,6 +66,7 @@ public static class PagesSetup
         services.AddScoped<OwnComplaints>();
         services.AddScoped<OwnAuctions>();
         services.AddScoped<OwnContracts>();
+        services.AddScoped<OwnFrameworks>();
         services.AddScoped<OwnReceipts>();
         services.AddScoped<AuctionCards>();
         services.AddScoped<DeskTasks>();

@@ -19,11 +19,12 @@ public sealed partial class AreasTests
         ["Credit"] = [],
         ["Tendering"] = ["Parties"],
         ["Auctions"] = ["Parties"],
+        ["Frameworks"] = ["Auctions"],
         ["Exchange"] = ["Parties", "Tendering", "Auctions", "Contracts"],
         ["Experts"] = ["Tendering"],
         ["Agencies"] = ["Tendering"],
         ["Complaints"] = ["Tendering"],
-        ["Records"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints"],
+        ["Records"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints", "Frameworks"],
         ["Supervision"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints"],
     };
 

@@ -5,7 +5,7 @@ using Trading.Proofs.Primitives;
 
 namespace Trading.Grains.Contracts;
 
-/// <summary>What a contract rests on: an awarded lot with its signed contract, or the sale of an auction.</summary>
+/// <summary>What a contract rests on: an awarded lot with its signed contract, the sale of an auction, or a signed call-off.</summary>
 /// <param name="Tender">Null after an auction.</param>
 /// <param name="Lot">Of that tender.</param>
 /// <param name="Auction">The auction's number; null after a tender.</param>
@@ -19,9 +19,11 @@ namespace Trading.Grains.Contracts;
 /// <param name="TermsSm3">What was signed for in the tender; null after an auction.</param>
 /// <param name="WinnerPays">Whether something was sold, so that the winner pays.</param>
 /// <param name="Centre">That of the tender or auction; null for the first one.</param>
+/// <param name="Framework">The framework agreement under which it was called off; null for all others. Such a one has neither tender nor auction.</param>
+/// <param name="CallOff">Its number there.</param>
 public sealed record ContractBasis(
     TenderId? Tender, LotId? Lot, string? Auction, string Name, string Pack, PartyId Tenderee, PartyId? Agency, PartyId Winner, Money Price, DateOnly? Signed,
-    Digest? TermsSm3, bool WinnerPays, CentreId? Centre = null)
+    Digest? TermsSm3, bool WinnerPays, CentreId? Centre = null, string? Framework = null, int? CallOff = null)
 {
     /// <summary>The law as data.</summary>
     /// <exception cref="InvalidOperationException">This release does not have it.</exception>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
 using Trading.Grains.Draws;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Selections;
 using Trading.Grains.Tenders;
@@ -20,6 +21,7 @@ public static class RecordKinds
         [RecordSubject.Selection] = SelectionGrain.Kind,
         [RecordSubject.Auction] = AuctionGrain.Kind,
         [RecordSubject.Contract] = ContractGrain.Kind,
+        [RecordSubject.Framework] = FrameworkGrain.Kind,
     }.ToImmutableDictionary();
 
     /// <summary>The stream of which a record is.</summary>
@@ -50,6 +52,7 @@ public static class RecordKinds
             RecordSubject.Selection => new OpenedSelection(archive, spool, pinned),
             RecordSubject.Auction => new OpenedAuction(archive, spool, pinned),
             RecordSubject.Contract => new OpenedContract(archive, spool, pinned),
+            RecordSubject.Framework => new OpenedFramework(archive, spool, pinned),
             _ => new OpenedRecord(archive, spool, pinned),
         };
     }

@@ -11,7 +11,8 @@ public sealed record ManifestFile(string Path, long Size, Digest Sm3);
 /// 项目档案目录 <c>record/1</c>: everything in the zip of a closed tender except this text and its signatures, sorted by path.
 /// The public form leaves out what the law keeps secret; the restricted form is for supervisor and auditor.
 /// 抽取档案目录 <c>draw-record/1</c> is the same of a draw for a tender, 选取档案目录 <c>selection-record/1</c> of a selection,
-/// 竞价档案目录 <c>auction-record/1</c> of an auction, 合同档案目录 <c>contract-record/1</c> of a contract that is performed.
+/// 竞价档案目录 <c>auction-record/1</c> of an auction, 合同档案目录 <c>contract-record/1</c> of a contract that is performed,
+/// 框架协议档案目录 <c>framework-record/1</c> of a framework agreement.
 /// </summary>
 public sealed record ManifestRecord(
     bool Restricted,
@@ -29,6 +30,7 @@ public sealed record ManifestRecord(
         [RecordSubject.Selection] = Layout("selection-record/1", "选取档案目录", new RecordField("selection", "选取编号", RecordForm.Tender)),
         [RecordSubject.Auction] = Layout("auction-record/1", "竞价档案目录", Fields.Auction),
         [RecordSubject.Contract] = Layout("contract-record/1", "合同档案目录", Fields.Contract),
+        [RecordSubject.Framework] = Layout("framework-record/1", "框架协议档案目录", new RecordField("framework", "框架协议编号", RecordForm.Contract)),
     }.ToImmutableSortedDictionary();
 
     /// <inheritdoc/>

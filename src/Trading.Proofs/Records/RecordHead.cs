@@ -17,9 +17,12 @@ public enum RecordSubject
 
     /// <summary>合同履行.</summary>
     Contract,
+
+    /// <summary>框架协议.</summary>
+    Framework,
 }
 
 /// <summary>What a record is of.</summary>
-/// <param name="Project">The number of the tender, of the selection, of the auction, or of the contract.</param>
+/// <param name="Project">The number of the tender, of the selection, of the auction, of the contract, or of the framework agreement.</param>
 /// <param name="Draw">The draw's number; null in a record of anything else.</param>
 public sealed record RecordHead(RecordSubject Subject, string Project, string? Draw = null);

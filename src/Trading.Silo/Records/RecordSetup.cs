@@ -24,6 +24,9 @@ public static class RecordSetup
         services.AddSingleton<ContractRecords>();
         services.AddSingleton<IContractRecords>(provider => provider.GetRequiredService<ContractRecords>());
         services.AddSingleton<StreamRecords>(provider => provider.GetRequiredService<ContractRecords>());
+        services.AddSingleton<FrameworkRecords>();
+        services.AddSingleton<IFrameworkRecords>(provider => provider.GetRequiredService<FrameworkRecords>());
+        services.AddSingleton<StreamRecords>(provider => provider.GetRequiredService<FrameworkRecords>());
         services.AddSingleton<IRecords>(provider => provider.GetRequiredService<RecordIndex>());
         services.AddHostedService<RecordPublisher>();
         return services;

@@ -64,6 +64,7 @@ const result = await build({
     'Agencies/Selections/selection-room.ts',
     'Auctions/auction-room.ts',
     'Contracts/contracts.ts',
+    'Frameworks/frameworks.ts',
     'Deposits/ledger.ts',
     'Auctions/announce.ts',
     'Platform/Calendars/calendars.ts',

@@ -79,7 +79,7 @@ internal static class DemoContract
             "Buyer and seller sign the contract; instalments that begin below three tenths are refused. The centre issues its certificate once the price is paid, and not before.");
     }
 
-    private static Task TakenUp(DemoPerson person, ContractId contract) => DemoTender.Until(async () =>
+    public static Task TakenUp(DemoPerson person, ContractId contract) => DemoTender.Until(async () =>
     {
         try
         {

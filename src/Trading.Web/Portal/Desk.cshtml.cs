@@ -16,6 +16,7 @@ using Trading.Web.Contracts;
 using Trading.Web.Deposits;
 using Trading.Web.Draws;
 using Trading.Web.Following;
+using Trading.Web.Frameworks;
 using Trading.Web.Identity;
 using Trading.Web.Login;
 using Trading.Web.Parties;
@@ -28,7 +29,7 @@ namespace Trading.Web.Portal;
 /// <summary>Everything one person can do now, in every role it holds, what is due first on top.</summary>
 internal sealed class DeskModel(
     Visitors visitors, RunningTenders running, DeskTasks tasks, OwnDraws draws, OwnSelections selections, OpenAppeals appeals, OwnComplaints complaints, OwnAuctions auctions, OwnContracts contracts, HolidayCards holidays, LotLedgers ledgers, IWaitingPapers papers, ICreditLists credit,
-    CentreKeys keys, IWaitingSuccessions successions, People people, IRevocations revocations, FirstSteps first,
+    CentreKeys keys, IWaitingSuccessions successions, People people, IRevocations revocations, FirstSteps first, OwnFrameworks frameworks,
     TimeProvider clock) : PageModel
 {
     public Visitor Visitor { get; private set; } = null!;
@@ -46,6 +47,9 @@ internal sealed class DeskModel(
 
     /// <summary>The person's contracts; each is performed on its page.</summary>
     public ImmutableArray<OwnContract> Contracts { get; private set; } = [];
+
+    /// <summary>The person's framework agreements; each is acted on from its pages.</summary>
+    public FrameworkDuties Frameworks { get; private set; } = FrameworkDuties.None;
 
     /// <summary>Draws whose reserves are used up, and that wait for a supplementary one.</summary>
     public ImmutableArray<DrawRoom> Supplements { get; private set; } = [];
@@ -90,7 +94,7 @@ internal sealed class DeskModel(
     public ImmutableArray<FirstStep> First { get; private set; } = [];
 
     /// <summary>How many things wait.</summary>
-    public int Waiting => MissedLists.Length + Ending.Length + (Successions > 0 ? 1 : 0) + Offices.Count + (Holidays is null ? 0 : 1) + (Papers > 0 ? 1 : 0) + (OldLists.IsEmpty ? 0 : 1) + Draws.Length + Calls.Count(calls => calls.Waiting.Length + calls.ToRemind.Length + calls.ToDismiss.Length > 0) + Supplements.Length + Selections.Length + Applications.Length + Appeals.Length + Complaints.Length + Ledgers.Length + Auctions.Count(own => own.Waits is not null) + Contracts.Sum(own => own.Tasks.Length) + Tasks.Count(task => !task.IsOptional);
+    public int Waiting => MissedLists.Length + Ending.Length + (Successions > 0 ? 1 : 0) + Offices.Count + (Holidays is null ? 0 : 1) + (Papers > 0 ? 1 : 0) + (OldLists.IsEmpty ? 0 : 1) + Draws.Length + Calls.Count(calls => calls.Waiting.Length + calls.ToRemind.Length + calls.ToDismiss.Length > 0) + Supplements.Length + Selections.Length + Applications.Length + Appeals.Length + Complaints.Length + Ledgers.Length + Auctions.Count(own => own.Waits is not null) + Frameworks.Count + Contracts.Sum(own => own.Tasks.Length) + Tasks.Count(task => !task.IsOptional);
 
     /// <summary>Experts to be called.</summary>
     public ImmutableArray<DrawCalls> Calls { get; private set; } = [];
@@ -124,6 +128,7 @@ internal sealed class DeskModel(
         (Selections, Applications) = (await selections.Of(Visitor), await selections.ToReview(Visitor));
         Auctions = await auctions.Of(Visitor);
         Contracts = await contracts.Of(Visitor);
+        Frameworks = await frameworks.Of(Visitor);
         Appeals = await appeals.Of(Visitor);
         Complaints = [.. complaints.Of(Visitor).Where(one => one.Row.IsWaiting).Select(one => one.Row)];
         Ledgers = Visitor.Is(Role.Finance) ? [.. (await ledgers.All()).Where(one => Visitor.As(Role.Finance).Serves(one.Centre) && one.Waits is not (LedgerWait.Nothing or LedgerWait.Deadline))] : [];

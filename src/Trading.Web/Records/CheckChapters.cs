@@ -48,6 +48,11 @@ internal static class CheckChapters
             ("合同文书与担保", "entered papers securities"),
             ("交付、付款与终结", "deliveries payments end"),
         ],
+        ["framework"] =
+        [
+            ("协议条件与入围", "terms applications agreements exits"),
+            ("第二阶段与汇总", "offers call-offs orders stops summary"),
+        ],
     };
 
     /// <summary>All checks of a kind of record, each in one chapter.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Records;
@@ -39,6 +40,7 @@ internal sealed record CheckedKind(
         Of("selection", SelectionVerifier.Checks, EventCodec<SelectionEvent>.Instance),
         Of("auction", AuctionVerifier.Checks, EventCodec<AuctionEvent>.Instance),
         Of("contract", ContractVerifier.Checks, EventCodec<ContractEvent>.Instance),
+        Of("framework", FrameworkVerifier.Checks, EventCodec<FrameworkEvent>.Instance),
     ];
 
     private static CheckedKind Of<TRecord, TEvent>(

@@ -36,6 +36,8 @@ internal sealed class BenchCentre : IAsyncDisposable
 
     public Uri Url => Tender.Centre;
 
+    public IServiceProvider Services => _app.Services;
+
     public static Entropy Entropy => RandomNumberGenerator.Fill;
 
     public static async Task<BenchCentre> Begin(string data)

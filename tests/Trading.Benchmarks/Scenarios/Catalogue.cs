@@ -25,5 +25,6 @@ internal static class Catalogue
         LotOffers.Scenario,
         Recovery.Scenario,
         AuctionRush.Scenario,
+        CallOffs.Scenario,
     ];
 }

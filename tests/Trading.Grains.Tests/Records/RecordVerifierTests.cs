@@ -84,6 +84,18 @@ public sealed class RecordVerifierTests
 
         """;
 
+    private const string OfFrameworks = """
+
+        ## The record of a framework agreement
+
+        `trading verify FRAMEWORK.zip` runs these for the record of a framework agreement. The first twelve are those above, of the agreement's stream.
+        Everybody's form withholds applications and their refusals, and nothing else.
+
+        | # | id | 中文 | English | proves |
+        |---|---|---|---|---|
+
+        """;
+
     private const string OfContracts = """
 
         ## The record of a contract
@@ -148,6 +160,8 @@ public sealed class RecordVerifierTests
         Tell(table, AuctionVerifier.Checks.Skip(12), CheckMeaning.OfAuctions);
         table.Append(OfContracts.ReplaceLineEndings("\n"));
         Tell(table, ContractVerifier.Checks.Skip(12), CheckMeaning.OfContracts);
+        table.Append(OfFrameworks.ReplaceLineEndings("\n"));
+        Tell(table, FrameworkVerifier.Checks.Skip(12), FrameworkRecordTests.Meaning);
 
         var path = DocumentPath();
         if (!File.Exists(path) || File.ReadAllText(path) != table.ToString())

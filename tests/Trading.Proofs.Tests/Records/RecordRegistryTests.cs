@@ -6,7 +6,7 @@ namespace Trading.Proofs.Tests.Records;
 
 public sealed class RecordRegistryTests
 {
-    private static readonly string[][] Twins = [["submit/1", "replace/1"], ["record/1", "draw-record/1", "selection-record/1", "auction-record/1", "contract-record/1"]];
+    private static readonly string[][] Twins = [["submit/1", "replace/1"], ["record/1", "draw-record/1", "selection-record/1", "auction-record/1", "contract-record/1", "framework-record/1"]];
 
     public static TheoryData<string> Types => [.. RecordRegistry.All.Select(r => r.Shape.Type)];
 

@@ -28,6 +28,7 @@ public sealed partial class WebAreasTests
         ("Agencies", ["Platform"]),
         ("Auctions", ["Platform"]),
         ("Contracts", ["Platform"]),
+        ("Frameworks", ["Platform"]),
         // A tender's page shows how its agency was selected; its committee is drawn, and its custodians go on with new keys.
         ("Tendering", ["Platform", "Parties", "Experts", "Agencies"]),
         // What is reported of a tender or an auction is one of its pages.
@@ -40,7 +41,7 @@ public sealed partial class WebAreasTests
         // These three show what happens in all areas.
         ("Records", ["Platform", "Auctions", "Tendering"]),
         ("Supervision", ["Platform", "Experts", "Agencies", "Auctions", "Tendering"]),
-        ("Portal", ["Platform", "Parties", "Experts", "Agencies", "Auctions", "Contracts", "Tendering", "Complaints", "Deposits", "Supervision"]),
+        ("Portal", ["Platform", "Parties", "Experts", "Agencies", "Auctions", "Contracts", "Frameworks", "Tendering", "Complaints", "Deposits", "Supervision"]),
     ];
 
     private static readonly string Web = Path.Combine(ManualPage.Root, "src", "Trading.Web");

@@ -1,5 +1,6 @@
 using Trading.Client.Messages;
 using Trading.Grains.Auctions;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Rounds;
 using Trading.Grains.Selections;
@@ -12,7 +13,7 @@ namespace Trading.Web.Api;
 internal static class GrainActs
 {
     /// <summary>Acts on what closes at a moment: they must be decided as they came, whoever dies.</summary>
-    private static readonly Type[] Closing = [typeof(AuctionCommand), typeof(SelectionCommand), typeof(DrawCommand)];
+    private static readonly Type[] Closing = [typeof(AuctionCommand), typeof(SelectionCommand), typeof(DrawCommand), typeof(FrameworkCommand)];
 
     /// <param name="stream">The grain's stream, by which its acts are stamped.</param>
     /// <param name="prepare">What the platform adds to what was sent.</param>

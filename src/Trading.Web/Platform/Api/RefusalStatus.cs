@@ -21,6 +21,7 @@ internal static class RefusalStatus
         "CalendarRoleOther", "HolidaysEnteredBySame", "StopOfAnother", "NotThisPerson", "NotComplainant",
         "LedgerRoleOther", "LedgerOfOthers", "BatchOfOwn", "PenaltyOfOther", "PenaltyDecidedBySame", "PapersOfOther",
         "ContractRoleOther", "ContractPartyOther", "PaperNotYours",
+        "FrameworkRoleOther", "FrameworkPartyOther", "PurchaserNotCovered",
     ];
 
     /// <summary>Refusals about something that is not there: 404.</summary>
@@ -28,7 +29,7 @@ internal static class RefusalStatus
         ["NotRegistered", "LotUnknown", "ObjectionUnknown", "UploadUnknown", "DocumentUnknown", "CertificateUnknown", "NoSession", "DraftUnknown", "NoticeUnknown",
             "SeatUnknown", "ClarificationUnknown", "FindingUnknown", "DrawUnknown", "ExpertUnknown", "SelectionUnknown",
             "AgencyUnknown", "ReplacementUnknown", "SuccessionUnknown", "CustodianKeyUnknown", "SuccessorUnknown", "HolidayNoticeUnknown", "InvitationOver", "StopUnknown", "ComplaintUnknown", "MatterUnknown", "PaymentUnknown", "BatchUnknown",
-            "CreditListUnknown", "PenaltyUnknown", "PaperUnknown", "MessageUnknown",
+            "FrameworkUnknown", "EntrantUnknown", "CallOffUnknown", "CreditListUnknown", "PenaltyUnknown", "PaperUnknown", "MessageUnknown",
             "ContractUnknown", "ContractPaperUnknown", "ContractPaymentUnknown", "SecurityUnknown", "DeliveryUnknown", "GuaranteeUnknown", "ClaimUnknown"];
 
     /// <summary>Refusals about what the command says, whatever the state: 422.</summary>
@@ -50,6 +51,7 @@ internal static class RefusalStatus
         "NoticeMalformed", "PeriodMalformed", "PeriodOver", "ContactMalformed", "LookNeedsReason",
         "DrawTermsMalformed", "DrawTermsOther", "RoomNamed", "NamesHalfWrong", "ExpertMalformed", "ExpertTwice", "TooManyExperts", "TimeMalformed", "ReasonNeeded",
         "SelectionTermsMalformed", "SelectionTermsOther", "EntryTooShort", "KeeperCertificateNeeded", "QuoteWrong", "QuoteHalfWrong", "SelectionReasonNeeded",
+        "FrameworkMalformed", "FrameworkGroundUnknown", "FrameworkTermTooLong", "OpenFrameworkIsDirect", "FrameworkStopTooLong",
         "InvitationMalformed", "InvitationTime",
         "RatingMalformed", "AgencyMalformed", "CreditPointsMalformed", "ScoreMalformed",
         "ReplacementMalformed", "ChangeMalformed", "CertificateEnded",

@@ -11,6 +11,7 @@ using Trading.Grains.Contracts;
 using Trading.Grains.Credit;
 using Trading.Grains.Deposits;
 using Trading.Grains.Experts;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Papers;
 using Trading.Grains.Parties;
@@ -43,6 +44,7 @@ public sealed partial class ActDefinitionTests(ITestOutputHelper output)
         ("Auctions 竞价, at their own [stages](stages.md#auction-挂牌与限时竞价)", "/api/auctions/{auction}/acts/", ActDefinition.AllOf(typeof(AuctionCommand))),
         ("Deposits 竞买保证金", "/api/auctions/{auction}/deposits/", ActDefinition.AllOf(typeof(DepositCommand))),
         ("Contracts 合同履行", "/api/contracts/{contract}/acts/", ActDefinition.AllOf(typeof(ContractCommand))),
+        ("Framework agreements 框架协议", "/api/frameworks/{framework}/acts/", ActDefinition.AllOf(typeof(FrameworkCommand))),
         ("Ledgers 投标保证金台账", "/api/ledgers/{ledger}/acts/", ActDefinition.AllOf(typeof(LedgerCommand))),
         ("Experts 评审专家", "/api/experts/{pool}/acts/", ActDefinition.AllOf(typeof(ExpertCommand))),
         ("Specialties 专业分类", "/api/specialties/acts/", ActDefinition.AllOf(typeof(SpecialtyCommand))),

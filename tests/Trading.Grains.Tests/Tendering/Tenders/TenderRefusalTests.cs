@@ -11,6 +11,7 @@ using Trading.Grains.Deposits;
 using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Experts;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Papers;
 using Trading.Grains.Rounds;
@@ -58,7 +59,7 @@ public sealed class TenderRefusalTests
     [Fact]
     public void Every_refusal_says_its_name_and_a_sentence_in_both_languages()
     {
-        var fields = new[] { typeof(TenderRefusal), typeof(EvaluationRefusal), typeof(DrawRefusal), typeof(AuctionRefusal), typeof(DepositRefusal), typeof(ContractRefusal), typeof(LedgerRefusal), typeof(SelectionRefusal), typeof(ExpertRefusal), typeof(AgencyRefusal), typeof(ComplaintRefusal), typeof(CalendarRefusal), typeof(CreditRefusal), typeof(PaperRefusal), typeof(CentreRefusal) }
+        var fields = new[] { typeof(TenderRefusal), typeof(EvaluationRefusal), typeof(DrawRefusal), typeof(AuctionRefusal), typeof(DepositRefusal), typeof(ContractRefusal), typeof(LedgerRefusal), typeof(SelectionRefusal), typeof(ExpertRefusal), typeof(AgencyRefusal), typeof(ComplaintRefusal), typeof(CalendarRefusal), typeof(CreditRefusal), typeof(PaperRefusal), typeof(CentreRefusal), typeof(FrameworkRefusal) }
             .SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.Static))
             .Where(field => field.FieldType == typeof(Refusal)).ToArray();
 
@@ -93,7 +94,7 @@ public sealed class TenderRefusalTests
     }
 
     private static readonly Refusal[] All = [.. TenderRefusal.All, .. EvaluationRefusal.All, .. DrawRefusal.All, .. AuctionRefusal.All, .. DepositRefusal.All, .. ContractRefusal.All, .. LedgerRefusal.All, .. SelectionRefusal.All,
-        .. ExpertRefusal.All, .. AgencyRefusal.All, .. ComplaintRefusal.All, .. CalendarRefusal.All, .. CreditRefusal.All, .. PaperRefusal.All, .. CentreRefusal.All];
+        .. ExpertRefusal.All, .. AgencyRefusal.All, .. ComplaintRefusal.All, .. CalendarRefusal.All, .. CreditRefusal.All, .. PaperRefusal.All, .. CentreRefusal.All, .. FrameworkRefusal.All];
 
     private static string DocumentPath([CallerFilePath] string file = "") =>
         Path.Combine(Path.GetDirectoryName(file)!, "..", "..", "..", "..", "docs", "refusals.md");

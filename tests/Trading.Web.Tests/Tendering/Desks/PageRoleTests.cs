@@ -37,6 +37,7 @@ public sealed partial class PageRoleTests
         ["/tenders/{tender}/lots/{lot}/clearing"] = "Supervisor Auditor Expert Tenderee",
         ["/agencies/apply"] = "Bidder Agency",
         ["/selections/new"] = "Tenderee",
+        ["/tenderee/frameworks/new"] = "Tenderee Agency",
         ["/staff/auctions/new"] = "Organisation",
         ["/experts"] = "Reception Attestation Supervisor",
         ["/draws/{draw}/names"] = "Organisation Attestation Supervisor",

@@ -24,6 +24,7 @@ public sealed class LawShelf
         .. ContractPack.All.Select(pack => Beside(
             pack.Name, pack.Revision, pack.Name == ContractPack.SmallFirms.Name ? "中小企业款项" : "合同", pack.Name == ContractPack.SmallFirms.Name ? "Payments to small and medium firms" : "Contract",
             pack.Clocks, pack.Limits)),
+        .. FrameworkPack.All.Select(pack => Beside(pack.Name, pack.Revision, "协议与第二阶段", "Agreement and call-offs", pack.Clocks, pack.Limits)),
         Beside(MarketPack.Current.Name, MarketPack.Current.Revision, "选取与评价的时限", "Clocks of selection and rating", MarketPack.Current.Clocks),
     ];
 
@@ -37,6 +38,7 @@ public sealed class LawShelf
         new("quotation", "询价", "Request for quotations", BesidePurchases),
         new("single-source", "单一来源采购", "Single-source procurement", BesidePurchases),
         .. AuctionPack.All.DistinctBy(pack => pack.Name.Split('/')[0]).Select(pack => new LawSubject(pack.Name.Split('/')[0], pack.Zh, pack.En, [ContractPack.ForAuction(pack.Name).Name])),
+        new("frameworks", "框架协议的履行", "Framework agreements in force", ["contracts/procurement", "contracts/small-firms"]),
         new(MarketPack.Current.Name, "中介服务选取", "Selection of agencies", []),
     ];
 

@@ -70,11 +70,12 @@ const subjects: Readonly<Record<RecordSubject, Subject>> = {
   auction: {
     centre: firstOf('auction_announced'), isOfficer: everybody, nameless: ['offer_accepted', 'bidder_went_on', 'end_countersigned'], certificates: ofAuction,
   },
-  // No officer of the centre acts on a contract: it is the centre's whose log has it.
+  // No officer of the centre acts on a contract or a framework agreement: it is the centre's whose log has it.
   contract: {
     centre: () => undefined, isOfficer: everybody, nameless: [],
     certificates: ({ event, body, by }) => (event.type === 'paper_signed' ? [used(body.text('certificate'), by.party, 'sign')] : []),
   },
+  framework: { centre: () => undefined, isOfficer: everybody, nameless: [], certificates: ({ body, by }) => ofConsent(body, by.party) },
 };
 
 /** Every shown event with its actor. */
@@ -94,7 +95,7 @@ export async function actsOf(record: OpenedRecord): Promise<readonly SaidAct[]> 
 
 /** The centre's credit code, as its first act says it. */
 export async function centreOf(record: OpenedRecord): Promise<string> {
-  if (await subjectOf(record) === 'contract') {
+  if (['contract', 'framework'].includes(await subjectOf(record))) {
     const code = (await record.certificates()).get(hex((await record.logKey()).key.id))?.creditCode ?? null;
     expect(code !== null, '档案里没有日志密钥的证书', 'the record has no certificate for the log\'s key');
     return code;

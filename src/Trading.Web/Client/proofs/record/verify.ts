@@ -7,6 +7,7 @@ import { auctionChecks } from './auction-checks';
 import { contractChecks } from './contract-checks';
 import { drawChecks } from './draw-checks';
 import { findingOf, type Finding } from './finding';
+import { frameworkChecks } from './framework-checks';
 import { OpenedRecord } from './opened-record';
 import { receiptsFinding } from './receipt-check';
 import { selectionChecks } from './selection-checks';
@@ -37,7 +38,9 @@ export interface Verification {
 }
 
 /** How the checks after the twelfth are made; of the others the signatures are checked. */
-const own: Readonly<Record<RecordSubject, Checks>> = { tender: tenderChecks, draw: drawChecks, selection: selectionChecks, auction: auctionChecks, contract: contractChecks };
+const own: Readonly<Record<RecordSubject, Checks>> = {
+  tender: tenderChecks, draw: drawChecks, selection: selectionChecks, auction: auctionChecks, contract: contractChecks, framework: frameworkChecks,
+};
 
 /** Runs all checks in their order and tells each result as soon as it is known. */
 export async function verifyRecord({ archive, asked, begun, told, progress, signal }: Verification): Promise<OpenedRecord> {

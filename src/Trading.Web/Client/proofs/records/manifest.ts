@@ -7,7 +7,7 @@ import { shapeOf } from './shapes';
 /** What a record can be of; a line of this name holds its number. */
 const subjects = {
   'record/1': 'tender', 'draw-record/1': 'draw', 'selection-record/1': 'selection', 'auction-record/1': 'auction',
-  'contract-record/1': 'contract',
+  'contract-record/1': 'contract', 'framework-record/1': 'framework',
 } as const;
 
 export type RecordSubject = (typeof subjects)[keyof typeof subjects];

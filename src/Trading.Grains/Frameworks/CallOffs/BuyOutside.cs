@@ -1,0 +1,53 @@
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>A supplier that has not entered, and what it sells.</summary>
+/// <param name="Name">With its address.</param>
+/// <param name="Price">Of a unit.</param>
+public sealed record Outsider(PartyId Party, string Name, string Product, Money Price);
+
+/// <summary>抄送: the purchaser bought the same goods for less from an outsider. It is published with that; a late one too, and says so (第110号令 37).</summary>
+/// <param name="Day">On which the outsider was chosen.</param>
+/// <param name="Proof">Of the lower price, and that no entrant would go below it; for organiser and supervision.</param>
+[Act("抄送授予非入围供应商的结果", "Tells the organiser of a cheaper purchase from an outsider, which publishes the result.", IsFinal = true)]
+[By(Role.Tenderee), During(FrameworkStage.InForce, FrameworkStage.Expired)]
+public sealed record BuyOutside(Demand Demand, Outsider Outsider, DateOnly Day, Digest Proof) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        var (terms, lowest) = (framework.Terms, framework.EntrantsOf(Demand.Item).Min(one => (Money?)framework.LineOf(one, Demand.Item)!.Price));
+        var refusal = !terms.MayBuyOutside ? FrameworkRefusal.OutsideNotAllowed : Demand.Check(framework, act.Actor)
+            ?? (!CreditCode.IsValid(Outsider.Party.Value) || !FrameworkRules.IsLine(Outsider.Name) || !FrameworkRules.IsLine(Outsider.Product) || !FrameworkRules.IsPrice(Outsider.Price)
+                    ? FrameworkRefusal.Malformed("outsider")
+                : Day < terms.From || Day > terms.Until || Day > BeijingDay.Of(act.ReceivedAt) ? FrameworkRefusal.Malformed("day")
+                : Proof == default ? FrameworkRefusal.Malformed("proof")
+                : Demand.CheckSize(framework, Outsider.Price))
+            ?? ((lowest ?? terms.Item(Demand.Item)!.Ceiling) is var limit && (Outsider.Price >= limit || framework.LineOf(Outsider.Party, Demand.Item) is not null)
+                ? FrameworkRefusal.OutsideNotCheaper.With("lowest", limit) : null);
+        return refusal is not null ? refusal : new BoughtOutside(
+            framework.CallOffs + 1, Demand, Outsider, Day, Proof,
+            act.ReceivedAt >= framework.Due(FrameworkLaw.Outside, BeijingDay.Begins(Day), FrameworkRules.Calendar(act), act.ReceivedAt).LateFrom)
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        };
+    }
+}
+
+/// <summary>成交结果公告 of a purchase outside.</summary>
+/// <param name="IsLate">Whether it was told after its time.</param>
+[Title("授予非入围供应商的结果公告", "Purchase outside a framework agreement published")]
+public sealed record BoughtOutside(int Number, Demand Demand, Outsider Outsider, DateOnly Day, Digest Proof, bool IsLate) : CallOffEvent(Number)
+{
+    internal override CallOff Change(CallOff? callOff) =>
+        Demand.Numbered(Number, this) with { Outside = this, Award = new CallOffAward(Outsider.Party, Outsider.Product, Outsider.Price, At) };
+
+    internal override BuyOutside Behind() => new(Demand, Outsider, Day, Proof);
+
+    private protected override Framework Beside(Framework framework, CallOff callOff) => framework.Counting(callOff, 1);
+}

@@ -1,0 +1,16 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>确定成交供应商: once the time is up the lowest offer wins, and the result is public with it (第110号令 33, 35).</summary>
+[Act("结束二次竞价", "Publishes the result of a second round whose time is up.", IsAutomatic = true)]
+[By(Role.Platform)]
+public sealed record CloseSecondRound(int Number) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        framework.Open.GetValueOrDefault(Number) is not { Round: { } round, Award: null } callOff ? FrameworkRefusal.CallOffUnknown
+        : act.ReceivedAt < round.Until ? FrameworkRefusal.RoundRuns
+        : round.Leading(framework, callOff.Item) is not { } best ? new CallOffEnded(Number, null) { At = act.ReceivedAt, By = act.Actor }
+        : new CallOffAwarded(Number, best.Supplier, framework.LineOf(best.Supplier, callOff.Item)!.Product, best.Price) { At = act.ReceivedAt, By = act.Actor };
+}

@@ -1,0 +1,32 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>
+/// 取消采购 by the purchaser, or 不接受合同授予 by the supplier, before both have signed. The reason is public: one that is no good is a ground for removal (第110号令 19).
+/// </summary>
+[Act("取消采购或者不接受合同授予", "Ends a call-off before its contract is signed, with a reason that is public.", IsFinal = true)]
+[By(Role.Tenderee, Role.Bidder)]
+public sealed record EndCallOff(int Number, string Reason) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
+        : framework.Open.GetValueOrDefault(Number) is not { } callOff ? FrameworkRefusal.CallOffUnknown
+        : !SignCallOff.IsSide(callOff, act.Actor) ? FrameworkRefusal.FrameworkPartyOther
+        : new CallOffEnded(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+}
+
+/// <summary>未成交.</summary>
+/// <param name="Reason">Null where a second round had no offer that counts.</param>
+[Title("第二阶段采购未成交", "Call-off ended without a contract")]
+public sealed record CallOffEnded(int Number, string? Reason) : CallOffEvent(Number)
+{
+    internal override CallOff? Change(CallOff? callOff) => callOff is null ? null : callOff with { Ended = this };
+
+    internal override FrameworkCommand Behind() => Reason is null ? new CloseSecondRound(Number) : new EndCallOff(Number, Reason);
+
+    private protected override Framework Beside(Framework framework, CallOff callOff) =>
+        (By.Role == Role.Tenderee && framework.Begun?.Terms.Way == CallOffWay.Rotation && callOff.Award is { } award && framework.Rotas.GetValueOrDefault(callOff.Item) is { } rota
+            ? framework with { Rotas = framework.Rotas.SetItem(callOff.Item, rota with { Owed = rota.Owed.Add(award.Supplier) }) } : framework).Counting(callOff, -1);
+}

@@ -1,0 +1,52 @@
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>What a supplier signs in a second round.</summary>
+/// <param name="Number">Of the call-off.</param>
+/// <param name="Price">Of a unit.</param>
+public sealed record RoundOffer(int Number, Money Price)
+{
+    /// <summary>What is signed for.</summary>
+    public Digest ToDigest() => FrameworkRules.DigestOf(this);
+}
+
+/// <summary>二次竞价报价: not above the supplier's own agreed price, and by the ladder below the leading one. It cannot be taken back.</summary>
+[Act("二次竞价报价", "Makes a signed offer in a second round (terms/1), at most the own agreed price.")]
+[By(Role.Bidder)]
+public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        if (framework.Open.GetValueOrDefault(Offer.Number) is not { Round: { } round } callOff)
+        {
+            return FrameworkRefusal.CallOffUnknown;
+        }
+
+        var (party, now) = (act.Actor.Party, act.ReceivedAt);
+        var refusal = round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited || framework.LineOf(party, callOff.Item) is null ? FrameworkRefusal.EntrantUnknown
+            : now >= round.Until || callOff.Award is not null ? FrameworkRefusal.RoundIsOver.With("ended", UtcText.Of(round.Until))
+            : Offer.Price > invited.Cap ? FrameworkRefusal.AboveAgreedPrice.With("agreed", invited.Cap)
+            : round.Offers.Count(offer => offer.Supplier == party) >= FrameworkLimits.Offers ? FrameworkRefusal.FrameworkFull
+            : round.Ladder.Check(Offer.Price, round.Leading(framework, callOff.Item)?.Price, isReverse: true)
+            ?? FrameworkRules.CheckSigned(framework, act, Signed, Offer.ToDigest());
+        var least = now.AddMinutes((long)framework.Pack.Limit(FrameworkLaw.LastMinutes).AtLeast!.Value.Floor());
+        return refusal is not null ? refusal : new RoundOfferMade(Offer.Number, Offer.Price, least > round.Until ? least : round.Until, Signed) { At = now, By = act.Actor };
+    }
+}
+
+/// <summary>二次竞价报价. Whose it is no view and no record says before the round is over.</summary>
+/// <param name="Until">When the round now ends.</param>
+[Title("二次竞价报价", "Offer in a second round")]
+public sealed record RoundOfferMade(int Number, Money Price, DateTimeOffset Until, SignedTerms Signed) : CallOffEvent(Number)
+{
+    internal override CallOff? Change(CallOff? callOff) =>
+        callOff?.Round is { } round ? callOff with { Round = round with { Until = Until, Offers = round.Offers.Add(new RoundStep(By.Party, Price, At)) } } : null;
+
+    internal override OfferInRound Behind() => new(new RoundOffer(Number, Price), Signed);
+}

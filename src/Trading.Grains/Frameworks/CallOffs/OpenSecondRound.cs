@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Auctions;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>二次竞价 of one call-off.</summary>
+/// <param name="Invited">All entrants of the item, each with its own cap.</param>
+/// <param name="Until">When it ends; offers in its last minutes, and stops, move it.</param>
+public sealed record SecondRound(ImmutableArray<Invitee> Invited, Money Step, DateTimeOffset Until)
+{
+    /// <summary>All offers in their order.</summary>
+    public ImmutableList<RoundStep> Offers { get; init; } = [];
+
+    /// <summary>It begins at the highest agreed price, and any price counts that is a step below the last.</summary>
+    internal PriceLadder Ladder => new(Invited.Max(one => one.Cap), Step, WholeSteps: false);
+
+    /// <summary>The lowest offer of those who are entrants still; null where there is none.</summary>
+    internal RoundStep? Leading(Framework framework, LotId item) => Offers.Where(offer => framework.LineOf(offer.Supplier, item) is not null).MinBy(offer => offer.Price);
+}
+
+/// <param name="Cap">Its agreed price.</param>
+public sealed record Invitee(PartyId Supplier, Money Cap);
+
+/// <summary>One offer of a second round.</summary>
+public sealed record RoundStep(PartyId Supplier, Money Price, DateTimeOffset At);
+
+/// <summary>发起二次竞价 (第110号令 33). The purchaser says what it needs and picks nobody: all entrants of the item are invited, and who cannot meet the need does not offer.</summary>
+/// <param name="Step">The least by which an offer betters the one before.</param>
+[Act("发起二次竞价", "Invites all entrants of an item to a second round on a falling ladder.", IsFinal = true)]
+[By(Role.Tenderee), During(FrameworkStage.InForce)]
+public sealed record OpenSecondRound(Demand Demand, Money Step, DateTimeOffset Until) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        if ((Demand.Check(framework, act.Actor) ?? (framework.Terms.Way != CallOffWay.SecondRound ? FrameworkRefusal.CallOffWayOther : null)) is { } wrong)
+        {
+            return wrong;
+        }
+
+        var round = new SecondRound(
+            [.. framework.EntrantsOf(Demand.Item).Where(one => one != act.Actor.Party).Select(one => new Invitee(one, framework.LineOf(one, Demand.Item)!.Price))], Step, Until);
+        var refusal = round.Invited.IsEmpty ? FrameworkRefusal.EntrantUnknown
+            : round.Ladder.Fault(isReverse: true) is not null ? FrameworkRefusal.Malformed("step")
+            : Until > framework.Ends || Until > act.ReceivedAt.AddDays(FrameworkLimits.RoundDays) ? FrameworkRefusal.Malformed("until")
+            : framework.Pack.Response(act.ReceivedAt, FrameworkRules.Calendar(act)).NotBefore is not { } earliest ? ClockRefusal.BeyondCalendar
+            : Until < earliest ? FrameworkRefusal.RoundTooShort.With("not_before", UtcText.Of(earliest))
+            : Demand.CheckSize(framework, round.Ladder.Start);
+        return refusal is not null ? refusal : new SecondRoundOpened(framework.CallOffs + 1, Demand, round.Invited, Step, Until) { At = act.ReceivedAt, By = act.Actor };
+    }
+}
+
+/// <summary>发起二次竞价.</summary>
+[Title("发起二次竞价", "Second round opened")]
+public sealed record SecondRoundOpened(int Number, Demand Demand, ImmutableArray<Invitee> Invited, Money Step, DateTimeOffset Until) : CallOffEvent(Number)
+{
+    internal override CallOff Change(CallOff? callOff) => Demand.Numbered(Number, this) with { Round = new SecondRound(Invited, Step, Until) };
+
+    internal override OpenSecondRound Behind() => new(Demand, Step, Until);
+}

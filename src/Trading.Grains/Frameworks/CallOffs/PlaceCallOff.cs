@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>What a purchaser needs, whoever delivers it.</summary>
+/// <param name="Need">Where and when it is delivered, and what else counts; public.</param>
+/// <param name="Contact">The purchaser's address and telephone; public.</param>
+public sealed record Demand(LotId Item, int Quantity, string Need, string Contact)
+{
+    /// <summary>Why this purchaser cannot ask for it; null where it can.</summary>
+    internal Refusal? Check(Framework framework, Actor actor) =>
+        framework.Terms.Item(Item) is null ? FrameworkRefusal.Malformed("item")
+        : Quantity is < 1 or > FrameworkLimits.Quantity ? FrameworkRefusal.Malformed("quantity")
+        : !FrameworkRules.IsLine(Need) ? FrameworkRefusal.Malformed("need")
+        : !FrameworkRules.IsLine(Contact) ? FrameworkRefusal.Malformed("contact")
+        : framework.Events >= FrameworkLimits.Events ? FrameworkRefusal.FrameworkFull
+        : !framework.IsPurchaser(actor) ? FrameworkRefusal.PurchaserNotCovered
+        : null;
+
+    /// <summary>Null where it is a small purchase at this unit price.</summary>
+    internal Refusal? CheckSize(Framework framework, Money price) =>
+        price.Fen * Quantity > framework.Terms.Largest.Fen ? FrameworkRefusal.CallOffTooLarge.With("most", framework.Terms.Largest) : null;
+
+    internal CallOff Numbered(int number, FrameworkEvent @event) => new(number, @event.By.Party, Item, Quantity, Need, Contact, @event.At);
+}
+
+/// <summary>直接选定 or 顺序轮候, as the terms say (第110号令 32, 34). The result is public with it, and so within its clock (35).</summary>
+/// <param name="Supplier">Whom the purchaser chooses; in turns null, or whom it expects.</param>
+/// <param name="Price">Of a unit; null for the agreed one. A supplier that is chosen directly may give a lower one.</param>
+[Act("直接选定或者顺序轮候", "Calls off from the entrant that the purchaser chooses, or whose turn it is, which publishes the result.", IsFinal = true)]
+[By(Role.Tenderee), During(FrameworkStage.InForce)]
+public sealed record PlaceCallOff(Demand Demand, PartyId? Supplier = null, Money? Price = null) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        var way = framework.Terms.Way;
+        if ((Demand.Check(framework, act.Actor) ?? (way == CallOffWay.SecondRound ? FrameworkRefusal.CallOffWayOther : null)) is { } wrong)
+        {
+            return wrong;
+        }
+
+        var turn = way == CallOffWay.Rotation ? framework.TurnOf(Demand.Item) : null;
+        if ((Supplier ?? turn) is not { } supplier || framework.LineOf(supplier, Demand.Item) is not { } line)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        // In turns a price that the supplier must decline would step over it.
+        var (price, number) = (Price ?? line.Price, framework.CallOffs + 1);
+        var refusal = price <= Money.Zero || (turn is not null && price < line.Price) ? FrameworkRefusal.Malformed("price")
+            : supplier == act.Actor.Party ? FrameworkRefusal.FrameworkPartyOther
+            : turn is not null && supplier != turn ? FrameworkRefusal.CallOffOutOfTurn.With("next", turn)
+            : price > line.Price ? FrameworkRefusal.AboveAgreedPrice.With("agreed", line.Price)
+            : Demand.CheckSize(framework, price);
+        return refusal is not null ? refusal : ImmutableArray.Create<FrameworkEvent>(
+            new CallOffPlaced(number, Demand, Supplier, Price) { At = act.ReceivedAt, By = act.Actor },
+            new CallOffAwarded(number, supplier, line.Product, price) { At = act.ReceivedAt, By = act.Actor });
+    }
+}
+
+/// <summary>发起第二阶段采购, as the purchaser asked for it.</summary>
+[Title("发起第二阶段采购", "Call-off placed")]
+public sealed record CallOffPlaced(int Number, Demand Demand, PartyId? Supplier, Money? Price) : CallOffEvent(Number)
+{
+    internal override CallOff Change(CallOff? callOff) => Demand.Numbered(Number, this);
+
+    internal override PlaceCallOff Behind() => new(Demand, Supplier, Price);
+}
+
+/// <summary>成交结果单笔公告.</summary>
+/// <param name="Price">Of a unit.</param>
+[Title("第二阶段成交结果公告", "Result of a call-off published")]
+public sealed record CallOffAwarded(int Number, PartyId Supplier, string Product, Money Price) : CallOffEvent(Number)
+{
+    internal override CallOff? Change(CallOff? callOff) => callOff is null ? null : callOff with { Award = new CallOffAward(Supplier, Product, Price, At) };
+
+    internal override CloseSecondRound Behind() => new(Number);
+
+    private protected override Framework Beside(Framework framework, CallOff callOff) =>
+        (framework.Begun?.Terms.Way == CallOffWay.Rotation && framework.Rotas.GetValueOrDefault(callOff.Item) is { } rota
+            ? framework with { Rotas = framework.Rotas.SetItem(callOff.Item, rota.After(Supplier)) } : framework).Counting(callOff, 1);
+}

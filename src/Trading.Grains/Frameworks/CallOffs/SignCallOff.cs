@@ -1,0 +1,39 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>签订采购合同: purchaser and supplier sign for the same <see cref="CallOffOrder"/>. Who has left since still signs what it was awarded; who was removed does not.</summary>
+[Act("签署第二阶段采购合同", "Purchaser or supplier signs the contract of a call-off (terms/1).")]
+[By(Role.Tenderee, Role.Bidder)]
+public sealed record SignCallOff(int Number, SignedTerms Signed) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        var refusal = framework.Open.GetValueOrDefault(Number) is not { Award: not null } callOff ? FrameworkRefusal.CallOffUnknown
+            : Check(framework, callOff, act.Actor) ?? FrameworkRules.CheckSigned(framework, act, Signed, callOff.OrderOf(framework)!.ToDigest());
+        return refusal is not null ? refusal : new CallOffSigned(Number, Signed, !framework.Open[Number].Signers.IsEmpty) { At = act.ReceivedAt, By = act.Actor };
+    }
+
+    /// <summary>Whether somebody is the purchaser of a call-off, or the supplier that it was awarded to.</summary>
+    internal static bool IsSide(CallOff callOff, Actor actor) =>
+        actor.Role == Role.Tenderee ? actor.Party == callOff.Purchaser : actor.Role == Role.Bidder && actor.Party == callOff.Award?.Supplier;
+
+    /// <summary>Why somebody does not sign an awarded call-off; null where it does.</summary>
+    internal static Refusal? Check(Framework framework, CallOff callOff, Actor actor) =>
+        !IsSide(callOff, actor) ? FrameworkRefusal.FrameworkPartyOther
+        : framework.Suppliers.GetValueOrDefault(callOff.Award!.Supplier)?.Gone?.Ground is not null ? FrameworkRefusal.EntrantUnknown
+        : callOff.Signers.Contains(actor.Role) ? FrameworkRefusal.CallOffSignedAlready
+        : null;
+}
+
+/// <summary>签署采购合同.</summary>
+/// <param name="IsComplete">Whether both have signed with it.</param>
+[Title("签署第二阶段采购合同", "Contract of a call-off signed")]
+public sealed record CallOffSigned(int Number, SignedTerms Signed, bool IsComplete) : CallOffEvent(Number)
+{
+    internal override CallOff? Change(CallOff? callOff) => callOff is null ? null : callOff with { Signers = callOff.Signers.Add(By.Role), SignedAt = IsComplete ? At : null };
+
+    internal override SignCallOff Behind() => new(Number, Signed);
+}

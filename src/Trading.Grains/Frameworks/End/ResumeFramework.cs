@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>恢复: by the authority that stopped it, or by the platform after the stop's last day.</summary>
+[Act("恢复框架协议采购", "Lifts the stop of an agreement; second rounds get the lost time back.", IsFinal = true)]
+[By(Role.Supervisor, Role.Platform)]
+public sealed record ResumeFramework : FrameworkCommand
+{
+    internal override bool IsHeld => false;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        framework.Stop is not { } stop || (act.Actor.Role == Role.Platform && BeijingDay.Of(act.ReceivedAt) <= stop.Until) ? FrameworkRefusal.FrameworkNotHeld
+        : act.Actor.Role == Role.Supervisor && act.Actor.Party != stop.By.Party ? FrameworkRefusal.FrameworkPartyOther
+        : new FrameworkResumed { At = act.ReceivedAt, By = act.Actor };
+}
+
+/// <summary>恢复.</summary>
+[Title("恢复框架协议采购", "Framework agreement goes on")]
+public sealed record FrameworkResumed : FrameworkEvent
+{
+    /// <summary>Whole days are given back, so that a round that was to end in office hours still does.</summary>
+    internal override Framework Evolve(Framework framework)
+    {
+        if (framework.Stop is not { } stop)
+        {
+            return framework;
+        }
+
+        var days = Math.Ceiling((At - stop.At).TotalDays);
+        return framework with
+        {
+            Stops = framework.Stops.SetItem(framework.Stops.Length - 1, new FrameworkStop(stop, this)),
+            Open = framework.Open.ToImmutableDictionary(one => one.Key, one => one.Value is { Award: null, Round: { } round } && round.Until > stop.At
+                ? one.Value with { Round = round with { Until = round.Until.AddDays(days) } } : one.Value),
+        };
+    }
+
+    internal override ResumeFramework Behind() => new();
+}

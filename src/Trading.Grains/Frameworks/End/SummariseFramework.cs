@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>成交结果汇总公告 after the term (第110号令 35). The sums are the platform's; what was awarded and waits for signatures is among them.</summary>
+[Act("发布成交结果汇总公告", "Publishes how many contracts each supplier and purchaser had, and their sums.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(FrameworkStage.Expired)]
+public sealed record SummariseFramework : FrameworkCommand
+{
+    internal override bool IsOfOrganiser => true;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        framework.Open.Values.Any(one => one.Award is null) ? FrameworkRefusal.RoundRuns
+        : new FrameworkSummarised(InOrder(framework.Sold), InOrder(framework.Bought)) { At = act.ReceivedAt, By = act.Actor };
+
+    /// <summary>The largest sum first.</summary>
+    internal static ImmutableArray<Tally> InOrder(ImmutableDictionary<PartyId, Tally> sums) =>
+        [.. sums.Values.OrderByDescending(one => one.Amount).ThenBy(one => one.Party.Value, StringComparer.Ordinal)];
+}
+
+/// <summary>成交结果汇总公告.</summary>
+[Title("成交结果汇总公告", "Summary of a framework agreement published")]
+public sealed record FrameworkSummarised(ImmutableArray<Tally> Suppliers, ImmutableArray<Tally> Purchasers) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => framework with { Summary = this };
+
+    internal override SummariseFramework Behind() => new();
+}

@@ -1,0 +1,62 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>
+/// 签署框架协议, by the supplier: anybody's application to an open one (第110号令 39), the signature of who is shortlisted for a closed one (29). An entrant sends it again
+/// for a new product at the old price (16), or another address; what was agreed holds until the organiser has signed too.
+/// </summary>
+/// <param name="Papers">Proof of its qualification, or its maker's authorisation, for the organiser; null for none.</param>
+[Act("申请加入或者签署框架协议", "A supplier signs the agreement with its products (terms/1): to join an open one, after a shortlist, or for a new product.")]
+[By(Role.Bidder), During(FrameworkStage.Entering, FrameworkStage.InForce)]
+public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, Digest? Papers = null) : FrameworkCommand
+{
+    /// <summary>It binds nobody before it is answered.</summary>
+    internal override bool IsHeld => false;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        var known = framework.Suppliers.GetValueOrDefault(act.Actor.Party);
+        var refusal = act.Actor.Party == framework.Begun!.Organiser || Agreement.Supplier != act.Actor.Party ? FrameworkRefusal.FrameworkPartyOther
+            : Fault(framework) is { } field ? FrameworkRefusal.Malformed(field)
+            : (known is null ? framework.Suppliers.Count >= FrameworkLimits.Suppliers : known.Applications >= FrameworkLimits.Applications) ? FrameworkRefusal.FrameworkFull
+            : IsBarred(framework, known) ? FrameworkRefusal.EntrantNoReturn
+            : !framework.IsOpen && known is null ? FrameworkRefusal.EntrantUnknown
+            : known?.Applied is not null ? FrameworkRefusal.EntrantWaits
+            : !Fits(framework, known, Agreement) ? FrameworkRefusal.AgreementDiffers
+            : FrameworkRules.CheckSigned(framework, act, Signed, Agreement.ToDigest());
+        return refusal is not null ? refusal : new FrameworkApplied(Agreement, Signed, Papers) { At = act.ReceivedAt, By = act.Actor };
+    }
+
+    /// <summary>Who left an open agreement of its own will may come back (第110号令 10); nobody else may (19).</summary>
+    internal static bool IsBarred(Framework framework, Entrant? known) => known?.Gone is { } gone && (gone.Ground is not null || !framework.IsOpen);
+
+    /// <summary>In an open agreement any items at their one price; in a closed one exactly what the supplier is shortlisted for.</summary>
+    internal static bool Fits(Framework framework, Entrant? known, Agreement agreement) => agreement.Terms == framework.TermsSm3 && (framework.IsOpen
+        ? agreement.Lines.All(line => framework.Terms.Item(line.Item)?.Ceiling == line.Price)
+        : known is not null && agreement.Lines.Select(line => (line.Item, line.Price)).ToHashSet().SetEquals(known.Places.Select(place => (place.Item, place.Price))));
+
+    private string? Fault(Framework framework) =>
+        !FrameworkRules.IsLine(Agreement.Contact) ? "contact"
+        : Agreement.Lines is not { IsDefaultOrEmpty: false, Length: <= FrameworkLimits.Items } lines || !lines.All(line => FrameworkRules.IsLine(line?.Product))
+            || lines.DistinctBy(line => line.Item).Count() < lines.Length ? "lines"
+        : Agreement.Agents is { } agents
+            && (!framework.Terms.IsOfGoods || agents.IsDefaultOrEmpty || agents.Length > FrameworkLimits.Agents || !agents.All(one => CreditCode.IsValid(one.Value))) ? "agents"
+        : null;
+}
+
+/// <summary>申请加入. Who is turned down is never named in public.</summary>
+[Title("供应商签署框架协议", "Supplier signed for a framework agreement")]
+[Visible(Visibility.Restricted)]
+public sealed record FrameworkApplied(Agreement Agreement, SignedTerms Signed, Digest? Papers) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) =>
+        framework.With(Agreement.Supplier, one => one with { Applied = this, Applications = one.Applications + 1, Refused = null });
+
+    internal override ApplyToFramework Behind() => new(Agreement, Signed, Papers);
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>What a tender says of those whom it admits. The platform reads it there; no caller does.</summary>
+/// <param name="Agency">Who acts for the organiser; null where nobody does.</param>
+/// <param name="Lots">Those that ended with a shortlist.</param>
+public sealed record Admission(TenderId Tender, PartyId Organiser, PartyId? Agency, ImmutableArray<ShortlistedLot> Lots);
+
+/// <param name="At">When the shortlist was told.</param>
+/// <param name="Places">In the order of rank.</param>
+public sealed record ShortlistedLot(LotId Lot, DateTimeOffset At, ImmutableArray<ShortlistPlace> Places);
+
+/// <param name="Price">Of a unit; null where the price is fixed and nobody offered one.</param>
+public sealed record ShortlistPlace(PartyId Party, Money? Price);
+
+/// <summary>订立框架协议: a closed one from the shortlists of its tender, an open one by this notice (第110号令 9, 38).</summary>
+/// <param name="Pack">The version of the <see cref="FrameworkPack"/> in force.</param>
+/// <param name="Admission">Null for an open one.</param>
+/// <param name="Centre">Whose it is, for ever; null for the first centre.</param>
+[Act("发布框架协议", "Begins a framework agreement: a closed one from the shortlists of its tender, or an open one by its notice.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency)]
+public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission? Admission = null, CentreId? Centre = null) : FrameworkCommand
+{
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        var begun = new FrameworkBegun(Admission?.Organiser ?? act.Actor.Party, Terms, Pack, Admission, Centre) { At = act.ReceivedAt, By = act.Actor };
+        var refusal = !(framework with { Begun = begun }).IsOrganiser(act.Actor) ? FrameworkRefusal.FrameworkPartyOther
+            : Admission is { Lots.IsDefaultOrEmpty: true } ? FrameworkRefusal.FrameworkNotShortlisted
+            : !IsNumber(framework.Id) ? FrameworkRefusal.Malformed("number")
+            : FrameworkPack.Find(Pack) is not { } pack ? FrameworkRefusal.Malformed("pack")
+            : Terms.Check(pack, isOpen: Admission is null, BeijingDay.Of(act.ReceivedAt)) ?? CheckItems();
+        return refusal is not null ? refusal : begun;
+    }
+
+    /// <summary>Null where every price of a shortlist is one that its item allows.</summary>
+    internal static Refusal? CheckPrices(FrameworkItem item, ShortlistedLot lot) =>
+        lot.Places.Any(place => place.Price > item.Ceiling) ? FrameworkRefusal.FrameworkAboveCeiling.With("item", item.Id).With("ceiling", item.Ceiling) : null;
+
+    private bool IsNumber(FrameworkId id) => Admission is null ? !id.Value.StartsWith(FrameworkId.OfTender, StringComparison.Ordinal) && char.IsAsciiLetterOrDigit(id.Value[0])
+        : id == FrameworkId.Of(Admission.Tender);
+
+    /// <summary>No organiser leaves out a shortlist that it dislikes, or adds an item for which nobody competed.</summary>
+    private Refusal? CheckItems() => Admission is null ? null
+        : !Admission.Lots.Select(lot => lot.Lot).ToHashSet().SetEquals(Terms.Items.Select(item => item.Id)) ? FrameworkRefusal.Malformed("items")
+        : Admission.Lots.Select(lot => CheckPrices(Terms.Item(lot.Lot)!, lot)).FirstOrDefault(refusal => refusal is not null);
+}
+
+/// <summary>发布框架协议.</summary>
+/// <param name="Organiser">征集人.</param>
+[Title("发布框架协议", "Framework agreement begun")]
+public sealed record FrameworkBegun(PartyId Organiser, FrameworkTerms Terms, string Pack, Admission? Admission, CentreId? Centre) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => (Admission?.Lots ?? []).Aggregate(
+        framework with { Begun = this, TermsSm3 = FrameworkRules.DigestOf(new Named(framework.Id, Organiser, Terms)) }, (state, lot) => state.Shortlisting(lot.Lot, lot));
+
+    internal override BeginFramework Behind() => new(Terms, Pack, Admission, Centre);
+
+    private sealed record Named(FrameworkId Framework, PartyId Organiser, FrameworkTerms Terms);
+}

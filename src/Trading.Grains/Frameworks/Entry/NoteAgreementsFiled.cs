@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>备案: copies of all closed agreements that were signed by that day, and not filed yet, went to the finance department (第110号令 29).</summary>
+[Act("登记框架协议备案", "Records on which day copies of the signed agreements went to the finance department.")]
+[By(Role.Tenderee, Role.Agency)]
+public sealed record NoteAgreementsFiled(DateOnly Day) : FrameworkCommand
+{
+    internal override bool IsOfOrganiser => true;
+
+    internal override bool IsHeld => false;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        ImmutableArray<PartyId> filed =
+            [.. Unfiled(framework).Where(one => BeijingDay.Of(one.At) <= Day).Select(one => one.Agreement.Supplier).OrderBy(one => one.Value, StringComparer.Ordinal)];
+        return Day > BeijingDay.Of(act.ReceivedAt) ? FrameworkRefusal.Malformed("day")
+            : filed.IsEmpty ? FrameworkRefusal.EntrantAsksNothing
+            : new AgreementsFiled(Day, filed) { At = act.ReceivedAt, By = act.Actor };
+    }
+
+    internal static IEnumerable<EntrantAdmitted> Unfiled(Framework framework) =>
+        framework.IsOpen ? [] : framework.Suppliers.Values.Where(one => one.Filed is null).Select(one => one.Admitted).OfType<EntrantAdmitted>();
+}
+
+/// <summary>框架协议备案.</summary>
+[Title("登记框架协议备案", "Framework agreements filed")]
+public sealed record AgreementsFiled(DateOnly Day, ImmutableArray<PartyId> Suppliers) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => Suppliers.Aggregate(framework, (state, supplier) => state.With(supplier, one => one with { Filed = Day }));
+
+    internal override NoteAgreementsFiled Behind() => new(Day);
+}

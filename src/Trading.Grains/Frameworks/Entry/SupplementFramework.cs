@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>补充征集: the shortlist of a later tender joins an item of which too few entrants are left, for the rest of the term (第110号令 31).</summary>
+/// <param name="Reason">How their lack hurts.</param>
+/// <param name="Admission">With the one lot that is meant.</param>
+[Act("补充入围供应商", "Adds the shortlist of a later tender to an item of which too few entrants are left.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(FrameworkStage.Entering, FrameworkStage.InForce)]
+public sealed record SupplementFramework(LotId Item, string Reason, Admission Admission) : FrameworkCommand
+{
+    internal override bool IsOfOrganiser => true;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
+    {
+        if (Admission.Organiser != framework.Begun!.Organiser)
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (Admission.Lots is not [var lot] || lot.At <= framework.Begun.At || framework.Supplements.Any(one => one.Admission.Tender == Admission.Tender && one.Admission.Lots[0].Lot == lot.Lot))
+        {
+            return FrameworkRefusal.FrameworkNotShortlisted;
+        }
+
+        // Who has gone may not take part (19), and who has the item keeps its place and its price.
+        ImmutableArray<PartyId> passed = [.. lot.Places.Select(place => place.Party).Where(party =>
+            framework.Suppliers.GetValueOrDefault(party) is { } known && (known.Gone is not null || known.Places.Any(place => place.Item == Item)))];
+        var refusal = framework.Terms.Item(Item) is not { } item || framework.IsOpen ? FrameworkRefusal.Malformed("item")
+            : !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
+            : BeginFramework.CheckPrices(item, lot)
+            ?? (framework.Suppliers.Count + lot.Places.Length > FrameworkLimits.Suppliers ? FrameworkRefusal.FrameworkFull
+                : passed.Length == lot.Places.Length ? FrameworkRefusal.EntrantNoReturn
+                : !framework.IsShortOf(Item) ? FrameworkRefusal.EnoughEntrantsLeft.With("left", framework.LeftOf(Item)).With("of", framework.Rotas[Item].First)
+                : null);
+        return refusal is not null ? refusal : new FrameworkSupplemented(Item, Reason, Admission, passed) { At = act.ReceivedAt, By = act.Actor };
+    }
+}
+
+/// <summary>补充入围供应商.</summary>
+/// <param name="PassedOver">Those of the shortlist who do not enter by it.</param>
+[Title("补充入围供应商", "Framework agreement supplemented")]
+public sealed record FrameworkSupplemented(LotId Item, string Reason, Admission Admission, ImmutableArray<PartyId> PassedOver) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => Admission.Lots.Aggregate(
+        framework with { Supplements = framework.Supplements.Add(this) },
+        (state, lot) => state.Shortlisting(Item, lot with { Places = lot.Places.RemoveAll(place => PassedOver.Contains(place.Party)) }));
+
+    internal override SupplementFramework Behind() => new(Item, Reason, Admission);
+}

@@ -1,0 +1,27 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>答复退出申请: whether the reason is a good one (第110号令 20).</summary>
+[Act("答复退出申请", "Lets an entrant leave a closed agreement, or says why not.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency)]
+public sealed record AnswerExit(PartyId Supplier, bool IsAgreed, string Reason) : FrameworkCommand
+{
+    internal override bool IsOfOrganiser => true;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
+        : framework.Suppliers.GetValueOrDefault(Supplier)?.Leaving is null ? FrameworkRefusal.EntrantAsksNothing
+        : IsAgreed ? new EntrantGone(Supplier, null, Reason) { At = act.ReceivedAt, By = act.Actor }
+        : new ExitRefused(Supplier, Reason) { At = act.ReceivedAt, By = act.Actor };
+}
+
+/// <summary>不同意退出.</summary>
+[Title("不同意退出框架协议", "Entrant may not leave")]
+public sealed record ExitRefused(PartyId Supplier, string Reason) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => framework.With(Supplier, one => one with { Leaving = null, Kept = this });
+
+    internal override AnswerExit Behind() => new(Supplier, IsAgreed: false, Reason);
+}

@@ -1,0 +1,28 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>申请退出: an open agreement is left at once, and that is published with it; a closed one only for a reason that the organiser accepts (第110号令 20).</summary>
+[Act("申请退出框架协议", "Leaves an open agreement, or asks to leave a closed one, with a reason that is public.", IsFinal = true)]
+[By(Role.Bidder), During(FrameworkStage.Entering, FrameworkStage.InForce)]
+public sealed record LeaveFramework(string Reason) : FrameworkCommand
+{
+    internal override bool IsHeld => false;
+
+    internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act) =>
+        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
+        : framework.Suppliers.GetValueOrDefault(act.Actor.Party) is not { IsIn: true } entrant ? FrameworkRefusal.EntrantUnknown
+        : entrant.Leaving is not null ? FrameworkRefusal.EntrantWaits
+        : framework.IsOpen ? new EntrantGone(act.Actor.Party, null, Reason) { At = act.ReceivedAt, By = act.Actor }
+        : new ExitAsked(Reason) { At = act.ReceivedAt, By = act.Actor };
+}
+
+/// <summary>申请退出 a closed agreement.</summary>
+[Title("申请退出框架协议", "Entrant asked to leave")]
+public sealed record ExitAsked(string Reason) : FrameworkEvent
+{
+    internal override Framework Evolve(Framework framework) => framework.With(By.Party, one => one with { Leaving = this, Kept = null });
+
+    internal override LeaveFramework Behind() => new(Reason);
+}

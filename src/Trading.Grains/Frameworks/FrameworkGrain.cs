@@ -1,0 +1,12 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>One framework agreement, by its <see cref="FrameworkId"/>. It is read through <see cref="IFrameworks"/>.</summary>
+public interface IFrameworkGrain : IDecidingGrain<FrameworkCommand>;
+
+public sealed class FrameworkGrain(GrainServices services)
+    : DecidingGrain<Framework, FrameworkCommand, FrameworkEvent, FrameworkRules>(services, Kind), IFrameworkGrain
+{
+    public const string Kind = "framework";
+}

@@ -1,0 +1,50 @@
+using System.Globalization;
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>Who may act on a framework agreement, and when; the rest says each command.</summary>
+public sealed class FrameworkRules : IDecider<Framework, FrameworkCommand, FrameworkEvent>
+{
+    public static Framework Initial(string key) => new(FrameworkId.Create(key));
+
+    public static Framework Evolve(Framework state, FrameworkEvent @event) => @event.Evolve(state) with { Events = state.Events + 1, NotedLaw = @event.Law ?? state.NotedLaw };
+
+    public static Decision<FrameworkEvent> Decide(Framework state, Act<FrameworkCommand> act) => LawNote.On(
+        Check(state, act) is { } refusal ? refusal : act.Command.Decide(state, act), state.NotedLaw, act.Law, (@event, note) => @event with { Law = note });
+
+    /// <summary>The first refusal that holds whatever the command says, or null.</summary>
+    private static Refusal? Check(Framework state, Act<FrameworkCommand> act)
+    {
+        var entry = ActDefinition.Of(act.Command.GetType());
+        return !entry.By.Roles.Contains(act.Actor.Role) ? FrameworkRefusal.FrameworkRoleOther.With("role", act.Actor.Role)
+            : act.Command is BeginFramework ? state.Begun is null ? null : FrameworkRefusal.FrameworkBegunAlready
+            : state.Begun is null ? FrameworkRefusal.FrameworkUnknown
+            : act.Command.IsOfOrganiser && !state.IsOrganiser(act.Actor) ? FrameworkRefusal.FrameworkPartyOther
+            : CentreRefusal.Check(state.Begun.Centre, act.Actor) is { } elsewhere ? elsewhere
+            : act.Command.IsHeld && state.Stop is { } stop ? FrameworkRefusal.FrameworkHeld.With("notice", stop.Notice)
+            : entry.IsDuring(state.StageAt(act.ReceivedAt)) ? null
+            : FrameworkRefusal.FrameworkStageOther.With("from", Text(state.Terms.From)).With("until", Text(state.Terms.Until));
+    }
+
+    /// <summary>Null where the actor signed for exactly this, in this agreement.</summary>
+    internal static Refusal? CheckSigned(Framework framework, Act<FrameworkCommand> act, SignedTerms? signed, Digest what) =>
+        signed is null ? SignatureRefusal.SignatureMissing : signed.Check(act.Actor, act.ReceivedAt, RecordSubject.Framework, framework.Id.Value, what);
+
+    internal static Digest DigestOf<T>(T value) => Digest.Of(CanonicalJson.Write(JsonSerializer.SerializeToElement(value, GrainJson.Options)));
+
+    internal static bool IsLine(string? text) => text is { Length: <= FrameworkLimits.Line } && !string.IsNullOrWhiteSpace(text) && RecordForm.IsParagraph(text);
+
+    internal static bool IsPrice(Money price) => price > Money.Zero && price <= FrameworkLimits.Price;
+
+    internal static string Text(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
+
+    internal static WorkingCalendar Calendar(Act<FrameworkCommand> act) => act.Law?.Calendar ?? WorkingCalendar.OfRelease;
+}

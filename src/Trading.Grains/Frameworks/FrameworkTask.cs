@@ -1,0 +1,119 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>What somebody can do under an agreement now. It is help, no right: the rules decide.</summary>
+/// <param name="Command">By its name in JSON.</param>
+/// <param name="IsDuty">Whether it waits for this person; else it is open to it.</param>
+public sealed record FrameworkTask(string Command, bool IsDuty)
+{
+    /// <summary>About whom it is; null where it is about no supplier.</summary>
+    public PartyId? Supplier { get; init; }
+
+    /// <summary>About which call-off; null where it is about none.</summary>
+    public int? Number { get; init; }
+
+    /// <summary>What is signed for; null where nothing is, or the person writes it first.</summary>
+    public Digest? Signs { get; init; }
+
+    /// <summary>Exclusive; null where no clock runs.</summary>
+    public DateTimeOffset? Due { get; init; }
+
+    public string? Article { get; init; }
+
+    /// <summary>Everything that is open to somebody, and that neither role, stage nor a stop forbids.</summary>
+    public static IEnumerable<FrameworkTask> Of(Framework framework, Actor actor, WorkingCalendar calendar, DateTimeOffset now)
+    {
+        var asking = new Asking(framework, actor, calendar, now);
+        return (actor.Serves(framework.Begun!.Centre) ? asking.OfOrganiser().Concat(asking.OfSupplier()).Concat(asking.OfCallOffs()).Concat(asking.OfOthers()) : []).OfType<FrameworkTask>();
+    }
+
+    private sealed class Asking(Framework framework, Actor actor, WorkingCalendar calendar, DateTimeOffset now)
+    {
+        private static readonly FrameworkTask Duty = new("", IsDuty: true);
+        private static readonly FrameworkTask Choice = new("", IsDuty: false);
+
+        public IEnumerable<FrameworkTask?> OfOrganiser()
+        {
+            if (!framework.IsOrganiser(actor))
+            {
+                yield break;
+            }
+
+            foreach (var one in framework.Suppliers.Values.Where(one => one.Applied is not null || one.Leaving is not null).OrderBy(one => one.Party.Value, StringComparer.Ordinal))
+            {
+                if (one.Applied is { } applied)
+                {
+                    var due = one.Unsigned is { } since ? Due(FrameworkLaw.Signature, since) : framework.IsOpen ? Due(FrameworkLaw.Review, applied.At) : null;
+                    yield return Task<AdmitEntrant>(Duty with { Supplier = one.Party, Signs = applied.Agreement.ToDigest() }, due);
+                    yield return Task<RefuseEntrant>(Choice with { Supplier = one.Party });
+                }
+
+                yield return one.Leaving is null ? null : Task<AnswerExit>(Duty with { Supplier = one.Party });
+            }
+
+            yield return NoteAgreementsFiled.Unfiled(framework).Min(one => (DateTimeOffset?)one.At) is { } signed
+                ? Task<NoteAgreementsFiled>(Duty, Due(FrameworkLaw.Filing, signed), isHeld: false) : null;
+            yield return framework.Open.Values.Any(one => one.Award is null) ? null
+                : Task<SummariseFramework>(Duty, Due(FrameworkLaw.Summary, BeijingDay.Begins(framework.Terms.Until)));
+            yield return framework.Terms.Items.Any(item => framework.IsShortOf(item.Id)) ? Task<SupplementFramework>(Choice) : null;
+            yield return RemoveEntrant.Removable(framework).Any() ? Task<RemoveEntrant>(Choice, isHeld: false) : null;
+        }
+
+        public IEnumerable<FrameworkTask?> OfSupplier()
+        {
+            var own = framework.Suppliers.GetValueOrDefault(actor.Party);
+            if (actor.Role != Role.Bidder || actor.Party == framework.Begun!.Organiser || ApplyToFramework.IsBarred(framework, own))
+            {
+                yield break;
+            }
+
+            yield return own?.Applied is not null || (own is null && !framework.IsOpen) ? null
+                : Task<ApplyToFramework>(own?.Unsigned is null ? Choice : Duty, own?.Unsigned is { } since ? Due(FrameworkLaw.Signature, since) : null, isHeld: false);
+            yield return own is { IsIn: true, Leaving: null } ? Task<LeaveFramework>(Choice, isHeld: false) : null;
+        }
+
+        public IEnumerable<FrameworkTask?> OfCallOffs()
+        {
+            foreach (var one in framework.Open.Values.OrderBy(one => one.Number))
+            {
+                if (one is { Award: null, Round: { } round } && now < round.Until && round.Invited.Any(invited => invited.Supplier == actor.Party)
+                    && framework.LineOf(actor.Party, one.Item) is not null)
+                {
+                    yield return Task<OfferInRound>((round.Leading(framework, one.Item)?.Supplier == actor.Party ? Choice : Duty) with { Number = one.Number, Due = round.Until });
+                }
+
+                if (SignCallOff.IsSide(one, actor))
+                {
+                    yield return one.Award is { } award && SignCallOff.Check(framework, one, actor) is null
+                        ? Task<SignCallOff>(Duty with { Number = one.Number, Signs = one.OrderOf(framework)!.ToDigest() }, Due(FrameworkLaw.Contract, award.At)) : null;
+
+                    // What was awarded to one who is removed since can only be ended.
+                    var isStuck = actor.Role == Role.Tenderee && one.Award is { } stuck && framework.Suppliers[stuck.Supplier].Gone?.Ground is not null;
+                    yield return Task<EndCallOff>((isStuck ? Duty : Choice) with { Number = one.Number });
+                }
+            }
+        }
+
+        public IEnumerable<FrameworkTask?> OfOthers()
+        {
+            if (framework.IsPurchaser(actor))
+            {
+                yield return !framework.Suppliers.Values.Any(one => one is { Admitted: not null, Gone: null }) ? null
+                    : framework.Terms.Way == CallOffWay.SecondRound ? Task<OpenSecondRound>(Choice) : Task<PlaceCallOff>(Choice);
+                yield return framework.Terms.MayBuyOutside ? Task<BuyOutside>(Choice) : null;
+            }
+
+            yield return framework.Stop?.By.Party == actor.Party ? Task<ResumeFramework>(Choice, isHeld: false) : Task<StopFramework>(Choice);
+        }
+
+        private ClockCheck Due(string clock, DateTimeOffset start) => framework.Due(clock, start, calendar, now);
+
+        private FrameworkTask? Task<TCommand>(FrameworkTask task, ClockCheck? due = null, bool isHeld = true) where TCommand : FrameworkCommand =>
+            ActDefinition.Of(typeof(TCommand)) is var act && act.By.Roles.Contains(actor.Role) && act.IsDuring(framework.StageAt(now)) && !(isHeld && framework.Stop is not null)
+                ? task with { Command = act.Name, Due = due?.Before ?? task.Due, Article = due?.Article } : null;
+    }
+}

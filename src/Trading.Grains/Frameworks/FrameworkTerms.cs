@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Frameworks;
+
+/// <summary>确定第二阶段成交供应商的方式 (第110号令 32).</summary>
+public enum CallOffWay
+{
+    /// <summary>直接选定.</summary>
+    Direct,
+
+    /// <summary>二次竞价.</summary>
+    SecondRound,
+
+    /// <summary>顺序轮候.</summary>
+    Rotation,
+}
+
+/// <summary>采购包: one thing that is called off by its unit.</summary>
+/// <param name="Id">Of a closed agreement the lot of its tender.</param>
+/// <param name="Need">采购需求, in a line.</param>
+/// <param name="Ceiling">最高限制单价; in an open agreement the 付费标准.</param>
+public sealed record FrameworkItem(LotId Id, string Name, string Unit, string Need, Money Ceiling);
+
+/// <summary>What an agreement says for all its suppliers alike. It never changes (第110号令 11).</summary>
+/// <param name="Ground">The id of a <see cref="FrameworkGround"/>.</param>
+/// <param name="Plan">The number under which finance approved the plan, or has it on file (8).</param>
+/// <param name="From">First day of the term.</param>
+/// <param name="Until">Its last day.</param>
+/// <param name="Largest">小额: the most that one call-off comes to.</param>
+/// <param name="Scope">For which purchasers and places it is, in words.</param>
+/// <param name="Document">The public text of agreement and contract, by its digest.</param>
+/// <param name="Purchasers">Who may call off; null for every purchaser.</param>
+/// <param name="LongerBecause">Why the term is longer than is usual; null where it is not.</param>
+public sealed record FrameworkTerms(
+    string Name, bool IsOfGoods, string Ground, string Plan, DateOnly From, DateOnly Until, CallOffWay Way, bool MayBuyOutside, Money Largest, string Scope, string Contact,
+    Digest Document, ImmutableArray<FrameworkItem> Items, ImmutableArray<PartyId>? Purchasers = null, string? LongerBecause = null)
+{
+    public FrameworkItem? Item(LotId id) => Items.FirstOrDefault(item => item.Id == id);
+
+    /// <summary>Why an agreement cannot begin with them; null where it can.</summary>
+    internal Refusal? Check(FrameworkPack pack, bool isOpen, DateOnly today)
+    {
+        if (Fault(today) is { } field)
+        {
+            return FrameworkRefusal.FrameworkMalformed.With("field", field);
+        }
+
+        var months = (int)pack.Limit(IsOfGoods ? FrameworkLaw.TermOfGoods : FrameworkLaw.TermOfServices).AtMost!.Value.Floor();
+        return !pack.Grounds.Any(ground => ground.Id == Ground && ground.IsOpen == isOpen) ? FrameworkRefusal.FrameworkGroundUnknown
+            : Until >= From.AddMonths(months) && LongerBecause is null ? FrameworkRefusal.FrameworkTermTooLong.With("latest", FrameworkRules.Text(From.AddMonths(months).AddDays(-1)))
+            : isOpen && Way != CallOffWay.Direct ? FrameworkRefusal.OpenFrameworkIsDirect
+            : MayBuyOutside && (isOpen || !IsOfGoods) ? FrameworkRefusal.OutsideNotAllowed
+            : null;
+    }
+
+    private string? Fault(DateOnly today) =>
+        !FrameworkRules.IsLine(Name) ? "name"
+        : !FrameworkRules.IsLine(Plan) ? "plan"
+        : From < today || From > today.AddYears(1) ? "from"
+        : Until < From || Until >= From.AddYears(FrameworkLimits.Years) ? "until"
+        : !Enum.IsDefined(Way) ? "way"
+        : !FrameworkRules.IsPrice(Largest) ? "largest"
+        : !FrameworkRules.IsLine(Scope) ? "scope"
+        : !FrameworkRules.IsLine(Contact) ? "contact"
+        : Document == default ? "document"
+        : Items.IsDefaultOrEmpty || Items.Length > FrameworkLimits.Items || !Items.All(IsItem) || Items.DistinctBy(item => item.Id).Count() < Items.Length ? "items"
+        : Purchasers is { } named && (named.IsDefaultOrEmpty || named.Length > FrameworkLimits.Purchasers || !named.All(one => CreditCode.IsValid(one.Value))) ? "purchasers"
+        : LongerBecause is not null && !FrameworkRules.IsLine(LongerBecause) ? "longer_because"
+        : null;
+
+    private bool IsItem(FrameworkItem? item) => item is { Id.Value: not null, Unit.Length: <= FrameworkLimits.Unit }
+        && FrameworkRules.IsLine(item.Name) && FrameworkRules.IsLine(item.Unit) && FrameworkRules.IsLine(item.Need) && FrameworkRules.IsPrice(item.Ceiling) && item.Ceiling <= Largest;
+}

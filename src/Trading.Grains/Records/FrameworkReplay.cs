@@ -1,0 +1,31 @@
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Records;
+
+/// <summary>The acts under a framework agreement.</summary>
+internal sealed class FrameworkReplay(OpenedFramework record)
+    : ActReplay<Framework, FrameworkEvent>(record, record.Acts, FrameworkRules.Initial(record.Id))
+{
+    protected override Framework Evolve(Framework state, FrameworkEvent @event) => FrameworkRules.Evolve(state, @event);
+
+    /// <summary>The public form withholds an application; the entry shows enough of it to decide it again, the supplier's signature included.</summary>
+    protected override Framework Before(Framework state, FrameworkEvent first, int at)
+    {
+        if (Record.Manifest.Restricted || first is not EntrantAdmitted { Asked: var asked } admitted)
+        {
+            return state;
+        }
+
+        var decision = FrameworkRules.Decide(state, new Act<FrameworkCommand>(Again, asked.By, asked.At, new ApplyToFramework(admitted.Agreement, asked.Signed)));
+        return decision is Decision<FrameworkEvent>.Accepted { Events: [var applied] } ? applied.Evolve(state)
+            : throw new CheckFailedException($"the rules refuse its application: {(decision as Decision<FrameworkEvent>.Refused)?.Refusal.Code}");
+    }
+
+    protected override Decision<FrameworkEvent>? Decide(Framework before, FrameworkEvent first, int at) => first.Behind() is { } command
+        ? FrameworkRules.Decide(before, new Act<FrameworkCommand>(Again, first.By, first.At, command) { Law = LawAt(at, before.NotedLaw) }) : null;
+
+    protected override Step Withheld(Framework state, EventLine line) => new(state with { Events = state.Events + 1 }, 1, null);
+}

@@ -1,0 +1,41 @@
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Records;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Records;
+
+namespace Trading.Silo.Records;
+
+/// <summary>The records of framework agreements, whenever <see cref="FrameworkRecordPlan"/> says that one is due.</summary>
+public sealed class FrameworkRecords(IJournal journal, RecordAssembler assembler, RecordOptions options)
+    : StreamRecords(FrameworkGrain.Kind, "frameworks", assembler, options), IFrameworkRecords
+{
+    private static readonly EventCodec<FrameworkEvent> Codec = EventCodec<FrameworkEvent>.Instance;
+
+    private readonly Dictionary<string, FrameworkRecordPlan> _plans = [];
+
+    public Stream? Open(FrameworkId framework) => OpenNewest(framework.Value);
+
+    public ValueTask<Stream?> OpenRestricted(FrameworkId framework, CancellationToken cancellation = default) => MakeRestricted(framework.Value, cancellation);
+
+    protected override bool Ends(string key, RecordedEvent recorded)
+    {
+        // The same event comes again where its record could not be made.
+        var plan = _plans.GetValueOrDefault(key) ?? new FrameworkRecordPlan();
+        return (_plans[key] = recorded.Version > plan.Events ? plan.After(Codec.Decode(recorded)) : plan).IsDue;
+    }
+
+    protected override async Task<RecordParts> Parts(string key, long last, bool restricted, CancellationToken cancellation)
+    {
+        var events = await journal.Read(StreamId.Of(FrameworkGrain.Kind, key), cancellation: cancellation)
+            .Where(recorded => recorded.Version <= last).ToListAsync(cancellation);
+        var acts = events.ConvertAll(Codec.Decode);
+
+        // A record that is there has its end; a new one finds it.
+        var shown = last == long.MaxValue ? acts.Aggregate(new FrameworkRecordPlan(), (plan, act) => plan.After(act)).Shown : acts.Count;
+        var text = ((FrameworkBegun)acts[0]).Terms.Document;
+        return new RecordParts(
+            new RecordHead(RecordSubject.Framework, key), events[..shown], acts[..shown].Select(act => act.By),
+            acts[..shown].OfType<EntrantAdmitted>().Select(act => Certificate.FromPem(act.Asked.Signed.Certificate)), [new RecordFile(RecordPaths.Document(text), text)]);
+    }
+}

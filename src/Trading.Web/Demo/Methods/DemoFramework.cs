@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using System.Text;
+using Trading.Client.Messages;
+using Trading.Evaluation;
+using Trading.Grains.Contracts;
+using Trading.Grains.Documents;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Web.Demo;
+
+/// <summary>The steps that the plays of a closed and of an open framework agreement have in common.</summary>
+internal sealed class DemoFramework(DemoTender stage, FrameworkId id)
+{
+    /// <summary>Days of the term: a demo's certificates do not last for years.</summary>
+    private const int Days = 20;
+
+    private DemoCast Cast => stage.Cast;
+
+    public Task<FrameworkView> View() => Cast.LateBidder.Client.Framework(id);
+
+    /// <summary>Terms from today on, with their text uploaded.</summary>
+    public async Task<FrameworkTerms> Terms(string name, string ground, CallOffWay way, params ImmutableArray<FrameworkItem> items) => new(
+        name, IsOfGoods: true, ground, "测试财采备〔2027〕1号", BeijingDay.Of(stage.Now), BeijingDay.Of(stage.Now).AddDays(Days), way, MayBuyOutside: false, Money.FromYuan(500_000),
+        "测试市本级预算单位", "测试市测试路 1 号，000-00000000", await Upload(Cast.Tenderee, $"{name} 框架协议与采购合同文本", DocumentClass.Public), items);
+
+    public async Task Begin(FrameworkTerms terms, TenderId? tender = null)
+    {
+        await Cast.Tenderee.Client.Begin(id, new FrameworkNotice(terms, tender));
+        stage.Story.Say(new Uri(stage.Centre, $"frameworks/{id}").ToString());
+    }
+
+    /// <summary>A supplier signs for its places on the shortlists, or in an open agreement for every item.</summary>
+    public async Task<Agreement> Apply(DemoPerson supplier, string product)
+    {
+        var view = await View();
+        var prices = view.Entrants.FirstOrDefault(one => one.Party == supplier.Party && !one.Places.IsEmpty)?.Places.Select(place => (place.Item, place.Price))
+            ?? view.Terms.Items.Select(item => (item.Id, item.Ceiling));
+        var agreement = new Agreement(view.TermsSm3, supplier.Party, $"{supplier.Name}，000-00000000", [.. prices.Select(one => new AgreedLine(one.Item1, product, one.Item2))]);
+        await supplier.Client.Apply(id, agreement);
+        return agreement;
+    }
+
+    /// <summary>Supplier and organiser sign.</summary>
+    public async Task Enter(DemoPerson supplier, string product) => await Cast.Tenderee.Client.Admit(id, await Apply(supplier, product));
+
+    /// <summary>Both sign the contract of a call-off, and the centre takes it up to be performed.</summary>
+    public async Task Sign(int number, DemoPerson supplier)
+    {
+        await supplier.Client.SignCallOff(id, number);
+        await Cast.Tenderee.Client.SignCallOff(id, number);
+        await DemoContract.TakenUp(Cast.Tenderee, ContractId.Create(id.ContractOf(number)));
+    }
+
+    /// <summary>The term runs out, the summary is published, and both forms of the record are checked.</summary>
+    public async Task End(int contracts, Money sum)
+    {
+        stage.Clock.JumpTo(DemoCalendar.First(BeijingDay.Ends((await View()).Terms.Until), new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
+        await Cast.Tenderee.Client.Execute(id, new SummariseFramework());
+        var summary = (await View()).Summary!;
+        if (summary.Suppliers.Sum(one => one.Count) != contracts || Money.Sum(summary.Suppliers.Select(one => one.Amount)) != sum)
+        {
+            throw new DemoFailedException("the summary has other sums than the call-offs");
+        }
+
+        await stage.Story.Step($"有效期满，征集人发布汇总公告：{contracts} 份合同，{sum} 元。", $"The term is over, and the summary is published. Contracts: {contracts}, for {sum} yuan.");
+        foreach (var (client, isRestricted) in new[] { (Cast.LateBidder.Client, false), (Cast.Auditor.Client, true) })
+        {
+            var (held, _) = await DemoVerification.Holds(
+                stage.Story, () => client.Record(id, isRestricted), isTold: !isRestricted, record => ((OpenedFramework)record).Acts[^1].Event is FrameworkSummarised);
+            await stage.Story.Step(
+                $"框架协议的{(isRestricted ? "受限" : "公开")}档案：{held} 项核验成立。", $"The agreement's {(isRestricted ? "restricted" : "public")} record: {held} checks held, none failed.");
+        }
+    }
+
+    public static Demand Demand(LotId item, int quantity) => new(item, quantity, "十日内送达测试市测试路 1 号", "测试招标人，000-00000000");
+
+    public static async Task<Digest> Upload(DemoPerson person, string text, DocumentClass kind)
+    {
+        using var file = new MemoryStream(Encoding.UTF8.GetBytes($"{text}（仅供测试）\n"));
+        return await person.Client.Upload(file, kind);
+    }
+}

@@ -1,0 +1,51 @@
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>发布框架协议: an open one, or with <c>?tender=</c> the closed one to which an own tender has admitted.</summary>
+internal sealed class BeginFrameworkModel(IGrainFactory grains, IFrameworks frameworks, Visitors visitors, TimeProvider clock) : PageModel
+{
+    /// <summary>Null for an open agreement.</summary>
+    public TenderView? Tender { get; private set; }
+
+    public Role Role { get; private set; }
+
+    public DateOnly Today { get; } = BeijingDay.Of(clock.GetUtcNow());
+
+    public async Task<IActionResult> OnGetAsync(string? tender, CancellationToken cancellation)
+    {
+        var visitor = (await visitors.Find())!;
+        if (tender is null)
+        {
+            Role = Role.Tenderee;
+            return visitor.Is(Role) ? Page() : NotFound();
+        }
+
+        Tender = IdOf(tender) is { } id ? await grains.GetGrain<ITenderGrain>(id.Value).View() : null;
+        if (Tender is null || !OwnFrameworks.IsOrganiser(visitor, Tender.Tenderee, Tender.Agency) || Admissions.Of(Tender).Lots.IsEmpty)
+        {
+            return NotFound();
+        }
+
+        Role = visitor.Id == Tender.Tenderee ? Role.Tenderee : Role.Agency;
+        return await frameworks.Find(FrameworkId.Of(Tender.Id), cancellation) is { } begun ? Redirect($"/frameworks/{begun.Framework.Id}") : Page();
+    }
+
+    private static TenderId? IdOf(string text)
+    {
+        try
+        {
+            return TenderId.Create(text);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>One call-off: its second round while that runs, then the notice of its result, and its contract.</summary>
+internal sealed class CallOffModel(IFrameworks frameworks, OwnFrameworks own, Visitors visitors, IPartyNames names, ILawBook law, TimeProvider clock)
+    : FrameworkPage(frameworks, own, visitors, names, law, clock)
+{
+    public CallOffView Shown { get; private set; } = null!;
+
+    public async Task<IActionResult> OnGetAsync(string framework, int number, CancellationToken cancellation)
+    {
+        if (!await Load(framework, number, cancellation) || Book.Find(number) is not { } callOff)
+        {
+            return NotFound();
+        }
+
+        Shown = CallOffView.Of(Framework, callOff, Visitor?.Is(Role.Bidder) == true ? Visitor.Id : null);
+        await Name([Shown.Purchaser, .. (Shown.Round?.Invited ?? []).Select(one => one.Supplier), .. Shown.Award is { } award ? [award.Supplier] : Array.Empty<PartyId>()], cancellation);
+        return Page();
+    }
+}

@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>One agreement: terms, catalogue, entrants and results for anybody, and for each party what it can do.</summary>
+internal sealed class FrameworkModel(IFrameworks frameworks, OwnFrameworks own, Visitors visitors, IPartyNames names, ILawBook law, TimeProvider clock, IFrameworkRecords records)
+    : FrameworkPage(frameworks, own, visitors, names, law, clock)
+{
+    public FrameworkView Shown { get; private set; } = null!;
+
+    public ImmutableArray<CallOffView> CallOffs { get; private set; } = [];
+
+    public PageLinks Pages { get; private set; } = null!;
+
+    /// <summary>What waits for the visitor on the pages of call-offs.</summary>
+    public ImmutableArray<OwnTask> Elsewhere { get; private set; } = [];
+
+    /// <summary>A supplier's own request; null for who has none.</summary>
+    public RequestView? Asked { get; private set; }
+
+    public bool HasRecord { get; private set; }
+
+    public async Task<IActionResult> OnGetAsync(string framework, int number, [FromServices] OwnFrameworks tasks, CancellationToken cancellation)
+    {
+        if (!await Load(framework, null, cancellation))
+        {
+            return NotFound();
+        }
+
+        var pages = Math.Max(1, (Framework.CallOffs + FrameworkApi.PageLength - 1) / FrameworkApi.PageLength);
+        Pages = new PageLinks(page => FormattableString.Invariant($"/frameworks/{Framework.Id}?number={page}#results"), Math.Clamp(number, 1, pages), pages);
+        (Shown, CallOffs) = (FrameworkView.Of(Framework, Now), FrameworkApi.Page(Book, Framework.CallOffs + 1 - (Pages.Page - 1) * FrameworkApi.PageLength));
+        Elsewhere = Visitor is null ? [] : [.. tasks.TasksOf(Visitor, Framework).Where(one => one.Task is { IsDuty: true, Number: not null })];
+        Asked = Visitor?.Is(Role.Bidder) == true ? OwnFrameworkView.Of(Framework, Visitor.As(Role.Bidder), Calendar, Now).Requests.FirstOrDefault() : null;
+        using (var record = records.Open(Framework.Id))
+        {
+            HasRecord = record is not null;
+        }
+
+        await Name(
+            [
+                Shown.Organiser, .. Shown.Entrants.Select(one => one.Party), .. Tasks.Select(one => one.Task.Supplier).OfType<PartyId>(), .. CallOffs.Select(one => one.Purchaser),
+                .. (Shown.Summary?.Purchasers ?? []).Select(one => one.Party),
+            ],
+            cancellation);
+        return Page();
+    }
+
+    /// <summary>Name and address of a supplier that has contracts, as the summary gives them.</summary>
+    public (string Name, string? Address) SupplierOf(PartyId party) => Framework.Suppliers.GetValueOrDefault(party)?.Admitted is { } entrant
+        ? (NameOf(party), entrant.Agreement.Contact) : (Book.CallOffs.FindLast(one => one.Outside?.Outsider.Party == party)?.Outside!.Outsider.Name ?? party.Value, null);
+}

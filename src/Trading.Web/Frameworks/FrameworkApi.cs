@@ -1,0 +1,142 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Trading.Client.Messages;
+using Trading.Grains.Acts;
+using Trading.Grains.Documents;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Web.Api;
+using Trading.Web.Refusals;
+using static Trading.Web.Api.ApiEndpoint;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>Framework agreements: what anybody may see, what their parties need, and what the platform adds to their acts.</summary>
+internal static class FrameworkApi
+{
+    /// <summary>Call-offs of one page.</summary>
+    public const int PageLength = 50;
+
+    private const string Place = "/api/frameworks/{framework}";
+    private const string ActPath = Place + "/acts/";
+    private const int ListLimit = 100;
+
+    /// <summary>In which roles somebody may have a part in an agreement.</summary>
+    public static readonly ImmutableArray<Role> Roles = [Role.Tenderee, Role.Agency, Role.Bidder, Role.Supervisor, Role.Auditor];
+
+    public static IEnumerable<ApiEndpoint> All =>
+    [
+        Get("frameworks", "/api/frameworks", Access.Anybody, "框架协议列表", "The last 100 framework agreements.", List) with { Answer = typeof(ImmutableArray<FrameworkView>) },
+        Get("framework", Place, Access.Anybody, "框架协议", "Terms, entrants and catalogue of an agreement.", View) with { Answer = typeof(FrameworkView) },
+        Get("own_framework", Place + "/mine", Access.Of([.. Roles]), "我的框架协议事项", "What the caller can do under an agreement, and the applications that it may read.", Own)
+            with { Answer = typeof(OwnFrameworkView) },
+        Get("call_offs", Place + "/call-offs", Access.Anybody, "第二阶段成交结果", "Fifty call-offs of an agreement, the last first.", CallOffs)
+            with { Answer = typeof(ImmutableArray<CallOffView>), Query = [("before", "the last number of the page before")] },
+        Get("call_off", Place + "/call-offs/{number}", Access.Anybody, "第二阶段采购", "One call-off; while its second round runs, offers name nobody.", CallOff)
+            with { Answer = typeof(CallOffView) },
+        Get("framework_paper", Place + "/papers/{digest}", Access.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议证明材料",
+            "The papers of an application that waits, or the proof of a purchase outside, for organiser and supervision; the look is recorded.", Paper)
+            with { MediaType = "application/octet-stream" },
+        Get("framework_record", Place + "/record", Access.Anybody, "框架协议公开档案", "The newest public record of an agreement.", Record) with { MediaType = "application/zip" },
+        Get("restricted_framework_record", Place + "/restricted-record", Access.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议受限档案",
+            "The same with applications and their refusals, for organiser and supervision; the look is recorded.", RestrictedRecord) with { MediaType = "application/zip" },
+        .. ActsOf(ActDefinition.AllOf(typeof(FrameworkCommand)), AsSent<FrameworkCommand>,
+        [
+            Completed<FrameworkNotice, BeginFramework>(Begin),
+            Completed<FrameworkSupplement, SupplementFramework>(async (call, asked) => new SupplementFramework(asked.Item, asked.Reason, Admissions.Of(await Tender(call, asked.Tender), asked.Lot))),
+            Completed<ApplyToFramework, ApplyToFramework>((call, command) => Keep(call, "papers", command.Papers, command)),
+            Completed<BuyOutside, BuyOutside>((call, command) => Keep(call, "proof", command.Proof, command)),
+        ]),
+    ];
+
+    /// <summary>So many call-offs below a number, the last first; each is found by its number, whatever their count.</summary>
+    public static ImmutableArray<CallOffView> Page(FrameworkBook book, int before)
+    {
+        var top = Math.Clamp(before - 1, 0, book.CallOffs.Count);
+        return [.. Enumerable.Range(0, Math.Min(PageLength, top)).Select(down => CallOffView.Of(book.Framework, book.Find(top - down)!))];
+    }
+
+    private static Task<IResult> List(ApiCall call) =>
+        Task.FromResult(Answers.Json(call.Get<IFrameworks>().All.Take(ListLimit).Select(one => FrameworkView.Of(one, Now(call))).ToImmutableArray()));
+
+    private static async Task<IResult> View(ApiCall call) => Answers.Json(FrameworkView.Of((await Book(call)).Framework, Now(call)));
+
+    private static async Task<IResult> Own(ApiCall call) =>
+        Answers.Json(OwnFrameworkView.Of((await Book(call)).Framework, call.Actor, call.Get<ILawBook>().InForce.Calendar, Now(call)));
+
+    private static async Task<IResult> CallOffs(ApiCall call) =>
+        Answers.Json(Page(await Book(call), call.Query("before") is { } before ? call.Parse("query/before", before, Number) : int.MaxValue));
+
+    private static async Task<IResult> CallOff(ApiCall call) => await Book(call) is var book && book.Find(call.Route("number", Number)) is { } found
+        ? Answers.Json(CallOffView.Of(book.Framework, found)) : throw new RefusedException(Problems.NotFound);
+
+    private static async Task<IResult> Paper(ApiCall call)
+    {
+        var (digest, book) = (call.RouteDigest("digest"), await Book(call));
+        var isNamed = OwnFrameworkView.SeesAll(book.Framework, call.Actor)
+            && (book.Framework.Suppliers.Values.Any(one => one.Applied?.Papers == digest) || book.CallOffs.Any(one => one.Outside?.Proof == digest));
+        var content = (isNamed ? await call.Get<IDocumentStore>().Open(digest, call.Aborted) : null) ?? throw new RefusedException(Problems.NotFound);
+        await call.Viewed(null, null, digest);
+        return Answers.File(call.Http, content, "application/octet-stream", digest.ToString());
+    }
+
+    private static Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, call.Get<IFrameworkRecords>().Open(IdOf(call)), ""));
+
+    private static async Task<IResult> RestrictedRecord(ApiCall call)
+    {
+        var record = OwnFrameworkView.SeesAll((await Book(call)).Framework, call.Actor) ? await call.Get<IFrameworkRecords>().OpenRestricted(IdOf(call), call.Aborted) : null;
+        if (record is not null)
+        {
+            await call.Viewed(null, null, default);
+        }
+
+        return Zip(call, record, "-restricted");
+    }
+
+    private static IResult Zip(ApiCall call, Stream? record, string form) =>
+        Answers.File(call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
+
+    /// <summary>Of a closed agreement the tender says who enters, at which prices, and what its items are called.</summary>
+    private static async Task<BeginFramework> Begin(ApiCall call, FrameworkNotice notice)
+    {
+        var tender = notice.Tender is { } id ? await Tender(call, id) : null;
+        var command = tender is null ? new BeginFramework(notice.Terms, FrameworkPack.Current.Version, null, call.Begin(notice.Centre))
+            : new BeginFramework(Admissions.WithItemsOf(tender, notice.Terms), FrameworkPack.Current.Version, Admissions.Of(tender), tender.Centre);
+
+        // Anybody reads the text during the whole term (第110号令 30, 40), so a restricted upload does not do.
+        return await OwnFiles.Find(call, notice.Terms.Document) is { Class: DocumentClass.Public }
+            ? await Keep(call, "document", notice.Terms.Document, command) : throw new RefusedException(Problems.NotFound.With("document", notice.Terms.Document));
+    }
+
+    private static async Task<TenderView> Tender(ApiCall call, TenderId id) =>
+        await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(id.Value).View() is not { } tender ? throw new RefusedException(FrameworkRefusal.FrameworkNotShortlisted)
+        : Admissions.IsStopped(tender) ? throw new RefusedException(FrameworkRefusal.FrameworkHeld)
+        : tender;
+
+    /// <summary>A file is kept as long as the agreement names it.</summary>
+    private static async Task<TCommand> Keep<TCommand>(ApiCall call, string field, Digest? file, TCommand command)
+    {
+        await (file is { } digest ? OwnFiles.Keep(call, field, digest, $"framework/{IdOf(call)}") : Task.CompletedTask);
+        return command;
+    }
+
+    private static ApiEndpoint AsSent<TCommand>() where TCommand : FrameworkCommand => Completed<TCommand, TCommand>((_, command) => Task.FromResult(command));
+
+    private static ApiEndpoint Completed<TContent, TCommand>(Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : FrameworkCommand =>
+        Act<TContent, TCommand>(ActPath, call => GrainActs.Serve(
+            call, StreamId.Of(FrameworkGrain.Kind, IdOf(call).Value), call.Get<IGrainFactory>().GetGrain<IFrameworkGrain>(IdOf(call).Value), prepare));
+
+    private static async Task<FrameworkBook> Book(ApiCall call) => await call.Get<IFrameworks>().Find(IdOf(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+
+    private static FrameworkId IdOf(ApiCall call) => call.Route("framework", FrameworkId.Create);
+
+    private static DateTimeOffset Now(ApiCall call) => call.Get<TimeProvider>().GetUtcNow();
+
+    private static int Number(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected the number of a call-off.");
+}

@@ -1,0 +1,23 @@
+using Trading.Grains.Frameworks;
+using Trading.Web.Components;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>The fields of the cards of an agreement, each with the limit that the rules have for it.</summary>
+internal static class FrameworkFields
+{
+    /// <param name="card">What makes its id unique on the page.</param>
+    /// <param name="name">Its place in the command.</param>
+    public static ActField Line(string card, string name, string label, string? hint = null) => Of(card, name, "line", label, hint) with { Length = FrameworkLimits.Line };
+
+    public static ActField Yuan(string card, string name, string label, string? hint = null) =>
+        Of(card, name, "yuan", label, hint) with { Most = FrameworkLimits.Price.Fen, Length = 20, Wrong = "请填写金额，如 4,800.00，不超过一亿元。" };
+
+    public static ActField Date(string card, string name, string label, DateOnly? value = null, string? hint = null) =>
+        Of(card, name, "date", label, hint) with { Value = value is { } day ? FrameworkWords.Text(day) : null, Wrong = "请填写日期。" };
+
+    public static ActField Codes(string card, string name, string label, string hint, int most) =>
+        Of(card, name, "codes", label, hint) with { IsOptional = true, Length = most * 20, Wrong = "每行一个 18 位统一社会信用代码。" };
+
+    public static ActField Of(string card, string name, string kind, string label, string? hint = null) => new($"{card}-{name.Replace('.', '-')}", name, kind, label, hint);
+}

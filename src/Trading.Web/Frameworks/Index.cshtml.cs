@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+
+namespace Trading.Web.Frameworks;
+
+/// <summary>框架协议: all agreements, for anybody; one's own stand on top.</summary>
+internal sealed class FrameworksModel(IFrameworks frameworks, OwnFrameworks own, Visitors visitors, IPartyNames names, TimeProvider clock) : PageModel
+{
+    private const int PageLength = 50;
+
+    private readonly Dictionary<PartyId, string> _names = [];
+
+    public ImmutableArray<Framework> Frameworks { get; private set; } = [];
+
+    public FrameworkDuties Own { get; private set; } = FrameworkDuties.None;
+
+    /// <summary>Null where nobody is logged in.</summary>
+    public Visitor? Visitor { get; private set; }
+
+    public PageLinks Pages { get; private set; } = null!;
+
+    public DateTimeOffset Now { get; } = clock.GetUtcNow();
+
+    public string NameOf(PartyId party) => _names.GetValueOrDefault(party, party.Value);
+
+    public async Task OnGetAsync(int number, CancellationToken cancellation)
+    {
+        var all = frameworks.All.ToArray();
+        var pages = Math.Max(1, (all.Length + PageLength - 1) / PageLength);
+        Pages = new PageLinks(page => FormattableString.Invariant($"/frameworks?number={page}"), Math.Clamp(number, 1, pages), pages);
+        (Frameworks, Visitor) = ([.. all.Skip((Pages.Page - 1) * PageLength).Take(PageLength)], await visitors.Find());
+        Own = Visitor is null ? FrameworkDuties.None : await own.Of(Visitor);
+        foreach (var party in Frameworks.Select(one => one.Begun!.Organiser).Distinct())
+        {
+            _names[party] = await names.NameOf(party, cancellation);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Benchmarks.Centres;
+using Trading.Benchmarks.Kernel;
+using Trading.Evaluation;
+using Trading.Grains.Contracts;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Web.Demo;
+
+namespace Trading.Benchmarks.Scenarios;
+
+/// <summary>
+/// 第二阶段采购 through HTTP: chosen directly, signed by both, and the agreement's page read. Under an agreement that has had thousands, beside one that is new, in the same
+/// centre. The thousands are copies of one call-off, written into the journal; the centre enters a contract for each, and makes its records.
+/// </summary>
+internal static class CallOffs
+{
+    public static readonly Scenario Scenario = new("calloffs", "a call-off after thousands, beside the first ones", Run);
+
+    private static readonly FrameworkItem Item = new(new LotId("1"), "复印纸", "箱", "A4", Money.FromYuan(120));
+    private static readonly EventCodec<FrameworkEvent> Codec = EventCodec<FrameworkEvent>.Instance;
+
+    private static async Task Run(Bench bench, CancellationToken cancellation)
+    {
+        var (before, count) = (bench.Scale(5_000, 200), bench.Scale(20, 5));
+        var (fresh, old) = (FrameworkId.Create("NEW"), FrameworkId.Create("OLD"));
+        await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
+        var (cast, steps) = (centre.Tender.Cast, new DemoFramework(centre.Tender, fresh));
+        using var http = new HttpClient { BaseAddress = centre.Url };
+        await steps.Begin(await steps.Terms("测试复印纸", "policy", CallOffWay.Direct, Item));
+        await steps.Enter(cast.Bidders[0], "测试牌");
+        await CallOff(fresh);
+        await Copy(centre.Services, fresh, old, before, cancellation);
+        await CallOff(old);
+
+        bench.Report.Add($"a call-off after {before:N0}", "ms", "under a new agreement", await Rounds.Alternate(bench.Rounds * 3, () => Time(old), () => Time(fresh)));
+
+        async Task<double> Time(FrameworkId id) => 1000.0 / count * await Rounds.Seconds(async () =>
+        {
+            for (var i = 0; i < count; i++)
+            {
+                await CallOff(id);
+            }
+        });
+
+        async Task CallOff(FrameworkId id)
+        {
+            await cast.Tenderee.Client.Execute(id, new PlaceCallOff(DemoFramework.Demand(Item.Id, 10), cast.Bidders[0].Party), cancellation: cancellation);
+            var number = (await cast.Tenderee.Client.Framework(id, cancellation)).CallOffs;
+            await cast.Bidders[0].Client.SignCallOff(id, number, cancellation);
+            await cast.Tenderee.Client.SignCallOff(id, number, cancellation);
+            await http.GetStringAsync(new Uri($"frameworks/{id}", UriKind.Relative), cancellation);
+        }
+    }
+
+    /// <summary>An agreement as another one began, with its one call-off so many times; returns when the centre has caught up with it.</summary>
+    private static async Task Copy(IServiceProvider services, FrameworkId from, FrameworkId to, int times, CancellationToken cancellation)
+    {
+        var (journal, stream, head) = (services.GetRequiredService<IJournal>(), StreamId.Of(FrameworkGrain.Kind, to.Value), StreamHead.Empty);
+        var played = await journal.Read(StreamId.Of(FrameworkGrain.Kind, from.Value), cancellation: cancellation).Select(recorded => Codec.Decode(recorded)).ToListAsync(cancellation);
+        var (events, bytes) = (ImmutableArray.CreateBuilder<RecordedEvent>(), 0L);
+        foreach (var one in played.Where(one => one is not CallOffEvent)
+            .Concat(Enumerable.Range(1, times).SelectMany(number => played.OfType<CallOffEvent>().Select(one => one with { Number = number, At = played[^1].At }))))
+        {
+            events.Add(EventChain.Seal(stream, head, one.At, Codec.Encode(one), BenchCentre.Entropy));
+            head = EventChain.HeadAfter(events[^1]);
+        }
+
+        foreach (var part in events.Chunk(100))
+        {
+            _ = await journal.Append(new JournalEntry(stream, part[0].Version - 1, [.. part], null), cancellation) ? 0 : throw new InvalidOperationException($"{stream} was written to.");
+        }
+
+        var contracts = services.GetRequiredService<IContracts>();
+        while (contracts.All.Count() <= times || (bytes = Recorded()) == 0)
+        {
+            await Task.Delay(1000, cancellation);
+        }
+
+        Console.WriteLine(FormattableString.Invariant($"  the events of its record are {bytes / 1e6:0.0} MB"));
+
+        long Recorded()
+        {
+            using var record = services.GetRequiredService<IFrameworkRecords>().Open(to) is { } zip ? RecordKinds.Open(zip) : null;
+            return record?.Events.Length == events.Count ? record.Archive.SizeOf(RecordPaths.Events) : 0;
+        }
+    }
+}

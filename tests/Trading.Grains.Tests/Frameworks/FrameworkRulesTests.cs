@@ -1,0 +1,328 @@
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Auctions;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tests.Support;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Primitives;
+using static Trading.Grains.Frameworks.FrameworkRefusal;
+using static Trading.Grains.Tests.Frameworks.FrameworkScene;
+using Story = Trading.Grains.Tests.Support.Given<
+    Trading.Grains.Frameworks.Framework, Trading.Grains.Frameworks.FrameworkCommand, Trading.Grains.Frameworks.FrameworkEvent, Trading.Grains.Frameworks.FrameworkRules>;
+
+namespace Trading.Grains.Tests.Frameworks;
+
+/// <summary>框架协议 by 财政部令第110号: entry, call-offs in three ways, leaving, stops and the summary.</summary>
+public sealed class FrameworkRulesTests
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
+    private static readonly DateTimeOffset Later = RoundEnd.AddDays(1);
+    private static readonly Story Nothing = Story.Nothing("K1");
+    private static readonly Story Direct = Signed(CallOffWay.Direct);
+    private static readonly Story Turns = Signed(CallOffWay.Rotation);
+    private static readonly Story Rounds = Signed(CallOffWay.SecondRound);
+    private static readonly Story Round = Rounds.Done(ByPurchaser(new OpenSecondRound(Ten, Yuan(1), RoundEnd)));
+    private static readonly Story Awarded = Direct.Done(ByPurchaser(new PlaceCallOff(Ten, A.Party)));
+    private static readonly Story Joined = Opened().Enter(A);
+    private static readonly StopFramework Stop = new("测财监 1 号", "处理投诉");
+    private static readonly BuyOutside Outside = new(Ten, new Outsider(Cast.Stranger.Party, "路人公司，测试路 9 号", "测试牌 P1", Yuan(979)), new(2026, 9, 29), Digest.OfUtf8("proof"));
+
+    /// <summary>A closed agreement in which everything happens that can.</summary>
+    internal static readonly Story Whole = Shortlisted(CallOffWay.SecondRound).Done(Shortlisted(CallOffWay.SecondRound).Applying(A))
+        .Done(ByOrganiser(new RefuseEntrant(A.Party, "型号与响应文件不符"))).Enter(A).Enter(B).Enter(C).Done(ByOrganiser(new NoteAgreementsFiled(new(2026, 9, 29))))
+        .Done(ByPurchaser(new OpenSecondRound(Ten, Yuan(1), RoundEnd))).Done(ByPurchaser(new OpenSecondRound(Ten, Yuan(1), RoundEnd))).Offer(A, 990).Done(ByPurchaser(Outside))
+        .Done(ByPlatform(new CloseSecondRound(1), RoundEnd)).Done(ByPlatform(new CloseSecondRound(2), RoundEnd)).Sign(A, at: Later)
+        .Done(By(C, Role.Bidder, new LeaveFramework("不想做了"), Later)).Done(ByOrganiser(new AnswerExit(C.Party, IsAgreed: false, "不是正当理由"), Later)).Remove(B.Party, Later)
+        .Done(ByOrganiser(new SupplementFramework(Printer, "供货不及", Shortlist("T2", Later, (D.Party, 970), (B.Party, 975))), Later)).Enter(D, Later)
+        .Done(BySupervisor(Stop, Later)).Done(BySupervisor(new ResumeFramework(), Later)).Done(ByOrganiser(new SummariseFramework(), Over));
+
+    /// <summary>Bad input: what is asked, why it is refused, and by which article.</summary>
+    private static readonly Dictionary<string, (Story Given, Act<FrameworkCommand> Act, Refusal Refusal, string? Article)> Bad = new()
+    {
+        ["a supplier begins one"] = (Nothing, By(A, Role.Bidder, Begin(Open)), FrameworkRoleOther, null),
+        ["it begins twice"] = (Joined, ByOrganiser(Begin(Open)), FrameworkBegunAlready, null),
+        ["a call-off under none"] = (Nothing, ByPurchaser(new PlaceCallOff(Ten, A.Party)), FrameworkUnknown, null),
+        ["from another's tender"] = (Story.Nothing("F-T1"), ByPurchaser(Begin(Closed, Three)), FrameworkPartyOther, null),
+        ["from a tender without a shortlist"] = (Story.Nothing("F-T1"), ByOrganiser(Begin(Closed, Three with { Lots = [] })), FrameworkNotShortlisted, "第九条"),
+        ["a second one from the same tender"] = (Nothing, ByOrganiser(Begin(Closed, Three)), FrameworkMalformed, null),
+        ["an open one under a tender's number"] = (Story.Nothing("F-T1"), ByOrganiser(Begin(Open)), FrameworkMalformed, null),
+        ["an item for which nobody competed"] = (
+            Story.Nothing("F-T1"), ByOrganiser(Begin(Closed with { Items = Closed.Items.Add(Closed.Items[0] with { Id = new("2") }) }, Three)), FrameworkMalformed, null),
+        ["a term that began yesterday"] = (Nothing, ByOrganiser(Begin(Open with { From = new(2026, 9, 28) })), FrameworkMalformed, null),
+        ["a name of 301 characters"] = (Nothing, ByOrganiser(Begin(Open with { Name = new('名', FrameworkLimits.Line + 1) })), FrameworkMalformed, null),
+        ["an open one on the ground of a closed one"] = (Nothing, ByOrganiser(Begin(Open with { Ground = "catalogue" })), FrameworkGroundUnknown, "第十条"),
+        ["goods for a year and a day"] = (Nothing, ByOrganiser(Begin(Open with { Until = new(2027, 9, 29) })), FrameworkTermTooLong, "第十五条"),
+        ["services for two years and a day"] = (Nothing, ByOrganiser(Begin(Open with { IsOfGoods = false, Until = new(2028, 9, 29) })), FrameworkTermTooLong, "第十五条"),
+        ["an open one with turns"] = (Nothing, ByOrganiser(Begin(Open with { Way = CallOffWay.Rotation })), OpenFrameworkIsDirect, "第四十二条"),
+        ["services bought outside"] = (Story.Nothing("F-T1"), ByOrganiser(Begin(Closed with { IsOfGoods = false }, Three)), OutsideNotAllowed, "第三十七条"),
+        ["a shortlist above the ceiling"] = (Story.Nothing("F-T1"), ByOrganiser(Begin(Closed, Shortlist("T1", Noon, (A.Party, 1_101)))), FrameworkAboveCeiling, "第十三条"),
+        ["an outsider signs a closed one"] = (Direct, Direct.Applying(D), EntrantUnknown, "第九条"),
+        ["another price than was offered"] = (Direct, Direct.Applying(A, Direct.AgreementOf(A) with { Lines = [new(Printer, "P2", Yuan(1_001))] }), AgreementDiffers, "第二十九条"),
+        ["another price than the notice's"] = (Joined, Joined.Applying(B, Joined.AgreementOf(B) with { Lines = [new(Printer, "P1", Yuan(1_099))] }), AgreementDiffers, "第三十八条"),
+        ["an application for another"] = (Joined, Joined.Applying(B, Joined.AgreementOf(C)), FrameworkPartyOther, null),
+        ["an application twice"] = (Joined.Done(Joined.Applying(B)), Joined.Applying(B), EntrantWaits, null),
+        ["an application after the term"] = (Joined, Joined.Applying(B, at: Over), FrameworkStageOther, "第十五条"),
+        ["who was removed applies again"] = (Joined.Remove(A.Party), Joined.Applying(A), EntrantNoReturn, "第十九条"),
+        ["an admission that nobody asked for"] = (Joined, Joined.Admitting(B), EntrantAsksNothing, null),
+        ["an admission signed for something else"] = (
+            Joined.Done(Joined.Applying(B)), ByOrganiser(new AdmitEntrant(B.Party, Joined.Signs(Organiser, Joined.State.TermsSm3))), SignatureRefusal.StatementDiffers, null),
+        ["a purchaser removes"] = (Direct, ByPurchaser(new RemoveEntrant(A.Party, RemovalGround.Banned, "理由")), FrameworkPartyOther, null),
+        ["a purchaser that is not named"] = (
+            Nothing.Done(ByOrganiser(Begin(Open with { Purchasers = [Organiser.Party] }))).Enter(A), ByPurchaser(new PlaceCallOff(Ten, A.Party)), PurchaserNotCovered, "第十四条"),
+        ["a call-off before the term"] = (
+            Nothing.Done(ByOrganiser(Begin(Open with { From = new(2026, 9, 30) }))).Enter(A), ByPurchaser(new PlaceCallOff(Ten, A.Party)), FrameworkStageOther, "第十五条"),
+        ["a call-off after the term"] = (Direct, ByPurchaser(new PlaceCallOff(Ten, A.Party), Over), FrameworkStageOther, "第十五条"),
+        ["a call-off of nothing"] = (Direct, ByPurchaser(new PlaceCallOff(Ten with { Quantity = 0 }, A.Party)), FrameworkMalformed, null),
+        ["a call-off from who has not signed"] = (Shortlisted(), ByPurchaser(new PlaceCallOff(Ten, A.Party)), EntrantUnknown, "第十七条"),
+        ["a call-off from who was removed"] = (Direct.Remove(A.Party), ByPurchaser(new PlaceCallOff(Ten, A.Party)), EntrantUnknown, "第十七条"),
+        ["a call-off above the agreed price"] = (Direct, ByPurchaser(new PlaceCallOff(Ten, A.Party, Yuan(1_000) + new Money(1))), AboveAgreedPrice, "第十三条"),
+        ["a call-off that is not small"] = (Direct, ByPurchaser(new PlaceCallOff(Ten with { Quantity = 101 }, A.Party)), CallOffTooLarge, "第三条"),
+        ["a call-off to one who had its turn"] = (Turns.Done(ByPurchaser(new PlaceCallOff(Ten))), ByPurchaser(new PlaceCallOff(Ten, B.Party)), CallOffOutOfTurn, "第三十四条"),
+        ["a turn at a price that must be declined"] = (Turns, ByPurchaser(new PlaceCallOff(Ten, null, Yuan(1))), FrameworkMalformed, null),
+        ["a choice where there are rounds"] = (Rounds, ByPurchaser(new PlaceCallOff(Ten, A.Party)), CallOffWayOther, "第三十二条"),
+        ["a round where one chooses"] = (Direct, ByPurchaser(new OpenSecondRound(Ten, Yuan(1), RoundEnd)), CallOffWayOther, "第三十二条"),
+        ["a round that is a tick too short"] = (Rounds, ByPurchaser(new OpenSecondRound(Ten, Yuan(1), RoundEnd - Tick)), RoundTooShort, "第三十三条"),
+        ["a round beyond the term"] = (Rounds, ByPurchaser(new OpenSecondRound(Ten, Yuan(1), Over + Tick), Over.AddDays(-10)), FrameworkMalformed, null),
+        ["an offer of an outsider"] = (Round, Round.Offering(D, 900), EntrantUnknown, "第九条"),
+        ["an offer at the end"] = (Round, Round.Offering(A, 900, RoundEnd), RoundIsOver, "第三十三条"),
+        ["an offer that is no better"] = (Round.Offer(A, 970), Round.Offering(B, 970), AuctionRefusal.OfferNotBetter, null),
+        ["an offer of nothing"] = (Round, Round.Offering(B, 0), AuctionRefusal.OfferBeyondStart, null),
+        ["a round closed a tick early"] = (Round, ByPlatform(new CloseSecondRound(1), RoundEnd - Tick), RoundRuns, "第三十三条"),
+        ["a contract before the result"] = (Round, Round.Signing(A), CallOffUnknown, null),
+        ["another supplier signs"] = (Awarded, Awarded.Signing(B), FrameworkPartyOther, null),
+        ["one side signs twice"] = (Awarded.Done(Awarded.Signing(A)), Awarded.Signing(A), CallOffSignedAlready, null),
+        ["a contract with who was removed"] = (Awarded.Remove(A.Party), Awarded.Signing(Purchaser), EntrantUnknown, "第十七条"),
+        ["a signed call-off is cancelled"] = (Awarded.Sign(A), ByPurchaser(new EndCallOff(1, "不要了")), CallOffUnknown, null),
+        ["outside where the terms forbid it"] = (Joined, ByPurchaser(Outside), OutsideNotAllowed, "第三十七条"),
+        ["outside at the lowest agreed price"] = (Direct, ByPurchaser(Outside with { Outsider = Outside.Outsider with { Price = Yuan(980) } }), OutsideNotCheaper, "第三十七条"),
+        ["outside from an entrant"] = (Direct, ByPurchaser(Outside with { Outsider = Outside.Outsider with { Party = A.Party } }), OutsideNotCheaper, "第三十七条"),
+        ["new entrants by the first tender"] = (Direct.Remove(A.Party), ByOrganiser(new SupplementFramework(Printer, "供货不及", Three)), FrameworkNotShortlisted, "第九条"),
+        ["who was removed is shortlisted again"] = (
+            Direct.Remove(A.Party), ByOrganiser(new SupplementFramework(Printer, "供货不及", Shortlist("T2", Later, (A.Party, 900))), Later), EntrantNoReturn, "第十九条"),
+        ["a stop of 31 days"] = (Direct, BySupervisor(Stop with { Until = new(2026, 10, 30) }), FrameworkStopTooLong, "第五十七条"),
+        ["a stop lifted by another authority"] = (Direct.Done(BySupervisor(Stop)), By(Cast.Stranger, Role.Supervisor, new ResumeFramework()), FrameworkPartyOther, null),
+        ["a stop lifted on its last day"] = (Direct.Done(BySupervisor(Stop)), ByPlatform(new ResumeFramework(), Terms.Beijing(2026, 10, 30, 0, 0) - Tick), FrameworkNotHeld, null),
+        ["a summary within the term"] = (Direct, ByOrganiser(new SummariseFramework(), Over - Tick), FrameworkStageOther, null),
+        ["a summary while a round runs"] = (Round, ByOrganiser(new SummariseFramework(), Over), RoundRuns, null),
+        ["a call-off when the record is full"] = (
+            new Story(Direct.State with { Events = FrameworkLimits.Events }, []), ByPurchaser(new PlaceCallOff(Ten, A.Party)), FrameworkFull, null),
+    };
+
+    public static TheoryData<string> BadInput => [.. Bad.Keys];
+
+    [Theory]
+    [MemberData(nameof(BadInput))]
+    public void Bad_input_is_refused_with_its_article(string input)
+    {
+        var (given, act, refusal, article) = Bad[input];
+
+        Assert.Contains(article ?? "", given.Refused(act, refusal).Article ?? "", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void What_is_just_within_the_limits_is_taken()
+    {
+        Nothing.Done(ByOrganiser(Begin(Open with { Until = new(2027, 9, 28), Name = new('名', FrameworkLimits.Line) })));
+        Nothing.Done(ByOrganiser(Begin(Open with { Until = new(2027, 9, 29), LongerBecause = "供货周期长" })));
+        Direct.Done(ByPurchaser(new PlaceCallOff(Ten with { Quantity = 100 }, A.Party, Yuan(1_000)), Over - Tick));
+        Direct.Done(BySupervisor(Stop)).Done(ByPlatform(new ResumeFramework(), Terms.Beijing(2026, 10, 30, 0, 0)));
+    }
+
+    [Fact]
+    public void Case_8_an_application_is_answered_in_seven_working_days_and_published_in_two()
+    {
+        var (applied, answered) = (Opened().Done(Opened().Applying(A)), Terms.Beijing(2026, 10, 14, 16, 0));
+
+        var task = applied.TasksOf(Organiser, Role.Tenderee).Single(one => one.IsDuty);
+        Assert.Equal(("admit_entrant", BeijingDay.Ends(new(2026, 10, 14))), (task.Command, task.Due));
+        Assert.Equal(new DateOnly(2026, 10, 16), FrameworkPack.Current.Due("entry_notice", answered, WorkingCalendar.OfRelease).LastDay);
+        Assert.Empty(FrameworkView.Of(applied.State, Noon).Entrants);
+        Assert.Equal(A.Party, Assert.Single(FrameworkView.Of(applied.Done(applied.Admitting(A, answered)).State, answered).Catalogue[0].Lines).Supplier);
+    }
+
+    [Fact]
+    public void Case_17_each_is_capped_at_its_own_agreed_price_and_the_lowest_wins()
+    {
+        var offered = Round.Offer(A, 990);
+
+        Assert.Equal("980.00", offered.Refused(offered.Offering(B, 985), AboveAgreedPrice).Facts["agreed"]);
+        Assert.Equal((A.Party, Yuan(990)), Winner(offered, RoundEnd));
+
+        // B comes again in the last moment, and A has five minutes to answer.
+        var (again, end) = (offered.Offer(B, 980, RoundEnd - Tick), RoundEnd.AddMinutes(5) - Tick);
+        again.Refused(ByPlatform(new CloseSecondRound(1), end - Tick), RoundRuns);
+        Assert.Equal((B.Party, Yuan(980)), Winner(again, end));
+        Assert.Equal((A.Party, Yuan(990)), Winner(again.Remove(B.Party, RoundEnd), end));
+        Assert.Null(Assert.IsType<CallOffEnded>(Round.Event(ByPlatform(new CloseSecondRound(1), RoundEnd))).Reason);
+
+        static (PartyId, Money) Winner(Story story, DateTimeOffset at) =>
+            Assert.IsType<CallOffAwarded>(story.Event(ByPlatform(new CloseSecondRound(1), at))) is var award ? (award.Supplier, award.Price) : default;
+    }
+
+    [Fact]
+    public void Case_18_new_entrants_come_only_when_fewer_than_seven_of_ten_are_left()
+    {
+        var ten = Story.Nothing("F-T1").Done(ByOrganiser(Begin(Closed, Shortlist("T1", Noon, [.. Enumerable.Range(201, 10).Select(number => (Cast.Code(number), 1_000L))]))));
+        var seven = ten.Remove(Cast.Code(201)).Remove(Cast.Code(202)).Remove(Cast.Code(203));
+        var supplement = ByOrganiser(new SupplementFramework(Printer, "供货不及", Shortlist("T2", Later, (Cast.Code(201), 900), (D.Party, 990))), Later);
+
+        Assert.Equal("7", seven.Refused(supplement, EnoughEntrantsLeft).Facts["left"]);
+        var after = seven.Remove(Cast.Code(204)).Done(supplement);
+        Assert.Equal([Cast.Code(201)], after.State.Supplements[0].PassedOver.AsEnumerable());
+        Assert.Equal((7, false), (after.State.LeftOf(Printer), after.State.IsShortOf(Printer)));
+        Assert.Equal(Yuan(990), after.Enter(D, Later).State.LineOf(D.Party, Printer)!.Price);
+    }
+
+    [Fact]
+    public void Turns_go_by_rank_pass_over_who_has_gone_and_are_not_lost_to_a_purchaser_who_cancels()
+    {
+        var next = ByPurchaser(new PlaceCallOff(Ten));
+        var one = Turns.Done(next);
+
+        Assert.Equal([B.Party, A.Party, C.Party, B.Party], Awards(one.Done(next).Done(next).Done(next)));
+        Assert.Equal([B.Party, C.Party, B.Party], Awards(one.Remove(A.Party).Done(next).Done(next)));
+        Assert.Equal([B.Party, B.Party, A.Party], Awards(one.Done(ByPurchaser(new EndCallOff(1, "预算取消"))).Done(next).Done(next)));
+        Assert.Equal([B.Party, A.Party], Awards(one.Done(By(B, Role.Bidder, new EndCallOff(1, "缺货"))).Done(next)));
+
+        static IEnumerable<PartyId> Awards(Story story) => story.Events.OfType<CallOffAwarded>().Select(award => award.Supplier);
+    }
+
+    [Fact]
+    public void One_leaves_an_open_agreement_at_will_and_a_closed_one_by_consent_and_for_good()
+    {
+        var leave = By(A, Role.Bidder, new LeaveFramework("停产"));
+        var (left, asked) = (Joined.Done(leave), Awarded.Done(leave));
+
+        Assert.Null(left.State.LineOf(A.Party, Printer));
+        Assert.NotNull(left.Enter(A).State.LineOf(A.Party, Printer));
+        left.Remove(A.Party).Refused(left.Applying(A), EntrantNoReturn);
+        Assert.NotNull(asked.Done(ByOrganiser(new AnswerExit(A.Party, IsAgreed: false, "不是正当理由"))).State.LineOf(A.Party, Printer));
+        var gone = asked.Done(ByOrganiser(new AnswerExit(A.Party, IsAgreed: true, "确已停产")));
+        gone.Refused(gone.Applying(A), EntrantNoReturn);
+        Assert.Empty(gone.Sign(A).State.Open);
+    }
+
+    [Fact]
+    public void A_new_product_counts_once_the_organiser_has_signed_and_changes_no_call_off_before_it()
+    {
+        var applied = Awarded.Done(Awarded.Applying(A, Awarded.AgreementOf(A) with { Lines = [new(Printer, "测试牌 P2", Yuan(1_000))] }));
+        var after = applied.Done(applied.Admitting(A)).State;
+
+        Assert.Equal(("测试牌 P1", "测试牌 P2", "测试牌 P1"), (applied.State.LineOf(A.Party, Printer)!.Product, after.LineOf(A.Party, Printer)!.Product, after.Open[1].Award!.Product));
+    }
+
+    [Fact]
+    public void A_purchase_outside_that_is_told_after_one_working_day_is_published_as_late() => Assert.Equal(
+        [false, true], new[] { -Tick, TimeSpan.Zero }.Select(by => ((BoughtOutside)Direct.Event(ByPurchaser(Outside, Terms.Beijing(2026, 10, 1, 0, 0) + by))).IsLate));
+
+    [Fact]
+    public void A_stop_holds_whatever_gives_a_right_and_offers_nobody_what_it_holds()
+    {
+        string[] goOn = ["apply_to_framework", "leave_framework", "note_agreements_filed", "remove_entrant", "resume_framework"];
+        foreach (var (before, act) in Whole.Acts.Skip(1).Concat(Awarded.Done(ByPurchaser(new EndCallOff(1, "预算取消"))).Acts.TakeLast(2)).Where(one => one.Before.Stop is null))
+        {
+            var stopped = new Story(before, []).Done(BySupervisor(Stop, act.ReceivedAt));
+            var isHeld = FrameworkRules.Decide(stopped.State, act) is Decision<FrameworkEvent>.Refused { Refusal.Code: nameof(FrameworkHeld) };
+
+            Assert.Equal(!goOn.Contains(GrainJson.NameOf(act.Command.GetType())), isHeld);
+            Assert.All(FrameworkTask.Of(stopped.State, act.Actor, WorkingCalendar.OfRelease, act.ReceivedAt), task => Assert.Contains(task.Command, goOn));
+        }
+    }
+
+    [Fact]
+    public void A_stop_gives_rounds_and_duties_their_days_back()
+    {
+        var (stop, resume) = (BySupervisor(Stop), BySupervisor(new ResumeFramework(), Noon.AddHours(25)));
+
+        Assert.Equal(RoundEnd.AddDays(2), Round.Done(stop).Done(resume).State.Open[1].Round!.Until);
+        Assert.Equal(BeijingDay.Ends(new(2026, 10, 29)), Awarded.TasksOf(A, Role.Bidder).Single(task => task.IsDuty).Due);
+        Assert.Equal(BeijingDay.Ends(new(2026, 10, 30)), Awarded.Done(stop).Done(resume).TasksOf(A, Role.Bidder, Noon.AddDays(2)).Single(task => task.IsDuty).Due);
+    }
+
+    [Fact]
+    public void Every_act_of_a_person_was_among_its_tasks() => Assert.All(
+        Whole.Acts.Concat(Awarded.Done(By(A, Role.Bidder, new EndCallOff(1, "缺货"))).Acts).Where(one => one.Before.Begun is not null && one.Act.Actor != Actor.Platform),
+        one => Assert.Contains(GrainJson.NameOf(one.Act.Command.GetType()), FrameworkTask.Of(one.Before, one.Act.Actor, WorkingCalendar.OfRelease, one.Act.ReceivedAt).Select(task => task.Command)));
+
+    [Fact]
+    public void Signature_filing_and_summary_are_due_by_their_clocks()
+    {
+        Assert.Equal(BeijingDay.Ends(new(2026, 10, 29)), Shortlisted().TasksOf(A, Role.Bidder).Single(task => task.IsDuty).Due);
+        Assert.Equal(
+            [("note_agreements_filed", BeijingDay.Ends(new(2026, 10, 14))), ("summarise_framework", BeijingDay.Ends(new(2026, 12, 14)))],
+            Direct.TasksOf(Organiser, Role.Tenderee, Over).Where(task => task.IsDuty).Select(task => (task.Command, task.Due!.Value)));
+        Assert.Empty(Direct.TasksOf(D, Role.Bidder));
+    }
+
+    [Fact]
+    public void The_summary_counts_what_was_awarded_and_not_what_was_ended()
+    {
+        var story = Awarded.Sign(A).Done(ByPurchaser(new PlaceCallOff(Ten, A.Party, Yuan(900)))).Done(ByPurchaser(new PlaceCallOff(Ten, B.Party)))
+            .Done(By(B, Role.Bidder, new EndCallOff(3, "缺货"))).Done(ByPurchaser(Outside));
+
+        var summary = Assert.IsType<FrameworkSummarised>(story.Event(ByOrganiser(new SummariseFramework(), Over)));
+        Assert.Equal([new(A.Party, 2, Yuan(19_000)), new Tally(Cast.Stranger.Party, 1, Yuan(9_790))], summary.Suppliers.AsEnumerable());
+        Assert.Equal(new Tally(Purchaser.Party, 3, Yuan(28_790)), Assert.Single(summary.Purchasers));
+    }
+
+    [Fact]
+    public void An_offer_names_its_supplier_to_nobody_else_while_the_round_runs()
+    {
+        var running = Round.Offer(A, 990).Offer(B, 970);
+        var over = running.Done(ByPlatform(new CloseSecondRound(1), RoundEnd));
+
+        Assert.Equal([null, null], Names(running, null));
+        Assert.Equal([null, A.Party], Names(running, A.Party));
+        Assert.Equal([B.Party, A.Party], Names(over, null));
+
+        static IEnumerable<PartyId?> Names(Story story, PartyId? viewer) => CallOffView.Of(story.State, story.State.Open[1], viewer).Round!.Offers.Select(offer => offer.Supplier);
+    }
+
+    [Fact]
+    public void An_application_is_for_its_supplier_the_organiser_and_supervision()
+    {
+        var state = Joined.Done(Joined.Applying(B)).State;
+
+        Assert.Equal(
+            [1, 1, 1, 0, 0],
+            new[] { B.As(Role.Bidder), Organiser.As(Role.Tenderee), Cast.Supervisor.As(Role.Supervisor), A.As(Role.Bidder), Purchaser.As(Role.Tenderee) }
+                .Select(actor => OwnFrameworkView.Of(state, actor, WorkingCalendar.OfRelease, Noon).Requests.Length));
+    }
+
+    /// <summary>So deciding, keeping a snapshot and beginning from one cost the same after any number of them.</summary>
+    [Fact]
+    public void Call_offs_that_are_over_leave_nothing_in_the_state_but_numbers()
+    {
+        var signed = Awarded.Sign(A);
+        var (one, book) = (signed.Events[^4..].Cast<CallOffEvent>(), signed.Events.Aggregate(FrameworkBook.Empty(signed.State.Id), (all, next) => all.After(next)));
+
+        var many = Enumerable.Range(2, 4_999).SelectMany(number => one.Select(each => each with { Number = number })).Aggregate(book, (all, next) => all.After(next));
+        Assert.Equal((5_000, CallOffStage.Signed, Yuan(50_000_000)), (many.CallOffs.Count, many.Find(2_500)!.Stage, many.Framework.Sold[A.Party].Amount));
+        Assert.InRange(Snapshot(many.Framework).Length - Snapshot(book.Framework).Length, 0, 30);
+    }
+
+    [Fact]
+    public void Every_state_comes_back_from_its_snapshot() => Assert.All(Whole.Acts, one => Assert.Equal(
+        Encoded(FrameworkRules.Decide(one.Before, one.Act)),
+        Encoded(FrameworkRules.Decide(JsonSerializer.Deserialize<Framework>(Snapshot(one.Before), StateJson.Options)!, one.Act))));
+
+    [Fact]
+    public void Every_event_is_pinned_has_a_title_and_is_taken_in_every_state()
+    {
+        var events = Whole.Events.AddRange(Awarded.Events);
+        GoldenFiles.Write("framework", events);
+        GoldenFiles.Check<FrameworkEvent>("framework");
+        Assert.All(EventCodec<FrameworkEvent>.Instance.Types, type => Assert.Contains(type, ActTitles.Types));
+        Assert.All(Whole.Acts, one => Assert.All(events, each => Assert.Equal(one.Before.Events + 1, FrameworkRules.Evolve(one.Before, each).Events)));
+    }
+
+    private static string Snapshot(Framework state) => JsonSerializer.Serialize(state, StateJson.Options);
+
+    private static IEnumerable<string> Encoded(Decision<FrameworkEvent> decision) =>
+        Assert.IsType<Decision<FrameworkEvent>.Accepted>(decision).Events.Select(one => EventCodec<FrameworkEvent>.Instance.Encode(one).Body);
+}

@@ -1,0 +1,124 @@
+using System.Text;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Records;
+using Trading.Grains.Tests.Frameworks;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Records;
+using Trading.Web.Tests.Demo;
+using Story = Trading.Grains.Tests.Support.Given<
+    Trading.Grains.Frameworks.Framework, Trading.Grains.Frameworks.FrameworkCommand, Trading.Grains.Frameworks.FrameworkEvent, Trading.Grains.Frameworks.FrameworkRules>;
+
+namespace Trading.Grains.Tests.Records;
+
+/// <summary>A framework agreement's record holds in both forms; and for each check there is one that fails by it and by none before it.</summary>
+public sealed class FrameworkRecordTests
+{
+    /// <summary>What each check proves, for docs/checks.md.</summary>
+    internal static readonly Dictionary<string, string> Meaning = new()
+    {
+        ["terms"] = "ground, term and way are lawful; that shortlists are their tenders' the tenders' own records prove, and this check names them",
+        ["applications"] = "nobody applied for another, and who was turned down was told why (restricted form)",
+        ["agreements"] = "nobody entered at another price, without a place on a shortlist, or after its removal",
+        ["exits"] = "only the organiser removed an entrant, on a ground of the law",
+        ["offers"] = "no entrant was left out of a second round, and each offer is signed, in time and better than the one before",
+        ["call-offs"] = "the lowest offer won, turns kept their order, and nothing cost more than was agreed",
+        ["orders"] = "both sides signed for the published supplier, quantity and price",
+        ["stops"] = "no stop lasted beyond its last day by anybody's act; that nothing was done during one the checks above prove",
+        ["summary"] = "the reader counts contracts and sums again",
+        ["text"] = "nobody exchanged the text after suppliers had signed",
+        ["places"] = "nothing stands in the zip that no check looks at",
+        ["calendars"] = "no centre moved a day by a holiday of its own: the reader sees each day that its program knows otherwise",
+    };
+
+    private static readonly Story Whole = By(LawInForce.OfRelease);
+    private static readonly Story Swapped = By(SelectionRecordTests.OtherLaw, acts: 1);
+
+    private static readonly (int Number, string Fault, bool IsRestricted, Story Story, Action<ForgedRecord> Apply)[] Cases =
+    [
+        (13, "FrameworkTermTooLong", false, Whole, f => f.First("framework_begun").Body!["terms"]!["until"] = "2028-01-01"),
+        (14, "FrameworkRoleOther", true, Whole, f => f.First("entrant_refused").ActAs("bidder")),
+        (15, "AgreementDiffers", false, Whole, f => f.First("entrant_admitted").Body!["agreement"]!["lines"]![0]!["price"] = 105_000),
+        (15, "StatementDiffers", false, Whole, f => f.First("entrant_admitted").Body!["agreement"]!["lines"]![0]!["product"] = "另一型号"),
+        (16, "FrameworkRoleOther", false, Whole, f => f.First("entrant_gone").ActAs("bidder")),
+        (17, "AboveAgreedPrice", false, Whole, f => f.First("round_offer_made").Body!["price"] = 100_100),
+        (18, "another call_off_awarded: price", false, Whole, f => f.First("call_off_awarded").Body!["price"] = 100_000),
+        (19, "is_complete", false, Whole, f => f.First("call_off_signed").Body!["is_complete"] = true),
+        (20, "FrameworkStopTooLong", false, Whole, f => f.First("framework_stopped").Body!["until"] = "2027-01-01"),
+        (21, "another framework_summarised", false, Whole, f => f.First("framework_summarised").Body!["suppliers"]![0]!["count"] = 2),
+        (22, "is not in the record", false, Whole, f => f.Files[RecordPaths.Document(FrameworkScene.Closed.Document)][^1] ^= 1),
+        (23, "belongs to nothing", false, Whole, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
+        (24, "2026-10-01 is free by statute", false, Swapped, f => f.Files[RecordPaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
+            Encoding.UTF8.GetString(f.Files[RecordPaths.Calendar("2026@c1")]).Replace("2026-10-01", "2026-10-04", StringComparison.Ordinal))),
+    ];
+
+    public static TheoryData<int> Places => [.. Enumerable.Range(0, Cases.Length)];
+
+    [Theory]
+    [MemberData(nameof(Places))]
+    public async Task A_forged_record_fails_by_the_check_that_looks_there_and_by_none_before_it(int place)
+    {
+        var (number, fault, isRestricted, story, apply) = Cases[place];
+        var forged = new ForgedRecord(Make(story), isRestricted);
+        apply(forged);
+
+        var failed = (await Verify(forged.Seal())).First(result => result.IsFailed);
+        Assert.True(number == failed.Number, $"expected {number}, failed {failed.Number} {failed.Id}: {failed.Detail}");
+        Assert.Contains(fault, failed.Detail, StringComparison.Ordinal);
+    }
+
+    /// <summary>The first twelve are those of every record, and are tried with the others'.</summary>
+    [Fact]
+    public void Every_check_has_a_forgery_that_it_finds_and_every_event_a_check()
+    {
+        Assert.Equal(FrameworkVerifier.Checks.Skip(12).Select(check => check.Number), Cases.Select(one => one.Number).Distinct());
+        Assert.Equal(EventCodec<FrameworkEvent>.Instance.Types, FrameworkVerifier.Checks.SelectMany(check => check.Types).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task Both_forms_hold_and_the_public_one_lacks_the_applications_alone()
+    {
+        var maker = Make(Whole);
+        var open = await Verify(maker.Public);
+
+        Assert.All(await Verify(maker.Restricted), result => Assert.True(result.Outcome == CheckOutcome.Held, $"{result.Number} {result.Id}: {result.Detail}"));
+        Assert.Equal(["applications"], open.Where(result => result.Outcome != CheckOutcome.Held).Select(result => result.IsFailed ? result.Detail : result.Id));
+        Assert.Contains("those of T1, T2", open[12].Detail, StringComparison.Ordinal);
+        Assert.DoesNotContain("型号与响应文件不符", Encoding.UTF8.GetString(new ForgedRecord(maker, restricted: false).Files[RecordPaths.Events]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Records_are_few_and_end_before_the_first_offer_of_a_round_that_runs()
+    {
+        var (offer, award) = (Whole.Events.OfType<RoundOfferMade>().Single(), Whole.Events.OfType<CallOffAwarded>().Single());
+        var (plan, made) = (new FrameworkRecordPlan(), new List<int>());
+        foreach (var one in Enumerable.Repeat(Whole.Events[0], 1_000).Concat(Enumerable.Repeat(offer, 1_000)))
+        {
+            plan = plan.After(one);
+            made.AddRange(plan.IsDue ? [plan.Shown] : []);
+        }
+
+        Assert.Equal([1, 2, 4, 8, 16, 32, 64, 128, 256, 512], made);
+        Assert.Equal(1_000, plan.Shown);
+        Assert.Equal((true, 2_001), (plan.After(award).IsDue, plan.After(award).Shown));
+        Assert.True(plan.After(award).After(Whole.Events[^1] with { At = award.At }).IsDue);
+    }
+
+    internal static RecordMaker Make(Story story) => new(Write(story, restricted: false), Write(story, restricted: true), Cast.Issuers[0], Cast.CentreKey.SignKey, Cast.LogKey.SignKey);
+
+    private static byte[] Write(Story story, bool restricted) => EventRecordMaker.Write(
+        new RecordHead(RecordSubject.Framework, story.State.Id.Value), StreamId.Of(FrameworkGrain.Kind, story.State.Id.Value), story.Events, restricted,
+        [Cast.Tenderee, Cast.Supervisor, FrameworkScene.Purchaser, .. Cast.Bidders], _ => [(RecordPaths.Document(FrameworkScene.Closed.Document), "text"u8.ToArray())],
+        SelectionRecordTests.OtherYear);
+
+    /// <summary>Every act noted with its law, as a centre does.</summary>
+    private static Story By(LawInForce law, int acts = int.MaxValue) =>
+        FrameworkRulesTests.Whole.Acts.Take(acts).Aggregate(Story.Nothing(FrameworkRulesTests.Whole.State.Id.Value), (story, one) => story.Done(one.Act with { Law = law }));
+
+    private static async Task<List<CheckResult>> Verify(byte[] zip)
+    {
+        using var record = RecordKinds.Open(new MemoryStream(zip));
+        return await RecordVerifier.VerifyAsync(record).ToListAsync();
+    }
+}

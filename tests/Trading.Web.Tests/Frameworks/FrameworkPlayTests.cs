@@ -1,0 +1,223 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Playwright;
+using Trading.Client;
+using Trading.Evaluation;
+using Trading.Grains.Documents;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Frameworks;
+
+/// <summary>框架协议 on its pages: what the browser puts together and signs is what the rules take.</summary>
+public sealed class FrameworkPlayTests
+{
+    private const string Hostile = "<b>加粗</b> & 测试牌";
+
+    private static readonly LotId Item = new("1");
+
+    [ChromiumFact]
+    public async Task An_open_agreement_is_published_joined_called_off_stopped_and_summarised_on_its_pages()
+    {
+        var id = FrameworkId.Create("K-1");
+        await using var host = await CentreHost.Begin("--Log:Interval=00:00:01");
+        var (organiser, supplier, supervisor) = (await Purchaser(host), await Supplier(host, 1), await host.NewParty("测试财政局", CentreHost.Code(2), PartyKind.Supervisor, Role.Supervisor));
+        await using var browser = await InChromium.Visit();
+        var desk = await At(browser, host, organiser, "/tenderee/frameworks/new");
+
+        await desk.Page.ClickAsync("[data-more]");
+        await Fill(
+            desk, "begin", ("terms-name", "测试复印纸"), ("terms-plan", "测财采 1 号"), ("terms-largest", "50,000"), ("terms-scope", "市本级"), ("terms-contact", "测试路 1 号"), ("terms-until", "2026-03-31"));
+        await Fill(desk, "item", ("1-name", "A4 复印纸"), ("1-need", "70 克"), ("1-unit", "箱"), ("1-ceiling", "120"), ("2-name", "A3 复印纸"), ("2-need", "80 克"), ("2-unit", "箱"), ("2-ceiling", "240"));
+        await desk.Page.SetInputFilesAsync("#begin-terms-document", Paper("text"));
+        await desk.Press("#begin [data-do]");
+        await desk.Page.Locator("#number-error").WaitForAsync();
+        await desk.Page.FillAsync("#number", id.Value);
+        await desk.Fits("framework-begin");
+        await Do(desk, organiser, "begin");
+
+        var phone = await At(browser, host, supplier, $"/frameworks/{id}", width: 360);
+        await Unfold(phone, "apply_to_framework");
+        await Fill(phone, "apply", ("agreement-contact", "测试路 3 号"), ("2-product", Hostile));
+        await phone.Page.SetInputFilesAsync("#apply-papers", Paper("licence"));
+        await phone.Fits("framework-apply-phone");
+        await Do(phone, supplier, "apply_to_framework");
+
+        await desk.Go("/desk");
+        await desk.Fits("framework-desk");
+        await desk.Page.GetByText("审核并签订协议").ClickAsync();
+        Assert.Equal("%PDF-1.4 licence", await desk.Download(desk.Page.Locator("[data-command=admit_entrant] a[download]")));
+        await desk.Fits("framework-admit");
+        await Do(desk, organiser, $"admit_entrant-{supplier.Party}");
+        await desk.Page.GetByText(Hostile).WaitForAsync();
+
+        await Unfold(desk, "place_call_off");
+        await Demand(desk, "place_call_off");
+        await desk.Page.FillAsync("#place_call_off-price", "240.01");
+        await Refused(desk, organiser, "place_call_off", "高于该供应商的协议价格");
+        await desk.Page.FillAsync("#place_call_off-price", "");
+        await Do(desk, organiser, "place_call_off");
+        await desk.Go($"/frameworks/{id}/call-offs/1");
+        await Do(desk, organiser, "sign_call_off");
+
+        var watch = await At(browser, host, supervisor, $"/frameworks/{id}?lang=en");
+        await Unfold(watch, "stop_framework");
+        await Fill(watch, "stop_framework", ("notice", "测财监 1 号"), ("reason", "处理投诉"));
+        await Do(watch, supervisor, "stop_framework");
+        await watch.Fits("framework-stopped-en");
+        await phone.Go($"/frameworks/{id}/call-offs/1");
+        await phone.Page.Locator("[data-task]").Counts(0);
+        await Unfold(watch, "resume_framework");
+        await Do(watch, supervisor, "resume_framework");
+
+        await phone.Go("/desk");
+        await phone.Page.GetByText("签署采购合同").ClickAsync();
+        await phone.Fits("call-off-phone");
+        await Do(phone, supplier, "sign_call_off");
+        var contract = await Eventually.Is("the contract", () => Task.FromResult(host.App.Services.GetRequiredService<Grains.Contracts.IContracts>().Find(new(id.ContractOf(1)))));
+        Assert.Equal((supplier.Party, Money.FromYuan(2_400)), (contract.Basis.Winner, contract.Basis.Price));
+        await desk.Go($"/contracts/{contract.Id}");
+        await desk.Page.Locator($"a[href='/frameworks/{id}/call-offs/1']").WaitForAsync();
+        await phone.Go($"/frameworks/{id}");
+        await Unfold(phone, "leave_framework");
+        await Fill(phone, "leave_framework", ("reason", "停产"));
+        await Do(phone, supplier, "leave_framework");
+
+        host.Clock.MoveTo(BeijingDay.Ends(new(2026, 3, 31)));
+        await desk.Enter(Desk.SigningKeyOf(organiser), $"/frameworks/{id}");
+        await Do(desk, organiser, "summarise_framework");
+        await desk.Page.Locator("#summary-title").WaitForAsync();
+        await desk.Fits("framework-summary");
+        await phone.Go("/frameworks");
+        await phone.Fits("frameworks-phone");
+        Assert.Empty(desk.Complaints.Concat(phone.Complaints).Concat(watch.Complaints));
+    }
+
+    /// <summary>Its tender is played by the demo; here the agreement begins in its grain.</summary>
+    [ChromiumFact]
+    public async Task A_second_round_is_opened_followed_and_won_on_its_page_and_entrants_go()
+    {
+        var (tender, id) = (new TenderId("T1"), FrameworkId.Of(new TenderId("T1")));
+        await using var host = await CentreHost.Begin("--Log:Interval=00:00:01");
+        var (organiser, a, b) = (await Purchaser(host), await Supplier(host, 1), await Supplier(host, 2));
+        using var text = new MemoryStream("text"u8.ToArray());
+        var terms = new FrameworkTerms(
+            "测试打印机", IsOfGoods: true, "catalogue", "测财采 1 号", new(2026, 2, 27), new(2026, 12, 31), CallOffWay.SecondRound, MayBuyOutside: true, Money.FromYuan(100_000), "市本级", "测试路 1 号",
+            await organiser.Client.Upload(text, DocumentClass.Public), [new FrameworkItem(Item, "打印机", "台", "A4 黑白", Money.FromYuan(1_100))]);
+        var now = host.Clock.GetUtcNow();
+        Assert.True((await host.App.Services.GetRequiredService<IGrainFactory>().GetGrain<IFrameworkGrain>(id.Value).Execute(new(
+            CommandId.Create("begin"), new Actor(organiser.Party, organiser.Identity.Certificate.Id, Role.Tenderee), now,
+            new BeginFramework(terms, FrameworkPack.Current.Version, new Admission(
+                tender, organiser.Party, null, [new ShortlistedLot(Item, now, [new(b.Party, Money.FromYuan(980)), new(a.Party, Money.FromYuan(1_000))])]))))).IsAccepted);
+        await using var browser = await InChromium.Visit();
+        var phone = await At(browser, host, b, $"/frameworks/{id}", width: 360);
+        await Fill(phone, "apply", ("agreement-contact", "测试路 3 号"), ("1-product", "测试牌 P1"), ("agreement-agents", CentreHost.Code(300)));
+        await Do(phone, b, "apply_to_framework");
+        await a.Client.Apply(id, new Agreement((await a.Client.Framework(id)).TermsSm3, a.Party, "测试路 4 号", [new AgreedLine(Item, "测试牌 P2", Money.FromYuan(1_000))]));
+        foreach (var request in (await organiser.Client.Mine(id)).Requests)
+        {
+            await organiser.Client.Admit(id, request.Agreement!);
+        }
+
+        var desk = await At(browser, host, organiser, $"/frameworks/{id}");
+        await Do(desk, organiser, "note_agreements_filed");
+        await Unfold(desk, "buy_outside");
+        await Demand(desk, "buy_outside");
+        await Fill(desk, "buy_outside-outsider", ("name", "路人公司"), ("party", CentreHost.Code(301)), ("product", "测试牌 P1"), ("price", "900"));
+        await desk.Page.SetInputFilesAsync("#buy_outside-proof", Paper("proof"));
+        await Do(desk, organiser, "buy_outside");
+        await Unfold(desk, "open_second_round");
+        await Demand(desk, "open_second_round");
+        await desk.Fits("framework-closed");
+        await Do(desk, organiser, "open_second_round");
+
+        await phone.Go($"/frameworks/{id}/call-offs/2");
+        await a.Client.Offer(id, 2, Money.FromYuan(990));
+        await phone.Page.Locator("#round tbody").GetByText("结束后公布").WaitForAsync();
+        await phone.Page.FillAsync("#offer_in_round-offer-price", "985");
+        await Refused(phone, b, "offer_in_round", "高于该供应商的协议价格");
+        await phone.Page.FillAsync("#offer_in_round-offer-price", "975.5");
+        await phone.Page.ClickAsync("#offer_in_round [data-do]");
+        await phone.Page.GetByText("您领先。").WaitForAsync();
+        await phone.Fits("second-round-phone");
+
+        host.Clock.MoveTo((await a.Client.CallOff(id, 2)).Round!.Until);
+        await phone.Page.GetByText("成交结果公告").WaitForAsync();
+        await phone.Enter(Desk.SigningKeyOf(b), $"/frameworks/{id}/call-offs/2");
+        await Unfold(phone, "end_call_off");
+        await Fill(phone, "end_call_off", ("reason", "缺货"));
+        await Do(phone, b, "end_call_off");
+
+        await a.Client.Execute(id, new LeaveFramework("停产"));
+        await desk.Enter(Desk.SigningKeyOf(organiser), $"/frameworks/{id}");
+        await Fill(desk, $"answer_exit-{a.Party}", ("reason", "没有证明"));
+        await Do(desk, organiser, $"answer_exit-{a.Party}");
+        await Unfold(desk, "remove_entrant");
+        await desk.Page.SelectOptionAsync("#remove_entrant-supplier", b.Party.Value);
+        await Fill(desk, "remove_entrant", ("reason", "拒绝第 2 笔"));
+        await Do(desk, organiser, "remove_entrant");
+        await Unfold(desk, "supplement_framework");
+        await Fill(desk, "supplement_framework", ("tender", "T2"), ("lot", "1"), ("reason", "供货不及"));
+        await Refused(desk, organiser, "supplement_framework", "没有相应的入围结果");
+        await desk.Fits("framework-short");
+        await desk.Go($"/frameworks/{id}/call-offs/2?lang=en");
+        await desk.Fits("second-round-en");
+
+        Assert.Equal([a.Party], (await a.Client.Framework(id)).Catalogue[0].Lines.Select(line => line.Supplier));
+        Assert.Equal([CallOffStage.Ended, CallOffStage.Outside], (await a.Client.CallOffs(id)).Select(one => one.Stage));
+        Assert.Empty(desk.Complaints.Concat(phone.Complaints));
+    }
+
+    private static Task<Someone> Purchaser(CentreHost host) => host.NewParty("测试采购中心", CentreHost.Code(1), PartyKind.Tenderee, Role.Tenderee);
+
+    private static Task<Someone> Supplier(CentreHost host, int number) => host.NewParty($"测试供应商{number}公司", CentreHost.Code(100 + number), PartyKind.Bidder);
+
+    private static FilePayload Paper(string text) => new() { Name = $"{text}.pdf", MimeType = "application/pdf", Buffer = Encoding.ASCII.GetBytes($"%PDF-1.4 {text}") };
+
+    private static async Task<Desk> At(BrowserVisit browser, CentreHost host, Someone person, string path, int width = 1280)
+    {
+        var desk = await Desk.Open(browser, host, width);
+        await desk.Enter(Desk.SigningKeyOf(person), path);
+        return desk;
+    }
+
+    private static Task Unfold(Desk desk, string card) => desk.Page.ClickAsync($"details:has(#{card}) > summary");
+
+    private static Task Demand(Desk desk, string card) => Fill(desk, $"{card}-demand", ("quantity", "10"), ("need", "十日内送达"), ("contact", "测试路 2 号"));
+
+    private static async Task Fill(Desk desk, string card, params (string Field, string Text)[] fields)
+    {
+        foreach (var (field, text) in fields)
+        {
+            await desk.Page.FillAsync($"#{card}-{field}", text);
+        }
+    }
+
+    /// <summary>Does a card's act, and waits for the page that follows.</summary>
+    private static async Task Do(Desk desk, Someone person, string card)
+    {
+        await desk.Page.EvaluateAsync("document.body.dataset.before = ''");
+        await Send(desk, person, card);
+        await Desk.Either(desk.Page.Locator("body:not([data-before])"), desk.Page.Locator($"#{card} .error"));
+        await desk.Page.WaitForLoadStateAsync();
+    }
+
+    private static async Task Refused(Desk desk, Someone person, string card, string words)
+    {
+        await Send(desk, person, card);
+        await desk.Page.Locator($"#{card} [data-error]").GetByText(words).WaitForAsync();
+    }
+
+    private static async Task Send(Desk desk, Someone person, string card)
+    {
+        await desk.Page.WaitForLoadStateAsync();
+        var isFinal = await desk.Page.GetAttributeAsync($"#{card}", "data-final") == "true";
+        await desk.Choose(Desk.SigningKeyOf(person));
+        await desk.Press($"#{card} [data-do]");
+        await (isFinal ? desk.Confirm() : Task.CompletedTask);
+    }
+}
