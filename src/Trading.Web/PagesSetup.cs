@@ -67,6 +67,8 @@ public static class PagesSetup
         services.AddScoped<OwnAuctions>();
         services.AddScoped<OwnContracts>();
         services.AddScoped<OwnFrameworks>();
+        services.AddSingleton<ShortlistedTenders>();
+        services.AddSingleton<IFollower>(provider => provider.GetRequiredService<ShortlistedTenders>());
         services.AddScoped<OwnReceipts>();
         services.AddScoped<AuctionCards>();
         services.AddScoped<DeskTasks>();

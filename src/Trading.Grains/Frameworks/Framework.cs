@@ -79,6 +79,9 @@ public sealed record Framework(FrameworkId Id)
     public bool IsOrganiser(Actor actor) =>
         actor.Role == Role.Tenderee ? actor.Party == Begun!.Organiser : actor.Role == Role.Agency && actor.Party == Begun!.Admission?.Agency;
 
+    /// <summary>Whether a shortlist of this tender is in it.</summary>
+    public bool IsAdmittedBy(TenderId tender) => Begun!.Admission?.Tender == tender || Supplements.Any(one => one.Admission.Tender == tender);
+
     /// <summary>Whether somebody may call off.</summary>
     public bool IsPurchaser(Actor actor) => actor.Role == Role.Tenderee && Terms.Purchasers?.Contains(actor.Party) != false;
 

@@ -105,6 +105,11 @@ internal static class FrameworkApi
     private static async Task<BeginFramework> Begin(ApiCall call, FrameworkNotice notice)
     {
         var tender = notice.Tender is { } id ? await Tender(call, id) : null;
+        if (tender is not null && call.Get<IFrameworks>().All.Any(one => one.Id != FrameworkId.Of(tender.Id) && one.IsAdmittedBy(tender.Id)))
+        {
+            throw new RefusedException(FrameworkRefusal.FrameworkBegunAlready);
+        }
+
         var command = tender is null ? new BeginFramework(notice.Terms, FrameworkPack.Current.Version, null, call.Begin(notice.Centre))
             : new BeginFramework(Admissions.WithItemsOf(tender, notice.Terms), FrameworkPack.Current.Version, Admissions.Of(tender), tender.Centre);
 

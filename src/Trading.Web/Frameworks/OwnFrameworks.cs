@@ -3,7 +3,6 @@ using Trading.Grains.Frameworks;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Following;
 using Trading.Web.Identity;
 
 namespace Trading.Web.Frameworks;
@@ -26,7 +25,7 @@ internal sealed record FrameworkDuties(ImmutableArray<OwnFramework> Frameworks, 
 }
 
 /// <summary>The framework agreements in which one person has a part.</summary>
-internal sealed class OwnFrameworks(IFrameworks frameworks, RunningTenders running, IGrainFactory grains, ILawBook law, TimeProvider clock)
+internal sealed class OwnFrameworks(IFrameworks frameworks, ShortlistedTenders shortlisted, IGrainFactory grains, ILawBook law, TimeProvider clock)
 {
     /// <summary>Everything that is open to a person under one agreement, in each of its roles.</summary>
     public ImmutableArray<OwnTask> TasksOf(Visitor visitor, Framework framework) =>
@@ -46,11 +45,10 @@ internal sealed class OwnFrameworks(IFrameworks frameworks, RunningTenders runni
                   where !duties.IsEmpty || (framework.Summary is null && HasPart(visitor, framework))
                   orderby duties.IsEmpty
                   select new OwnFramework(framework, duties);
-        var used = all.SelectMany(one => one.Supplements.Select(later => later.Admission).Append(one.Begun!.Admission)).Select(admission => admission?.Tender).ToHashSet();
         var ended = ImmutableArray.CreateBuilder<TenderView>();
-        foreach (var tender in running.All.Where(one => !used.Contains(one.Id) && IsOrganiser(visitor, one.Tenderee, one.Agency)))
+        foreach (var tender in visitor.Is(Role.Tenderee) || visitor.Is(Role.Agency) ? shortlisted.All.Where(one => !all.Any(framework => framework.IsAdmittedBy(one))) : [])
         {
-            if (await grains.GetGrain<ITenderGrain>(tender.Id.Value).View() is { } view && !Admissions.Of(view).Lots.IsEmpty)
+            if (await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view && IsOrganiser(visitor, view.Tenderee, view.Agency) && !Admissions.Of(view).Lots.IsEmpty)
             {
                 ended.Add(view);
             }

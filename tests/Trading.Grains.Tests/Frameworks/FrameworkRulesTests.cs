@@ -91,7 +91,7 @@ public sealed class FrameworkRulesTests
         ["an offer of an outsider"] = (Round, Round.Offering(D, 900), EntrantUnknown, "第九条"),
         ["an offer at the end"] = (Round, Round.Offering(A, 900, RoundEnd), RoundIsOver, "第三十三条"),
         ["an offer that is no better"] = (Round.Offer(A, 970), Round.Offering(B, 970), AuctionRefusal.OfferNotBetter, null),
-        ["an offer of nothing"] = (Round, Round.Offering(B, 0), AuctionRefusal.OfferBeyondStart, null),
+        ["an offer of nothing"] = (Round, Round.Offering(B, 0), FrameworkMalformed, null),
         ["a round closed a tick early"] = (Round, ByPlatform(new CloseSecondRound(1), RoundEnd - Tick), RoundRuns, "第三十三条"),
         ["a contract before the result"] = (Round, Round.Signing(A), CallOffUnknown, null),
         ["another supplier signs"] = (Awarded, Awarded.Signing(B), FrameworkPartyOther, null),

@@ -2,12 +2,15 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Trading.Client;
+using Trading.Client.Messages;
 using Trading.Evaluation;
 using Trading.Grains.Documents;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Law;
-using Trading.Grains.Parties;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+using Trading.Web.Demo;
+using Trading.Web.Tests.Demo;
 using Trading.Web.Tests.Desks;
 using Trading.Web.Tests.Support;
 
@@ -118,6 +121,7 @@ public sealed class FrameworkPlayTests
         await Fill(phone, "apply", ("agreement-contact", "测试路 3 号"), ("1-product", "测试牌 P1"), ("agreement-agents", CentreHost.Code(300)));
         await Do(phone, b, "apply_to_framework");
         await a.Client.Apply(id, new Agreement((await a.Client.Framework(id)).TermsSm3, a.Party, "测试路 4 号", [new AgreedLine(Item, "测试牌 P2", Money.FromYuan(1_000))]));
+        organiser.Client.Role = Role.Tenderee;
         foreach (var request in (await organiser.Client.Mine(id)).Requests)
         {
             await organiser.Client.Admit(id, request.Agreement!);
@@ -172,6 +176,47 @@ public sealed class FrameworkPlayTests
         Assert.Empty(desk.Complaints.Concat(phone.Complaints));
     }
 
+    [ChromiumFact]
+    public async Task A_closed_agreement_begins_from_its_tender_whose_facts_no_caller_changes()
+    {
+        await using var host = await DemoHost.Begin();
+        var (tender, organiser, id) = (host.Tender("ENTRY"), host.Cast.Tenderee, FrameworkId.Create("F-ENTRY"));
+        var entrants = await new DemoEntry(tender).Play();
+        await using var browser = await InChromium.Visit();
+        var desk = await host.Open(browser, organiser, "/desk");
+
+        await desk.Page.GetByText("待发布框架协议").ClickAsync();
+        await Fill(desk, "begin", ("terms-plan", "测财采 1 号"), ("terms-largest", "50,000"), ("terms-scope", "市本级"), ("terms-contact", "测试路 1 号"));
+        await Fill(desk, $"item-{DemoTender.Lot}", ("unit", "台"), ("need", "自动双面"));
+        await desk.Page.SelectOptionAsync("#way", "rotation");
+        await desk.Page.SetInputFilesAsync("#begin-terms-document", Paper("text"));
+        await desk.Page.EvaluateAsync("const row = document.querySelector('[data-list]'); row.dataset.content = JSON.stringify({ ...JSON.parse(row.dataset.content), ceiling: 1 })");
+        await desk.Choose(DemoHost.KeysOf(organiser));
+        await desk.Fits("framework-begin-closed");
+        await desk.Press("#begin [data-do]");
+        await desk.Confirm();
+        await Desk.Either(desk.Page.Locator("#entrants-title"), desk.Page.Locator("#begin .error"));
+
+        var begun = await organiser.Client.Framework(id);
+        Assert.Equal(Money.FromYuan(1_200), begun.Terms.Items[0].Ceiling);
+        Assert.Equal(entrants.Select(one => (one.Party, one.Price!.Value)).ToHashSet(), begun.Entrants.Select(one => (one.Party, one.Places.Single().Price)).ToHashSet());
+        await DemoTender.Refused("FrameworkMalformed", () => organiser.Client.Begin(FrameworkId.Create("SECOND"), new FrameworkNotice(begun.Terms, tender.Id)));
+        var steps = new DemoFramework(tender, id);
+        await steps.Enter(host.Cast.Bidders[0], "测试牌 P1");
+        await steps.Enter(host.Cast.Bidders[1], "测试牌 P2");
+        await desk.Go($"/tenders/{tender.Id}");
+        await desk.Page.ClickAsync($"main a[href='/frameworks/{id}']");
+        await Unfold(desk, "place_call_off");
+        await Demand(desk, "place_call_off");
+        await desk.Choose(DemoHost.KeysOf(organiser));
+        await desk.Press("#place_call_off [data-do]");
+        await desk.Confirm();
+        await Desk.Either(desk.Page.Locator("#results tbody"), desk.Page.Locator("#place_call_off .error"));
+        await desk.Fits("framework-turns");
+        Assert.Equal(entrants[0].Party, (await organiser.Client.CallOff(id, 1)).Award!.Supplier);
+        Assert.Empty(desk.Complaints);
+    }
+
     private static Task<Someone> Purchaser(CentreHost host) => host.NewParty("测试采购中心", CentreHost.Code(1), PartyKind.Tenderee, Role.Tenderee);
 
     private static Task<Someone> Supplier(CentreHost host, int number) => host.NewParty($"测试供应商{number}公司", CentreHost.Code(100 + number), PartyKind.Bidder);
@@ -189,7 +234,7 @@ public sealed class FrameworkPlayTests
 
     private static Task Demand(Desk desk, string card) => Fill(desk, $"{card}-demand", ("quantity", "10"), ("need", "十日内送达"), ("contact", "测试路 2 号"));
 
-    private static async Task Fill(Desk desk, string card, params (string Field, string Text)[] fields)
+    private static async Task Fill(Desk desk, string card, params IEnumerable<(string Field, string Text)> fields)
     {
         foreach (var (field, text) in fields)
         {

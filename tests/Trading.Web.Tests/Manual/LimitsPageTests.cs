@@ -117,6 +117,20 @@ public sealed class LimitsPageTests
         services that an agency does at once | Grains.Agencies.Agency.CapacityLimit | `AgencyMalformed`
         names on a short list | Grains.Selections.SelectionTerms.ShortListLimit | `SelectionTermsMalformed`
 
+        ## Framework agreements
+        characters of a name, a need or a reason | Grains.Frameworks.FrameworkLimits.Line | `FrameworkMalformed`
+        years of a term | Grains.Frameworks.FrameworkLimits.Years | `FrameworkMalformed`
+        items | Grains.Frameworks.FrameworkLimits.Items | `FrameworkMalformed`
+        purchasers that are named | Grains.Frameworks.FrameworkLimits.Purchasers | `FrameworkMalformed`
+        agents of a supplier | Grains.Frameworks.FrameworkLimits.Agents | `FrameworkMalformed`
+        a unit price, and one call-off, in yuan | Grains.Frameworks.FrameworkLimits.Price | `FrameworkMalformed`
+        units of a call-off | Grains.Frameworks.FrameworkLimits.Quantity | `FrameworkMalformed`
+        days of a second round | Grains.Frameworks.FrameworkLimits.RoundDays | `FrameworkMalformed`
+        suppliers | Grains.Frameworks.FrameworkLimits.Suppliers | `FrameworkFull`
+        applications of one supplier | Grains.Frameworks.FrameworkLimits.Applications | `FrameworkFull`
+        its offers in one second round | Grains.Frameworks.FrameworkLimits.Offers | `FrameworkFull`
+        stops | Grains.Frameworks.FrameworkLimits.Stops | `FrameworkFull`
+        events after which no call-off begins | Grains.Frameworks.FrameworkLimits.Events | `FrameworkFull`
         ## Bills and papers
         a workbook | Evaluation.Bills.BillLimits.FileBytes:B | the bill is refused
         one of its parts, unpacked | Evaluation.Bills.BillLimits.PartBytes:B | the same

@@ -29,7 +29,8 @@ public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : Framew
         }
 
         var (party, now) = (act.Actor.Party, act.ReceivedAt);
-        var refusal = round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited || framework.LineOf(party, callOff.Item) is null ? FrameworkRefusal.EntrantUnknown
+        var refusal = Offer.Price <= Money.Zero ? FrameworkRefusal.Malformed("price")
+            : round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited || framework.LineOf(party, callOff.Item) is null ? FrameworkRefusal.EntrantUnknown
             : now >= round.Until || callOff.Award is not null ? FrameworkRefusal.RoundIsOver.With("ended", UtcText.Of(round.Until))
             : Offer.Price > invited.Cap ? FrameworkRefusal.AboveAgreedPrice.With("agreed", invited.Cap)
             : round.Offers.Count(offer => offer.Supplier == party) >= FrameworkLimits.Offers ? FrameworkRefusal.FrameworkFull

@@ -69,6 +69,22 @@ public static class LawEvents
         ["contract_confirmed"] = ("视为放弃中选", "the selection lapsing without the agency's word"),
         ["service_reported"] = ("机构报告服务完成", "the report that the service is done"),
         ["service_rated"] = ("默认好评", "the rating by default"),
+        ["shortlist_told"] = ("发出入围通知书", "the notice of entry"),
+        ["agreement_signed"] = ("签订框架协议", "the signature of the agreement"),
+        ["agreement_filed"] = ("框架协议副本备案", "the filing of the agreement"),
+        ["purchasers_told"] = ("将入围信息告知采购人", "the word to the purchasers"),
+        ["application_received"] = ("收到加入申请", "the receipt of the application"),
+        ["application_answered"] = ("完成审核", "the answer to the application"),
+        ["application_approved"] = ("审核通过", "the approval of the application"),
+        ["entry_published"] = ("发布入围结果公告", "the publication of the entry"),
+        ["exit_asked"] = ("收到退出申请", "the request to leave"),
+        ["exit_published"] = ("发布退出公告", "the publication of the exit"),
+        ["supplier_chosen"] = ("确定第二阶段成交供应商", "the choice of the supplier"),
+        ["result_published"] = ("发布成交结果公告", "the publication of the result"),
+        ["outsider_chosen"] = ("确定非入围供应商成交", "the choice of the outsider"),
+        ["organiser_told"] = ("抄送征集人", "the word to the organiser"),
+        ["term_ended"] = ("框架协议有效期满", "the end of the term"),
+        ["summary_published"] = ("发布成交结果汇总公告", "the publication of the summary"),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Where responses are handed in and no bids are tendered.</summary>
