@@ -246,7 +246,7 @@ public static class Centre
         });
         builder.Services.AddRevocations(_ => keys.TestCa is { } ca && silo.Revocations.Lists.Length == 0
             ? new TestRevocationSources(ca, options.KeyFolder, keys.Issuers, time) : new NamedRevocationSources(silo.Revocations, keys.Issuers));
-        builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors });
+        builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
         builder.Services.AddEvaluations();
         builder.Services.AddClearings();
         var credit = configuration.GetSection(CreditSection).Get<CreditOptions>() ?? new CreditOptions();

@@ -36,6 +36,7 @@ public static class RecordRegistry
         new(WithdrawRecord.Layout, WithdrawRecord.Parse),
         new(ReceiptRecord.Layout, ReceiptRecord.Parse),
         new(GuaranteeRecord.Layout, GuaranteeRecord.Parse),
+        new(ConsortiumRecord.Layout, ConsortiumRecord.Parse),
         new(LiveSetRecord.Layout, LiveSetRecord.Parse),
         new(SessionRecord.Layout, SessionRecord.Parse),
         new(ReleaseRecord.Layout, ReleaseRecord.Parse),

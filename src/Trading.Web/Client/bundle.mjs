@@ -29,6 +29,7 @@ const result = await build({
     'Tendering/Sealing/seal-worker.ts',
     'Tendering/Bidder/releasing.ts',
     'Tendering/Bidder/withdraw.ts',
+    'Tendering/Consortia/consortium.ts',
     'Supervision/supervision.ts',
     'Tendering/Custody/custody-desk.ts',
     'Tendering/Custody/custody-lot.ts',

@@ -54,7 +54,7 @@ internal static class CommitteeRules
     {
         var registration = tender.Registration!;
         bool Is(PartyId? party) => party is not null && (member.Party == party || member.Employer == party);
-        return lot.LiveBids.Any(bid => Is(bid.Bidder) || member.Group?.Contains(bid.Bidder) == true)
+        return Consortia.Companies(lot).Any(company => Is(company) || member.Group?.Contains(company) == true)
             || Is(registration.Agency)
             || Is(registration.By.Party)
             || Is(registration.Tenderee) != (member.Kind == MemberKind.TendereeRepresentative)

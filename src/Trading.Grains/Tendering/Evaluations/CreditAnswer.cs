@@ -58,6 +58,9 @@ public sealed record CreditOfBidder(PartyId Bidder, CreditAnswer? Answer)
 {
     /// <summary>联合体其他成员, as they were named last; none where it bids alone.</summary>
     public ImmutableArray<PartyId> Partners { get; init; } = [];
+
+    /// <summary>Those of them who signed the agreement in its bid: no look-up leaves one out.</summary>
+    public ImmutableArray<PartyId> Agreed { get; init; } = [];
 }
 
 /// <summary>联合体: a bidder with those who bid together with it, as their agreement in the bid names them.</summary>
