@@ -21,6 +21,7 @@ internal sealed class PageAccess : IPageAccess
     [
         "/", "/agencies", "/agencies/{pool}/{party}", "/auctions", "/auctions/{auction}", "/auctions/{auction}/letter", "/calendars", "/check", "/complaints",
         "/connector", "/contracts", "/contracts/arrears", "/contracts/{contract}", "/credit", "/demo", "/draws", "/draws/{draw}", "/draws/{draw}/sheet", "/figures", "/help", "/invitation", "/law", "/login", "/logout", "/missing", "/offline",
+        "/frameworks", "/frameworks/{framework}", "/frameworks/{framework}/call-offs/{number}",
         "/parties", "/parties/{party}", "/records", "/register", "/register/certificates", "/register/successor", "/results", "/selections",
         "/selections/{selection}", "/specialties", "/tenders/{tender}", "/tenders/{tender}/documents", "/tenders/{tender}/lots/{lot}/contract", "/tenders/{tender}/lots/{lot}/method",
         "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium",
@@ -51,6 +52,7 @@ internal sealed class PageAccess : IPageAccess
         ["/tenderee/tenders/{tender}"] = ("/Tenderee/Tender", Access.Of(Role.Tenderee, Role.Agency)),
         ["/tenderee/tenders/{tender}/lots/{lot}/qualification"] = ("/Tenderee/Qualification", Access.Of(Role.Tenderee, Role.Agency)),
         ["/tenderee/tenders/{tender}/answers"] = ("/Tenderee/Answers", Access.Of(Role.Tenderee, Role.Agency)),
+        ["/tenderee/frameworks/new"] = ("/Frameworks/Begin", Access.Of(Role.Tenderee, Role.Agency)),
         ["/departments"] = ("/Departments/Queue", Staff),
         ["/staff/tenders/{tender}"] = ("/Departments/Tender", Staff),
         ["/openings"] = ("/Departments/Day", Access.Of(Role.Organisation)),

@@ -94,6 +94,7 @@ public static class RecordVerifier
         OpenedSelection selection => CommonChecks.RunAsync(selection, SelectionVerifier.Checks),
         OpenedAuction auction => CommonChecks.RunAsync(auction, AuctionVerifier.Checks),
         OpenedContract contract => CommonChecks.RunAsync(contract, ContractVerifier.Checks),
+        OpenedFramework framework => CommonChecks.RunAsync(framework, FrameworkVerifier.Checks),
         _ => throw new ArgumentOutOfRangeException(nameof(record), record, "A record of an unknown kind."),
     };
 

@@ -181,6 +181,9 @@ public static class RecordExamples
         new ManifestRecord(
             Restricted: true, new RecordHead(RecordSubject.Contract, $"{Tender}.L1"), Sm3("last event"),
             [new($"documents/{Sm3("paper")}", 5, Sm3("paper")), new("events.jsonl", 512, Sm3("a"))]),
+        new ManifestRecord(
+            Restricted: false, new RecordHead(RecordSubject.Framework, $"F-{Tender}"), Sm3("last event"),
+            [new($"documents/{Sm3("text")}", 4, Sm3("text")), new("events.jsonl", 512, Sm3("a"))]),
     ];
 
     public static ImmutableArray<byte> Key(byte number) =>

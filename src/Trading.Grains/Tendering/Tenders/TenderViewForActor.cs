@@ -46,6 +46,25 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
 
     /// <summary>What committees ask of the actor's own party; nobody else's.</summary>
     public ImmutableArray<OwnClarification> Clarifications { get; init; } = [];
+
+    /// <summary>With what the same person sees in another of its roles: the tasks of both, and of all else what the first role has that has any.</summary>
+    public TenderViewForActor And(TenderViewForActor other) => new(Either(OwnBids, other.OwnBids), [.. Tasks.Union(other.Tasks)])
+    {
+        OwnEnquiries = Either(OwnEnquiries, other.OwnEnquiries),
+        Queue = Queue ?? other.Queue,
+        Qualifications = Either(Qualifications, other.Qualifications),
+        Credit = Either(Credit, other.Credit),
+        Ties = Either(Ties, other.Ties),
+        Openings = Either(Openings, other.Openings),
+        Invitations = Either(Invitations, other.Invitations),
+        Shortlists = Either(Shortlists, other.Shortlists),
+        Seats = Either(Seats, other.Seats),
+        Offered = [.. Offered.Union(other.Offered)],
+        Talks = Either(Talks, other.Talks),
+        Clarifications = Either(Clarifications, other.Clarifications),
+    };
+
+    private static ImmutableArray<T> Either<T>(ImmutableArray<T> first, ImmutableArray<T> second) => first.IsEmpty ? second : first;
 }
 
 /// <summary>An act that is open to a person now.</summary>

@@ -21,8 +21,9 @@ internal static class DemoMethods
         new("invited", "TEST-INVITED", tender => new DemoInvitations(tender).Invited()),
         new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
         new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),
-        new("entry", "TEST-ENTRY", tender => new DemoEntry(tender).Play()),
         new("consortia", "TEST-JOINT-1", tender => new DemoConsortia(tender).Play()),
+        new("framework", "TEST-ENTRY", tender => new DemoClosedFramework(tender).Play()),
+        new("open-framework", "TEST-FRAME-OPEN", stage => new DemoOpenFramework(stage).Play()),
     ];
 
     /// <summary>The ways of a list of names with commas between them; all where there is none.</summary>

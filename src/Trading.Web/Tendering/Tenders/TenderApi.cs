@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
@@ -24,39 +22,13 @@ internal static class TenderApi
     {
         var grain = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
         var roles = call.Actor.Role == Role.Public ? call.Roles : [call.Actor.Role];
-        var own = ImmutableArray<OwnBid>.Empty;
-        var enquiries = ImmutableArray<OwnEnquiry>.Empty;
-        var clarifications = ImmutableArray<OwnClarification>.Empty;
-        var talks = ImmutableArray<OwnTalks>.Empty;
-        AnswerQueue? queue = null;
-        var credit = ImmutableArray<CreditLookUpView>.Empty;
-        var openings = ImmutableArray<OwnOpening>.Empty;
-        var tasks = ImmutableArray.CreateBuilder<OpenTask>();
+        var all = new TenderViewForActor([], []);
         foreach (var role in roles)
         {
-            var view = await grain.ViewFor(call.As(role));
-            if (view is not null)
-            {
-                own = own.IsEmpty ? view.OwnBids : own;
-                enquiries = enquiries.IsEmpty ? view.OwnEnquiries : enquiries;
-                clarifications = clarifications.IsEmpty ? view.Clarifications : clarifications;
-                talks = talks.IsEmpty ? view.Talks : talks;
-                queue ??= view.Queue;
-                credit = credit.IsEmpty ? view.Credit : credit;
-                openings = openings.IsEmpty ? view.Openings : openings;
-                tasks.AddRange(view.Tasks.Where(task => !tasks.Contains(task)));
-            }
+            all = await grain.ViewFor(call.As(role)) is { } view ? all.And(view) : all;
         }
 
-        return Answers.Json(new TenderViewForActor(own, tasks.ToImmutable())
-        {
-            OwnEnquiries = enquiries,
-            Openings = openings,
-            Clarifications = clarifications,
-            Talks = talks,
-            Queue = queue,
-            Credit = credit,
-        });
+        return Answers.Json(all);
     }
 
     private static async Task<TenderView> Find(ApiCall call) =>

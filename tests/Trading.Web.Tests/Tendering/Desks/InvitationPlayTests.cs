@@ -50,7 +50,8 @@ public sealed class InvitationPlayTests
 
         var purchase = new DemoPurchase(tender, pack);
         await purchase.Publish(await purchase.Documents("招标文件", DemoPurchase.LowestPrice(DemoInvitations.Budget)));
-        await tenderee.Go($"{lot}/invitation");
+        await tenderee.Enter(DemoHost.KeysOf(cast.Tenderee), $"{lot}/invitation");
+        await tenderee.Page.Locator("main").Says("未抽中");
         await tenderee.Fits("invitees-drawn");
         var drawn = (await cast.Tenderee.Client.Mine(tender.Id)).Invitations.Single().Lines.ToLookup(line => line.IsInvited, line => cast.Bidders.Single(one => one.Party == line.Party));
         var invited = await host.Open(browser, drawn[true].First(), $"{lot}/invitation", width: 360);
@@ -68,7 +69,7 @@ public sealed class InvitationPlayTests
         var (lot, play) = ($"/tenders/{tender.Id}/lots/{DemoTender.Lot}", new DemoInvitations(tender));
         await play.Apply("works-prequalification/2026", "测试隧道工程", "资格预审文件", [.. cast.Bidders.Take(4)]);
         await play.Examine(cast.Bidders[3]);
-        await tenderee.Go($"{lot}/report");
+        await tenderee.Enter(DemoHost.KeysOf(cast.Tenderee), $"{lot}/report");
         await tenderee.Page.Locator("main").Says("没有要求的资质");
         await tenderee.Fits("prequalification-report");
         await tenderee.Go($"{lot}/shortlist");

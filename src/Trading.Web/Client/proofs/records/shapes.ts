@@ -35,7 +35,7 @@ const auction = field('auction', tenderForm);
 const number = field('number', numberForm(1, 2_000));
 const offered = field('price-fen', numberForm(1, 9_007_199_254_740_991));
 const quantity = many(field('quantity', numberForm(1, 9_007_199_254_740_991)), 0, 1);
-const subject = field('subject', oneOf('tender', 'draw', 'selection', 'auction', 'contract'), contractForm);
+const subject = field('subject', oneOf('tender', 'draw', 'selection', 'auction', 'contract', 'framework'), contractForm);
 
 const submission: readonly Field[] = [
   tender, lot, bidder, version, field('opening', digestForm), documents,
@@ -217,6 +217,7 @@ const all: readonly Shape[] = [
     { type: 'selection-record/1', of: [field('selection', tenderForm)] },
     { type: 'auction-record/1', of: [auction] },
     { type: 'contract-record/1', of: [field('contract', contractForm)] },
+    { type: 'framework-record/1', of: [field('framework', contractForm)] },
   ].map(({ type, of }) => ({
     type, mostBytes: 32 * 1024 * 1024, fields: [
       field('form', oneOf('public', 'restricted')), ...of, field('last-event', digestForm),
