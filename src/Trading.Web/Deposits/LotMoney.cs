@@ -73,7 +73,7 @@ internal sealed class LotMoney(IGrainFactory grains, IParties parties, CentreKey
     /// What the lot says of those who paid. Before its opening began nobody's deposit goes back: who gets one early did not bid, and who does not did.
     /// </summary>
     public static ImmutableArray<BidderDuty> DutiesOf(LotBonds bonds, LedgerView ledger) => bonds.Bonds is { } known
-        ? [.. known.Select(bond => new BidderDuty(bond.Bidder, bond.IsNeeded, BearsInterest: !bond.IsWithdrawn || bonds.Kind.IsProcurement(), bond.Due))]
+        ? [.. known.Select(bond => new BidderDuty(bond.Bidder, bond.IsNeeded, BearsInterest: !bond.IsWithdrawn || bonds.Kind.IsProcurement(), bond.Due, bonds.IsEnded ? true : null))]
         : [.. ledger.Payments.Select(payment => payment.Party).OfType<PartyId>().Distinct().Select(party => new BidderDuty(party, IsNeeded: true, BearsInterest: false, Due: null))];
 
     private IEnumerable<PartyId> Companies()

@@ -19,7 +19,8 @@ public sealed record RefundRequest(string Payment, Money? Interest = null, BankA
 /// <param name="IsNeeded">Whether its owner can still win, or has not signed yet.</param>
 /// <param name="BearsInterest">Whether interest goes back with it: not to who withdrew before the deadline.</param>
 /// <param name="Due">The last day on which it goes back in time; null while nothing runs.</param>
-public sealed record BidderDuty(PartyId Party, bool IsNeeded, bool BearsInterest, DateOnly? Due);
+/// <param name="IsEnded">True where the tenderee ended the lot (终止); null else.</param>
+public sealed record BidderDuty(PartyId Party, bool IsNeeded, bool BearsInterest, DateOnly? Due, bool? IsEnded = null);
 
 /// <summary>制作退款批次, by the finance desk: another person releases it.</summary>
 /// <param name="Day">On which the bank is to pay.</param>
@@ -96,7 +97,7 @@ public sealed record PrepareRefunds(ImmutableArray<RefundRequest> Refunds, DateO
         }
 
         var computed = payment is { IsSpent: false, IsInterest: false } && duty is { BearsInterest: true } && ledger.Terms?.Kind is { } kind
-            ? DepositPack.For(kind).InterestOn(payment.Amount, payment.At.Day, Day, duty.Due) : Money.Zero;
+            ? DepositPack.For(kind).InterestOn(payment.Amount, payment.At.Day, Day, duty.Due, duty.IsEnded == true) : Money.Zero;
         var interest = asked.Interest ?? computed;
         var differs = interest - computed > Tolerance || computed - interest > Tolerance;
         return (isOther || differs) && !LedgerRules.IsReason(asked.Reason) ? (null, differs ? LedgerRefusal.InterestUnexplained.With("computed", computed) : LedgerRefusal.LedgerReasonMissing)

@@ -17,9 +17,10 @@ public sealed record ForfeitureGround(string Id, string Source, bool Must, strin
 /// <param name="BasicAccount">The article by which money comes from the bidder's basic account (基本账户); null where any of its own will do.</param>
 /// <param name="NoContract">By which the winner's deposit is held to the end of the bids' validity where no contract follows, unless it is kept.</param>
 /// <param name="Clocks">Times to give deposits back that the rule packs do not have.</param>
+/// <param name="EndedInterest">By which the bank's interest goes back all the same where the purchaser ends a lot (终止); null where it always does.</param>
 public sealed record DepositPack(
     string Name, int Revision, TransactionKind Kind, bool BearsInterest, string InterestSource, ImmutableArray<DatedRate> Demand, ImmutableArray<ForfeitureGround> Grounds,
-    Rational? LateRate = null, string? BasicAccount = null, string? NoContract = null, ImmutableArray<Clock>? Clocks = null)
+    Rational? LateRate = null, string? BasicAccount = null, string? NoContract = null, ImmutableArray<Clock>? Clocks = null, string? EndedInterest = null)
 {
     /// <summary>撤回通知 received → deposit given back.</summary>
     private const string WithdrawnRefund = "withdrawn_refund";
@@ -41,8 +42,8 @@ public sealed record DepositPack(
 
     /// <summary>What goes back beside the deposit itself.</summary>
     /// <param name="due">The last day on which it was in time; null where nothing runs.</param>
-    public Money InterestOn(Money principal, DateOnly credited, DateOnly repaid, DateOnly? due) =>
-        BearsInterest ? BankInterest.Of(principal, credited, repaid, Demand)
-        : LateRate is { } rate && due is { } day ? BankInterest.OfDelay(principal, day, repaid, rate)
-        : Money.Zero;
+    /// <param name="isEnded">Whether the tenderee ended the lot.</param>
+    public Money InterestOn(Money principal, DateOnly credited, DateOnly repaid, DateOnly? due, bool isEnded = false) =>
+        (BearsInterest || (isEnded && EndedInterest is not null) ? BankInterest.Of(principal, credited, repaid, Demand) : Money.Zero)
+        + (!BearsInterest && LateRate is { } rate && due is { } day ? BankInterest.OfDelay(principal, day, repaid, rate) : Money.Zero);
 }

@@ -37,6 +37,9 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
     /// <summary>Whose bonds the tender waits for to be given back.</summary>
     public ImmutableArray<BondOwners> Awaited { get; init; } = [];
 
+    /// <summary>终止: whether the tenderee ended the lot.</summary>
+    public bool IsEnded { get; init; }
+
     /// <summary>Null where there is no such lot, or no notice yet.</summary>
     internal static LotBonds? Of(Tender tender, LotId id, DateTimeOffset now) =>
         !tender.Lots.TryGetValue(id, out var lot) || lot.Terms is not { } terms || tender.Notice is not { } notice || !TenderLaw.IsKnown(tender) ? null
@@ -46,6 +49,7 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
             lot.Failed is not null || (MethodPlan.Of(tender).HasPublicOpening ? lot.Openings.Any() : lot.Award.Published is not null)
                 ? [.. lot.Bids.Values.OrderBy(bid => bid.Bidder.Value, StringComparer.Ordinal).Select(bid => Of(tender, lot, bid, now))] : null)
         {
+            IsEnded = lot.Ending?.Cause == FailureCause.Terminated,
             Awaited = [.. Refunds.Due(tender, lot).Select(one => one.To)],
         };
 

@@ -20,6 +20,14 @@ public sealed class RefundTimesTests
     public void Days_of_delay_bear_the_rate_of_the_law() => Assert.Equal(
         "348.00", DepositPack.For(TransactionKind.Procurement).InterestOn(Money.FromYuan(200_000), new(2026, 12, 1), new(2027, 3, 1), new(2027, 2, 17)).ToString());
 
+    [Theory] // 200,000 yuan at 0.05 % for 18 days; a day of delay adds 29 yuan.
+    [InlineData(TransactionKind.Procurement, false, 19, "0.00")]
+    [InlineData(TransactionKind.Procurement, true, 19, "5.00")]
+    [InlineData(TransactionKind.Procurement, true, 18, "34.00")]
+    [InlineData(TransactionKind.Works, true, 18, "5.00")]
+    public void Where_a_lot_is_ended_the_banks_interest_goes_back_in_procurement_too(TransactionKind kind, bool isEnded, int due, string interest) => Assert.Equal(
+        interest, DepositPack.For(kind).InterestOn(Money.FromYuan(200_000), new(2026, 12, 1), new(2026, 12, 19), new(2026, 12, due), isEnded).ToString());
+
     [Theory]
     [InlineData("99,999.99", true)]
     [InlineData("100,000.00", false)]
