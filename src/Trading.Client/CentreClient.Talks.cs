@@ -11,7 +11,7 @@ namespace Trading.Client;
 public sealed partial class CentreClient
 {
     /// <summary>Supplier: its signed response in a round of talks.</summary>
-    /// <param name="talk">What the group said to it, from <see cref="Mine"/>.</param>
+    /// <param name="talk">What the group said to it, from <see cref="Mine(TenderId, CancellationToken)"/>.</param>
     /// <param name="files">What goes with it, uploaded before as restricted documents; null for nothing.</param>
     public Task<ActAnswer> AnswerRound(
         TenderId tender, LotId lot, Talk talk, ImmutableArray<string> paragraphs, ImmutableArray<AttachedFile>? files = null, CancellationToken cancellation = default)
