@@ -23,7 +23,7 @@ internal sealed class PageAccess : IPageAccess
         "/connector", "/contracts", "/contracts/arrears", "/contracts/{contract}", "/credit", "/demo", "/draws", "/draws/{draw}", "/draws/{draw}/sheet", "/figures", "/help", "/invitation", "/law", "/login", "/logout", "/missing", "/offline",
         "/parties", "/parties/{party}", "/records", "/register", "/register/certificates", "/register/successor", "/results", "/selections",
         "/selections/{selection}", "/specialties", "/tenders/{tender}", "/tenders/{tender}/documents", "/tenders/{tender}/lots/{lot}/contract", "/tenders/{tender}/lots/{lot}/method",
-        "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium",
+        "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium", "/tenders/{tender}/lots/{lot}/source", "/single-sources",
         "/tenders/{tender}/lots/{lot}/notices", "/tenders/{tender}/lots/{lot}/opening-record", "/tenders/{tender}/lots/{lot}/results",
         "/tenders/{tender}/lots/{lot}/room", "/tenders/{tender}/lots/{lot}/scores", "/tenders/{tender}/record",
     ];

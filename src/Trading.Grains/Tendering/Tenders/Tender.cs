@@ -40,6 +40,9 @@ public sealed record Tender
     /// <summary>Decisions on complaints that are to be carried out, in their order.</summary>
     public ImmutableArray<RulingBound> Rulings { get; init; } = [];
 
+    /// <summary>单一来源 of the lots for which one was stated.</summary>
+    public ImmutableDictionary<LotId, Source> Sources { get; init; } = ImmutableDictionary<LotId, Source>.Empty;
+
     public ImmutableDictionary<LotId, Lot> Lots { get; init; } = ImmutableDictionary<LotId, Lot>.Empty;
 
     /// <summary>True from the first lot's opening on: what was masked of the bidding is shown.</summary>

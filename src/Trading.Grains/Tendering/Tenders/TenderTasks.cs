@@ -82,7 +82,7 @@ public static class TenderTasks
     }
 
     private static IEnumerable<OpenTask> OfLot(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
-        [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now), .. InvitationRules.TasksOf(tender, lot, actor), .. ShortlistViews.TasksOf(tender, lot, actor)];
+        [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now), .. InvitationRules.TasksOf(tender, lot, actor), .. SourceRules.TasksOf(tender, lot, actor, now), .. ShortlistViews.TasksOf(tender, lot, actor)];
 
     private static IEnumerable<OpenTask> OfRole(Tender tender, Lot lot, Actor actor, DateTimeOffset now) => actor.Role switch
     {

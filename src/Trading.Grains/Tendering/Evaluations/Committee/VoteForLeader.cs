@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -16,7 +17,8 @@ public sealed record VoteForLeader(LotId Lot, int Leader) : CommitteeCommand(Lot
         var evaluation = act.Lot.Evaluation;
         var refusal = member.Refusal
             ?? (evaluation!.Leader is not null ? EvaluationRefusal.LeaderIsElected
-            : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative
+            // Where the law asks for no experts, the group may be of the purchaser's people alone.
+            : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative && TenderLaw.Pack(act.Tender).HasLimit(RuleIds.CommitteeExpertShare)
                 && CommitteeRules.Pack(act.Tender).LeadingRepresentative is { } limit ? EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source }
             : evaluation.Edition < Election.OfPersons ? null
             : evaluation.Seats[Leader - 1].Declared is { HasInterest: true } ? EvaluationRefusal.MemberWithdrew.With("member", Leader)

@@ -16,7 +16,8 @@ internal static class InvitationRules
         : [InviteeSource.Chosen];
 
     /// <summary>By which nobody else bids.</summary>
-    public static string ArticleOf(Tender tender, Lot lot) => TenderLaw.Pack(tender) is var pack && pack.HasLimit(RuleIds.InviteePool) ? pack.Limit(RuleIds.InviteePool).Source
+    public static string ArticleOf(Tender tender, Lot lot) => MethodPlan.Of(tender).HasSingleSource ? SourceRefusal.SourceNotStated.Article!
+        : TenderLaw.Pack(tender) is var pack && pack.HasLimit(RuleIds.InviteePool) ? pack.Limit(RuleIds.InviteePool).Source
         : lot.Plan.Follows?.After switch
         {
             ProcurementMethod.Proposals => "招标投标法实施条例 第三十条",
@@ -25,8 +26,8 @@ internal static class InvitationRules
         };
 
     /// <summary>Whether this party may bid, under its own code or one under which it goes on.</summary>
-    public static bool MayBid(Tender tender, Lot lot, Actor actor) =>
-        !IsNeeded(tender, lot) || lot.Invitation.Invited().Any(one => one.Party == actor.Party || actor.Successors?.Contains(one.Party) == true);
+    public static bool MayBid(Tender tender, Lot lot, Actor actor) => MethodPlan.Of(tender).HasSingleSource ? SourceRules.IsSupplier(tender, lot, actor)
+        : !IsNeeded(tender, lot) || lot.Invitation.Invited().Any(one => one.Party == actor.Party || actor.Successors?.Contains(one.Party) == true);
 
     /// <summary>It tells the sender of itself, and of nobody else.</summary>
     public static Refusal? CheckBidder(LotAct act) =>
@@ -39,7 +40,7 @@ internal static class InvitationRules
     /// <summary>The refusal of a notice while it is not known whom it invites.</summary>
     public static Refusal? CheckNotice(Tender tender) =>
         tender.LotsInOrder.FirstOrDefault(lot => IsNeeded(tender, lot) && !lot.Invitation.IsReady()) is { } waiting
-            ? (TenderRefusal.InviteesMissing with { Article = ArticleOf(tender, waiting) }).With("lot", waiting.Id) : null;
+            ? (TenderRefusal.InviteesMissing with { Article = ArticleOf(tender, waiting) }).With("lot", waiting.Id) : SourceRules.CheckNotice(tender);
 
     /// <summary>A list leads to a tender, under the same law: not to another first stage, and not to talks.</summary>
     public static Refusal? CheckFollowing(RulePack pack, ImmutableArray<LotPlan> lots) =>

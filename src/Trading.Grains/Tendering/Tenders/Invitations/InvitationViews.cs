@@ -11,7 +11,11 @@ namespace Trading.Grains.Tenders;
 /// <param name="Order">The places as they were drawn; none before.</param>
 /// <param name="List">From the opening on; null before.</param>
 public sealed record InvitationView(
-    string Article, ImmutableArray<InviteeSource> Sources, DateTimeOffset? ClosedAt, DrawView? Draw, ImmutableArray<int> Order, InviteeList? List);
+    string Article, ImmutableArray<InviteeSource> Sources, DateTimeOffset? ClosedAt, DrawView? Draw, ImmutableArray<int> Order, InviteeList? List)
+{
+    /// <summary>单一来源, whose one supplier is named in public; null for every other method.</summary>
+    public SourceView? Source { get; init; }
+}
 
 /// <summary>A list of invitees as far as somebody may know it: tenderee, agency and supervisor all of it, an invitee its own line once the notice is out.</summary>
 /// <param name="Witnesses">Who watched the draw.</param>
@@ -22,7 +26,7 @@ public sealed record InviteeLine(PartyId Party, string? Reason, bool IsInvited);
 
 internal static class InvitationViews
 {
-    public static InvitationView? Of(Tender tender, Lot lot) => !InvitationRules.IsNeeded(tender, lot) ? null : new(
+    public static InvitationView? Of(Tender tender, Lot lot) => !InvitationRules.IsNeeded(tender, lot) ? SourceRules.InvitationOf(tender, lot) : new(
         InvitationRules.ArticleOf(tender, lot),
         lot.Invitation.Closed is { } closed ? [closed.Source] : InvitationRules.SourcesOf(tender, lot),
         lot.Invitation.Closed?.At,
@@ -33,7 +37,7 @@ internal static class InvitationViews
     public static ImmutableArray<InviteeList> For(Tender tender, Actor actor) => !TenderGate.IsOpenTo(tender, actor) ? [] :
     [
         .. from lot in tender.LotsInOrder
-           where lot.Invitation.Listed is not null
+           where lot.Invitation.Listed is not null || tender.Sources.ContainsKey(lot.Id)
            let list = actor.Role switch
            {
                Role.Tenderee or Role.Agency or Role.Supervisor => ListOf(lot),

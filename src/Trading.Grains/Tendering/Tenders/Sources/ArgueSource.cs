@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>补充论证 of all objections that wait, once the publicity is over (政府采购非招标采购方式管理办法 第四十条).</summary>
+/// <param name="IsUpheld">Whether one of them holds: then the lot is bought in another way.</param>
+/// <param name="Conclusion">What those who objected are told.</param>
+[Act("补充论证", "Records how experts judged the objections to a single source; where one is upheld, nothing is bought from it.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(LotStage.Registered)]
+public sealed record ArgueSource(LotId Lot, bool IsUpheld, string Conclusion, ImmutableArray<SourceOpinion>? Opinions = null) : LotCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (SourceRules.CheckStated(act) is { } unstated)
+        {
+            return unstated;
+        }
+
+        var source = act.Tender.Sources[act.Id];
+        var refusal = !EnquiryRules.IsText(Conclusion) ? SourceRefusal.SourceMalformed.With("field", "conclusion")
+            : !SourceOpinion.AreWhole(Opinions) ? SourceRefusal.SourceMalformed.With("field", "opinions")
+            : Opinions is null ? SourceRefusal.SourceOpinionsMissing
+            : source.StageAt(act.At) switch
+            {
+                SourceStage.Objected => null,
+                SourceStage.Publicity => SourceRules.WaitOf(source, act.At),
+                _ => SourceRefusal.SourceNotObjected,
+            };
+        return refusal is not null ? refusal : new SourceArgued(act.Id, source.Objections.Length, IsUpheld, Conclusion, Opinions!.Value) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <param name="Objections">The number of the last objection that it answers.</param>
+[Title("补充论证", "Single source argued anew")]
+public sealed record SourceArgued(LotId Lot, int Objections, bool IsUpheld, string Conclusion, ImmutableArray<SourceOpinion> Opinions) : SourceEvent(Lot)
+{
+    internal override Source? Evolve(Source? source) => source is null ? null : source with { Arguments = source.Arguments.Add(this) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ArgueSource(Lot, IsUpheld, Conclusion, Opinions);
+}

@@ -1,0 +1,40 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>登记批准 of the finance department of a city or higher (政府采购法 第二十七条).</summary>
+/// <param name="Authority">Who approved.</param>
+/// <param name="Approval">The number of its letter.</param>
+/// <param name="Day">Of that letter.</param>
+[Act("登记单一来源的批准", "Records the finance department's approval of a single source.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(LotStage.Registered)]
+public sealed record NoteSourceApproval(LotId Lot, string Authority, string Approval, DateOnly Day) : LotCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (SourceRules.CheckStated(act) is { } unstated)
+        {
+            return unstated;
+        }
+
+        // Without a publicity it may have been given before the tender was registered.
+        var source = act.Tender.Sources[act.Id];
+        var isEarly = new[] { source.Stated.Until, source.Arguments.LastOrDefault()?.At }.Max() is { } earliest && Day < BeijingDay.Of(earliest);
+        var refusal = !SourceRules.IsLine(Authority) ? SourceRefusal.SourceMalformed.With("field", "authority")
+            : !SourceRules.IsLine(Approval) ? SourceRefusal.SourceMalformed.With("field", "approval")
+            : source.StageAt(act.At) != SourceStage.AwaitsApproval ? SourceRules.WaitOf(source, act.At) ?? SourceRefusal.SourceNeedsNoApproval
+            : isEarly || Day > BeijingDay.Of(act.At) || Day < TenderLaw.Pack(act.Tender).Clock(RuleIds.SourcePublicity).EffectiveFrom ? SourceRefusal.SourceApprovalDay
+            : null;
+        return refusal is not null ? refusal : new SourceApproved(act.Id, Authority, Approval, Day) { At = act.At, By = act.Actor };
+    }
+}
+
+[Title("登记单一来源的批准", "Single source approved")]
+public sealed record SourceApproved(LotId Lot, string Authority, string Approval, DateOnly Day) : SourceEvent(Lot)
+{
+    internal override Source? Evolve(Source? source) => source is null ? null : source with { Approved = this };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new NoteSourceApproval(Lot, Authority, Approval, Day);
+}

@@ -1,0 +1,46 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>
+/// 对单一来源公示提出异议: any supplier, body or person may (政府采购非招标采购方式管理办法 第三十九条). What comes on paper is entered by whoever received it: purchaser,
+/// agency or finance department.
+/// </summary>
+/// <param name="From">Who wrote it, where it came on paper; null where it is the sender's own.</param>
+[Act("对单一来源公示提出异议", "Objects to a single source during its publicity, or enters an objection that came on paper.")]
+[By(Role.Bidder, Role.Expert, Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Registered)]
+public sealed record ObjectToSource(LotId Lot, string Text, string? From = null) : LotCommand(Lot)
+{
+    /// <summary>Objections of one party at most; those who enter others' have no limit of their own.</summary>
+    public const int OwnLimit = 5;
+
+    /// <summary>Objections of one lot at most.</summary>
+    public const int Limit = 500;
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        if (SourceRules.CheckStated(act) is { } unstated)
+        {
+            return unstated;
+        }
+
+        var (source, isEntered) = (act.Tender.Sources[act.Id], act.Actor.Role is Role.Tenderee or Role.Agency or Role.Supervisor);
+        var refusal = !EnquiryRules.IsText(Text) ? SourceRefusal.SourceMalformed.With("field", "text")
+            : (isEntered ? !SourceRules.IsLine(From) : From is not null) ? SourceRefusal.SourceMalformed.With("field", "from")
+            : source.StageAt(act.At) != SourceStage.Publicity ? SourceRefusal.SourceNotInPublicity
+            : source.Objections.Length >= Limit || (!isEntered && source.Objections.Count(one => one.From is null && one.By.Party == act.Actor.Party) >= OwnLimit) ? SourceRefusal.SourceObjectionsFull
+            : null;
+        return refusal is not null ? refusal : new SourceObjected(act.Id, source.Objections.Length + 1, Text, From) { At = act.At, By = act.Actor };
+    }
+}
+
+/// <summary>Public, with who raised it: so the finance department has its copy, and nobody can say that there was none.</summary>
+/// <param name="Number">Counted from 1 in its lot.</param>
+[Title("对单一来源公示提出异议", "Single source objected to")]
+public sealed record SourceObjected(LotId Lot, int Number, string Text, string? From) : SourceEvent(Lot)
+{
+    internal override Source? Evolve(Source? source) => source is null ? null : source with { Objections = source.Objections.Add(this) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ObjectToSource(Lot, Text, From);
+}

@@ -1,0 +1,71 @@
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>单一来源: what its acts ask in common, and what the tender asks of it.</summary>
+public static class SourceRules
+{
+    /// <summary>Characters of a name, a number or an address.</summary>
+    public const int LineLimit = 200;
+
+    /// <summary>Whether the law wants the finance department's approval (政府采购法 第二十七条); an emergency purchase needs none (紧急采购管理暂行办法 第十条).</summary>
+    internal static bool NeedsApproval(LotPlan plan, SourceCase said) => plan.ReachesThreshold == true && said.Emergency is null;
+
+    /// <summary>Whether a publicity comes before it (政府采购法实施条例 第三十八条).</summary>
+    internal static bool NeedsPublicity(LotPlan plan, SourceCase said) => NeedsApproval(plan, said) && said.Ground == SourceGround.OnlySupplier;
+
+    /// <summary>What anybody sees of a lot's single source; null for every other method.</summary>
+    internal static InvitationView? InvitationOf(Tender tender, Lot lot)
+    {
+        var source = tender.Sources.GetValueOrDefault(lot.Id);
+        return !MethodPlan.Of(tender).HasSingleSource ? null
+            : new(InvitationRules.ArticleOf(tender, lot), [], null, null, [], source is null ? null : new InviteeList(lot.Id, [new(source.Stated.Case.Supplier, null, true)], []))
+            {
+                Source = new SourceView(source, source is null ? null : ArgumentDue(tender, source)),
+            };
+    }
+
+    /// <summary>Why the documents cannot go out yet. A publicity is always followed by an approval, so that no time has to be asked.</summary>
+    internal static Refusal? CheckNotice(Tender tender) => !MethodPlan.Of(tender).HasSingleSource ? null : tender.LotsInOrder
+        .Select(lot => (tender.Sources.TryGetValue(lot.Id, out var source) ? WaitOf(source, DateTimeOffset.MaxValue) : SourceRefusal.SourceNotStated)?.With("lot", lot.Id))
+        .FirstOrDefault(refusal => refusal is not null);
+
+    /// <summary>Whether this party is the named supplier, under its own code or one under which it goes on.</summary>
+    internal static bool IsSupplier(Tender tender, Lot lot, Actor actor) =>
+        tender.Sources.GetValueOrDefault(lot.Id)?.Stated.Case.Supplier is { } supplier && (supplier == actor.Party || actor.Successors?.Contains(supplier) == true);
+
+    /// <summary>What purchaser and agency have to do next.</summary>
+    internal static IEnumerable<OpenTask> TasksOf(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        actor.Role is not (Role.Tenderee or Role.Agency) || lot.Stage != LotStage.Registered || !MethodPlan.Of(tender).HasSingleSource ? []
+        : !tender.Sources.TryGetValue(lot.Id, out var source) ? [new(lot.Id, "state_source", null, null, SourceRefusal.SourceNotStated.Article)]
+        : source.StageAt(now) switch
+        {
+            SourceStage.Objected => [new(lot.Id, "argue_source", null, ArgumentDue(tender, source)?.At, SourceRefusal.SourceNotArgued.Article)],
+            SourceStage.AwaitsApproval => [new(lot.Id, "note_source_approval", null, null, SourceRefusal.SourceNotApproved.Article)],
+            _ => [],
+        };
+
+    /// <summary>What every act after the statement asks first; with no refusal the lot has its source.</summary>
+    internal static Refusal? CheckStated(LotAct act) =>
+        !MethodPlan.Of(act.Tender).HasSingleSource ? SourceRefusal.SourceNotAsked
+        : !act.Tender.Sources.TryGetValue(act.Id, out var source) ? SourceRefusal.SourceNotStated
+        : source.StageAt(act.At) == SourceStage.Abandoned ? SourceRefusal.SourceAbandoned
+        : null;
+
+    /// <summary>What a source waits for, as a refusal; null where it is cleared.</summary>
+    internal static Refusal? WaitOf(Source source, DateTimeOffset at) => source.StageAt(at) switch
+    {
+        SourceStage.Abandoned => SourceRefusal.SourceAbandoned,
+        SourceStage.Publicity => SourceRefusal.SourceInPublicity.With("until", UtcText.Of(source.Stated.Until!.Value)),
+        SourceStage.Objected => SourceRefusal.SourceNotArgued,
+        SourceStage.AwaitsApproval => SourceRefusal.SourceNotApproved,
+        _ => null,
+    };
+
+    internal static bool IsLine(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= LineLimit && !text.Any(char.IsControl);
+
+    /// <summary>Null without a publicity, and where it cannot be counted. A late argument is taken.</summary>
+    private static LegalTime? ArgumentDue(Tender tender, Source source) =>
+        source.Stated.Until is { } until ? TenderLaw.Due(tender, RuleIds.SourceObjectionAnswer, until.AddMilliseconds(-1)) : null;
+}

@@ -1,0 +1,83 @@
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>说明单一来源. Until the notice it can be stated anew: then its publicity begins again, and an approval of the former statement is void.</summary>
+[Act("说明单一来源", "Says from which one supplier a lot is bought and why; where the law asks for it, its publicity begins.", IsFinal = true)]
+[By(Role.Tenderee, Role.Agency), During(LotStage.Registered)]
+public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
+{
+    /// <summary>Statements of one lot at most.</summary>
+    public const int Limit = 10;
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var (before, pack, plan, registration) = (act.Tender.Sources.GetValueOrDefault(act.Id), TenderLaw.Pack(act.Tender), act.Lot.Plan, act.Tender.Registration!);
+        var refusal = !MethodPlan.Of(act.Tender).HasSingleSource ? SourceRefusal.SourceNotAsked
+            : before?.StageAt(act.At) == SourceStage.Abandoned ? SourceRefusal.SourceAbandoned
+            : before?.Statements >= Limit ? SourceRefusal.SourceStatedTooOften
+            : FaultOf(Case) is { } field ? SourceRefusal.SourceMalformed.With("field", field)
+            : Case.Supplier == registration.Tenderee || Case.Supplier == registration.Agency || Case.Supplier == registration.By.Party
+                || plan.Follows?.Refused?.Contains(Case.Supplier) == true ? SourceRefusal.SourceSupplierBarred
+            : SourceRules.NeedsPublicity(plan, Case) && Case.Opinions is null ? SourceRefusal.SourceOpinionsMissing
+            : Case.Emergency is not null && pack.Limit(RuleIds.EmergencyAdditions) is var emergency && BeijingDay.Of(act.At) < emergency.EffectiveFrom
+                ? SourceRefusal.EmergencyNotInForce with { Article = emergency.Source }
+            : CheckAdditions(act, pack);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var publicity = SourceRules.NeedsPublicity(plan, Case) ? pack.Due(RuleIds.SourcePublicity, act.At, act.Tender.Law.Calendar) : null;
+        return publicity is not null && TenderLaw.Refuse(publicity, TenderRefusal.BeyondCalendar) is { } beyond ? beyond
+            : new SourceStated(act.Id, $"{registration.Name} · {plan.Name}", Case, SourceRules.NeedsApproval(plan, Case), publicity?.NotBefore?.ToUniversalTime(), publicity?.Article)
+            {
+                At = act.At,
+                By = act.Actor,
+            };
+    }
+
+    private static string? FaultOf(SourceCase? said) =>
+        said is null || !Enum.IsDefined(said.Ground) ? "ground"
+        : !EnquiryRules.IsText(said.Reason) ? "reason"
+        : said.Supplier.Value is null || !CreditCode.IsValid(said.Supplier.Value) ? "supplier"
+        : !SourceRules.IsLine(said.SupplierName) ? "supplier_name"
+        : !SourceRules.IsLine(said.SupplierAddress) ? "supplier_address"
+        : !EnquiryRules.IsText(said.Contact) ? "contact"
+        : !SourceOpinion.AreWhole(said.Opinions) ? "opinions"
+        : said.First is not null != (said.Ground == SourceGround.Addition) || (said.First is not null && !IsWhole(said.First)) ? "first"
+        : said.Emergency is not null && !EnquiryRules.IsText(said.Emergency) ? "emergency"
+        : null;
+
+    private static bool IsWhole(FirstContract first) => SourceRules.IsLine(first.Number) && first.Amount > Money.Zero && !(first.Added < Money.Zero);
+
+    /// <summary>All additions together: those of before, this lot's whole budget, and those of the tender's other lots that add to the same contract.</summary>
+    private Refusal? CheckAdditions(LotAct act, RulePack pack)
+    {
+        if (Case.First is not { } first)
+        {
+            return null;
+        }
+
+        var beside = act.Tender.Sources.Where(one => one.Key != act.Id && one.Value.Stated.Case.First?.Number == first.Number).Sum(one => act.Tender.Lots[one.Key].Plan.Estimate.Fen);
+        var share = pack.Check(
+            Case.Emergency is null ? RuleIds.Additions : RuleIds.EmergencyAdditions, new Rational((first.Added?.Fen ?? 0) + beside + act.Lot.Plan.Estimate.Fen, first.Amount.Fen));
+        return share.IsKept ? null : SourceRefusal.AdditionsTooHigh with { Article = share.Article };
+    }
+}
+
+/// <param name="Name">Of tender and lot, as lists of publicities show it.</param>
+/// <param name="NeedsApproval">Whether the documents wait for the finance department.</param>
+/// <param name="Until">The end of its publicity (公示期), exclusive; null where the law asks for none.</param>
+/// <param name="Article">By which that was counted.</param>
+[Title("说明单一来源", "Single source stated")]
+public sealed record SourceStated(LotId Lot, string Name, SourceCase Case, bool NeedsApproval, DateTimeOffset? Until, string? Article) : SourceEvent(Lot)
+{
+    internal override Source? Evolve(Source? source) => source is null ? new Source(this) : source with { Stated = this, Statements = source.Statements + 1, Approved = null };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new StateSource(Lot, Case);
+}

@@ -1,0 +1,78 @@
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+
+namespace Trading.Web.Demo;
+
+/// <summary>单一来源 above the threshold: publicity, an objection that is argued anew, approval, and a price that the talks bring within the budget.</summary>
+internal sealed class DemoSingleSource(DemoTender tender)
+{
+    private const long Asked = 5_200_000;
+
+    private const long Agreed = 4_850_000;
+
+    private static readonly RulePack Pack = RulePack.Load("single-source/2026");
+
+    private static readonly Money Budget = Money.FromYuan(5_000_000);
+
+    private readonly DemoPurchase _purchase = new(tender, Pack);
+
+    private DemoCast Cast => tender.Cast;
+
+    private DemoStory Story => tender.Story;
+
+    private DemoPerson Supplier => Cast.Bidders[0];
+
+    public async Task Play()
+    {
+        Story.Chapter("单一来源", "Single source");
+        await DemoNotice.Register(tender, "测试专用检测设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "检测设备", Budget) { ReachesThreshold = true });
+        var documents = await _purchase.Documents("单一来源采购文件", DemoPurchase.LowestPrice(Budget) with { TieRule = null, TakesConsortia = false });
+        await Publicity();
+
+        var early = await DemoTender.Refused(nameof(SourceRefusal.SourceNotApproved), () => _purchase.Publish(documents));
+        await tender.Do(Cast.Tenderee, new NoteSourceApproval(DemoTender.Lot, "测试市财政局", "测财采 1 号（仅供测试）", BeijingDay.Of(tender.Now)));
+        await _purchase.Publish(documents);
+        await Story.Step($"批准之前发出采购文件被拒绝：{early}登记批准之后发出。", "The documents are refused before the approval, and go out once it is recorded.");
+
+        await DemoTender.Refused(nameof(TenderRefusal.NotInvited), () => _purchase.Respond(Cast.Bidders[1], DemoPurchase.ListOf(Agreed)));
+        await _purchase.Respond(Supplier, DemoPurchase.ListOf(Asked));
+        await _purchase.Decrypt([Supplier]);
+        await Story.Step("只有拟定的供应商能够响应；它的首次报价高于预算。", "The named supplier alone can respond; its first price is above the budget.");
+
+        var talks = new DemoTalks(tender, _purchase.Group(3));
+        await talks.Begin();
+        await talks.Round("请说明成本和同类项目的合同价格。", "成本和三份同类合同见附表，价格可以下调。", [Supplier]);
+        await talks.Seal([(Supplier, Agreed)]);
+        await talks.Open();
+        await talks.Report();
+        await Story.Step("协商小组与它商定价格；供应商签署最后报价，全体成员签署协商记录。", "The group agrees a price with it; the supplier signs its last offer, and all members the record.");
+
+        var (winner, price) = await _purchase.Award();
+        if (winner != Supplier.Party || price != Money.FromYuan(Agreed))
+        {
+            throw new DemoFailedException("the result is not the price that was agreed");
+        }
+
+        await Story.Step($"成交结果公告：{winner}，{price} 元。", "The result is published.");
+        await _purchase.Close();
+    }
+
+    private async Task Publicity()
+    {
+        await tender.Do(Cast.Tenderee, new StateSource(DemoTender.Lot, new SourceCase(
+            SourceGround.OnlySupplier, "所需的检测方法有不可替代的专利，只有专利权人能够供应（仅供测试）。", Supplier.Party, Supplier.Name, "测试路一号", "采购人：测试联系人 000-1\n财政部门：测试联系人 000-2")
+        {
+            Opinions = [new SourceOpinion("测试论证专家一", "测试研究院", "高级工程师", "该专利不能绕开。")],
+        }));
+        var until = (await tender.View()).Invitation!.Source!.Source!.Stated.Until!.Value;
+        await Story.Step("采购人说明理由和供应商，连同专业人员的意见公示五个工作日。", "Ground, supplier and an expert's opinion are published for five working days.");
+        Story.Say(new Uri(tender.Centre, $"tenders/{tender.Id}/lots/{DemoTender.Lot}/source").ToString());
+
+        await tender.Do(Cast.Bidders[1], new ObjectToSource(DemoTender.Lot, "本公司的设备也能完成这项检测（测试异议）。"));
+        tender.Clock.JumpTo(DemoCalendar.First(until, new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
+        await tender.Do(Cast.Tenderee, new ArgueSource(
+            DemoTender.Lot, IsUpheld: false, "异议人的设备达不到所需的检出限。", [new SourceOpinion("测试论证专家二", "测试大学", "教授", "两种设备不能互相替代。")]));
+        await Story.Step("另一家供应商提出异议；公示期满后补充论证，异议不能成立。", "Another supplier objects; after the publicity it is argued anew, and does not hold.");
+    }
+}

@@ -1,0 +1,68 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Sources;
+
+/// <summary>单一来源 of a lot: everybody reads ground, opinions, objections and approval here, and each does its part.</summary>
+internal sealed class SourceModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors) : TenderPage(grains, names, clock)
+{
+    public SourceView View => Lot.Invitation!.Source!;
+
+    /// <summary>Null before it is stated.</summary>
+    public SourceStage? Stage => View.Source?.StageAt(Now);
+
+    public bool IsLoggedIn { get; private set; }
+
+    /// <summary>As which this person speaks for the purchaser, while the source can still be worked on; null where it does not.</summary>
+    public Role? Purchaser { get; private set; }
+
+    /// <summary>As which this person objects now, or enters what came on paper; null where it does not.</summary>
+    public Role? Objector { get; private set; }
+
+    public bool MayState => Purchaser is not null && !(View.Source?.Statements >= StateSource.Limit);
+
+    public static string WordOf(SourceGround ground) => ground switch
+    {
+        SourceGround.OnlySupplier => "只能从唯一供应商处采购",
+        SourceGround.Unforeseeable => "发生了不可预见的紧急情况，不能从其他供应商处采购",
+        _ => "为保证一致性或者服务配套，向原供应商添购",
+    };
+
+    public static (string Word, string Look) WordOf(SourceStage? stage) => stage switch
+    {
+        null => ("尚未说明理由", ""),
+        SourceStage.Publicity => ("正在公示", "wait"),
+        SourceStage.Objected => ("待补充论证", "wait"),
+        SourceStage.AwaitsApproval => ("待财政部门批准", "wait"),
+        SourceStage.Cleared => ("手续齐备", "good"),
+        _ => ("异议成立，改用其他方式", "bad"),
+    };
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || Lot.Invitation?.Source is null)
+        {
+            return NotFound();
+        }
+
+        await Learn(View.Source?.Objections.Select(one => one.By.Party) ?? [], cancellation);
+        if (await visitors.Find() is not { } visitor)
+        {
+            return Page();
+        }
+
+        IsLoggedIn = true;
+        Purchaser = Lot.Stage != LotStage.Registered || Stage == SourceStage.Abandoned ? null
+            : visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee ? Role.Tenderee
+            : visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
+        Objector = Stage != SourceStage.Publicity ? null : Purchaser ?? (
+            visitor.Is(Role.Supervisor) && visitor.As(Role.Supervisor).Serves(Tender.Centre) ? Role.Supervisor
+            : visitor.Is(Role.Bidder) ? Role.Bidder
+            : visitor.Is(Role.Expert) ? Role.Expert : null);
+        return Page();
+    }
+}

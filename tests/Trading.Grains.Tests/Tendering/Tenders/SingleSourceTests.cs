@@ -1,0 +1,239 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Evaluations;
+using Trading.Grains.Tests.Tenders.Support;
+
+namespace Trading.Grains.Tests.Tenders;
+
+/// <summary>单一来源 (政府采购法 第三十一条, 财政部令第74号 第三十八条至第四十三条): ground, publicity and approval before the notice, then talks with one supplier.</summary>
+public sealed class SingleSourceTests
+{
+    private static readonly Actor Purchaser = Quotations.Tenderee;
+
+    private static readonly ImmutableArray<SourceOpinion> Opinions = [new("测试专家", "测试研究院", "高级工程师", "专利不可替代。")];
+
+    private static readonly SourceCase Only = new(SourceGround.OnlySupplier, "持有不可替代的专利。", Cast.Bidders[0].Party, "测试投标人1公司", "测试路一号", "采购人 000-1\n财政局 000-2")
+    {
+        Opinions = Opinions,
+    };
+
+    private static readonly SourceCase Urgent = Only with { Ground = SourceGround.Unforeseeable, Opinions = null };
+
+    private static readonly ObjectToSource Objection = new(Terms.Lot, "本公司也能供应。");
+
+    private static readonly ArgueSource Rejected = new(Terms.Lot, IsUpheld: false, "异议人的产品不能替代。", Opinions);
+
+    private static readonly DateTimeOffset Monday = Terms.Beijing(2026, 12, 28, 10, 0);
+
+    /// <summary>The end of a publicity that began on that Monday.</summary>
+    private static readonly DateTimeOffset Over = Terms.Beijing(2027, 1, 6, 0, 0);
+
+    private static readonly Lazy<Play> _published = new(() => Publish(Registered(6_000_000, at: Terms.Registered).When(Purchaser, State(Urgent))));
+
+    private static readonly Dictionary<string, (SourceCase Case, string Code, string? Field)> _wrong = new()
+    {
+        ["no such ground"] = (Only with { Ground = (SourceGround)9 }, "SourceMalformed", "ground"),
+        ["no reason"] = (Only with { Reason = "" }, "SourceMalformed", "reason"),
+        ["a reason too long"] = (Only with { Reason = new string('a', 2_001) }, "SourceMalformed", "reason"),
+        ["no credit code"] = (Only with { Supplier = new PartyId("X1") }, "SourceMalformed", "supplier"),
+        ["a name too long"] = (Only with { SupplierName = new string('a', SourceRules.LineLimit + 1) }, "SourceMalformed", "supplier_name"),
+        ["no address"] = (Only with { SupplierAddress = " " }, "SourceMalformed", "supplier_address"),
+        ["nobody to write to"] = (Only with { Contact = "" }, "SourceMalformed", "contact"),
+        ["an expert without a title"] = (Only with { Opinions = [Opinions[0] with { Title = "" }] }, "SourceMalformed", "opinions"),
+        ["one expert twice"] = (Only with { Opinions = [Opinions[0], Opinions[0]] }, "SourceMalformed", "opinions"),
+        ["ten opinions"] = (Only with { Opinions = [.. Enumerable.Range(0, SourceOpinion.Limit + 1).Select(n => Opinions[0] with { Name = $"专家{n}" })] }, "SourceMalformed", "opinions"),
+        ["an addition to nothing"] = (Only with { Ground = SourceGround.Addition }, "SourceMalformed", "first"),
+        ["an addition to a contract of nothing"] = (Only with { Ground = SourceGround.Addition, First = new("HT-1", Money.Zero) }, "SourceMalformed", "first"),
+        ["a first contract without an addition"] = (Only with { First = new("HT-1", Money.FromYuan(1)) }, "SourceMalformed", "first"),
+        ["the purchaser itself"] = (Only with { Supplier = Cast.TendereeCode }, "SourceSupplierBarred", null),
+        ["a publicity without opinions"] = (Only with { Opinions = null }, "SourceOpinionsMissing", null),
+    };
+
+    public static TheoryData<string> Wrong => [.. _wrong.Keys];
+
+    private static Play InPublicity => Registered(6_000_000, isLarge: true).When(Purchaser, State(Only));
+
+    [Fact] // Published on 2026-12-28.
+    public void The_publicity_is_over_with_the_fifth_of_January_and_an_objection_is_argued_by_the_twelfth()
+    {
+        var objected = InPublicity.At(Over.AddMilliseconds(-1)).When(Stages.B(1), Objection);
+        Assert.Equal(Over, SourceOf(objected).Stated.Until);
+        objected.Refuses(SourceRefusal.SourceInPublicity, Purchaser, Rejected);
+        objected.Refuses(SourceRefusal.SourceInPublicity, Purchaser, Approval(2027, 1, 5));
+
+        var over = objected.At(Over);
+        over.Refuses(SourceRefusal.SourceNotInPublicity, Stages.B(2), Objection);
+        over.Refuses(SourceRefusal.SourceNotArgued, Purchaser, Approval(2027, 1, 6));
+        var task = TenderTasks.Of(over.State, Purchaser, over.Now).Single();
+        Assert.Equal(("argue_source", Terms.Beijing(2027, 1, 13, 0, 0)), (task.Command, task.Due));
+
+        var argued = over.At(Terms.Beijing(2027, 1, 8, 9, 0)).When(Purchaser, Rejected);
+        argued.Refuses(SourceRefusal.SourceNotObjected, Purchaser, Rejected);
+        argued.Refuses(SourceRefusal.SourceApprovalDay, Purchaser, Approval(2027, 1, 7));
+        argued.Refuses(SourceRefusal.SourceApprovalDay, Purchaser, Approval(2027, 1, 9));
+        Assert.DoesNotContain("publish_tender", TasksOf(argued, Stages.Host));
+        Assert.Contains("publish_tender", TasksOf(argued.When(Purchaser, Approval(2027, 1, 8)), Stages.Host));
+    }
+
+    [Theory]
+    [InlineData(SourceGround.OnlySupplier, true, false, SourceStage.Publicity)]
+    [InlineData(SourceGround.Unforeseeable, true, false, SourceStage.AwaitsApproval)]
+    [InlineData(SourceGround.Addition, true, false, SourceStage.AwaitsApproval)]
+    [InlineData(SourceGround.OnlySupplier, false, false, SourceStage.Cleared)]
+    [InlineData(SourceGround.Unforeseeable, true, true, SourceStage.Cleared)]
+    public void Publicity_and_approval_are_asked_for_where_the_law_does(SourceGround ground, bool isLarge, bool isEmergency, SourceStage stage)
+    {
+        var stated = Registered(6_000_000, isLarge).When(Purchaser, State(Only with
+        {
+            Ground = ground, First = ground == SourceGround.Addition ? new("HT-1", Money.FromYuan(60_000_000)) : null, Emergency = isEmergency ? "洪水，局务会决定。" : null,
+        }));
+
+        Assert.Equal(stage, SourceOf(stated).StageAt(stated.Now));
+        Assert.Equal(Visibility.Public, EventCodec<TenderEvent>.Instance.Encode(stated.Events[^1]).Visibility);
+    }
+
+    [Theory] // A contract of a million, to which 60,000 were added.
+    [InlineData(40_000, false, null)]
+    [InlineData(45_000, false, "政府采购法 第三十一条（三）")]
+    [InlineData(45_000, true, null)]
+    [InlineData(240_000, true, null)]
+    [InlineData(240_001, true, "紧急采购管理暂行办法（财库〔2026〕12号） 第十五条")]
+    public void All_additions_together_are_a_tenth_of_the_first_contract_and_three_in_an_emergency(long wanted, bool isEmergency, string? article)
+    {
+        var decision = Registered(wanted).Decide(Purchaser, State(Addition with { Emergency = isEmergency ? "地震，局务会决定。" : null }));
+
+        Assert.Equal(article is null ? default : ("AdditionsTooHigh", article), RefusalOf(decision) is { } refusal ? (refusal.Code, refusal.Article) : default);
+    }
+
+    [Fact]
+    public void An_addition_is_not_made_lawful_by_cutting_it_into_lots()
+    {
+        var plan = Terms.Registration.Lots[0] with { Estimate = Money.FromYuan(30_000) };
+        var play = Play.Empty.At(Monday).When(Cast.Reception.As(Role.Reception), Quotations.Registration with { RulePack = "single-source/2026", Lots = [plan, plan with { Id = new LotId("2") }] });
+
+        play.When(Purchaser, State(Addition)).When(Purchaser, State(Addition)).Refuses(SourceRefusal.AdditionsTooHigh, Purchaser, new StateSource(new LotId("2"), Addition));
+    }
+
+    [Fact]
+    public void There_is_no_emergency_purchase_before_its_rules() =>
+        Registered(45_000, at: Terms.Beijing(2026, 9, 30, 23, 59)).Refuses(SourceRefusal.EmergencyNotInForce, Purchaser, State(Addition with { Emergency = "台风" }));
+
+    [Theory]
+    [MemberData(nameof(Wrong))]
+    public void What_is_wrong_with_a_statement_is_named(string name)
+    {
+        var refusal = RefusalOf(Registered(6_000_000, isLarge: true).Decide(Purchaser, State(_wrong[name].Case)))!;
+
+        Assert.Equal((_wrong[name].Code, _wrong[name].Field), (refusal.Code, refusal.Facts.GetValueOrDefault("field")));
+    }
+
+    [Fact]
+    public void Nothing_is_published_without_its_ground_and_the_approval_of_that_very_statement()
+    {
+        var (registered, notice) = (Registered(6_000_000, isLarge: true, Terms.Registered), Notice(Quotations.LotTerms));
+        registered.At(Terms.Published).Refuses(SourceRefusal.SourceNotStated, Stages.Host, notice);
+        registered.Refuses(SourceRefusal.SourceNotStated, Purchaser, Approval(2026, 2, 26));
+
+        var stated = registered.When(Purchaser, State(Urgent)).At(Terms.Published);
+        stated.Refuses(SourceRefusal.SourceNotApproved, Stages.Host, notice);
+        stated.Refuses(SourceRefusal.SourceNotInPublicity, Stages.B(1), Objection);
+
+        var approved = stated.When(Purchaser, Approval(2026, 2, 26));
+        approved.Refuses(SourceRefusal.SourceNeedsNoApproval, Purchaser, Approval(2026, 2, 26));
+        approved.When(Purchaser, State(Urgent with { Supplier = Cast.Bidders[1].Party })).Refuses(SourceRefusal.SourceNotApproved, Stages.Host, notice);
+        approved.Refuses(TenderRefusal.TermsMalformed, Stages.Host, Notice(Quotations.LotTerms with { Ceiling = new Money(600_000_001) }));
+        approved.When(Stages.Host, notice).Refuses(TenderRefusal.WrongStage, Purchaser, State(Urgent));
+    }
+
+    [Fact]
+    public void An_upheld_objection_ends_it_and_stating_it_anew_answers_none()
+    {
+        var objected = InPublicity.When(Stages.B(1), Objection).At(Over);
+        Assert.Equal(SourceStage.Objected, SourceOf(objected.When(Purchaser, State(Urgent))).StageAt(Over));
+        objected.Refuses(SourceRefusal.SourceOpinionsMissing, Purchaser, Rejected with { Opinions = null });
+
+        var upheld = objected.When(Purchaser, Rejected with { IsUpheld = true });
+        upheld.Refuses(SourceRefusal.SourceAbandoned, Purchaser, State(Urgent));
+        upheld.Refuses(SourceRefusal.SourceAbandoned, Purchaser, Approval(2027, 1, 6));
+        Assert.Equal(SourceRefusal.SourceAbandoned.Code, SourceRules.CheckNotice(upheld.State)!.Code);
+    }
+
+    [Fact]
+    public void Anybody_objects_within_limits_and_what_came_on_paper_names_its_writer()
+    {
+        var play = Enumerable.Range(0, ObjectToSource.OwnLimit).Aggregate(InPublicity, (all, _) => all.When(Stages.B(1), Objection));
+        play.Refuses(SourceRefusal.SourceObjectionsFull, Stages.B(1), Objection);
+        play.Refuses(SourceRefusal.SourceMalformed, Stages.B(2), Objection with { From = "别人" });
+        play.Refuses(SourceRefusal.SourceMalformed, Purchaser, Objection);
+
+        var full = Enumerable.Range(0, ObjectToSource.Limit - ObjectToSource.OwnLimit - 1)
+            .Aggregate(play.When(Cast.Experts[0].As(Role.Expert), Objection), (all, _) => all.When(Cast.Supervisor.As(Role.Supervisor), Objection with { From = "一位市民" }));
+        full.Refuses(SourceRefusal.SourceObjectionsFull, Stages.B(2), Objection);
+    }
+
+    [Fact]
+    public void It_is_stated_ten_times_at_most_and_in_no_other_method()
+    {
+        Enumerable.Range(1, StateSource.Limit - 1).Aggregate(InPublicity, (all, _) => all.When(Purchaser, State(Only))).Refuses(SourceRefusal.SourceStatedTooOften, Purchaser, State(Only));
+        Play.Empty.When(Cast.Reception.As(Role.Reception), Quotations.Registration).Refuses(SourceRefusal.SourceNotAsked, Purchaser, State(Only));
+    }
+
+    [Fact]
+    public void The_named_supplier_alone_responds()
+    {
+        var published = _published.Value;
+        var refusal = RefusalOf(published.Decide(Stages.B(1), Bids.Submit(Cast.Bidders[1], documents: published.State.Notice!.DocumentsSm3)))!;
+
+        Assert.Equal((TenderRefusal.NotInvited.Code, "政府采购法 第三十一条"), (refusal.Code, refusal.Article));
+        Assert.DoesNotContain("submit_bid", TasksOf(published, Stages.B(1)));
+        Assert.Contains("submit_bid", TasksOf(published, Stages.B(0)));
+        Assert.Equal(LotStage.Failed, Stages.Close(published).State.Lots[Terms.Lot].Stage);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_price_that_was_agreed_in_the_talks_is_recorded_signed_by_all_and_awarded(int members)
+    {
+        var reported = Talks(members).Offers([6_000_000]).Reports().Play;
+        var published = reported.When(Purchaser, new PublishCandidates(Terms.Lot, Quotations.Until));
+        var awarded = published.When(Purchaser, Stages.Award(published)).State.Lots[Terms.Lot].Award.Awarded!;
+
+        Assert.Equal((Cast.Bidders[0].Party, Money.FromYuan(6_000_000)), (awarded.Winner, awarded.Price));
+        Assert.Equal(members, reported.Events.OfType<ReportSigned>().Count());
+    }
+
+    [Fact]
+    public void A_price_above_the_budget_ends_the_procurement() =>
+        Assert.Equal("政府采购非招标采购方式管理办法 第四十三条", Talks(2).Offers([6_000_001]).Reports().Lot.Failed!.Article);
+
+    private static SourceCase Addition => Urgent with { Ground = SourceGround.Addition, First = new("HT-1", Money.FromYuan(1_000_000), Money.FromYuan(60_000)) };
+
+    private static StateSource State(SourceCase said) => new(Terms.Lot, said);
+
+    private static NoteSourceApproval Approval(int year, int month, int day) => new(Terms.Lot, "测试市财政局", "测财采〔2027〕1号", new DateOnly(year, month, day));
+
+    private static Source SourceOf(Play play) => TenderViews.Of(play.State)!.Lots[0].Invitation!.Source!.Source!;
+
+    private static Refusal? RefusalOf(Decision<TenderEvent> decision) => (decision as Decision<TenderEvent>.Refused)?.Refusal;
+
+    private static string[] TasksOf(Play play, Actor actor) => [.. TenderTasks.Of(play.State, actor, play.Now).Select(task => task.Command)];
+
+    private static Play Registered(long yuan, bool isLarge = false, DateTimeOffset? at = null) => Play.Empty.At(at ?? Monday)
+        .When(Cast.Reception.As(Role.Reception), Quotations.Registration with
+        {
+            RulePack = "single-source/2026", Lots = [Terms.Registration.Lots[0] with { Estimate = Money.FromYuan(yuan), ReachesThreshold = isLarge ? true : null }],
+        })
+        .When(Cast.Reception.As(Role.Reception), Stages.HandOver(Cast.Reception, Proofs.Records.Department.Reception, Proofs.Records.Department.Organisation));
+
+    private static PublishTender Notice(LotTerms terms) => Terms.Publish(Terms.Documents with { Lots = [terms with { Bond = Money.Zero, TieRule = null }] });
+
+    private static Play Publish(Play cleared) => cleared.At(Terms.Published).When(Stages.Host, Notice(Quotations.LotTerms)).At(Terms.SaleFrom);
+
+    /// <summary>The first response is above the budget.</summary>
+    private static Panel Talks(int members) => Panel.Form(Quotations.Opened(_published.Value, 6_500_000), members, hasRepresentative: true).Begins().Reviews().Closes();
+}
