@@ -10,14 +10,12 @@ interface Member {
   readonly employer: string | null;
 }
 
-const fewest = 5;
-
 export function startCommittee(card: HTMLElement): void {
   const show = (): void => {
     const members = chosenOf(card);
     const experts = members.filter(({ kind }) => kind === 'expert').length;
     mark(card, 'odd', members.length % 2 === 1);
-    mark(card, 'size', members.length >= fewest);
+    mark(card, 'size', members.length >= fewestOf(card));
     mark(card, 'share', members.length > 0 && 3 * experts >= 2 * members.length);
     find<HTMLElement>(card, '[data-sum]').textContent = say(
       `已选 ${members.length} 人，其中专家 ${experts} 人`, `${members.length} chosen, of whom ${experts} experts`);
@@ -39,19 +37,21 @@ export function startCommittee(card: HTMLElement): void {
 export function committeeOf(card: HTMLElement): readonly Member[] {
   const members = chosenOf(card);
   const experts = members.filter(({ kind }) => kind === 'expert').length;
-  if (members.length < fewest || members.length % 2 === 0) {
-    throw new Sentence(
-      `评标委员会由五人以上单数组成，现在选了 ${members.length} 人（招标投标法 第三十七条）。`,
-      `A committee has an odd number of five or more members; ${members.length} are chosen (Bidding Law, art. 37).`);
+  const [size, share] = [find<HTMLElement>(card, '[data-rule=size]'), card.querySelector<HTMLElement>('[data-rule=share]')];
+  if (members.length < fewestOf(card) || (members.length % 2 === 0 && card.querySelector('[data-rule=odd]') !== null)) {
+    throw new Sentence(`现在选了 ${members.length} 人。${size.dataset['said']}`, `${members.length} are chosen. ${size.dataset['said']}`);
   }
 
-  if (3 * experts < 2 * members.length) {
-    throw new Sentence(
-      `专家不得少于成员总数的三分之二，现在 ${members.length} 人中有 ${experts} 名专家（招标投标法 第三十七条）。`,
-      `At least two thirds of the members are experts; there are ${experts} of ${members.length} (Bidding Law, art. 37).`);
+  if (share !== null && 3 * experts < 2 * members.length) {
+    throw new Sentence(`现在 ${members.length} 人中有 ${experts} 名专家。${share.dataset['said']}`, `There are ${experts} experts of ${members.length}. ${share.dataset['said']}`);
   }
 
   return members;
+}
+
+/** By the tender's own law; what a large lot needs beyond it the rules say. */
+function fewestOf(card: HTMLElement): number {
+  return Number(find<HTMLElement>(card, '[data-rule=size]').dataset['fewest']);
 }
 
 function chosenOf(card: HTMLElement): readonly Member[] {

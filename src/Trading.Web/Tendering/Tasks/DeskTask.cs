@@ -96,6 +96,12 @@ internal sealed record DeskTask(TenderId Tender, string TenderName, string? LotN
 
     public ProcurementMethod Method { get; init; }
 
+    /// <summary>What the law asks of the size of its committee or group; null of every other task.</summary>
+    public Limit? Size { get; init; }
+
+    /// <summary>Of its share of experts; null too where it asks for none.</summary>
+    public Limit? ExpertShare { get; init; }
+
     /// <summary>Whether the result is published with the day on which the winner was determined.</summary>
     public bool DeterminesWinner { get; init; }
 

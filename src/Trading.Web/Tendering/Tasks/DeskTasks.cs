@@ -103,6 +103,8 @@ internal sealed class DeskTasks(
                 await grains.GetGrain<ITenderGrain>(tender.Id.Value).FormerCommittee(task.Task.Lot!.Value),
                 await committee.Of(tender, task.Task.Lot!.Value, task.Role, "组建评标委员会", cancellation)),
             Draws = committee.DrawsOf(tender.Id, task.Task.Lot.Value),
+            Size = tender.Rules.Limit(RuleIds.CommitteeMembers),
+            ExpertShare = tender.Rules.HasLimit(RuleIds.CommitteeExpertShare) ? tender.Rules.Limit(RuleIds.CommitteeExpertShare) : null,
             AttestationKeepers = await keepers.Attestation(tender.Centre, cancellation),
             SupervisorKeepers = await keepers.Supervisors(tender, cancellation),
         },
