@@ -1,0 +1,68 @@
+using System.Text;
+using Microsoft.Playwright;
+using Trading.Evaluation;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Demo;
+using Trading.Web.Tests.Demo;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Desks;
+
+/// <summary>An agreement that browsers wrote and signed is the one that the opening reads.</summary>
+public sealed class ConsortiumPlayTests
+{
+    [ChromiumFact]
+    public async Task Members_sign_one_after_the_other_and_the_centre_hears_nothing_of_it()
+    {
+        await using var host = await DemoHost.Begin();
+        await using var browser = await InChromium.Visit();
+        var (tender, budget, members) = (host.Tender("JOINT"), Money.FromYuan(5_000_000), host.Cast.Bidders[..2]);
+        var (purchase, lot) = (new DemoPurchase(tender, RulePack.Load("quotation/2026")), $"/tenders/{tender.Id}/lots/{DemoTender.Lot}");
+        await DemoNotice.Register(tender, "测试设备采购", "quotation/2026", "测试文号", new LotPlan(DemoTender.Lot, "一包", budget));
+        await purchase.Publish(await purchase.Documents("询价通知书", DemoPurchase.LowestPrice(budget)));
+
+        var leader = await host.Open(browser, null, $"{lot}/consortium", width: 360);
+        var sent = new List<string>();
+        leader.Page.Request += (_, request) => sent.AddRange(request.Method == "GET" && !request.Url.Contains("/api/", StringComparison.Ordinal) ? [] : [request.Url]);
+        foreach (var (number, member) in members.Index().Select(one => (one.Index + 1, one.Item)))
+        {
+            foreach (var (field, text) in new[] { ("name", $"<b>{member.Name}"), ("code", member.Party.Value), ("share", "60"), ("work", "供货") })
+            {
+                await leader.Page.FillAsync($"#{field}-{number}", text);
+            }
+        }
+
+        await leader.Page.ClickAsync("[data-write]");
+        await leader.Page.Locator("[data-summary]").Says("现在是 120");
+        await leader.Page.FillAsync("#share-2", "40");
+        await leader.Page.ClickAsync("[data-write]");
+        var half = await Sign(leader, members[0]);
+        await leader.Fits("consortium-phone");
+        Assert.Empty(sent);
+
+        var other = await host.Open(browser, null, $"{lot}/consortium");
+        await Choose(other, half);
+        var whole = await Sign(other, members[1]);
+        Assert.True(ConsortiumAgreement.TryRead(whole, out var agreement));
+        Assert.All(members, member => Assert.Equal(member.Certificate.Id, agreement.SignerOf(member.Party.Value)?.Id));
+
+        await other.Enter(DemoHost.KeysOf(members[0]), $"{lot}/bid");
+        await other.Page.Locator("#agreement").WaitForAsync();
+        await Choose(other, half);
+        await other.Page.Locator("#agreement-error").Says($"还缺这些成员的签名：<b>{members[1].Name}");
+        await Choose(other, whole);
+        await other.Page.Locator("[data-members]").Says("全体成员已签署");
+        Assert.Empty(leader.Complaints.Concat(other.Complaints));
+    }
+
+    private static Task Choose(Desk desk, string file) =>
+        desk.Page.SetInputFilesAsync("#agreement", new FilePayload { Name = "joint.consortium", MimeType = "application/octet-stream", Buffer = Encoding.UTF8.GetBytes(file) });
+
+    private static async Task<string> Sign(Desk desk, DemoPerson member)
+    {
+        await desk.Choose(DemoHost.KeysOf(member));
+        return await desk.Download(desk.Page.Locator("#consortium button[type=submit]"));
+    }
+}
