@@ -52,6 +52,8 @@ public static class PagesSetup
         services.AddScoped<Visitors>();
         services.AddSingleton<IPageAccess, PageAccess>();
         services.AddSingleton<OpenPages>();
+        services.AddSingleton<Sources.SourcePublicities>();
+        services.AddSingleton<IFollower>(provider => provider.GetRequiredService<Sources.SourcePublicities>());
         services.AddSingleton<RunningTenders>();
         services.AddSingleton<IFollower>(provider => provider.GetRequiredService<RunningTenders>());
         services.AddScoped<Keepers>();

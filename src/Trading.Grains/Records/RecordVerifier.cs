@@ -80,6 +80,8 @@ public static class RecordVerifier
         Also(68, "talks", "谈判机会平等，最后报价先密封后一并开启", "suppliers had equal chances in the talks, and last offers are those that were sealed before the hour",
             TalkChecks.OffersAreTheSealed, "round_opened", "round_answered", "change_proposed", "change_decided", "talks_left", "last_offers_called", "last_offer_sealed",
             "last_offers_closed", "last_offer_released", "last_offers_opened"),
+        Again(69, "single-source", "单一来源的理由、公示、异议和批准依规则", "a single source was stated, published, argued and approved by the rules",
+            "source_stated", "source_objected", "source_argued", "source_approved"),
         Also(70, "invitations", "受邀名单在公告和抽取之前锁定，只有受邀者投标", "the list of invitees stood before draw and notice, and nobody else bid",
             InvitationChecks.OnlyInviteesBid, "invitees_listed", "invitee_list_closed", "invitees_drawn"),
         Also(71, "shortlist", "合格或者入围名单由审查和排名得出", "who passed, or entered, follows from the examination and the ranking",

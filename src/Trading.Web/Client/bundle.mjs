@@ -31,6 +31,7 @@ const result = await build({
     'Tendering/Bidder/withdraw.ts',
     'Tendering/Consortia/consortium.ts',
     'Tendering/Talks/talks.ts',
+    'Tendering/Sources/sources.ts',
     'Supervision/supervision.ts',
     'Tendering/Custody/custody-desk.ts',
     'Tendering/Custody/custody-lot.ts',

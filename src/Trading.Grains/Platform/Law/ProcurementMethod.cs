@@ -35,7 +35,7 @@ public enum ProcurementMethod
 public static class ProcurementMethods
 {
     /// <summary>Whether a tender by it can be played to its end here; until then none is registered.</summary>
-    public static bool IsPlayed(this ProcurementMethod method) => method != ProcurementMethod.SingleSource;
+    public static bool IsPlayed(this ProcurementMethod method) => Enum.IsDefined(method);
 
     /// <summary>Whether a tender that failed may be followed by it with an approval: the others are tenders themselves, or a stage of one.</summary>
     public static bool IsOtherWay(this ProcurementMethod method) => method is > ProcurementMethod.OpenTender and <= ProcurementMethod.SingleSource;

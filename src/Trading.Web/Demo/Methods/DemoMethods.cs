@@ -22,6 +22,7 @@ internal static class DemoMethods
         new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
         new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),
         new("consortia", "TEST-JOINT-1", tender => new DemoConsortia(tender).Play()),
+        new("single-source", "TEST-SOLE-1", tender => new DemoSingleSource(tender).Play()),
         new("framework", "TEST-ENTRY", tender => new DemoClosedFramework(tender).Play()),
         new("open-framework", "TEST-FRAME-OPEN", stage => new DemoOpenFramework(stage).Play()),
     ];

@@ -36,6 +36,7 @@ internal static class RefusalStatus
     private static readonly string[] AboutTheContent =
     [
         "OneDayNeeded", "DayUnreadable", "PauseUnreadable", "LawPackUnknown", "ClockUnknown", "ClockNotInForce", "StartNotAsked",
+        "SourceMalformed", "SourceSupplierBarred", "SourceOpinionsMissing", "EmergencyNotInForce", "AdditionsTooHigh", "SourceApprovalDay",
         "CentreUnknown", "RoleOfNoCentre", "CodeMalformed", "ParticularsMalformed", "AnswerMalformed",
         "CertificateMalformed", "CertificateUsage", "CertificateNotValid", "SignatureMissing", "SignatureInvalid",
         "StatementMalformed", "StatementDiffers", "StatementUnreadable", "StatementOfOther", "NameMissing", "PackUnknown",

@@ -43,6 +43,12 @@ internal static class TaskWords
         { Page = task => $"{task.LotAddress}/invitation" },
         new("determine_shortlist", "确定名单并发出结果通知", "去确定", "名单由审查结果或者排名得出，不能增减；发出之后不能收回。")
         { Page = task => $"{task.LotAddress}/shortlist" },
+        new("state_source", "说明单一来源", "去说明", "写明向谁采购、为什么；依法需要的，公示随即开始。")
+            { Page = task => $"{task.LotAddress}/source#{task.Command}" },
+        new("argue_source", "补充论证", "去办理", "公示收到了异议：组织专业人员补充论证，结论公开。")
+            { Page = task => $"{task.LotAddress}/source#{task.Command}" },
+        new("note_source_approval", "登记单一来源的批准", "去登记", "设区的市以上财政部门批准之后，才能发出采购文件。")
+            { Page = task => $"{task.LotAddress}/source#{task.Command}" },
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人封标之前看得到。")

@@ -127,13 +127,13 @@ public sealed class MethodPackTests
     [InlineData(ProcurementMethod.Consultation, "consultation")]
     [InlineData(ProcurementMethod.Negotiation, "negotiation")]
     [InlineData(ProcurementMethod.Quotation, "quotation")]
-    [InlineData(ProcurementMethod.SingleSource, "single-source")]
-    public void Each_method_has_the_pack_of_the_day_and_no_rule_of_public_tenders(ProcurementMethod method, string name)
+    [InlineData(ProcurementMethod.SingleSource, "single-source", 2)]
+    public void Each_method_has_the_pack_of_the_day_and_no_rule_of_public_tenders(ProcurementMethod method, string name, int revision = 1)
     {
-        Assert.Equal($"{name}/2026@1", RulePacks.For(TransactionKind.Procurement, new DateOnly(2026, 12, 31), method: method)!.Version);
+        Assert.Equal($"{name}/2026@{revision}", RulePacks.For(TransactionKind.Procurement, new DateOnly(2026, 12, 31), method: method)!.Version);
         var pack = RulePacks.For(TransactionKind.Procurement, new DateOnly(2027, 1, 1), method: method)!;
 
-        Assert.Equal(($"{name}/2027@1", method, TransactionKind.Procurement), (pack.Version, pack.Method, pack.Kind));
+        Assert.Equal(($"{name}/2027@{revision}", method, TransactionKind.Procurement), (pack.Version, pack.Method, pack.Kind));
         Assert.All(pack.Clocks.Select(clock => clock.Source).Concat(pack.Limits.Select(limit => limit.Source)), source => Assert.DoesNotContain("招标投标管理办法", source, StringComparison.Ordinal));
     }
 
@@ -153,9 +153,9 @@ public sealed class MethodPackTests
     }
 
     [Fact]
-    public void No_tender_is_registered_by_a_method_that_cannot_be_played()
+    public void No_tender_is_registered_by_a_method_that_the_law_does_not_know()
     {
-        var decided = Play.Empty.At(Terms.Beijing(2027, 3, 1, 9, 0)).Decide(Cast.Reception.As(Role.Reception), Terms.Registration with { RulePack = "single-source/2027" });
+        var decided = Play.Empty.At(Terms.Beijing(2027, 3, 1, 9, 0)).Decide(Cast.Reception.As(Role.Reception), Terms.Registration with { RulePack = "barter/2027" });
 
         Assert.Equal("PackUnknown", Assert.IsType<Decision<TenderEvent>.Refused>(decided).Refusal.Code);
     }

@@ -26,7 +26,7 @@ public sealed class TenderRefusalTests
     private const string Head = """
         # Refusals of a tender, in order of precedence
 
-        Where two of them hold, the earlier one is answered. This table is made from `TenderRefusal.cs`, `EvaluationRefusal.cs`,
+        Where two of them hold, the earlier one is answered. This table is made from `TenderRefusal.cs`, `EvaluationRefusal.cs`, `SourceRefusal.cs`,
         `DrawRefusal.cs`, `AuctionRefusal.cs`, `DepositRefusal.cs`, `LedgerRefusal.cs`, `ContractRefusal.cs`, `SelectionRefusal.cs`, `ExpertRefusal.cs`, `AgencyRefusal.cs`, `ComplaintRefusal.cs` and `CalendarRefusal.cs`; a test keeps them alike. What is refused before the rules are asked (a reused command id, a missing login) is listed with the API.
 
         | # | Code | 中文 | English | Rests on |
@@ -59,7 +59,7 @@ public sealed class TenderRefusalTests
     [Fact]
     public void Every_refusal_says_its_name_and_a_sentence_in_both_languages()
     {
-        var fields = new[] { typeof(TenderRefusal), typeof(EvaluationRefusal), typeof(DrawRefusal), typeof(AuctionRefusal), typeof(DepositRefusal), typeof(ContractRefusal), typeof(LedgerRefusal), typeof(SelectionRefusal), typeof(ExpertRefusal), typeof(AgencyRefusal), typeof(ComplaintRefusal), typeof(CalendarRefusal), typeof(CreditRefusal), typeof(PaperRefusal), typeof(CentreRefusal), typeof(FrameworkRefusal) }
+        var fields = new[] { typeof(TenderRefusal), typeof(EvaluationRefusal), typeof(SourceRefusal), typeof(DrawRefusal), typeof(AuctionRefusal), typeof(DepositRefusal), typeof(ContractRefusal), typeof(LedgerRefusal), typeof(SelectionRefusal), typeof(ExpertRefusal), typeof(AgencyRefusal), typeof(ComplaintRefusal), typeof(CalendarRefusal), typeof(CreditRefusal), typeof(PaperRefusal), typeof(CentreRefusal), typeof(FrameworkRefusal) }
             .SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.Static))
             .Where(field => field.FieldType == typeof(Refusal)).ToArray();
 
@@ -93,7 +93,7 @@ public sealed class TenderRefusalTests
         }
     }
 
-    private static readonly Refusal[] All = [.. TenderRefusal.All, .. EvaluationRefusal.All, .. DrawRefusal.All, .. AuctionRefusal.All, .. DepositRefusal.All, .. ContractRefusal.All, .. LedgerRefusal.All, .. SelectionRefusal.All,
+    private static readonly Refusal[] All = [.. TenderRefusal.All, .. EvaluationRefusal.All, .. SourceRefusal.All, .. DrawRefusal.All, .. AuctionRefusal.All, .. DepositRefusal.All, .. ContractRefusal.All, .. LedgerRefusal.All, .. SelectionRefusal.All,
         .. ExpertRefusal.All, .. AgencyRefusal.All, .. ComplaintRefusal.All, .. CalendarRefusal.All, .. CreditRefusal.All, .. PaperRefusal.All, .. CentreRefusal.All, .. FrameworkRefusal.All];
 
     private static string DocumentPath([CallerFilePath] string file = "") =>

@@ -28,6 +28,16 @@ public sealed record MethodPlan
             Measures = Order74,
         },
         [ProcurementMethod.Negotiation] = new() { HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, Measures = Order74 },
+        [ProcurementMethod.SingleSource] = new()
+        {
+            HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, HasSingleSource = true, Measures = Order74,
+            Articles = new Dictionary<string, string>
+            {
+                [TalkArticles.Group] = $"{Order74} 第四十一条", [TalkArticles.Rounds] = $"{Order74} 第四十一条", [TalkArticles.Changes] = $"{Order74} 第四十一条",
+                [TalkArticles.LastOffers] = $"{Order74} 第四十一条", [TalkArticles.Leaving] = $"{Order74} 第四十三条", [TalkArticles.Ranking] = $"{Order74} 第四十二条",
+                [TalkArticles.Ending] = $"{Order74} 第四十三条",
+            }.ToFrozenDictionary(),
+        },
         [ProcurementMethod.Consultation] = new()
         {
             HasPublicOpening = false, GroupQualifies = true, HasTalks = true, Measures = Notice214,
@@ -54,6 +64,9 @@ public sealed record MethodPlan
 
     /// <summary>Whether the group talks with those whose responses conform, and their last offers are ranked.</summary>
     public bool HasTalks { get; private init; }
+
+    /// <summary>Whether one supplier is named, with its ground, before the documents go out (<see cref="SourceRules"/>).</summary>
+    public bool HasSingleSource { get; private init; }
 
     public bool IsForGoodsAlone { get; private init; }
 

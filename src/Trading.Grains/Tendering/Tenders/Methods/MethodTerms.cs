@@ -24,7 +24,9 @@ internal static class MethodTerms
             : !isOrdered ? ("other_method.tie_breaks", plan.Cite(TalkArticles.Ranking))
             : PriceWeight(pack, terms.OtherMethod) is { IsKept: false } weight ? ("other_method.price.points", weight.Article)
             // Where the law's order ends, a draw would name those who lose.
-            : terms.TieRule is null ? ("tie_rule", "docs/talks.md")
+            : terms.TieRule is null && !plan.HasSingleSource ? ("tie_rule", "docs/talks.md")
+            // Ground, share of additions and approval were for this budget.
+            : plan.HasSingleSource && terms.Ceiling > lot.Estimate ? ("ceiling", plan.Cite(TalkArticles.Ending))
             : terms.FewOpened != FewOpened.Retender ? ("few_opened", plan.Cite(TalkArticles.Ending))
             // Whoever talks with a supplier knows whose response it marks.
             : terms.IsBlind == true ? ("is_blind", plan.Cite(TalkArticles.Rounds))

@@ -28,8 +28,12 @@ export async function lastOffersAreTheSealed(checking: Checking): Promise<Findin
   return signaturesHold(checking);
 }
 
-/** How many responses a lot needs: two where its documents name a ground of law for that, and else three. */
+/** How many responses a lot needs: one of a single source, two where its documents name a ground of law for that, and else three. */
 export function fewestOf(acts: readonly SaidAct[], lot: string): number {
+  if (acts.some(({ event, body }) => event.type === 'source_stated' && body.text('lot') === lot)) {
+    return 1;
+  }
+
   const notice = acts.findLast(({ event }) => event.type === 'tender_published' || event.type === 'documents_amended');
   const terms = notice?.body.one('documents').many('lots').find((one) => one.text('lot') === lot);
   return terms?.has('talks') === true && terms.one('talks').has('two_suffice') ? 2 : 3;

@@ -79,6 +79,10 @@ internal static class Golden
         new LotAnnulled(Terms.Lot, "建监决〔2026〕1号", "中标无效") { At = _at, By = _host },
         new CandidatePassedOver(Terms.Lot, _bidder, "放弃中标") { At = _at, By = _host },
         new WinnerDetermined(Terms.Lot, [_bidder], _at, null, new TieChoice([_bidder], "按采购文件"), new DateOnly(2026, 3, 24)) { At = _at, By = _host },
+        new SourceStated(Terms.Lot, "测试项目 · 第一包", Sole, NeedsApproval: true, _at, "政府采购非招标采购方式管理办法 第三十八条") { At = _at, By = _host },
+        new SourceObjected(Terms.Lot, 1, "本公司也能供应", "测试公司") { At = _at, By = _host },
+        new SourceArgued(Terms.Lot, 1, IsUpheld: false, "不能替代", Sole.Opinions!.Value) { At = _at, By = _host },
+        new SourceApproved(Terms.Lot, "测试市财政局", "测财采〔2026〕1号", new DateOnly(2026, 3, 2)) { At = _at, By = _host },
         new InviteesListed(Terms.Lot, InviteeSource.Recommended, [new Invitee(_bidder, "生产过同类设备")], 3, ["测试甲", "测试乙"]) { At = _at, By = _host },
         new InviteeListClosed(Terms.Lot, InviteeSource.Recommended, 100) { At = _at, By = _host },
         new InviteesDrawn(Terms.Lot, Digest.OfUtf8("seed"), [2, 3, 1]) { At = _at, By = _host },
@@ -164,6 +168,10 @@ internal static class Golden
         Bids.Submit(Cast.Bidders[0]),
         Bids.Withdraw(Cast.Bidders[0]),
         new CloseBidding(Terms.Lot),
+        new StateSource(Terms.Lot, Sole),
+        new ObjectToSource(Terms.Lot, "异议"),
+        new ArgueSource(Terms.Lot, IsUpheld: false, "结论", Sole.Opinions),
+        new NoteSourceApproval(Terms.Lot, "财政局", "1号", new DateOnly(2026, 3, 2)),
         new OpenRound(Terms.Lot, [new TalkLetter(_bidder, "请说明")], _at),
         new AnswerRound(Terms.Lot, Signed("x"), "x"),
         new ProposeChange(Terms.Lot, "服务要求", "变动"),
@@ -262,4 +270,9 @@ internal static class Golden
 
     private static Proofs.Records.SignedText Signed(string text) =>
         new($"{text}\n", [new Proofs.Records.RecordSignature(Digest.OfUtf8("signer"), [1, 2, 3])]);
+
+    private static SourceCase Sole => new(SourceGround.Addition, "与原系统配套", _bidder, "测试公司", "测试路一号", "采购人 000-1")
+    {
+        Opinions = [new SourceOpinion("测试专家", "测试研究院", "高级工程师", "不可替代")], First = new("HT-1", Money.FromYuan(1_000_000), Money.FromYuan(60_000)), Emergency = "洪水",
+    };
 }
