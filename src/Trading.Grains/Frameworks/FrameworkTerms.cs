@@ -69,10 +69,11 @@ public sealed record FrameworkTerms(
         : !FrameworkRules.IsLine(Contact) ? "contact"
         : Document == default ? "document"
         : Items.IsDefaultOrEmpty || Items.Length > FrameworkLimits.Items || !Items.All(IsItem) || Items.DistinctBy(item => item.Id).Count() < Items.Length ? "items"
+        : Items.Any(item => item.Ceiling > Largest) ? "largest"
         : Purchasers is { } named && (named.IsDefaultOrEmpty || named.Length > FrameworkLimits.Purchasers || !named.All(one => CreditCode.IsValid(one.Value))) ? "purchasers"
         : LongerBecause is not null && !FrameworkRules.IsLine(LongerBecause) ? "longer_because"
         : null;
 
-    private bool IsItem(FrameworkItem? item) => item is { Id.Value: not null, Unit.Length: <= FrameworkLimits.Unit }
-        && FrameworkRules.IsLine(item.Name) && FrameworkRules.IsLine(item.Unit) && FrameworkRules.IsLine(item.Need) && FrameworkRules.IsPrice(item.Ceiling) && item.Ceiling <= Largest;
+    private static bool IsItem(FrameworkItem? item) => item is { Id.Value: not null, Unit.Length: <= FrameworkLimits.Unit }
+        && FrameworkRules.IsLine(item.Name) && FrameworkRules.IsLine(item.Unit) && FrameworkRules.IsLine(item.Need) && FrameworkRules.IsPrice(item.Ceiling);
 }

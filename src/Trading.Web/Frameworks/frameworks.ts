@@ -2,7 +2,7 @@
 import { startCards } from '../Client/acts/cards';
 import { contentOf } from '../Client/acts/content';
 import { wrong } from '../Client/acts/fields';
-import { act, type ActAnswer } from '../Client/pages/centre';
+import { act, Refused, type ActAnswer } from '../Client/pages/centre';
 import { signTerms } from '../Client/pages/consent';
 import { centreTime, find } from '../Client/pages/form';
 import { readPart } from '../Client/pages/fresh-part';
@@ -17,9 +17,18 @@ type Content = Readonly<Record<string, Json>>;
 
 const pollMilliseconds = 3000;
 
+/** What a refusal tells of the bound that was missed. */
+const bounds: Readonly<Record<string, readonly [string, string]>> = {
+  agreed: ['协议价格（元）：', 'Agreed price (yuan): '], ceiling: ['最高限制单价（元）：', 'Ceiling (yuan): '], lowest: ['最低协议价格（元）：', 'Lowest agreed price (yuan): '],
+  most: ['限额（元）：', 'Limit (yuan): '], top: ['当前最低报价（元）：', 'Lowest offer now (yuan): '], latest: ['最晚：', 'At the latest: '],
+};
+
 const root = find<HTMLElement>(document, '#framework');
 const keys = root.querySelector<HTMLElement>('[data-keys]');
-startCards(root, keys === null ? null : new KeyBox(keys), keys === null ? () => new Date() : centreTime(keys), perform);
+startCards(root, keys === null ? null : new KeyBox(keys), keys === null ? () => new Date() : centreTime(keys), (card, box, now) =>
+  perform(card, box, now).catch((failure: unknown) => {
+    throw failure instanceof Refused ? explained(card, failure) : failure;
+  }));
 
 root.addEventListener('submit', (event) => {
   event.preventDefault();
@@ -31,6 +40,7 @@ root.addEventListener('done', (event) => {
   } else if (card.dataset['command'] === 'offer_in_round') {
     // The keys stay open for the next offer.
     find<HTMLElement>(card, '[data-do]').hidden = false;
+    find<HTMLInputElement>(card, '[data-name]').value = '';
     card.classList.remove('is-done');
     void follow();
   } else {
@@ -67,6 +77,19 @@ async function perform(card: HTMLElement, box: KeyBox | null, now: () => Date): 
   return final === 'true' ? finalAct(box, (find(card, 'h2').textContent ?? '').trim(), path, content, role) : act(path, content, role);
 }
 
+/** A refusal with its bound, or beside the field that it is about. */
+function explained(card: HTMLElement, refusal: Refused): Error {
+  const name = refusal.facts['field'] ?? '';
+  const field = Array.from(card.querySelectorAll<HTMLElement>('input[data-name], textarea[data-name]')).find(({ dataset }) => dataset['name']?.split('.').at(-1) === name);
+  if (field !== undefined) {
+    return wrong(field, '这一项不能这样填写，请对照说明修改。', 'This cannot be used as it stands; see what is asked for.');
+  }
+
+  const [fact, words] = Object.entries(bounds).find(([key]) => key in refusal.facts) ?? [];
+  return fact === undefined || words === undefined ? refusal : new Sentence(
+    `${refusal.message} ${words[0]}${refusal.facts[fact] ?? ''}`, `${refusal.message} ${words[1]}${refusal.facts[fact] ?? ''}`);
+}
+
 /** That of the page's agreement, or the one that is typed for a new one. */
 function numberOf(card: HTMLElement): string {
   const field = card.querySelector<HTMLInputElement>('#number');
@@ -81,6 +104,10 @@ function numberOf(card: HTMLElement): string {
 /** A choice that says several things at once is what the fields are added to. */
 function withPick(card: HTMLElement): Promise<Content> {
   const pick = card.querySelector<HTMLSelectElement>('[data-pick]');
+  if (pick?.value === '') {
+    throw wrong(pick, '请选择一项。', 'Choose one.');
+  }
+
   if (pick !== null) {
     card.dataset['content'] = pick.value;
   }

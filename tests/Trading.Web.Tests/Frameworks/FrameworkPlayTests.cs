@@ -40,6 +40,10 @@ public sealed class FrameworkPlayTests
         await desk.Press("#begin [data-do]");
         await desk.Page.Locator("#number-error").WaitForAsync();
         await desk.Page.FillAsync("#number", id.Value);
+        await desk.Page.FillAsync("#begin-terms-largest", "200");
+        await Send(desk, organiser, "begin");
+        await desk.Page.Locator("#begin-terms-largest-error").WaitForAsync();
+        await desk.Page.FillAsync("#begin-terms-largest", "50,000");
         await desk.Fits("framework-begin");
         await Do(desk, organiser, "begin");
 
@@ -95,6 +99,7 @@ public sealed class FrameworkPlayTests
         await Do(desk, organiser, "summarise_framework");
         await desk.Page.Locator("#summary-title").WaitForAsync();
         await desk.Fits("framework-summary");
+        await CheckRecord(desk, organiser.Client, id);
         await phone.Go("/frameworks");
         await phone.Fits("frameworks-phone");
         Assert.Empty(desk.Complaints.Concat(phone.Complaints).Concat(watch.Complaints));
@@ -145,7 +150,7 @@ public sealed class FrameworkPlayTests
         await phone.Page.FillAsync("#offer_in_round-offer-price", "985");
         await Refused(phone, b, "offer_in_round", "高于该供应商的协议价格");
         await phone.Page.FillAsync("#offer_in_round-offer-price", "975.5");
-        await phone.Page.ClickAsync("#offer_in_round [data-do]");
+        await phone.Press("#offer_in_round [data-do]");
         await phone.Page.GetByText("您领先。").WaitForAsync();
         await phone.Fits("second-round-phone");
 
@@ -162,6 +167,7 @@ public sealed class FrameworkPlayTests
         await Do(desk, organiser, $"answer_exit-{a.Party}");
         await Unfold(desk, "remove_entrant");
         await desk.Page.SelectOptionAsync("#remove_entrant-supplier", b.Party.Value);
+        await desk.Page.SelectOptionAsync("#remove_entrant-ground", "refused_call_off");
         await Fill(desk, "remove_entrant", ("reason", "拒绝第 2 笔"));
         await Do(desk, organiser, "remove_entrant");
         await Unfold(desk, "supplement_framework");
@@ -215,6 +221,22 @@ public sealed class FrameworkPlayTests
         await desk.Fits("framework-turns");
         Assert.Equal(entrants[0].Party, (await organiser.Client.CallOff(id, 1)).Award!.Supplier);
         Assert.Empty(desk.Complaints);
+    }
+
+    /// <summary>The record that ends with the summary, in the browser's own checks.</summary>
+    private static async Task CheckRecord(Desk desk, CentreClient client, FrameworkId id)
+    {
+        var zip = await Eventually.Is("the last record", async () =>
+        {
+            using var copy = new MemoryStream();
+            await using var download = await client.Record(id);
+            await download.CopyToAsync(copy);
+            return MethodsPlay.TextOf(copy.ToArray()).Contains("framework_summarised", StringComparison.Ordinal) ? copy.ToArray() : null;
+        });
+        await desk.Go("/records");
+        await desk.Page.SetInputFilesAsync("#file", new FilePayload { Name = "framework.zip", MimeType = "application/zip", Buffer = zip });
+        await Desk.Either(desk.Page.Locator("[data-verdict].good"), desk.Page.Locator("[data-outcome=failed]"));
+        Assert.Equal("held", await desk.Page.GetAttributeAsync("[data-kind=framework] [data-check='22']", "data-outcome"));
     }
 
     private static Task<Someone> Purchaser(CentreHost host) => host.NewParty("测试采购中心", CentreHost.Code(1), PartyKind.Tenderee, Role.Tenderee);
