@@ -17,6 +17,9 @@ internal sealed class DemoStory(TextWriter output, TimeProvider clock, TimeSpan 
     /// <summary>The same steps for a page, oldest first; the last <see cref="Remembered"/> of them.</summary>
     public ImmutableList<DemoLine> Told => Volatile.Read(ref _told);
 
+    /// <summary>Who looks at the centre after each step; the play waits for it.</summary>
+    public Func<Task> Watcher { get; set; } = () => Task.CompletedTask;
+
     /// <summary>Begins a chapter.</summary>
     public void Chapter(string chinese, string english) => output.WriteLine($"\n== {chinese}  {english}");
 
@@ -28,6 +31,7 @@ internal sealed class DemoStory(TextWriter output, TimeProvider clock, TimeSpan 
         var told = Told.Add(new DemoLine(now, chinese, english));
         Volatile.Write(ref _told, told.Count > Remembered ? told.RemoveAt(0) : told);
         output.WriteLine($"{now.ToOffset(Beijing):yyyy-MM-dd HH:mm:ss}  {chinese}\n                     {english}");
+        await Watcher();
         await Pause();
     }
 

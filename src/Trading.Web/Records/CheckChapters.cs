@@ -17,12 +17,12 @@ internal static class CheckChapters
     {
         ["tender"] =
         [
-            ("登记、公告与答疑", "registration hand-overs notice documents enquiries"),
+            ("登记、公告与答疑", "registration hand-overs notice documents enquiries single-source invitations"),
             ("投标与截止", "submissions withdrawals deadline versions-rise live-set live-set-signed custody"),
             ("开标与解密", "three-bids opening-began releases window window-closed window-shut shares verdicts verdicts-complete sealed-files opened-again "
-                + "releases-match draw-acts coefficient objections opening-confirmed failures-proved"),
+                + "releases-match draw-acts coefficient objections opening-confirmed failures-proved consortia"),
             ("评标", "qualifications price-scores ranking sheets-counted committee-seats review closed-sheets report objective-marks clearing second-envelopes talks"),
-            ("定标与归档", "candidates ties award-signed award contract closed"),
+            ("定标与归档", "candidates ties award-signed award shortlist contract closed"),
             ("投诉与暂停", "stops rulings"),
         ],
         ["draw"] =

@@ -14,9 +14,18 @@ internal sealed class DemoHost(WebApplication app, DemoTender stage, DirectoryIn
 {
     public DemoCast Cast => stage.Cast;
 
-    public static async Task<DemoHost> Begin()
+    public Uri Url => stage.Centre;
+
+    public IServiceProvider Services => app.Services;
+
+    public string Data => data.FullName;
+
+    public int Steps => stage.Story.Steps;
+
+    /// <param name="start">When the centre's clock begins; null for the usual day of the tests' demos.</param>
+    public static async Task<DemoHost> Begin(DateTimeOffset? start = null)
     {
-        var (data, clock) = (Directory.CreateTempSubdirectory("trading-cast-"), new DemoClock(DemoRecords.Days.Start, TimeProvider.System));
+        var (data, clock) = (Directory.CreateTempSubdirectory("trading-cast-"), new DemoClock(start ?? DemoRecords.Days.Start, TimeProvider.System));
         var (story, url) = (new DemoStory(TextWriter.Null, clock, TimeSpan.Zero), new Uri($"http://127.0.0.1:{DemoRecords.FreePort()}/"));
         var app = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock);
         await app.StartAsync();
@@ -28,6 +37,13 @@ internal sealed class DemoHost(WebApplication app, DemoTender stage, DirectoryIn
     /// <summary>A person's keys and certificates in one file, as a browser takes them.</summary>
     public static string KeysOf(DemoPerson person) => person.Certificate.ToPem() + KeyFile.Write((Sm2PrivateKey)person.Identity.Key)
         + person.Encryption.ToPem() + KeyFile.Write(person.Locks[0].Key);
+
+    /// <summary>Plays a way of buying, and lets somebody look after each of its steps.</summary>
+    public Task Play(DemoWay way, Func<Task> watcher)
+    {
+        stage.Story.Watcher = watcher;
+        return DemoMethods.Play(stage, [way]);
+    }
 
     public DemoTender Tender(string id) => stage with { Id = TenderId.Create(id) };
 

@@ -332,8 +332,8 @@ public sealed class ForgedRecordTests(DemoRecords demo)
 
     /// <summary>What does not apply is written out, as for the records of today.</summary>
     [Theory]
-    [InlineData(false, new[] { 26, 49, 54, 55, 56, 57, 59, 60, 61, 62, 63, 64, 65, 66, 67 })]
-    [InlineData(true, new[] { 26, 49, 60, 61, 62, 63, 64, 65, 66, 67 })]
+    [InlineData(false, new[] { 26, 49, 54, 55, 56, 57, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71 })]
+    [InlineData(true, new[] { 26, 49, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71 })]
     public async Task A_record_that_was_closed_once_still_holds(bool restricted, int[] notApplicable)
     {
         var kept = KeptRecord.Find("works", demo);

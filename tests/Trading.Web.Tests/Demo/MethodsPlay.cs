@@ -1,20 +1,23 @@
 using System.IO.Compression;
 using System.Text;
 using Trading.Web.Demo;
+using Trading.Web.Tests.Support;
+using Trading.Web.Tests.Survey;
 
 namespace Trading.Web.Tests.Demo;
 
 /// <summary>
-/// <c>--demo=methods</c>, played once for all tests that read its records. <c>TRADING_WAYS=quotation,…</c> plays only some, for whoever works on one.
+/// The ways of <c>--demo=methods</c>, played once for all tests that read their records, with the survey looking at their pages after each step.
+/// <c>TRADING_WAYS=quotation,…</c> plays only some, for whoever works on one.
 /// </summary>
 public sealed class MethodsPlay : IAsyncLifetime
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("trading-methods-");
+    private DemoHost? _host;
+
+    public PageSurvey Survey { get; } = new();
 
     /// <summary>Where the centre published its records.</summary>
-    public string Records => Path.Combine(Data, "records");
-
-    private string Data => Path.Combine(_folder.FullName, "data");
+    public string Records => Path.Combine(_host!.Data, "records");
 
     /// <summary>All that a record says, names of its files too.</summary>
     public static string TextOf(byte[] zip)
@@ -35,19 +38,16 @@ public sealed class MethodsPlay : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        using var output = new StringWriter();
-        string[] some = Environment.GetEnvironmentVariable("TRADING_WAYS") is { Length: > 0 } ways ? [$"--way={ways}"] : [];
-        var code = await DemoPlay.Run(
-            DemoOptions.Read(["--demo=methods", .. some, "--exit", "--urls", $"http://127.0.0.1:{DemoRecords.FreePort()}", "--data", Data]), output,
-            new DemoClock(new DateTimeOffset(2026, 12, 23, 1, 0, 0, TimeSpan.Zero), TimeProvider.System));
-        Assert.True(code == 0, output.ToString());
+        var host = _host = await DemoHost.Begin(new DateTimeOffset(2026, 12, 23, 1, 0, 0, TimeSpan.Zero));
+        await using var browser = InChromium.Reason is null ? await InChromium.Visit() : null;
+        await (browser is null ? Task.CompletedTask : Survey.Arm(browser));
+        foreach (var way in DemoMethods.Named(Environment.GetEnvironmentVariable("TRADING_WAYS") is { Length: > 0 } some ? some : null))
+        {
+            await host.Play(way, () => browser is null ? Task.CompletedTask : Survey.Look(host, way));
+        }
     }
 
-    public Task DisposeAsync()
-    {
-        _folder.Delete(recursive: true);
-        return Task.CompletedTask;
-    }
+    public Task DisposeAsync() => _host?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }
 
 /// <summary>The tests that read the records of <see cref="MethodsPlay"/>.</summary>

@@ -14,7 +14,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
 {
     private static readonly string[] _long =
     [
-        nameof(EveryPageTests), nameof(KilledTenderTests), DemoRecordsCollection.Name, nameof(NewcomerPlayTests), nameof(ConformanceTests),
+        nameof(EveryPageTests), nameof(MethodsPlay), nameof(KilledTenderTests), DemoRecordsCollection.Name, nameof(NewcomerPlayTests), nameof(ConformanceTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
-using Microsoft.AspNetCore.Mvc.Infrastructure;
-using Microsoft.AspNetCore.Mvc.RazorPages;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
+using Trading.Web.Demo;
 using Trading.Web.Tests.Demo;
 using Trading.Web.Tests.Support;
 
@@ -40,7 +38,8 @@ public sealed class PageSurvey : IAsyncLifetime
     private Tabs tabs = null!;
     private Tabs scriptless = null!;
     private Uri url = null!;
-    private DataWords words = null!;
+    private Lazy<Task<DataWords>> words = null!;
+    private string about = "";
 
     /// <summary>What there is to complain of, by the question that was asked.</summary>
     internal string[] About(Question question) => [.. notes.Where(note => note.Question == question).Select(note => note.Text).Distinct().Order()];
@@ -61,37 +60,59 @@ public sealed class PageSurvey : IAsyncLifetime
         }
 
         await using var browser = await InChromium.Visit();
-        var context = await Context(browser, script: true);
-        await Probe.Arm(context);
-        (tabs, scriptless) = (new Tabs(context), new Tabs(await Context(browser, script: false)));
+        await Arm(browser);
         await using var host = await CentreHost.Begin();
         url = host.Url;
-        var pages = host.App.Services.GetRequiredService<IActionDescriptorCollectionProvider>().ActionDescriptors.Items
-            .OfType<PageActionDescriptor>().Select(SurveyedPage.Of).OrderBy(page => page.Template, StringComparer.Ordinal).ToArray();
+        SurveyedPage[] pages = [.. SurveyedPage.AllOf(host.App.Services).Where(page => !page.IsOfWay)];
         var scenes = new Scenes(host);
         await foreach (var scene in scenes.Play())
         {
-            words = await DataWords.Of(host.App.Services, scenes.Visitors.Select(visitor => visitor.Person?.Identity.Certificate.CommonName ?? ""));
+            words = new(() => DataWords.Of(host.App.Services, scenes.Visitors.Select(visitor => visitor.Person?.Identity.Certificate.CommonName ?? "")));
             await Look(scene, pages, scenes.Visitors);
         }
 
         // The demo's own page is there in a demo centre only.
         await using var practice = await PracticeHost.Begin();
         url = practice.Url;
-        words = await DataWords.Of(practice.Services, practice.Guide.People!.All.Select(role => role.Person.Name));
+        words = new(() => DataWords.Of(practice.Services, practice.Guide.People!.All.Select(role => role.Person.Name)));
         await Look("practice", [.. pages.Where(page => page.Template == "/demo")], [("anybody", null)]);
 
         // Public credit is looked up from 2027 on.
         await using var later = await CentreHost.Begin();
         url = later.Url;
         (string Name, Someone? Person)[] members = [("anybody", null), ("expert", await Scenes.MemberIn2027(later))];
-        words = await DataWords.Of(later.App.Services, [members[1].Person!.Identity.Certificate.CommonName]);
+        words = new(() => DataWords.Of(later.App.Services, [members[1].Person!.Identity.Certificate.CommonName]));
         await Look("2027", [.. pages.Where(page => page.Template == "/tenders/{tender}/lots/{lot}/credit")], members);
 
         Unreached = [.. pages.Select(page => page.Template).Except(reached)];
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
+
+    internal async Task Arm(BrowserVisit browser)
+    {
+        var context = await Context(browser, script: true);
+        await Probe.Arm(context);
+        (tabs, scriptless) = (new Tabs(context), new Tabs(await Context(browser, script: false)));
+    }
+
+    /// <summary>Looks at the pages of the ways of buying, as one of them stands now.</summary>
+    internal async Task Look(DemoHost host, DemoWay way)
+    {
+        var cast = host.Cast;
+        (string Name, DemoPerson Person)[] people = [("tenderee", cast.Tenderee), ("bidder", cast.Bidders[0]), ("bidder who loses", cast.Bidders[3]), ("supervisor", cast.Supervisor)];
+        SurveyedPage[] pages = [.. SurveyedPage.AllOf(host.Services).Where(page => page.IsOfWay)];
+        (url, about, words) = (host.Url, way.Tender, new(() => DataWords.Of(host.Services, people.Select(one => one.Person.Name))));
+        foreach (var (page, tender) in pages.Where(page => page.IsOfTender).SelectMany(page => new[] { (page, way.Tender), (page, $"{way.Tender}-2") }))
+        {
+            links[page.Template.Replace("{tender}", tender, StringComparison.Ordinal).Replace("{lot}", DemoTender.Lot.Value, StringComparison.Ordinal)] = true;
+        }
+
+        await Look(
+            $"{way.Name} {host.Steps}", pages,
+            [("anybody", null), .. people.Select(one => (one.Name, (Someone?)new Someone(one.Person.Client, one.Person.Identity, one.Person.Locks[0].Key, one.Person.Encryption)))]);
+        Unreached = [.. pages.Select(page => page.Template).Except(reached)];
+    }
 
     private async Task Look(string scene, SurveyedPage[] pages, IReadOnlyList<(string Name, Someone? Person)> visitors)
     {
@@ -134,7 +155,7 @@ public sealed class PageSurvey : IAsyncLifetime
         SurveyedPage page, IReadOnlyList<(string Name, Someone? Person)> visitors, Dictionary<string, string?> tokens)
     {
         using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = url };
-        foreach (var address in page.Addresses(links.Keys))
+        foreach (var address in page.Addresses(links.Keys.Where(link => link.Contains(about, StringComparison.Ordinal))))
         {
             var shown = new List<(string Visitor, HashSet<string> Parts)>();
             foreach (var (name, _) in page.For(visitors))
@@ -211,7 +232,8 @@ public sealed class PageSurvey : IAsyncLifetime
         await Narrowly(tab, name, "zh");
         Add(Question.Rules, name, "zh narrow", await judged.Rules(tab));
         await tab.GotoAsync(new Uri(url, $"{view.Address}?lang=en").ToString());
-        Add(Question.English, name, "", [.. (await Probe.Chinese(tab)).Where(run => !words.Has(run.Split('\t')[0]))]);
+        var known = await words.Value;
+        Add(Question.English, name, "", [.. (await Probe.Chinese(tab)).Where(run => !known.Has(run.Split('\t')[0]))]);
         await Narrowly(tab, name, "en");
         if (view.IsFirst)
         {

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Mvc.Infrastructure;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Microsoft.Extensions.DependencyInjection;
 using Trading.Web.Tests.Auctions;
 using Trading.Web.Tests.Support;
 
@@ -10,6 +12,15 @@ internal sealed partial record SurveyedPage(string Template, Web.Api.Access Acce
 {
     /// <summary>Whether it is a page of one tender.</summary>
     public bool IsOfTender => Template.Contains("{tender}", StringComparison.Ordinal);
+
+    /// <summary>Whether only another way of buying than the open tender has it: it is looked at while these are played.</summary>
+    public bool IsOfWay => Template.Contains("/frameworks", StringComparison.Ordinal) || Template.Split('/')[^1] is "invitation" or "shortlist" or "talks" or "source" or "single-sources";
+
+    public static SurveyedPage[] AllOf(IServiceProvider services) =>
+    [
+        .. services.GetRequiredService<IActionDescriptorCollectionProvider>().ActionDescriptors.Items.OfType<PageActionDescriptor>().Select(Of)
+            .OrderBy(page => page.Template, StringComparer.Ordinal),
+    ];
 
     public static SurveyedPage Of(PageActionDescriptor page) =>
         new("/" + page.AttributeRouteInfo!.Template, new PageAccess().Of(page));
@@ -25,9 +36,9 @@ internal sealed partial record SurveyedPage(string Template, Web.Api.Access Acce
             .Concat(links.Where(link => form.IsMatch(link))).Distinct();
     }
 
-    /// <summary>The visitors it is for. A page for anybody is looked at as a stranger, and else as somebody who is logged in.</summary>
+    /// <summary>The visitors it is for. A page for anybody is looked at as a stranger, and else as somebody who is logged in; one of a way of buying by all.</summary>
     public IEnumerable<(string Name, Someone? Person)> For(IReadOnlyList<(string Name, Someone? Person)> visitors) =>
-        Access == Web.Api.Access.Anybody ? visitors.Take(2)
+        Access == Web.Api.Access.Anybody ? IsOfWay ? visitors : visitors.Take(2)
         : visitors.Skip(1).Where(visitor => Access.Roles.IsEmpty || Access.Roles.Any(role => IsNamed(visitor.Name, $"{role}")));
 
     /// <summary>

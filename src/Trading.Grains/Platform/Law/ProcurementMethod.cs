@@ -34,9 +34,6 @@ public enum ProcurementMethod
 /// <summary>What is asked of a method where no pack is at hand.</summary>
 public static class ProcurementMethods
 {
-    /// <summary>Whether a tender by it can be played to its end here; until then none is registered.</summary>
-    public static bool IsPlayed(this ProcurementMethod method) => Enum.IsDefined(method);
-
     /// <summary>Whether a tender that failed may be followed by it with an approval: the others are tenders themselves, or a stage of one.</summary>
     public static bool IsOtherWay(this ProcurementMethod method) => method is > ProcurementMethod.OpenTender and <= ProcurementMethod.SingleSource;
 }

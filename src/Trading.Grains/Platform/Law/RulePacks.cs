@@ -13,9 +13,6 @@ public static class RulePacks
     /// <summary>The names of all packs, for people.</summary>
     public static string Names => string.Join(", ", All.Select(pack => pack.Name).Distinct());
 
-    /// <summary>The names of those by which a tender can be registered, for people.</summary>
-    public static string Played => string.Join(", ", All.Where(pack => pack.Method.IsPlayed()).Select(pack => pack.Name).Distinct());
-
     /// <summary>
     /// The pack of a kind and method in force on a Beijing day, the latest where two are; null when none is, which a caller
     /// refuses by name.

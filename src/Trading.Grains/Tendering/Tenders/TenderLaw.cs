@@ -12,10 +12,10 @@ namespace Trading.Grains.Tenders;
 internal static class TenderLaw
 {
     /// <summary>
-    /// The pack of the day for what a name stands for: a program that names last year's has this year's. Null where there is none, or no tender is played by it.
+    /// The pack of the day for what a name stands for: a program that names last year's has this year's. Null where there is none.
     /// </summary>
     public static RulePack? Pack(string name, DateTimeOffset at, int rules) =>
-        RulePacks.Find(name) is { } named && named.Method.IsPlayed() ? RulePacks.For(named.Kind, BeijingDay.Of(at), rules, named.Method) : null;
+        RulePacks.Find(name) is { } named ? RulePacks.For(named.Kind, BeijingDay.Of(at), rules, named.Method) : null;
 
     /// <summary>Whether the pack that judges the tender is of this release.</summary>
     public static bool IsKnown(Tender tender) => RulePacks.Find(tender.Registration?.RulePack) is not null;

@@ -31,7 +31,7 @@ public sealed record RegisterTender(
                 || Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == Tenderee)
                 ? TenderRefusal.NameMissing
             : TenderLaw.Pack(RulePack, act.ReceivedAt, tender.Law.Rules) is null
-                ? TenderRefusal.PackUnknown.With("pack", RulePack).With("known", RulePacks.Played)
+                ? TenderRefusal.PackUnknown.With("pack", RulePack).With("known", RulePacks.Names)
             : Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots
                 || Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length || !Lots.All(plan => IsText(plan.Name) && (plan.Category is not { } category || Enum.IsDefined(category)) && (plan.Class is null || DealClass.Find(plan.Class) is not null) && plan.Follows is not { Failures: < 1 })
                 ? TenderRefusal.LotsMalformed
