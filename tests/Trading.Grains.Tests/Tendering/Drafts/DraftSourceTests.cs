@@ -1,0 +1,52 @@
+using Trading.Grains.Drafts;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using static Trading.Grains.Drafts.DraftCommand;
+using static Trading.Grains.Tests.Drafts.DraftScene;
+
+namespace Trading.Grains.Tests.Drafts;
+
+/// <summary>Who may bid, as drafts say it: consortia, and a single source.</summary>
+public sealed class DraftSourceTests
+{
+    private const string Consortia = "lot/001/consortia";
+
+    [Theory]
+    [InlineData("yes", true)]
+    [InlineData("no", false)]
+    public void What_a_draft_says_of_consortia_stands_in_the_terms_and_in_a_change_of_them(string word, bool takes)
+    {
+        var terms = DraftForm.Read(Filled.State, Filled.State.Fields.SetItem(Consortia, word)).Documents.Lots[0];
+
+        Assert.Equal(takes, terms.TakesConsortia);
+        Assert.Contains(("consortia", word), DraftTerms.Write(terms));
+    }
+
+    [Fact]
+    public void A_draft_of_works_must_say_it_and_one_of_procurement_need_not()
+    {
+        Assert.False(DraftChecks.IsComplete(Check(Filled.State, (Consortia, ""))));
+        Assert.True(DraftChecks.IsComplete(Check(Of("quotation-goods"))));
+        Assert.Null(DraftForm.Read(Of("quotation-goods")).Documents.Lots[0].TakesConsortia);
+    }
+
+    [Fact]
+    public void A_single_source_goes_to_reception_before_its_ground_is_stated_and_not_above_its_budget()
+    {
+        var draft = Of("single-source");
+
+        Assert.Empty(Check(draft).Where(check => check.Outcome is not (CheckOutcome.Passed or CheckOutcome.Note)).Select(check => $"{check.Id} {check.Fields.FirstOrDefault()}"));
+        Assert.Contains(
+            Check(draft, ("lot/001/ceiling", "12,000,000.01")), check => check is { Outcome: CheckOutcome.Failed, Fields: ["lot/001/ceiling"], Article: "政府采购非招标采购方式管理办法 第四十三条" });
+    }
+
+    private static Draft Of(string template)
+    {
+        var started = Nothing.Done(Act(Tenderee, new StartDraft(Tenderee.Id, Agency.Id, template)));
+        return started
+            .Done(Act(Tenderee, Change(started.State, [.. Values])))
+            .Done(Act(Tenderee, new PutFile("采购文件.pdf", 1, Digest.OfUtf8("v1"), 1_000, "application/pdf")))
+            .Done(Act(Tenderee, new NameCustodians([], [DraftScene.Of(Tenderee, CustodianRole.Tenderee), DraftScene.Of(Centre, CustodianRole.Centre)]))).State;
+    }
+}
