@@ -1,7 +1,5 @@
 using Trading.Grains.Frameworks;
-using Trading.Grains.Journal;
 using Trading.Grains.Shell;
-using Trading.Proofs.Records;
 
 namespace Trading.Grains.Records;
 

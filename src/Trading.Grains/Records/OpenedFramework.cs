@@ -1,6 +1,5 @@
 using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
-using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
 
 namespace Trading.Grains.Records;

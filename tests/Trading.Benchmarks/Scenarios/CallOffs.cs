@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
@@ -6,7 +5,6 @@ using Trading.Evaluation;
 using Trading.Grains.Contracts;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
-using Trading.Grains.Records;
 using Trading.Grains.Shell;
 using Trading.Web.Demo;
 
@@ -14,7 +12,7 @@ namespace Trading.Benchmarks.Scenarios;
 
 /// <summary>
 /// 第二阶段采购 through HTTP: chosen directly, signed by both, and the agreement's page read. Under an agreement that has had thousands, beside one that is new, in the same
-/// centre. The thousands are copies of one call-off, written into the journal; the centre enters a contract for each, and makes its records.
+/// centre. The thousands are copies of one call-off, written into the journal; the centre enters a contract for each.
 /// </summary>
 internal static class CallOffs
 {
@@ -25,7 +23,7 @@ internal static class CallOffs
 
     private static async Task Run(Bench bench, CancellationToken cancellation)
     {
-        var (before, count) = (bench.Scale(5_000, 200), bench.Scale(20, 5));
+        var (before, count) = (bench.Scale(3_000, 200), bench.Scale(10, 5));
         var (fresh, old) = (FrameworkId.Create("NEW"), FrameworkId.Create("OLD"));
         await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var (cast, steps) = (centre.Tender.Cast, new DemoFramework(centre.Tender, fresh));
@@ -56,12 +54,12 @@ internal static class CallOffs
         }
     }
 
-    /// <summary>An agreement as another one began, with its one call-off so many times; returns when the centre has caught up with it.</summary>
+    /// <summary>An agreement as another one began, with its one call-off so many times; returns when the centre has entered all contracts.</summary>
     private static async Task Copy(IServiceProvider services, FrameworkId from, FrameworkId to, int times, CancellationToken cancellation)
     {
         var (journal, stream, head) = (services.GetRequiredService<IJournal>(), StreamId.Of(FrameworkGrain.Kind, to.Value), StreamHead.Empty);
         var played = await journal.Read(StreamId.Of(FrameworkGrain.Kind, from.Value), cancellation: cancellation).Select(recorded => Codec.Decode(recorded)).ToListAsync(cancellation);
-        var (events, bytes) = (ImmutableArray.CreateBuilder<RecordedEvent>(), 0L);
+        var events = new List<RecordedEvent>();
         foreach (var one in played.Where(one => one is not CallOffEvent)
             .Concat(Enumerable.Range(1, times).SelectMany(number => played.OfType<CallOffEvent>().Select(one => one with { Number = number, At = played[^1].At }))))
         {
@@ -75,17 +73,9 @@ internal static class CallOffs
         }
 
         var contracts = services.GetRequiredService<IContracts>();
-        while (contracts.All.Count() <= times || (bytes = Recorded()) == 0)
+        while (contracts.All.Count() <= times)
         {
             await Task.Delay(1000, cancellation);
-        }
-
-        Console.WriteLine(FormattableString.Invariant($"  the events of its record are {bytes / 1e6:0.0} MB"));
-
-        long Recorded()
-        {
-            using var record = services.GetRequiredService<IFrameworkRecords>().Open(to) is { } zip ? RecordKinds.Open(zip) : null;
-            return record?.Events.Length == events.Count ? record.Archive.SizeOf(RecordPaths.Events) : 0;
         }
     }
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Acts;
-using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Frameworks;
