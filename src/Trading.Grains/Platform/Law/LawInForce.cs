@@ -19,8 +19,9 @@ public sealed record LawInForce(WorkingCalendar Calendar, int Rules)
     /// bidders' credit is looked up. 3: the record of a tender that is registered by then closes after the signed contract, or says why there is none, and in
     /// procurement too credit is looked up, before qualifications are checked and on the day of the award. 4: an auction goes on after a pause with its whole time, its
     /// buyer's deposit waits for the price, and a reserve price that was not met stays secret; an objection that is taken back says of which lot it was.
+    /// 5: from the threshold of open tendering on, a notice by another method names its approval.
     /// </summary>
-    public const int CurrentRules = 4;
+    public const int CurrentRules = 5;
 
     /// <summary>With the calendars that come with this release.</summary>
     public static LawInForce OfRelease { get; } = new(WorkingCalendar.OfRelease, CurrentRules);

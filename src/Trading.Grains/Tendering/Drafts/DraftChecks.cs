@@ -169,6 +169,7 @@ public static class DraftChecks
         {
             nameof(TenderRefusal.NameMissing) => "name",
             nameof(TenderRefusal.BondTooHigh) => Of("bond"),
+            nameof(TenderRefusal.MethodNotApproved) => Of("method_approval"),
             nameof(TenderRefusal.CeilingMissing) => Of("ceiling"),
             nameof(TenderRefusal.PolicyMalformed) => "custodians",
             nameof(TenderRefusal.SaleTooShort) => "sale_to",
@@ -183,6 +184,7 @@ public static class DraftChecks
                 "unconfirmed_bid" => "unconfirmed",
                 "other_method" => "ranking",
                 "is_blind" => "blind",
+                "eliminated_percent" => "eliminated",
                 "clearing" => "unbalanced_share",
                 "fair_review" => FairnessOfDraft.Result,
                 "" => DraftFields.Lots,

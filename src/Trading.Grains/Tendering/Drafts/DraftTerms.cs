@@ -49,6 +49,7 @@ internal static class DraftTerms
             // Templates of works begin with an answer, which cannot be taken away (招标投标法实施条例 第三十七条).
             TakesConsortia = reader.Raw(Of("consortia")).Length == 0 && !reader.WasThere(Of("consortia")) ? null : reader.Choice(Of("consortia"), ("yes", true), ("no", false)),
             TieRule = reader.Raw(Of("tie_rule")) is { Length: > 0 } rule ? rule : null,
+            MethodApproval = reader.Raw(Of("method_approval")).Trim() is { Length: > 0 } approval ? approval : null,
             EliminatedPercent = reader.Raw(Of("eliminated")).Length == 0 ? null : reader.Number(Of("eliminated"), 1, 99),
         };
         if (terms.Evaluation.Marking is not null)
@@ -83,6 +84,7 @@ internal static class DraftTerms
         ("tie_rule", terms.TieRule ?? ""),
         .. terms.EliminatedPercent is { } percent ? [("eliminated", percent.ToString(CultureInfo.InvariantCulture))] : Array.Empty<(string, string)>(),
         .. terms.TakesConsortia is { } takes ? [("consortia", takes ? "yes" : "no")] : Array.Empty<(string, string)>(),
+        .. terms.MethodApproval is { } approval ? [("method_approval", approval)] : Array.Empty<(string, string)>(),
         .. DraftReview.Write(terms),
         .. DraftClearing.Write(terms.Clearing),
         .. DraftTalks.Write(terms.Talks),

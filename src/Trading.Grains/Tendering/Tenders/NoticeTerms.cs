@@ -65,6 +65,11 @@ internal static class NoticeTerms
             {
                 return (TenderRefusal.TermsMalformed with { Article = wrong.Article }).With("lot", terms.Lot).With("field", wrong.Field);
             }
+
+            if (MethodApproval.CheckNotice(tender, terms) is { } unapproved)
+            {
+                return unapproved;
+            }
         }
 
         // The parts of bids are the tender's, so that its lots are opened in one way.

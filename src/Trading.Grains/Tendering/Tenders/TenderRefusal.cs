@@ -348,7 +348,9 @@ public static class TenderRefusal
     public static readonly Refusal ContractUnpublished = Is(
         "The signed contract is not published yet.", "已签订的合同尚未公告。", "政府采购法实施条例 第五十条");
 
-    // ---- invitations and shortlists
+    // ---- other ways of buying
+    public static readonly Refusal MethodNotApproved = Is(
+        "This way of buying needs an approval here, and none is named.", "采用这种采购方式应当事先获得批准，没有写明批准文号。", "政府采购法 第二十七条；政府采购非招标采购方式管理办法 第四条");
     public static readonly Refusal InviteesListedAlready = Is("The list of invitees stands: there is no second one.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
     public static readonly Refusal InviteeSourceOther = Is(
         "The law does not let this lot's invitees come from there.", "本标段的受邀名单不能这样产生。", "政府采购货物和服务招标投标管理办法 第十四条");

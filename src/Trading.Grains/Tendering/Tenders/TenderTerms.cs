@@ -121,6 +121,9 @@ public sealed record LotTerms(
     /// <summary>是否接受联合体; null where the documents are silent (<see cref="ConsortiumRules.AreAllowed"/>).</summary>
     public bool? TakesConsortia { get; init; }
 
+    /// <summary>The number under which the finance department approved another method than the open tender; null where none is needed.</summary>
+    public string? MethodApproval { get; init; }
+
     /// <summary>Any method of the schema, whole, in the place of the three parts; null where these are there.</summary>
     public EvaluationMethod? OtherMethod { get; init; }
 

@@ -87,6 +87,7 @@ internal static class DraftWords
     [
         new("ceiling", "最高投标限价（元）", "公开；高于它的投标将被否决（实施条例 第二十七条、第五十一条）。", FieldKind.Money),
         new("bond", "投标保证金（元）", "不超过估算价的百分之二；不要求的填 0。", FieldKind.Money),
+        new("method_approval", "采购方式的批准文号", "货物、服务达到公开招标数额标准而不公开招标的，填写财政部门的批准文号。", FieldKind.Text) { Methods = Procured },
         new("validity_days", "投标有效期（天）", "自投标截止起算。", FieldKind.Number),
         new("unconfirmed", "未确认修改的投标", "招标文件修改后投标人没有签收的。", FieldKind.Choice, ("counts", "有效，按修改后的文件执行"), ("set_aside", "唱标但不参加排序")),
         new("few_opened", "开启成功不足三家", "收到不足三家的，依法不得开标。", FieldKind.Choice, ("evaluate", "继续评审，评标报告论证竞争性"), ("retender", "重新招标")),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
@@ -19,19 +20,19 @@ internal static class Retendering
         var lots = ImmutableArray.CreateBuilder<LotPlan>(command.Lots.Length);
         foreach (var plan in command.Lots)
         {
-            lots.Add(plan.Follows is { } follows ? plan with { Follows = await Find(call, command.Tenderee, follows) } : plan);
+            lots.Add(plan.Follows is { } follows ? plan with { Follows = await Find(call, command.Tenderee, RulePacks.Find(command.RulePack)?.Method, follows) } : plan);
         }
 
         return command with { Lots = lots.ToImmutable() };
     }
 
     /// <summary>By which method its list was made; or how often it failed by now, who refused its contract, and by which approval it is bought in another way.</summary>
-    private static async Task<FollowedLot> Find(ApiCall call, PartyId tenderee, FollowedLot follows)
+    private static async Task<FollowedLot> Find(ApiCall call, PartyId tenderee, ProcurementMethod? method, FollowedLot follows)
     {
         var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(follows.Tender.Value).View();
         if (tender?.Tenderee == tenderee && MethodPlan.Of(tender.Rules).IsUnpriced && tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is { Shortlist: not null } first)
         {
-            return (first.Follows ?? follows with { Failures = null, Refused = null, Approval = null }) with { Tender = follows.Tender, Lot = follows.Lot, After = tender.Rules.Method };
+            return new FollowedLot(follows.Tender, follows.Lot, first.Follows?.Failures, first.Follows?.Refused, After: tender.Rules.Method);
         }
 
         if (tender?.Tenderee != tenderee || tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is not { Failure: { } failure } former)
@@ -41,6 +42,8 @@ internal static class Retendering
 
         ImmutableArray<PartyId> refused =
             [.. (former.Follows?.Refused ?? []).Concat(former.Refusals.Where(one => one.Side == ContractSide.Winner).Select(one => one.Party)).Distinct()];
-        return new FollowedLot(follows.Tender, follows.Lot, failure.Failures, refused.IsEmpty ? null : refused, failure.Method?.Approval);
+        return new FollowedLot(
+            follows.Tender, follows.Lot, failure.Failures, refused.IsEmpty ? null : refused, failure.Method is { } change && change.Method == method ? change.Approval : null,
+            Was: tender.Rules.Method == method ? null : tender.Rules.Method);
     }
 }

@@ -70,5 +70,7 @@ public sealed record FailureView(DateTimeOffset At, string Article, FailureCause
 /// <param name="Refused">Put in by the platform: winners that refused its contract, who cannot bid again; null for nobody.</param>
 /// <param name="Approval">转为其他采购方式: by whose number another method is used; null where the method is the same.</param>
 /// <param name="After">Put in by the platform: by which method its list was made; null where it failed.</param>
+/// <param name="Was">Put in by the platform: by which method it failed, where this one has another; null else.</param>
 public sealed record FollowedLot(
-    TenderId Tender, LotId Lot, int? Failures = null, ImmutableArray<PartyId>? Refused = null, string? Approval = null, Law.ProcurementMethod? After = null);
+    TenderId Tender, LotId Lot, int? Failures = null, ImmutableArray<PartyId>? Refused = null, string? Approval = null, Law.ProcurementMethod? After = null,
+    Law.ProcurementMethod? Was = null);

@@ -36,7 +36,7 @@ public sealed record RegisterTender(
                 || Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length || !Lots.All(plan => IsText(plan.Name) && (plan.Category is not { } category || Enum.IsDefined(category)) && (plan.Class is null || DealClass.Find(plan.Class) is not null) && plan.Follows is not { Failures: < 1 })
                 ? TenderRefusal.LotsMalformed
             : Lots.Any(plan => plan.Estimate.Fen <= 0) ? TenderRefusal.EstimateMissing
-            : InvitationRules.CheckFollowing(RulePacks.Find(RulePack)!, Lots);
+            : InvitationRules.CheckFollowing(RulePacks.Find(RulePack)!, Lots) ?? MethodApproval.CheckFollowing(RulePacks.Find(RulePack)!, Lots);
         return refusal is not null ? refusal : new TenderRegistered(
             tender.Id, Name, Tenderee, Agency, TenderLaw.Pack(RulePack, act.ReceivedAt, tender.Law.Rules)!.Name, StateControlled, Approval, Lots, Centre)
         {
