@@ -94,7 +94,7 @@ internal static class BidChecks
         foreach (var lot in opened)
         {
             var live = lot.LiveBids.Count();
-            Expect.That(live >= (MethodPlan.Of(record.Tender).HasTalks ? SupplierGates.FewestResponses(record.Tender, lot) : 3), () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {live} live bids"));
+            Expect.That(live >= (MethodPlan.Of(record.Tender) is { HasTalks: true } or { Shortlists: not null } ? SupplierGates.FewestResponses(record.Tender, lot) : 3), () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {live} live bids"));
         }
 
         return opened.IsEmpty

@@ -103,6 +103,7 @@ internal static class TenderLaw
     /// end (政府采购法 第五十一条).
     /// </summary>
     public static ClockCheck? QuestionClock(Tender tender, DateTimeOffset at) => !Answers(tender).HasClock(AnswerLaw.Question) ? null
+        : MethodPlan.Of(tender).IsUnpriced ? DocumentObjectionClock(tender, at) // A bid's ten days are all the time that an applicant has.
         : Longest(tender, calendar => Answers(tender).Check(AnswerLaw.Question, at, tender.Notice!.Schedule.Deadline, calendar, Outlook.Earliest));
 
     /// <summary>When a question of that time is to be answered; null where the law names no time, or it cannot be counted.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
@@ -28,6 +29,19 @@ public sealed class ShortlistTests
         var schedule = Terms.Schedule with { SaleFrom = from, SaleTo = Terms.Beijing(2027, 3, saleTo, 0, 0), Deadline = Terms.Beijing(2027, 3, due, 0, 0) };
 
         Assert.Equal(article, NoticeTerms.CheckClocks(tender, schedule, from)?.Article);
+    }
+
+    [Theory]
+    [InlineData(4, null)]
+    [InlineData(1, nameof(TenderRefusal.QuestionTooLate))]
+    public void An_applicant_asks_as_long_as_it_may_object(int daysBefore, string? code)
+    {
+        var events = Prequalified.Events.TakeWhile(one => one is not BidSubmitted).ToImmutableArray();
+        var open = Prequalified with { Events = events, State = events.Aggregate(Tender.Initial(Terms.Id.Value), Tender.Evolve) };
+
+        var decision = open.At(open.State.Notice!.Schedule.Deadline.AddDays(-daysBefore)).Decide(Stages.B(0), new AskQuestion("业绩从哪一年算起？"));
+
+        Assert.Equal(code, (decision as Decision<TenderEvent>.Refused)?.Refusal.Code);
     }
 
     [Fact]
