@@ -1,5 +1,4 @@
 using Trading.Grains.Drafts;
-using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using static Trading.Grains.Drafts.DraftCommand;

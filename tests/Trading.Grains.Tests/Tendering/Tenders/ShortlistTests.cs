@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Evaluations;
-using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Grains.Tests.Evaluations;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Records;
 using static Trading.Grains.Tests.Tenders.Support.Lists;
