@@ -14,7 +14,8 @@ internal static class OwnScores
 
     private static OwnScore? OfResult(Lot lot, EvaluationResult result, PartyId bidder) =>
         result.Ranking.FirstOrDefault(one => one.Bid.Bidder == bidder.Value) is not { } own || PointsOf(result, bidder) is not { } points ? null
-        : new OwnScore(ItemsOf(lot, points), own.Total, result.Ranking[0].Total, own.Rank, IsFirstEnvelope: false);
+        // Where offers stay secret the total stands alone: less the items it would be the points of the price, which tell the lowest offer.
+        : new OwnScore(lot.Award.Determined is null ? ItemsOf(lot, points) : [], own.Total, result.Ranking[0].Total, own.Rank, IsFirstEnvelope: false);
 
     /// <summary>Who did not pass needs no price to know why.</summary>
     private static OwnScore? OfFirst(Lot lot, PartyId bidder)

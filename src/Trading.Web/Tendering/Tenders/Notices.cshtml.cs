@@ -38,6 +38,9 @@ internal sealed class NoticesModel(IGrainFactory grains, IMaskedTail tail, IPart
 
     public bool IsProcured => Rules.IsProcurement;
 
+    /// <summary>A letter is Chinese in either language of the page, and in the words of its method.</summary>
+    public string Say(string text) => MethodWords.Of(text, Rules.Method, isEnglish: false);
+
     /// <summary>Until when their bid bonds come back, by the tender's own law; null where no bond was asked for.</summary>
     public string? Refund => Terms?.Bond is not { Fen: > 0 } ? null
         : AnswerPack.For(Rules.Kind).DueWhere(AnswerLaw.EarlyRefund, Award.At, law.InForce.Calendar) is not { } early
@@ -67,8 +70,16 @@ internal sealed class NoticesModel(IGrainFactory grains, IMaskedTail tail, IPart
 
         Award = award;
         var rows = Lot.Opening?.Rows ?? [];
-        Fields = [.. (rows.FirstOrDefault(row => row.Bidder == Winner)?.Fields ?? []).Where(field => !IsPrice(field))];
+        // Talks may have changed what a first response stated.
+        Fields = MethodPlan.Of(Rules).HasTalks ? [] : [.. (rows.FirstOrDefault(row => row.Bidder == Winner)?.Fields ?? []).Where(field => !IsPrice(field))];
         Others = [.. rows.Select(row => row.Bidder).Where(bidder => bidder != Winner).Select(Tell)];
+        if (!MethodPlan.Of(Rules).HasPublicOpening && await visitors.Find() is { } visitor && visitor.Is(Role.Bidder)
+            && (await Grain.ViewFor(visitor.As(Role.Bidder)))?.OwnBids.FirstOrDefault(bid => bid.Lot == Lot.Id)?.Score is { } score)
+        {
+            // The notice names the winner alone: each reads its own points in its own letter.
+            Others = [.. Others.Select(one => one.Party == visitor.Id ? one with { Rank = score.Rank, Points = score.Total.ToFixed(2) } : one)];
+        }
+
         await Learn([Winner, .. Others.Select(one => one.Party)], cancellation);
         return Page();
     }

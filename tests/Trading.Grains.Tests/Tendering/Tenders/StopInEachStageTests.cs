@@ -1,5 +1,6 @@
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Evaluations;
 using Trading.Grains.Tests.Tenders.Support;
 
 namespace Trading.Grains.Tests.Tenders;
@@ -12,6 +13,8 @@ public sealed class StopInEachStageTests
         ["open tender"] = () => Stages.Recorded,
         ["quotation"] = () => Quotations.Evaluated(Quotations.Opened(Quotations.Published(), 5_200_000, 5_000_000, 5_500_000))
             .When(Quotations.Tenderee, new PublishCandidates(Terms.Lot, Quotations.Until)),
+        ["negotiation"] = () => Talking.Begin(Talking.Negotiation, Talking.Lowest, 3).Proposes().Decides().Offers([5_200_000, 5_000_000, 5_500_000]).Reports().Play,
+        ["consultation"] = () => Talking.Begin(Talking.Consultation, Talking.Composite(), 3).Offers([5_200_000, 5_000_000, 5_500_000]).Reports().Play,
         ["prequalification"] = () => Lists.Prequalified,
         ["proposals"] = () => Lists.Proposed,
         ["framework"] = () => Lists.Entered,

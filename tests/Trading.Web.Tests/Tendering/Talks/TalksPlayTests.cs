@@ -1,11 +1,8 @@
-using System.Security.Cryptography;
 using Microsoft.Playwright;
 using Trading.Evaluation;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Certificates;
-using Trading.Proofs.Primitives;
 using Trading.Web.Demo;
 using Trading.Web.Tests.ClientModules;
 using Trading.Web.Tests.Demo;
@@ -29,23 +26,10 @@ public sealed class TalksPlayTests
     [ChromiumFact]
     public async Task Group_and_suppliers_talk_and_last_offers_are_sealed_released_and_checked_in_browsers()
     {
-        var data = Directory.CreateTempSubdirectory("trading-talks-");
-        var (clock, url) = (new DemoClock(DemoRecords.Days.Start, TimeProvider.System), new Uri($"http://127.0.0.1:{DemoRecords.FreePort()}/"));
-        await using (var centre = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock))
-        {
-            await centre.StartAsync();
-            var (story, door) = (new DemoStory(TextWriter.Null, clock, TimeSpan.Zero), new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(data.FullName, "keys")));
-            var cast = await DemoCast.Assemble(door, await door.Known("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), story);
-            await using var browser = await InChromium.Visit();
-            await Play(new DemoTender(TenderId.Create("TEST-TALK-3"), cast, clock, story, RandomNumberGenerator.Fill, url), browser);
-            await centre.StopAsync();
-        }
-
-        data.Delete(recursive: true);
-    }
-
-    private static async Task Play(DemoTender tender, BrowserVisit browser)
-    {
+        await using var host = await DemoHost.Begin();
+        await using var browser = await InChromium.Visit();
+        var tender = host.Tender("TEST-TALK-3");
+        await Draft(await host.Open(browser, host.Cast.Tenderee, "/drafts"));
         var (pack, suppliers) = (RulePack.Load("consultation/2026"), tender.Cast.Bidders[..3]);
         var purchase = new DemoPurchase(tender, pack);
         await DemoNotice.Register(tender, "测试居家养老服务采购", pack.Name, "测试采购计划", new LotPlan(DemoTender.Lot, "居家养老服务", DemoConsultation.Terms.Ceiling));
@@ -61,17 +45,15 @@ public sealed class TalksPlayTests
         var desks = new List<Desk>();
         async Task<Desk> At(DemoPerson person, string path, int width = 1280)
         {
-            var desk = await Desk.Open(browser, tender.Centre, width);
-            desks.Add(desk);
-            await desk.Enter(KeysOf(person), path);
-            return desk;
+            desks.Add(await host.Open(browser, person, path, width));
+            return desks[^1];
         }
 
         var (leader, representative) = (await At(purchase.Group(3)[0], Room), await At(purchase.Group(3)[^1], Room, 360));
         var (first, second, leaving) = (await At(suppliers[0], Own, 360), await At(suppliers[1], Own), await At(suppliers[2], Own));
         foreach (var (desk, person) in new[] { first, second, leaving }.Zip(suppliers))
         {
-            await desk.Choose(KeysOf(person));
+            await desk.Choose(DemoHost.KeysOf(person));
         }
 
         await Change(leader, representative);
@@ -92,7 +74,7 @@ public sealed class TalksPlayTests
         await Do(leader, "close_last_offers");
         await talks.Mark();
         (first, second) = (await At(suppliers[0], Own, 360), await At(suppliers[1], Own));
-        await first.Choose(KeysOf(suppliers[0]));
+        await first.Choose(DemoHost.KeysOf(suppliers[0]));
         await first.Fits("talks-release-phone");
         await Do(first, "release_last_offer");
         await second.Page.SetInputFilesAsync("#offer-file", new FilePayload { Name = "other.json", MimeType = "application/json", Buffer = "{}"u8.ToArray() });
@@ -119,6 +101,20 @@ public sealed class TalksPlayTests
         await (await tender.Cast.Auditor.Client.Record(tender.Id, true)).CopyToAsync(zip);
         using var node = await NodeProcess.StartAsync("cross");
         Assert.DoesNotContain(await BrowserRecordTests.Check(node, zip.ToArray()), end => end.Outcome == "failed");
+    }
+
+    /// <summary>The template's draft has the fields of talks, and says at once what may never change.</summary>
+    private static async Task Draft(Desk purchaser)
+    {
+        await purchaser.Page.SelectOptionAsync("#template", "consultation-services");
+        await purchaser.Page.ClickAsync("#start button[type=submit]");
+        var changeable = purchaser.Page.GetByLabel("可能实质性变动的内容");
+        Assert.Equal("技术要求\n服务要求\n合同草案条款", await changeable.InputValueAsync());
+        await changeable.FillAsync("服务要求\n采购预算");
+        await changeable.BlurAsync();
+        await purchaser.Page.Locator("main").Says("权重和预算不得变动");
+        await purchaser.Fits("talks-draft");
+        await purchaser.Page.CloseAsync();
     }
 
     private static async Task Change(Desk leader, Desk representative)
@@ -186,6 +182,14 @@ public sealed class TalksPlayTests
 
         await loser.Page.Locator("main").Says(winner.Name);
         await loser.Page.Locator("main").Says("762,000.50");
+        await loser.Page.Locator("main").Says("93.85");
+        await loser.Go($"{Lot}{DemoTender.Lot}/notices");
+        await loser.Page.Locator("[data-letter-to]").Says("成交结果通知书");
+        await loser.Page.Locator("[data-letter-to]").Says("88.80 分，第 2 名");
+        await loser.Go(Own);
+        await loser.Page.GetByRole(AriaRole.Link, new() { Name = "English" }).ClickAsync();
+        await loser.Page.Locator("main").Says("The talks are over");
+        await loser.Fits("talks-english");
     }
 
     private static async Task Do(Desk desk, string command)
@@ -193,7 +197,4 @@ public sealed class TalksPlayTests
         await desk.Press($"#{command} [data-do]");
         await desk.Finish(desk.Page.Locator($"#{command}"), desk.Page.Locator("[data-cards]"));
     }
-
-    private static string KeysOf(DemoPerson person) =>
-        person.Certificate.ToPem() + KeyFile.Write((Sm2PrivateKey)person.Identity.Key) + person.Encryption.ToPem() + KeyFile.Write(person.Locks[0].Key);
 }

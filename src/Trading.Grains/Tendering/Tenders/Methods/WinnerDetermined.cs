@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Evaluation.Scoring;
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
@@ -37,5 +38,9 @@ public sealed record WinnerDetermined(
 
     /// <summary>What is published of a result: the winner, its price, and its points where bids were marked.</summary>
     private static EvaluationResult Told(EvaluationResult result, PartyId winner) => new(
-        null, null, [], [], [result.Ranking.First(one => one.Bid.Bidder == winner.Value) with { IsShared = false, DecidedBy = null }]) { Edition = result.Edition };
+        null, null, [], [], [Told(result.Ranking.First(one => one.Bid.Bidder == winner.Value), !result.Marks.IsEmpty)]) { Edition = result.Edition };
+
+    /// <summary>Of points their total alone: those of the price follow from the lowest offer, which may be a loser's.</summary>
+    private static RankedBid Told(RankedBid place, bool isMarked) => !isMarked ? place with { IsShared = false, DecidedBy = null }
+        : new RankedBid(place.Rank, place.Bid with { Technical = 0, Business = 0, PriceScore = 0 }, 0, 0, 0, place.Total, null, IsShared: false);
 }

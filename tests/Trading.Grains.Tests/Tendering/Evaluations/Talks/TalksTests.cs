@@ -207,6 +207,26 @@ public sealed class TalksTests
         }
     }
 
+    [Fact] // With 29.46 of 30 points for 5,010,000 anybody would know that a loser offered 4,920,000.
+    public void Points_are_told_as_totals_for_those_of_the_price_would_give_the_lowest_offer_away()
+    {
+        var lot = Publish(Consulting.Offers(_offers[..3], (member, bidder, item) => item == "team" ? 8 : (bidder == S(0) ? 55 : 40) + member).Reports()).State.Lots[Terms.Lot];
+        var (told, loser) = (lot.Award.Published!.Result.Ranking.Single(), OwnScores.Of(lot, S(2))!);
+
+        Assert.Equal(new RankedBid(1, new ScoredBid(S(0).Value, Money.FromYuan(_offers[0]), 0, 0, 0), 0, 0, 0, Rational.Parse("94.46"), null, IsShared: false), told);
+        Assert.Equal((3, "78.22", 0), (loser.Rank, loser.Total.ToFixed(2), loser.Items.Length));
+    }
+
+    [Fact]
+    public void A_group_that_evaluates_again_has_the_same_last_offers()
+    {
+        var cause = EvaluationPack.For(Grains.Law.TransactionKind.Procurement).Reevaluations!.Value.First(one => !one.IsNew).Id;
+        var ordered = Negotiating.Leaves(3).Offers(_offers[..3]).Reports().Play.When(Quotations.Tenderee, new OrderReevaluation(Terms.Lot, cause, "价格计算错误"));
+        var again = Panel.Form(ordered, 3, isCleared: false, hasRepresentative: true).Begins().Reviews().Closes().Reports();
+
+        Assert.Equal(_offers[..3].Order().Select(yuan => Money.FromYuan(yuan)), again.Lot.Award.Completed!.Result.Ranking.Select(one => one.Bid.Price));
+    }
+
     [Fact]
     public void Each_step_is_the_task_of_who_does_it()
     {
