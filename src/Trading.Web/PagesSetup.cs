@@ -23,6 +23,7 @@ using Trading.Web.Deposits;
 using Trading.Web.Drafting;
 using Trading.Web.Draws;
 using Trading.Web.Following;
+using Trading.Web.Frameworks;
 using Trading.Web.Identity;
 using Trading.Web.Papers;
 using Trading.Web.Portal;
@@ -51,6 +52,8 @@ public static class PagesSetup
         services.AddScoped<Visitors>();
         services.AddSingleton<IPageAccess, PageAccess>();
         services.AddSingleton<OpenPages>();
+        services.AddSingleton<Sources.SourcePublicities>();
+        services.AddSingleton<IFollower>(provider => provider.GetRequiredService<Sources.SourcePublicities>());
         services.AddSingleton<RunningTenders>();
         services.AddSingleton<IFollower>(provider => provider.GetRequiredService<RunningTenders>());
         services.AddScoped<Keepers>();
@@ -65,6 +68,9 @@ public static class PagesSetup
         services.AddScoped<OwnComplaints>();
         services.AddScoped<OwnAuctions>();
         services.AddScoped<OwnContracts>();
+        services.AddScoped<OwnFrameworks>();
+        services.AddSingleton<ShortlistedTenders>();
+        services.AddSingleton<IFollower>(provider => provider.GetRequiredService<ShortlistedTenders>());
         services.AddScoped<OwnReceipts>();
         services.AddScoped<AuctionCards>();
         services.AddScoped<DeskTasks>();

@@ -17,12 +17,12 @@ internal static class CheckChapters
     {
         ["tender"] =
         [
-            ("登记、公告与答疑", "registration hand-overs notice documents enquiries"),
+            ("登记、公告与答疑", "registration hand-overs notice documents enquiries single-source invitations"),
             ("投标与截止", "submissions withdrawals deadline versions-rise live-set live-set-signed custody"),
             ("开标与解密", "three-bids opening-began releases window window-closed window-shut shares verdicts verdicts-complete sealed-files opened-again "
-                + "releases-match draw-acts coefficient objections opening-confirmed failures-proved"),
-            ("评标", "qualifications price-scores ranking sheets-counted committee-seats review closed-sheets report objective-marks clearing second-envelopes"),
-            ("定标与归档", "candidates ties award-signed award contract closed"),
+                + "releases-match draw-acts coefficient objections opening-confirmed failures-proved consortia"),
+            ("评标", "qualifications price-scores ranking sheets-counted committee-seats review closed-sheets report objective-marks clearing second-envelopes talks"),
+            ("定标与归档", "candidates ties award-signed award shortlist contract closed"),
             ("投诉与暂停", "stops rulings"),
         ],
         ["draw"] =
@@ -47,6 +47,11 @@ internal static class CheckChapters
         [
             ("合同文书与担保", "entered papers securities"),
             ("交付、付款与终结", "deliveries payments end"),
+        ],
+        ["framework"] =
+        [
+            ("协议条件与入围", "terms applications agreements exits"),
+            ("第二阶段与汇总", "offers call-offs orders stops summary"),
         ],
     };
 

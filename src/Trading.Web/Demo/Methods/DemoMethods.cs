@@ -16,11 +16,15 @@ internal static class DemoMethods
     public static ImmutableArray<DemoWay> Ways { get; } =
     [
         new("quotation", "TEST-0001", tender => new DemoQuotation(tender).Play()),
+        new("negotiation", "TEST-TALK-1", tender => new DemoNegotiation(tender).Play()),
+        new("consultation", "TEST-TALK-2", tender => new DemoConsultation(tender).Play()),
         new("invited", "TEST-INVITED", tender => new DemoInvitations(tender).Invited()),
         new("prequalification", "TEST-QUALIFY", tender => new DemoInvitations(tender).Prequalified()),
         new("two-stage", "TEST-STAGES", tender => new DemoInvitations(tender).TwoStages()),
-        new("entry", "TEST-ENTRY", tender => new DemoEntry(tender).Play()),
         new("consortia", "TEST-JOINT-1", tender => new DemoConsortia(tender).Play()),
+        new("single-source", "TEST-SOLE-1", tender => new DemoSingleSource(tender).Play()),
+        new("framework", "TEST-ENTRY", tender => new DemoClosedFramework(tender).Play()),
+        new("open-framework", "TEST-FRAME-OPEN", stage => new DemoOpenFramework(stage).Play()),
     ];
 
     /// <summary>The ways of a list of names with commas between them; all where there is none.</summary>

@@ -37,6 +37,7 @@ public sealed partial class PageRoleTests
         ["/tenders/{tender}/lots/{lot}/clearing"] = "Supervisor Auditor Expert Tenderee",
         ["/agencies/apply"] = "Bidder Agency",
         ["/selections/new"] = "Tenderee",
+        ["/tenderee/frameworks/new"] = "Tenderee Agency",
         ["/staff/auctions/new"] = "Organisation",
         ["/experts"] = "Reception Attestation Supervisor",
         ["/draws/{draw}/names"] = "Organisation Attestation Supervisor",
@@ -71,6 +72,7 @@ public sealed partial class PageRoleTests
         ["/complaints/{complaint}"] = LoggedIn,
         ["/my-record"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/bid"] = "Bidder",
+        ["/tenders/{tender}/lots/{lot}/talks"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/withdraw"] = "Bidder",
         ["/tenders/{tender}/lots/{lot}/release"] = "Bidder",
     };
