@@ -186,7 +186,7 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         return terms.Fault() is { } field ? DrawRefusal.DrawTermsMalformed.With("field", field)
             : terms.Recused.Any(one => !CreditCode.IsValid(one.Value)) ? DrawRefusal.RecusedIsPerson
             : act.ReceivedAt >= terms.Meeting ? DrawRefusal.DrawTooLate
-            : act.ReceivedAt < from ? DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from))
+            : act.ReceivedAt < from && terms.IsForTalks != true ? DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from))
             : new DrawOpened(terms, c.Centre) { At = act.ReceivedAt, By = act.Actor };
     }
 
@@ -195,6 +195,7 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         !state.NeedsMeeting ? DrawRefusal.MeetingStands
         : act.ReceivedAt >= meeting ? DrawRefusal.DrawTooLate
         : EvaluationPack.For(state.Terms!.Kind).DrawFrom(meeting, (act.Law ?? LawInForce.OfRelease).Calendar) is var from && act.ReceivedAt < from
+            && state.Terms.IsForTalks != true
             ? DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from))
         : new MeetingMoved(meeting) { At = act.ReceivedAt, By = act.Actor };
 

@@ -52,6 +52,9 @@ public sealed record DrawTerms(
     string? Widening = null,
     ImmutableArray<DrawPart>? Parts = null)
 {
+    /// <summary>True for a group that talks, which may be drawn at any time before it meets (财库〔2016〕198号 第十四条); null else. By the platform.</summary>
+    public bool? IsForTalks { get; init; }
+
     /// <summary>Seats of one draw.</summary>
     public const int TakeLimit = 50;
 

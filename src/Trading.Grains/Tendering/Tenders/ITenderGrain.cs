@@ -42,6 +42,10 @@ public interface ITenderGrain : IDecidingGrain<TenderCommand>
     [AlwaysInterleave]
     Task<LotBonds?> BondsOf(LotId lot);
 
+    /// <summary>The failed lot whose bidders alone may respond to this one; null where it is not held to them.</summary>
+    [AlwaysInterleave]
+    Task<FollowedLot?> HeldTo(LotId lot);
+
     /// <summary>The evaluation room of a lot as this actor may see it; null for who has no business there.</summary>
     [AlwaysInterleave]
     Task<EvaluationView?> EvaluationFor(LotId lot, Actor actor);

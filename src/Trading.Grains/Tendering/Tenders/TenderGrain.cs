@@ -48,6 +48,8 @@ public sealed class TenderGrain(GrainServices services)
 
     public Task<OpeningDossier?> Dossier(LotId lot) => Task.FromResult(TenderViews.DossierOf(State, lot));
 
+    public Task<FollowedLot?> HeldTo(LotId lot) => Task.FromResult(SupplierGates.HeldTo(State.Lots.GetValueOrDefault(lot)));
+
     public Task<LotBonds?> BondsOf(LotId lot) => Task.FromResult(LotBonds.Of(Current, lot, Services.Time.GetUtcNow()));
 
     /// <summary>An open room asks every few seconds: as long as nothing happens it is given the very same view.</summary>

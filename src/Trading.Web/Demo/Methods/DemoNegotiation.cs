@@ -29,14 +29,17 @@ internal sealed class DemoNegotiation(DemoTender tender)
         var suppliers = tender.Cast.Bidders[..First.Length];
         await DemoNotice.Register(tender, "测试检验设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTender.Lot, "检验设备", Budget));
         await _purchase.Publish(await _purchase.Documents("谈判文件", DemoPurchase.LowestPrice(Budget) with { Talks = new TalkTerms([Changeable]) }));
+        var draw = new DemoGroupDraw(tender);
+        await draw.Draw();
+        await Story.Step("谈判文件发布；三方抽取两名专家，名单密封到评审开始。", "The documents are published; three parties draw two experts, whose names stay sealed until the group meets.");
         foreach (var (supplier, yuan) in suppliers.Zip(First))
         {
             await _purchase.Respond(supplier, DemoPurchase.ListOf(yuan));
         }
 
         await _purchase.Decrypt(suppliers);
-        var talks = new DemoTalks(tender, _purchase.Group(3));
-        await talks.Begin();
+        var talks = new DemoTalks(tender, await draw.Unseal());
+        await talks.Begin(isDrawn: true);
         await Story.Step("四家的首次响应文件只解密给谈判小组，都符合要求。", "Four first responses are decrypted for the group alone, and all conform.");
 
         await talks.Round("请说明安装调试和保修的安排（测试）。", "到货后五日内完成安装，保修两年（测试）。", suppliers);

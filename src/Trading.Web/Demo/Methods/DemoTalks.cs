@@ -19,12 +19,13 @@ internal sealed class DemoTalks(DemoTender tender, ImmutableArray<DemoPerson> gr
     private DemoPerson Leader => group[0];
 
     /// <summary>The group is named, and has found that all responses conform.</summary>
-    public async Task Begin()
+    /// <param name="isDrawn">Whether its experts are those of the lot's draw; else they are appointed.</param>
+    public async Task Begin(bool isDrawn = false)
     {
         var cast = tender.Cast;
         await cast.Organisation.Client.FormCommittee(
             tender.Id, DemoTender.Lot, DemoCommittee.Named([.. group.Select(member => member.Identity)], cast.Tenderee.Party), cast.Attestation.Encryption,
-            cast.Supervisor.Encryption, "测试：不经抽取，直接确定（仅供测试）。");
+            cast.Supervisor.Encryption, isDrawn ? null : "测试：不经抽取，直接确定（仅供测试）。");
         await GoTo(EvaluationStage.Talks);
     }
 

@@ -122,7 +122,10 @@ internal static class DrawApi
             request.Tender, request.Lot, tender.Rules.Kind, request.Pool, parts[0]?.Specialty!, parts.Sum(part => part?.Take ?? 0), parts.Sum(part => part?.Reserve ?? 0), recused, request.Meeting,
             address ?? request.Place, after, request.Replaces, notifier, request.OnePerEmployer == true ? true : null,
             request.Meetings is { } meetings ? new MeetingLimit(meetings.Count, meetings.Days, meetings.LastCommittee ? tender.Tenderee : null) : null,
-            isOne ? parts[0]?.Lent : null, isOne ? parts[0]?.LentAlone : null, request.Supplements, request.Widening, isOne ? null : parts);
+            isOne ? parts[0]?.Lent : null, isOne ? parts[0]?.LentAlone : null, request.Supplements, request.Widening, isOne ? null : parts)
+        {
+            IsForTalks = MethodPlan.Of(tender.Rules).HasTalks ? true : null,
+        };
         await CheckCandidates(call, terms);
         return new OpenDraw(terms, tender.Centre);
     }

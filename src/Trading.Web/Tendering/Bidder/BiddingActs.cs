@@ -29,6 +29,11 @@ internal static class BiddingActs
     public static async Task<SubmitBid> Submit(ApiCall call, ActRequest<SubmitBidRequest> request, SubmitBidRequest bid)
     {
         var recorded = await call.Get<RecordedCommands>().Find(call.Tender, request.CommandId, call.Aborted);
+        if (recorded.Count == 0)
+        {
+            await CheckFormerBid(call, bid.Lot);
+        }
+
         var parts = recorded.Count > 0 ? PartsOf(recorded) : await ReadParts(call, bid.Statement);
         return new SubmitBid(bid.Lot, bid.Statement, parts, bid.Certificate, bid.EncryptionCertificates);
     }
@@ -48,6 +53,19 @@ internal static class BiddingActs
         && call.Http.Items.TryGetValue(typeof(HeaderFault), out var found) && found is (string part, HeaderFault fault)
             ? NameLimit(TenderRefusal.HeaderMalformed.With("part", part).With("cause", fault), fault.Cause)
             : refusal;
+
+    /// <summary>
+    /// Talks with the two of a failed tender take nobody else. Who they are is that tender's secret, so that no list of them is made: it is asked about the sender alone.
+    /// </summary>
+    private static async Task CheckFormerBid(ApiCall call, LotId lot)
+    {
+        var grains = call.Get<IGrainFactory>();
+        if (await grains.GetGrain<ITenderGrain>(call.Tender.Value).HeldTo(lot) is { } former
+            && (await grains.GetGrain<ITenderGrain>(former.Tender.Value).ViewFor(call.Actor))?.OwnBids.Any(bid => bid.Lot == former.Lot && !bid.IsWithdrawn && bid.Faults.IsEmpty) != true)
+        {
+            throw new RefusedException(TenderRefusal.NotInvited with { Article = TalkArticles.AfterTender });
+        }
+    }
 
     private static ImmutableArray<SealedPart> PartsOf(IReadOnlyList<TenderEvent> recorded) => recorded switch
     {

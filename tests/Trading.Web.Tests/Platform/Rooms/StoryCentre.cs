@@ -116,6 +116,8 @@ internal sealed class StoryCentre : IPartyNames, IDisposable
 
         public Task<LotBonds?> BondsOf(LotId lot) => throw new NotSupportedException();
 
+        public Task<FollowedLot?> HeldTo(LotId lot) => throw new NotSupportedException();
+
         public Task<EvaluationDossier?> EvaluationDossier(LotId lot) => throw new NotSupportedException();
 
         public Task<Answer> Execute(Act<TenderCommand> act) => throw new NotSupportedException();

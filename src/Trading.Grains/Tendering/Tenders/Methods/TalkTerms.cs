@@ -33,6 +33,8 @@ public static class TalkArticles
 
     public const string Group = MethodPlan.Order74 + " 第七条";
 
+    public const string AfterTender = MethodPlan.Order74 + " 第二十七条";
+
     public const string Rounds = MethodPlan.Order74 + " 第三十一条";
 
     public const string Changes = MethodPlan.Order74 + " 第三十二条";
