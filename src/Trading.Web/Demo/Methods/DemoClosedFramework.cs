@@ -2,7 +2,6 @@ using Trading.Evaluation;
 using Trading.Grains.Documents;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Law;
-using Trading.Grains.Shell;
 
 namespace Trading.Web.Demo;
 
