@@ -16,6 +16,9 @@ public sealed record DraftTemplate(
     string Id, string RulePack, string Zh, string En, string Basis, string ZhNote, string EnNote,
     ImmutableSortedDictionary<string, string> Fields, ImmutableSortedDictionary<string, string> Lot)
 {
+    /// <summary>Values of each lot. Works must say whether they take consortia (招标投标法实施条例 第三十七条); their files are older than the field, and never change.</summary>
+    public ImmutableSortedDictionary<string, string> Lot { get; } = RulePacks.Find(RulePack) is { IsProcurement: false } ? Lot.SetItem("consortia", Lot.GetValueOrDefault("consortia", "no")) : Lot;
+
     /// <summary>The values of a new draft: those of the whole, and one lot.</summary>
     public ImmutableSortedDictionary<string, string> Begin()
     {
