@@ -29,12 +29,21 @@ internal sealed record CheckedKind(
 
     public ImmutableArray<string> Confidential { get; init; } = [];
 
+    /// <summary>Rule packs under which a lot is opened with another number of bids than three, each as <c>name=number</c>.</summary>
+    public ImmutableArray<string> Fewest { get; init; } = [];
+
     public static ImmutableArray<CheckedKind> All { get; } =
     [
         Of("tender", RecordVerifier.Checks, EventCodec<TenderEvent>.Instance) with
         {
             ConfidentialPacks = [.. RulePacks.All.Where(pack => !MethodPlan.Of(pack).HasPublicOpening).Select(pack => pack.Name).Distinct()],
             Confidential = [.. Confidentiality.Types],
+            Fewest =
+            [
+                .. RulePacks.All.Where(pack => pack.HasLimit(RuleIds.MinimumBidders))
+                    .Select(pack => (pack.Name, Bids: (int)(pack.Limit(RuleIds.MinimumBidders).AtLeast ?? 1).Floor())).Where(one => one.Bids != 3)
+                    .Select(one => FormattableString.Invariant($"{one.Name}={one.Bids}")).Distinct(),
+            ],
         },
         Of("draw", DrawVerifier.Checks, EventCodec<DrawEvent>.Instance),
         Of("selection", SelectionVerifier.Checks, EventCodec<SelectionEvent>.Instance),

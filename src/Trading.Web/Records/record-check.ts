@@ -123,7 +123,7 @@ export class RecordCheck {
     const words = (element: HTMLElement, name: string): readonly string[] => (element.dataset[name] ?? '').split(' ').filter((word) => word !== '');
     return new Map(this.lists.map((list) => [list.dataset['kind'] ?? '', {
       types: { all: new Set(words(list, 'events')), restricted: new Set(words(list, 'restricted')), masked: new Set(words(list, 'masked')),
-        confidential: new Set(words(list, 'confidential')), confidentialPacks: new Set(words(list, 'confidentialPacks')) },
+        confidential: new Set(words(list, 'confidential')), confidentialPacks: new Set(words(list, 'confidentialPacks')), fewest: words(list, 'fewest') },
       checks: itemsOf(list).map((item) => ({ number: Number(item.dataset['check']), id: item.dataset['id'] ?? '', types: words(item, 'types') })),
     }] as const));
   }

@@ -49,11 +49,13 @@ async function sealFile(request: SealRequest, secrets: { b: Bytes; t: Bytes; sal
 
 /** The list of checks as the pages write it down. */
 function askedOf(json: string): AskedByKind {
-  interface Kind { subject: string; checks: AskedCheck[]; events: string[]; restricted: string[]; masked: string[]; confidential: string[]; confidentialPacks: string[] }
-  return new Map((JSON.parse(json) as Kind[]).map(({ subject, checks, events, restricted, masked, confidential, confidentialPacks }) =>
+  interface Kind {
+    subject: string; checks: AskedCheck[]; events: string[]; restricted: string[]; masked: string[]; confidential: string[]; confidentialPacks: string[]; fewest: string[];
+  }
+  return new Map((JSON.parse(json) as Kind[]).map(({ subject, checks, events, restricted, masked, confidential, confidentialPacks, fewest }) =>
     [subject, { checks, types: {
       all: new Set(events), restricted: new Set(restricted), masked: new Set(masked), confidential: new Set(confidential),
-      confidentialPacks: new Set(confidentialPacks) } }] as const));
+      confidentialPacks: new Set(confidentialPacks), fewest } }] as const));
 }
 
 const operations: Readonly<Record<string, (request: Request) => unknown>> = {

@@ -54,7 +54,7 @@ internal static class DraftWords
     [
         new("sale_from", "招标文件开始发售", "公告发布晚于此时的，以发布时间起算。", FieldKind.Time),
         new("sale_to", "招标文件发售截止", "不少于五日。", FieldKind.Time),
-        new("deadline", "投标截止（即开标时间）", "自招标文件开始发出之日起不少于二十日。", FieldKind.Time),
+        new("deadline", "投标截止（即开标时间）", "招标的，自文件开始发出之日起不少于二十日；其他方式和资格预审的期限较短，不足时这里会指出。", FieldKind.Time),
         new("place", "开标地点", "网上开标室，或详细地址。", FieldKind.Text),
         new("release_window_minutes", "解密窗口（分钟）", "开标开始后，投标人须在此时间内解密。", FieldKind.Number),
     ];
@@ -135,7 +135,7 @@ internal static class DraftWords
             ("code", "代码"), ("question", "类别"), ("clause", "招标文件条款"), ("words", "内容")),
         new("drop_from", "去掉最高最低分的起点（人）", "委员达到这个人数时各去掉一个；留空即不去。", FieldKind.Number) { Methods = Marked },
         new("blind", "技术标暗评（暗标）", "技术标单独封存，评委打分时不知是谁的；发布之后不能再改。", FieldKind.Choice, ("no", "否"), ("yes", "是")) { Methods = Marked },
-        new("tie_rule", "仍然并列时怎样确定先后", "留空：政府采购公开随机抽取；工程由招标人集体研究确定，写明理由，不得抽签。", FieldKind.Text),
+        new("tie_rule", "仍然并列时怎样确定先后", "留空：政府采购公开随机抽取；工程由招标人集体研究确定，写明理由，不得抽签。询价、谈判、磋商和框架协议必须填写。", FieldKind.Text),
         new("eliminated", "框架协议的淘汰比例（%）", "只有封闭式框架协议的征集填写；留空即按法定下限。", FieldKind.Number) { Methods = Procured },
         new("unbalanced", "清标：不平衡报价与什么比较", "留空即按惯例与平均单价比较。", FieldKind.Choice,
             ("mean", "各投标的平均单价"), ("ceiling", "最高投标限价的单价"), ("lowest", "最低单价"), ("second_lowest", "次低单价"),

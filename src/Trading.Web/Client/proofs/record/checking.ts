@@ -11,6 +11,8 @@ export interface EventTypes {
   /** What may be withheld beside where a tender is by one of these rule packs: responses are opened to the group alone. */
   readonly confidential?: ReadonlySet<string>;
   readonly confidentialPacks?: ReadonlySet<string>;
+  /** Rule packs that open a lot with another number of bids than three, each as `name=number`. */
+  readonly fewest?: readonly string[];
 }
 
 /** One check as the list has it; `types` are the events whose acts the tool sends through the rules again for it. */

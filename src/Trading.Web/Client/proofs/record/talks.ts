@@ -28,14 +28,12 @@ export async function lastOffersAreTheSealed(checking: Checking): Promise<Findin
   return signaturesHold(checking);
 }
 
-/** How many responses a lot needs: one of a single source, two of a framework or where its documents name a ground of law for that, and else three. */
-export function fewestOf(acts: readonly SaidAct[], lot: string): number {
-  if (acts.some(({ event, body }) => event.type === 'source_stated' && body.text('lot') === lot)) {
-    return 1;
-  }
-
-  if (acts.some(({ event, body }) => event.type === 'tender_registered' && body.text('rule_pack').startsWith('framework/'))) {
-    return 2;
+/** How many responses a lot needs: as many as its rule pack asks, or two where its documents name a ground of law for that. */
+export function fewestOf({ types }: Checking, acts: readonly SaidAct[], lot: string): number {
+  const pack = acts.find(({ event }) => event.type === 'tender_registered')?.body.text('rule_pack');
+  const own = types.fewest?.map((entry) => entry.split('=')).find(([name]) => name === pack);
+  if (own !== undefined) {
+    return Number(own[1]);
   }
 
   const notice = acts.findLast(({ event }) => event.type === 'tender_published' || event.type === 'documents_amended');

@@ -96,11 +96,12 @@ export const tenderChecks: Checks = {
     return acts.some(({ event }) => event.type === 'lot_failed') || closings.length === 0 ? signaturesHold(checking)
       : held(`${closings.length} 份清单重算一致`, `${closings.length} lists made again`);
   },
-  'three-bids': async ({ record }) => {
+  'three-bids': async (checking) => {
+    const { record } = checking;
     const opened = [...(await storyOf(record)).lots.values()].filter(({ openings }) => openings.length > 0);
     const counts = opened.map((lot) => [lot.id, liveBids(lot).length] as const);
     const acts = await actsOf(record);
-    const few = counts.find(([id, count]) => count < fewestOf(acts, id));
+    const few = counts.find(([id, count]) => count < fewestOf(checking, acts, id));
     expect(few === undefined, `标段 ${few?.[0]} 只有 ${few?.[1]} 个投标`, `lot ${few?.[0]}: ${few?.[1]} live bids`);
     const text = counts.map(([id, count]) => `${id}: ${count}`).join(', ');
     return opened.length === 0 ? found('none', '没有开过标', 'no lot was opened') : held(text, text);
