@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Trading.Grains.Revocations;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
@@ -23,7 +24,7 @@ internal static class ConsortiumChecks
                 if (part == VerdictLaw.PublicPart || (part is not null && record.Manifest.Restricted))
                 {
                     await using var content = await record.OpenSeekableAsync(RecordPaths.Opened(lot.Id.Value, verdict.Bidder.Value, part));
-                    var file = SealedAgreement.In(part, content) is { } inside ? FoundAgreement.Of(inside, _ => true).File : null;
+                    var file = AgreementIn(part, content) is { } inside ? FoundAgreement.Of(inside, _ => true).File : null;
                     Expect.That(file == verdict.Agreement?.File, () => $"{verdict.Bidder}: the agreement that was shown is not what its bid holds");
                 }
                 else if (verdict.Agreement is not null)
@@ -43,6 +44,19 @@ internal static class ConsortiumChecks
             : string.Create(CultureInfo.InvariantCulture, $"{agreements} agreements")
                 + (elsewhere > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {elsewhere} were in their bids the restricted form shows") : "")
                 + (unproved > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {unproved} certificates were revoked no list in the record says: ask their CA") : "");
+    }
+
+    /// <summary>What is no opening list holds none; that it is not the sealed one another check says.</summary>
+    private static string? AgreementIn(string part, Stream content)
+    {
+        try
+        {
+            return SealedAgreement.In(part, content);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     /// <summary>How many certificates were called revoked where the record holds no list that could say so.</summary>

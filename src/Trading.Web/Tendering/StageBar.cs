@@ -32,10 +32,13 @@ internal static class StageBar
     /// <param name="stage">The lot's stage as of now.</param>
     public static ImmutableArray<StageMark> Of(TenderView tender, LotView lot, LotStage stage)
     {
-        var now = stage == LotStage.Awarded && lot.Result?.Contract?.Day is not null ? Contract : lot.Failure is { } failure ? ReachedBy(tender, lot, failure) : NowOf(stage);
+        var names = NamesOf(MethodPlan.Of(tender.Rules));
+        var now = Math.Min(
+            names.Length - 1,
+            stage == LotStage.Awarded && lot.Result?.Contract?.Day is not null ? Contract : lot.Failure is { } failure ? ReachedBy(tender, lot, failure) : NowOf(stage));
         return
         [
-            .. NamesOf(MethodPlan.Of(tender.Rules)).Select((word, i) =>
+            .. names.Select((word, i) =>
             {
                 // What works publish are candidates; a procurement publishes its result.
                 var name = word == Names[Result] && !tender.Rules.AwardsAfterPublicity ? "结果公告" : word;

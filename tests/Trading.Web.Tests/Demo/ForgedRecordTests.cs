@@ -251,6 +251,15 @@ public sealed class ForgedRecordTests(DemoRecords demo)
         ["a stop without a written notice"] = new([64], "NameMissing", f => f.First("stop_ordered").Body!["notice"] = " "),
         ["a decision on a complaint about another tender"] = new([66], "no complaint about this tender", f =>
             f.Rulings.Single(one => one.Type == "ruling_published").Body!["tender"] = "TEST-9999"),
+        ["an agreement of a consortium that is not in its bid"] = new([67], "not what its bid holds", f =>
+            f.First("bids_opened")["verdicts"][0]!["agreement"] = new JsonObject { ["file"] = "made up" }) { AtLeast = true },
+        ["last offers in an open tender"] = new([68], "the rules refuse it", f => MakeUp(f, "report_filed", "last_offers_closed", new() { ["are_too_few"] = false })) { AtLeast = true },
+        ["the approval of a single source that nobody stated"] = new([69], "SourceNotStated", f => MakeUp(
+            f, "tender_registered", "source_approved", new() { ["authority"] = "财政局", ["approval"] = "第1号", ["day"] = "2026-01-05" })),
+        ["invitees of an open tender"] = new([70], "the rules refuse it", f => MakeUp(
+            f, "tender_registered", "invitees_listed", new() { ["source"] = "chosen", ["parties"] = new JsonArray() })) { AtLeast = true },
+        ["a shortlist of a lot that somebody wins"] = new([71], "the rules refuse it", f => MakeUp(
+            f, "lot_awarded", "shortlist_determined", new() { ["parties"] = new JsonArray() })) { AtLeast = true },
         ["an award that the tenderee did not sign"] = new([45], "SignatureInvalid", f => f.First("lot_awarded").FlipStatement()),
         ["an award at another price"] = new([45, 46, 65], "price", f => f.First("lot_awarded").Body!["price"] = 1) { Detail = 46 },
         ["a record closed by another department"] = new([47], "RoleNotAllowed", f => f.First("record_closed").ActAs("organisation")),
@@ -294,6 +303,14 @@ public sealed class ForgedRecordTests(DemoRecords demo)
     };
 
     public static TheoryData<string> Names => [.. Cases.Keys];
+
+    /// <summary>An event of another way of buying, in the tenderee's name.</summary>
+    private static void MakeUp(ForgedRecord forged, string after, string type, JsonObject body)
+    {
+        body["lot"] = "001";
+        body["by"] = forged.First("lot_awarded")["by"].DeepClone();
+        forged.Insert(forged.First(after), type, body);
+    }
 
     [Theory]
     [MemberData(nameof(Names))]
