@@ -3,6 +3,7 @@ using Trading.Grains.Codes;
 using Trading.Grains.Complaints;
 using Trading.Grains.Credit;
 using Trading.Grains.Draws;
+using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Selections;
 using Trading.Grains.Settings;
@@ -45,6 +46,7 @@ internal sealed class RoomHost : IAsyncDisposable
                 services.AddSingleton<INotices>(centre.Notices);
                 services.AddSingleton<ISelections, NoSelections>();
                 services.AddSingleton<IDraws, NoDraws>();
+                services.AddSingleton<IFrameworks, NoFrameworks>();
                 services.AddSingleton<IComplaints, NoComplaints>();
                 services.AddSingleton<IDealCodes, NoCodes>();
                 services.AddSingleton<ICreditLists, NoCreditLists>();
