@@ -253,8 +253,8 @@ public sealed class ForgedRecordTests(DemoRecords demo)
             f.Rulings.Single(one => one.Type == "ruling_published").Body!["tender"] = "TEST-9999"),
         ["an agreement of a consortium that is not in its bid"] = new([67], "not what its bid holds", f =>
             f.First("bids_opened")["verdicts"][0]!["agreement"] = new JsonObject { ["file"] = "made up" }) { AtLeast = true },
-        ["last offers in an open tender"] = new([68], "the rules refuse it", f => MakeUp(f, "report_filed", "last_offers_closed", new() { ["are_too_few"] = false })) { AtLeast = true },
-        ["the approval of a single source that nobody stated"] = new([69], "SourceNotStated", f => MakeUp(
+        ["last offers in an open tender"] = new([68], "the rules refuse it", f => MakeUp(f, "candidates_published", "last_offers_closed", new() { ["are_too_few"] = false })) { AtLeast = true },
+        ["the approval of a single source that nobody stated"] = new([69], "the rules refuse it", f => MakeUp(
             f, "tender_registered", "source_approved", new() { ["authority"] = "财政局", ["approval"] = "第1号", ["day"] = "2026-01-05" })),
         ["invitees of an open tender"] = new([70], "the rules refuse it", f => MakeUp(
             f, "tender_registered", "invitees_listed", new() { ["source"] = "chosen", ["parties"] = new JsonArray() })) { AtLeast = true },
