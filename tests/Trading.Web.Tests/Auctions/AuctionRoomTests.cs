@@ -173,7 +173,7 @@ public sealed class AuctionRoomTests
         await officer.Press("#announce button[type=submit]");
         await officer.Confirm();
         await page.WaitForURLAsync($"**{Room}");
-        await page.WaitForFunctionAsync("document.querySelector('.auction-photos img')?.naturalWidth > 0");
+        await page.Locator(".auction-photos img").First.IsLoaded();
         var rules = await page.InnerTextAsync("[data-rules]");
         Assert.All(["限时竞价最长 2 小时", "每次报价后重新计时 5 分钟", "1 人，限时竞价中可按当前最优价报价", "时间照常计算"],
             rule => Assert.Contains(rule, rules, StringComparison.Ordinal));

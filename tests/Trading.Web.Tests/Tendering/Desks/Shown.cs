@@ -20,6 +20,10 @@ internal static class Shown
     public static Task IsHidden(this ILocator one) =>
         Assertions.Expect(one).ToBeHiddenAsync(new LocatorAssertionsToBeHiddenOptions { Timeout = Patience });
 
+    /// <summary>A picture whose file came. Waiting for an expression would not do: it is evaluated again as text, which the pages forbid.</summary>
+    public static Task IsLoaded(this ILocator picture) =>
+        Assertions.Expect(picture).Not.ToHaveJSPropertyAsync("naturalWidth", 0, new LocatorAssertionsToHaveJSPropertyOptions { Timeout = Patience });
+
     /// <summary>A button or field that takes nothing now.</summary>
     public static Task IsShut(this ILocator control) =>
         Assertions.Expect(control).ToBeDisabledAsync(new LocatorAssertionsToBeDisabledOptions { Timeout = Patience });
