@@ -29,7 +29,7 @@ internal static class ComplaintApi
         ApiEndpoint.Get("complaint", "/api/complaints/{complaint}", Access.LoggedIn, "投诉案件", "A complaint as far as it is the caller's, or its authority's.", View)
             with { Answer = typeof(ComplaintView) },
         ApiEndpoint.Get("complaint_file", "/api/complaints/{complaint}/files/{digest}", Access.LoggedIn, "投诉案件附件", "A file of a paper that the caller may see.", File)
-            with { MediaType = "application/octet-stream" },
+            with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
         .. ApiEndpoint.ActsOf(ActDefinition.AllOf(typeof(ComplaintCommand)), AsSent<ComplaintCommand>, Completed),
     ];
 

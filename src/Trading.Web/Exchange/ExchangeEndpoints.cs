@@ -27,11 +27,11 @@ internal static class ExchangeEndpoints
         Act<StateFields>("/api/auctions/{auction}/particulars/acts/", ExchangeApi.StateFields),
         Act<SendAgain>("/api/exchange/outboxes/{outbox}/acts/", ExchangeApi.SendAgain),
         Get("tender_message", "/api/tenders/{tender}/messages/{key}/{version}", Access.Anybody, "国家数据规范报文", "A message on the tender by the national data standard, as it is sent.", ExchangeApi.Message)
-            with { MediaType = "application/xml", Query = [("form", "xml or json; xml where nothing is said")] },
+            with { MediaType = DataMessage.Xml, OtherMediaTypes = [DataMessage.Json], Query = [("form", "xml or json; xml where nothing is said")] },
         Get("auction_message", "/api/auctions/{auction}/messages/{key}/{version}", Access.Anybody, "竞价的国家数据规范报文", "The same on an auction.", ExchangeApi.AuctionMessage)
-            with { MediaType = "application/xml", Query = [("form", "xml or json; xml where nothing is said")] },
+            with { MediaType = DataMessage.Xml, OtherMediaTypes = [DataMessage.Json], Query = [("form", "xml or json; xml where nothing is said")] },
         Post("practice_hub", "/api/practice-hub", Access.Anybody, "练习接收端", "Takes a message by trading-exchange/1, checks it and keeps it, as a public service platform does; only where the test CA is on.",
-            ExchangeApi.Practise) with { Answer = typeof(HubAnswer), MediaType = DataMessage.Xml },
+            ExchangeApi.Practise) with { Answer = typeof(HubAnswer), MediaType = DataMessage.Xml, OtherMediaTypes = [DataMessage.Json] },
 
         Get("ocds_releases", "/api/ocds/releases", Access.Anybody, "OCDS 发布包", "A package of OCDS 1.1 releases, in the order in which they became known; links.next names the next one.", OcdsApi.Releases)
             with { MediaType = OcdsApi.Media, Query = [("after", "the number of the last step that was seen; left out for the first page")] },

@@ -18,6 +18,7 @@ public sealed partial class WebAreasTests
         ("Platform/Telemetry", []),
         ("Platform/Identity", ["Platform/Refusals", "Platform/Following"]),
         ("Platform/Api", ["Platform/Refusals", "Platform/Identity"]),
+        ("Platform/OpenApi", ["Platform/Refusals", "Platform/Api"]),
         ("Platform/Rooms", ["Platform/Following", "Platform/Resources", "Platform/Identity"]),
         ("Platform/Components", ["Platform/Refusals", "Platform/Following", "Platform/Resources", "Platform/Identity", "Platform/Api"]),
         ("Platform/Connector", ["Platform/Components"]),

@@ -41,7 +41,7 @@ internal static class DrawEndpoints
             "Evidence for points, for the expert and for who decides on them; the look is recorded.", DrawApi.Evidence) with { MediaType = "application/octet-stream" },
         Post("read_experts", "/api/experts/{pool}/workbook", Access.Of(Role.Reception), "读取专家表",
             "Says what a workbook or JSON array of experts holds, and which rows cannot be used; nothing is entered.", PoolFiles.Read)
-            with { MediaType = TableFile.WorkbookMedia, BodyLimit = PoolFiles.Limit, Answer = typeof(ReadExperts) },
+            with { MediaType = TableFile.WorkbookMedia, OtherMediaTypes = ["application/json"], BodyLimit = PoolFiles.Limit, Answer = typeof(ReadExperts) },
         Post("invitation", "/api/experts/invitations", Access.Anybody, "查看邀请", "What the holder of an invitation's code is shown.", InvitationApi.View)
             with { Content = typeof(InvitationCodeRequest), Answer = typeof(InvitedExpert), Rate = RateClass.Door },
         .. ActsOf(ActDefinition.AllOf(typeof(ExpertCommand)), PoolAct<ExpertCommand>, [Act<InvitationCodeRequest, BindExpert>(PoolActs, InvitationApi.Bind)]),

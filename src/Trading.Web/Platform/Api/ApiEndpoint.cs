@@ -25,11 +25,32 @@ internal sealed record ApiEndpoint(
     /// <summary>The JSON body it reads; null where it reads none.</summary>
     public Type? Content { get; init; }
 
-    /// <summary>The JSON it answers; null where it answers bytes, text or nothing.</summary>
+    /// <summary>The JSON it answers; null where it answers bytes, text, or nothing with 204.</summary>
     public Type? Answer { get; init; }
 
     /// <summary>The media type of a body or answer that is not JSON.</summary>
     public string? MediaType { get; init; }
+
+    /// <summary>What it may be beside <see cref="MediaType"/>.</summary>
+    public IReadOnlyList<string> OtherMediaTypes { get; init; } = [];
+
+    /// <summary>Headers that it reads, beside those of login and role.</summary>
+    public IReadOnlyList<ApiHeader> RequestHeaders { get; init; } = [];
+
+    /// <summary>Headers that it gives when it is done.</summary>
+    public IReadOnlyList<ApiHeader> AnswerHeaders { get; init; } = [];
+
+    /// <summary>Whether it answers 304 to who has the answer already.</summary>
+    public bool HasETag { get; init; }
+
+    /// <summary>Whether its <see cref="Answer"/> may come with 503.</summary>
+    public bool AnswersUnavailable { get; init; }
+
+    /// <summary>Whether it is mapped beside the table: then it is not counted, and its 404 has no code.</summary>
+    public bool IsLive { get; init; }
+
+    /// <summary>Of a stream of server-sent events: each event's name, and what its data is.</summary>
+    public IReadOnlyList<(string Name, Type Data)> Events { get; init; } = [];
 
     /// <summary>Most bytes of a body; one more is refused with 413.</summary>
     public long BodyLimit { get; init; } = ApiLimits.JsonBytes;

@@ -18,7 +18,7 @@ public sealed class RouteTests
 
     private static readonly Dictionary<string, string> Others = new()
     {
-        ["GET /api/{documentName}.json"] = Anybody,
+        ["GET /api/openapi.json"] = Anybody,
         ["GET /api/tenders/{tender}/lots/{lot}/room"] = Anybody,
         ["GET /api/tenders/{tender}/lots/{lot}/room/events"] = Anybody,
         ["GET /api/tenders/{tender}/lots/{lot}/room/lines"] = Anybody,
@@ -87,7 +87,6 @@ public sealed class RouteTests
         $"{string.Join(' ', route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["*"])} /{route.RoutePattern.RawText!.TrimStart('/')}";
 
     private static string Fill(string route) => route[(route.IndexOf('/', StringComparison.Ordinal) + 1)..]
-        .Replace("{documentName}", ApiSetup.DescriptionPath.Split('/')[^1].Split('.')[0], StringComparison.Ordinal)
         .Replace("{digest:length(64)}", new string('0', 64), StringComparison.Ordinal).Replace("{place:int}", "1", StringComparison.Ordinal)
         .Replace('{', 'X').Replace("}", "", StringComparison.Ordinal);
 }

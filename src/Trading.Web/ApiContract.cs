@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using Trading.Grains.Auctions;
+using Trading.Web.Api;
+using Trading.Web.OpenApi;
+using Trading.Web.Rooms;
+
+namespace Trading.Web;
+
+/// <summary>What the OpenAPI description holds: the table <see cref="Acts"/>, and the live routes beside it.</summary>
+internal static class ApiContract
+{
+    private const string Room = "/api/tenders/{tender}/lots/{lot}/room";
+    private const string EventStream = "text/event-stream";
+
+    private static readonly ApiArea[] Areas =
+    [
+        new("login", "登录: sessions, fresh signatures, and certificates for tests.", "login", "logout", "step-up", "me", "test-ca"),
+        new("parties", "主体: companies and people, their roles, papers and public credit.", "parties", "registrations", "certificates", "successions", "papers", "credit"),
+        new("documents", "文件: uploads in chunks, and downloads by digest.", "uploads", "documents", "bill-template"),
+        new("tenders", "招标项目: from the notice through bids, opening and evaluation to the award.", "tenders"),
+        new("drafts", "招标文件编制: what a tenderee writes before a notice.", "drafts"),
+        new("deposits", "投标保证金: ledgers, guarantees and refunds.", "ledgers"),
+        new("auctions", "挂牌与限时竞价.", "auctions"),
+        new("experts", "评审专家: pools and draws.", "experts", "specialties", "draws"),
+        new("agencies", "中介服务: pools and selections.", "agencies", "selections"),
+        new("contracts", "合同履行.", "contracts"),
+        new("frameworks", "框架协议.", "frameworks"),
+        new("supervision", "监督: complaints, the supervisor's desk, and the history of acts.", "complaints", "supervision", "acts", "journal"),
+        new("portal", "公告公示: public lists.", "notices", "awards", "records"),
+        new("exchange", "数据报送: deal codes, reports, OCDS and monthly figures.", "codes", "exchange", "practice-hub", "ocds", "figures"),
+        new("proofs", "公开日志: the log, and the certificates by which it is checked.", "log", "revocations", "issuers", "centre"),
+        new("centre", "系统: settings, calendars, the law's clocks, health.", "settings", "calendars", "law", "house", "centres", "health"),
+    ];
+
+    /// <summary>Routes that any node answers, to anybody and uncounted; each is mapped beside its room.</summary>
+    public static ImmutableArray<ApiEndpoint> Live { get; } =
+    [
+        Beside("room", Room, "开标室", "The opening room's newest view. Its ETag counts visible changes and never moves with submissions.")
+            with { Answer = typeof(RoomView), HasETag = true },
+        Beside("room_lines", Room + "/lines", "开标记录", "A page of the opening's feed, the oldest line first.")
+            with { Answer = typeof(RoomLines), Query = [("before", "the number that the page after this one named; left out for the last lines")] },
+        Beside("room_events", Room + "/events", "开标室实时消息",
+            "The opening room as server-sent events: view whenever it changed, beat when not. The data of both is a RoomEvent, and the id its version.") with
+        {
+            MediaType = EventStream, RequestHeaders = [ApiHeader.LastEventId], Query = [("after", "as Last-Event-ID, which comes first")],
+            Events = [("view", typeof(RoomEvent)), ("beat", typeof(RoomEvent))],
+        },
+        Beside("auction_events", "/auctions/{auction}/events", "竞价室实时消息",
+            "An auction's room as server-sent events: time, with the centre's time and the number of watchers, and room, an AuctionRoom, at first and whenever it changed.")
+            with { MediaType = EventStream, Events = [("time", typeof(string)), ("room", typeof(AuctionRoom))] },
+        Beside("auction_time", "/auctions/{auction}/time", "服务器时间", "The centre's time, by which a program measures how far its own clock is off.")
+            with { MediaType = "text/plain" },
+        Changes("draw_events", "/draws/{draw}/events", "抽取实时消息", "a draw"),
+        Changes("selection_events", "/selections/{selection}/events", "选取实时消息", "a selection"),
+    ];
+
+    public static ServedDescription Served { get; } = new(() => ApiDescription.Of([.. Acts.All, .. Live], Areas));
+
+    private static ApiEndpoint Changes(string name, string path, string chinese, string what) =>
+        Beside(name, path, chinese, $"Server-sent events of {what}: change, with the centre's time as its data and the version as its id. Read the view again when the id is new.")
+            with { MediaType = EventStream, Events = [("change", typeof(string))] };
+
+    private static ApiEndpoint Beside(string name, string path, string chinese, string english) =>
+        ApiEndpoint.Get(name, path, Access.Anybody, chinese, english, _ => throw new NotSupportedException($"{name} is only described here.")) with { IsLive = true };
+}
+
+/// <summary>The data of an event of the opening room.</summary>
+/// <param name="Version">The version of the newest view.</param>
+/// <param name="ServerTime">The centre's clock: what countdowns are measured against.</param>
+/// <param name="Watchers">How many are watching through this node.</param>
+/// <param name="View">Left out of a beat.</param>
+internal sealed record RoomEvent(long Version, DateTimeOffset ServerTime, int Watchers, RoomView? View);

@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Trading.Client.Messages;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Web.Api;
+
+namespace Trading.Web.OpenApi;
+
+/// <summary>The OpenAPI 3.1 document of some endpoints. It rests on nothing but the program: every centre of a release has the same bytes.</summary>
+/// <param name="Json">The document, UTF-8.</param>
+/// <param name="Version">Its <c>info.version</c>: the interface's number, and a digest of all that is said of it.</param>
+/// <param name="Gaps">What could not be described as it should.</param>
+internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArray<string> Gaps)
+{
+    private const string Introduction =
+        "The interface of a public resource trading centre (公共资源交易中心). Log in by signing the text of login_challenge, and send the token that login gives.\n\n"
+        + "An act is one POST with a command_id that the caller makes: the same id with the same content is answered the same, and is done once.\n\n"
+        + "A member without a value is left out of an answer, and is never null there, also where its words say null; only in a list or a map may a null keep a place. In a request, leave out what you do not "
+        + "say: null is read as left out where a member has no default, and a member that is not known is refused. Where a type travels both ways, required names what a "
+        + "request needs, and x-always-answered marks what every answer has beside that.\n\n"
+        + "Later releases add operations, members of answers, values of enumerations and refusal codes: pass over what you do not know.";
+
+    /// <param name="endpoints">The rows.</param>
+    /// <param name="areas">The tags, each with the first segments of the paths that it gathers. Any other first segment is a tag of its own.</param>
+    public static ApiDescription Of(IEnumerable<ApiEndpoint> endpoints, IReadOnlyList<ApiArea> areas)
+    {
+        var schemas = new ApiSchemas(new XmlComments());
+        var operations = new ApiOperations(schemas);
+        var paths = new JsonObject();
+        foreach (var endpoint in endpoints)
+        {
+            var first = endpoint.Path.Split('/', '.').First(segment => segment is not ("" or "api"));
+            var path = paths[ApiOperations.PathOf(endpoint.Path)] ??= new JsonObject();
+            path[endpoint.Method.ToLowerInvariant()] = operations.Of(endpoint, areas.FirstOrDefault(area => area.Segments.Contains(first))?.Name ?? first);
+        }
+
+        var components = operations.Shared();
+        components["securitySchemes"] = Logins();
+        var named = components["schemas"] = schemas.All();
+        named[RefusalCodes.Name] = RefusalCodes.Schema();
+        named[nameof(Problem)]!["properties"]!["code"] = ApiSchemas.Reference(RefusalCodes.Name);
+
+        var document = new JsonObject
+        {
+            ["openapi"] = "3.1.0",
+            ["info"] = new JsonObject { ["title"] = "Trading", ["description"] = Introduction },
+            ["servers"] = new JsonArray(new JsonObject { ["url"] = "/" }),
+            ["security"] = new JsonArray(new JsonObject { ["token"] = new JsonArray() }, new JsonObject { ["cookie"] = new JsonArray() }),
+            ["tags"] = new JsonArray([.. areas.Select(area => new JsonObject { ["name"] = area.Name, ["description"] = area.Words })]),
+            ["paths"] = paths,
+            ["components"] = components,
+        };
+        var version = $"1+{Digest.Of(Write(document)).ToString()[..12]}";
+        document["info"]!["version"] = version;
+        return new ApiDescription(Write(document), version, [.. schemas.Gaps]);
+    }
+
+    private static JsonObject Logins() => new()
+    {
+        ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer", ["description"] = "For programs: the token that the operation login gives." },
+        ["cookie"] = new JsonObject
+        {
+            ["type"] = "apiKey", ["in"] = "cookie", ["name"] = "trading",
+            ["description"] = "For the centre's own pages: what changes anything must come from its origin.",
+        },
+    };
+
+    private static byte[] Write(JsonObject document) => JsonSerializer.SerializeToUtf8Bytes(document, GrainJson.Options);
+}
+
+/// <summary>A tag of the description.</summary>
+/// <param name="Segments">The first segments of its paths, after <c>/api</c>.</param>
+internal sealed record ApiArea(string Name, string Words, params ImmutableArray<string> Segments);

@@ -1,0 +1,245 @@
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Trading.Client.Messages;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.OpenApi;
+
+/// <summary>Which way a value travels.</summary>
+[Flags]
+internal enum Direction
+{
+    Request = 1,
+    Answer = 2,
+}
+
+/// <summary>
+/// The named schemas of the interface, read from the very contracts by which <see cref="GrainJson"/> reads and writes. Each type stands once, and is
+/// referred to everywhere else.
+/// </summary>
+internal sealed class ApiSchemas(XmlComments comments)
+{
+    public const string Place = "#/components/schemas/";
+
+    private readonly SortedDictionary<string, Named> _named = new(StringComparer.Ordinal);
+    private readonly NullabilityInfoContext _nullability = new();
+
+    /// <summary>What could not be described as it should; a test keeps this empty.</summary>
+    public SortedSet<string> Gaps { get; } = new(StringComparer.Ordinal);
+
+    public static JsonObject Reference(string name) => new() { ["$ref"] = Place + name };
+
+    public static JsonArray Words(IEnumerable<string> words) => [.. words.Select(word => (JsonNode)word)];
+
+    /// <summary>The schema of a value, to stand where the value does.</summary>
+    public JsonObject Of(Type type, Direction direction) => Of(type, direction, nullability: null);
+
+    /// <summary>The schema of a body; that of an act is named after the act.</summary>
+    public JsonObject OfBody(Type type, string operation) => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ActRequest<>)
+        ? Name(SchemaNames.Pascal(operation) + "Act", type, Direction.Request, _ => Act(type))
+        : Of(type, Direction.Request);
+
+    /// <summary>All that were asked for, and all that those refer to.</summary>
+    public JsonObject All() => new(_named.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value.Schema)));
+
+    private JsonObject Of(Type type, Direction direction, NullabilityInfo? nullability)
+    {
+        type = Nullable.GetUnderlyingType(type) ?? type;
+        if (ValueForms.Plain(type) is { } plain)
+        {
+            return plain;
+        }
+
+        if (ValueForms.Named(type, comments) is var (name, form))
+        {
+            return Name(name, type, direction, _ => form.DeepClone().AsObject());
+        }
+
+        var contract = GrainJson.Options.GetTypeInfo(type);
+        switch (contract.Kind)
+        {
+            case JsonTypeInfoKind.Enumerable:
+                return new() { ["type"] = "array", ["items"] = Element(contract, direction, nullability) };
+            case JsonTypeInfoKind.Dictionary:
+                return new() { ["type"] = "object", ["additionalProperties"] = Element(contract, direction, nullability) };
+            case JsonTypeInfoKind.Object:
+                return Name(SchemaNames.Of(type), type, direction, way => contract.PolymorphismOptions is { } family ? Family(type, family, way) : Members(type, way));
+            case JsonTypeInfoKind.None when type.IsEnum:
+                return Name(SchemaNames.Of(type), type, direction, _ => Enumeration(type));
+            default:
+                Gaps.Add($"{type} has a converter of its own: say in {nameof(ValueForms)} what it writes.");
+                return [];
+        }
+    }
+
+    /// <summary>Gives a schema its name. One that is met in the other direction too is made again, for both.</summary>
+    /// <param name="source">What it is made from: a type, or a family with one of its members.</param>
+    private JsonObject Name(string name, object source, Direction direction, Func<Direction, JsonObject> make)
+    {
+        if (_named.TryGetValue(name, out var named) && !named.Source.Equals(source))
+        {
+            Gaps.Add($"{named.Source} and {source} are both called {name}: name the newer one in {nameof(SchemaNames)}.");
+            return Name(name + "2", source, direction, make);
+        }
+
+        named ??= _named[name] = new Named(source);
+        if (!named.Direction.HasFlag(direction))
+        {
+            var way = named.Direction |= direction;
+            var schema = make(way);
+
+            // A type that holds itself may have been made for both meanwhile.
+            named.Schema = named.Direction == way ? schema : named.Schema;
+        }
+
+        return Reference(name);
+    }
+
+    /// <summary>A null is left out of an object, but keeps its place in a list or a map.</summary>
+    private JsonObject Element(JsonTypeInfo collection, Direction direction, NullabilityInfo? nullability)
+    {
+        var inner = nullability?.ElementType ?? nullability?.GenericTypeArguments.LastOrDefault();
+        var schema = Of(collection.ElementType!, direction, inner);
+        if (Nullable.GetUnderlyingType(collection.ElementType!) is null && inner?.ReadState != NullabilityState.Nullable)
+        {
+            return schema;
+        }
+
+        if (schema["type"] is not JsonValue kind)
+        {
+            return new() { ["oneOf"] = new JsonArray(schema, new JsonObject { ["type"] = "null" }) };
+        }
+
+        schema["type"] = Words([(string)kind!, "null"]);
+        return schema;
+    }
+
+    /// <summary>Without the words that would be the same three hundred times. The command is needed, though its type parameter might be null.</summary>
+    private JsonObject Act(Type type)
+    {
+        var act = Members(type, Direction.Request);
+        foreach (var part in act["properties"]!.AsObject().Select(member => member.Value).Append(act))
+        {
+            part!.AsObject().Remove("description");
+        }
+
+        act["required"] = Words(["command_id", "command"]);
+        return act;
+    }
+
+    private JsonObject Family(Type type, JsonPolymorphismOptions family, Direction direction)
+    {
+        var (members, mapping) = (new JsonArray(), new JsonObject());
+        foreach (var member in family.DerivedTypes)
+        {
+            var word = $"{member.TypeDiscriminator}";
+            var reference = Name(
+                SchemaNames.Of(type) + SchemaNames.Pascal(word), (type, member.DerivedType), direction,
+                way => Members(member.DerivedType, way, (family.TypeDiscriminatorPropertyName, word)));
+            mapping[word] = (string?)reference["$ref"];
+            members.Add(reference);
+        }
+
+        return Described(comments.Of(type), new()
+        {
+            ["oneOf"] = members,
+            ["discriminator"] = new JsonObject { ["propertyName"] = family.TypeDiscriminatorPropertyName, ["mapping"] = mapping },
+        });
+    }
+
+    /// <param name="kind">The member by which one of a family says which it is.</param>
+    private JsonObject Members(Type type, Direction direction, (string Name, string Word)? kind = null)
+    {
+        var (members, required) = (new JsonObject(), new JsonArray());
+        if (kind is var (name, word))
+        {
+            members[name] = new JsonObject { ["type"] = "string", ["enum"] = Words([word]), ["default"] = word };
+            required.Add((JsonNode)name);
+        }
+
+        foreach (var member in GrainJson.Options.GetTypeInfo(type).Properties.Where(member => member.Get is not null))
+        {
+            // What is computed is written, and passed over where a program sends it back.
+            var isRead = member.Set is not null || member.AssociatedParameter is not null;
+            var isAlwaysWritten = !member.IsGetNullable && !IsLeftOutAtDefault(member);
+            var isRequired = (member.IsRequired || direction == Direction.Answer) && (isAlwaysWritten || direction == Direction.Request);
+            var schema = Member(member, isRead ? direction : Direction.Answer);
+            if (!isRead && direction != Direction.Answer)
+            {
+                schema["readOnly"] = true;
+            }
+
+            if (isRequired)
+            {
+                required.Add((JsonNode)member.Name);
+            }
+            else if (isAlwaysWritten && direction != Direction.Request)
+            {
+                schema["x-always-answered"] = true;
+            }
+
+            members[member.Name] = Described(comments.Of(member.AttributeProvider as PropertyInfo), schema);
+        }
+
+        var whole = new JsonObject { ["type"] = "object", ["properties"] = members };
+        if (required.Count > 0)
+        {
+            whole["required"] = required;
+        }
+
+        // A request with a member that is not known is refused; an answer may gain members.
+        if (direction == Direction.Request)
+        {
+            whole["additionalProperties"] = false;
+        }
+
+        return Described(comments.Of(type), whole);
+    }
+
+    private JsonObject Member(JsonPropertyInfo member, Direction direction)
+    {
+        if (ValueForms.Named(member) is var (name, form))
+        {
+            return Name(name, typeof(string), direction, _ => form.DeepClone().AsObject());
+        }
+
+        if (member.CustomConverter is { } converter)
+        {
+            Gaps.Add($"{member.DeclaringType}.{member.Name} has the converter {converter}: say in {nameof(ValueForms)} what it writes.");
+        }
+
+        var isCollection = member.PropertyType.IsArray || member.PropertyType.IsGenericType;
+        return Of(member.PropertyType, direction, isCollection && member.AttributeProvider is PropertyInfo property ? _nullability.Create(property) : null);
+    }
+
+    private JsonObject Enumeration(Type type) => Described(comments.Of(type), type.IsDefined(typeof(FlagsAttribute)) ? new() { ["type"] = "string" } : new()
+    {
+        ["type"] = "string",
+        ["enum"] = Words(Enum.GetValues(type).Cast<object>().Distinct().Select(value => JsonSerializer.SerializeToElement(value, type, GrainJson.Options).GetString()!)),
+    });
+
+    private static bool IsLeftOutAtDefault(JsonPropertyInfo member) =>
+        (member.AttributeProvider as MemberInfo)?.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.WhenWritingDefault };
+
+    private static JsonObject Described(string? description, JsonObject schema)
+    {
+        if (description is not null)
+        {
+            schema["description"] = description;
+        }
+
+        return schema;
+    }
+
+    private sealed class Named(object source)
+    {
+        public object Source => source;
+
+        public Direction Direction { get; set; }
+
+        public JsonObject? Schema { get; set; }
+    }
+}

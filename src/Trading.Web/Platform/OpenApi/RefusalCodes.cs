@@ -1,0 +1,36 @@
+using System.Reflection;
+using System.Text.Json.Nodes;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Web.Api;
+using Trading.Web.Refusals;
+
+namespace Trading.Web.OpenApi;
+
+/// <summary>The codes of all refusals. They are a list and no enumeration, so that a program which meets a newer one still reads the problem.</summary>
+internal static class RefusalCodes
+{
+    public const string Name = "RefusalCode";
+
+    private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
+
+    public static JsonObject Schema() => new()
+    {
+        ["type"] = "string",
+        ["description"] = "Why the centre says no, in one word that never changes. Later releases add codes: treat one that you do not know by its status. "
+            + "x-codes lists today's by status.",
+        ["x-codes"] = new JsonObject(All().Distinct().Order(StringComparer.Ordinal).GroupBy(RefusalStatus.Of).OrderBy(same => same.Key)
+            .Select(same => KeyValuePair.Create($"{same.Key}", (JsonNode?)ApiSchemas.Words(same)))),
+    };
+
+    /// <summary>A refusal is a field; one that always has facts is a method of that name in <see cref="Problems"/> or of the store of documents.</summary>
+    private static IEnumerable<string> All() =>
+        new[] { typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(Problems).Assembly }
+            .SelectMany(assembly => assembly.GetTypes()).Where(type => !type.ContainsGenericParameters)
+            .SelectMany(type => type.GetFields(Static).Where(field => field.FieldType == typeof(Refusal)).Select(field => (field.GetValue(null) as Refusal)?.Code)
+                .Concat(type == typeof(Problems) || type.Name == "DocumentRefusals" ? Made(type) : []))
+            .OfType<string>();
+
+    private static IEnumerable<string> Made(Type type) => type.GetMethods(BindingFlags.Static | BindingFlags.Public)
+        .Where(method => method.ReturnType == typeof(Refusal) || method.ReturnType == typeof(DocumentRefusedException)).Select(method => method.Name);
+}

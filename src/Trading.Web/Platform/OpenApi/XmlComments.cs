@@ -1,0 +1,42 @@
+using System.Reflection;
+using System.Xml.Linq;
+
+namespace Trading.Web.OpenApi;
+
+/// <summary>What the sources say of types and their members, from the compiler's files beside the assemblies; nothing where there is no such file.</summary>
+internal sealed class XmlComments
+{
+    private readonly Dictionary<Assembly, Dictionary<string, XElement>> _files = [];
+
+    public string? Of(Type type) => Text(Find(type, "T:", "")?.Element("summary"));
+
+    /// <summary>The compiler gives a record's property the words of its parameter.</summary>
+    public string? Of(PropertyInfo? property) =>
+        property?.DeclaringType is { } type ? Text(Find(type, "P:", "." + property.Name)?.Element("summary")) : null;
+
+    private XElement? Find(Type type, string kind, string member)
+    {
+        if (!_files.TryGetValue(type.Assembly, out var members))
+        {
+            var path = Path.Combine(AppContext.BaseDirectory, $"{type.Assembly.GetName().Name}.xml");
+            members = _files[type.Assembly] = File.Exists(path)
+                ? XDocument.Load(path, LoadOptions.PreserveWhitespace).Descendants("member").DistinctBy(NameOf).ToDictionary(NameOf, StringComparer.Ordinal)
+                : [];
+        }
+
+        return members.GetValueOrDefault(kind + (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName?.Replace('+', '.') + member);
+    }
+
+    private static string NameOf(XElement member) => (string?)member.Attribute("name") ?? "";
+
+    private static string? Text(XElement? comment) =>
+        comment is null ? null : string.Join(' ', Words(comment).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    private static string Words(XNode node) => node switch
+    {
+        XText text => text.Value,
+        XElement { IsEmpty: true } link => link.FirstAttribute?.Value.Split('(', '`')[0].Split('.', ':')[^1] ?? " ",
+        XElement element => string.Concat(element.Nodes().Select(Words)),
+        _ => "",
+    };
+}

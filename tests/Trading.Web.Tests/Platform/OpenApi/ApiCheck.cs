@@ -1,0 +1,140 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Json.Schema;
+using Trading.Web.OpenApi;
+
+namespace Trading.Web.Tests.OpenApi;
+
+/// <summary>
+/// Holds exchanges against a description. It is stricter than a client should be: a member or a refusal's code that is not described is a violation.
+/// For one thread at a time.
+/// </summary>
+internal sealed class ApiCheck(JsonNode document)
+{
+    private const int MostFaults = 8;
+
+    private readonly Dictionary<(string, Direction), JsonSchema> _schemas = [];
+
+    /// <summary>What is not as described, a line each, with operation and place.</summary>
+    public IEnumerable<string> Violations(ApiExchange exchange)
+    {
+        if (document["paths"]![exchange.Path]?[exchange.Method.ToLowerInvariant()] is not { } operation)
+        {
+            return [$"{exchange.Method} {exchange.Path} is not described"];
+        }
+
+        return OfAnswer(operation, exchange).Select(fault => $"{operation["operationId"]}, answer {exchange.Status}: {fault}")
+            .Concat(OfRequest(operation, exchange).Select(fault => $"{operation["operationId"]}, accepted request: {fault}"));
+    }
+
+    /// <summary>Where a value is not of a schema of the description.</summary>
+    public IEnumerable<string> Faults(JsonNode schema, JsonElement value, Direction direction)
+    {
+        var key = (schema.ToJsonString(), direction);
+        if (!_schemas.TryGetValue(key, out var built))
+        {
+            built = _schemas[key] = Build(schema, direction);
+        }
+
+        return built.Evaluate(value).IsValid ? []
+            : Faults(built.Evaluate(value, new EvaluationOptions { OutputFormat = OutputFormat.Hierarchical })).Distinct().Take(MostFaults).DefaultIfEmpty("at $: not of the schema");
+    }
+
+    private IEnumerable<string> OfAnswer(JsonNode operation, ApiExchange exchange)
+    {
+        // That it comes with Retry-After, or that nothing is wrong, no default may cover.
+        var responses = operation["responses"]!;
+        if ((responses[exchange.Status.ToString(CultureInfo.InvariantCulture)] ?? (exchange.Status is >= 400 and not (429 or 503) ? responses["default"] : null)) is not { } listed)
+        {
+            return ["this status is not described"];
+        }
+
+        var response = listed["$ref"] is { } shared ? document["components"]!["responses"]![((string)shared!).Split('/')[^1]]! : listed;
+        var headers = response["headers"]?.AsObject() ?? [];
+        return
+        [
+            .. exchange.Headers.Where(name => !headers.ContainsKey(name)).Select(name => $"the header {name} is not described"),
+            .. headers.Where(header => (bool)header.Value!["required"]! && !exchange.Headers.Contains(header.Key)).Select(header => $"the header {header.Key} is missing"),
+            .. exchange.Method == "HEAD" ? [] : OfContent(response["content"], exchange),
+        ];
+    }
+
+    private IEnumerable<string> OfContent(JsonNode? content, ApiExchange exchange) =>
+        exchange.MediaType is null ? content is null ? [] : ["there is no body"]
+        : content?[exchange.MediaType] is not { } media ? [$"the media type {exchange.MediaType} is not described"]
+        : exchange.Answer is null ? []
+        : Faults(media["schema"]!, JsonElement.Parse(exchange.Answer, new JsonDocumentOptions { MaxDepth = 128 }), Direction.Answer);
+
+    /// <summary>What reads no body passes over one.</summary>
+    private IEnumerable<string> OfRequest(JsonNode operation, ApiExchange exchange) =>
+        exchange.Request is null || operation["requestBody"]?["content"] is not { } content ? []
+        : content[ApiOperations.Json] is not { } media ? ["JSON is not described"]
+        : Faults(media["schema"]!, JsonSerializer.SerializeToElement(WithoutNulls(JsonNode.Parse(exchange.Request))), Direction.Request);
+
+    /// <summary>The description says in words that a request's null is read as left out.</summary>
+    private static JsonNode? WithoutNulls(JsonNode? node) => node switch
+    {
+        JsonObject members => new JsonObject(members.Where(member => member.Value is not null).Select(member => KeyValuePair.Create(member.Key, WithoutNulls(member.Value)))),
+        JsonArray items => new JsonArray([.. items.Select(WithoutNulls)]),
+        _ => node?.DeepClone(),
+    };
+
+    private static IEnumerable<string> Faults(EvaluationResults result) => result.IsValid ? []
+        : (result.Details ?? []).SelectMany(Faults).ToArray() is { Length: > 0 } inner && result.Errors?.ContainsKey("required") != true ? inner
+        : (result.Errors ?? []).Select(error => $"at ${PlaceOf(result)}: {(error.Key.Length == 0 ? "a member that is not described" : error.Value)}");
+
+    private static string PlaceOf(EvaluationResults result) =>
+        string.Concat(result.InstanceLocation.ToString().Split('/').Skip(1).Select(step => step.Length is > 0 and < 7 && step.All(char.IsAsciiDigit) ? $"[{step}]" : $".{step}"));
+
+    /// <summary>A schema with those that it refers to, and no others: nothing is ever fetched.</summary>
+    private JsonSchema Build(JsonNode schema, Direction direction)
+    {
+        var named = new JsonObject();
+        var root = Strict(schema.AsObject());
+        root["$defs"] = named;
+        return JsonSchema.Build(JsonSerializer.SerializeToElement(root), new BuildOptions { Dialect = Dialect.Draft202012, SchemaRegistry = new SchemaRegistry() });
+
+        JsonObject Strict(JsonObject loose)
+        {
+            var strict = new JsonObject();
+            foreach (var (word, value) in loose)
+            {
+                switch (word, value)
+                {
+                    case ("$ref", _):
+                        var name = ((string)value!)[ApiSchemas.Place.Length..];
+                        if (named.TryAdd(name, null))
+                        {
+                            named[name] = Strict(document["components"]!["schemas"]![name]!.AsObject());
+                        }
+
+                        strict[word] = $"#/$defs/{name}";
+                        break;
+                    case ("properties", JsonObject members):
+                        strict[word] = new JsonObject(members.Select(member => KeyValuePair.Create(member.Key, (JsonNode?)Strict(member.Value!.AsObject()))));
+                        strict["additionalProperties"] = false;
+                        strict["required"] = ApiSchemas.Words((loose["required"]?.AsArray().GetValues<string>() ?? []).Concat(
+                            members.Where(member => direction == Direction.Answer && member.Value!["x-always-answered"] is not null).Select(member => member.Key)));
+                        break;
+                    case ("items" or "additionalProperties", JsonObject inner):
+                        strict[word] = Strict(inner);
+                        break;
+                    case ("oneOf", JsonArray kinds):
+                        strict[word] = new JsonArray([.. kinds.Select(kind => Strict(kind!.AsObject()))]);
+                        break;
+                    case ("x-codes", JsonObject codes):
+                        strict["enum"] = ApiSchemas.Words(codes.SelectMany(status => status.Value!.AsArray().GetValues<string>()));
+                        break;
+                    case ("type" or "enum" or "pattern" or "minimum" or "maximum", _):
+                        strict[word] = value!.DeepClone();
+                        break;
+                    default:
+                        break;
+                }
+            }
+
+            return strict;
+        }
+    }
+}

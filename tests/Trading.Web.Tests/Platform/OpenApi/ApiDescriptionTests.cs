@@ -1,0 +1,98 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Grains.Shell;
+using Trading.Web.OpenApi;
+using Trading.Web.Rooms;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.OpenApi;
+
+public sealed class ApiDescriptionTests
+{
+    /// <summary>Bytes of the description for each operation in it.</summary>
+    private const int MostBytes = 2500;
+
+    [Fact]
+    public async Task Every_type_has_a_form_and_a_name_of_its_own() => Assert.Empty((await ApiContract.Served.Description()).Gaps.AsEnumerable());
+
+    [Fact]
+    public async Task No_object_stands_where_it_is_used_and_the_whole_is_small()
+    {
+        var json = (await ApiContract.Served.Description()).Json;
+        var document = JsonNode.Parse(json)!;
+        var named = document["components"]!["schemas"]!.AsObject();
+        var all = Within(document).ToArray();
+
+        Assert.All(all.Where(node => node["type"] is JsonValue && node.ContainsKey("properties")), node => Assert.Same(named, node.Parent));
+        Assert.All(
+            all.Select(node => (string?)node["$ref"]).OfType<string>().Distinct(),
+            reference => Assert.NotNull(reference.Split('/').Skip(1).Aggregate((JsonNode?)document, (node, step) => node?[step])));
+        Assert.Equal(named.Count, named.Select(one => one.Key).Distinct(StringComparer.OrdinalIgnoreCase).Count());
+        Assert.InRange(json.Length, 1, MostBytes * Acts.All.Length);
+    }
+
+    [Fact]
+    public async Task A_bid_is_described_with_its_types_its_login_and_its_refusals()
+    {
+        var document = JsonNode.Parse((await ApiContract.Served.Description()).Json)!;
+        var (named, bid) = (document["components"]!["schemas"]!, document["paths"]!["/api/tenders/{tender}/acts/submit_bid"]!["post"]!);
+
+        Assert.Equal(ApiSchemas.Place + "SubmitBidAct", (string?)bid["requestBody"]!["content"]!["application/json"]!["schema"]!["$ref"]);
+        Assert.Equal(["command_id", "command"], named["SubmitBidAct"]!["required"]!.AsArray().GetValues<string>());
+        Assert.Equal(ApiSchemas.Place + "SignedText", (string?)named["SubmitBidRequest"]!["properties"]!["statement"]!["$ref"]);
+        Assert.Equal(["200", "429", "503", "default"], bid["responses"]!.AsObject().Select(one => one.Key));
+        Assert.Null(bid["security"]);
+        Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]![document["security"]![0]!.AsObject().Single().Key]!["scheme"]);
+        Assert.Empty(document["paths"]!["/api/tenders/{tender}"]!["get"]!["security"]![0]!.AsObject());
+
+        // A generator would make a closed type of an enumeration, and the next release's code would not be read.
+        Assert.Null(named["RefusalCode"]!["enum"]);
+        Assert.Contains("DeadlinePassed", named["RefusalCode"]!["x-codes"]!["409"]!.AsArray().GetValues<string>());
+    }
+
+    [Fact]
+    public async Task An_event_of_the_opening_room_is_as_described()
+    {
+        var check = new ApiCheck(JsonNode.Parse((await ApiContract.Served.Description()).Json)!);
+        var beat = JsonSerializer.SerializeToElement(new RoomFrame(3, CentreHost.Start, 2, Shown: null), GrainJson.Options);
+
+        Assert.Empty(check.Faults(ApiSchemas.Reference(nameof(RoomEvent)), beat, Direction.Answer));
+    }
+
+    [Fact]
+    public async Task It_holds_every_route_of_the_interface_is_linked_from_the_foot_and_is_sent_packed_and_once()
+    {
+        await using var host = await CentreHost.Begin();
+        using var http = new HttpClient { BaseAddress = host.Url };
+        using var unpacking = new HttpClient(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.GZip }) { BaseAddress = host.Url };
+        var address = new Uri(ApiSetup.DescriptionPath, UriKind.Relative);
+
+        using var plain = await http.GetAsync(address);
+        var json = await plain.Content.ReadAsByteArrayAsync();
+        var paths = JsonNode.Parse(json)!["paths"]!.AsObject().Select(path => path.Key).ToHashSet();
+        var routes = host.App.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            .Select(route => ApiOperations.PathOf(route.RoutePattern.RawText!)).ToHashSet();
+        Assert.Empty(paths.Except(routes));
+        Assert.Equal([ApiSetup.DescriptionPath], routes.Where(route => route.StartsWith("/api/", StringComparison.Ordinal)).Except(paths));
+
+        var page = await http.GetStringAsync(new Uri("help", UriKind.Relative));
+        Assert.Contains($"href=\"{ApiSetup.DescriptionPath}\"", page[page.IndexOf("<footer", StringComparison.Ordinal)..], StringComparison.Ordinal);
+
+        Assert.Equal(json, await unpacking.GetByteArrayAsync(address));
+        http.DefaultRequestHeaders.AcceptEncoding.ParseAdd("gzip");
+        Assert.InRange((await http.GetByteArrayAsync(address)).Length, 1, json.Length / 5);
+        http.DefaultRequestHeaders.IfNoneMatch.Add(plain.Headers.ETag!);
+        using var again = await http.GetAsync(address);
+        Assert.Equal(HttpStatusCode.NotModified, again.StatusCode);
+    }
+
+    private static IEnumerable<JsonObject> Within(JsonNode? node) => node switch
+    {
+        JsonObject members => members.SelectMany(member => Within(member.Value)).Prepend(members),
+        JsonArray items => items.SelectMany(Within),
+        _ => [],
+    };
+}

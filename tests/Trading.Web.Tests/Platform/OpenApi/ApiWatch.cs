@@ -1,0 +1,101 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Trading.Web.Api;
+using Trading.Web.OpenApi;
+
+namespace Trading.Web.Tests.OpenApi;
+
+/// <summary>
+/// Stands before every web application that is built in the tests' process, whoever builds it, and hands the exchanges of described routes to
+/// <see cref="AsDescribedAttribute"/>. It changes no answer and delays none.
+/// </summary>
+internal sealed class ApiWatch(Action<ApiExchange> note) : IStartupFilter
+{
+    private static readonly string[] Headers = ["Retry-After", "Upload-Offset", "ETag", "Location", "Deprecation", "Sunset"];
+
+    /// <summary>Listens as <c>WebApplicationFactory</c> does. Not where this assembly is started as a centre: no test would hear of it there.</summary>
+    [ModuleInitializer]
+    internal static void Begin()
+    {
+        if (Assembly.GetEntryAssembly() != typeof(ApiWatch).Assembly)
+        {
+            DiagnosticListener.AllListeners.Subscribe(new Hosts());
+        }
+    }
+
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app => next(app.Use(Serve));
+
+    private async Task Serve(HttpContext http, RequestDelegate next)
+    {
+        var (request, response) = (http.Request, http.Response);
+
+        // A stream of events is written into the server's own buffer, as it is outside the tests.
+        var isStream = request.Path.Value?.EndsWith("/events", StringComparison.Ordinal) == true;
+        var isCopied = request.Path.StartsWithSegments("/api") && !isStream;
+        await using var sent = isCopied && request.HasJsonContentType() ? new CopyingStream(request.Body, () => true) : null;
+        await using var answered = isCopied ? new CopyingStream(response.Body, () => MediaTypeOf(response)?.EndsWith("json", StringComparison.Ordinal) == true) : null;
+        if (sent is not null)
+        {
+            request.Body = sent;
+        }
+
+        if (answered is not null)
+        {
+            response.Body = answered;
+        }
+
+        await next(http);
+
+        // What was broken off is no answer.
+        if (PathOf(http) is { } path && (!http.RequestAborted.IsCancellationRequested || (isStream && response.HasStarted)))
+        {
+            note(new ApiExchange(request.Method, path, response.StatusCode, MediaTypeOf(response))
+            {
+                Answer = answered?.Copy,
+                Headers = [.. Headers.Where(response.Headers.ContainsKey)],
+                Request = response.StatusCode < 300 ? sent?.Copy : null,
+            });
+        }
+    }
+
+    private static string? PathOf(HttpContext http) => http.GetEndpoint() is RouteEndpoint { RoutePattern.RawText: { } pattern } route
+        && (route.Metadata.GetMetadata<ApiEndpoint>() is not null || ApiContract.Live.Any(live => live.Path == pattern))
+            ? ApiOperations.PathOf(pattern) : null;
+
+    private static string? MediaTypeOf(HttpResponse response) => response.ContentType?.Split(';')[0];
+
+    private sealed class Hosts : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+    {
+        public void OnNext(DiagnosticListener value)
+        {
+            if (value.Name == "Microsoft.Extensions.Hosting")
+            {
+                value.Subscribe(this);
+            }
+        }
+
+        public void OnNext(KeyValuePair<string, object?> value)
+        {
+            if (value is { Key: "HostBuilding", Value: IHostBuilder host })
+            {
+                var watch = new ApiWatch(AsDescribedAttribute.Listener());
+                host.ConfigureServices(services => services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(watch)));
+            }
+        }
+
+        public void OnCompleted()
+        {
+        }
+
+        public void OnError(Exception error)
+        {
+        }
+    }
+}

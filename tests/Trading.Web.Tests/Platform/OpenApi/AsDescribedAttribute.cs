@@ -1,0 +1,94 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Trading.Web.Tests.OpenApi;
+using Xunit.Sdk;
+
+[assembly: AsDescribed]
+
+namespace Trading.Web.Tests.OpenApi;
+
+/// <summary>
+/// Fails a test whose centre answered, or accepted, what the OpenAPI description does not say. What a centre did that tests share fails the next
+/// test that ends. Every violation is also added to the file that <c>TRADING_API_VIOLATIONS</c> names.
+/// </summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class AsDescribedAttribute : BeforeAfterTestAttribute
+{
+    private static readonly AsyncLocal<RunningTest?> Current = new();
+    private static readonly SeenShapes Seen = new();
+    private static readonly ConcurrentQueue<(ApiExchange Exchange, RunningTest? Test)> Waiting = new();
+    private static readonly List<(string Text, RunningTest? Test)> Found = [];
+    private static readonly Lock Gate = new();
+    private static readonly Lazy<ApiCheck> Check = new(() => new ApiCheck(JsonNode.Parse(ApiContract.Served.Description().GetAwaiter().GetResult().Json)!));
+
+    /// <summary>Takes the exchanges of an application that is being built.</summary>
+    public static Action<ApiExchange> Listener()
+    {
+        var test = Current.Value;
+        return exchange =>
+        {
+            if (Seen.IsNew(exchange))
+            {
+                Waiting.Enqueue((exchange, test));
+            }
+        };
+    }
+
+    /// <summary>Says that the running test makes violations on purpose: they are its own alone, and stay out of the file.</summary>
+    public static void Mean() => Current.Value!.IsMeant = true;
+
+    public override void Before(MethodInfo methodUnderTest) => Current.Value = new RunningTest($"{methodUnderTest.DeclaringType?.Name}.{methodUnderTest.Name}");
+
+    public override void After(MethodInfo methodUnderTest)
+    {
+        if (End(Current.Value!) is { Length: > 0 } violations)
+        {
+            Assert.Fail($"Not as {ApiSetup.DescriptionPath} says:\n{string.Join('\n', violations)}");
+        }
+    }
+
+    private static string[] End(RunningTest test)
+    {
+        lock (Gate)
+        {
+            test.IsOver = true;
+            while (Waiting.TryDequeue(out var one))
+            {
+                Found.AddRange(Violations(one.Exchange).Select(text => ($"{text} ({one.Test?.Name ?? "a centre that tests share"})", one.Test)));
+            }
+
+            var taken = Found.Where(one => test.IsMeant ? one.Test == test : one.Test?.IsOver != false).ToArray();
+            Found.RemoveAll(taken.Contains);
+            string[] texts = [.. taken.Select(one => one.Text).Distinct()];
+            if (texts.Length > 0 && !test.IsMeant && Environment.GetEnvironmentVariable("TRADING_API_VIOLATIONS") is { Length: > 0 } file)
+            {
+                File.AppendAllLines(file, texts);
+            }
+
+            return texts;
+        }
+    }
+
+    private static string[] Violations(ApiExchange exchange)
+    {
+        try
+        {
+            return [.. Check.Value.Violations(exchange)];
+        }
+        catch (JsonException e)
+        {
+            return [$"{exchange.Method} {exchange.Path}, answer {exchange.Status}: not JSON: {e.Message}"];
+        }
+    }
+
+    private sealed class RunningTest(string name)
+    {
+        public string Name => name;
+
+        public bool IsOver { get; set; }
+
+        public bool IsMeant { get; set; }
+    }
+}

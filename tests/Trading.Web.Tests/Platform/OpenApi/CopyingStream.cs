@@ -1,0 +1,70 @@
+namespace Trading.Web.Tests.OpenApi;
+
+/// <summary>A body that passes on at once what is read or written, and keeps a copy where it is wanted.</summary>
+internal sealed class CopyingStream(Stream inner, Func<bool> isWanted) : Stream
+{
+    private const int MostBytes = 8 * 1024 * 1024;
+
+    private MemoryStream? _copy;
+    private bool _isLeft;
+
+    /// <summary>Null where nothing passed, it was not wanted, or it is too long.</summary>
+    public byte[]? Copy => _isLeft || _copy is not { Length: > 0 } ? null : _copy.ToArray();
+
+    public override bool CanRead => inner.CanRead;
+
+    public override bool CanSeek => false;
+
+    public override bool CanWrite => inner.CanWrite;
+
+    public override long Length => throw new NotSupportedException();
+
+    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
+
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        var count = await inner.ReadAsync(buffer, cancellationToken);
+        Keep(buffer.Span[..count]);
+        return count;
+    }
+
+    public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        Keep(buffer.Span);
+        return inner.WriteAsync(buffer, cancellationToken);
+    }
+
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+
+    public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        WriteAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+
+    public override Task FlushAsync(CancellationToken cancellationToken) => inner.FlushAsync(cancellationToken);
+
+    // The server refuses these three, and shall go on doing so.
+    public override void Flush() => inner.Flush();
+
+    public override int Read(byte[] buffer, int offset, int count) => inner.Read(buffer, offset, count);
+
+    public override void Write(byte[] buffer, int offset, int count) => inner.Write(buffer, offset, count);
+
+    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
+
+    public override void SetLength(long value) => throw new NotSupportedException();
+
+    protected override void Dispose(bool disposing)
+    {
+        _copy?.Dispose();
+        base.Dispose(disposing);
+    }
+
+    private void Keep(ReadOnlySpan<byte> bytes)
+    {
+        _isLeft = _isLeft || (_copy is null && !isWanted()) || (_copy?.Length ?? 0) + bytes.Length > MostBytes;
+        if (!_isLeft)
+        {
+            (_copy ??= new MemoryStream()).Write(bytes);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using System.IO.Compression;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+
+namespace Trading.Web.Tests.Released;
+
+/// <summary>Today's description of the interface against that of the first release.</summary>
+public sealed class ApiChangesTests
+{
+    private const string Head = """
+        # Changes of the interface
+
+        What `/api/openapi.json` has today that the first release (7b64f4f) had not. A test makes this page from the descriptions of both. It fails where an
+        operation, a parameter, a role, a member, a value of a request or a refusal's code is gone or has another form or name, where a request needs more than it did, and
+        where an answer may leave out what it always had.
+
+
+        """;
+
+    private const string Bid = "paths|/api/tenders/{tender}/acts/submit_bid";
+    private const string Types = "components|schemas";
+
+    private static readonly Lazy<Task<ApiChanges>> Changes = new(async () => new ApiChanges(Released(), JsonNode.Parse((await ApiContract.Served.Description()).Json)!));
+
+    [Fact]
+    public async Task Nothing_that_a_released_program_relies_on_is_gone_or_changed()
+    {
+        var breaks = (await Changes.Value).Breaks;
+
+        Assert.True(breaks.Count == 0, string.Join('\n', breaks));
+    }
+
+    [Fact]
+    public async Task The_documents_hold_the_page_of_changes()
+    {
+        var page = Head.ReplaceLineEndings("\n") + (await Changes.Value).News();
+        if (!File.Exists(PagePath()) || await File.ReadAllTextAsync(PagePath()) != page)
+        {
+            await File.WriteAllTextAsync(PagePath(), page);
+            Assert.Fail("docs/api-changes.md did not hold the changes; it was written anew. Look at it and commit it.");
+        }
+    }
+
+    [Theory]
+    [InlineData(Bid, null, "submit_bid: POST /api/tenders/{tender}/acts/submit_bid is gone")]
+    [InlineData(Bid + "|post|x-final", "true", "submit_bid: needs step_up now")]
+    [InlineData(Bid + "|post|x-roles", """["agency"]""", "submit_bid: the role bidder is gone")]
+    [InlineData("paths|/api/tenders/{tender}|get|security", null, "tender: needs a login now")]
+    [InlineData(Types + "|ActAnswer|properties|receipts", null, "ActAnswer: the member receipts is gone")]
+    [InlineData(Types + "|ActAnswer|required", """["events"]""", "ActAnswer: the member receipts may be left out now")]
+    [InlineData(Types + "|DocumentState|properties|size", """{"type":"string"}""", "DocumentState.size: was integer int64, is string")]
+    [InlineData(Types + "|SubmitBidRequest|properties|lot|$ref", "\"#/components/schemas/TenderId\"", "SubmitBidRequest.lot: its type LotId is called TenderId now")]
+    [InlineData(Types + "|SubmitBidAct|required", """["command_id","command","step_up"]""", "SubmitBidAct: the member step_up is required now")]
+    [InlineData(Types + "|DocumentClass|enum", """["public","restricted"]""", "DocumentClass: the value sealed is gone")]
+    [InlineData(Types + "|RefusalCode|x-codes|428", null, "the refusal StepUpNeeded (428) is gone")]
+    public void A_break_is_found(string place, string? value, string said)
+    {
+        var (now, steps) = (Released(), place.Split('|'));
+        var parent = steps[..^1].Aggregate(now, (node, step) => node[step]!).AsObject();
+        parent.Remove(steps[^1]);
+        if (value is not null)
+        {
+            parent[steps[^1]] = JsonNode.Parse(value);
+        }
+
+        Assert.Equal(said, Assert.Single(new ApiChanges(Released(), now).Breaks));
+    }
+
+    private static JsonNode Released()
+    {
+        using var json = new GZipStream(File.OpenRead(Path.Combine(AppContext.BaseDirectory, "vectors/released/openapi.json.gz")), CompressionMode.Decompress);
+        return JsonNode.Parse(json)!;
+    }
+
+    private static string PagePath([CallerFilePath] string file = "") => Path.Combine(Path.GetDirectoryName(file)!, "..", "..", "..", "docs", "api-changes.md");
+}
