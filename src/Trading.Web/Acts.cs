@@ -15,6 +15,7 @@ using Trading.Web.Api;
 using Trading.Web.Auctions;
 using Trading.Web.Audit;
 using Trading.Web.Awards;
+using Trading.Web.Bidder;
 using Trading.Web.Calendars;
 using Trading.Web.Clearing;
 using Trading.Web.Committee;
@@ -25,6 +26,7 @@ using Trading.Web.Deposits;
 using Trading.Web.Drafting;
 using Trading.Web.Draws;
 using Trading.Web.Exchange;
+using Trading.Web.Feeds;
 using Trading.Web.Frameworks;
 using Trading.Web.Login;
 using Trading.Web.Opening;
@@ -206,6 +208,10 @@ internal static class Acts
         Get("keeper_kit", "/api/tenders/{tender}/lots/{lot}/keeper-kit", Access.Of(Role.Attestation, Role.Supervisor), "会话密钥保管份",
             "After a restart: the caller's half of the session key, and the key to envelope it to.", OpeningApi.KeeperKit)
             with { Answer = typeof(KeeperKit) },
+        .. BidderApi.All,
+
+        // ---- 动态、关注、推送
+        .. FeedApi.All,
 
         // ---- 监督
         Get("supervision", "/api/supervision", Access.Of(Role.Supervisor), "监督台",

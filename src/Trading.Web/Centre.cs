@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.National;
 using Trading.Grains.Ocds;
@@ -8,6 +9,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.TimeStamps;
 using Trading.Proofs.Log;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Feeds;
 using Trading.Silo;
 using Trading.Silo.AtRest;
 using Trading.Silo.Auctions;
@@ -40,6 +42,7 @@ using Trading.Web.Components;
 using Trading.Web.Demo;
 using Trading.Web.Deposits;
 using Trading.Web.Exchange;
+using Trading.Web.Feeds;
 using Trading.Web.Following;
 using Trading.Web.Identity;
 using Trading.Web.Refusals;
@@ -213,6 +216,8 @@ public static class Centre
         Law = configuration.GetSection("Law").Get<LawOptions>() ?? new LawOptions(),
     };
 
+    private static WebhookOptions WebhooksOf(IConfiguration configuration) => configuration.GetSection(WebhookOptions.Section).Get<WebhookOptions>() ?? new WebhookOptions();
+
     private static ExchangeOptions ExchangeOf(IConfiguration configuration) => configuration.GetSection(ExchangeSection).Get<ExchangeOptions>() ?? new ExchangeOptions();
 
     /// <summary>What the exchange was not told follows from what the centre says of itself.</summary>
@@ -270,6 +275,9 @@ public static class Centre
         builder.Services.AddFrameworks();
         builder.Services.AddDrafts();
         builder.Services.AddComplaints();
+        builder.Services.AddFeeds(WebhooksOf(configuration));
+        builder.Services.AddSingleton<IFeedReaders, FeedReaders>();
+        builder.Services.AddSingleton<OwnSubscriptions>();
         builder.Services.AddTradingIdentity(options, sessions, keys, limits);
         builder.Services.AddTradingApi(limits);
         builder.Services.AddTradingPages();
@@ -299,6 +307,7 @@ public static class Centre
             .With("Clock", silo.Clock, new ClockOptions())
             .With("Law", silo.Law, new LawOptions())
             .With(ExchangeSection, ExchangeOf(configuration), new ExchangeOptions())
-            .With(TelemetryOptions.Section, TelemetryOf(configuration), new TelemetryOptions()),
+            .With(WebhookOptions.Section, WebhooksOf(configuration), new WebhookOptions())
+        .With(TelemetryOptions.Section, TelemetryOf(configuration), new TelemetryOptions()),
         (said, one) => said.With($"{FurtherCentre.Section}:{one.Code}", one.Centre, new FurtherCentre()));
 }

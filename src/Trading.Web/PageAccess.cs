@@ -40,6 +40,7 @@ internal sealed class PageAccess : IPageAccess
     {
         ["/me"] = ("/Login/Me", Access.LoggedIn),
         ["/me/certificates"] = ("/Login/Certificates", Access.LoggedIn),
+        ["/me/subscriptions"] = ("/Feeds/Subscriptions", Access.LoggedIn),
         ["/admin/parties"] = ("/Administration/Parties", Access.Of(Role.SecurityAdministrator)),
         ["/admin/parties/{party}"] = ("/Administration/Party", Access.Of(Role.SecurityAdministrator)),
         ["/admin/certificates"] = ("/Administration/Ending", Access.Of(Role.SecurityAdministrator)),

@@ -24,6 +24,7 @@ public sealed partial class AreasTests
         ["Experts"] = ["Tendering"],
         ["Agencies"] = ["Tendering"],
         ["Complaints"] = ["Tendering"],
+        ["Feeds"] = ["Tendering", "Deposits"],
         ["Records"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints", "Frameworks"],
         ["Supervision"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints"],
     };

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Trading.Silo.Clocks;
 using Trading.Silo.Documents;
+using Trading.Silo.Feeds;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
 using Trading.Silo.Storage;
@@ -44,6 +45,11 @@ public static class DataKeyChange
         if (databases.Holds(SqlSnapshots.Store))
         {
             Change(databases, SqlSnapshots.Store, SqlSnapshots.Steps, connection => connection.Run("delete from snapshot where state is not null"));
+        }
+
+        if (databases.Holds(FeedStore.Store))
+        {
+            Change(databases, FeedStore.Store, FeedStore.Steps, FeedStore.Clear);
         }
 
         File.Move(next, path, overwrite: true);

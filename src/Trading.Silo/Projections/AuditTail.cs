@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Feeds;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -131,7 +132,8 @@ public sealed class AuditTail(SqlJournal journal, IJournal followed) : IMaskedTa
     {
         if (!@event.Stream.Value.StartsWith(Acts + Tenders, StringComparison.Ordinal))
         {
-            return Until.Nothing;
+            // That a party follows tenders, and when it began to, is nobody else's business.
+            return @event.Stream.KeyOf(Acts + ISubscriptionsGrain.Kind) is null ? Until.Nothing : Until.Ever;
         }
 
         return EventCodec<RefusedActEvent>.Instance.Decode(@event) switch

@@ -5,6 +5,7 @@ using Trading.Silo.Clocks;
 using Trading.Silo.Documents;
 using Trading.Silo.Evaluations;
 using Trading.Silo.Exchange;
+using Trading.Silo.Feeds;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
 using Trading.Silo.Log;
@@ -52,6 +53,7 @@ public sealed class SettingsPageTests
         ("Revocations", new RevocationOptions()),
         ("Credit", new CreditOptions()),
         ("Exchange", new ExchangeOptions()),
+        (WebhookOptions.Section, new WebhookOptions()),
         ("Clock", new ClockOptions()),
         (TelemetryOptions.Section, new TelemetryOptions()),
         ("Documents", new DocumentOptions()),

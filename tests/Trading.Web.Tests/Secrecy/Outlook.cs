@@ -24,7 +24,7 @@ internal sealed partial class Outlook(CentreHost host, IReadOnlyList<(string Nam
         $"tenderee/tenders/{TenderPlay.Id}", $"tenderee/tenders/{TenderPlay.Id}/answers", "desk",
         "results", "records", "parties", $"parties/{CentreHost.Code(101)}", $"parties/{CentreHost.Code(1)}", "my-record",
         "?notice=Opening", "?state=Bidding&q=测试",
-        "admin/system", "admin/parties", "admin/certificates", "admin/audit", "admin/audit?handler=File&file=csv",
+        "me/subscriptions", "admin/system", "admin/parties", "admin/certificates", "admin/audit", "admin/audit?handler=File&file=csv",
     ];
 
     /// <summary>What grows with time alone: compared apart, by its form.</summary>
@@ -64,6 +64,7 @@ internal sealed partial class Outlook(CentreHost host, IReadOnlyList<(string Nam
         text = Began().Replace(text, "$1$2$3 SOMETIME");
         text = FileName().Replace(text, "acts-NOW");
         text = NewComplaint().Replace(text, "C-NEW");
+        text = FeedChance().Replace(text, "${1}CHANCE");
         text = Short().Replace(text, "SHORT");
         text = KeyId().Replace(text, "+KEYID+");
         text = Usage().Replace(text, "\"of-one-of-two\"");
@@ -132,6 +133,10 @@ internal sealed partial class Outlook(CentreHost host, IReadOnlyList<(string Nam
 
     [GeneratedRegex("(data-live=\"watchers\">|\"watchers\":)\\d+")]
     private static partial Regex Watchers();
+
+    /// <summary>An item's id, and of a cursor the half that is drawn: its number is compared.</summary>
+    [GeneratedRegex("(\"(?:id|closes)\":\"|\"cursor\":\"[0-9a-f]{16})(?:[0-9a-f]{32}|[0-9a-f]{16})(?=\")")]
+    private static partial Regex FeedChance();
 
     [GeneratedRegex("C-[0-9a-f]{32}")]
     private static partial Regex NewComplaint();

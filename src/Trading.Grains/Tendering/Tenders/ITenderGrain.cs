@@ -19,6 +19,10 @@ public interface ITenderGrain : IDecidingGrain<TenderCommand>
     [AlwaysInterleave]
     Task<TenderViewForActor?> ViewFor(Actor actor);
 
+    /// <summary>Where one person stands, in all these roles of its own: for the platform, which makes its feed.</summary>
+    [AlwaysInterleave]
+    Task<TenderStanding> StandingOf(ImmutableArray<Actor> actors);
+
     /// <summary>What the parties of a running draw need to do their next step; null where none runs.</summary>
     [AlwaysInterleave]
     Task<DrawDossier?> DrawOf(LotId lot);

@@ -39,6 +39,8 @@ public sealed class TenderGrain(GrainServices services)
                 Clarifications = EvaluationViews.Clarifications(State, actor),
             });
 
+    public Task<TenderStanding> StandingOf(ImmutableArray<Actor> actors) => Task.FromResult(TenderStanding.Of(Current, Version, actors, Services.Time.GetUtcNow()));
+
     public Task<ComplaintMatter?> MatterOf(LotId? lot, ComplaintSubject subject, int? objection, PartyId? complainant) =>
         Task.FromResult(ComplaintMatter.Of(Current, lot, subject, objection, complainant));
 

@@ -19,7 +19,7 @@ internal static class RefusalStatus
         "OnlyOwnCertificate", "OwnOffice", "SecondOfficerNeeded",
         "PersonNeeded", "InvitationOfOther",
         "CalendarRoleOther", "HolidaysEnteredBySame", "StopOfAnother", "NotThisPerson", "NotComplainant",
-        "LedgerRoleOther", "LedgerOfOthers", "BatchOfOwn", "PenaltyOfOther", "PenaltyDecidedBySame", "PapersOfOther",
+        "SubscriptionsOfOther", "LedgerRoleOther", "LedgerOfOthers", "BatchOfOwn", "PenaltyOfOther", "PenaltyDecidedBySame", "PapersOfOther",
         "ContractRoleOther", "ContractPartyOther", "PaperNotYours",
         "FrameworkRoleOther", "FrameworkPartyOther", "PurchaserNotCovered",
     ];
@@ -29,7 +29,7 @@ internal static class RefusalStatus
         ["NotRegistered", "LotUnknown", "ObjectionUnknown", "UploadUnknown", "DocumentUnknown", "CertificateUnknown", "NoSession", "DraftUnknown", "NoticeUnknown",
             "SeatUnknown", "ClarificationUnknown", "FindingUnknown", "DrawUnknown", "ExpertUnknown", "SelectionUnknown",
             "AgencyUnknown", "ReplacementUnknown", "SuccessionUnknown", "CustodianKeyUnknown", "SuccessorUnknown", "HolidayNoticeUnknown", "InvitationOver", "StopUnknown", "ComplaintUnknown", "MatterUnknown", "PaymentUnknown", "BatchUnknown",
-            "FrameworkUnknown", "EntrantUnknown", "CallOffUnknown", "CreditListUnknown", "PenaltyUnknown", "PaperUnknown", "MessageUnknown",
+            "WebhookUnknown", "FrameworkUnknown", "EntrantUnknown", "CallOffUnknown", "CreditListUnknown", "PenaltyUnknown", "PaperUnknown", "MessageUnknown",
             "ContractUnknown", "ContractPaperUnknown", "ContractPaymentUnknown", "SecurityUnknown", "DeliveryUnknown", "GuaranteeUnknown", "ClaimUnknown"];
 
     /// <summary>Refusals about what the command says, whatever the state: 422.</summary>
@@ -53,7 +53,7 @@ internal static class RefusalStatus
         "DrawTermsMalformed", "DrawTermsOther", "RoomNamed", "NamesHalfWrong", "ExpertMalformed", "ExpertTwice", "TooManyExperts", "TimeMalformed", "ReasonNeeded",
         "SelectionTermsMalformed", "SelectionTermsOther", "EntryTooShort", "KeeperCertificateNeeded", "QuoteWrong", "QuoteHalfWrong", "SelectionReasonNeeded",
         "FrameworkMalformed", "FrameworkGroundUnknown", "FrameworkTermTooLong", "OpenFrameworkIsDirect", "FrameworkStopTooLong",
-        "InvitationMalformed", "InvitationTime",
+        "InvitationMalformed", "InvitationTime", "WebhookAddressWrong",
         "RatingMalformed", "AgencyMalformed", "CreditPointsMalformed", "ScoreMalformed",
         "ReplacementMalformed", "ChangeMalformed", "CertificateEnded",
         "AccountMalformed", "LedgerReasonMissing", "BoxNotOpened", "BankFileUnreadable", "BankFileHeadingsUnknown", "BankFileTooLong", "BankFileBreaksOff", "BankFileAccountIsNumber", "BankFileAmountWrong", "BankFileTimeWrong",
@@ -113,6 +113,9 @@ internal static class RefusalStatus
             ["LoginMalformed"] = StatusCodes.Status400BadRequest,
             ["TooManyChallenges"] = StatusCodes.Status429TooManyRequests,
             ["TooManyFailedLogins"] = StatusCodes.Status429TooManyRequests,
+            ["TooManyWebhookTests"] = StatusCodes.Status429TooManyRequests,
+            ["CursorUnknown"] = StatusCodes.Status410Gone,
+            ["FeedNotReady"] = StatusCodes.Status503ServiceUnavailable,
             ["TooManyUploads"] = StatusCodes.Status429TooManyRequests,
         };
         Add(AboutThePerson, StatusCodes.Status403Forbidden);

@@ -50,13 +50,7 @@ internal sealed class OwnReceipts(
         {
             if (stream.KeyOf(TenderGrain.Kind) is not null)
             {
-                await foreach (var (recorded, @event) in Read<TenderEvent>(stream, cancellation))
-                {
-                    if (@event.By.Party == party || @event is QuestionAsked { Asker: { } asker } && asker == party)
-                    {
-                        found.Add((IReceipt?)await OfBid(recorded, @event, cancellation) ?? OfAct(recorded));
-                    }
-                }
+                found.AddRange(await OfTender(stream, party, cancellation));
             }
             else if (stream.KeyOf(AuctionGrain.Kind) is not null)
             {
@@ -73,6 +67,21 @@ internal sealed class OwnReceipts(
         }
 
         return [.. found.OrderBy(receipt => receipt.Received)];
+    }
+
+    /// <summary>Those of one tender, as they came.</summary>
+    public async Task<List<IReceipt>> OfTender(StreamId stream, PartyId party, CancellationToken cancellation)
+    {
+        var found = new List<IReceipt>();
+        await foreach (var (recorded, @event) in Read<TenderEvent>(stream, cancellation))
+        {
+            if (@event.By.Party == party || @event is QuestionAsked { Asker: { } asker } && asker == party)
+            {
+                found.Add((IReceipt?)await OfBid(recorded, @event, cancellation) ?? OfAct(recorded));
+            }
+        }
+
+        return found;
     }
 
     /// <summary>Where the party acted. What is secret before an opening is in no history: the party's own view of a tender has it.</summary>

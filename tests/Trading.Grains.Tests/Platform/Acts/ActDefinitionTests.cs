@@ -11,6 +11,7 @@ using Trading.Grains.Contracts;
 using Trading.Grains.Credit;
 using Trading.Grains.Deposits;
 using Trading.Grains.Experts;
+using Trading.Grains.Feeds;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Papers;
@@ -52,6 +53,8 @@ public sealed partial class ActDefinitionTests(ITestOutputHelper output)
         ("Public credit 信用名单和处罚", "/api/credit/acts/", ActDefinition.AllOf(typeof(CreditCommand))),
         ("Companies' papers 企业资料", "/api/papers/{party}/acts/", ActDefinition.AllOf(typeof(PaperCommand))),
         ("Agencies 中介服务机构", "/api/agencies/{pool}/acts/", ActDefinition.AllOf(typeof(AgencyCommand))),
+        ("[Following](feed.md#following) 关注", "/api/follows/acts/", [ActDefinition.Of(typeof(FollowTender)), ActDefinition.Of(typeof(UnfollowTender))]),
+        ("[Webhooks](feed.md#webhooks) 推送", "/api/webhooks/acts/", [ActDefinition.Of(typeof(AddWebhook)), ActDefinition.Of(typeof(RemoveWebhook))]),
     ];
 
     [Fact]

@@ -19,6 +19,7 @@ public sealed partial class PageRoleTests
     {
         ["/me"] = LoggedIn,
         ["/me/certificates"] = LoggedIn,
+        ["/me/subscriptions"] = LoggedIn,
         ["/desk"] = LoggedIn,
         ["/admin/parties"] = "SecurityAdministrator",
         ["/admin/parties/{party}"] = "SecurityAdministrator",
@@ -129,6 +130,7 @@ public sealed partial class PageRoleTests
         ["/experts"] = ("", "Reception Attestation Supervisor"),
         ["/logout"] = ("", null),
         ["/me"] = ("End EndOthers", null),
+        ["/me/subscriptions"] = ("Add Follow Remove Test Unfollow", null),
     };
 
     [Fact]

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Feeds;
+
+/// <summary>Why something of feeds, follows and webhooks is refused, in order of precedence.</summary>
+public static class FeedRefusal
+{
+    private static readonly List<Refusal> _all = [];
+
+    public static readonly Refusal FeedNotReady = Is("The feed is being made from the journal: ask again shortly.", "动态正在根据日志生成，请稍后再试。");
+
+    public static readonly Refusal CursorUnknown = Is(
+        "The cursor is of another person or centre, or from before a restore: read from the beginning, and skip the ids that you know.",
+        "该游标属于其他人员或其他交易中心，或者早于一次数据恢复；请从头读取，并跳过已知的编号。");
+
+    public static readonly Refusal SubscriptionsOfOther = Is("A party follows tenders and keeps webhooks for itself alone.", "只能办理本单位的关注与推送。");
+
+    public static readonly Refusal TooManyFollowed = Is("A party follows at most 5,000 tenders: stop following some.", "最多关注五千个项目，请先取消一些关注。");
+
+    public static readonly Refusal WebhooksOff = Is("This centre calls no webhooks: read the feed.", "本中心未开通推送，请读取动态接口。");
+
+    public static readonly Refusal WebhookAddressWrong = Is(
+        "A webhook needs a public https address of at most 1,000 characters, without a user's name and without #.",
+        "推送地址应当是公网的 https 地址，不超过一千个字符，不含用户名和 #。");
+
+    public static readonly Refusal WebhookTwice = Is("You have a webhook with this address already.", "该推送地址已经添加。");
+
+    public static readonly Refusal TooManyWebhooks = Is("A person has at most five webhooks: remove one.", "每人最多五个推送地址，请先删除一个。");
+
+    public static readonly Refusal WebhookUnknown = Is("You have no such webhook.", "没有这个推送地址。");
+
+    public static readonly Refusal TooManyWebhookTests = Is("A party tests its webhooks at most ten times a minute.", "每分钟最多测试十次，请稍后再试。");
+
+    /// <summary>All of them, in order of precedence.</summary>
+    public static ImmutableArray<Refusal> All { get; } = [.. _all];
+
+    private static Refusal Is(string english, string chinese, [CallerMemberName] string code = "")
+    {
+        var refusal = new Refusal(code, english, chinese);
+        _all.Add(refusal);
+        return refusal;
+    }
+}

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Feeds;
+
+/// <summary>What one reader is told of one tender beside its public news: no more than its own pages show it.</summary>
+public sealed class OwnNews(FeedReader reader, TenderId tender, string name, TenderStanding standing)
+{
+    /// <summary>What an event of the tender says to this reader alone; null where nothing.</summary>
+    public AddressedItem? Of(RecordedEvent recorded)
+    {
+        var @event = EventCodec<TenderEvent>.Instance.Decode(recorded);
+        FeedItem Item(FeedKind kind) => PublicNews.ItemOf(recorded, @event, kind, name);
+        var (party, answers) = (reader.Party, standing.Answers);
+        return @event switch
+        {
+            ClarificationAsked e when e.Bidder == party =>
+                ToBidder(Item(FeedKind.Clarification) with { Number = e.Number, Text = e.Text, Due = e.Until, Command = "answer_clarification" }),
+            RoundOpened e when e.Letters.FirstOrDefault(letter => letter.Bidder == party) is { } letter =>
+                ToBidder(Item(FeedKind.Talks) with { Number = e.Number, Text = letter.Text, Due = e.Until, Command = "answer_round" }),
+            LastOffersCalled e when e.Suppliers.Contains(party) && !e.AreTooFew => ToBidder(Item(FeedKind.Talks) with { Due = e.Until, Command = "seal_last_offer" }),
+            QuestionAsked e when e.Asker == party => ToBidder(Item(FeedKind.Receipt) with { Number = e.Number, Digest = EventChain.DigestOf(recorded) }),
+            { By.Role: Role.Bidder } when @event.By.Party == party => ToBidder(Item(FeedKind.Receipt) with { Digest = EventChain.DigestOf(recorded) }),
+            // Without its hour, as the tenderee's own page has it: that too could tell who asked.
+            QuestionAsked e when answers is { } role =>
+                Address(Item(FeedKind.Enquiry) with { At = BeijingDay.Begins(BeijingDay.Of(e.At)).ToUniversalTime(), Number = e.Number, Text = e.Text }, role),
+            WrittenObjectionStated e when answers is { } role => Address(
+                Item(FeedKind.Enquiry) with
+                {
+                    Lot = e.Lot, Number = e.Number, Text = string.Join('\n', Statements.TryParse(e.Statement.Text, ObjectionRecord.Parse)?.Paragraphs ?? []),
+                },
+                role),
+            _ => null,
+        };
+    }
+
+    /// <summary>The letters that stand.</summary>
+    public IEnumerable<AddressedItem> Letters() => standing.Letters.Select(letter => ToBidder(
+        new FeedItem(IdOf($"letter\n{letter.Lot}\n{letter.Kind}\n{letter.Winner}\n{UtcText.Of(letter.At)}"), FeedKind.Letter, letter.At, tender, name) { Lot = letter.Lot, Letter = letter }));
+
+    /// <summary>
+    /// Each change of the own deposit after a version of a lot's ledger. A statement is many events of one moment, and is told as one.
+    /// </summary>
+    /// <param name="events">All of the ledger.</param>
+    public IEnumerable<AddressedItem> Deposits(LotId lot, IReadOnlyList<RecordedEvent> events, long after)
+    {
+        var (ledger, before) = (LedgerRules.Initial(ILedgerGrain.KeyOf(tender, lot)), (DepositNews?)null);
+        foreach (var (index, recorded) in events.Index())
+        {
+            ledger = LedgerRules.Evolve(ledger, EventCodec<LedgerEvent>.Instance.Decode(recorded));
+            if (recorded.Version < after || (recorded.Version > after && index + 1 < events.Count && events[index + 1].RecordedAt == recorded.RecordedAt))
+            {
+                continue;
+            }
+
+            var deposit = DepositOf(ledger, isAwaited: before is not null || standing.Bids.Contains(lot));
+            if (recorded.Version > after && deposit is not null && deposit != before)
+            {
+                yield return ToBidder(new FeedItem(IdOf($"deposit\n{EventChain.DigestOf(recorded)}"), FeedKind.Deposit, recorded.RecordedAt, tender, name) { Lot = lot, Deposit = deposit });
+            }
+
+            before = deposit;
+        }
+    }
+
+    /// <summary>The tasks that closed and those that opened since the reader last looked, and all that it knows of then.</summary>
+    public (ImmutableArray<AddressedItem> Items, ImmutableArray<ToldTask> Told) Tasks(ImmutableArray<ToldTask> told, DateTimeOffset now)
+    {
+        var open = standing.Tasks.DistinctBy(KeyOf).ToDictionary(KeyOf, StringComparer.Ordinal);
+        var known = told.ToDictionary(task => task.Key, StringComparer.Ordinal);
+        var items = ImmutableArray.CreateBuilder<AddressedItem>();
+        foreach (var task in told.Where(task => task.Open is not null && !open.ContainsKey(task.Key)))
+        {
+            var item = task.Open!.Item;
+            items.Add(task.Open with { Item = item with { Id = IdOf($"closed\n{item.Id}"), Kind = FeedKind.TaskClosed, At = now, Closes = item.Id } });
+            known[task.Key] = task with { Open = null };
+        }
+
+        foreach (var (key, (role, task)) in open.Where(pair => known.GetValueOrDefault(pair.Key)?.Open is null))
+        {
+            var round = (known.GetValueOrDefault(key)?.Round ?? 0) + 1;
+            var item = new FeedItem(IdOf($"task\n{key}\n{round}"), FeedKind.Task, now, tender, name) { Lot = task.Lot, Command = task.Command, Due = task.Due, Article = task.Article };
+            items.Add(Address(item, role));
+            known[key] = new ToldTask(key, round, items[^1]);
+        }
+
+        return (items.ToImmutable(), [.. known.Values]);
+    }
+
+    private static string KeyOf(RoleTask own) => $"{own.Role}\n{own.Task.Lot}\n{own.Task.Command}\n{own.Task.Due?.ToUnixTimeMilliseconds()}";
+
+    /// <param name="isAwaited">Whether it is news that nothing came.</param>
+    private DepositNews? DepositOf(Ledger ledger, bool isAwaited)
+    {
+        var payments = ledger.PaymentsOf(reader.Party).ToList();
+        Money Sum(Func<Payment, bool> counts) => Money.Sum(payments.Where(counts).Select(payment => payment.Amount));
+        var deposit = DepositStandings.Of(ledger, reader.Party);
+        return payments.Count == 0 && deposit.Guarantee is null && (!isAwaited || ledger.Terms is null) ? null : new DepositNews(
+            deposit.State, deposit.Paid, Sum(one => one.Stage == PaymentStage.Refunding), Sum(one => one.Stage == PaymentStage.Refunded),
+            Sum(one => one.Forfeited is not null), Sum(one => one.Used is not null), ledger.Claims.Count(claim => claim.Party == reader.Party));
+    }
+
+    private string IdOf(string what) => FeedItem.IdOf($"{reader.Party}\n{tender}\n{what}");
+
+    private AddressedItem ToBidder(FeedItem item) => Address(item, Role.Bidder);
+
+    /// <summary>
+    /// Whoever sees the centre call somebody learns that it has a part. So a webhook carries only what happened once a lot was opened in public, and
+    /// only for those whom that opening names: never for an expert (招标投标法 第二十二条, 第三十七条).
+    /// </summary>
+    private AddressedItem Address(FeedItem item, Role role) =>
+        new(item, role, role is Role.Bidder or Role.Tenderee or Role.Agency && standing.WasOpen(item.Lot, item.At));
+}
+
+/// <summary>A task that a reader was told of.</summary>
+/// <param name="Key">Role, lot, act and due time.</param>
+/// <param name="Round">How often it has opened.</param>
+/// <param name="Open">Its item; null while it is closed.</param>
+public sealed record ToldTask(string Key, int Round, AddressedItem? Open);

@@ -1,0 +1,56 @@
+using System.Collections.Frozen;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Feeds;
+
+/// <summary>What every follower of a tender is told. It is made of one public event and knows of no reader, so bidding cannot change it.</summary>
+public static class PublicNews
+{
+    private static readonly FrozenSet<string> _told = new[]
+    {
+        typeof(TenderPublished), typeof(DocumentsAmended), typeof(AnswersPublished), typeof(StopOrdered), typeof(StopLifted), typeof(OpeningCalled), typeof(OpeningPostponed),
+        typeof(OpeningBegan), typeof(WindowExtended), typeof(LotFailed), typeof(LotTerminated), typeof(LotAnnulled), typeof(MethodChanged), typeof(CandidatesPublished),
+        typeof(CandidatePassedOver), typeof(ResultWithdrawn), typeof(ShortlistNotified), typeof(LotAwarded), typeof(ContractPublished), typeof(RecordClosed),
+    }.Select(GrainJson.NameOf).ToFrozenSet(StringComparer.Ordinal);
+
+    /// <summary>Null for an event of which followers are not told.</summary>
+    public static FeedItem? Of(RecordedEvent recorded, string tenderName)
+    {
+        if (recorded.Visibility != Visibility.Public || !_told.Contains(recorded.Type))
+        {
+            return null;
+        }
+
+        var @event = EventCodec<TenderEvent>.Instance.Decode(recorded);
+        var item = ItemOf(recorded, @event, FeedKind.Announcement, tenderName);
+        return @event switch
+        {
+            TenderPublished e => item with { Digest = e.DocumentsSm3, Due = DeadlineOf(e.Schedule) },
+            DocumentsAmended e => item with { Kind = FeedKind.Amendment, Digest = e.DocumentsSm3, Text = e.Explanation, Due = DeadlineOf(e.Schedule) },
+            AnswersPublished e => item with { Kind = FeedKind.Answers, Number = e.Number },
+            StopOrdered e => item with { Number = e.Number, Text = e.Reason, Due = e.Ends },
+            StopLifted e => item with { Number = e.Stop, Text = e.Reason },
+            OpeningCalled e => item with { Due = e.Opening },
+            OpeningPostponed e => item with { Due = e.Opening, Text = e.Reason },
+            OpeningBegan e => item with { Due = e.WindowEnds },
+            WindowExtended e => item with { Due = e.WindowEnds, Text = e.Reason },
+            LotFailed e => item with { Article = e.Article },
+            LotTerminated e => item with { Text = e.Reason },
+            LotAnnulled e => item with { Text = e.Reason },
+            CandidatesPublished e => item with { Due = e.Until },
+            _ => item,
+        };
+    }
+
+    internal static FeedItem ItemOf(RecordedEvent recorded, TenderEvent @event, FeedKind kind, string tenderName) =>
+        new(FeedItem.IdOf($"{kind}\n{EventChain.DigestOf(recorded)}"), kind, recorded.RecordedAt, new TenderId(recorded.Stream.KeyOf(TenderGrain.Kind)!), tenderName)
+        {
+            Event = recorded.Type,
+            Lot = (@event as LotEvent)?.Lot,
+        };
+
+    private static DateTimeOffset? DeadlineOf(Proofs.Records.SignedText schedule) =>
+        Signatures.Statements.TryParse(schedule.Text, Proofs.Records.ScheduleRecord.Parse)?.Deadline;
+}

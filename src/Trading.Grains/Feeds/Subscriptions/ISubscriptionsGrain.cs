@@ -1,0 +1,32 @@
+using Orleans.Concurrency;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Feeds;
+
+/// <summary>The subscriptions of one party, by its id.</summary>
+public interface ISubscriptionsGrain : IDecidingGrain<SubscriptionCommand>
+{
+    /// <summary>The kind of its streams.</summary>
+    const string Kind = "subscriptions";
+
+    /// <summary>All of it, from durable state: the platform shows each person its own part.</summary>
+    [AlwaysInterleave]
+    Task<Subscriptions> View();
+}
+
+public sealed class SubscriptionsGrain(GrainServices services)
+    : DecidingGrain<Subscriptions, SubscriptionCommand, SubscriptionEvent, SubscriptionRules>(services, ISubscriptionsGrain.Kind), ISubscriptionsGrain
+{
+    public Task<Subscriptions> View() => Task.FromResult(State);
+}
+
+/// <summary>Each person of a party acts for it here, whatever its role.</summary>
+public sealed class SubscriptionRules : IDecider<Subscriptions, SubscriptionCommand, SubscriptionEvent>
+{
+    public static Subscriptions Initial(string key) => new(PartyId.Create(key));
+
+    public static Subscriptions Evolve(Subscriptions state, SubscriptionEvent @event) => @event.Evolve(state);
+
+    public static Decision<SubscriptionEvent> Decide(Subscriptions state, Act<SubscriptionCommand> act) =>
+        act.Actor.Party != state.Party ? FeedRefusal.SubscriptionsOfOther : act.Command.Decide(state, act);
+}

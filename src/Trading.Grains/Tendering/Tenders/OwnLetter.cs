@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using Trading.Evaluation;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>通知书: a letter to one bidder, with what its page prints.</summary>
+/// <param name="Page">Where it is read and printed, below the centre's address.</param>
+public sealed record OwnLetter(TenderId Tender, LotId Lot, OwnLetterKind Kind, DateTimeOffset At, string Page)
+{
+    /// <summary>Of an award and its result; null else.</summary>
+    public PartyId? Winner { get; init; }
+
+    public Money? Price { get; init; }
+
+    /// <summary>The tenderee's signed award/1, for the winner.</summary>
+    public SignedText? Statement { get; init; }
+
+    /// <summary>Until when the winner signs the contract.</summary>
+    public DateTimeOffset? ContractDue { get; init; }
+
+    /// <summary>Of the own bid; null where it was not ranked.</summary>
+    public int? Rank { get; init; }
+
+    /// <summary>Why the own bid was out; null where it was not.</summary>
+    public ImmutableArray<OwnFault>? Faults { get; init; }
+
+    /// <summary>Why the lot came to nothing, or the own party was passed over, where somebody wrote that down.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>By which the lot came to nothing.</summary>
+    public string? Article { get; init; }
+
+    /// <summary>Whether the own party goes on; null in all letters but that of a list.</summary>
+    public bool? IsShortlisted { get; init; }
+}
+
+public enum OwnLetterKind
+{
+    /// <summary>投标邀请书.</summary>
+    Invitation,
+
+    /// <summary>资格预审结果通知书, and the like of other lists.</summary>
+    Shortlist,
+
+    /// <summary>中标通知书.</summary>
+    Award,
+
+    /// <summary>中标结果通知书: another one won.</summary>
+    Result,
+
+    /// <summary>流标通知书.</summary>
+    Failure,
+
+    /// <summary>终止招标通知书.</summary>
+    Termination,
+}
+
+/// <summary>The letters that stand for a bidder: of each lot its invitation, and its end.</summary>
+internal static class OwnLetters
+{
+    public static ImmutableArray<OwnLetter> Of(Tender tender, Actor actor) => actor.Role != Role.Bidder ? [] :
+    [
+        .. InvitationViews.For(tender, actor).Select(list => Invitation(tender, tender.Lots[list.Lot])),
+        .. TenderViews.OwnBids(tender, actor).Where(bid => !bid.IsWithdrawn).Select(bid => End(tender, tender.Lots[bid.Lot], bid, actor.Party)).OfType<OwnLetter>(),
+    ];
+
+    private static OwnLetter Invitation(Tender tender, Lot lot) => Letter(
+        tender, lot, OwnLetterKind.Invitation, lot.Invitation.Closed?.At is { } closed && closed > tender.Notice!.PublishedAt ? closed : tender.Notice!.PublishedAt,
+        tender.Sources.ContainsKey(lot.Id) ? "source" : "invitation");
+
+    private static OwnLetter? End(Tender tender, Lot lot, OwnBid bid, PartyId party)
+    {
+        var letter = lot switch
+        {
+            { Failed: not null } when FailureView.Of(lot) is { } failure =>
+                Letter(tender, lot, failure.Cause == FailureCause.Terminated ? OwnLetterKind.Termination : OwnLetterKind.Failure, failure.At, "notices")
+                    with { Reason = failure.Reason, Article = failure.Article },
+            { Shortlist: { } list } =>
+                Letter(tender, lot, OwnLetterKind.Shortlist, list.At, "shortlist") with { IsShortlisted = list.Parties.Any(one => one.Party == party) },
+            { Award.Awarded: { } award } when award.Winner == party => Letter(tender, lot, OwnLetterKind.Award, award.At, "notices")
+                with { Winner = award.Winner, Price = award.Price, Statement = award.Statement, ContractDue = Clocks.ContractDue(tender, lot)?.At },
+            { Award.Awarded: { } award } => Letter(tender, lot, OwnLetterKind.Result, award.At, "notices")
+                with { Winner = award.Winner, Price = award.Price, Reason = lot.Award.PassedOver.LastOrDefault(one => one.Candidate == party)?.Reason },
+            _ => null,
+        };
+        return letter is null ? null : letter with
+        {
+            Rank = bid.Score?.Rank ?? lot.Award.Published?.Result.Ranking.FirstOrDefault(one => one.Bid.Bidder == party.Value)?.Rank,
+            Faults = bid.Faults.IsEmpty ? null : bid.Faults,
+        };
+    }
+
+    private static OwnLetter Letter(Tender tender, Lot lot, OwnLetterKind kind, DateTimeOffset at, string page) =>
+        new(tender.Id, lot.Id, kind, at, $"/tenders/{tender.Id}/lots/{lot.Id}/{page}");
+}

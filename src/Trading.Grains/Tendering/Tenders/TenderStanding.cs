@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>Where one person stands in a tender, in all its roles: what its feed is made from. It never leaves the platform.</summary>
+/// <param name="Version">Of the stream when this was so. It moves with submissions.</param>
+/// <param name="TakesPart">Whether the party runs the tender, or bid, asked, confirmed or was invited in it.</param>
+/// <param name="Bids">The lots on which the party has a live bid.</param>
+/// <param name="Lots">All lots, each with its public opening.</param>
+public sealed record TenderStanding(
+    long Version, bool TakesPart, ImmutableArray<RoleTask> Tasks, ImmutableArray<OwnLetter> Letters, ImmutableArray<LotId> Bids, ImmutableArray<LotOpened> Lots)
+{
+    /// <summary>The role in which the person answers questions and objections; null where it does not.</summary>
+    public Role? Answers { get; init; }
+
+    public static TenderStanding Of(Tender tender, long version, ImmutableArray<Actor> actors, DateTimeOffset now) => new(
+        version,
+        actors.Any(actor => HasPart(tender, actor)),
+        [.. actors.SelectMany(actor => TenderTasks.Of(tender, actor, now).Select(task => new RoleTask(actor.Role, task with { Text = null }))).Distinct()],
+        [.. actors.SelectMany(actor => OwnLetters.Of(tender, actor))],
+        [.. actors.SelectMany(actor => TenderViews.OwnBids(tender, actor)).Where(bid => !bid.IsWithdrawn).Select(bid => bid.Lot)],
+        [.. Confidentiality.PublicOf(tender).LotsInOrder.Select(lot => new LotOpened(lot.Id, lot.Openings.FirstOrDefault()?.Begun.At))])
+    {
+        Answers = actors.FirstOrDefault(actor => EnquiryViews.Queue(tender, actor) is not null)?.Role,
+    };
+
+    /// <summary>Whether everybody knew at a moment who bid on a lot; without a lot, on all of them.</summary>
+    public bool WasOpen(LotId? lot, DateTimeOffset at) => !Lots.IsEmpty && Lots.Where(one => lot is null || one.Lot == lot).All(one => one.At <= at);
+
+    private static bool HasPart(Tender tender, Actor actor) => actor.Role switch
+    {
+        Role.Tenderee or Role.Agency => TenderGate.IsOpenTo(tender, actor),
+        Role.Bidder => tender.Lots.Values.Any(lot => lot.Bids.ContainsKey(actor.Party) || lot.Confirmed.ContainsKey(actor.Party))
+            || !EnquiryViews.Own(tender, actor).IsEmpty || !InvitationViews.For(tender, actor).IsEmpty,
+        _ => false,
+    };
+}
+
+public sealed record RoleTask(Role Role, OpenTask Task);
+
+/// <param name="At">When its first opening in public began; null before, and where it has none.</param>
+public sealed record LotOpened(LotId Lot, DateTimeOffset? At);

@@ -1,0 +1,168 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Microsoft.Extensions.Hosting;
+using Trading.Grains.Feeds;
+using Trading.Grains.Shell;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>
+/// Serves feeds. A feed is brought up to date when it is read, or when a webhook may carry something of it: who never asks costs nothing.
+/// </summary>
+internal sealed class FeedDesk(FeedKeeper keeper, TenderLook tenders, TimeProvider clock, SiloOptions silo, IHostApplicationLifetime node) : IFeed
+{
+    /// <summary>Some tasks open and close by the clock alone: so often the running tenders of a reader are looked at although nothing happened.</summary>
+    public static readonly TimeSpan LookAgainAfter = TimeSpan.FromMinutes(1);
+
+    /// <summary>Their tasks may be in any tender, as on their desks.</summary>
+    private static readonly Role[] InAllTenders = [Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor, Role.Custodian, Role.Expert];
+
+    /// <summary>Between two looks of a call that waits: a thousand bids in a second are no thousand looks.</summary>
+    private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>How often a call that waits looks at the clock.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
+
+    private readonly ConcurrentDictionary<string, Reading> _readers = new(StringComparer.Ordinal);
+
+    /// <summary>Told of the webhooks for which something was queued.</summary>
+    public event Action<IReadOnlyCollection<WebhookKey>>? Queued;
+
+    public async Task<FeedPage> Read(FeedReader reader, FeedCursor after, int limit, TimeSpan wait, CancellationToken cancellation)
+    {
+        using var over = new CancellationTokenSource(wait, silo.MachineTime);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(over.Token, cancellation, node.ApplicationStopping);
+        var moment = await keeper.CaughtUp(cancellation);
+        var items = new FeedItems(keeper.Store, reader);
+        var (page, told) = ((FeedPage?)null, -1L);
+        while (true)
+        {
+            if (await Update(reader, moment, cancellation) is var count && count != told)
+            {
+                (page, told) = (await keeper.Store.Database.ReadAsync(connection => items.After(connection, after, limit), cancellation), count);
+            }
+
+            if (!page!.Items.IsEmpty || page.HasMore || wait == TimeSpan.Zero || waiting.IsCancellationRequested)
+            {
+                return page;
+            }
+
+            await Task.Delay(Breath, silo.MachineTime, waiting.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var changed = keeper.Changed.Next;
+            if (ReferenceEquals(keeper.Now!.Index, moment.Index))
+            {
+                await changed.WaitAsync(Tick, silo.MachineTime, waiting.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+
+            if (waiting.IsCancellationRequested)
+            {
+                return page;
+            }
+
+            moment = keeper.Now;
+        }
+    }
+
+    public async Task<ImmutableArray<PartyId>> FollowersOf(TenderId tender, CancellationToken cancellation) =>
+        [.. ((await keeper.CaughtUp(cancellation)).Index.Tenders.GetValueOrDefault(tender.Value)?.Followers ?? []).Order(StringComparer.Ordinal).Select(party => new PartyId(party))];
+
+    /// <summary>Adds to a feed what is new up to a moment, and queues what its reader's webhooks may carry of it.</summary>
+    /// <returns>A number that changes with every item added.</returns>
+    public async Task<long> Update(FeedReader reader, FeedMoment moment, CancellationToken cancellation)
+    {
+        var (store, items) = (keeper.Store, new FeedItems(keeper.Store, reader));
+        var reading = _readers.GetOrAdd(items.Name, _ => new Reading());
+        await reading.Turn.WaitAsync(cancellation);
+        try
+        {
+            var place = reading.Place ??= await store.Database.ReadAsync(connection => store.Find<ReaderPlace>(connection, items.Name), cancellation) ?? new ReaderPlace(0, "", []);
+            // Another call may have had its turn with a later moment.
+            moment = moment.Position < place.Position ? keeper.Now! : moment;
+            var now = DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUtcNow().ToUnixTimeMilliseconds());
+            var roles = TenderLook.RolesOf(reader);
+            var isRound = now >= reading.NextRound || roles != place.Roles;
+            var looks = new List<LookedAt>();
+            foreach (var tender in ToLookAt(reader, moment.Index, roles == place.Roles ? place : place with { Position = 0 }, isRound))
+            {
+                looks.Add(await tenders.Look(reader, tender, moment.Index, store, now, cancellation));
+            }
+
+            var busy = place.Busy.Except(looks.Select(look => look.Tender)).Union(looks.Where(look => look.Mark.Open().Any()).Select(look => look.Tender));
+            var next = new ReaderPlace(moment.Position, roles, busy);
+            if (looks.FindAll(look => look.HasChanged) is { Count: > 0 } changed)
+            {
+                await Write(reader, items, moment, changed, next);
+                reading.Writes++;
+            }
+
+            reading.Place = next;
+            reading.NextRound = looks.SelectMany(look => look.Mark.Open()).Select(task => task.Due).OfType<DateTimeOffset>().Where(due => due > now)
+                .Append(isRound ? now + LookAgainAfter : reading.NextRound).Min();
+            return reading.Writes;
+        }
+        finally
+        {
+            reading.Turn.Release();
+        }
+    }
+
+    /// <summary>The tenders that changed since the reader's place; in a round all that run, too.</summary>
+    private static IEnumerable<string> ToLookAt(FeedReader reader, FeedIndex index, ReaderPlace place, bool isRound)
+    {
+        var parts = index.Of(reader.Party).Parts;
+        return from id in parts.Keys.Union(place.Busy).Union(InAllTenders.Any(reader.Is) ? index.Running : [])
+               where index.Tenders.ContainsKey(id)
+               let last = index.Tenders[id].Last.Or(parts.GetValueOrDefault(id)).Position
+               where last > place.Position || (isRound && (index.Running.Contains(id) || place.Busy.Contains(id)))
+               orderby last
+               select id;
+    }
+
+    /// <summary>Items, what the reader knows by them, and its webhooks' messages: all in one transaction, or none.</summary>
+    private async Task Write(FeedReader reader, FeedItems items, FeedMoment moment, List<LookedAt> looks, ReaderPlace place)
+    {
+        var (store, webhooks) = (keeper.Store, moment.Index.Of(reader.Party).Subscriptions.WebhooksOf(reader.Person));
+        try
+        {
+            await store.Database.WriteAsync(connection =>
+            {
+                foreach (var item in items.Add(connection, looks.SelectMany(look => look.Items).OrderBy(one => one.Item.At)).Where(one => one.MayBePushed))
+                {
+                    foreach (var webhook in webhooks.Where(one => keeper.IsFor(one, item.Item)))
+                    {
+                        new WebhookQueue(store, new WebhookKey(reader.Party, webhook.Id)).Add(connection, item, silo.MachineTime.GetUtcNow());
+                    }
+                }
+
+                looks.ForEach(look => store.Keep(connection, TenderLook.NameOf(reader, look.Tender), look.Mark));
+                store.Keep(connection, items.Name, place);
+                keeper.NoteReached(connection, moment);
+            });
+        }
+        finally
+        {
+            if (looks.Any(look => look.Items.Any(item => item.MayBePushed)))
+            {
+                Queued?.Invoke([.. webhooks.Select(webhook => new WebhookKey(reader.Party, webhook.Id))]);
+            }
+        }
+    }
+
+    /// <summary>How far a reader's feed is made.</summary>
+    /// <param name="Position">In the journal.</param>
+    /// <param name="Roles">That it held then.</param>
+    /// <param name="Busy">The tenders in which it has an open task.</param>
+    private sealed record ReaderPlace(long Position, string Roles, ImmutableHashSet<string> Busy);
+
+    /// <summary>A reader since the start; what is not its turn waits.</summary>
+    private sealed class Reading
+    {
+        public SemaphoreSlim Turn { get; } = new(1);
+
+        public ReaderPlace? Place { get; set; }
+
+        public DateTimeOffset NextRound { get; set; }
+
+        public long Writes { get; set; }
+    }
+}

@@ -1,0 +1,56 @@
+using System.Data.Common;
+using System.Security.Cryptography;
+using Trading.Grains.Feeds;
+using Trading.Silo.Storage;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>One reader's items in the store, numbered as they were told. They are only ever added, so a cursor misses none.</summary>
+internal sealed class FeedItems(FeedStore store, FeedReader reader)
+{
+    /// <summary>By which the store knows the reader.</summary>
+    public string Name { get; } = NameOf(reader);
+
+    public static string NameOf(FeedReader reader) => $"reader\n{reader.Party}\n{reader.Key}";
+
+    /// <summary>Adds those that the reader was not told yet, and gives them.</summary>
+    public List<AddressedItem> Add(DbConnection connection, IEnumerable<AddressedItem> items)
+    {
+        var (blinded, added) = (store.Blind(Name), new List<AddressedItem>());
+        var last = connection.ReadNumber("select max(number) from feed_item where reader = @reader", ("@reader", blinded));
+        foreach (var item in items)
+        {
+            var number = last + added.Count + 1;
+            var row = new Row(new FeedCursor(number, BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)))).ToString(), item);
+            if (connection.Run(
+                "insert into feed_item (reader, number, known, box) values (@reader, @number, @known, @box) on conflict (known) do nothing",
+                ("@reader", blinded), ("@number", number), ("@known", store.Blind($"{Name}\nitem\n{item.Item.Id}")), ("@box", store.Seal(row, Name))) == 1)
+            {
+                added.Add(item);
+            }
+        }
+
+        return added;
+    }
+
+    /// <summary>What is for a role that the reader holds no more is passed over.</summary>
+    /// <exception cref="FeedRefusedException">No item of this reader has the cursor.</exception>
+    public FeedPage After(DbConnection connection, FeedCursor cursor, int limit)
+    {
+        // The cursor's own row, the page, and one more to see whether there is one.
+        var rows = connection.ReadRows(
+            "select box from feed_item where reader = @reader and number >= @number order by number limit @rows",
+            row => store.Open<Row>(row.Bytes(0)!, Name), ("@reader", store.Blind(Name)), ("@number", cursor.Number), ("@rows", limit + 2));
+        if (cursor != default && (rows is not [var own, ..] || own.Cursor != cursor.ToString()))
+        {
+            throw new FeedRefusedException(FeedRefusal.CursorUnknown);
+        }
+
+        var following = cursor == default ? rows : rows[1..];
+        var page = following.Take(limit).ToList();
+        return new FeedPage(
+            [.. page.Where(row => reader.MayRead(row.Item)).Select(row => row.Item.Item)], page is [.., var end] ? end.Cursor : cursor.ToString(), following.Count > limit);
+    }
+
+    private sealed record Row(string Cursor, AddressedItem Item);
+}

@@ -1,0 +1,51 @@
+using System.Data.Common;
+using System.Text;
+using System.Text.Json;
+using Trading.Grains.Shell;
+using Trading.Silo.AtRest;
+using Trading.Silo.Storage;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>
+/// What each reader was told, and what waits for webhooks. It is no truth and in no backup: where it is missing it is made anew from the journal, with the
+/// same ids and other cursors. Rows are found by blinded names and hold sealed boxes: whoever reads the disk learns neither who follows nor who bids.
+/// </summary>
+internal sealed class FeedStore(IDatabases databases, IAtRestKey key) : IDisposable
+{
+    public const string Store = "feed";
+
+    public static readonly string[] Steps =
+    [
+        """
+        create table if not exists feed_note (name blob primary key, box blob not null) without rowid;
+        create table if not exists feed_item (
+            reader blob not null, number integer not null, known blob not null, box blob not null, primary key (reader, number), unique (known)) without rowid;
+        create table if not exists feed_delivery (
+            hook blob not null, number integer not null, due integer, box blob not null, primary key (hook, number)) without rowid;
+        create index if not exists feed_delivery_due on feed_delivery (hook, due, number)
+        """,
+    ];
+
+    public Database Database { get; } = databases.Open(Store, Steps);
+
+    public static void Clear(DbConnection connection) => connection.Run("delete from feed_note; delete from feed_item; delete from feed_delivery");
+
+    /// <summary>A note by its name; null where there is none.</summary>
+    public T? Find<T>(DbConnection connection, string name) where T : class =>
+        connection.ReadRow("select box from feed_note where name = @name", row => row.Bytes(0), ("@name", Blind(name))) is { } box ? Open<T>(box, name) : null;
+
+    public void Keep<T>(DbConnection connection, string name, T note) => connection.Run(
+        "insert into feed_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box", ("@name", Blind(name)), ("@box", Seal(note, name)));
+
+    public byte[] Blind(string name) => key.Blind(Context(name)).ToArray();
+
+    /// <param name="place">Where it lies: moved elsewhere, it does not open.</param>
+    public byte[] Seal<T>(T value, string place) => key.Seal(JsonSerializer.SerializeToUtf8Bytes(value, GrainJson.Options), Context(place));
+
+    public T Open<T>(byte[] box, string place) => JsonSerializer.Deserialize<T>(key.Open(box, Context(place)), GrainJson.Options)!;
+
+    public void Dispose() => Database.Close();
+
+    private static byte[] Context(string name) => Encoding.UTF8.GetBytes($"feed\n{name}");
+}

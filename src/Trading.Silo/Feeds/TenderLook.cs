@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using Trading.Grains.Feeds;
+using Trading.Grains.Journal;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>Finds what is new in one tender for one reader: events from where it last read, tasks and letters against those it knows.</summary>
+internal sealed class TenderLook(IJournal journal, IGrainFactory grains)
+{
+    /// <summary>Times a grain is asked that has not heard yet of its own last write.</summary>
+    private const int MostAsks = 200;
+
+    public static string NameOf(FeedReader reader, string tender) => $"{FeedItems.NameOf(reader)}\ntender\n{tender}";
+
+    public static string RolesOf(FeedReader reader) => string.Join(' ', reader.Roles.Select(actor => $"{actor.Role}/{actor.Centre}").Order(StringComparer.Ordinal));
+
+    public async Task<LookedAt> Look(FeedReader reader, string id, FeedIndex index, FeedStore store, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var (tender, party, roles) = (index.Tenders[id], index.Of(reader.Party), RolesOf(reader));
+        var version = tender.Last.Or(party.Parts.GetValueOrDefault(id)).Version;
+        var standing = await Standing(reader, id, version, cancellation);
+        var isFollowed = party.Subscriptions.Follows(new TenderId(id));
+        if (!isFollowed && !standing.TakesPart)
+        {
+            // Everybody may bid on every open lot: that is a task only for who has taken the tender up.
+            standing = standing with { Tasks = standing.Tasks.RemoveAll(task => task.Role == Role.Bidder) };
+        }
+
+        var before = await store.Database.ReadAsync(connection => store.Find<TenderMark>(connection, NameOf(reader, id)), cancellation) ?? new TenderMark(roles);
+        // In another role the same events say more; what was told already is not told twice.
+        var mark = before.Roles == roles ? before : new TenderMark(roles) { Tasks = before.Tasks };
+        var (news, items) = (new OwnNews(reader, new TenderId(id), tender.Name, standing), new List<AddressedItem>());
+        if ((isFollowed || standing.TakesPart) && version > mark.Version)
+        {
+            await foreach (var recorded in journal.Read(StreamId.Of(TenderGrain.Kind, id), mark.Version + 1, cancellation).TakeWhile(one => one.Version <= version))
+            {
+                if ((PublicNews.Of(recorded, tender.Name) is { } told ? new AddressedItem(told, null, MayBePushed: false) : news.Of(recorded)) is { } item && reader.MayRead(item))
+                {
+                    items.Add(item);
+                }
+            }
+
+            mark = mark with { Version = version };
+        }
+
+        foreach (var (lot, last) in tender.Ledgers.Where(one => reader.Is(Role.Bidder) && one.Value > mark.Ledgers.GetValueOrDefault(one.Key)))
+        {
+            var events = await journal.Read(StreamId.Of(ILedgerGrain.Kind, ILedgerGrain.KeyOf(new TenderId(id), new LotId(lot))), cancellation: cancellation).ToListAsync(cancellation);
+            items.AddRange(news.Deposits(new LotId(lot), events, mark.Ledgers.GetValueOrDefault(lot)));
+            // A statement is recorded whole, though the index may stand in the middle of it.
+            mark = mark with { Ledgers = mark.Ledgers.SetItem(lot, Math.Max(last, events[^1].Version)) };
+        }
+
+        var letters = news.Letters().Where(letter => !mark.Letters.Contains(letter.Item.Id)).ToList();
+        var tasks = news.Tasks(mark.Tasks, now);
+        items.AddRange([.. letters, .. tasks.Items]);
+        var hasChanged = items.Count > 0 || !ReferenceEquals(mark, before);
+        return new LookedAt(id, mark with { Letters = [.. mark.Letters, .. letters.Select(letter => letter.Item.Id)], Tasks = tasks.Told }, items, hasChanged);
+    }
+
+    /// <summary>The journal has an event a moment before its grain knows that it is durable.</summary>
+    private async Task<TenderStanding> Standing(FeedReader reader, string id, long version, CancellationToken cancellation)
+    {
+        for (var asks = 0; asks < MostAsks; asks++)
+        {
+            if (await grains.GetGrain<ITenderGrain>(id).StandingOf(reader.Roles).WaitAsync(cancellation) is var standing && standing.Version >= version)
+            {
+                return standing;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(10), cancellation);
+        }
+
+        throw new FeedRefusedException(FeedRefusal.FeedNotReady);
+    }
+}
+
+/// <summary>What a reader knows of a tender.</summary>
+/// <param name="Roles">In which it read.</param>
+internal sealed record TenderMark(string Roles)
+{
+    /// <summary>Of the last event that was read for it.</summary>
+    public long Version { get; init; }
+
+    /// <summary>The same of each lot's ledger.</summary>
+    public ImmutableDictionary<string, long> Ledgers { get; init; } = ImmutableDictionary<string, long>.Empty;
+
+    /// <summary>The ids of its letters.</summary>
+    public ImmutableArray<string> Letters { get; init; } = [];
+
+    public ImmutableArray<ToldTask> Tasks { get; init; } = [];
+
+    /// <summary>The tasks that are open.</summary>
+    public IEnumerable<FeedItem> Open() => Tasks.Select(task => task.Open?.Item).OfType<FeedItem>();
+}
+
+internal sealed record LookedAt(string Tender, TenderMark Mark, List<AddressedItem> Items, bool HasChanged);

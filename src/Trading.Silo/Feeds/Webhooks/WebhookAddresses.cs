@@ -1,0 +1,49 @@
+using System.Net;
+using System.Net.Sockets;
+using Trading.Grains.Feeds;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>Which addresses a webhook may have: anybody can register, and must not make the centre call into its own network.</summary>
+internal sealed class WebhookAddresses
+{
+    /// <summary>Global unicast. Outside it lie loopback, link-local, unique local and multicast addresses, and those that embed one of IPv4.</summary>
+    private static readonly IPNetwork GlobalV6 = IPNetwork.Parse("2000::/3");
+
+    /// <summary>Blocks for special purposes, in which no receiver on the Internet lies.</summary>
+    private static readonly IPNetwork[] Special =
+    [
+        .. new[]
+        {
+            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16",
+            "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/3", "2001::/23", "2001:db8::/32", "2002::/16", "3fff::/20",
+        }.Select(block => IPNetwork.Parse(block)),
+    ];
+
+    private readonly IPNetwork[] _allowed;
+
+    /// <param name="networks">The setting <see cref="WebhookOptions.Networks"/>.</param>
+    /// <exception cref="InvalidDataException">One of them is no network.</exception>
+    public WebhookAddresses(string networks) => _allowed =
+    [
+        .. networks.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(text => IPNetwork.TryParse(text, out var network) ? network
+            : throw new InvalidDataException($"Webhooks:Networks holds {text}, expected networks such as 10.20.0.0/16 with commas between.")),
+    ];
+
+    public static bool IsPublic(IPAddress address) => Plain(address) is var plain
+        && (plain.AddressFamily == AddressFamily.InterNetwork || GlobalV6.Contains(plain)) && !Special.Any(block => block.Contains(plain));
+
+    /// <summary>Whether the centre may connect to an address: without TLS only where its operator said so.</summary>
+    public bool Allows(IPAddress address, bool isTls) => _allowed.Any(network => network.Contains(Plain(address))) || (isTls && IsPublic(address));
+
+    /// <summary>
+    /// Whether a text can be a webhook's address, as far as it says itself. A name is judged each time it is connected to: it may lead elsewhere tomorrow.
+    /// </summary>
+    public bool Takes(string text) =>
+        text.Length <= FeedLimits.UrlCharacters && !text.Any(sign => char.IsControl(sign) || char.IsWhiteSpace(sign) || sign is '#' or '\\')
+        && Uri.TryCreate(text, UriKind.Absolute, out var url) && url.UserInfo.Length == 0 && url.Port > 0
+        && (url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && _allowed.Length > 0))
+        && (url.HostNameType == UriHostNameType.Dns || (IPAddress.TryParse(url.DnsSafeHost, out var address) && Allows(address, url.Scheme == Uri.UriSchemeHttps)));
+
+    private static IPAddress Plain(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+}

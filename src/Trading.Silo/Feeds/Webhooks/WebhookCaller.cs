@@ -1,0 +1,145 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using Trading.Grains.Feeds;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>
+/// Makes one signed call, by the convention Standard Webhooks. It connects to the very address that it has judged, through no proxy, follows no redirect,
+/// and reads nothing of an answer but its head.
+/// </summary>
+internal sealed class WebhookCaller(WebhookAddresses addresses, WebhookNetwork network, TimeSpan patience, TimeProvider machine) : IDisposable
+{
+    public const string SecretPrefix = "whsec_";
+
+    /// <summary>Addresses of one name that are tried.</summary>
+    private const int MostAddresses = 4;
+
+    /// <summary>How long an address is waited for while there is another one.</summary>
+    private static readonly TimeSpan NextAddressAfter = TimeSpan.FromSeconds(3);
+
+    private readonly Lazy<HttpMessageInvoker> _http = new(() => new HttpMessageInvoker(new SocketsHttpHandler
+    {
+        AllowAutoRedirect = false,
+        UseProxy = false,
+        UseCookies = false,
+        // No trace of the centre's own work goes out with a call.
+        ActivityHeadersPropagator = null,
+        ConnectTimeout = patience,
+        MaxResponseDrainSize = 0,
+        MaxResponseHeadersLength = 16,
+        ConnectCallback = (context, cancellation) => Connect(addresses, network, context, cancellation),
+    }));
+
+    /// <summary>The header <c>webhook-signature</c>.</summary>
+    public static string Sign(string secret, string id, long timestamp, byte[] body)
+    {
+        byte[] signed = [.. Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{id}.{timestamp}.")), .. body];
+        return "v1," + Convert.ToBase64String(HMACSHA256.HashData(Convert.FromBase64String(secret[SecretPrefix.Length..]), signed));
+    }
+
+    /// <returns>What came of it, and how long the receiver asks to be left alone, if it does.</returns>
+    public async Task<(WebhookAttempt Attempt, TimeSpan? RetryAfter)> Call(Webhook webhook, string id, byte[] body, CancellationToken cancellation)
+    {
+        var at = WebhookQueue.Floor(machine.GetUtcNow());
+        using var late = new CancellationTokenSource(patience, machine);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
+        try
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, webhook.Url) { Content = new ByteArrayContent(body) };
+            request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json", "utf-8");
+            // Each call has a connection of its own, and with it an address that is judged anew.
+            request.Headers.ConnectionClose = true;
+            request.Headers.Add("User-Agent", "Trading-Webhooks");
+            request.Headers.Add("webhook-id", id);
+            request.Headers.Add("webhook-timestamp", at.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
+            request.Headers.Add("webhook-signature", Sign(webhook.Secret, id, at.ToUnixTimeSeconds(), body));
+            using var answer = await _http.Value.SendAsync(request, ending.Token);
+            return (new WebhookAttempt(at, answer.IsSuccessStatusCode ? WebhookOutcome.Accepted : WebhookOutcome.Rejected, (int)answer.StatusCode),
+                answer.Headers.RetryAfter is { } asked ? asked.Delta ?? asked.Date - at : null);
+        }
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or IOException or FormatException && !cancellation.IsCancellationRequested)
+        {
+            var outcome = e switch
+            {
+                OperationCanceledException => WebhookOutcome.TimedOut,
+                { InnerException: NoAddressException } => WebhookOutcome.NoPublicAddress,
+                HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => WebhookOutcome.TlsFailed,
+                _ => WebhookOutcome.Unreachable,
+            };
+            return (new WebhookAttempt(at, outcome, null), null);
+        }
+    }
+
+    public void Dispose()
+    {
+        if (_http.IsValueCreated)
+        {
+            _http.Value.Dispose();
+        }
+    }
+
+    private static async ValueTask<Stream> Connect(WebhookAddresses addresses, WebhookNetwork network, SocketsHttpConnectionContext context, CancellationToken cancellation)
+    {
+        var url = context.InitialRequestMessage.RequestUri!;
+        var allowed = (await Resolve(network, url, cancellation)).Where(address => addresses.Allows(address, url.Scheme == Uri.UriSchemeHttps)).Take(MostAddresses).ToArray();
+        if (allowed is not [.. var others, var last])
+        {
+            throw new NoAddressException();
+        }
+
+        foreach (var address in others)
+        {
+            using var brief = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            brief.CancelAfter(NextAddressAfter);
+            try
+            {
+                return await network.Connect(new IPEndPoint(address, url.Port), brief.Token);
+            }
+            catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellation.IsCancellationRequested)
+            {
+                // The next one may answer.
+            }
+        }
+
+        return await network.Connect(new IPEndPoint(last, url.Port), cancellation);
+    }
+
+    /// <summary>A name that is not known is answered as one that is private: nobody finds out here which names the centre's network has.</summary>
+    private static async Task<IPAddress[]> Resolve(WebhookNetwork network, Uri url, CancellationToken cancellation)
+    {
+        try
+        {
+            return IPAddress.TryParse(url.IdnHost, out var address) ? [address] : await network.Resolve(url.IdnHost, cancellation);
+        }
+        catch (Exception e) when (e is SocketException or ArgumentException)
+        {
+            return [];
+        }
+    }
+
+    private sealed class NoAddressException() : Exception("The name has no address that may be called.");
+}
+
+/// <summary>How names are looked up, and addresses connected to.</summary>
+internal sealed record WebhookNetwork(Func<string, CancellationToken, Task<IPAddress[]>> Resolve, Func<IPEndPoint, CancellationToken, Task<Stream>> Connect)
+{
+    public static readonly WebhookNetwork OfMachine = new(Dns.GetHostAddressesAsync, async (address, cancellation) =>
+    {
+        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(address, cancellation);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    });
+}

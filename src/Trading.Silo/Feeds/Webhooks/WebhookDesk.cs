@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Trading.Grains.Feeds;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Silo.AtRest;
+
+namespace Trading.Silo.Feeds;
+
+/// <summary>What its owner does with a webhook. To everybody else it does not exist.</summary>
+internal sealed class WebhookDesk(
+    FeedKeeper keeper, IGrainFactory grains, IStampDesk stamps, IAtRestKey key, WebhookAddresses addresses, WebhookCaller caller, WebhookOptions options, SiloOptions silo) : IWebhooks
+{
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _gate = new();
+
+    /// <summary>The test calls of the last minute, the first one first.</summary>
+    private readonly Queue<(PartyId Party, long At)> _tests = new();
+
+    public bool IsOn => options.Enabled;
+
+    public async Task<Webhook> Add(Actor owner, CommandId command, string url)
+    {
+        if ((!IsOn ? FeedRefusal.WebhooksOff : !addresses.Takes(url) ? FeedRefusal.WebhookAddressWrong : null) is { } refusal)
+        {
+            throw new FeedRefusedException(refusal);
+        }
+
+        // Both follow from the command's id and the data key: the same command again is the same command, and nobody can reckon them.
+        Digest Derive(string what) => key.Blind(Encoding.UTF8.GetBytes($"webhook {what}\n{owner.Party}\n{owner.Certificate}\n{command}"));
+        var add = new AddWebhook(new WebhookId(Derive("id").ToString()[..24]), url, WebhookCaller.SecretPrefix + Derive("secret").ToBase64());
+        keeper.Wake();
+        using var ticket = stamps.Take(StreamId.Of(ISubscriptionsGrain.Kind, owner.Party.Value).Value);
+        var answer = await Grain(owner).Send<SubscriptionCommand>(ticket, command, owner, add);
+        return answer.Refusal is { } refused ? throw new FeedRefusedException(refused) : new Webhook(add.Webhook, url, add.Secret, answer.Events[0].RecordedAt);
+    }
+
+    public async Task<ImmutableArray<WebhookDelivery>> Deliveries(Actor owner, WebhookId webhook, CancellationToken cancellation)
+    {
+        var (_, queue) = await Find(owner, webhook, cancellation);
+        return await keeper.Store.Database.ReadAsync(queue.Last, cancellation);
+    }
+
+    public async Task<WebhookDelivery> Test(Actor owner, WebhookId webhook, CancellationToken cancellation)
+    {
+        var (found, queue) = IsOn ? await Find(owner, webhook, cancellation) : throw new FeedRefusedException(FeedRefusal.WebhooksOff);
+        Count(owner.Party);
+        var test = new WebhookMessage(
+            new WebhookDelivery(RandomNumberGenerator.GetHexString(32, lowercase: true), "test", null, WebhookQueue.Floor(silo.MachineTime.GetUtcNow()), WebhookDeliveryState.Waiting, 0, null, null),
+            null);
+        var (attempt, _) = await caller.Call(found, test.Delivery.Id, test.Body(), cancellation);
+        var delivery = test.Delivery with
+        {
+            State = attempt.Outcome == WebhookOutcome.Accepted ? WebhookDeliveryState.Delivered : WebhookDeliveryState.GivenUp, Attempts = 1, Last = attempt,
+        };
+        await keeper.Store.Database.WriteAsync(connection => queue.Add(connection, test with { Delivery = delivery }));
+        return delivery;
+    }
+
+    private ISubscriptionsGrain Grain(Actor owner) => grains.GetGrain<ISubscriptionsGrain>(owner.Party.Value);
+
+    private async Task<(Webhook Webhook, WebhookQueue Queue)> Find(Actor owner, WebhookId id, CancellationToken cancellation)
+    {
+        var webhook = (await Grain(owner).View()).WebhooksOf(owner).FirstOrDefault(one => one.Id == id) ?? throw new FeedRefusedException(FeedRefusal.WebhookUnknown);
+        await keeper.CaughtUp(cancellation);
+        return (webhook, new WebhookQueue(keeper.Store, new WebhookKey(owner.Party, id)));
+    }
+
+    /// <summary>Nobody floods a stranger in the centre's name.</summary>
+    private void Count(PartyId party)
+    {
+        lock (_gate)
+        {
+            while (_tests.TryPeek(out var first) && silo.MachineTime.GetElapsedTime(first.At) >= Minute)
+            {
+                _tests.Dequeue();
+            }
+
+            if (_tests.Where(test => test.Party == party).ToList() is { Count: >= FeedLimits.TestsPerMinute } own)
+            {
+                throw new FeedRefusedException(
+                    FeedRefusal.TooManyWebhookTests.With("retry_after_seconds", (int)Math.Ceiling((Minute - silo.MachineTime.GetElapsedTime(own[0].At)).TotalSeconds)));
+            }
+
+            _tests.Enqueue((party, silo.MachineTime.GetTimestamp()));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Trading.Client.Messages;
+using Trading.Grains.Feeds;
+using Trading.Grains.Shell;
+using Trading.Web.Api;
+using static Trading.Web.Api.ApiEndpoint;
+
+namespace Trading.Web.Feeds;
+
+/// <summary>The caller's feed, the tenders that its party follows, and its webhooks (docs/feed.md).</summary>
+internal static class FeedApi
+{
+    private const string FollowActs = "/api/follows/acts/";
+    private const string WebhookActs = "/api/webhooks/acts/";
+
+    public static IEnumerable<ApiEndpoint> All =>
+    [
+        Get("feed", "/api/feed", Access.LoggedIn, "我的动态", "What is new for the caller across all tenders, in all its roles, the oldest first.", Refusing(Read)) with
+        {
+            Answer = typeof(FeedPage),
+            Query =
+            [
+                ("after", "the cursor of the last answer; the beginning where nothing is said"),
+                ("limit", $"most items, 1 to {FeedLimits.MostItems}; {FeedLimits.UsualItems} where nothing is said"),
+                ("wait", $"seconds to wait for an item where there is none, 0 to {FeedLimits.MostWaitSeconds}"),
+            ],
+        },
+        Get("follows", "/api/follows", Access.LoggedIn, "我的关注", "The tenders that the caller's party follows, the last one first.", Followed)
+            with { Answer = typeof(ImmutableArray<FollowedTender>) },
+        Act<FollowTender, FollowTender>(FollowActs, Send<FollowTender>),
+        Act<UnfollowTender, UnfollowTender>(FollowActs, Send<UnfollowTender>),
+        Get("webhooks", "/api/webhooks", Access.LoggedIn, "我的推送地址", "The caller's own webhooks, with their secrets.", Webhooks) with { Answer = typeof(ImmutableArray<Webhook>) },
+        Act<AddWebhookRequest, AddWebhook>(WebhookActs, Refusing(Add)) with { Answer = typeof(Webhook) },
+        Act<RemoveWebhook, RemoveWebhook>(WebhookActs, Send<RemoveWebhook>),
+        Post("test_webhook", "/api/webhooks/{webhook}/tests", Access.LoggedIn, "测试推送地址", "Calls a webhook of the caller once, now, and says what came of it.", Refusing(Test))
+            with { Answer = typeof(WebhookDelivery) },
+        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", Access.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.", Refusing(Deliveries))
+            with { Answer = typeof(ImmutableArray<WebhookDelivery>) },
+    ];
+
+    /// <summary>In all roles, whichever the call names: a cursor goes through one feed.</summary>
+    private static async Task<IResult> Read(ApiCall call) => Answers.Json(await call.Get<IFeed>().Read(
+        new FeedReader(call.As(Role.Public), [.. call.Roles.Select(call.As)]),
+        Asked(call, "after", FeedCursor.Parse, default),
+        Asked(call, "limit", text => Number(text, 1, FeedLimits.MostItems), FeedLimits.UsualItems),
+        TimeSpan.FromSeconds(Asked(call, "wait", text => Number(text, 0, FeedLimits.MostWaitSeconds), 0)),
+        call.Aborted));
+
+    private static async Task<IResult> Followed(ApiCall call) => Answers.Json(await call.Get<OwnSubscriptions>().Followed(call.Actor));
+
+    private static async Task<IResult> Webhooks(ApiCall call) => Answers.Json(await call.Get<OwnSubscriptions>().Webhooks(call.Actor));
+
+    private static async Task<IResult> Send<TCommand>(ApiCall call) where TCommand : SubscriptionCommand
+    {
+        var request = await call.Act<TCommand>();
+        var answer = await call.Get<OwnSubscriptions>().Send(call.Actor, request.CommandId, request.Command);
+        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
+    }
+
+    private static async Task<IResult> Add(ApiCall call)
+    {
+        var request = await call.Act<AddWebhookRequest>();
+        return Answers.Json(await call.Get<IWebhooks>().Add(call.Actor, request.CommandId, request.Command.Url));
+    }
+
+    private static async Task<IResult> Test(ApiCall call) => Answers.Json(await call.Get<IWebhooks>().Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
+
+    private static async Task<IResult> Deliveries(ApiCall call) =>
+        Answers.Json(await call.Get<IWebhooks>().Deliveries(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
+
+    /// <summary>One that stands twice is malformed, and not taken for one that is missing: the whole feed would come again.</summary>
+    private static T Asked<T>(ApiCall call, string name, Func<string, T> read, T unsaid) =>
+        call.Http.Request.Query.TryGetValue(name, out var values) ? call.Parse($"query/{name}", values.ToString(), read) : unsaid;
+
+    private static int Number(string text, int least, int most) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most ? number
+            : throw new FormatException($"expected a whole number from {least} to {most}");
+
+    private static Func<ApiCall, Task<IResult>> Refusing(Func<ApiCall, Task<IResult>> handle) => async call =>
+    {
+        try
+        {
+            return await handle(call);
+        }
+        catch (FeedRefusedException e)
+        {
+            return Answers.Refused(e.Refusal);
+        }
+    };
+}

@@ -1,0 +1,117 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Client.Messages;
+using Trading.Grains.Feeds;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Api;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Feeds;
+
+/// <summary>关注与推送: the tenders that the own party follows, and the person's own webhooks with what was sent to them. It works without script.</summary>
+internal sealed class SubscriptionsModel(Visitors visitors, OwnSubscriptions own, IWebhooks webhooks, IGrainFactory grains) : PageModel
+{
+    /// <summary>Followed tenders on one page.</summary>
+    private const int Rows = 20;
+
+    /// <summary>Messages that are shown of one webhook; the interface has more.</summary>
+    private const int Messages = 10;
+
+    private const string Address = "/me/subscriptions";
+
+    public ImmutableArray<(FollowedTender Followed, string Name)> Followed { get; private set; } = [];
+
+    /// <summary>How many are passed over before the older ones; null where there are none.</summary>
+    public int? Older { get; private set; }
+
+    public ImmutableArray<(Webhook Webhook, ImmutableArray<WebhookDelivery> Deliveries)> Webhooks { get; private set; } = [];
+
+    public bool IsOn => webhooks.IsOn;
+
+    /// <summary>Why what was asked was not done; null where nothing was refused.</summary>
+    public Refusal? Refusal { get; private set; }
+
+    /// <summary>The address that was typed and refused.</summary>
+    public string? Typed { get; private set; }
+
+    public async Task OnGetAsync(int skip, CancellationToken cancellation)
+    {
+        var actor = await Actor();
+        var (all, from) = (await own.Followed(actor), Math.Clamp(skip, 0, FeedLimits.MostFollowed));
+        foreach (var followed in all.Skip(from).Take(Rows))
+        {
+            Followed = Followed.Add((followed, (await grains.GetGrain<ITenderGrain>(followed.Tender.Value).View())!.Name));
+        }
+
+        Older = all.Length > from + Rows ? from + Rows : null;
+        foreach (var webhook in await own.Webhooks(actor))
+        {
+            ImmutableArray<WebhookDelivery> deliveries = [];
+            await Refusable(async () => deliveries = await webhooks.Deliveries(actor, webhook.Id, cancellation));
+            Webhooks = Webhooks.Add((webhook, [.. deliveries.Take(Messages)]));
+        }
+    }
+
+    /// <summary>From a tender's page, and back to it.</summary>
+    public Task<IActionResult> OnPostFollowAsync(string? tender, CancellationToken cancellation) =>
+        Do(() => Send(new FollowTender(TenderId.Create(tender ?? ""))), $"/tenders/{tender}", cancellation);
+
+    /// <param name="back">Whether it was asked on the tender's page.</param>
+    public Task<IActionResult> OnPostUnfollowAsync(string? tender, bool back, CancellationToken cancellation) =>
+        Do(() => Send(new UnfollowTender(TenderId.Create(tender ?? ""))), back ? $"/tenders/{tender}" : Address, cancellation);
+
+    public Task<IActionResult> OnPostAddAsync(string? url, CancellationToken cancellation)
+    {
+        Typed = url?.Trim() ?? "";
+        return Do(async () => await webhooks.Add(await Actor(), NewCommand(), Typed), Address + "#webhooks", cancellation, done: FeedRefusal.WebhookTwice);
+    }
+
+    public Task<IActionResult> OnPostRemoveAsync(string? webhook, CancellationToken cancellation) =>
+        Do(() => Send(new RemoveWebhook(WebhookId.Create(webhook ?? ""))), Address + "#webhooks", cancellation, done: FeedRefusal.WebhookUnknown);
+
+    public Task<IActionResult> OnPostTestAsync(string? webhook, CancellationToken cancellation) =>
+        Do(async () => await webhooks.Test(await Actor(), WebhookId.Create(webhook ?? ""), cancellation), $"{Address}#webhook-{webhook}", cancellation);
+
+    private static CommandId NewCommand() => new(RandomNumberGenerator.GetHexString(32, lowercase: true));
+
+    private async Task<Actor> Actor() => (await visitors.Find())!.Itself;
+
+    private async Task Send(SubscriptionCommand command) => Refusal = (await own.Send(await Actor(), NewCommand(), command)).Refusal;
+
+    /// <param name="done">The refusal that says that it is so already, as after a double click.</param>
+    private async Task<IActionResult> Do(Func<Task> act, string next, CancellationToken cancellation, Refusal? done = null)
+    {
+        try
+        {
+            await Refusable(act);
+        }
+        catch (FormatException)
+        {
+            return BadRequest();
+        }
+
+        if (Refusal is null || Refusal.Code == done?.Code)
+        {
+            return LocalRedirect(next);
+        }
+
+        Response.StatusCode = RefusalStatus.Of(Refusal.Code);
+        await OnGetAsync(0, cancellation);
+        return Page();
+    }
+
+    private async Task Refusable(Func<Task> act)
+    {
+        try
+        {
+            await act();
+        }
+        catch (FeedRefusedException e)
+        {
+            Refusal ??= e.Refusal;
+        }
+    }
+}

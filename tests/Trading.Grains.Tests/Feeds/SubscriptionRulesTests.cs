@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using Trading.Grains.Feeds;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tests.Support;
+using Trading.Proofs.Primitives;
+using Kept = Trading.Grains.Tests.Support.Given<
+    Trading.Grains.Feeds.Subscriptions, Trading.Grains.Feeds.SubscriptionCommand, Trading.Grains.Feeds.SubscriptionEvent, Trading.Grains.Feeds.SubscriptionRules>;
+
+namespace Trading.Grains.Tests.Feeds;
+
+public sealed class SubscriptionRulesTests
+{
+    private static readonly DateTimeOffset At = new(2027, 3, 1, 1, 0, 0, TimeSpan.Zero);
+    private static readonly Actor Owner = new(new PartyId("914403000000001017"), Digest.OfUtf8("owner"), Role.Bidder);
+    private static readonly Actor Colleague = Owner with { Certificate = Digest.OfUtf8("colleague") };
+    private static readonly TenderId Tender = new("T1");
+    private static readonly Kept Nothing = Kept.Nothing(Owner.Party.Value);
+    private static readonly Kept Following = Nothing.Done(By(Owner, new FollowTender(Tender)));
+    private static readonly Kept Called = Nothing.Done(By(Owner, Add(1)));
+
+    [Fact]
+    public void A_party_follows_for_itself_and_up_to_its_limit()
+    {
+        Nothing.Refused(By(Owner with { Party = new PartyId("other") }, new FollowTender(Tender)), FeedRefusal.SubscriptionsOfOther);
+        Assert.False(Following.Done(By(Colleague, new UnfollowTender(Tender))).State.Follows(Tender));
+        var nearly = new Kept(Nothing.State with { Followed = Enumerable.Range(1, FeedLimits.MostFollowed - 1).ToImmutableDictionary(number => $"N{number}", _ => At) }, []);
+        var full = nearly.Done(By(Owner, new FollowTender(Tender)));
+        full.Refused(By(Owner, new FollowTender(new TenderId("T2"))), FeedRefusal.TooManyFollowed);
+        Assert.Single(full.Done(By(Owner, new FollowTender(Tender))).Events);
+    }
+
+    [Fact]
+    public void A_webhook_is_its_persons_under_a_new_key_too()
+    {
+        Called.Refused(By(Colleague, new RemoveWebhook(Add(1).Webhook)), FeedRefusal.WebhookUnknown);
+        var successor = Colleague with { Former = [new FormerKey(Owner.Certificate)] };
+        Assert.Empty(Called.Done(By(successor, new RemoveWebhook(Add(1).Webhook))).State.Webhooks);
+    }
+
+    [Fact]
+    public void A_person_has_each_address_once_and_five_at_the_most()
+    {
+        var full = Enumerable.Range(2, FeedLimits.MostWebhooks - 1).Aggregate(Called, (kept, number) => kept.Done(By(Owner, Add(number))));
+        full.Refused(By(Owner, Add(6) with { Url = Add(1).Url }), FeedRefusal.WebhookTwice);
+        full.Refused(By(Owner, Add(6)), FeedRefusal.TooManyWebhooks);
+        Assert.Single(full.Done(By(Colleague, Add(6))).State.WebhooksOf(Colleague));
+    }
+
+    [Fact]
+    public void Every_event_ever_written_is_still_read_and_none_is_public()
+    {
+        SubscriptionEvent[] story =
+            [.. Following.Events, Following.Event(By(Owner, new UnfollowTender(Tender))), .. Called.Events, Called.Event(By(Owner, new RemoveWebhook(Add(1).Webhook)))];
+        GoldenFiles.Write(ISubscriptionsGrain.Kind, story);
+        GoldenFiles.Check<SubscriptionEvent>(ISubscriptionsGrain.Kind);
+        var codec = EventCodec<SubscriptionEvent>.Instance;
+        Assert.All(codec.Types, type => Assert.Equal(Visibility.Restricted, codec.VisibilityOf(type)));
+        Assert.DoesNotMatch("whsec_|https", codec.Encode(story[2]).Body);
+    }
+
+    private static AddWebhook Add(int number) => new(new WebhookId($"w{number}"), $"https://erp.example.com/{number}", "whsec_VEVTVCBPTkxZ");
+
+    private static Act<SubscriptionCommand> By(Actor actor, SubscriptionCommand command) => new(new CommandId("c1"), actor, At, command);
+}

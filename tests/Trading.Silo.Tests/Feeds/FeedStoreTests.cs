@@ -1,0 +1,94 @@
+using Trading.Grains.Feeds;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Silo.AtRest;
+using Trading.Silo.Feeds;
+using Trading.Silo.Tests.Storage;
+
+namespace Trading.Silo.Tests.Feeds;
+
+/// <summary>Items and messages, whatever database they lie in.</summary>
+public abstract class FeedStoreTests : IDisposable
+{
+    private static readonly DateTimeOffset Start = new(2027, 3, 1, 1, 0, 0, TimeSpan.Zero);
+    private static readonly Actor Person = new(new PartyId("914403000000001017"), Digest.OfUtf8("person"), Role.Public);
+    private static readonly WebhookAttempt Failed = new(Start, WebhookOutcome.TimedOut, null);
+
+    private readonly TestStores _stores;
+    private readonly Lazy<FeedStore> _store;
+
+    private protected FeedStoreTests(Kind kind)
+    {
+        _stores = new TestStores(kind);
+        _store = new(() => new FeedStore(_stores.Databases, new SoftwareAtRestKey(new byte[32])));
+    }
+
+    private FeedStore Store => _store.Value;
+
+    public void Dispose()
+    {
+        Store.Dispose();
+        _stores.Dispose();
+    }
+
+    [StoreFact]
+    public void An_item_is_told_once_and_a_cursor_holds_in_no_feed_that_was_made_anew()
+    {
+        var items = new FeedItems(Store, new FeedReader(Person, []));
+        Store.Database.Write(connection => items.Add(connection, [Item("a"), Item("b")]));
+        Assert.Equal([Item("c")], Store.Database.Write(connection => items.Add(connection, [Item("b"), Item("c")])));
+        var first = Store.Database.Read(connection => items.After(connection, default, 2));
+        FeedPage Next() => Store.Database.Read(connection => items.After(connection, FeedCursor.Parse(first.Cursor), 1));
+        Assert.Equal(("ab", true), (string.Concat(first.Items.Select(item => item.Id)), first.HasMore));
+        Assert.Equal(("c", false), (Assert.Single(Next().Items).Id, Next().HasMore));
+
+        Store.Database.Write(FeedStore.Clear);
+        Store.Database.Write(connection => items.Add(connection, [Item("a"), Item("b"), Item("c")]));
+        Assert.Equal(FeedRefusal.CursorUnknown, Assert.Throws<FeedRefusedException>(Next).Refusal);
+    }
+
+    [StoreFact]
+    public void A_message_that_fails_lets_new_ones_pass_and_is_tried_for_a_day()
+    {
+        var queue = new WebhookQueue(Store, new WebhookKey(Person.Party, new WebhookId("w")));
+        var (now, calls) = (Start, new List<(string Id, TimeSpan After)>());
+        Store.Database.Write(connection =>
+        {
+            queue.Add(connection, Item("never"), now);
+            queue.Add(connection, Item("taken"), now);
+            while (queue.Next(connection) is var (number, message))
+            {
+                now = message.Delivery.NextAt ?? now;
+                calls.Add((message.Delivery.Id, now - Start));
+                var attempt = message.Delivery.Id == "taken" ? new WebhookAttempt(now, WebhookOutcome.Accepted, 200) : Failed;
+                queue.Keep(connection, number, message with { Delivery = WebhookQueue.After(message.Delivery, attempt, null, now) });
+            }
+        });
+
+        Assert.Equal([("never", 0), ("taken", 0), ("never", 5), ("never", 35), ("never", 155)], calls.Take(5).Select(call => (call.Id, (int)call.After.TotalSeconds)));
+        Assert.Equal(TimeSpan.FromDays(1), calls[^1].After);
+        Assert.Equal([(WebhookDeliveryState.Delivered, 1), (WebhookDeliveryState.GivenUp, 31)], Store.Database.Read(queue.Last).Select(one => (one.State, one.Attempts)));
+    }
+
+    [StoreFact]
+    public void Old_messages_go_but_none_that_waits()
+    {
+        var queue = new WebhookQueue(Store, new WebhookKey(Person.Party, new WebhookId("w")));
+        var over = new WebhookMessage(new WebhookDelivery("over", "test", null, Start, WebhookDeliveryState.Delivered, 1, null, null), null);
+        Store.Database.Write(connection =>
+        {
+            queue.Add(connection, Item("waits"), Start);
+            Enumerable.Range(0, FeedLimits.ShownDeliveries + 1).ToList().ForEach(_ => queue.Add(connection, over));
+        });
+
+        Assert.Equal("waits", Store.Database.Read(queue.Next)!.Value.Message.Delivery.Id);
+        Assert.Equal(FeedLimits.ShownDeliveries + 1, Store.Database.Read(connection => Silo.Storage.SqlExtensions.ReadNumber(connection, "select count(*) from feed_delivery")));
+    }
+
+    private static AddressedItem Item(string id) => new(new FeedItem(id, FeedKind.Answers, Start, new TenderId("T1"), "测试项目"), null, MayBePushed: false);
+}
+
+public sealed class SqliteFeedStoreTests() : FeedStoreTests(Kind.Sqlite);
+
+[OnPostgres]
+public sealed class PostgresFeedStoreTests() : FeedStoreTests(Kind.Postgres);

@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Trading.Grains.Feeds;
+using Trading.Silo.Feeds;
+
+namespace Trading.Silo.Tests.Feeds;
+
+/// <summary>Names are answered by the test, and whichever address is asked for, the connection goes to its own listener on loopback.</summary>
+public sealed class WebhookCallerTests : IDisposable
+{
+    private const string Secret = "whsec_VEVTVCBPTkxZIFRFU1QgT05MWSBURVNUIE9OTFkgISE=";
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentQueue<string> _asked = new();
+    private readonly TestClock _clock = new();
+    private readonly WebhookCaller _caller;
+    private string _resolved = "10.20.0.1";
+
+    public WebhookCallerTests()
+    {
+        _listener.Start();
+        var network = new WebhookNetwork(
+            (_, _) => _resolved.Length == 0 ? throw new SocketException((int)SocketError.HostNotFound) : Task.FromResult(_resolved.Split(' ').Select(IPAddress.Parse).ToArray()),
+            (address, cancellation) =>
+            {
+                _asked.Enqueue(address.ToString());
+                return WebhookNetwork.OfMachine.Connect((IPEndPoint)_listener.LocalEndpoint, cancellation);
+            });
+        _caller = new WebhookCaller(new WebhookAddresses("10.20.0.0/16"), network, Patience, _clock);
+    }
+
+    public void Dispose()
+    {
+        _caller.Dispose();
+        _listener.Dispose();
+    }
+
+    [Fact]
+    public void The_signature_is_that_of_the_manual() => Assert.Equal(
+        "v1,ttccMQ5/Xf5oDzPEpC65Zbv0YnTrqlTqRYZnL7xz6Ow=",
+        WebhookCaller.Sign(Secret, "0123456789abcdef0123456789abcdef", 1_798_761_600, """{"type":"test","timestamp":"2027-01-01T00:00:00.000Z"}"""u8.ToArray()));
+
+    [Theory]
+    [InlineData("https", "127.0.0.1 192.168.0.1 ::1")]
+    [InlineData("https", "")]
+    [InlineData("http", "1.2.3.4")]
+    public async Task A_name_without_an_allowed_address_is_not_connected_to(string scheme, string resolved)
+    {
+        _resolved = resolved;
+        Assert.Equal(WebhookOutcome.NoPublicAddress, (await Call(scheme)).Attempt.Outcome);
+        Assert.Empty(_asked);
+    }
+
+    [Fact]
+    public async Task The_address_that_was_judged_is_connected_to_and_each_call_judges_anew()
+    {
+        _resolved = "192.168.0.1 10.20.0.1";
+        var call = Call();
+        using var line = await Answer("200 OK");
+        Assert.Equal(WebhookOutcome.Accepted, (await call).Attempt.Outcome);
+        _resolved = "192.168.0.1";
+        Assert.Equal(WebhookOutcome.NoPublicAddress, (await Call()).Attempt.Outcome);
+        Assert.Equal(["10.20.0.1:80"], _asked);
+    }
+
+    [Fact]
+    public async Task A_redirect_is_not_followed_and_an_endless_answer_not_read()
+    {
+        var call = Call();
+        using var line = await Answer("307 Elsewhere\r\nLocation: http://other.example.com/\r\nRetry-After: 90", length: 1_000_000_000);
+        Assert.Equal((new WebhookAttempt(_clock.GetUtcNow(), WebhookOutcome.Rejected, 307), TimeSpan.FromSeconds(90)), await call);
+        Assert.Single(_asked);
+    }
+
+    [Fact]
+    public async Task Who_does_not_answer_is_left_after_its_time()
+    {
+        var call = Call();
+        using var line = await _listener.AcceptTcpClientAsync();
+        _clock.Advance(Patience);
+        Assert.Equal(WebhookOutcome.TimedOut, (await call).Attempt.Outcome);
+    }
+
+    [Fact]
+    public async Task Who_answers_with_no_HTTP_is_not_reached()
+    {
+        var call = Call();
+        using var line = await Answer("fine");
+        Assert.Equal(WebhookOutcome.Unreachable, (await call).Attempt.Outcome);
+    }
+
+    [Fact]
+    public async Task A_certificate_that_nobody_vouches_for_gets_no_message()
+    {
+        _resolved = "1.2.3.4";
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=erp.example.com", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
+        var call = Call("https");
+        using var line = await _listener.AcceptTcpClientAsync();
+        await using var tls = new SslStream(line.GetStream());
+        await tls.AuthenticateAsServerAsync(certificate).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        Assert.Equal(WebhookOutcome.TlsFailed, (await call).Attempt.Outcome);
+        Assert.Equal(["1.2.3.4:443"], _asked);
+    }
+
+    private Task<(WebhookAttempt Attempt, TimeSpan? RetryAfter)> Call(string scheme = "http") =>
+        _caller.Call(new Webhook(new WebhookId("w"), $"{scheme}://erp.example.com/", Secret, default), "id", "{}"u8.ToArray(), CancellationToken.None);
+
+    /// <summary>Answers the next call with a head, and leaves its connection open.</summary>
+    private async Task<TcpClient> Answer(string head, int length = 0)
+    {
+        var line = await _listener.AcceptTcpClientAsync();
+        Assert.True(await line.GetStream().ReadAsync(new byte[4096]) > 0);
+        await line.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {head}\r\nContent-Length: {length}\r\n\r\n"));
+        return line;
+    }
+}

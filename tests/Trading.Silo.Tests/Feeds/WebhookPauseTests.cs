@@ -1,0 +1,20 @@
+using Trading.Grains.Feeds;
+using Trading.Silo.Feeds;
+
+namespace Trading.Silo.Tests.Feeds;
+
+public sealed class WebhookPauseTests
+{
+    [Theory]
+    [InlineData(503, 1, 5)]
+    [InlineData(429, 90, 90)]
+    [InlineData(429, 1_000_000, 3_600)]
+    [InlineData(410, 0, null)]
+    public void A_receiver_may_ask_for_a_longer_pause_or_for_no_more(int status, int asked, int? pause)
+    {
+        var now = DateTimeOffset.UnixEpoch;
+        var after = WebhookQueue.After(
+            new WebhookDelivery("a", "task", null, now, WebhookDeliveryState.Waiting, 0, null, null), new WebhookAttempt(now, WebhookOutcome.Rejected, status), TimeSpan.FromSeconds(asked), now);
+        Assert.Equal((pause, pause is null), ((int?)(after.NextAt - now)?.TotalSeconds, after.State == WebhookDeliveryState.GivenUp));
+    }
+}

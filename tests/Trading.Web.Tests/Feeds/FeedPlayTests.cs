@@ -1,0 +1,138 @@
+using System.Text.Json;
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Feeds;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Tests.Deposits;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Feeds;
+
+/// <summary>One tender from its notice to its letters, as feeds and webhooks tell it.</summary>
+public sealed class FeedPlayTests
+{
+    private static readonly TenderId Tender = TenderPlay.Id;
+    private static readonly LotId Lot = TenderPlay.Lot;
+
+    [Fact]
+    public async Task A_tender_is_told_whole_and_before_its_opening_bidding_changes_nothing_for_others()
+    {
+        await using var receiver = await Receiver.Begin();
+        // What hangs does so for longer than anything is waited for here.
+        var play = await TenderPlay.Begin(Receiver.Allowed, "--Webhooks:Patience=01:00:00");
+        await using var host = play.Host;
+        var ledger = new LedgerPlay(play);
+        await ledger.Open();
+        var (bidding, silent, third, follower) = (await play.NewBidder(1), await play.NewBidder(2), await play.NewBidder(3), await play.NewBidder(4));
+        Someone[] bidders = [bidding, silent, third];
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        var hanging = await follower.Client.AddWebhook(receiver.Url(Receiver.Hanging));
+        var (ofBidding, ofSilent, ofFollower) =
+            (await bidding.Client.AddWebhook(receiver.Url("1")), await silent.Client.AddWebhook(receiver.Url("2")), await follower.Client.AddWebhook(receiver.Url("4")));
+        Assert.Empty((await silent.Client.Feed()).Items);
+        await bidding.Client.Follow(Tender);
+        await follower.Client.Follow(Tender);
+
+        // Bids move nobody else's feed, nor its cursor.
+        Someone[] others = [follower, play.Tenderee, play.Organiser, play.Supervisor, play.Custodians[0]];
+        var before = await Pages(others);
+        Assert.Equal(["announcement tender_published", "task submit_bid"], Said(await Whole(follower)));
+        foreach (var (bidder, i) in bidders.Select((bidder, i) => (bidder, i)))
+        {
+            await (await play.Seal(bidder, 1, 900_000_000 + i)).Submit();
+        }
+
+        Assert.Equal(before, await Pages(others));
+        var receipt = Assert.Single(await Whole(silent), item => item.Kind == FeedKind.Receipt);
+        var issued = Assert.Single(await silent.Client.OwnReceipts(Tender));
+        Assert.Equal((receipt.Digest, receipt.Digest), (issued.Event, Receipt.Parse(issued.Text).Event));
+        Assert.Equal(1, Assert.Single(await silent.Client.OwnBids()).Bid.Version);
+        Assert.Empty(await follower.Client.OwnReceipts());
+
+        // A question reaches the tenderee without name and hour, and its answer every follower alike: who bids and who does not. Who only bids is not called.
+        await silent.Client.Ask(Tender, "工期能否延长？");
+        var asked = Assert.Single(await Whole(play.Tenderee), item => item.Kind == FeedKind.Enquiry);
+        Assert.Equal(("工期能否延长？", 0), (asked.Text, asked.At.ToOffset(TimeSpan.FromHours(8)).Hour));
+        await play.Tenderee.Client.Answer(Tender, [new AnswerItem(Enquiry.Question, 1, ["工期能否延长？"], ["不能。"])]);
+        var calls = await Task.WhenAll(new[] { hanging, ofBidding, ofFollower }.Select(webhook => Called(receiver, webhook, FeedKind.Answers)));
+        Assert.Single(calls.Select(call => (call.Id, call.Body)).Distinct());
+        Assert.Equal([true, false], new[] { ofBidding, ofFollower }.Select(calls[1].IsSignedFor));
+        ledger.Pay("2026-03-20 10:00:00", "200000", "测试投标人2公司", "62170002", $"保证金{await ledger.CodeOf(silent)}");
+        await play.Close();
+        await ledger.Import();
+        Assert.Equal(
+            [(DepositState.NotPaid, Money.Zero), (DepositState.Valid, Money.FromYuan(200_000))],
+            (await Whole(bidding)).Concat(await Whole(silent)).Select(item => item.Deposit).OfType<DepositNews>().Select(deposit => (deposit.State, deposit.Paid)));
+        Assert.Contains(calls[0].Id, (await Whole(silent)).Select(item => item.Id));
+        Assert.Empty(await silent.Client.WebhookDeliveries(ofSilent.Id));
+        Assert.Equal(
+            Assert.Single(await follower.Client.WebhookDeliveries(ofFollower.Id)).QueuedAt, Assert.Single(await bidding.Client.WebhookDeliveries(ofBidding.Id)).QueuedAt);
+
+        // From the opening on a bidder's own tasks are sent, without its asking; the committee's question ends a call that waits.
+        await play.Organiser.Client.BeginOpening(Tender, Lot, play.Officer.Encryption, play.Supervisor.Encryption);
+        Assert.Equal("release_bid", (await Called(receiver, ofSilent, FeedKind.Task)).Item!.Command);
+        await play.ReadOut(bidders);
+        var award = new AwardPlay(play);
+        var committee = await award.ToCommittee(bidding, next: "review_bids");
+        Assert.Contains("task review_bids", Said(await Whole(committee[1])));
+        var (cursor, until) = ((await silent.Client.Feed()).Cursor, host.Clock.GetUtcNow().AddHours(1));
+        var waiting = silent.Client.Feed(cursor, waitSeconds: FeedLimits.MostWaitSeconds);
+        await committee[0].Client.Execute(Tender, new AskClarification(Lot, silent.Party, "请说明工期", until));
+        var news = await waiting;
+        Assert.Equal(["clarification clarification_asked", "task answer_clarification"], Said(news.Items));
+        Assert.Equal(("请说明工期", 1, until, until), (news.Items[0].Text, news.Items[0].Number, news.Items[0].Due, news.Items[1].Due));
+        Assert.Equal(news.Items[0], (await Called(receiver, ofSilent, FeedKind.Clarification)).Item);
+
+        // Its time runs out with nothing recorded.
+        host.Clock.MoveTo(until);
+        Assert.Equal(news.Items[1].Id, Assert.Single((await silent.Client.Feed(news.Cursor)).Items).Closes);
+        await award.ToResult(bidding, committee);
+        await award.ToAward();
+        var letters = new List<OwnLetter>();
+        foreach (var bidder in bidders)
+        {
+            letters.Add(Assert.Single(await Whole(bidder), item => item.Kind == FeedKind.Letter).Letter!);
+            Assert.Equal(Json(letters[^1]), Json(Assert.Single(await bidder.Client.Letters(Tender))));
+        }
+
+        Assert.Equal(bidders.Select(bidder => bidder.Party == letters[0].Winner ? OwnLetterKind.Award : OwnLetterKind.Result), letters.Select(letter => letter.Kind));
+        Assert.Equal([1, 2, 3], letters.Select(letter => letter.Rank ?? 0).Order());
+        await Called(receiver, ofSilent, FeedKind.Letter);
+        Assert.DoesNotContain(await Whole(bidding), item => item.Kind == FeedKind.Clarification);
+        Assert.Equal(
+            ["announcement tender_published", "task submit_bid", "answers answers_published", "announcement opening_began", "announcement candidates_published",
+                "announcement lot_awarded", "task_closed submit_bid"],
+            Said(await Whole(follower)));
+        Assert.Empty(await follower.Client.Letters(Tender));
+        Assert.Single(receiver.CallsOf(hanging));
+        Assert.Distinct(receiver.CallsOf(ofSilent).Select(call => call.Id));
+    }
+
+    /// <summary>A whole feed in pages of three, which must be what one page has.</summary>
+    internal static async Task<List<FeedItem>> Whole(Someone reader)
+    {
+        var (items, page) = (new List<FeedItem>(), (FeedPage?)null);
+        do
+        {
+            page = await reader.Client.Feed(page?.Cursor, limit: 3);
+            items.AddRange(page.Items);
+        }
+        while (page.HasMore);
+        Assert.Equal(Json(items), Json((await reader.Client.Feed()).Items.Take(items.Count)));
+        Assert.Distinct(items.Select(item => item.Id));
+        return items;
+    }
+
+    internal static IEnumerable<string> Said(IEnumerable<FeedItem> items) =>
+        items.Select(item => $"{JsonNamingPolicy.SnakeCaseLower.ConvertName(item.Kind.ToString())} {item.Event ?? item.Command}");
+
+    private static Task<Receiver.Call> Called(Receiver receiver, Webhook webhook, FeedKind kind) =>
+        Eventually.Is($"a call with {kind}", () => Task.FromResult(receiver.CallsOf(webhook).FirstOrDefault(call => call.Item?.Kind == kind)));
+
+    private static Task<string[]> Pages(IEnumerable<Someone> readers) => Task.WhenAll(readers.Select(async reader => Json(await reader.Client.Feed())));
+
+    private static string Json<T>(T value) => JsonSerializer.Serialize(value, GrainJson.Options);
+}
