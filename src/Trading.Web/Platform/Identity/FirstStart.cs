@@ -17,7 +17,7 @@ internal sealed partial class FirstStart(
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         var grain = grains.GetGrain<IPartyGrain>(keys.Party.Value);
-        var view = await grain.View();
+        var view = await FirstView(grain);
         if (view is null)
         {
             await Send(grain, "first-start-register", Registration());
@@ -53,6 +53,22 @@ internal sealed partial class FirstStart(
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>The first call of a process compiles much, and on a crowded machine takes longer than the engine waits: that ends no start.</summary>
+    private static async Task<PartyView?> FirstView(IPartyGrain grain)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await grain.View();
+            }
+            catch (RetryCommandException) when (attempt < SendingCommands.AttemptLimit)
+            {
+                // The activation goes on meanwhile, and answers the next.
+            }
+        }
+    }
 
     /// <summary>Who holds an office is for the three administrators to say, from the first of its holders on: a file changes nothing any more.</summary>
     private async Task Appoint(IPartyGrain grain, PartyView view)
