@@ -70,7 +70,7 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     public async Task<ActRequest<TContent>> Act<TContent>()
     {
         var bytes = _body = await JsonBody.ReadWhole(http.Request, endpoint.BodyLimit, Aborted);
-        var request = JsonBody.Parse<ActRequest<TContent>>(bytes);
+        var request = JsonBody.ParseAct<TContent>(bytes);
         if (endpoint.IsFinal && !IsAgain)
         {
             await Get<StepUpCheck>().Check(this, endpoint.Name, JsonBody.Parse<ActRequest<JsonElement>>(bytes));

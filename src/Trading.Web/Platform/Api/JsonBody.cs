@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text.Json;
+using Trading.Client.Messages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Refusals;
@@ -9,7 +10,7 @@ namespace Trading.Web.Api;
 
 /// <summary>
 /// Reads a JSON body whole and strictly: nothing unknown, nothing twice, nothing deeper or longer than the limits.
-/// What is wrong is said by place and cause; what was sent is not repeated.
+/// What is wrong is said by place, cause and what was expected; what was sent is not repeated.
 /// </summary>
 internal static class JsonBody
 {
@@ -24,6 +25,36 @@ internal static class JsonBody
 
     public static T Parse<T>(byte[] bytes)
     {
+        var read = Deserialize<T>(bytes);
+        if (bytes.AsSpan().IndexOf("null"u8) >= 0)
+        {
+            // The serializer lets a null into any list, and no rule expects one there.
+            using var document = JsonDocument.Parse(bytes);
+            if (NullInList(document.RootElement) is { } place && JsonExpectation.At(bytes, typeof(T), $"${place}") is not null)
+            {
+                throw new RefusedException(Malformed<T>(bytes, $"${place}", "null in a list"));
+            }
+        }
+
+        return read;
+    }
+
+    /// <summary>An act with its command, of which the serializer cannot know that it must be there.</summary>
+    public static ActRequest<TContent> ParseAct<TContent>(byte[] bytes) => Parse<ActRequest<TContent>>(bytes) is { Command: not null } request ? request
+        : throw new RefusedException(Problems.Malformed("$", "a required member is missing")
+            .With("missing", "command").With("expected", $"command: {JsonExpectation.Of(typeof(TContent))}"));
+
+    private static string? NullInList(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Array => value.EnumerateArray()
+            .Select((item, index) => (item.ValueKind == JsonValueKind.Null ? "" : NullInList(item)) is { } rest ? $"[{index}]{rest}" : null).FirstOrDefault(place => place is not null),
+        JsonValueKind.Object => value.EnumerateObject()
+            .Select(member => NullInList(member.Value) is { } rest ? $".{member.Name}{rest}" : null).FirstOrDefault(place => place is not null),
+        _ => null,
+    };
+
+    private static T Deserialize<T>(byte[] bytes)
+    {
         try
         {
             return JsonSerializer.Deserialize<T>(bytes, GrainJson.Options)
@@ -31,11 +62,13 @@ internal static class JsonBody
         }
         catch (JsonException e)
         {
-            throw new RefusedException(Problems.Malformed(Place(e), Cause(e)));
+            throw new RefusedException(Malformed<T>(bytes, e.Path ?? "$", Cause(e)));
         }
-        catch (NotSupportedException)
+        catch (NotSupportedException e)
         {
-            throw new RefusedException(Problems.Malformed("$", "a type discriminator is missing or not known"));
+            // It has its place in its sentence alone.
+            var place = e.Message.Split(" Path: ") is [_, .., var rest] ? rest.Split(" | ")[0] : "$";
+            throw new RefusedException(Malformed<T>(bytes, place, "a type discriminator is missing or not known"));
         }
         catch (Exception e) when (e is FormatException or ArgumentException or InvalidOperationException or OverflowException)
         {
@@ -64,10 +97,15 @@ internal static class JsonBody
         }
     }
 
-    private static string Place(JsonException e)
+    private static Refusal Malformed<T>(byte[] bytes, string path, string cause)
     {
-        var path = e.Path ?? "$";
-        return path.Length <= 128 ? path : string.Concat(path.AsSpan(0, 128), "…");
+        var refusal = Problems.Malformed(path.Length <= 128 ? path : string.Concat(path.AsSpan(0, 128), "…"), cause);
+        return JsonExpectation.At(bytes, typeof(T), path) switch
+        {
+            null => refusal,
+            { Missing: null } there => refusal.With("expected", there.Expected),
+            var there => refusal.With("missing", there.Missing).With("expected", there.Expected),
+        };
     }
 
     /// <summary>The serializer's own sentences name our types; only those of our own readers are passed on.</summary>

@@ -26,6 +26,7 @@ public sealed class MalformedInputTests
             ("null", "expected an object"),
             ("[]", "another kind"),
             ("{", "not JSON"),
+            ("""{"command_id":"a"}""", "required member"),
             (Good[..^1], "not JSON"),
             (Good + "x", "not JSON"),
             (Good.Replace("\"minutes\":5,", "", StringComparison.Ordinal), "required member"),
@@ -85,7 +86,8 @@ public sealed class MalformedInputTests
             Assert.True((int)response.StatusCode is >= 400 and < 500, $"{i}: {damaged} gave {(int)response.StatusCode}");
         }
 
-        string[] shapes = ["{}", "[]", "null", "1", "\"x\"", "{\"command_id\":null,\"command\":null}", "{\"command_id\":\"a\",\"command\":{}}"];
+        string[] shapes = ["{}", "[]", "null", "1", "\"x\"", "{\"command_id\":null,\"command\":null}", "{\"command_id\":\"a\",\"command\":{}}",
+            "{\"command_id\":\"a\"}", "{\"command_id\":\"a\",\"command\":null}"];
         foreach (var endpoint in Acts.All.Where(e => e.Content is not null))
         {
             foreach (var shape in shapes)

@@ -1,0 +1,125 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using System.Text.RegularExpressions;
+using Trading.Evaluation;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.Api;
+
+/// <summary>What should have stood at the place of a body that could not be read, in the words of JSON. Nothing that was sent is in it.</summary>
+/// <param name="Missing">The members that an object there lacks; null where it lacks none.</param>
+/// <param name="Expected">What the place takes, or each missing member.</param>
+internal sealed partial record JsonExpectation(string? Missing, string Expected)
+{
+    /// <summary>Null where the body is no JSON, or the place is not found.</summary>
+    /// <param name="body">As it came.</param>
+    /// <param name="type">What it was read as.</param>
+    /// <param name="path">Where the serializer gave up, such as <c>$.command.parts[0]</c>.</param>
+    public static JsonExpectation? At(byte[] body, Type type, string path)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(body);
+            return Follow(document.RootElement, InfoOf(type), path);
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException)
+        {
+            // No JSON, or a name that is no Unicode.
+            return null;
+        }
+    }
+
+    /// <summary>What a value of that type looks like.</summary>
+    public static string Of(Type type) => Describe(InfoOf(type));
+
+    private static JsonExpectation? Follow(JsonElement value, JsonTypeInfo info, string path)
+    {
+        foreach (Match step in Steps().Matches(path))
+        {
+            if (value.ValueKind == JsonValueKind.Array && info.ElementType is { } item
+                && int.TryParse(step.Groups["index"].Value, CultureInfo.InvariantCulture, out var index) && index < value.GetArrayLength())
+            {
+                (value, info) = (value[index], InfoOf(item));
+                continue;
+            }
+
+            var name = step.Groups["name"].Value;
+            if (value.ValueKind != JsonValueKind.Object || info.Kind == JsonTypeInfoKind.None || !value.TryGetProperty(name, out var next))
+            {
+                return null;
+            }
+
+            if (Chosen(value, info) is not { } chosen)
+            {
+                break;
+            }
+
+            if ((chosen.ElementType ?? chosen.Properties.FirstOrDefault(member => member.Name == name)?.PropertyType) is not { } inner)
+            {
+                return new(null, $"one of the members {Names(chosen.Properties.Where(IsRead))}");
+            }
+
+            (value, info) = (next, InfoOf(inner));
+        }
+
+        return Of(value, info);
+    }
+
+    private static JsonExpectation Of(JsonElement value, JsonTypeInfo info)
+    {
+        if (value.ValueKind != JsonValueKind.Object || info.Kind != JsonTypeInfoKind.Object)
+        {
+            return new(null, Describe(info));
+        }
+
+        if (Chosen(value, info) is not { } chosen)
+        {
+            var family = info.PolymorphismOptions!;
+            var tag = family.TypeDiscriminatorPropertyName;
+            return new(value.TryGetProperty(tag, out _) ? null : tag, $"{tag}: one of {string.Join(", ", family.DerivedTypes.Select(member => member.TypeDiscriminator))}");
+        }
+
+        JsonPropertyInfo[] missing = [.. chosen.Properties.Where(member => member.IsRequired && !value.TryGetProperty(member.Name, out _))];
+        return missing.Length == 0 ? new(null, Describe(chosen))
+            : new(Names(missing), string.Join("; ", missing.Select(member => $"{member.Name}: {Describe(InfoOf(member.PropertyType))}")));
+    }
+
+    /// <summary>The member of a family that an object says it is; null where it names none of them.</summary>
+    private static JsonTypeInfo? Chosen(JsonElement value, JsonTypeInfo info) =>
+        info.PolymorphismOptions is not { } family ? info
+        : value.TryGetProperty(family.TypeDiscriminatorPropertyName, out var tag) && tag.ValueKind == JsonValueKind.String
+            && family.DerivedTypes.FirstOrDefault(member => tag.ValueEquals(member.TypeDiscriminator as string)).DerivedType is { } type ? InfoOf(type)
+        : null;
+
+    private static string Describe(JsonTypeInfo info) => info switch
+    {
+        { PolymorphismOptions: { } family } => $"an object that says its {family.TypeDiscriminatorPropertyName}",
+        { Kind: JsonTypeInfoKind.Object } => info.Properties.Any(IsRead) ? $"an object with {Names(info.Properties.Where(IsRead))}" : "an empty object",
+        { Kind: JsonTypeInfoKind.Enumerable } => $"a list, each {Describe(InfoOf(info.ElementType!))}",
+        { Kind: JsonTypeInfoKind.Dictionary } => $"an object, each value {Describe(InfoOf(info.ElementType!))}",
+        _ => Describe(info.Type),
+    };
+
+    private static string Describe(Type type) =>
+        type.IsEnum ? $"one of {string.Join(", ", Enum.GetValues(type).Cast<object>().Select(value => JsonSerializer.SerializeToElement(value, GrainJson.Options)))}"
+        : type == typeof(bool) ? "true or false"
+        : type == typeof(int) ? "a whole number of 32 bits"
+        : type.IsPrimitive ? "a whole number"
+        : type == typeof(Money) ? "an amount in fen, as a whole number"
+        : type == typeof(decimal) ? "a decimal as a string such as \"0.95\""
+        : type == typeof(DateTimeOffset) ? "a time such as 2026-11-20T01:02:03.456Z"
+        : type == typeof(DateOnly) ? "a day such as 2026-11-20"
+        : type == typeof(byte[]) ? "a string of Base64"
+        : type == typeof(JsonElement) ? "an object"
+        : "a string";
+
+    private static bool IsRead(JsonPropertyInfo member) => member.Set is not null || member.AssociatedParameter is not null;
+
+    private static string Names(IEnumerable<JsonPropertyInfo> members) => string.Join(", ", members.Select(member => member.Name));
+
+    private static JsonTypeInfo InfoOf(Type type) => GrainJson.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
+
+    [GeneratedRegex(@"\.(?<name>[^.\[]+)|\[(?<index>[0-9]+)\]|\['(?<name>[^']*)'\]")]
+    private static partial Regex Steps();
+}
