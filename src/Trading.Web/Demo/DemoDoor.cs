@@ -11,7 +11,7 @@ namespace Trading.Web.Demo;
 /// How people of the demo come in: keys made here, TEST ONLY certificates from the centre's test CA, registration, login.
 /// The CA gives the centre's own code to nobody over HTTP: staff get theirs from its key files, as an administrator would do it.
 /// </summary>
-internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, string keys)
+internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, string keys, HttpMessageHandler? line = null)
 {
     /// <summary>Registers a party with its first person and logs that person in.</summary>
     public async Task<DemoPerson> Register(PartyKind kind, string name, string code, int locks = 1)
@@ -44,7 +44,7 @@ internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, 
     /// <summary>Somebody whose keys are in files already, such as the administrators made at first start.</summary>
     public async Task<DemoPerson> Known(string name, string file, Role role)
     {
-        var client = new CentreClient(centre, entropy, clock);
+        var client = new CentreClient(centre, entropy, clock, line);
         var (certificate, key) = ReadKey(file);
         var identity = ClientIdentity.Of(key, certificate);
         await client.Login(identity);
@@ -57,7 +57,7 @@ internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, 
 
     private async Task<DemoPerson> Make(string name, string code, int locks, bool isStaff = false)
     {
-        var client = new CentreClient(centre, entropy, clock);
+        var client = new CentreClient(centre, entropy, clock, line);
         var key = Sm2PrivateKey.Generate(entropy);
         Certificate? signing = null;
         var made = new List<DemoLock>();

@@ -1,3 +1,4 @@
+using Trading.Web.Api;
 using Trading.Web.Demo.Practice;
 using Trading.Web.Identity;
 
@@ -9,15 +10,19 @@ internal sealed class DemoNodes(DemoOptions options, DemoClock clock)
     /// <summary>Of the node that leads, where another one stands before it.</summary>
     private const string LeadUrl = "http://127.0.0.1:5079";
 
-    private string[] Common => [.. options.Rest, "--database", options.Database ?? ""];
+    private static readonly string[] Unlimited =
+        ["--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=1000000", "--Limits:OffersPerSecond=1000000", "--Limits:AddressRequestsPerMinute=1000000"];
 
-    public WebApplication Lead(DemoGuide guide) => Centre.Build(
+    /// <summary>The later wins: a limit that the command line names holds.</summary>
+    private string[] Common => [.. options.HasLimits ? [] : Unlimited, .. options.Rest, "--database", options.Database ?? ""];
+
+    public WebApplication Lead(DemoGuide guide, DemoRobots robots) => Centre.Build(
         [
-            .. Common, .. Settings(options.IsJoined ? LeadUrl : options.Url, options.Data), "--ForwardedHeaders_Enabled", $"{options.IsJoined}",
+            .. Common, .. Own(options.IsJoined ? LeadUrl : options.Url, options.Data), "--ForwardedHeaders_Enabled", $"{options.IsJoined}",
             .. options.IsJoined ? ["--Engine:Port=11111"] : Array.Empty<string>(),
         ],
         clock,
-        builder => builder.Services.AddSingleton(guide));
+        builder => builder.Services.AddSingleton(guide).AddSingleton<IUncounted>(robots));
 
     /// <summary>Starts the second node, once the one that leads runs; null where there is none.</summary>
     public async Task<WebApplication?> Join()
@@ -28,18 +33,20 @@ internal sealed class DemoNodes(DemoOptions options, DemoClock clock)
         }
 
         var node = Centre.Build(
-            [.. Common, .. Settings(options.Url, options.Data), "--join", LeadUrl, "--Engine:Port=11112"], clock);
+            [.. Common, .. Own(options.Url, options.Data), "--join", LeadUrl, "--Engine:Port=11112"], clock);
         await node.StartAsync();
         return node;
     }
 
-    /// <summary>A test centre in which nobody waits for the log, and robots are as fast as they can. It reports to its own practice hub.</summary>
-    internal static string[] Settings(string url, string data) =>
+    /// <summary>A test centre in which robots are as fast as they can.</summary>
+    internal static string[] Settings(string url, string data) => [.. Unlimited, .. Own(url, data)];
+
+    /// <summary>Nobody waits for the log, and it reports to its own practice hub.</summary>
+    private static string[] Own(string url, string data) =>
     [
         $"--Exchange:Operator={CentreKeys.TestCreditCode()}", $"--Exchange:Service={CentreKeys.TestCreditCode()}", "--Exchange:TradePlatform=TEST0000001", "--Exchange:ServicePlatform=TEST0000002",
         "--Exchange:Division=110000", $"--Exchange:Site={Local(url)}", $"--Exchange:Url={Local(url)}/api/practice-hub", "--Exchange:OcdsPrefix=ocds-213czf",
-        "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01",
-        "--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=1000000", "--Limits:OffersPerSecond=1000000", "--Limits:AddressRequestsPerMinute=1000000", "--Logging:LogLevel:Default=Warning",
+        "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01", "--Logging:LogLevel:Default=Warning",
     ];
 
     /// <summary>What listens on every address of the machine answers on this one.</summary>

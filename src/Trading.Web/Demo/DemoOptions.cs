@@ -4,7 +4,7 @@ using Trading.Grains.Law;
 namespace Trading.Web.Demo;
 
 /// <summary>
-/// What the command line asks of the demo: <c>--demo[=methods [--way=NAME,…]] [--from DATE] [--exit] [--joined] [--data DIR] [--database DATABASE] [--urls URL]</c>.
+/// What the command line asks of the demo: <c>--demo[=methods [--way=NAME,…]] [--from DATE] [--exit] [--joined] [--limits] [--data DIR] [--database DATABASE] [--urls URL]</c>.
 /// </summary>
 /// <param name="From">The day the play begins on, as it was written; null for today.</param>
 /// <param name="IsJoined">Whether everybody comes through a second node, which joined the one that leads.</param>
@@ -15,6 +15,11 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     private const string OfMethods = "--demo=methods";
 
     private const string OfWay = "--way=";
+
+    private const string Limited = "--limits";
+
+    /// <summary>Whether visitors meet the limits of a centre in service, to rehearse them.</summary>
+    public bool HasLimits { get; private init; }
 
     /// <summary>Whether the methods of procurement other than tenders are played, in the place of the main job.</summary>
     public bool HasMethods { get; private init; }
@@ -31,7 +36,7 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     {
         var from = Array.IndexOf(args, Start);
         var rest = args.Where((arg, i) =>
-            arg is not ("--demo" or OfMethods or "--exit" or "--joined" or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal)
+            arg is not ("--demo" or OfMethods or "--exit" or "--joined" or Limited or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal)
             && !arg.StartsWith(OfWay, StringComparison.Ordinal) && (from < 0 || i != from + 1)).ToArray();
         var urls = ValueOf(rest, "--urls") ?? Environment.GetEnvironmentVariable("ASPNETCORE_URLS") ?? DefaultUrl;
         return new DemoOptions(
@@ -39,6 +44,7 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
             ValueOf(rest, "--database") is { Length: > 0 } database ? $"{database};Search Path={Schema}" : null, urls.Split(';')[0], rest)
         {
             HasMethods = args.Contains(OfMethods),
+            HasLimits = args.Contains(Limited),
             Ways = args.FirstOrDefault(arg => arg.StartsWith(OfWay, StringComparison.Ordinal))?[OfWay.Length..],
         };
     }

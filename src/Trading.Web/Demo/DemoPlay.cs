@@ -41,8 +41,9 @@ internal static class DemoPlay
         clock.Moved += () => DemoMark.Put(options.Data, clock);
         var story = new DemoStory(output, clock, options.Exit ? TimeSpan.Zero : Pause);
         var guide = new DemoGuide(story);
+        using var robots = new DemoRobots();
         var nodes = new DemoNodes(options, clock);
-        await using var centre = nodes.Lead(guide);
+        await using var centre = nodes.Lead(guide, robots);
         using var end = new NodeEnd(centre);
         if (!await end.Start())
         {
@@ -52,7 +53,7 @@ internal static class DemoPlay
         await using var joined = await nodes.Join();
         var url = new Uri(options.Url.Replace("0.0.0.0", "127.0.0.1", StringComparison.Ordinal).TrimEnd('/') + "/");
         output.WriteLine($"测试中心已启动  A test centre runs at {url}");
-        var door = new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(options.Data, "keys"));
+        var door = new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(options.Data, "keys"), robots);
         var playing = Play(url, options, door, clock, days, story, output, centre.Lifetime.ApplicationStopping);
         await Task.WhenAny(playing, Task.Delay(Timeout.Infinite, centre.Lifetime.ApplicationStopping));
 

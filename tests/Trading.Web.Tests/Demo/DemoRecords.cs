@@ -43,7 +43,7 @@ public sealed class DemoRecords : IAsyncLifetime
     {
         using var output = new StringWriter();
         ExitCode = await DemoPlay.Run(
-            DemoOptions.Read(["--demo", "--exit", "--urls", $"http://127.0.0.1:{FreePort()}", "--data", Data]), output, new DemoClock(Day, TimeProvider.System));
+            DemoOptions.Read(["--demo", "--exit", "--limits", "--urls", $"http://127.0.0.1:{FreePort()}", "--data", Data]), output, new DemoClock(Day, TimeProvider.System));
         Told = output.ToString();
         if (ExitCode != 0)
         {

@@ -12,8 +12,11 @@ internal static class Answers
         Results.Json(value, GrainJson.Options, "application/json", status);
 
     /// <param name="receipt">Of a refused offer; null where the act has none.</param>
-    public static IResult Refused(Refusal refusal, string? receipt = null) => Results.Json(
-        ProblemOf(refusal) with { Receipt = receipt }, GrainJson.Options, "application/problem+json", RefusalStatus.Of(refusal.Code));
+    public static IResult Refused(Refusal refusal, string? receipt = null)
+    {
+        var problem = Results.Json(ProblemOf(refusal) with { Receipt = receipt }, GrainJson.Options, "application/problem+json", RefusalStatus.Of(refusal.Code));
+        return RetryAfter.Of(refusal) is { } wait ? new Later(problem, wait) : problem;
+    }
 
     public static Problem ProblemOf(Refusal refusal) => new(
         $"urn:trading:refusal:{refusal.Code}", refusal.English, RefusalStatus.Of(refusal.Code), refusal.Code,
@@ -53,6 +56,15 @@ internal static class Answers
         if (http.Request.ContentLength > bytes)
         {
             throw new RefusedException(Problems.TooLarge("body", bytes));
+        }
+    }
+
+    private sealed class Later(IResult answer, TimeSpan wait) : IResult
+    {
+        public Task ExecuteAsync(HttpContext httpContext)
+        {
+            RetryAfter.Say(httpContext.Response, wait);
+            return answer.ExecuteAsync(httpContext);
         }
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Diagnostics;
 using Trading.Grains.House;
@@ -14,8 +13,6 @@ namespace Trading.Web.Api;
 /// </summary>
 internal sealed partial class FaultDoor(RequestDelegate next, TimeProvider time, ILogger<FaultDoor> log)
 {
-    private static readonly TimeSpan ComeBack = TimeSpan.FromSeconds(10);
-
     /// <summary>When the next outage is told.</summary>
     private long _tellAfter;
 
@@ -56,11 +53,7 @@ internal sealed partial class FaultDoor(RequestDelegate next, TimeProvider time,
     {
         http.Response.Clear();
         var status = RefusalStatus.Of(refusal.Code);
-        if (status == StatusCodes.Status503ServiceUnavailable)
-        {
-            http.Response.Headers.RetryAfter = refusal == Problems.TryAgain ? "1" : ((int)ComeBack.TotalSeconds).ToString(CultureInfo.InvariantCulture);
-        }
-
+        RetryAfter.Say(http.Response, RetryAfter.Of(refusal));
         if (http.Request.Path.StartsWithSegments("/api"))
         {
             await Answers.Refused(refusal).ExecuteAsync(http);
@@ -93,7 +86,7 @@ internal sealed partial class FaultDoor(RequestDelegate next, TimeProvider time,
         }
 
         var (now, due) = (time.GetTimestamp(), Volatile.Read(ref _tellAfter));
-        if (now >= due && Interlocked.CompareExchange(ref _tellAfter, now + (long)(ComeBack.TotalSeconds * time.TimestampFrequency), due) == due)
+        if (now >= due && Interlocked.CompareExchange(ref _tellAfter, now + (long)(RetryAfter.Outage.TotalSeconds * time.TimestampFrequency), due) == due)
         {
             NotServed(log, refusal.Code, e.Message);
             HouseSignals.Fault(refusal.Code);

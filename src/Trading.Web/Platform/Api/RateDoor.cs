@@ -7,14 +7,15 @@ internal sealed class RateDoor(RequestDelegate next, RateLimits limits)
 {
     public async Task InvokeAsync(HttpContext http)
     {
-        if (limits.Takes(http))
+        var wait = limits.Take(http);
+        if (wait == 0)
         {
             await next(http);
             return;
         }
 
         http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
-        http.Response.Headers.RetryAfter = $"{(int)RateLimits.RetryAfter.TotalSeconds}";
+        http.Response.Headers.RetryAfter = $"{wait}";
         foreach (var one in http.RequestServices.GetServices<ITurnedAway>())
         {
             one.Note(http);

@@ -1,4 +1,3 @@
-using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Diagnostics;
 using Trading.Web.Identity;
 using Trading.Web.Refusals;
@@ -7,49 +6,48 @@ namespace Trading.Web.Api;
 
 /// <summary>
 /// Requests a minute, by person and by network address: both must allow one. An office shares an address, so that limit is the
-/// wider one; a person at many machines has its own all the same. The limiters end with the centre: those of the framework's own
-/// middleware never do, and keep all of a stopped centre in memory.
+/// wider one; a person at many machines has its own all the same. A request that is turned away counts for neither, so that the wait which it is told holds.
 /// </summary>
-internal sealed class RateLimits(ApiLimits limits) : IDisposable
+/// <param name="limits">How many.</param>
+/// <param name="uncounted">Who has no limit; nobody outside a demo.</param>
+internal sealed class RateLimits(ApiLimits limits, IEnumerable<IUncounted> uncounted)
 {
-    private const int Segments = 6;
+    private readonly Lock _gate = new();
+    private readonly RequestWindows _byAddress = new();
+    private readonly RequestWindows _byPerson = new();
 
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-
-    private readonly PartitionedRateLimiter<HttpContext> _byAddress = PartitionedRateLimiter.Create<HttpContext, string>(http =>
-        IsOffer(http) ? RateLimitPartition.GetNoLimiter("free") : Window(Address(http), limits.AddressRequestsPerMinute));
-
-    private readonly PartitionedRateLimiter<HttpContext> _byPerson = PartitionedRateLimiter.Create<HttpContext, string>(http =>
-        ClassOf(http) == RateClass.Door ? Window($"door/{Address(http)}", limits.DoorRequestsPerMinute)
-        : Window(Person.Of(http.User) is { } person ? $"person/{person.Certificate}" : Address(http), limits.RequestsPerMinute));
-
-    /// <summary>Within that time the oldest of a window's segments has passed.</summary>
-    public static TimeSpan RetryAfter => Minute / Segments;
+    /// <summary>Not the centre's clock: a demo's jumps over days.</summary>
+    public TimeProvider Machine { get; init; } = TimeProvider.System;
 
     public static bool IsOffer(HttpContext http) => ClassOf(http) == RateClass.Offer && Person.Of(http.User) is not null;
 
-    /// <summary>Whether there is room for this request now.</summary>
-    public bool Takes(HttpContext http)
+    /// <summary>Counts the request and gives 0, or gives the whole seconds after which there is room for it.</summary>
+    public int Take(HttpContext http)
     {
-        if (ClassOf(http) is null)
+        if (ClassOf(http) is not { } rate || uncounted.Any(one => one.Is(http)))
         {
-            return true;
+            return 0;
         }
 
-        using var address = _byAddress.AttemptAcquire(http);
-        if (!address.IsAcquired)
+        var address = $"address/{http.Connection.RemoteIpAddress}";
+        var (who, most) = rate == RateClass.Door ? ($"door/{address}", limits.DoorRequestsPerMinute)
+            : (Person.Of(http.User) is { } person ? $"person/{person.Certificate}" : address, limits.RequestsPerMinute);
+        var isOffer = IsOffer(http);
+        lock (_gate)
         {
-            return false;
+            var second = Machine.GetTimestamp() / Machine.TimestampFrequency;
+            var wait = Math.Max(_byPerson.Wait(who, most, second), isOffer ? 0 : _byAddress.Wait(address, limits.AddressRequestsPerMinute, second));
+            if (wait == 0)
+            {
+                _byPerson.Add(who, second);
+                if (!isOffer)
+                {
+                    _byAddress.Add(address, second);
+                }
+            }
+
+            return wait;
         }
-
-        using var person = _byPerson.AttemptAcquire(http);
-        return person.IsAcquired;
-    }
-
-    public void Dispose()
-    {
-        _byAddress.Dispose();
-        _byPerson.Dispose();
     }
 
     /// <summary>Script, style and live streams have none; nor has the page that says that there were too many requests.</summary>
@@ -57,18 +55,13 @@ internal sealed class RateLimits(ApiLimits limits) : IDisposable
         http.GetEndpoint()?.Metadata.GetMetadata<CountedRequests>() is { } counted && http.Features.Get<IStatusCodeReExecuteFeature>() is null
             ? counted.Rate
             : null;
-
-    private static string Address(HttpContext http) => $"address/{http.Connection.RemoteIpAddress}";
-
-    private static RateLimitPartition<string> Window(string key, int requests) =>
-        RateLimitPartition.GetSlidingWindowLimiter(key, _ => new SlidingWindowRateLimiterOptions
-        {
-            PermitLimit = requests,
-            Window = Minute,
-            SegmentsPerWindow = Segments,
-            QueueLimit = 0,
-        });
 }
 
 /// <summary>Marks a route whose requests are counted.</summary>
 internal sealed record CountedRequests(RateClass Rate);
+
+/// <summary>Knows requests that no limit counts.</summary>
+internal interface IUncounted
+{
+    bool Is(HttpContext http);
+}

@@ -117,7 +117,7 @@ internal sealed class FailedLogins(TimeProvider time, int limit)
 {
     // The certificates counted here passed the chain, so strangers cannot fill it; a full table forgets what is oldest.
     private const int Capacity = 4_096;
-    private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
     private readonly ConcurrentDictionary<Digest, (int Count, DateTimeOffset Since)> _failed = [];
 
     public bool AreTooMany(Digest certificate) =>

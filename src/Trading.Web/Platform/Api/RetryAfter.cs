@@ -1,0 +1,31 @@
+using System.Globalization;
+using Trading.Grains.Shell;
+using Trading.Web.Identity;
+using Trading.Web.Refusals;
+
+namespace Trading.Web.Api;
+
+/// <summary>When to come again after a refusal that time mends. <see cref="RateDoor"/> knows its own to the second.</summary>
+internal static class RetryAfter
+{
+    /// <summary>Where a store is away, and nobody knows for how long.</summary>
+    public static readonly TimeSpan Outage = TimeSpan.FromSeconds(10);
+
+    /// <summary>Null where waiting does not help.</summary>
+    public static TimeSpan? Of(Refusal refusal) => refusal.Code switch
+    {
+        nameof(Problems.TryAgain) or nameof(Problems.TooManyOffers) => TimeSpan.FromSeconds(1),
+        nameof(Problems.StoreFailed) => Outage,
+        nameof(LoginRefusal.TooManyFailedLogins) => FailedLogins.Window,
+        nameof(LoginRefusal.TooManyChallenges) => LoginChallenges.Lifetime,
+        _ => null,
+    };
+
+    public static void Say(HttpResponse response, TimeSpan? wait)
+    {
+        if (wait is { TotalSeconds: var seconds })
+        {
+            response.Headers.RetryAfter = seconds.ToString("0", CultureInfo.InvariantCulture);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Web.Api;
+using Trading.Web.Demo;
+using Trading.Web.Demo.Practice;
+using Trading.Web.Refusals;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Api;
+
+/// <summary>Who is told to wait is let in after that time, and not a second before.</summary>
+public sealed class RetryAfterTests
+{
+    private const string Door = "api/login/challenge";
+
+    [Theory]
+    [InlineData(new[] { 0, 0, 0 }, 0, 60)]
+    [InlineData(new[] { 0, 0, 0 }, 59, 1)]
+    [InlineData(new[] { 0, 0, 0 }, 60, 0)]
+    [InlineData(new[] { 5, 20, 40 }, 41, 24)]
+    [InlineData(new[] { 5, 20, 40, 65 }, 66, 14)]
+    [InlineData(new[] { 5, 20 }, 21, 0)]
+    public void Of_three_a_minute_the_next_waits_until_the_oldest_is_a_minute_old(int[] made, int now, int wait)
+    {
+        var windows = new RequestWindows();
+        Array.ForEach(made, second => windows.Add("one", second));
+        Assert.Equal((wait, 0), (windows.Wait("one", 3, now), windows.Wait("other", 3, now)));
+    }
+
+    [Fact]
+    public void Who_was_not_heard_of_for_a_minute_is_forgotten()
+    {
+        var windows = new RequestWindows();
+        for (var second = 0; second < 1_000; second++)
+        {
+            windows.Add($"{second}", second);
+        }
+
+        Assert.InRange(windows.Count, RequestWindows.Seconds, 2 * RequestWindows.Seconds);
+    }
+
+    [Fact]
+    public async Task The_wait_holds_however_often_one_asks_meanwhile()
+    {
+        var machine = new Seconds();
+        await using var host = await CentreHost.Begin(builder => builder.Services.AddSingleton(
+            new RateLimits(new ApiLimits { DoorRequestsPerMinute = 2, AddressRequestsPerMinute = 3 }, []) { Machine = machine }));
+        using var http = new HttpClient { BaseAddress = host.Url };
+        Assert.Null(await Wait(http));
+        machine.Now += 15;
+        Assert.Null(await Wait(http));
+        for (var left = 45; left > 0; left--, machine.Now++)
+        {
+            Assert.Equal(left, await Wait(http));
+        }
+
+        Assert.Null(await Wait(http));
+        Assert.Equal(15, await Wait(http));
+    }
+
+    [Fact]
+    public async Task A_demo_with_limits_counts_visitors_and_not_its_robots()
+    {
+        var data = Directory.CreateTempSubdirectory("trading-demo-");
+        var options = DemoOptions.Read(["--demo", "--limits", "--urls", FreeAddress.Find().ToString(), "--data", data.FullName, "--Limits:OpenChallenges=70"]);
+        var clock = new DemoClock(CentreHost.Start, new TestClock(CentreHost.Start));
+        using var robots = new DemoRobots();
+        await using (var centre = new DemoNodes(options, clock).Lead(new DemoGuide(new DemoStory(TextWriter.Null, clock, TimeSpan.Zero)), robots))
+        {
+            await centre.StartAsync();
+            using var visitor = new HttpClient { BaseAddress = new Uri(options.Url) };
+            using var robot = new HttpClient(robots, disposeHandler: false) { BaseAddress = visitor.BaseAddress };
+            var waits = await Task.WhenAll(Enumerable.Range(0, 61).Select(_ => Wait(visitor)));
+            Assert.InRange(Assert.Single(waits.OfType<int>()), 1, 60);
+            for (var open = 60; open < 70; open++)
+            {
+                Assert.Null(await Wait(robot));
+            }
+
+            // Too many challenges are open now, for as long as one lives.
+            Assert.Equal(120, await Wait(robot));
+            await centre.StopAsync();
+        }
+
+        data.Delete(recursive: true);
+    }
+
+    /// <summary>The seconds that a request is told to wait; null where it is served.</summary>
+    private static async Task<int?> Wait(HttpClient http)
+    {
+        using var answer = await http.PostAsync(Door, null);
+        Assert.Equal(answer.Headers.RetryAfter is null ? HttpStatusCode.OK : HttpStatusCode.TooManyRequests, answer.StatusCode);
+        return (int?)answer.Headers.RetryAfter?.Delta?.TotalSeconds;
+    }
+
+    private sealed class Seconds : TimeProvider
+    {
+        public long Now { get; set; } = 1_000;
+
+        public override long TimestampFrequency => 1;
+
+        public override long GetTimestamp() => Now;
+    }
+}
