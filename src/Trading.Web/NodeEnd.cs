@@ -38,14 +38,24 @@ internal sealed class NodeEnd : IDisposable
     /// <summary>Live rooms go on for ever, and would hold up the end: their watchers ask again when the centre is back.</summary>
     public static void EndStreams(WebApplication node) => node.Use(async (http, next) =>
     {
-        using var end = node.Lifetime.ApplicationStopping.Register(() =>
+        var stopping = node.Lifetime.ApplicationStopping;
+        using var end = stopping.Register(Cut);
+
+        // One that was asked for before the end, and begins after it.
+        http.Response.OnStarting(() =>
         {
-            if (http.Response.ContentType?.StartsWith("text/event-stream", StringComparison.Ordinal) == true)
+            Cut();
+            return Task.CompletedTask;
+        });
+        await next(http);
+
+        void Cut()
+        {
+            if (stopping.IsCancellationRequested && http.Response.ContentType?.StartsWith("text/event-stream", StringComparison.Ordinal) == true)
             {
                 http.Abort();
             }
-        });
-        await next(http);
+        }
     });
 
     /// <summary>Starts the node; false where it was ended before it had started.</summary>

@@ -17,9 +17,7 @@ internal sealed class AuctionEvents(LiveAuction live, RoomPace pace, TimeProvide
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         var (response, gone) = (httpContext.Response, httpContext.RequestAborted);
-        response.ContentType = "text/event-stream";
-        response.Headers.CacheControl = "no-cache,no-store";
-        response.Headers.ContentEncoding = "identity";
+        EventStream.Begin(response);
         using var place = live.Enter();
         try
         {

@@ -23,9 +23,9 @@ internal static class AuctionRoutes
         routes.MapGet("/auctions/{auction}/chart.svg", Chart).ExcludeFromDescription();
     }
 
-    private static IResult Watch(string auction, [FromServices] IAuctions auctions, [FromServices] RoomPace pace, [FromServices] TimeProvider clock) =>
+    private static IResult Watch(string auction, HttpResponse response, [FromServices] IAuctions auctions, [FromServices] RoomPace pace, [FromServices] TimeProvider clock) =>
         Find(auctions, auction) is not { } live ? Results.NotFound()
-        : live.Watchers >= LiveAuction.MaxWatchers ? Results.StatusCode(StatusCodes.Status503ServiceUnavailable)
+        : live.Watchers >= LiveAuction.MaxWatchers ? EventStream.Full(response)
         : new AuctionEvents(live, pace, clock);
 
     /// <summary>The centre's time, by which a page measures how far its own clock is off.</summary>

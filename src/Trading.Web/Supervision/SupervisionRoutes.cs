@@ -33,6 +33,7 @@ internal static class SupervisionRoutes
         [FromServices] TimeProvider clock, CancellationToken cancellation)
     {
         http.Response.Headers.CacheControl = "no-store";
+        EventStream.BeginLater(http.Response);
         if (SessionTicket.Of(http.User) is not { } session)
         {
             return Results.StatusCode(StatusCodes.Status401Unauthorized);

@@ -38,15 +38,25 @@ public sealed class NodeEndTests
         Assert.Equal(0, await run);
     }
 
-    [Fact]
-    public async Task Told_to_end_it_is_not_held_up_by_a_stream_that_goes_on_for_ever()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Told_to_end_it_is_not_held_up_by_a_stream_that_goes_on_for_ever(bool beginsAfter)
     {
         await using var node = Node();
         NodeEnd.EndStreams(node);
+        var (there, told) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         node.MapGet("/events", async http =>
         {
+            if (beginsAfter)
+            {
+                there.SetResult();
+                await told.Task;
+            }
+
             http.Response.ContentType = "text/event-stream";
             await http.Response.Body.FlushAsync();
+            there.TrySetResult();
             await Task.Delay(Timeout.Infinite, http.RequestAborted);
         });
         using var end = new NodeEnd(node);
@@ -55,12 +65,15 @@ public sealed class NodeEndTests
         var run = end.Run();
         await started.Task;
         using var http = new HttpClient();
-        using var watching = await http.GetAsync($"{node.Urls.Single()}/events", HttpCompletionOption.ResponseHeadersRead);
+        var watching = http.GetAsync($"{node.Urls.Single()}/events");
+        await there.Task;
 
         var began = Stopwatch.GetTimestamp();
         node.Lifetime.StopApplication();
+        told.SetResult();
         Assert.Equal(0, await run);
         Assert.InRange(Stopwatch.GetElapsedTime(began), TimeSpan.Zero, 0.9 * NodeEnd.Shutdown);
+        await Assert.ThrowsAsync<HttpRequestException>(() => watching);
     }
 
     private static WebApplication Node(Action<IServiceCollection>? services = null)

@@ -15,6 +15,7 @@ internal sealed class ChangeStream(RoomPace pace, TimeProvider clock)
     public IResult Watch(HttpContext http, ChangeCount changes, Func<long?> version)
     {
         http.Response.Headers.CacheControl = "no-store";
+        EventStream.BeginLater(http.Response);
         return version() is null ? Results.NotFound() : TypedResults.ServerSentEvents(Events(changes, version, http.RequestAborted));
     }
 

@@ -4,6 +4,7 @@ using System.IO.Pipelines;
 using System.Text;
 using System.Text.Json;
 using Trading.Grains.Shell;
+using Trading.Web.Following;
 
 namespace Trading.Web.Rooms;
 
@@ -16,10 +17,7 @@ internal sealed class RoomEvents(LiveRoom room, long after) : IResult
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         var (response, gone) = (httpContext.Response, httpContext.RequestAborted);
-        response.ContentType = "text/event-stream";
-        response.Headers.CacheControl = "no-cache,no-store";
-        response.Headers.Pragma = "no-cache";
-        response.Headers.ContentEncoding = "identity";
+        EventStream.Begin(response);
         try
         {
             await foreach (var frame in room.Watch(after, gone))

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Microsoft.Net.Http.Headers;
 using Trading.Grains.Shell;
+using Trading.Web.Following;
 
 namespace Trading.Web.Rooms;
 
@@ -52,7 +53,7 @@ internal static class RoomRoutes
 
         if (room.Watchers >= LiveRoom.MaxWatchers)
         {
-            return TypedResults.StatusCode(StatusCodes.Status503ServiceUnavailable);
+            return EventStream.Full(context.Response);
         }
 
         var last = context.Request.Headers["Last-Event-ID"].ToString();

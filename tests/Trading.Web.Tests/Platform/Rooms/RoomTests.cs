@@ -246,6 +246,7 @@ public sealed partial class RoomTests
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{host.RoomJson}/events?after={after}");
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("text/event-stream"));
         var answer = await host.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        Assert.Equal("text/event-stream; charset=utf-8", answer.Content.Headers.ContentType?.ToString());
         return SseParser.Create(await answer.Content.ReadAsStreamAsync()).EnumerateAsync().GetAsyncEnumerator();
     }
 
