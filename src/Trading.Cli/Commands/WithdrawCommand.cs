@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Text;
+using Trading.Cli.Files;
 using Trading.Cli.Help;
 using Trading.Grains.Shell;
 using Trading.Proofs.Sealing;
@@ -13,24 +15,40 @@ internal sealed class WithdrawCommand : ServerCommand
 
     private readonly Option<string?> _reason = Symbols.Text("--reason", "TEXT", "why, in one line; optional");
 
+    private readonly Option<string?> _receipt = Symbols.Text("--receipt", "OUT.receipt", "where the receipt goes (default: it is printed)");
+
+    private readonly Option<bool> _force = Symbols.Force();
+
     public WithdrawCommand(ToolHost host)
         : base(
             host,
             "withdraw",
-            "Withdraws your bid before the deadline by a signed statement.",
+            "Withdraws your bid before the deadline by a signed statement, and gives the centre's signed receipt.",
             "trading withdraw --server https://bid.example.gov.cn --tender E4403000001000123 --lot 1 --key sign.key "
             + "--cert sign.crt") =>
-        TakesLot(_version, _reason);
+        TakesLot(_version, _reason, _receipt, _force);
 
     protected override async Task ActAsync(ParseResult arguments, CancellationToken cancellation)
     {
         var (tender, lot) = (Tender(arguments), Lot(arguments));
+        await using var file = arguments.GetValue(_receipt) is { } path ? NewFile.Create(Host, path, arguments.GetValue(_force)) : null;
         var identity = await Connection.IdentityAsync(arguments, cancellation);
         using var client = await Connection.OpenAsync(arguments, identity, Role.Bidder, cancellation);
         var version = arguments.GetValue(_version)
             ?? (await client.Mine(tender,
                 cancellation)).OwnBids.FirstOrDefault(b => b.Lot == lot && !b.IsWithdrawn)?.Version
             ?? throw new ToolException($"There is no live bid of yours in lot {lot}; nothing was withdrawn.");
-        Tell(await client.Withdraw(tender, lot, version, arguments.GetValue(_reason), cancellation: cancellation));
+        var answer = await client.Withdraw(tender, lot, version, arguments.GetValue(_reason), cancellation: cancellation);
+        Tell(answer);
+        var receipt = string.Concat(answer.Receipts);
+        if (file is null)
+        {
+            Host.Out.Write(receipt);
+            return;
+        }
+
+        await file.Stream.WriteAsync(Encoding.UTF8.GetBytes(receipt), cancellation);
+        await file.CommitAsync(cancellation);
+        Host.Out.WriteLine($"receipt: {file.Path} (signed by the centre; keep it)");
     }
 }

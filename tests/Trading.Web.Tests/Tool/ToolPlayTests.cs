@@ -39,8 +39,10 @@ public sealed class ToolPlayTests
         await SpoilLogin(first);
         await Submit(first, version: 2);
         await CompleteReceipt(first, host);
-        await second.Does(["withdraw", .. Lot, .. second.Identity, "--reason", "测试撤回"]);
+        await second.Does(["withdraw", .. Lot, .. second.Identity, "--reason", "测试撤回", "--receipt", second.At("withdrawal.receipt")]);
         Assert.Contains("recorded: bid_withdrawn", second.Out, StringComparison.Ordinal);
+        await second.Does("receipt", second.At("withdrawal.receipt"), "--centre-cert", first.At("centre.crt"));
+        Assert.Contains("bid_withdrawn", second.Out, StringComparison.Ordinal);
         Assert.Contains("no live bid", await second.Fails(["withdraw", .. Lot, .. second.Identity]), StringComparison.Ordinal);
 
         // Two custodians and two bidders open it.

@@ -4,6 +4,7 @@ import { SignedText } from '../../Client/proofs/records/signed-text';
 import { tenderAct } from '../../Client/pages/centre';
 import { busy, centreTime, find, sentenceOf } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
+import { save } from '../../Client/pages/saving';
 import { say } from '../../Client/pages/say';
 
 const form = document.querySelector<HTMLFormElement>('#withdraw');
@@ -22,9 +23,15 @@ if (form !== null) {
       const text = withdrawText({
         tender, lot, bidder: party, version: Number(version), reason: reason === '' ? null : reason, time: now(),
       });
-      await tenderAct(tender, 'withdraw_bid', {
+      const { receipts } = await tenderAct(tender, 'withdraw_bid', {
         lot, statement: (await SignedText.sign(text, key)).toWire(), certificate: certificate.toPem(),
       }, 'Bidder');
+      const keep = find<HTMLButtonElement>(form, '[data-receipt]');
+      keep.addEventListener('click', () => {
+        save(keep, { name: `${tender}-${lot}-v${version}.withdrawal.receipt.txt`, content: new Blob([...receipts], { type: 'text/plain' }) });
+      });
+      keep.hidden = false;
+      find<HTMLElement>(form, '[data-stay]').hidden = true;
       find<HTMLElement>(form, '[data-done]').hidden = false;
       button.hidden = true;
     }).catch((failure: unknown) => {

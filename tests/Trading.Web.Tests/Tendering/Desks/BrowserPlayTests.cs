@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Playwright;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
 using Trading.Proofs.Sealing;
 using Trading.Web.Tests.Support;
 
@@ -112,6 +113,8 @@ public sealed class BrowserPlayTests
         await phone.Fits("withdraw-phone");
         await phone.Press("#withdraw button[type=submit]");
         await Desk.Either(page.Locator("#withdraw [data-done]"), page.Locator("#withdraw .error"));
+        Assert.Equal("bid_withdrawn", ActReceipt.Parse(await phone.Download(page.Locator("#withdraw [data-receipt]"))).Record.Act);
+        await phone.Fits("withdrawn-phone");
         var own = Assert.Single((await bidders[0].Client.Mine(TenderPlay.Id)).OwnBids);
         Assert.True(own is { IsWithdrawn: true, Version: 2 });
         await phone.Go($"{lot}/bid");
