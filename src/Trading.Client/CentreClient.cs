@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
@@ -20,6 +21,9 @@ public sealed partial class CentreClient : IDisposable
     public const int AttemptLimit = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>A later release adds members to its answers (docs/api.md).</summary>
+    private static readonly JsonSerializerOptions Answers = new(GrainJson.Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip };
 
     private readonly HttpClient _http;
     private readonly Entropy _entropy;
@@ -136,13 +140,18 @@ public sealed partial class CentreClient : IDisposable
         try
         {
             await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
-            return await JsonSerializer.DeserializeAsync<T>(stream, GrainJson.Options, cancellation)
+            return await JsonSerializer.DeserializeAsync<T>(stream, Answers, cancellation)
                 ?? throw new CentreNotTrustedException($"The centre answered nothing to {method} {path}.");
         }
         catch (HttpIOException e)
         {
             // Callers hear of a broken connection in one way, wherever it broke.
             throw new HttpRequestException(e.HttpRequestError, "The connection broke in the midst of the answer.", e);
+        }
+        catch (JsonException e)
+        {
+            throw new JsonException(
+                $"The answer to {method} {path} has at {e.Path} what this program does not know. Where the centre is of a later release, take the program of that release.", e);
         }
     }
 
@@ -194,7 +203,7 @@ public sealed partial class CentreClient : IDisposable
         if (response.Content.Headers.ContentType?.MediaType == "application/problem+json")
         {
             await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
-            if (await JsonSerializer.DeserializeAsync<Problem>(stream, GrainJson.Options, cancellation) is { } problem)
+            if (await JsonSerializer.DeserializeAsync<Problem>(stream, Answers, cancellation) is { } problem)
             {
                 return new CentreRefusedException(problem);
             }
