@@ -140,13 +140,14 @@ internal static class Acts
         Post("begin_upload", "/api/uploads", Access.LoggedIn, "开始上传", "Begins an upload, or finds the unfinished one of the same file.",
             UploadApi.Begin) with { Content = typeof(BeginUpload), Answer = typeof(UploadState) },
         Get("upload", "/api/uploads/{upload}", Access.LoggedIn, "上传进度", "How many bytes of an own upload are durable.", UploadApi.State)
-            with { Answer = typeof(UploadState) },
+            with { Answer = typeof(UploadState), AnswerHeaders = [ApiHeader.UploadOffset] },
         new("upload_offset", "HEAD", "/api/uploads/{upload}", Access.LoggedIn, "上传进度", "The same in the header Upload-Offset.",
-            UploadApi.State),
+            UploadApi.State) { AnswerHeaders = [ApiHeader.UploadOffset] },
         new("append_upload", "PATCH", "/api/uploads/{upload}", Access.LoggedIn, "上传分块",
             "Appends a chunk at the offset named in the header Upload-Offset.", UploadApi.Append)
             {
                 Answer = typeof(UploadState), MediaType = "application/octet-stream", BodyLimit = ApiLimits.ChunkBytes,
+            RequestHeaders = [ApiHeader.UploadOffset], AnswerHeaders = [ApiHeader.UploadOffset],
             },
         Post("complete_upload", "/api/uploads/{upload}/complete", Access.LoggedIn, "完成上传",
             "Checks the whole against its digest and keeps it.", UploadApi.Complete) with { Answer = typeof(DocumentState) },
@@ -193,10 +194,10 @@ internal static class Acts
             with { MediaType = "application/vnd.bidseal" },
         Get("bid_content", "/api/tenders/{tender}/lots/{lot}/contents/{digest}", BidReaders, "查阅投标内容",
             "The opened content of a bid, for a member of the lot's committee, and for the purchaser that checks qualifications.", DocumentApi.BidContent)
-            with { MediaType = "application/octet-stream" },
+            with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/zip"] },
         Get("bid_paper", "/api/tenders/{tender}/lots/{lot}/contents/{digest}/papers/{number}", BidReaders,
             "查阅投标文件", "One file of such a content, by its place from zero.", DocumentApi.BidPaper)
-            with { MediaType = "application/octet-stream" },
+            with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
         Get("contract_file", "/api/tenders/{tender}/lots/{lot}/contract-files/{digest}", ContractActs.Readers, "合同文本",
             "A file of the contract's whole text, for its parties, supervisor and auditor; the look is recorded.", ContractActs.Download)
             with { MediaType = "application/octet-stream" },
@@ -218,7 +219,7 @@ internal static class Acts
             "Openings, warnings and running tenders, of what is public.", SupervisionApi.Desk) with { Answer = typeof(SupervisionView) },
 
         Get("stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", StopActs.Readers, "暂停通知书", "The written notice of a stop, for those to whom it is addressed.",
-            StopActs.Notice) with { MediaType = "application/octet-stream" },
+            StopActs.Notice) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
 
         .. TenderEndpoints.All,
         .. EvaluationEndpoints.All,
@@ -271,7 +272,7 @@ internal static class Acts
 
         // ---- 运行
         Get("health", "/api/health", Access.Anybody, "运行状态", "Whether the centre serves (503 where it does not), and how disk, stores, log, clock and read models are.", HealthApi.Health)
-            with { Answer = typeof(Health) },
+            with { Answer = typeof(Health), AnswersUnavailable = true },
     ];
 
     private static ApiEndpoint CalendarAct<TCommand>(Role role, string chinese, string english) where TCommand : CalendarCommand

@@ -552,7 +552,7 @@ public sealed partial class EndpointRoleTests
             .Where(operation => operation.Value.TryGetProperty("operationId", out _))
             .ToDictionary(operation => operation.Value.GetProperty("operationId").GetString()!, operation => operation.Value);
 
-        Assert.Equal(Expected.Keys.Order(StringComparer.Ordinal), described.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(Expected.Keys.Concat(ApiContract.Live.Select(route => route.Name)).Order(StringComparer.Ordinal), described.Keys.Order(StringComparer.Ordinal));
         Assert.All(described.Values, operation => Assert.NotEmpty(operation.GetProperty("summary").GetString()!));
         Assert.All(
             Acts.All.Where(endpoint => endpoint.Content is not null),
