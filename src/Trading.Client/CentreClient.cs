@@ -39,6 +39,9 @@ public sealed partial class CentreClient : IDisposable
     {
         _http = handler is null ? new HttpClient() : new HttpClient(handler, disposeHandler: false);
         _http.BaseAddress = server;
+
+        // Who says nothing of the kind is taken for the tool of the first release (docs/api.md).
+        _http.DefaultRequestHeaders.Accept.ParseAdd("*/*");
         _http.Timeout = Timeout.InfiniteTimeSpan;
         (_entropy, _time) = (entropy, time);
     }
@@ -151,7 +154,8 @@ public sealed partial class CentreClient : IDisposable
         catch (JsonException e)
         {
             throw new JsonException(
-                $"The answer to {method} {path} has at {e.Path} what this program does not know. Where the centre is of a later release, take the program of that release.", e);
+                $"The answer to {method} {path} has at {e.Path} what this program does not know. Where the centre is of a later release, take the program of that release.",
+                e.Path, e.LineNumber, e.BytePositionInLine, e);
         }
     }
 

@@ -43,6 +43,10 @@ internal static class ServerAddress
             throw new ToolException(
                 $"{server} cannot be reached ({e.Message}); check the address, --ca and the network.");
         }
+        catch (JsonException e) when (e.Path is { Length: > 1 })
+        {
+            throw new ToolException(e.Message);
+        }
         catch (JsonException)
         {
             throw new ToolException($"{server} does not answer as a centre does; check the address.");

@@ -134,6 +134,7 @@ public sealed class FaultyOpeningTests
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
             "Bearer", (await custodian.Client.Login(custodian.Identity)).Token);
         http.DefaultRequestHeaders.Add("Trading-Role", nameof(Role.Custodian));
+        http.DefaultRequestHeaders.Accept.ParseAdd("*/*");
         var kit = (await http.GetFromJsonAsync<CustodyKit>(
             $"api/tenders/{TenderPlay.Id}/lots/{TenderPlay.Lot}/custody-kit", GrainJson.Options))!;
         var look = (await play.Host.App.Services.GetRequiredService<IAccessHistory>().Newest(custodian.Party, 50))

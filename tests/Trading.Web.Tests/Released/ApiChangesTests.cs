@@ -66,7 +66,7 @@ public sealed class ApiChangesTests
         Assert.Equal(said, Assert.Single(new ApiChanges(Released(), now).Breaks));
     }
 
-    private static JsonNode Released()
+    internal static JsonNode Released()
     {
         using var json = new GZipStream(File.OpenRead(Path.Combine(AppContext.BaseDirectory, "vectors/released/openapi.json.gz")), CompressionMode.Decompress);
         return JsonNode.Parse(json)!;

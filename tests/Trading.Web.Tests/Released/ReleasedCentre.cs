@@ -64,6 +64,7 @@ public sealed class ReleasedCentre : IAsyncLifetime
         if (asked.Role is { } role)
         {
             request.Headers.Add("Trading-Role", role);
+            request.Headers.Accept.ParseAdd("*/*");
         }
 
         if (asked.Person is { } person)

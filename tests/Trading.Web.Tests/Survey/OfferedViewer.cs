@@ -116,6 +116,7 @@ internal sealed class OfferedViewer(CentreHost host, string name, Someone? perso
         if (person is not null && about.TryGetValue("role", out var role))
         {
             request.Headers.Add("Trading-Role", role);
+            request.Headers.Accept.ParseAdd("*/*");
         }
 
         if (endpoint.Method != "GET")

@@ -16,11 +16,8 @@ internal static class ApiMap
 
     public static void Map(IEndpointRouteBuilder routes, ApiEndpoint endpoint)
     {
-        // As a route handler it would be compiled at each start, three hundred of them in a second of the processor's time; the method
-        // beside it is what describes it.
-        Func<HttpContext, Task<IResult>> serve = http => Serve(http, endpoint);
-        routes.MapMethods(endpoint.Path, [endpoint.Method], async http => await (await serve(http)).ExecuteAsync(http))
-            .WithMetadata(serve.Method)
+        // As a route handler it would be compiled at each start, three hundred of them in a second of the processor's time.
+        routes.MapMethods(endpoint.Path, [endpoint.Method], async http => await (await Serve(http, endpoint)).ExecuteAsync(http))
             .WithName(endpoint.Name)
             .WithMetadata(endpoint)
             .WithMetadata(new CountedRequests(endpoint.Rate))
@@ -35,7 +32,8 @@ internal static class ApiMap
         try
         {
             var call = await Admit(http, endpoint);
-            return await call.Get<StampedCalls>().Serve(call, endpoint);
+            var answer = await call.Get<StampedCalls>().Serve(call, endpoint);
+            return FirstReleaseTool.Asks(http.Request) ? FirstReleaseTool.For(endpoint, answer) : answer;
         }
         catch (RefusedException e)
         {

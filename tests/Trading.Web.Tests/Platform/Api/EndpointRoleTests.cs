@@ -572,6 +572,7 @@ public sealed partial class EndpointRoleTests
         {
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
             request.Headers.Add(ApiMap.RoleHeader, role.ToString());
+            request.Headers.Accept.ParseAdd("*/*");
         }
 
         using var response = await http.SendAsync(request);

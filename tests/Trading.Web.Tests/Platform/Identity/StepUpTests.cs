@@ -32,6 +32,7 @@ public sealed class StepUpTests : IAsyncLifetime
         _http = new HttpClient { BaseAddress = _host.Url };
         _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await client.Login(identity)).Token);
         _http.DefaultRequestHeaders.Add("Trading-Role", "SecurityAdministrator");
+        _http.DefaultRequestHeaders.Accept.ParseAdd("*/*");
     }
 
     public async Task DisposeAsync()

@@ -53,8 +53,8 @@ internal sealed class ApiWatch(Action<ApiExchange> note) : IStartupFilter
 
         await next(http);
 
-        // What was broken off is no answer.
-        if (PathOf(http) is { } path && (!http.RequestAborted.IsCancellationRequested || (isStream && response.HasStarted)))
+        // What was broken off is no answer; what the first release's tool is answered has that release's description.
+        if (PathOf(http) is { } path && !FirstReleaseTool.Asks(request) && (!http.RequestAborted.IsCancellationRequested || (isStream && response.HasStarted)))
         {
             note(new ApiExchange(request.Method, path, response.StatusCode, MediaTypeOf(response))
             {

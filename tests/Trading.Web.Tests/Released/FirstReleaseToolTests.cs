@@ -1,0 +1,56 @@
+using System.Net.Http.Headers;
+using Trading.Grains.Shell;
+using Trading.Web.Tests.OpenApi;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Released;
+
+/// <summary>The first release's <c>trading</c> refuses any member that it does not know: it is asked for as that tool asks, and held to that release's description.</summary>
+public sealed class FirstReleaseToolTests
+{
+    private const string Tender = "/api/tenders/{tender}";
+    private const string Lot = Tender + "/lots/{lot}";
+
+    private readonly ApiCheck _released = new(ApiChangesTests.Released());
+
+    [Fact]
+    public async Task It_reads_a_tender_of_today_from_the_bid_to_the_prices()
+    {
+        var play = await TenderPlay.Begin();
+        await using var host = play.Host;
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        Someone[] bidders = [await play.NewBidder(1), await play.NewBidder(2), await play.NewBidder(3)];
+        foreach (var (index, bidder) in bidders.Index())
+        {
+            await (await play.Seal(bidder, 1, 900_000_000 + index)).Submit();
+        }
+
+        Assert.Empty(await Violations(host, bidders[0], Role.Bidder, accept: null, Tender, $"{Tender}/mine", "/api/me"));
+        Assert.Contains(await Violations(host, bidders[0], Role.Bidder, "application/json", Tender), fault => fault.Contains("$.stops", StringComparison.Ordinal));
+
+        await play.Close();
+        await play.Organiser.Client.BeginOpening(play.Tender, TenderPlay.Lot, play.Officer.Encryption, play.Supervisor.Encryption);
+        await bidders[0].Client.FetchForRelease(play.Tender, TenderPlay.Lot);
+        Assert.Empty(await Violations(host, bidders[0], Role.Bidder, accept: null, Tender, $"{Tender}/mine", $"{Lot}/release-kit"));
+
+        await play.ReadOut(bidders);
+        Assert.Empty(await Violations(host, play.Custodians[0], Role.Custodian, accept: null, Tender, $"{Tender}/mine", $"{Lot}/opening"));
+    }
+
+    private async Task<List<string>> Violations(CentreHost host, Someone who, Role role, string? accept, params string[] paths)
+    {
+        using var http = new HttpClient { BaseAddress = host.Url };
+        http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await who.Client.Login(who.Identity)).Token);
+        http.DefaultRequestHeaders.Add("Trading-Role", role.ToString());
+        http.DefaultRequestHeaders.Accept.TryParseAdd(accept);
+        var found = new List<string>();
+        foreach (var path in paths)
+        {
+            var answer = await http.GetByteArrayAsync(
+                path.Replace("{tender}", TenderPlay.Id.Value, StringComparison.Ordinal).Replace("{lot}", TenderPlay.Lot.Value, StringComparison.Ordinal));
+            found.AddRange(_released.Violations(new ApiExchange("GET", path, 200, "application/json") { Answer = answer }));
+        }
+
+        return found;
+    }
+}
