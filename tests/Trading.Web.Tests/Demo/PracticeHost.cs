@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -56,6 +57,19 @@ internal sealed class PracticeHost : IAsyncDisposable
         await Guide.Advance(single);
         await Idle();
         Assert.True(Guide.Failure is null, $"{Guide.Next?.English} {Guide.Failure}");
+    }
+
+    /// <summary>The same through the interface: which tender it is, and where the robots wait.</summary>
+    public async Task<(TenderId, PracticeGate)> Play(string until)
+    {
+        using var http = new HttpClient { BaseAddress = Url };
+        var view = await Eventually.Is($"the robots to come to {until}", async () =>
+        {
+            using var answer = await http.PostAsJsonAsync("api/demo/practice", new { until });
+            return await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<PracticeView>(GrainJson.Options) is { IsBusy: false } idle ? idle : null;
+        });
+        Assert.Null(view.Failure);
+        return (view.Tender!.Value, view.WaitsFor!.Value);
     }
 
     public async ValueTask DisposeAsync()

@@ -57,18 +57,21 @@ public sealed class PracticeTests
         var policy = Proofs.Records.PolicyRecord.Parse((await me.Client.Tender(tender)).Policy!);
         var bid = await DemoBid.Seal(me, policy, 40m, version: 1, RandomNumberGenerator.Fill, me.EncryptionCertificates);
         await me.Client.Submit(tender, DemoTender.Lot, bid.Files, me.EncryptionCertificates, replaces: false);
-        await host.GoOn();
+
+        // As a program plays it: asking twice goes no further than asking once.
+        Assert.Equal((tender, PracticeGate.Bid), await host.Play("bid"));
+        Assert.Equal((tender, PracticeGate.Release), await host.Play("release"));
+        Assert.Equal((tender, PracticeGate.Release), await host.Play("release"));
         await me.Client.Release(tender, DemoTender.Lot, me.Locks[0].Key);
-        await host.Guide.Look();
-        await host.GoOn();
-        await host.GoOn();
+        Assert.Equal((tender, PracticeGate.Objection), await host.Play("release"));
+        Assert.Equal((tender, PracticeGate.Answer), await host.Play("answer"));
 
         Assert.StartsWith("Whoever is asked about its price may answer", host.Guide.Next!.English, StringComparison.Ordinal);
         Assert.Contains("成本依据", Assert.Single((await me.Client.Mine(tender)).Clarifications).Text, StringComparison.Ordinal);
         await me.Client.AnswerClarification(tender, DemoTender.Lot, 1, ["自有砂石料场（测试说明）。"]);
-        await host.Guide.Look();
-        await host.GoOn();
+        Assert.Equal((tender, PracticeGate.End), await host.Play("end"));
         Assert.True(host.Guide.IsFinished);
+        Assert.Equal((TenderId.Create("TEST-0003"), PracticeGate.Bid), await host.Play("bid"));
     }
 
     [Fact]

@@ -77,6 +77,27 @@ internal sealed class DemoGuide(DemoStory story)
         }
     });
 
+    /// <summary>Plays on to a gate, or to the next one where it does not come; the gate for bids lies in the next round.</summary>
+    /// <returns>False while robots are at work, or the practice is not open yet.</returns>
+    public async Task<bool> PlayUntil(PracticeGate until) => _round is not null && await Run(async () =>
+    {
+        while (await _round.Next() is { } step)
+        {
+            if (step.Gate is { } gate && (gate == until || gate == PracticeGate.Draw || (gate > until && until != PracticeGate.Bid)))
+            {
+                return;
+            }
+
+            _next = step;
+            await Take(step);
+        }
+
+        if (until == PracticeGate.Bid)
+        {
+            _round = await _begin!(++_rounds);
+        }
+    });
+
     /// <summary>Somebody at a browser, or the platform by the clock, may have been quicker: then the step is done already.</summary>
     private async Task Take(PracticeStep step)
     {
@@ -103,14 +124,15 @@ internal sealed class DemoGuide(DemoStory story)
     });
 
     /// <summary>One hand at a time: a second click while robots work changes nothing.</summary>
-    private async Task Run(Func<Task> work)
+    /// <returns>Whether the work was done, or has failed, by now.</returns>
+    private async Task<bool> Run(Func<Task> work)
     {
         if (!await _hand.WaitAsync(TimeSpan.Zero))
         {
-            return;
+            return false;
         }
 
-        _running = Task.Run(async () =>
+        var running = _running = Task.Run(async () =>
         {
             try
             {
@@ -133,6 +155,6 @@ internal sealed class DemoGuide(DemoStory story)
                 }
             }
         });
-        await Task.WhenAny(_running, Task.Delay(Patience));
+        return await Task.WhenAny(running, Task.Delay(Patience)) == running;
     }
 }

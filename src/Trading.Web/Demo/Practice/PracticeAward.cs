@@ -26,7 +26,7 @@ internal sealed class PracticeAward(DemoTender tender)
             if (act.Command == "close_review" && await EndOfPriceAnswer() is { } until)
             {
                 return new("被问到报价的投标人可以书面答复；不等它，把时钟拨到答复截止", "Whoever is asked about its price may answer; do not wait: move the clock to the end of its time",
-                    IsGate: true, () =>
+                    PracticeGate.Answer, () =>
                     {
                         tender.Clock.JumpTo(until);
                         return tender.Story.Step("答复报价问题的时间已过。", "The time to answer about the price is over.");
@@ -114,7 +114,7 @@ internal sealed class PracticeAward(DemoTender tender)
         {
             return DemoContract.Winner(tender, result) is { } winner
                 ? Step("中标人签订合同。", "The winner signs the contract.", () => winner.Client.SignContract(tender.Id, DemoTender.Lot))
-                : _isLetBe ? null : new("您中标了：在待办里签订合同。不签，也可以继续归档", "You have won: sign the contract on your desk. Or go on without it", IsGate: true, () =>
+                : _isLetBe ? null : new("您中标了：在待办里签订合同。不签，也可以继续归档", "You have won: sign the contract on your desk. Or go on without it", PracticeGate.Contract, () =>
                 {
                     _isLetBe = true;
                     return Task.CompletedTask;

@@ -41,7 +41,7 @@ internal sealed class PracticeOpening(DemoTender tender)
         var waiting = opening.Rows.Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad).ToArray();
         if (waiting.Length > 0 && tender.Now < opening.WindowEnds)
         {
-            return new("不等我解密了，把时钟拨到解密截止", "Do not wait for me: move the clock to the end of the window", IsGate: true, () =>
+            return new("不等我解密了，把时钟拨到解密截止", "Do not wait for me: move the clock to the end of the window", PracticeGate.Release, () =>
             {
                 tender.Clock.JumpTo(opening.WindowEnds);
                 return tender.Story.Step("解密时限已到。", "The window has ended.");
@@ -83,7 +83,7 @@ internal sealed class PracticeOpening(DemoTender tender)
 
         if (opening.ConfirmedBy.IsEmpty && await Cast.Organisation.CanDo(tender, "confirm_opening"))
         {
-            return new("没有异议了，由主持人与见证员签字确认", "No more objections: host and attestation sign the record", IsGate: true,
+            return new("没有异议了，由主持人与见证员签字确认", "No more objections: host and attestation sign the record", PracticeGate.Objection,
                 () => Sign(Cast.Organisation));
         }
 
@@ -119,7 +119,7 @@ internal sealed class PracticeOpening(DemoTender tender)
             }
         }
 
-        return Gate("等待您在抽取页完成您那一方", "Waiting for your part of the draw");
+        return new("等待您在抽取页完成您那一方", "Waiting for your part of the draw", PracticeGate.Draw, () => Task.CompletedTask);
     }
 
     /// <summary>Both must say the same, so the second word decides.</summary>
@@ -143,8 +143,6 @@ internal sealed class PracticeOpening(DemoTender tender)
     }
 
     private PracticeStep Step(string chinese, string english, Func<Task> act) => PracticeStep.Of(tender, chinese, english, act);
-
-    private static PracticeStep Gate(string chinese, string english) => new(chinese, english, IsGate: true, () => Task.CompletedTask);
 
     private PracticeStep Reach(LotStage stage) => PracticeStep.Wait(
         "平台处理中。", "The platform is at work.", async () => (await tender.View()).Stage >= stage);

@@ -25,7 +25,7 @@ internal sealed class PracticeRound(DemoTender tender)
         return lot.Stage switch
         {
             LotStage.Registered or LotStage.Bidding or LotStage.Closed when tender.Now < view.Schedule!.Deadline =>
-                new("把时钟拨到投标截止，开始开标", "Move the clock to the deadline and open", IsGate: true, () =>
+                new("把时钟拨到投标截止，开始开标", "Move the clock to the deadline and open", PracticeGate.Bid, () =>
                 {
                     tender.Clock.JumpTo(view.Schedule!.Deadline.AddMilliseconds(1));
                     return tender.Story.Step("投标截止。", "The bidding is closed.");

@@ -263,6 +263,7 @@ public sealed partial class EndpointRoleTests
         ["send_again"] = "Reception Organisation",
         ["tender_message"] = Anybody,
         ["practice_hub"] = Anybody,
+        ["play_practice"] = Anybody,
         ["ocds_releases"] = Anybody,
         ["ocds_record"] = Anybody,
         ["figures"] = Anybody,
