@@ -42,7 +42,7 @@ for await (const item of feed()) {
 /** What is new in all tenders of the company. Real software stores the cursor once it has dealt with the items. */
 async function* feed(): AsyncGenerator<Item> {
   for (let after: string | undefined; ; ) {
-    const page = await answer(centre.api.GET('/api/feed', { params: { query: { after, wait: 30 } } }));
+    const page = await answer(centre.api.GET('/api/feed', { params: { query: { after, wait: '30' } } }));
     yield* page.items;
     after = page.cursor;
   }
