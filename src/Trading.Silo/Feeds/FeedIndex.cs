@@ -97,7 +97,7 @@ internal sealed record FeedIndex
             Tenders = Tenders.SetItem(id, tender with { Last = tender.Last with { Position = recorded.Position }, Ledgers = tender.Ledgers.SetItem(lot.Lot.Value, recorded.Version) }),
         };
         return @event switch { PaymentReceived e => e.Party, PaymentAssigned e => e.Party, _ => null } is { } payer
-            ? index.Touch(payer, id, new Change(recorded.Position, 0)) : index;
+            ? index.Touch(payer, id, tender.Last with { Position = recorded.Position }) : index;
     }
 
     private FeedIndex After(RecordedEvent recorded, PartyId id, SubscriptionEvent @event)
@@ -149,6 +149,9 @@ internal sealed record IndexedParty(Subscriptions Subscriptions)
 {
     /// <summary>The tenders that it ever followed, acted or was named in, each with the last change for it alone.</summary>
     public ImmutableDictionary<string, Change> Parts { get; init; } = ImmutableDictionary<string, Change>.Empty;
+
+    /// <summary>Whether it did more in a tender than follow it: following alone notes no version.</summary>
+    public bool IsNamedIn(string tender) => Parts.GetValueOrDefault(tender).Version > 0;
 }
 
 internal sealed record IndexedLot(TenderId Tender, LotId Lot);

@@ -17,7 +17,8 @@ namespace Trading.Silo.Feeds;
 /// or reads a feed, and goes on from where it last wrote the index down.
 /// </summary>
 internal sealed partial class FeedKeeper(
-    IJournal journal, SqlJournal truth, IDatabases databases, IAtRestKey key, TimeProvider clock, SiloOptions silo, ILogger<FeedKeeper> log) : BackgroundService
+    IJournal journal, SqlJournal truth, IDatabases databases, IAtRestKey key, TimeProvider clock, WebhookOptions webhooks, SiloOptions silo, ILogger<FeedKeeper> log)
+    : BackgroundService
 {
     /// <summary>Events after which the index is written down, and so the most that a start reads again; more where the index is large.</summary>
     private const int EventsBetweenSnapshots = 5_000;
@@ -89,8 +90,8 @@ internal sealed partial class FeedKeeper(
         }
     }
 
-    /// <summary>Whether an item is one of a webhook's time.</summary>
-    public bool IsFor(Webhook webhook, FeedItem item) => item.At >= webhook.Since && item.At >= Beginning - WebhookQueue.TriedFor;
+    /// <summary>Whether an item is one of a webhook's time, and webhooks are called.</summary>
+    public bool IsFor(Webhook webhook, FeedItem item) => webhooks.Enabled && item.At >= webhook.Since && item.At >= Beginning - WebhookQueue.TriedFor;
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {

@@ -48,7 +48,7 @@ public sealed class FeedPlayTests
         Assert.Equal(before, await Pages(others));
         var receipt = Assert.Single(await Whole(silent), item => item.Kind == FeedKind.Receipt);
         var issued = Assert.Single(await silent.Client.OwnReceipts(Tender));
-        Assert.Equal((receipt.Digest, receipt.Digest), (issued.Event, Receipt.Parse(issued.Text).Event));
+        Assert.Equal((receipt.Digest, receipt.Digest), (issued.Event, ((IReceipt)Receipt.Parse(issued.Text)).Event));
         Assert.Equal(1, Assert.Single(await silent.Client.OwnBids()).Bid.Version);
         Assert.Empty(await follower.Client.OwnReceipts());
 

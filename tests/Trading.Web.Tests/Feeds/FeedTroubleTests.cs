@@ -74,7 +74,7 @@ public sealed class FeedTroubleTests
             $"--Log:Origin={NewLog}");
         Assert.Equal((410, "CursorUnknown"), await Refused(() => bidder.Client.Feed(next.Cursor)));
         Assert.Equal(read.Items.Concat(next.Items).Select(item => item.Id).Order(), (await FeedPlayTests.Whole(bidder)).Select(item => item.Id).Order());
-        Assert.Equal([webhook], await bidder.Client.Webhooks());
+        Assert.Equal(webhook, Assert.Single(await bidder.Client.Webhooks()));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class FeedTroubleTests
         var play = await TenderPlay.Begin(Receiver.Allowed);
         await using var host = play.Host;
         var (owner, stranger) = (await play.NewBidder(1), await play.NewBidder(2));
-        var colleague = await host.NewPerson(owner, "测试同事", Role.Bidder);
+        var colleague = await host.NewPerson(owner, "测试同事", Role.Tenderee);
         using var browser = await Visiting.Of(host, owner);
 
         // Following, by the button: it is the party's, and twice is once.
@@ -132,6 +132,7 @@ public sealed class FeedTroubleTests
         using (var answer = await browser.Http.PostAsync($"api/webhooks/{webhook.Id}/tests", null))
         {
             Assert.Equal((HttpStatusCode.TooManyRequests, "TooManyWebhookTests"), (answer.StatusCode, await Visiting.CodeOf(answer)));
+            Assert.InRange(answer.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
         }
 
         await Press(browser, Page, "Remove");

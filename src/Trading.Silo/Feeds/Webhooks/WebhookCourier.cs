@@ -74,8 +74,8 @@ internal sealed partial class WebhookCourier(
     private async Task<bool> UpdateFeeds(FeedMoment moment, long looked, bool isRound, CancellationToken cancellation)
     {
         var (index, failure) = (moment.Index, (Exception?)null);
-        bool HasNews(string tender) => index.Tenders.GetValueOrDefault(tender) is { HasOpened: true } opened && (opened.Last.Position > looked || (isRound && !opened.Running.IsEmpty));
-        foreach (var party in index.Called.Select(id => index.Parties[id]).Where(party => party.Parts.Keys.Any(HasNews)))
+        var changed = index.Tenders.Where(one => one.Value.HasOpened && (one.Value.Last.Position > looked || (isRound && !one.Value.Running.IsEmpty))).Select(one => one.Key).ToList();
+        foreach (var party in index.Called.Select(id => index.Parties[id]).Where(party => changed.Exists(party.IsNamedIn)))
         {
             foreach (var owner in party.Subscriptions.Webhooks.Select(one => one.Owner).Distinct())
             {

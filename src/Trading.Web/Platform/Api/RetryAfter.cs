@@ -1,4 +1,5 @@
 using System.Globalization;
+using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;
 using Trading.Web.Refusals;
@@ -15,7 +16,8 @@ internal static class RetryAfter
     public static TimeSpan? Of(Refusal refusal) => refusal.Code switch
     {
         nameof(Problems.TryAgain) or nameof(Problems.TooManyOffers) => TimeSpan.FromSeconds(1),
-        nameof(Problems.StoreFailed) => Outage,
+        nameof(Problems.StoreFailed) or nameof(FeedRefusal.FeedNotReady) => Outage,
+        nameof(FeedRefusal.TooManyWebhookTests) => TimeSpan.FromSeconds(int.Parse(refusal.Facts["retry_after_seconds"], CultureInfo.InvariantCulture)),
         nameof(LoginRefusal.TooManyFailedLogins) => FailedLogins.Window,
         nameof(LoginRefusal.TooManyChallenges) => LoginChallenges.Lifetime,
         _ => null,

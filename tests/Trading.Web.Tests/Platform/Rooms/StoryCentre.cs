@@ -102,6 +102,8 @@ internal sealed class StoryCentre : IPartyNames, IDisposable
 
         public Task<DrawDossier?> DrawOf(LotId lot) => Task.FromResult<DrawDossier?>(null);
 
+        public Task<TenderStanding> StandingOf(ImmutableArray<Actor> actors) => throw new NotSupportedException();
+
         public Task<ShortlistDetermined?> ShortlistOf(LotId lot) => throw new NotSupportedException();
 
         public Task<EvaluationView?> EvaluationFor(LotId lot, Actor actor) => throw new NotSupportedException();
