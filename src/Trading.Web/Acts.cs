@@ -22,6 +22,7 @@ using Trading.Web.Committee;
 using Trading.Web.Complaints;
 using Trading.Web.Contracts;
 using Trading.Web.CreditLists;
+using Trading.Web.Demo.Practice;
 using Trading.Web.Deposits;
 using Trading.Web.Drafting;
 using Trading.Web.Draws;
@@ -136,6 +137,9 @@ internal static class Acts
             "Issues a TEST ONLY certificate for a key whose holder signed certify/1; only where the test CA is on.", TestCaApi.Issue)
             with { Content = typeof(CertifyRequest), Answer = typeof(CertifyAnswer), Rate = RateClass.Door },
 
+        // ---- 演示
+        .. PracticeApi.All,
+
         // ---- 文件
         Post("begin_upload", "/api/uploads", Access.LoggedIn, "开始上传", "Begins an upload, or finds the unfinished one of the same file.",
             UploadApi.Begin) with { Content = typeof(BeginUpload), Answer = typeof(UploadState) },
@@ -147,7 +151,7 @@ internal static class Acts
             "Appends a chunk at the offset named in the header Upload-Offset.", UploadApi.Append)
             {
                 Answer = typeof(UploadState), MediaType = "application/octet-stream", BodyLimit = ApiLimits.ChunkBytes,
-            RequestHeaders = [ApiHeader.UploadOffset], AnswerHeaders = [ApiHeader.UploadOffset],
+                RequestHeaders = [ApiHeader.UploadOffset], AnswerHeaders = [ApiHeader.UploadOffset],
             },
         Post("complete_upload", "/api/uploads/{upload}/complete", Access.LoggedIn, "完成上传",
             "Checks the whole against its digest and keeps it.", UploadApi.Complete) with { Answer = typeof(DocumentState) },

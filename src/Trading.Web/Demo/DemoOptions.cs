@@ -4,7 +4,7 @@ using Trading.Grains.Law;
 namespace Trading.Web.Demo;
 
 /// <summary>
-/// What the command line asks of the demo: <c>--demo[=methods [--way=NAME,…]] [--from DATE] [--exit] [--joined] [--limits] [--data DIR] [--database DATABASE] [--urls URL]</c>.
+/// What the command line asks of the demo: <c>--demo[=practice|=methods [--way=NAME,…]] [--from DATE] [--exit] [--joined] [--limits] [--data DIR] [--database DATABASE] [--urls URL]</c>.
 /// </summary>
 /// <param name="From">The day the play begins on, as it was written; null for today.</param>
 /// <param name="IsJoined">Whether everybody comes through a second node, which joined the one that leads.</param>
@@ -13,6 +13,8 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     private const string Start = "--from";
 
     private const string OfMethods = "--demo=methods";
+
+    private const string OfPractice = "--demo=practice";
 
     private const string OfWay = "--way=";
 
@@ -23,6 +25,9 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
 
     /// <summary>Whether the methods of procurement other than tenders are played, in the place of the main job.</summary>
     public bool HasMethods { get; private init; }
+
+    /// <summary>Whether nothing is played, and nobody pauses: the tender to practise on comes at once.</summary>
+    public bool IsPractice { get; private init; }
 
     /// <summary>Which of them, as it was written; null for all.</summary>
     public string? Ways { get; private init; }
@@ -36,15 +41,16 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     {
         var from = Array.IndexOf(args, Start);
         var rest = args.Where((arg, i) =>
-            arg is not ("--demo" or OfMethods or "--exit" or "--joined" or Limited or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal)
+            arg is not ("--demo" or OfMethods or OfPractice or "--exit" or "--joined" or Limited or Start) && !arg.StartsWith(Start + "=", StringComparison.Ordinal)
             && !arg.StartsWith(OfWay, StringComparison.Ordinal) && (from < 0 || i != from + 1)).ToArray();
         var urls = ValueOf(rest, "--urls") ?? Environment.GetEnvironmentVariable("ASPNETCORE_URLS") ?? DefaultUrl;
         return new DemoOptions(
-            args.Contains("--demo") || args.Contains(OfMethods), from == args.Length - 1 && from >= 0 ? "" : ValueOf(args, Start), args.Contains("--exit"), args.Contains("--joined"), ValueOf(rest, "--data") ?? "./data",
+            args.Contains("--demo") || args.Contains(OfMethods) || args.Contains(OfPractice), from == args.Length - 1 && from >= 0 ? "" : ValueOf(args, Start), args.Contains("--exit"), args.Contains("--joined"), ValueOf(rest, "--data") ?? "./data",
             ValueOf(rest, "--database") is { Length: > 0 } database ? $"{database};Search Path={Schema}" : null, urls.Split(';')[0], rest)
         {
             HasMethods = args.Contains(OfMethods),
             HasLimits = args.Contains(Limited),
+            IsPractice = args.Contains(OfPractice),
             Ways = args.FirstOrDefault(arg => arg.StartsWith(OfWay, StringComparison.Ordinal))?[OfWay.Length..],
         };
     }

@@ -39,7 +39,7 @@ internal static class DemoPlay
         var clock = new DemoClock(days.Start, machine);
         DemoMark.Put(options.Data, clock);
         clock.Moved += () => DemoMark.Put(options.Data, clock);
-        var story = new DemoStory(output, clock, options.Exit ? TimeSpan.Zero : Pause);
+        var story = new DemoStory(output, clock, options.Exit || options.IsPractice ? TimeSpan.Zero : Pause);
         var guide = new DemoGuide(story);
         using var robots = new DemoRobots();
         var nodes = new DemoNodes(options, clock);
@@ -84,6 +84,11 @@ internal static class DemoPlay
             Entropy entropy = RandomNumberGenerator.Fill;
             story.Chapter("登场", "Cast");
             var cast = await DemoCast.Assemble(door, await door.Known("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), story);
+            if (options.IsPractice)
+            {
+                return (0, cast);
+            }
+
             var tender = new DemoTender(Tender, cast, clock, story, entropy, url);
             if (options.HasMethods)
             {
