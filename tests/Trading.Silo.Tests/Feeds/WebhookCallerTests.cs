@@ -111,7 +111,8 @@ public sealed class WebhookCallerTests : IDisposable
     }
 
     private Task<(WebhookAttempt Attempt, TimeSpan? RetryAfter)> Call(string scheme = "http") =>
-        _caller.Call(new Webhook(new WebhookId("w"), $"{scheme}://erp.example.com/", Secret, default), "id", "{}"u8.ToArray(), CancellationToken.None);
+        _caller.Call(new Webhook(new WebhookId("w"), $"{scheme}://erp.example.com/", Secret, default), "id", "{}"u8.ToArray(), CancellationToken.None)
+            .WaitAsync(TimeSpan.FromMinutes(2));
 
     /// <summary>Answers the next call with a head, and leaves its connection open.</summary>
     private async Task<TcpClient> Answer(string head, int length = 0)

@@ -63,15 +63,17 @@ internal static class OwnLetters
     public static ImmutableArray<OwnLetter> Of(Tender tender, Actor actor) => actor.Role != Role.Bidder ? [] :
     [
         .. InvitationViews.For(tender, actor).Select(list => Invitation(tender, tender.Lots[list.Lot])),
-        .. TenderViews.OwnBids(tender, actor).Where(bid => !bid.IsWithdrawn).Select(bid => End(tender, tender.Lots[bid.Lot], bid, actor.Party)).OfType<OwnLetter>(),
+        .. TenderViews.OwnBids(tender, actor).Where(bid => !bid.IsWithdrawn).Select(bid => End(tender, tender.Lots[bid.Lot], bid, actor)).OfType<OwnLetter>(),
     ];
 
     private static OwnLetter Invitation(Tender tender, Lot lot) => Letter(
         tender, lot, OwnLetterKind.Invitation, lot.Invitation.Closed?.At is { } closed && closed > tender.Notice!.PublishedAt ? closed : tender.Notice!.PublishedAt,
         tender.Sources.ContainsKey(lot.Id) ? "source" : "invitation");
 
-    private static OwnLetter? End(Tender tender, Lot lot, OwnBid bid, PartyId party)
+    private static OwnLetter? End(Tender tender, Lot lot, OwnBid bid, Actor actor)
     {
+        var party = actor.Party;
+        var faults = lot.Shortlist is null ? bid.Faults : ShortlistViews.For(tender, actor).Single(one => one.Lot == lot.Id).Out.FirstOrDefault()?.Faults ?? [];
         var letter = lot switch
         {
             { Failed: not null } when FailureView.Of(lot) is { } failure =>
@@ -88,7 +90,7 @@ internal static class OwnLetters
         return letter is null ? null : letter with
         {
             Rank = bid.Score?.Rank ?? lot.Award.Published?.Result.Ranking.FirstOrDefault(one => one.Bid.Bidder == party.Value)?.Rank,
-            Faults = bid.Faults.IsEmpty ? null : bid.Faults,
+            Faults = faults.IsEmpty ? null : faults,
         };
     }
 

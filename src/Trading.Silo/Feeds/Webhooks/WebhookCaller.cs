@@ -29,6 +29,8 @@ internal sealed class WebhookCaller(WebhookAddresses addresses, WebhookNetwork n
         UseCookies = false,
         // No trace of the centre's own work goes out with a call.
         ActivityHeadersPropagator = null,
+        // Each call has a connection of its own, and with it an address that is judged anew: also where a receiver would keep it open.
+        PooledConnectionLifetime = TimeSpan.Zero,
         ConnectTimeout = patience,
         MaxResponseDrainSize = 0,
         MaxResponseHeadersLength = 16,
@@ -52,7 +54,6 @@ internal sealed class WebhookCaller(WebhookAddresses addresses, WebhookNetwork n
         {
             using var request = new HttpRequestMessage(HttpMethod.Post, webhook.Url) { Content = new ByteArrayContent(body) };
             request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json", "utf-8");
-            // Each call has a connection of its own, and with it an address that is judged anew.
             request.Headers.ConnectionClose = true;
             request.Headers.Add("User-Agent", "Trading-Webhooks");
             request.Headers.Add("webhook-id", id);
