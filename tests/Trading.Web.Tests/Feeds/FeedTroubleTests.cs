@@ -5,7 +5,6 @@ using AngleSharp.Html.Parser;
 using Trading.Client;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Silo;
 using Trading.Silo.Backups;
