@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Auctions;
+using Trading.Grains.Feeds;
 using Trading.Web.Api;
 using Trading.Web.OpenApi;
 using Trading.Web.Rooms;
@@ -18,6 +19,7 @@ internal static class ApiContract
         new("parties", "主体: companies and people, their roles, papers and public credit.", "parties", "registrations", "certificates", "successions", "papers", "credit"),
         new("documents", "文件: uploads in chunks, and downloads by digest.", "uploads", "documents", "bill-template"),
         new("tenders", "招标项目: from the notice through bids, opening and evaluation to the award.", "tenders"),
+        new("feed", "动态与推送: what is new for the caller, followed tenders, webhooks.", "feed", "follows", "webhooks"),
         new("drafts", "招标文件编制: what a tenderee writes before a notice.", "drafts"),
         new("deposits", "投标保证金: ledgers, guarantees and refunds.", "ledgers"),
         new("auctions", "挂牌与限时竞价.", "auctions"),
@@ -30,7 +32,14 @@ internal static class ApiContract
         new("exchange", "数据报送: deal codes, reports, OCDS and monthly figures.", "codes", "exchange", "practice-hub", "ocds", "figures"),
         new("proofs", "公开日志: the log, and the certificates by which it is checked.", "log", "revocations", "issuers", "centre"),
         new("centre", "系统: settings, calendars, the law's clocks, health.", "settings", "calendars", "law", "house", "centres", "health"),
+        new("demo", "演示: only where a centre runs as a demo.", "demo"),
     ];
+
+    private static readonly ApiWebhook FeedItem = new(
+        "feed_item", "推送", "An item of the owner's feed, signed by the convention Standard Webhooks.", typeof(WebhookPayload),
+        new ApiHeader("webhook-id", typeof(string), "The same at each attempt of a message.", IsRequired: true),
+        new ApiHeader("webhook-timestamp", typeof(long), "Of this attempt, in seconds since 1970.", IsRequired: true),
+        new ApiHeader("webhook-signature", typeof(string), "v1, and the base64 of HMAC-SHA256 over id.timestamp.body with the webhook's secret.", IsRequired: true));
 
     /// <summary>Routes that any node answers, to anybody and uncounted; each is mapped beside its room.</summary>
     public static ImmutableArray<ApiEndpoint> Live { get; } =
@@ -54,7 +63,7 @@ internal static class ApiContract
         Changes("selection_events", "/selections/{selection}/events", "选取实时消息", "a selection"),
     ];
 
-    public static ServedDescription Served { get; } = new(() => ApiDescription.Of([.. Acts.All, .. Live], Areas));
+    public static ServedDescription Served { get; } = new(() => ApiDescription.Of([.. Acts.All, .. Live], Areas, FeedItem));
 
     private static ApiEndpoint Changes(string name, string path, string chinese, string what) =>
         Beside(name, path, chinese, $"Server-sent events of {what}: change, with the centre's time as its data and the version as its id. Read the view again when the id is new.")

@@ -106,6 +106,7 @@ internal sealed class ApiChanges
         Break(was is not null && called is not null && was != called, $"{place}: its type {was} is called {called} now");
         var name = called ?? place;
         (then, now) = (Resolve(_then, then), Resolve(_now, now));
+        (then, now) = (then["allOf"]?[1] ?? then, now["allOf"]?[1] ?? now);
         if (FormOf(then) != FormOf(now))
         {
             Breaks.Add($"{place}: was {FormOf(then)}, is {FormOf(now)}");

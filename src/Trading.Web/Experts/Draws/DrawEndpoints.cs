@@ -35,8 +35,8 @@ internal static class DrawEndpoints
             with { Answer = typeof(ImmutableArray<PoolShare>) },
         Get("expert_workbook", "/api/experts/{pool}/workbook", PoolKeepers, "导出专家库", "The whole pool as a workbook; the look is recorded.", PoolFiles.Write)
             with { MediaType = TableFile.WorkbookMedia, Query = [("template", "true for a sheet without experts")] },
-        Get("expert_json", "/api/experts/{pool}/json", PoolKeepers, "导出专家库", "The same as JSON, as it is entered; the look is recorded.", PoolFiles.WriteJson)
-            with { Answer = typeof(ImmutableArray<Expert>), Query = [("template", "true for one expert without anything")] },
+        Get("expert_json", "/api/experts/{pool}/json", PoolKeepers, "导出专家库", "The same as a JSON file: an array of Expert, as it is entered; the look is recorded.", PoolFiles.WriteJson)
+            with { MediaType = "application/json", Query = [("template", "true for one element in which every member is an empty text")] },
         Get("expert_evidence", "/api/experts/{pool}/evidence/{digest}", Access.Of(Role.Expert, Role.Attestation, Role.Supervisor), "考评依据",
             "Evidence for points, for the expert and for who decides on them; the look is recorded.", DrawApi.Evidence) with { MediaType = "application/octet-stream" },
         Post("read_experts", "/api/experts/{pool}/workbook", Access.Of(Role.Reception), "读取专家表",

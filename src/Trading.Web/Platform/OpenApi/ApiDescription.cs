@@ -22,9 +22,8 @@ internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArra
         + "request needs, and x-always-answered marks what every answer has beside that.\n\n"
         + "Later releases add operations, members of answers, values of enumerations and refusal codes: pass over what you do not know.";
 
-    /// <param name="endpoints">The rows.</param>
     /// <param name="areas">The tags, each with the first segments of the paths that it gathers. Any other first segment is a tag of its own.</param>
-    public static ApiDescription Of(IEnumerable<ApiEndpoint> endpoints, IReadOnlyList<ApiArea> areas)
+    public static ApiDescription Of(IEnumerable<ApiEndpoint> endpoints, IReadOnlyList<ApiArea> areas, params IEnumerable<ApiWebhook> webhooks)
     {
         var schemas = new ApiSchemas(new XmlComments());
         var operations = new ApiOperations(schemas);
@@ -36,6 +35,7 @@ internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArra
             path[endpoint.Method.ToLowerInvariant()] = operations.Of(endpoint, areas.FirstOrDefault(area => area.Segments.Contains(first))?.Name ?? first);
         }
 
+        var calls = new JsonObject(webhooks.Select(webhook => KeyValuePair.Create(webhook.Name, (JsonNode?)new JsonObject { ["post"] = operations.Of(webhook) })));
         var components = operations.Shared();
         components["securitySchemes"] = Logins();
         var named = components["schemas"] = schemas.All();
@@ -50,6 +50,7 @@ internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArra
             ["security"] = new JsonArray(new JsonObject { ["token"] = new JsonArray() }, new JsonObject { ["cookie"] = new JsonArray() }),
             ["tags"] = new JsonArray([.. areas.Select(area => new JsonObject { ["name"] = area.Name, ["description"] = area.Words })]),
             ["paths"] = paths,
+            ["webhooks"] = calls,
             ["components"] = components,
         };
         var version = $"1+{Digest.Of(Write(document)).ToString()[..12]}";
@@ -73,3 +74,6 @@ internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArra
 /// <summary>A tag of the description.</summary>
 /// <param name="Segments">The first segments of its paths, after <c>/api</c>.</param>
 internal sealed record ApiArea(string Name, string Words, params ImmutableArray<string> Segments);
+
+/// <summary>A call that the centre makes to an address that it was given.</summary>
+internal sealed record ApiWebhook(string Name, string Chinese, string English, Type Content, params ImmutableArray<ApiHeader> Headers);

@@ -59,6 +59,21 @@ internal sealed class ApiOperations(ApiSchemas schemas)
         return operation;
     }
 
+    /// <summary>A call that the centre makes itself.</summary>
+    public JsonObject Of(ApiWebhook webhook) => new()
+    {
+        ["summary"] = webhook.Chinese,
+        ["description"] = webhook.English,
+        ["security"] = new JsonArray(),
+        ["parameters"] = new JsonArray([.. webhook.Headers.Select(Parameter)]),
+        ["requestBody"] = new JsonObject { ["required"] = true, ["content"] = Content(Json, schemas.Of(webhook.Content, Direction.Answer)) },
+        ["responses"] = new JsonObject
+        {
+            ["2XX"] = new JsonObject { ["description"] = "Taken." },
+            ["default"] = new JsonObject { ["description"] = "Not taken: it comes again." },
+        },
+    };
+
     /// <summary>What many operations share.</summary>
     public JsonObject Shared() => new()
     {
@@ -71,7 +86,7 @@ internal sealed class ApiOperations(ApiSchemas schemas)
         ["responses"] = new JsonObject
         {
             ["Refused"] = Refusal(
-                "Refused, or failed. 400: malformed; 401: log in; 403: not for this person; 404: no such thing; 409: not as things stand; 413: too large; "
+                "Refused, or failed. 400: malformed; 401: log in; 403: not for this person; 404, 410: no such thing, or no longer; 409: not as things stand; 413: too large; "
                 + "415: another media type; 422: not with this content; 428: a final act without step_up; 500, 502: the centre or its source failed."),
             ["TooManyRequests"] = Refusal("Too many. Nothing was done.", isPassing: true),
             ["Unavailable"] = Refusal("Not now. An act may have been recorded or not: send it again with the same command_id.", isPassing: true),
@@ -93,7 +108,7 @@ internal sealed class ApiOperations(ApiSchemas schemas)
 
         foreach (var header in endpoint.RequestHeaders)
         {
-            yield return Parameter(header.Name, "header", schemas.Of(header.Type, Direction.Request), header.Meaning, header.IsRequired);
+            yield return Parameter(header);
         }
 
         if (endpoint.HasETag)
@@ -106,6 +121,8 @@ internal sealed class ApiOperations(ApiSchemas schemas)
             yield return Shared("parameters", "TradingRole");
         }
     }
+
+    private JsonObject Parameter(ApiHeader header) => Parameter(header.Name, "header", schemas.Of(header.Type, Direction.Request), header.Meaning, header.IsRequired);
 
     private JsonObject? Body(ApiEndpoint endpoint) =>
         endpoint.Content is { } content ? Content(Json, schemas.OfBody(content, endpoint.Name))
@@ -183,7 +200,7 @@ internal sealed class ApiOperations(ApiSchemas schemas)
 
     /// <summary>JSON among them is a file of a form that is defined elsewhere, such as OCDS.</summary>
     private static JsonObject Bytes(ApiEndpoint endpoint) => new(endpoint.OtherMediaTypes.Prepend(endpoint.MediaType!).Select(media => KeyValuePair.Create(
-        media, (JsonNode?)new JsonObject { ["schema"] = media == Json ? [] : media == "text/plain" ? Text() : ValueForms.Formatted("string", "binary") })));
+        media, (JsonNode?)new JsonObject { ["schema"] = media == Json ? [] : media is "text/plain" or "application/xml" ? Text() : ValueForms.Formatted("string", "binary") })));
 
     private static JsonObject Parameter(string name, string place, JsonObject schema, string? meaning, bool isRequired = false)
     {

@@ -130,36 +130,40 @@ internal sealed class ApiSchemas(XmlComments comments)
         return act;
     }
 
+    /// <summary>
+    /// A base with a discriminator, and members that extend it. Not oneOf, of which NSwag makes no type; and a program that meets a newer member reads it as
+    /// the base.
+    /// </summary>
     private JsonObject Family(Type type, JsonPolymorphismOptions family, Direction direction)
     {
-        var (members, mapping) = (new JsonArray(), new JsonObject());
+        var (name, kind, mapping) = (SchemaNames.Of(type), family.TypeDiscriminatorPropertyName, new JsonObject());
         foreach (var member in family.DerivedTypes)
         {
             var word = $"{member.TypeDiscriminator}";
-            var reference = Name(
-                SchemaNames.Of(type) + SchemaNames.Pascal(word), (type, member.DerivedType), direction,
-                way => Members(member.DerivedType, way, (family.TypeDiscriminatorPropertyName, word)));
-            mapping[word] = (string?)reference["$ref"];
-            members.Add(reference);
+            mapping[word] = (string?)Name(name + SchemaNames.Pascal(word), (type, member.DerivedType), direction, way => Extension(name, member.DerivedType, way))["$ref"];
         }
 
         return Described(comments.Of(type), new()
         {
-            ["oneOf"] = members,
-            ["discriminator"] = new JsonObject { ["propertyName"] = family.TypeDiscriminatorPropertyName, ["mapping"] = mapping },
+            ["type"] = "object",
+            ["properties"] = new JsonObject { [kind] = new JsonObject { ["type"] = "string" } },
+            ["required"] = Words([kind]),
+            ["discriminator"] = new JsonObject { ["propertyName"] = kind, ["mapping"] = mapping },
         });
     }
 
-    /// <param name="kind">The member by which one of a family says which it is.</param>
-    private JsonObject Members(Type type, Direction direction, (string Name, string Word)? kind = null)
+    private JsonObject Extension(string family, Type member, Direction direction)
+    {
+        var own = Members(member, direction);
+
+        // It would shut out the discriminator.
+        own.Remove("additionalProperties");
+        return new() { ["allOf"] = new JsonArray(Reference(family), own) };
+    }
+
+    private JsonObject Members(Type type, Direction direction)
     {
         var (members, required) = (new JsonObject(), new JsonArray());
-        if (kind is var (name, word))
-        {
-            members[name] = new JsonObject { ["type"] = "string", ["enum"] = Words([word]), ["default"] = word };
-            required.Add((JsonNode)name);
-        }
-
         foreach (var member in GrainJson.Options.GetTypeInfo(type).Properties.Where(member => member.Get is not null))
         {
             // What is computed is written, and passed over where a program sends it back.

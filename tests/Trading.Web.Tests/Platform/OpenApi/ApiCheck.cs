@@ -43,7 +43,7 @@ internal sealed class ApiCheck(JsonNode document)
 
     private IEnumerable<string> OfAnswer(JsonNode operation, ApiExchange exchange)
     {
-        // That it comes with Retry-After, or that nothing is wrong, no default may cover.
+        // The default stands for refusals alone, and not for those that may come with Retry-After.
         var responses = operation["responses"]!;
         if ((responses[exchange.Status.ToString(CultureInfo.InvariantCulture)] ?? (exchange.Status is >= 400 and not (429 or 503) ? responses["default"] : null)) is not { } listed)
         {
@@ -87,6 +87,15 @@ internal sealed class ApiCheck(JsonNode document)
     private static string PlaceOf(EvaluationResults result) =>
         string.Concat(result.InstanceLocation.ToString().Split('/').Skip(1).Select(step => step.Length is > 0 and < 7 && step.All(char.IsAsciiDigit) ? $"[{step}]" : $".{step}"));
 
+    /// <summary>A discriminator means nothing to a validator: a member of a family becomes one object that has its word.</summary>
+    private JsonObject Member(string discriminator, KeyValuePair<string, JsonNode?> kind)
+    {
+        var member = document["components"]!["schemas"]![((string)kind.Value!)[ApiSchemas.Place.Length..]]!["allOf"]![1]!.DeepClone().AsObject();
+        member["properties"]![discriminator] = new JsonObject { ["enum"] = ApiSchemas.Words([kind.Key]) };
+        (member["required"] ??= new JsonArray()).AsArray().Add((JsonNode)discriminator);
+        return member;
+    }
+
     /// <summary>A schema with those that it refers to, and no others: nothing is ever fetched.</summary>
     private JsonSchema Build(JsonNode schema, Direction direction)
     {
@@ -97,6 +106,11 @@ internal sealed class ApiCheck(JsonNode document)
 
         JsonObject Strict(JsonObject loose)
         {
+            if (loose["discriminator"] is { } family)
+            {
+                return new() { ["oneOf"] = new JsonArray([.. family["mapping"]!.AsObject().Select(kind => Strict(Member((string)family["propertyName"]!, kind)))]) };
+            }
+
             var strict = new JsonObject();
             foreach (var (word, value) in loose)
             {

@@ -1,9 +1,13 @@
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Shell;
+using Trading.Web.OpenApi;
 
 namespace Trading.Web.Tests.OpenApi;
 
@@ -48,6 +52,21 @@ public sealed class ApiCheckTests
             Request = Encoding.UTF8.GetBytes($$"""{"digest":"{{Sm3}}","size":3,"class":"{{kind}}"}"""),
         }),
         "begin_upload, accepted request", said);
+
+    [Theory]
+    [InlineData("""{"kind":"pass_or_fail"}""", true)]
+    [InlineData("""{"kind":"by_mood"}""", false)]
+    [InlineData("""{"kind":"pass_or_fail","mood":1}""", false)]
+    public async Task One_of_a_family_is_held_against_the_member_that_it_names(string change, bool holds)
+    {
+        var method = JsonSerializer.SerializeToNode<EvaluationMethod>(new PassOrFail { Transaction = TransactionKind.Works }, GrainJson.Options)!;
+        foreach (var (name, value) in JsonNode.Parse(change)!.AsObject())
+        {
+            method[name] = value!.DeepClone();
+        }
+
+        Assert.Equal(holds, !(await Check.Value).Faults(ApiSchemas.Reference(nameof(EvaluationMethod)), JsonSerializer.SerializeToElement(method), Direction.Answer).Any());
+    }
 
     [Fact]
     public async Task A_wrong_answer_of_any_application_that_a_test_builds_fails_that_test()

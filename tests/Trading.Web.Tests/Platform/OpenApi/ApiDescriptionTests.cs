@@ -26,7 +26,7 @@ public sealed class ApiDescriptionTests
         var named = document["components"]!["schemas"]!.AsObject();
         var all = Within(document).ToArray();
 
-        Assert.All(all.Where(node => node["type"] is JsonValue && node.ContainsKey("properties")), node => Assert.Same(named, node.Parent));
+        Assert.All(all.Where(node => node["type"] is JsonValue && node.ContainsKey("properties")), node => Assert.Same(named, node.Parent is JsonArray extension ? extension.Parent!.Parent : node.Parent));
         Assert.All(
             all.Select(node => (string?)node["$ref"]).OfType<string>().Distinct(),
             reference => Assert.NotNull(reference.Split('/').Skip(1).Aggregate((JsonNode?)document, (node, step) => node?[step])));
