@@ -82,7 +82,5 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
 internal sealed record WebhookMessage(WebhookDelivery Delivery, AddressedItem? Item)
 {
     /// <summary>What is sent. Of a public item it is the same for all, byte for byte: it holds no cursor, and nothing of its receiver.</summary>
-    public byte[] Body() => JsonSerializer.SerializeToUtf8Bytes(new Payload(Delivery.Type, Item?.Item.At ?? Delivery.QueuedAt, Item?.Item), GrainJson.Options);
-
-    private sealed record Payload(string Type, DateTimeOffset Timestamp, FeedItem? Data);
+    public byte[] Body() => JsonSerializer.SerializeToUtf8Bytes(new WebhookPayload(Delivery.Type, Item?.Item.At ?? Delivery.QueuedAt, Item?.Item), GrainJson.Options);
 }
