@@ -67,6 +67,7 @@ internal sealed class CentreHost : IAsyncDisposable
             "--Sessions:Idle=02:00:00", .. settings,
         ];
         var clock = new TestClock(moment ?? Start);
+        adjust = (Action<WebApplicationBuilder>)ListMinute.AddTo + adjust;
         var app = Centre.Build(args, clock, adjust);
         await app.StartAsync();
         return new CentreHost(app, clock, data, args, adjust);
