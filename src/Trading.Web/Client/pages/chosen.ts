@@ -8,3 +8,18 @@ export function whenChosen(field: HTMLInputElement, take: () => void): void {
     queueMicrotask(take);
   }
 }
+
+/** Choices that take time to read, one after the other: the last one made is the one that stays, and a press that follows at once waits for it. */
+export class Readings {
+  private last: Promise<unknown> = Promise.resolve();
+
+  public get done(): Promise<unknown> {
+    return this.last;
+  }
+
+  public add(read: () => Promise<void>): void {
+    const reading = this.last.then(read);
+    this.last = Promise.allSettled([reading]);
+    void reading.catch(reportError);
+  }
+}

@@ -1,5 +1,5 @@
 // A consortium's agreement as the leader chooses it for its bid: what the opening would find wrong is said while it can be mended.
-import { whenChosen } from '../../Client/pages/chosen';
+import { Readings, whenChosen } from '../../Client/pages/chosen';
 import { fault, find } from '../../Client/pages/form';
 import { say } from '../../Client/pages/say';
 import { Agreement, longest_agreement } from '../../Client/proofs/records/consortium';
@@ -24,24 +24,27 @@ export function placeFault(agreement: Agreement | null, { tender, lot }: Omit<Ag
 }
 
 export class AgreementChoice {
+  public readonly readings = new Readings();
   private readonly field: HTMLInputElement;
 
   /** Undefined where nothing is chosen, null where it is no agreement. */
   private chosen: Agreement | null | undefined;
-  private isReading = false;
 
   public constructor(private readonly place: HTMLElement, private readonly bid: () => AgreedBid) {
     this.field = find(place, 'input');
-    whenChosen(this.field, () => void this.choose(this.field.files?.[0]));
+    whenChosen(this.field, () => {
+      const file = this.field.files?.[0];
+      this.readings.add(() => this.choose(file));
+    });
     find(place, '[data-alone]').addEventListener('click', () => {
       this.field.value = '';
-      void this.choose(undefined);
+      this.readings.add(() => this.choose(undefined));
     });
   }
 
   /** The file to seal; null where the bidder bids alone, or something is wrong, which is said and added to the faults. */
   public complete(faults: (readonly [HTMLElement, string])[], bidder: string | null = this.bid().bidder): string | null {
-    const wrong = this.place.hidden ? null : this.isReading ? say('协议还在读入，请再点一次。', 'The agreement is still being read; press again.') : this.faultFor(bidder);
+    const wrong = this.place.hidden ? null : this.faultFor(bidder);
     fault(this.field, wrong);
     if (wrong !== null) {
       faults.push([this.field, wrong]);
@@ -51,9 +54,7 @@ export class AgreementChoice {
   }
 
   private async choose(file: File | undefined): Promise<void> {
-    this.isReading = true;
     this.chosen = file === undefined ? undefined : await agreementIn(file).catch(() => null);
-    this.isReading = false;
     const wrong = this.faultFor(this.bid().bidder);
     fault(this.field, wrong);
     find<HTMLElement>(this.place, '[data-alone]').hidden = this.chosen === undefined;

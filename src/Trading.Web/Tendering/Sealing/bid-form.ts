@@ -23,7 +23,8 @@ export class BidForm {
   }
 
   /** The list as it will be sealed, and the documents; null where something is missing, which is said. */
-  public complete(): { readonly list: Blob; readonly files: BidFiles } | null {
+  public async complete(): Promise<{ readonly list: Blob; readonly files: BidFiles } | null> {
+    await Promise.all([this.files.read(), this.agreement?.readings.done]);
     const faults = listFaults(this.fields);
     const agreement = this.agreement?.complete(faults) ?? null;
     const files = this.files.complete(faults);

@@ -1,5 +1,5 @@
 // The files of a bid as a person drops or chooses them, one for each part that the tender asks for, checked as they land.
-import { whenChosen } from '../../Client/pages/chosen';
+import { Readings, whenChosen } from '../../Client/pages/chosen';
 import { fault, find, sentenceOf } from '../../Client/pages/form';
 import { say } from '../../Client/pages/say';
 import { fileFault } from './bid-file';
@@ -20,6 +20,11 @@ export class FileChoices {
 
   public get isTouched(): boolean {
     return this.choices.some(({ file }) => file !== null);
+  }
+
+  /** Until what was chosen is checked, the file before it would be sealed. */
+  public async read(): Promise<void> {
+    await Promise.all(this.choices.map(({ readings }) => readings.done));
   }
 
   /** Shows only the places of these parts; the others ask for nothing. */
@@ -56,6 +61,7 @@ class FileChoice {
   public readonly part: string;
   public readonly field: HTMLInputElement;
   public file: File | null = null;
+  public readonly readings = new Readings();
   private readonly drop: HTMLElement;
   /** The bid with the company's papers, once they are in it. */
   private withPapers: File | null = null;
@@ -71,10 +77,16 @@ class FileChoice {
       });
     }
 
-    this.drop.addEventListener('drop', (event) => void this.choose(event.dataTransfer?.files));
-    whenChosen(this.field, () => void this.choose(this.field.files));
+    this.drop.addEventListener('drop', (event) => {
+      this.choose(event.dataTransfer?.files[0]);
+    });
+    whenChosen(this.field, () => {
+      this.choose(this.field.files?.[0]);
+    });
     const papers = place.querySelector<HTMLButtonElement>('[data-own-papers]');
-    papers?.addEventListener('click', () => void this.addPapers(papers));
+    papers?.addEventListener('click', () => {
+      this.readings.add(() => this.addPapers(papers));
+    });
   }
 
   public get isAsked(): boolean {
@@ -124,12 +136,14 @@ class FileChoice {
     }
   }
 
-  private async choose(files: FileList | null | undefined): Promise<void> {
-    const file = files?.[0];
+  private choose(file: File | undefined): void {
     if (file !== undefined) {
-      const wrong = await fileFault(file) ?? await this.lookBlind(file);
-      fault(this.field, wrong);
-      this.take(wrong === null ? file : null);
+      this.readings.add(async () => {
+        this.take(null);
+        const wrong = await fileFault(file) ?? await this.lookBlind(file);
+        fault(this.field, wrong);
+        this.take(wrong === null ? file : null);
+      });
     }
   }
 

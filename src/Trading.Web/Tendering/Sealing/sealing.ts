@@ -162,7 +162,7 @@ class SealingPage {
   }
 
   private async seal(tell: (words: string) => void): Promise<void> {
-    const written = this.written.complete();
+    const written = await this.written.complete();
     if (written === null) {
       return;
     }

@@ -145,6 +145,7 @@ class OfflinePage {
   }
 
   private async seal(tell: (words: string) => void): Promise<void> {
+    await Promise.all([this.files.read(), this.agreement.readings.done]);
     const [terms, lot] = [this.terms, this.lot];
     const faults = listFaults(this.fields);
     const versionField = find<HTMLInputElement>(this.form, '#version');
