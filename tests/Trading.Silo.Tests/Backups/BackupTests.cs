@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -88,7 +89,15 @@ public abstract class BackupTests : IDisposable
         // An opening waits until every act is in the log: it need not wait here.
         var log = again.Services.GetRequiredService<IPublicLog>();
         await log.PendingPublished(journal.LastPosition()).WaitAsync(TimeSpan.FromSeconds(30));
-        Assert.True(Checkpoint.Parse((await log.Checkpoint()).Text).Size >= logged);
+
+        // The new log grows to the old one's size batch by batch, and the first of them may hold all acts already.
+        var waiting = Stopwatch.StartNew();
+        while (Checkpoint.Parse((await log.Checkpoint()).Text).Size < logged)
+        {
+            Assert.True(waiting.Elapsed < TimeSpan.FromSeconds(30), $"The new log does not grow to {logged} leaves.");
+            await Task.Delay(10);
+        }
+
         await again.StopAsync();
     }
 

@@ -67,6 +67,9 @@ internal sealed class Desk(IPage page, Uri centre)
     private const string MarkTold =
         "document.querySelectorAll('[data-done]').forEach((one) => { if (one.closest('[data-key]') === null) one.dataset.told = ''; })";
 
+    /// <summary>The button of a confirmation that waits. One that was signed stays in sight a moment longer, and the next may follow it.</summary>
+    private const string Unsigned = "dialog.step-up .act:first-child:enabled";
+
     /// <summary>Asks for an act as an impatient person does, by a double click: it is sent once, or the complaints say so.</summary>
     public async Task Press(ILocator button)
     {
@@ -140,13 +143,13 @@ internal sealed class Desk(IPage page, Uri centre)
     }
 
     /// <summary>Signs the confirmation of a final act.</summary>
-    public Task Confirm() => page.Locator("dialog.step-up .act").First.DblClickAsync();
+    public Task Confirm() => page.Locator(Unsigned).DblClickAsync();
 
     /// <summary>Signs the confirmation where the act is final, and waits until the card says that it is done.</summary>
     /// <param name="settled">Where it says so, if the card itself may be gone by then.</param>
     public async Task Finish(ILocator card, ILocator? settled = null)
     {
-        var sign = page.Locator("dialog.step-up .act").First;
+        var sign = page.Locator(Unsigned);
         var (good, bad) = (settled?.Locator("[data-done]:not([data-told])") ?? card.Locator("[data-done]"), card.Locator("[data-error]").Or(page.Locator(".keys .error")));
         await sign.Or(good).Or(bad).Filter(new LocatorFilterOptions { Visible = true }).First.WaitForAsync();
         if (await sign.IsVisibleAsync())
