@@ -16,6 +16,9 @@ public sealed class Sm2Cipher
     /// <summary>The longest secret taken here; session keys have 16 bytes.</summary>
     public const int MaximumSecret = 4096;
 
+    /// <summary>Of five bits each, for a scalar with 64 bits of blinding.</summary>
+    private const int BlindedDigits = 65;
+
     private readonly ECPoint _c1;
     private readonly byte[] _c3;
     private readonly byte[] _c2;
@@ -39,7 +42,7 @@ public sealed class Sm2Cipher
     {
         ArgumentOutOfRangeException.ThrowIfZero(secret.Length, nameof(secret));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(secret.Length, MaximumSecret, nameof(secret));
-        var shared = key.Point.Multiply(k).Normalize();
+        var shared = Sm2Curve.Times(key.Multiples, k);
         var c2 = secret.ToArray();
         return MaskWithKeyStream(shared, c2)
             ? new Sm2Cipher(Sm2Curve.TimesBase(k), Check(shared, secret), c2).Encode()
@@ -92,7 +95,7 @@ public sealed class Sm2Cipher
     /// <summary>The secret, or null when C3 does not hold. The scalar is blinded: d + blinding·n.</summary>
     internal byte[]? Decrypt(BigInteger d, BigInteger blinding)
     {
-        var shared = _c1.Multiply(d.Add(blinding.Multiply(Sm2Curve.N))).Normalize();
+        var shared = Sm2Curve.Times(new Sm2Multiples(_c1, rows: 1, BlindedDigits), d.Add(blinding.Multiply(Sm2Curve.N)));
         if (shared.IsInfinity)
         {
             return null;

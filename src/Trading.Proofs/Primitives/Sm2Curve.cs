@@ -1,13 +1,14 @@
+using System.Security.Cryptography;
 using Org.BouncyCastle.Asn1.X9;
 using Org.BouncyCastle.Crypto.EC;
 using Org.BouncyCastle.Math;
-using Org.BouncyCastle.Math.EC;
-using Org.BouncyCastle.Math.EC.Multiplier;
+using ECPoint = Org.BouncyCastle.Math.EC.ECPoint;
 
 namespace Trading.Proofs.Primitives;
 
 /// <summary>
-/// The recommended curve of GB/T 32918.5. Taken from the custom curves: five times as fast as the generic ones.
+/// The recommended curve of GB/T 32918.5. Points are read and checked by the library, and multiplied by <see cref="Sm2Multiples"/>
+/// (docs/decisions/0035).
 /// </summary>
 internal static class Sm2Curve
 {
@@ -15,14 +16,21 @@ internal static class Sm2Curve
     internal const int PointSize = 1 + (2 * FieldSize);
 
     private static readonly X9ECParameters Parameters = CustomNamedCurves.GetByName("sm2p256v1");
-    private static readonly ECMultiplier BaseMultiplier = new FixedPointCombMultiplier();
+    private static readonly Sm2Multiples Base = new(G, rows: Sm2Multiples.Digits);
 
     internal static ECPoint G => Parameters.G;
 
     internal static BigInteger N => Parameters.N;
 
-    /// <summary>k·G, normalised.</summary>
-    internal static ECPoint TimesBase(BigInteger k) => BaseMultiplier.Multiply(G, k).Normalize();
+    /// <summary>k·G for a secret k, normalised.</summary>
+    internal static ECPoint TimesBase(BigInteger k) => Checked(Base.Times(k, isSecret: true));
+
+    /// <summary>k·P for a secret k, normalised.</summary>
+    internal static ECPoint Times(Sm2Multiples point, BigInteger k) => Checked(point.Times(k, isSecret: true));
+
+    /// <summary>s·G + t·P for numbers that anybody may know, normalised.</summary>
+    internal static ECPoint Sum(BigInteger s, Sm2Multiples point, BigInteger t) =>
+        Checked(Base.Times(s, isSecret: false).Plus(point.Times(t, isSecret: false)));
 
     /// <summary>An uncompressed point that lies on the curve and is not infinity; null for anything else.</summary>
     internal static ECPoint? Decode(ReadOnlySpan<byte> bytes)
@@ -71,4 +79,18 @@ internal static class Sm2Curve
     /// <summary>(OS2IP(octets) mod (N−1)) + 1: a scalar in [1, N−1] without a loop.</summary>
     internal static BigInteger ScalarFrom(ReadOnlySpan<byte> octets) =>
         new BigInteger(1, octets.ToArray()).Mod(N.Subtract(BigInteger.One)).Add(BigInteger.One);
+
+    /// <summary>A wrong step of the arithmetic leaves the curve: the library's own arithmetic is asked about every result.</summary>
+    private static ECPoint Checked(in Sm2Point point)
+    {
+        if (point.Z.IsZero)
+        {
+            return Parameters.Curve.Infinity;
+        }
+
+        var z = point.Z.Inverse();
+        var zz = z.Squared();
+        var found = Parameters.Curve.CreatePoint((point.X * zz).ToNumber(), (point.Y * zz * z).ToNumber());
+        return found.IsValid() ? found : throw new CryptographicException("This machine computed a point that is not on the SM2 curve: nothing was made of it.");
+    }
 }

@@ -24,6 +24,8 @@ public sealed class Sm2PublicKey : IEquatable<Sm2PublicKey>
 
     private readonly byte[] _encoded;
     private readonly byte[] _spki;
+    private Sm2Multiples? _multiples;
+    private int _uses;
 
     internal Sm2PublicKey(ECPoint point)
     {
@@ -35,6 +37,9 @@ public sealed class Sm2PublicKey : IEquatable<Sm2PublicKey>
     }
 
     internal ECPoint Point { get; }
+
+    /// <summary>A key that is used a third time will be used again: it keeps four rows, which cost one use and halve all further ones.</summary>
+    internal Sm2Multiples Multiples => _multiples ?? (++_uses < 3 ? new Sm2Multiples(Point, rows: 1) : _multiples = new Sm2Multiples(Point, rows: 4));
 
     /// <summary>Z of the default identity: SM3(ENTL ‖ ID ‖ a ‖ b ‖ G ‖ this point).</summary>
     internal Digest Z { get; }
@@ -105,7 +110,7 @@ public sealed class Sm2PublicKey : IEquatable<Sm2PublicKey>
             return false;
         }
 
-        var point = ECAlgorithms.SumOfTwoMultiplies(Sm2Curve.G, given.S, Point, t).Normalize();
+        var point = Sm2Curve.Sum(given.S, Multiples, t);
         if (point.IsInfinity)
         {
             return false;
