@@ -30,6 +30,9 @@ public sealed record DocumentOptions
     /// <summary>Uploads one owner may have under way.</summary>
     public int MaximumUploads { get; init; } = 64;
 
+    /// <summary>Chunks that arrive at once; each takes under 1 MB of memory meanwhile, up to 4 MB for a bucket.</summary>
+    public int MaximumArriving { get; init; } = 2_048;
+
     /// <summary>How long an upload, or a document that no act claims, is kept.</summary>
     public TimeSpan Unclaimed { get; init; } = TimeSpan.FromHours(24);
 

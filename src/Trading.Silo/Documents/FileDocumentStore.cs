@@ -21,7 +21,8 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     private readonly DocumentOptions _options;
     private readonly TimeProvider _time;
     private readonly FaultPoints _faults;
-    private readonly Turns _uploads = new(64);
+    private readonly Turns _uploads = new();
+    private readonly ArrivingChunks _arriving;
     private readonly NamedFiles _named;
     private readonly RunningHashes _hashes = new();
 
@@ -42,6 +43,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         ILogger<FileDocumentStore>? logger = null)
     {
         (_options, _time, _faults) = (options ?? new DocumentOptions(), time, faults ?? FaultPoints.None);
+        _arriving = new ArrivingChunks(_options.MaximumArriving);
         _index = new DocumentIndex(databases, key);
         _files = StoredPlace.Open(_options, root, databases, _index, key).GetAwaiter().GetResult();
         _named = new NamedFiles(_files, _index, _faults);
@@ -115,6 +117,8 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         {
             throw DocumentRefusals.BeyondSize(upload.Size);
         }
+
+        using var place = await _arriving.Enter(owner, cancellation).ConfigureAwait(false);
 
         // The running hash is given back only with the acknowledgement; else Complete reads the file again.
         var running = _hashes.Take(uploadId, offset);

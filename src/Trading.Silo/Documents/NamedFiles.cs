@@ -10,7 +10,7 @@ namespace Trading.Silo.Documents;
 /// </summary>
 internal sealed class NamedFiles(IStoredFiles files, DocumentIndex index, FaultPoints faults)
 {
-    private readonly Turns _turns = new(256);
+    private readonly Turns _turns = new();
 
     /// <summary>While it is held no file gets this document's name, nor loses it.</summary>
     public Task<Turns.Turn> Hold(Digest digest, CancellationToken cancellation) => _turns.Take(digest.ToString(), cancellation);

@@ -6,7 +6,8 @@ namespace Trading.Silo.Documents;
 /// <summary>The digests of uploads as far as they came, so that a whole one is not read again. Losing one costs time, never a byte.</summary>
 internal sealed class RunningHashes
 {
-    private const int Most = 1024;
+    /// <summary>Several lots full of bidders, and what they broke off within a day; each takes some hundred bytes.</summary>
+    private const int Most = 65_536;
 
     private readonly ConcurrentDictionary<string, (Sm3Hasher Hasher, long At)> _hashes = new();
 

@@ -1,21 +1,69 @@
 namespace Trading.Silo.Documents;
 
-/// <summary>One at a time for each name. Names share <paramref name="count"/> gates: two may wait for each other without need.</summary>
-internal sealed class Turns(int count)
+/// <summary>So many at a time for each name. Nobody waits for another name: a turn may last as long as a bidder's slow line takes.</summary>
+internal sealed class Turns(int atOnce = 1)
 {
-    private readonly SemaphoreSlim[] _gates = [.. Enumerable.Range(0, count).Select(_ => new SemaphoreSlim(1))];
+    private readonly Dictionary<string, Gate> _gates = new(StringComparer.Ordinal);
 
-    public Task<Turn> Take(string name, CancellationToken cancellation) =>
-        Take(_gates[(string.GetHashCode(name, StringComparison.Ordinal) & int.MaxValue) % _gates.Length], cancellation);
-
-    private static async Task<Turn> Take(SemaphoreSlim gate, CancellationToken cancellation)
+    /// <summary>Names that somebody holds or waits for.</summary>
+    public int Count
     {
-        await gate.WaitAsync(cancellation).ConfigureAwait(false);
-        return new Turn(gate);
+        get
+        {
+            lock (_gates)
+            {
+                return _gates.Count;
+            }
+        }
     }
 
-    internal readonly struct Turn(SemaphoreSlim gate) : IDisposable
+    public async Task<Turn> Take(string name, CancellationToken cancellation)
     {
-        public void Dispose() => gate.Release();
+        Gate? gate;
+        lock (_gates)
+        {
+            if (!_gates.TryGetValue(name, out gate))
+            {
+                _gates[name] = gate = new Gate(name, new SemaphoreSlim(atOnce));
+            }
+
+            gate.Users++;
+        }
+
+        try
+        {
+            await gate.Places.WaitAsync(cancellation).ConfigureAwait(false);
+            return new Turn(this, gate);
+        }
+        catch
+        {
+            Leave(gate);
+            throw;
+        }
+    }
+
+    private void Leave(Gate gate)
+    {
+        lock (_gates)
+        {
+            if (--gate.Users == 0)
+            {
+                _gates.Remove(gate.Name);
+            }
+        }
+    }
+
+    internal readonly struct Turn(Turns turns, Gate gate) : IDisposable
+    {
+        public void Dispose()
+        {
+            gate.Places.Release();
+            turns.Leave(gate);
+        }
+    }
+
+    internal sealed record Gate(string Name, SemaphoreSlim Places)
+    {
+        public int Users { get; set; }
     }
 }

@@ -34,7 +34,9 @@ public sealed class LimitsPageTests
         ## Uploads and acts
         a document | Silo.Documents.DocumentOptions.MaximumDocument:B | `DocumentTooLarge`
         unfinished uploads of a party | Silo.Documents.DocumentOptions.MaximumUploads | `TooManyUploads`
-        its unfinished and unused uploads together | Silo.Documents.DocumentOptions.MaximumUnclaimed:B | `QuotaExceeded`
+        its chunks that arrive at once | Silo.Documents.ArrivingChunks.OfParty | its next one waits
+        everybody's chunks that arrive at once | Silo.Documents.DocumentOptions.MaximumArriving | 503, come again
+        a party's unfinished and unused uploads together | Silo.Documents.DocumentOptions.MaximumUnclaimed:B | `QuotaExceeded`
         how long they are kept | Silo.Documents.DocumentOptions.Unclaimed | they are deleted
         characters of one event's body, or of its private part | Silo.Journal.JournalOptions.MaximumText | refused by the journal
 

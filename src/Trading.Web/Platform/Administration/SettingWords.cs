@@ -53,6 +53,7 @@ internal static class SettingWords
         ["Documents:MaximumChunk"] = "单个分块字节数上限",
         ["Documents:MaximumUnclaimed"] = "一人未用于业务的上传字节数上限",
         ["Documents:MaximumUploads"] = "一人同时进行的上传数上限",
+        ["Documents:MaximumArriving"] = "同时接收的分块数上限",
         ["Documents:Unclaimed"] = "未用于业务的上传保留时间",
         ["Documents:SweepInterval"] = "清理过期上传的间隔",
         ["Lease:Duration"] = "节点租约时长；过期后另一台机器可以接管",

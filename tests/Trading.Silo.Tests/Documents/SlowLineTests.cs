@@ -1,0 +1,105 @@
+using System.IO.Pipelines;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Silo.AtRest;
+using Trading.Silo.Documents;
+using Trading.Silo.Tests.Storage;
+
+namespace Trading.Silo.Tests.Documents;
+
+/// <summary>A chunk arrives for as long as its line takes, and holds up nobody else meanwhile.</summary>
+public sealed class SlowLineTests : IDisposable
+{
+    private const int Places = 100;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    private readonly TestStores _stores = new();
+    private readonly FileDocumentStore _store;
+    private int _files;
+
+    public SlowLineTests() => _store = new FileDocumentStore(
+        _stores.File("store"), _stores.Databases, new SoftwareAtRestKey(new byte[32]), new TestClock(), new DocumentOptions { MaximumArriving = Places });
+
+    public void Dispose()
+    {
+        _store.Dispose();
+        _stores.Dispose();
+    }
+
+    [Fact]
+    public async Task Lines_that_stand_still_hold_up_nobody_and_one_too_many_is_told_to_come_again()
+    {
+        var slow = new List<Line>();
+        for (var party = 0; party < Places; party++)
+        {
+            slow.Add(await Begin(party));
+            await slow[^1].IsRead.WaitAsync(Patience);
+        }
+
+        var late = await Begin(Places);
+        await Assert.ThrowsAsync<GrainBusyException>(() => late.Sent.WaitAsync(Patience));
+
+        await End(slow[0]);
+        await _store.Append(late.Owner, late.Upload.Id, 0, new MemoryStream(late.Bytes)).AsTask().WaitAsync(Patience);
+        Assert.Equal(late.Upload.Digest, (await _store.Complete(late.Owner, late.Upload.Id)).Digest);
+        await Task.WhenAll(slow.Skip(1).Select(End));
+    }
+
+    [Fact]
+    public async Task A_party_with_many_lines_waits_for_its_own()
+    {
+        var lines = new List<Line>();
+        for (var i = 0; i <= ArrivingChunks.OfParty; i++)
+        {
+            lines.Add(await Begin(party: 0));
+            await (i < ArrivingChunks.OfParty ? lines[i].IsRead : Task.CompletedTask).WaitAsync(Patience);
+        }
+
+        await End(await Begin(party: 1));
+        Assert.False(lines[^1].IsRead.IsCompleted);
+        await End(lines[0]);
+        await lines[^1].IsRead.WaitAsync(Patience);
+        await Task.WhenAll(lines.Skip(1).Select(End));
+    }
+
+    [Fact]
+    public async Task A_name_is_held_by_one_and_forgotten_when_nobody_wants_it()
+    {
+        var turns = new Turns();
+        using var leave = new CancellationTokenSource();
+        var first = await turns.Take("one", CancellationToken.None);
+        var (gone, second) = (turns.Take("one", leave.Token), turns.Take("one", CancellationToken.None));
+        (await turns.Take("other", CancellationToken.None)).Dispose();
+        await leave.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => gone);
+        Assert.False(second.IsCompleted);
+        first.Dispose();
+        (await second).Dispose();
+        Assert.Equal(0, turns.Count);
+    }
+
+    /// <summary>An upload of which one byte is on its way.</summary>
+    private async Task<Line> Begin(int party)
+    {
+        var (owner, bytes) = (PartyId.Create($"91320000TEST{party:D6}"), BitConverter.GetBytes(++_files));
+        var upload = await _store.Begin(owner, DocumentClass.Sealed, Digest.Of(bytes), bytes.Length);
+
+        // Its writer goes on when what it wrote was read.
+        var pipe = new Pipe(new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 1, useSynchronizationContext: false));
+        var isRead = pipe.Writer.WriteAsync(bytes.AsMemory(0, 1)).AsTask();
+        return new Line(owner, upload, bytes, pipe.Writer, isRead, _store.Append(owner, upload.Id, 0, pipe.Reader.AsStream()).AsTask());
+    }
+
+    private async Task End(Line line)
+    {
+        await line.IsRead.WaitAsync(Patience);
+        await line.Writer.WriteAsync(line.Bytes.AsMemory(1));
+        await line.Writer.CompleteAsync();
+        await line.Sent.WaitAsync(Patience);
+        Assert.Equal(line.Upload.Digest, (await _store.Complete(line.Owner, line.Upload.Id)).Digest);
+    }
+
+    private sealed record Line(PartyId Owner, Upload Upload, byte[] Bytes, PipeWriter Writer, Task IsRead, Task Sent);
+}
