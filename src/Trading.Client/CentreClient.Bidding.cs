@@ -1,5 +1,4 @@
 using Trading.Client.Messages;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
@@ -37,14 +36,7 @@ public sealed partial class CentreClient
         var done = 0L;
         foreach (var file in files)
         {
-            var before = done;
-            var digest = await Upload(
-                file.Content, DocumentClass.Sealed, progress is null ? null : new Sum(progress, before), cancellation);
-            if (digest != file.Digest)
-            {
-                throw new IOException($"The sealed file of part {file.Part} changed since it was read.");
-            }
-
+            await Upload(file, progress is null ? null : new Sum(progress, done), cancellation);
             done += file.Content.Length;
         }
 

@@ -24,7 +24,32 @@ public sealed partial class CentreClient
         Stream file, DocumentClass kind, IProgress<long>? progress = null, CancellationToken cancellation = default)
     {
         file.Position = 0;
-        var digest = await Sm3.HashAsync(file, cancellation);
+        return await Upload(file, await Sm3.HashAsync(file, cancellation), kind, progress, cancellation);
+    }
+
+    /// <summary>The same for a sealed file, whose digest is known: it is not read twice, since the centre keeps nothing else under that name.</summary>
+    /// <exception cref="IOException">The file changed since it was read.</exception>
+    public async Task Upload(SealedFile file, IProgress<long>? progress = null, CancellationToken cancellation = default)
+    {
+        try
+        {
+            await Upload(file.Content, file.Digest, DocumentClass.Sealed, progress, cancellation);
+        }
+        catch (CentreRefusedException refused) when (refused.Problem.Code == "DigestDiffers")
+        {
+            // Where the file is the same still, the line or the centre changed it.
+            file.Content.Position = 0;
+            if (await Sm3.HashAsync(file.Content, cancellation) == file.Digest)
+            {
+                throw;
+            }
+
+            throw new IOException($"The sealed file of part {file.Part} changed since it was read; submit again.", refused);
+        }
+    }
+
+    private async Task<Digest> Upload(Stream file, Digest digest, DocumentClass kind, IProgress<long>? progress, CancellationToken cancellation)
+    {
         var begin = new BeginUpload(digest, file.Length, kind);
         var state = await Insist(() => Send<UploadState>(HttpMethod.Post, "api/uploads", Json(begin), cancellation), cancellation);
         var failures = 0;

@@ -5,7 +5,6 @@ using Trading.Cli.Files;
 using Trading.Cli.Help;
 using Trading.Cli.Server;
 using Trading.Client;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
@@ -129,14 +128,7 @@ internal sealed class SubmitCommand : ServerCommand
             var before = 0L;
             foreach (var file in bid.Files)
             {
-                var start = before;
-                var report = progress is null ? null : new Shifted(progress, start);
-                if (await client.Upload(file.Content, DocumentClass.Sealed, report, cancellation) != file.Digest)
-                {
-                    throw new ToolException(
-                        $"The sealed file of part {file.Part} changed while it was read; submit again.");
-                }
-
+                await client.Upload(file, progress is null ? null : new Shifted(progress, before), cancellation);
                 before += file.Content.Length;
             }
 

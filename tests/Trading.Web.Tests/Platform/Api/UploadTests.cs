@@ -65,6 +65,30 @@ public sealed class UploadTests
     }
 
     [Fact]
+    public async Task A_sealed_file_that_changed_since_it_was_read_is_named_and_nothing_is_handed_in()
+    {
+        var play = await TenderPlay.Begin();
+        await using var host = play.Host;
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        var bid = await play.Seal(await play.NewBidder(1), 1, 900_000_000);
+        var content = bid.Files[1].Content;
+        Flip();
+        Assert.Contains("part all changed", (await Assert.ThrowsAsync<IOException>(() => bid.Submit())).Message, StringComparison.Ordinal);
+        Assert.Null(await host.App.Services.GetRequiredService<FileDocumentStore>().Describe(bid.Files[1].Digest));
+
+        Flip();
+        Assert.Equal(bid.Files[1].Digest, (await bid.Submit()).Record.Parts[1].FileSm3);
+
+        void Flip()
+        {
+            content.Position = 100_000;
+            var one = content.ReadByte();
+            content.Position = 100_000;
+            content.WriteByte((byte)(one ^ 1));
+        }
+    }
+
+    [Fact]
     public async Task A_wrong_digest_a_wrong_size_and_a_missing_byte_are_refused_by_name()
     {
         await using var host = await CentreHost.Begin();
