@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using Trading.Benchmarks.Kernel;
 using Trading.Client;
 using Trading.Evaluation;
-using Trading.Grains.Documents;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -21,6 +21,20 @@ internal sealed record PreparedBid(
     /// <summary>A small bid, in memory: its sealed files have the least size there is.</summary>
     public static Task<PreparedBid> Small(DemoPerson bidder, long version, PolicyRecord policy) =>
         Seal(bidder, version, policy, new MemoryStream(SmallPackage), _ => new MemoryStream());
+
+    /// <summary>A bid of so many bytes for each, sealed into files of a folder, which stay open.</summary>
+    public static async Task<PreparedBid[]> InFiles(IReadOnlyList<DemoPerson> bidders, PolicyRecord policy, string folder, long bytes)
+    {
+        var plain = TestFile.Make(Path.Combine(folder, "plain"), bytes);
+        var bids = new PreparedBid[bidders.Count];
+        await Parallel.ForAsync(0, bidders.Count, async (i, _) =>
+        {
+            await using var package = File.OpenRead(plain);
+            bids[i] = await Seal(
+                bidders[i], 1, policy, package, part => new FileStream(Path.Combine(folder, $"{i}-{part}"), FileMode.Create, FileAccess.ReadWrite));
+        });
+        return bids;
+    }
 
     /// <summary>Seals an opening list beside the given package.</summary>
     /// <param name="output">Makes the stream that takes a sealed part; it must be seekable.</param>
@@ -51,7 +65,7 @@ internal sealed record PreparedBid(
     {
         foreach (var file in Files)
         {
-            await Bidder.Client.Upload(file.Content, DocumentClass.Sealed);
+            await Bidder.Client.Upload(file);
         }
     }
 

@@ -9,6 +9,7 @@ namespace Trading.Benchmarks.Kernel;
 /// </summary>
 internal static class Runner
 {
+    /// <summary>Of one scenario.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
     public static async Task<int> Run(string[] args, IReadOnlyList<Scenario> all)
@@ -25,8 +26,7 @@ internal static class Runner
         foreach (var scenario in options.Scenarios)
         {
             Console.WriteLine($"\n{scenario.Name}: {scenario.About}");
-            var left = Limit - Stopwatch.GetElapsedTime(started);
-            failed += await RunOne(scenario, options.Quick, left, figures) ? 0 : 1;
+            failed += await RunOne(scenario, options.Quick, figures) ? 0 : 1;
         }
 
         var took = Stopwatch.GetElapsedTime(started).TotalSeconds;
@@ -46,24 +46,18 @@ internal static class Runner
         return 0;
     }
 
-    private static async Task<bool> RunOne(Scenario scenario, bool quick, TimeSpan left, List<Figure> figures)
+    private static async Task<bool> RunOne(Scenario scenario, bool quick, List<Figure> figures)
     {
-        if (left <= TimeSpan.Zero)
-        {
-            Console.WriteLine($"  Not run: the {Limit.TotalMinutes:0} minutes of a whole run are over.");
-            return false;
-        }
-
         var folder = Directory.CreateTempSubdirectory($"trading-bench-{scenario.Name}-").FullName;
         try
         {
             var file = Path.Combine(folder, "figures.json");
             using var child = Child.Start("scenario", scenario.Name, quick ? "quick" : "full", folder, file);
-            var code = await child.End(left);
+            var code = await child.End(Limit);
             figures.AddRange(Report.Read(file));
             if (code != 0)
             {
-                Console.WriteLine(code is null ? "  Stopped: the time of a whole run is over." : $"  Failed with exit code {code}.");
+                Console.WriteLine(code is null ? $"  Stopped after {Limit.TotalMinutes:0} minutes." : $"  Failed with exit code {code}.");
             }
 
             return code == 0;

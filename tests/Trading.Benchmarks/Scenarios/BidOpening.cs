@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
-using Trading.Web.Demo;
 
 namespace Trading.Benchmarks.Scenarios;
 
@@ -20,7 +19,7 @@ internal static class BidOpening
         var count = bench.Scale(50, 5);
         await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var bidders = await centre.Bidders(count);
-        var bids = await Seal(bench, centre, bidders);
+        var bids = await PreparedBid.InFiles(bidders, centre.Policy, bench.NewFolder("bids"), BidBytes);
         await Parallel.ForEachAsync(bids, AtOnce, async (bid, _) => await bid.Submit(centre.Tender));
         await centre.OpenUpToLastShares(bidders);
 
@@ -44,21 +43,6 @@ internal static class BidOpening
     }
 
     private static ParallelOptions AtOnce => new() { MaxDegreeOfParallelism = Environment.ProcessorCount };
-
-    private static async Task<PreparedBid[]> Seal(Bench bench, BenchCentre centre, IReadOnlyList<DemoPerson> bidders)
-    {
-        var folder = bench.NewFolder("bids");
-        var plain = TestFile.Make(Path.Combine(folder, "plain"), BidBytes);
-        var bids = new PreparedBid[bidders.Count];
-        await Parallel.ForAsync(0, bidders.Count, AtOnce, async (i, _) =>
-        {
-            await using var package = File.OpenRead(plain);
-            bids[i] = await PreparedBid.Seal(
-                bidders[i], 1, centre.Policy, package,
-                part => new FileStream(Path.Combine(folder, $"{i}-{part}"), FileMode.Create, FileAccess.ReadWrite));
-        });
-        return bids;
-    }
 
     private static Task<double> Bare(BenchCentre centre, PreparedBid[] bids)
     {

@@ -11,7 +11,6 @@ namespace Trading.Benchmarks.Scenarios;
 /// <summary>A bid of 50 MB sealed and uploaded by the sealing page in Chromium, beside the tool's sealer and openssl on the same file.</summary>
 internal static class BrowserSealing
 {
-    private const string Chromium = "/usr/bin/chromium";
     private const string Passphrase = "bench pass phrase";
     private const string Key = "0123456789abcdeffedcba9876543210";
     private const int Rounds = 5;
@@ -35,9 +34,9 @@ internal static class BrowserSealing
 
     private static async Task Run(Bench bench, CancellationToken cancellation)
     {
-        if (!File.Exists(Chromium))
+        if (!File.Exists(Browser.Path))
         {
-            bench.Report.Say($"{Chromium} is missing: nothing to measure.");
+            bench.Report.Say($"{Browser.Path} is missing: nothing to measure.");
             return;
         }
 
@@ -49,7 +48,7 @@ internal static class BrowserSealing
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
-            ExecutablePath = Chromium, Args = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
+            ExecutablePath = Browser.Path, Args = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
         });
         var context = await browser.NewContextAsync(new BrowserNewContextOptions { AcceptDownloads = true });
         var page = await context.NewPageAsync();

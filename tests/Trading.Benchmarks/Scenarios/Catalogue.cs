@@ -11,6 +11,7 @@ internal static class Catalogue
         SealMemory.Scenario,
         DurableAppends.Scenario,
         Submissions.Scenario,
+        LastMinute.Scenario,
         FanOut.Scenario,
         ColdStart.Scenario,
         BidOpening.Scenario,

@@ -8,16 +8,15 @@ namespace Trading.Benchmarks.Scenarios;
 /// <summary>What a first visit costs: bytes on the wire, requests, and the first paint in Chromium, with nothing in the cache.</summary>
 internal static class PagePaint
 {
-    private const string Chromium = "/usr/bin/chromium";
     private const int Visits = 7;
 
     public static readonly Scenario Scenario = new("paint", "weight and first paint of pages on a cold cache in Chromium", Run);
 
     private static async Task Run(Bench bench, CancellationToken cancellation)
     {
-        if (!File.Exists(Chromium))
+        if (!File.Exists(Browser.Path))
         {
-            bench.Report.Say($"{Chromium} is missing: nothing to measure.");
+            bench.Report.Say($"{Browser.Path} is missing: nothing to measure.");
             return;
         }
 
@@ -25,7 +24,7 @@ internal static class PagePaint
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
-            ExecutablePath = Chromium, Args = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
+            ExecutablePath = Browser.Path, Args = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
         });
         var tender = $"tenders/{centre.Tender.Id}";
         foreach (var (name, address) in new[]

@@ -16,26 +16,29 @@ internal static class Submissions
     private const int SealedBytes = 84_000;
     private const int StatementBytes = 4_000;
     private const int Most = 8;
-    private const int Warm = 3;
 
     public static readonly Scenario Scenario = new("submit", "submissions/s through HTTP, receipts checked", Run);
 
     private static async Task Run(Bench bench, CancellationToken cancellation)
     {
-        var (one, most) = (bench.Scale(6, 3), bench.Scale(24, 8));
+        // A deadline finds a centre whose code is compiled: the first bids are not measured.
+        var (warm, one, most) = (bench.Scale(400, 3), bench.Scale(30, 3), bench.Scale(120, 8));
         await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var documents = (await centre.Tender.Cast.Tenderee.Client.Tender(centre.Tender.Id, cancellation)).DocumentsSm3!.Value;
-        var bids = await Prepare(centre, Warm + (2 * bench.Rounds * (one + most)));
+        var bids = await Prepare(centre, warm + (2 * bench.Rounds * (one + most)));
         var duration = TimeSpan.FromSeconds(bench.Quick ? 0.3 : 1);
-        await Whole(centre, Take(bids, Warm), 1);
+        await Whole(centre, Take(bids, warm), Most, []);
         foreach (var (atOnce, count) in new[] { (1, one), (Most, most) })
         {
+            var (whole, alone) = (new List<double>(), new List<double>());
             bench.Report.Add($"whole submissions, {atOnce} at once", "1/s", "two new files flushed", await Rounds.Alternate(
-                bench.Rounds, () => Whole(centre, Take(bids, count), atOnce),
+                bench.Rounds, () => Whole(centre, Take(bids, count), atOnce, whole),
                 () => RawDisk.Pairs(bench.Folder, SealedBytes, atOnce, duration)));
+            bench.Report.Add($"whole submissions, {atOnce} at once, processor time of centre and client", "ms", whole);
             bench.Report.Add($"the act alone, {atOnce} at once", "1/s", "raw fsync of an overwrite", await Rounds.Alternate(
-                bench.Rounds, () => ActAlone(centre, Take(bids, count), documents, atOnce),
+                bench.Rounds, () => ActAlone(centre, Take(bids, count), documents, atOnce, alone),
                 () => RawDisk.Overwrites(bench.Folder, StatementBytes, duration)));
+            bench.Report.Add($"the act alone, {atOnce} at once, processor time of centre and client", "ms", alone);
         }
     }
 
@@ -51,11 +54,10 @@ internal static class Submissions
     private static PreparedBid[] Take(Queue<PreparedBid> bids, int count) =>
         [.. Enumerable.Range(0, count).Select(_ => bids.Dequeue())];
 
-    private static async Task<double> Whole(BenchCentre centre, PreparedBid[] bids, int atOnce) =>
-        bids.Length / await Rounds.Seconds(() => Parallel.ForEachAsync(
-            bids, AtOnce(atOnce), async (bid, _) => await bid.Submit(centre.Tender)));
+    private static Task<double> Whole(BenchCentre centre, PreparedBid[] bids, int atOnce, List<double> costs) =>
+        Rate(bids, atOnce, costs, bid => bid.Submit(centre.Tender));
 
-    private static async Task<double> ActAlone(BenchCentre centre, PreparedBid[] bids, Digest documents, int atOnce)
+    private static async Task<double> ActAlone(BenchCentre centre, PreparedBid[] bids, Digest documents, int atOnce, List<double> costs)
     {
         foreach (var bid in bids)
         {
@@ -63,10 +65,17 @@ internal static class Submissions
         }
 
         var ready = bids.Select(bid => (bid.Bidder, Statement: bid.Statement(centre.Tender, documents))).ToArray();
-        return bids.Length / await Rounds.Seconds(() => Parallel.ForEachAsync(
-            ready, AtOnce(atOnce), async (one, _) => await one.Bidder.Client.Submit(
-                centre.Tender.Id, DemoTender.Lot, one.Statement, one.Bidder.EncryptionCertificates)));
+        return await Rate(
+            ready, atOnce, costs, one => one.Bidder.Client.Submit(centre.Tender.Id, DemoTender.Lot, one.Statement, one.Bidder.EncryptionCertificates));
     }
 
-    private static ParallelOptions AtOnce(int count) => new() { MaxDegreeOfParallelism = count };
+    /// <summary>How many a second; the milliseconds of processor time that one took are added to the costs.</summary>
+    private static async Task<double> Rate<T>(T[] bids, int atOnce, List<double> costs, Func<T, Task> submit)
+    {
+        var busy = Environment.CpuUsage.TotalTime;
+        var seconds = await Rounds.Seconds(
+            () => Parallel.ForEachAsync(bids, new ParallelOptions { MaxDegreeOfParallelism = atOnce }, async (bid, _) => await submit(bid)));
+        costs.Add((Environment.CpuUsage.TotalTime - busy).TotalMilliseconds / bids.Length);
+        return bids.Length / seconds;
+    }
 }

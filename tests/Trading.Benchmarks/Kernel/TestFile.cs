@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Trading.Benchmarks.Scenarios;
+namespace Trading.Benchmarks.Kernel;
 
 /// <summary>Files of random bytes.</summary>
 internal static class TestFile

@@ -1,0 +1,37 @@
+using System.Diagnostics;
+using Trading.Benchmarks.Centres;
+using Trading.Benchmarks.Kernel;
+
+namespace Trading.Benchmarks.Scenarios;
+
+/// <summary>
+/// As many bidders as a lot takes come within a minute, each with 1 MB that it sealed before. Each comes at its own moment, whether or not
+/// those before it were answered, and its wait is counted from that moment to its checked receipt.
+/// </summary>
+internal static class LastMinute
+{
+    private const long BidBytes = 1_000_000;
+
+    public static readonly Scenario Scenario = new("deadline", "2,000 bidders with 1 MB each within 60 s", Run);
+
+    private static async Task Run(Bench bench, CancellationToken cancellation)
+    {
+        var count = bench.Scale(2_000, 100);
+        var pause = TimeSpan.FromMilliseconds(30);
+        await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
+        var bids = await PreparedBid.InFiles(await centre.Bidders(count), centre.Policy, bench.NewFolder("bids"), BidBytes);
+        bench.Report.Say($"{count} bids are sealed; the first bidder comes.");
+        var (started, busy) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
+        var waits = await Task.WhenAll(bids.Select(async (bid, i) =>
+        {
+            await Task.Delay(pause * i, cancellation);
+            await bid.Submit(centre.Tender);
+            return (Stopwatch.GetElapsedTime(started) - (pause * i)).TotalSeconds;
+        }));
+        bench.Report.Add($"until {count} bidders have their receipts", "s", [Stopwatch.GetElapsedTime(started).TotalSeconds]);
+        bench.Report.Add("a bidder's wait, p50", "s", [Figure.Percentile(waits, 0.5)]);
+        bench.Report.Add("a bidder's wait, p99", "s", [Figure.Percentile(waits, 0.99)]);
+        bench.Report.Add("a bid's processor time, centre and client", "ms", [(Environment.CpuUsage.TotalTime - busy).TotalMilliseconds / count]);
+        Array.ForEach(bids, bid => bid.Files.ToList().ForEach(file => file.Content.Dispose()));
+    }
+}
