@@ -163,9 +163,19 @@ internal sealed class Desk(IPage page, Uri centre)
     /// <summary>Waits for the good end, and fails at once with the sentence of the bad one.</summary>
     public static async Task Either(ILocator good, ILocator bad)
     {
-        await good.Or(bad).Filter(new LocatorFilterOptions { Visible = true }).First.WaitForAsync();
-        // Of cards that come and go one notice is in sight.
-        Assert.True(await good.Filter(new LocatorFilterOptions { Visible = true }).First.IsVisibleAsync(), string.Join(' ', await bad.AllInnerTextsAsync()));
+        // Of cards that come and go one notice is in sight; between two looks a part of the page may be drawn anew, and then neither is.
+        var shown = new LocatorFilterOptions { Visible = true };
+        while (true)
+        {
+            await good.Or(bad).Filter(shown).First.WaitForAsync();
+            if (await good.Filter(shown).First.IsVisibleAsync())
+            {
+                return;
+            }
+
+            var said = await bad.Filter(shown).AllInnerTextsAsync();
+            Assert.True(said.Count == 0, string.Join(' ', said));
+        }
     }
 
     public async Task Picture(string name)

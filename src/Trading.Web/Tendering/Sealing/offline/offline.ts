@@ -3,6 +3,7 @@
 import './language';
 import keysWorker from 'embedded:keys-worker';
 import sealWorker from 'embedded:seal-worker';
+import { Readings, whenChosen } from '../../../Client/pages/chosen';
 import { busy, fault, find, sentenceOf, summarise } from '../../../Client/pages/form';
 import { KeyBox } from '../../../Client/pages/key-box';
 import { save, type KeptFile } from '../../../Client/pages/saving';
@@ -31,6 +32,7 @@ class OfflinePage {
   private readonly meter: Meter;
   private readonly files: FileChoices;
   private readonly agreement: AgreementChoice;
+  private readonly readings = new Readings();
   private readonly lotField: HTMLSelectElement;
   private readonly sealButton: HTMLButtonElement;
   private readonly folderButton: HTMLButtonElement;
@@ -53,15 +55,16 @@ class OfflinePage {
 
   private listen(): void {
     const termsField = find<HTMLInputElement>(this.form, '#terms');
-    termsField.addEventListener('change', () => {
-      void this.take(termsField.files?.[0] ?? null).then(
+    whenChosen(termsField, () => {
+      const file = termsField.files?.[0] ?? null;
+      this.readings.add(() => this.take(file).then(
         () => {
           fault(termsField, null);
         },
         (failure: unknown) => {
           this.showSteps(false);
           fault(termsField, sentenceOf(failure));
-        });
+        }));
     });
     this.lotField.addEventListener('change', () => {
       this.showFields();
@@ -145,7 +148,7 @@ class OfflinePage {
   }
 
   private async seal(tell: (words: string) => void): Promise<void> {
-    await Promise.all([this.files.read(), this.agreement.readings.done]);
+    await Promise.all([this.readings.done, this.files.read(), this.agreement.readings.done]);
     const [terms, lot] = [this.terms, this.lot];
     const faults = listFaults(this.fields);
     const versionField = find<HTMLInputElement>(this.form, '#version');
