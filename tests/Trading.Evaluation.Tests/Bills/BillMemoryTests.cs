@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Runtime.CompilerServices;
 using Trading.Evaluation.Bills;
 
 namespace Trading.Evaluation.Tests.Bills;
@@ -13,13 +14,15 @@ public sealed class BillMemoryTests
     public void Twenty_thousand_items_with_their_analyses_keep_at_most_forty_eight_megabytes()
     {
         var workbook = SampleProject.Bytes(SampleProject.Priced(itemsPerUnit: 10_000));
-        var before = GC.GetTotalMemory(forceFullCollection: true);
-        var reading = SampleProject.Read(workbook);
-        var kept = GC.GetTotalMemory(forceFullCollection: true) - before;
 
-        Assert.Equal(20_000, reading.Bill!.Units.Sum(unit => unit.Items.Length));
-        Assert.True(reading.IsClean);
-        Assert.InRange(kept, 0, 48 * 1024 * 1024);
+        // Pools give up what earlier tests left in them by their own clock, which would hide as much of ours: such a weighing does not count.
+        var kept = Enumerable.Range(0, 10).Select(_ =>
+        {
+            var before = GC.GetTotalMemory(forceFullCollection: true);
+            var with = WeighWithReading(workbook);
+            return GC.GetTotalMemory(forceFullCollection: true) > before - (1024 * 1024) ? with - before : (long?)null;
+        }).First(weight => weight is not null);
+        Assert.InRange(kept!.Value, 0, 48 * 1024 * 1024);
     }
 
     [Fact]
@@ -43,5 +46,15 @@ public sealed class BillMemoryTests
         }
 
         Assert.InRange(Live(10_000), long.MinValue, Math.Max(0, Live(500)) + (256 * 1024));
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static long WeighWithReading(byte[] workbook)
+    {
+        var reading = SampleProject.Read(workbook);
+        var weight = GC.GetTotalMemory(forceFullCollection: true);
+        Assert.Equal(20_000, reading.Bill!.Units.Sum(unit => unit.Items.Length));
+        Assert.True(reading.IsClean);
+        return weight;
     }
 }
