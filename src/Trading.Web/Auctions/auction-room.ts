@@ -131,6 +131,7 @@ const pulse = new Pulse((old) => {
   showAge(root, old);
   say(old ? 'retrying' : 'live');
   desk?.doubt(old);
+  tick();
   if (old) {
     tell(board.word('old'));
     again();
@@ -172,13 +173,15 @@ function open(): EventSource {
   return opened;
 }
 
-window.setInterval(() => {
+window.setInterval(tick, 200);
+
+function tick(): void {
   // An offer may have moved the end: a countdown that nobody confirms is none.
   board.tick(isOld ? Number.NaN : until, clock.now());
   if (!isOld) {
     tellLeft(until - clock.now());
   }
-}, 200);
+}
 
 /** Who does not see the countdown hears of its last minutes; an offer that moves the end starts them anew. */
 function tellLeft(left: number): void {
