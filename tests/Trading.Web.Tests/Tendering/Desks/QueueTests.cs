@@ -53,6 +53,7 @@ public sealed class QueueTests
         await using var host = await CentreHost.Begin();
         var play = new AuctionPlay(host);
         await play.Announce(2);
+        await Shown(room => true);
         Assert.Equal((null, AuctionPlay.Listing), Assert.Single(await Clocks()));
 
         await play.Admit();
@@ -60,6 +61,7 @@ public sealed class QueueTests
         await play.Offer(1);
         host.Clock.MoveTo(AuctionPlay.Asking.AddHours(1));
         var sold = (await play.Reach(AuctionStage.Sold)).Outcome!;
+        await Shown(room => room.Outcome is not null);
         var duties = sold.Duties.Select(duty => ((string?)duty.Id, duty.Until)).ToList();
         Assert.Contains(("letter", sold.LetterUntil!.Value), duties);
         Assert.Equal(duties, await Clocks());
@@ -69,6 +71,10 @@ public sealed class QueueTests
         Assert.Contains(("letter", sold.LetterUntil.Value), await Clocks());
         host.Clock.MoveTo(sold.LetterUntil.Value.AddDays(60));
         Assert.Empty(await Clocks());
+
+        // The list of all auctions follows the journal.
+        Task Shown(Func<AuctionRoom, bool> holds) => Eventually.Is(
+            "the auction in the list", () => Task.FromResult(host.App.Services.GetRequiredService<IAuctions>().All.FirstOrDefault(holds)));
 
         async Task<List<(string?, DateTimeOffset)>> Clocks()
         {
