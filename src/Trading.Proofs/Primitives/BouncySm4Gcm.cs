@@ -27,8 +27,10 @@ internal sealed class BouncySm4Gcm(byte[] key) : Sm4Gcm
         Start(encrypting: false, nonce, aad);
         try
         {
-            var written = _cipher.ProcessBytes(ciphertext, output);
-            _cipher.DoFinal(output[written..]);
+            var whole = output.Length == ciphertext.Length - TagSize ? output : new byte[ciphertext.Length - TagSize];
+            var written = _cipher.ProcessBytes(ciphertext, whole);
+            _cipher.DoFinal(whole[written..]);
+            whole[..output.Length].CopyTo(output);
             return true;
         }
         catch (InvalidCipherTextException)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -15,6 +16,8 @@ public readonly struct Digest : IEquatable<Digest>, IComparable<Digest>
 {
     /// <summary>Length in bytes.</summary>
     public const int Size = 32;
+
+    private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
 
     private readonly ulong _a;
     private readonly ulong _b;
@@ -48,17 +51,9 @@ public readonly struct Digest : IEquatable<Digest>, IComparable<Digest>
     public static bool TryParse([NotNullWhen(true)] string? text, out Digest digest)
     {
         digest = default;
-        if (text is null || text.Length != Size * 2)
+        if (text is null || text.Length != Size * 2 || text.AsSpan().ContainsAnyExcept(HexDigits))
         {
             return false;
-        }
-
-        foreach (var c in text)
-        {
-            if (c is not ((>= '0' and <= '9') or (>= 'a' and <= 'f')))
-            {
-                return false;
-            }
         }
 
         digest = new Digest(Convert.FromHexString(text));

@@ -15,8 +15,12 @@ public sealed class DigestJsonConverter : JsonConverter<Digest>
             : throw new JsonException("A digest is a string of 64 lower-case hex digits.");
 
     /// <inheritdoc/>
-    public override void Write(Utf8JsonWriter writer, Digest value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(value.ToString());
+    public override void Write(Utf8JsonWriter writer, Digest value, JsonSerializerOptions options)
+    {
+        Span<byte> digits = stackalloc byte[2 * Digest.Size];
+        Convert.TryToHexStringLower(value.AsSpan(), digits, out _);
+        writer.WriteStringValue(digits);
+    }
 
     /// <inheritdoc/>
     public override Digest ReadAsPropertyName(

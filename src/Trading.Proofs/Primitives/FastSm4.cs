@@ -43,7 +43,15 @@ internal sealed class FastSm4<TBox>
     /// <summary>output = input XOR key stream; blocks are nonce ‖ counter, the counter wrapping at 2^32.</summary>
     internal void Count(ReadOnlySpan<byte> nonce, uint counter, ReadOnlySpan<byte> input, Span<byte> output)
     {
-        while (input.Length >= StepSize)
+        while (input.Length >= 2 * StepSize)
+        {
+            LongStep(nonce, counter, input, output);
+            counter = unchecked(counter + (2 * StepSize / CipherSuite.KeySize));
+            input = input[(2 * StepSize)..];
+            output = output[(2 * StepSize)..];
+        }
+
+        if (input.Length >= StepSize)
         {
             Step(nonce, counter, input, output);
             counter = unchecked(counter + (StepSize / CipherSuite.KeySize));
@@ -88,6 +96,40 @@ internal sealed class FastSm4<TBox>
 
         Write(x3, x2, x1, x0, input[..(StepSize / 2)], output[..(StepSize / 2)]);
         Write(y3, y2, y1, y0, input[(StepSize / 2)..StepSize], output[(StepSize / 2)..StepSize]);
+    }
+
+    /// <summary>Two steps at once: a round waits so long for the one before that four groups take little longer than two.</summary>
+    private void LongStep(ReadOnlySpan<byte> nonce, uint counter, ReadOnlySpan<byte> input, Span<byte> output)
+    {
+        // Word i of group g lies at 4i + g. The newest of each group stays in a register.
+        Span<Vector256<uint>> words = stackalloc Vector256<uint>[16];
+        for (var i = 0; i < 3; i++)
+        {
+            words.Slice(4 * i, 4).Fill(Vector256.Create(BinaryPrimitives.ReadUInt32BigEndian(nonce[(4 * i)..])));
+        }
+
+        var a = words[12] = Vector256.Create(counter) + Vector256.Create(0u, 2, 4, 6, 1, 3, 5, 7);
+        var b = words[13] = a + Vector256.Create(8u);
+        var c = words[14] = b + Vector256.Create(8u);
+        var d = words[15] = c + Vector256.Create(8u);
+        ref var all = ref words[0];
+        for (var i = 0; i < Rounds; i = unchecked(i + 1))
+        {
+            var k = Vector256.Create(_keys[i]);
+            ref var first = ref Unsafe.Add(ref all, (i << 2) & 12);
+            ref var second = ref Unsafe.Add(ref all, unchecked((i << 2) + 4) & 12);
+            ref var third = ref Unsafe.Add(ref all, unchecked((i << 2) + 8) & 12);
+            first = a = first ^ Mix(second ^ third ^ k ^ a);
+            Unsafe.Add(ref first, 1) = b = Unsafe.Add(ref first, 1) ^ Mix(Unsafe.Add(ref second, 1) ^ Unsafe.Add(ref third, 1) ^ k ^ b);
+            Unsafe.Add(ref first, 2) = c = Unsafe.Add(ref first, 2) ^ Mix(Unsafe.Add(ref second, 2) ^ Unsafe.Add(ref third, 2) ^ k ^ c);
+            Unsafe.Add(ref first, 3) = d = Unsafe.Add(ref first, 3) ^ Mix(Unsafe.Add(ref second, 3) ^ Unsafe.Add(ref third, 3) ^ k ^ d);
+        }
+
+        for (var group = 0; group < 4; group++)
+        {
+            var at = group * StepSize / 2;
+            Write(words[12 + group], words[8 + group], words[4 + group], words[group], input.Slice(at, StepSize / 2), output.Slice(at, StepSize / 2));
+        }
     }
 
     /// <summary>L(τ(t)): the S-box, then t ⊕ t⋘2 ⊕ t⋘10 ⊕ t⋘18 ⊕ t⋘24.</summary>

@@ -1,9 +1,14 @@
+using System.Runtime.Intrinsics;
+
 namespace Trading.Proofs.Primitives;
 
 /// <summary>AEAD_SM4_GCM by vector instructions. Opening checks the tag before anything is decrypted.</summary>
 internal sealed class FastSm4Gcm<TBox> : Sm4Gcm
     where TBox : struct, ISm4Box
 {
+    /// <summary>Bytes of a text for which the tag's block would be much of the work.</summary>
+    private const int Short = 2_048;
+
     private readonly FastSm4<TBox> _cipher;
     private readonly FastGhash _hash;
 
@@ -22,8 +27,21 @@ internal sealed class FastSm4Gcm<TBox> : Sm4Gcm
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> plaintext, Span<byte> output, ReadOnlySpan<byte> aad)
     {
         var ciphertext = output[..plaintext.Length];
-        _cipher.Count(nonce, 2, plaintext, ciphertext);
-        Tag(nonce, aad, ciphertext, output[plaintext.Length..]);
+        if (plaintext.Length > Short)
+        {
+            _cipher.Count(nonce, 2, plaintext, ciphertext);
+            Tag(nonce, aad, ciphertext, output[plaintext.Length..]);
+            return;
+        }
+
+        // The tag's own block of the key stream comes just before those of the text: one pass finds all.
+        Span<byte> both = stackalloc byte[(TagSize + plaintext.Length + FastSm4<TBox>.StepSize - 1) & -FastSm4<TBox>.StepSize];
+        plaintext.CopyTo(both[TagSize..]);
+        _cipher.Count(nonce, 1, both, both);
+        both.Slice(TagSize, plaintext.Length).CopyTo(ciphertext);
+        var tag = output[plaintext.Length..];
+        _hash.Compute(aad, ciphertext, tag);
+        (Vector128.Create<byte>(tag) ^ Vector128.Create<byte>(both)).CopyTo(tag);
     }
 
     protected override bool TryOpenCore(
@@ -36,7 +54,7 @@ internal sealed class FastSm4Gcm<TBox> : Sm4Gcm
             return false;
         }
 
-        _cipher.Count(nonce, 2, ciphertext[..^TagSize], output);
+        _cipher.Count(nonce, 2, ciphertext[..output.Length], output);
         return true;
     }
 

@@ -20,16 +20,16 @@ public static class Hkdf
         ArgumentOutOfRangeException.ThrowIfGreaterThan(length, MaximumLength);
         var hmac = new HmacSm3(key);
         var output = new byte[length];
-        byte[] previous = [];
+        Span<byte> previous = stackalloc byte[Digest.Size];
         var filled = 0;
         for (var counter = 1; filled < length; counter++)
         {
-            hmac.Append(previous);
+            hmac.Append(counter == 1 ? [] : previous);
             hmac.Append(info);
             hmac.Append([(byte)counter]);
-            previous = hmac.Finish();
+            hmac.Finish(previous);
             var taken = Math.Min(previous.Length, length - filled);
-            previous.AsSpan(0, taken).CopyTo(output.AsSpan(filled));
+            previous[..taken].CopyTo(output.AsSpan(filled));
             filled += taken;
         }
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
 namespace Trading.Proofs.Primitives;
@@ -58,9 +59,9 @@ public sealed class HmacSm3
 
     private static void Mask(Span<byte> block, byte mask)
     {
-        for (var i = 0; i < block.Length; i++)
+        foreach (ref var word in MemoryMarshal.Cast<byte, ulong>(block))
         {
-            block[i] ^= mask;
+            word ^= mask * 0x0101_0101_0101_0101ul;
         }
     }
 }

@@ -17,6 +17,7 @@ internal static class Sm2Curve
 
     private static readonly X9ECParameters Parameters = CustomNamedCurves.GetByName("sm2p256v1");
     private static readonly Sm2Multiples Base = new(G, rows: Sm2Multiples.Digits);
+    private static readonly BigInteger Reciprocal = BigInteger.One.ShiftLeft(4 * 8 * FieldSize).Divide(N);
 
     internal static ECPoint G => Parameters.G;
 
@@ -74,6 +75,13 @@ internal static class Sm2Curve
         var octets = new byte[FieldSize];
         bytes.CopyTo(octets, FieldSize - bytes.Length);
         return octets;
+    }
+
+    /// <summary>a·b mod N, by Barrett's quotient: the library divides bit by bit, and is left next to nothing.</summary>
+    internal static BigInteger Product(BigInteger a, BigInteger b)
+    {
+        var product = a.Multiply(b);
+        return product.Subtract(product.Multiply(Reciprocal).ShiftRight(4 * 8 * FieldSize).Multiply(N)).Mod(N);
     }
 
     /// <summary>(OS2IP(octets) mod (N−1)) + 1: a scalar in [1, N−1] without a loop.</summary>

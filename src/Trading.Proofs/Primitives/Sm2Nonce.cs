@@ -11,6 +11,7 @@ internal sealed class Sm2Nonce
     private readonly BigInteger? _fixed;
     private byte[] _key = new byte[Digest.Size];
     private byte[] _value = new byte[Digest.Size];
+    private bool _isUsed;
 
     internal Sm2Nonce(ReadOnlySpan<byte> d, Digest e, Entropy? entropy)
     {
@@ -35,9 +36,13 @@ internal sealed class Sm2Nonce
 
         while (true)
         {
-            _value = Sm3.Hmac(_key, _value);
+            if (_isUsed)
+            {
+                Stir([0], []);
+            }
+
+            (_value, _isUsed) = (Sm3.Hmac(_key, _value), true);
             var k = new BigInteger(1, _value);
-            Stir([0], []);
             if (k.SignValue > 0 && k.CompareTo(Sm2Curve.N) < 0)
             {
                 return k;

@@ -76,7 +76,7 @@ public sealed class Sm2PrivateKey : ISm2PrivateKey
                 continue;
             }
 
-            var s = _inverse.Multiply(k.Subtract(r.Multiply(_d))).Mod(n);
+            var s = Sm2Curve.Product(_inverse, k.Add(n).Subtract(Sm2Curve.Product(r, _d)));
             if (s.SignValue != 0)
             {
                 return new Sm2Signature(r, s).Encode();

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace Trading.Proofs.Primitives;
@@ -21,6 +22,13 @@ internal struct Sm3State
     private Block _block;
     private int _buffered;
     private ulong _length;
+
+    /// <summary>The eight words after the last whole block.</summary>
+    [UnscopedRef]
+    public Span<uint> Value => _words;
+
+    /// <summary>Bytes that make the block whole which was begun; 0 where none was.</summary>
+    public readonly int ToBlock => -_buffered & (BlockSize - 1);
 
     /// <summary>An empty message.</summary>
     public static Sm3State Begin()
@@ -60,6 +68,9 @@ internal struct Sm3State
         piece.CopyTo(block);
         _buffered = piece.Length;
     }
+
+    /// <summary>So many bytes, whole blocks, were taken into <see cref="Value"/> elsewhere.</summary>
+    public void Count(int bytes) => _length += (ulong)bytes;
 
     /// <summary>Ends the message and gives its digest. Nothing may follow.</summary>
     public Digest Finish()

@@ -24,7 +24,7 @@ public abstract class Sm4Gcm
 
     /// <summary>
     /// Decrypts when the tag holds; else false, and <paramref name="output"/> is all zero.
-    /// <paramref name="output"/> has the ciphertext's length without the tag exactly.
+    /// <paramref name="output"/> has the ciphertext's length without the tag; a shorter one takes the beginning, and the tag of the whole is checked.
     /// </summary>
     public bool TryOpen(
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, Span<byte> output, ReadOnlySpan<byte> aad = default)
@@ -36,7 +36,7 @@ public abstract class Sm4Gcm
             return false;
         }
 
-        ArgumentOutOfRangeException.ThrowIfNotEqual(output.Length, ciphertext.Length - TagSize, nameof(output));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(output.Length, ciphertext.Length - TagSize, nameof(output));
         var good = TryOpenCore(nonce, ciphertext, output, aad);
         if (!good)
         {

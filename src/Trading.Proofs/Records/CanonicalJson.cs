@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using System.Text.Json;
 using System.Text;
@@ -37,11 +38,12 @@ public static class CanonicalJson
     /// <exception cref="CanonicalJsonException">As for <see cref="Serialize{T}"/>.</exception>
     public static byte[] Write(JsonElement element) => Write(element, keeps: null);
 
-    /// <summary>The canonical bytes of an object of which only some members are kept, by their names.</summary>
+    /// <summary>The canonical bytes of an object of which only some members are kept.</summary>
     /// <exception cref="CanonicalJsonException">As for <see cref="Serialize{T}"/>.</exception>
-    public static byte[] Write(JsonElement element, Func<string, bool>? keeps)
+    public static byte[] Write(JsonElement element, Func<JsonProperty, bool>? keeps)
     {
-        var output = new ArrayBufferWriter<byte>();
+        // Nothing is longer in this form than in any other.
+        var output = new ArrayBufferWriter<byte>(1 + (element.ValueKind == JsonValueKind.Undefined ? 0 : JsonMarshal.GetRawUtf8Value(element).Length));
         CanonicalJsonWriter.Write(element, output, depth: 0, keeps);
         return output.WrittenCount <= MaxBytes
             ? output.WrittenSpan.ToArray()

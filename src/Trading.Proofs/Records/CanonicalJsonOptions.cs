@@ -93,16 +93,33 @@ internal static class CanonicalJsonOptions
 /// <summary>Times in records: UTC with exactly three digits of milliseconds.</summary>
 public static class UtcTime
 {
-    private const string Pattern = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+    /// <summary>The round-trip form, which the library writes and reads without a pattern, has four digits more.</summary>
+    private const string More = "0000Z";
+
+    private const int BeforeZone = 23;
 
     /// <summary>The time as text, floored to the millisecond: a deadline met by a fraction stays met.</summary>
-    public static string Format(DateTimeOffset time) =>
-        time.UtcDateTime.ToString(Pattern, CultureInfo.InvariantCulture);
+    public static string Format(DateTimeOffset time)
+    {
+        Span<char> text = stackalloc char[BeforeZone + More.Length];
+        time.UtcDateTime.TryFormat(text, out _, "O", CultureInfo.InvariantCulture);
+        return string.Concat(text[..BeforeZone], "Z");
+    }
 
     /// <summary>Reads exactly what <see cref="Format"/> writes.</summary>
-    public static bool TryParse(string? text, out DateTimeOffset time) => DateTimeOffset.TryParseExact(
-        text, Pattern, CultureInfo.InvariantCulture,
-        DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out time);
+    public static bool TryParse(string? text, out DateTimeOffset time)
+    {
+        time = default;
+        if (text is not { Length: BeforeZone + 1 } || text[BeforeZone] != 'Z')
+        {
+            return false;
+        }
+
+        Span<char> longer = stackalloc char[BeforeZone + More.Length];
+        text.AsSpan(0, BeforeZone).CopyTo(longer);
+        More.CopyTo(longer[BeforeZone..]);
+        return DateTimeOffset.TryParseExact(longer, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out time);
+    }
 }
 
 /// <summary>Exact decimals in records: the shortest plain text of the value.</summary>

@@ -14,8 +14,8 @@ internal static class CanonicalJsonWriter
 
     private static readonly SearchValues<char> Escaped = SearchValues.Create([.. Enumerable.Range(0, ' ').Select(c => (char)c), '"', '\\']);
 
-    /// <param name="keeps">Of an object, the names of the members that are written; all where it is null.</param>
-    public static void Write(JsonElement element, IBufferWriter<byte> output, int depth, Func<string, bool>? keeps = null)
+    /// <param name="keeps">Of an object, the members that are written; all where it is null.</param>
+    public static void Write(JsonElement element, ArrayBufferWriter<byte> output, int depth, Func<JsonProperty, bool>? keeps = null)
     {
         switch (element.ValueKind)
         {
@@ -32,13 +32,13 @@ internal static class CanonicalJsonWriter
                 WriteInteger(element, output);
                 break;
             case JsonValueKind.True:
-                output.Write("true"u8);
+                Put(output, "true"u8);
                 break;
             case JsonValueKind.False:
-                output.Write("false"u8);
+                Put(output, "false"u8);
                 break;
             case JsonValueKind.Null:
-                output.Write("null"u8);
+                Put(output, "null"u8);
                 break;
             case JsonValueKind.Undefined:
             default:
@@ -50,56 +50,53 @@ internal static class CanonicalJsonWriter
         ? depth + 1
         : throw new CanonicalJsonException(JsonFault.TooDeep, $"at most {CanonicalJson.MaxDepth} levels");
 
-    private static void WriteObject(JsonElement element, IBufferWriter<byte> output, int depth, Func<string, bool>? keeps)
+    private static void WriteObject(JsonElement element, ArrayBufferWriter<byte> output, int depth, Func<JsonProperty, bool>? keeps)
     {
-        var members = new List<(string Name, JsonElement Value)>();
+        var (members, count) = (new Member[element.GetPropertyCount()], 0);
         foreach (var member in element.EnumerateObject())
         {
-            if (Name(member) is var name && keeps?.Invoke(name) != false)
+            if (keeps?.Invoke(member) != false)
             {
-                members.Add((name, member.Value));
+                members[count++] = new Member(member);
             }
         }
 
-        // RFC 8785 §3.2.3 sorts by UTF-16 units, which is what ordinal comparison of strings does.
-        members.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
-
-        output.Write("{"u8);
-        for (var i = 0; i < members.Count; i++)
+        members.AsSpan(0, count).Sort();
+        Put(output, "{"u8);
+        for (var i = 0; i < count; i++)
         {
-            if (i > 0 && members[i].Name == members[i - 1].Name)
+            if (i > 0 && members[i].CompareTo(members[i - 1]) == 0)
             {
-                throw new CanonicalJsonException(JsonFault.DuplicateName, members[i].Name);
+                throw new CanonicalJsonException(JsonFault.DuplicateName, members[i].Property.Name);
             }
 
-            output.Write(i > 0 ? ","u8 : default);
-            WriteString(members[i].Name, output);
-            output.Write(":"u8);
-            Write(members[i].Value, output, depth);
+            Put(output, i > 0 ? ","u8 : default);
+            members[i].WriteName(output);
+            Write(members[i].Property.Value, output, depth);
         }
 
-        output.Write("}"u8);
+        Put(output, "}"u8);
     }
 
-    private static void WriteArray(JsonElement element, IBufferWriter<byte> output, int depth)
+    private static void WriteArray(JsonElement element, ArrayBufferWriter<byte> output, int depth)
     {
-        output.Write("["u8);
+        Put(output, "["u8);
         var first = true;
         foreach (var item in element.EnumerateArray())
         {
-            output.Write(first ? default : ","u8);
+            Put(output, first ? default : ","u8);
             first = false;
             Write(item, output, depth);
         }
 
-        output.Write("]"u8);
+        Put(output, "]"u8);
     }
 
-    private static void WriteInteger(JsonElement element, IBufferWriter<byte> output)
+    private static void WriteInteger(JsonElement element, ArrayBufferWriter<byte> output)
     {
         Span<byte> canonical = stackalloc byte[20];
         var raw = JsonMarshal.GetRawUtf8Value(element);
-        output.Write(element.TryGetInt64(out var value)
+        Put(output, element.TryGetInt64(out var value)
             && value is >= -CanonicalJson.MaxInteger and <= CanonicalJson.MaxInteger
             && value.TryFormat(canonical, out var length, provider: CultureInfo.InvariantCulture)
             && raw.SequenceEqual(canonical[..length])
@@ -119,13 +116,12 @@ internal static class CanonicalJsonWriter
         }
     }
 
-    private static void WriteText(JsonElement element, IBufferWriter<byte> output)
+    private static void WriteText(JsonElement element, ArrayBufferWriter<byte> output)
     {
-        // A text in which nothing is escaped has only this one spelling.
         var raw = JsonMarshal.GetRawUtf8Value(element);
-        if (!raw.Contains((byte)'\\') && Utf8.IsValid(raw))
+        if (IsSpelledOurWay(raw))
         {
-            output.Write(raw);
+            Put(output, raw);
             return;
         }
 
@@ -139,9 +135,32 @@ internal static class CanonicalJsonWriter
         }
     }
 
-    private static void WriteString(string text, IBufferWriter<byte> output)
+    /// <summary>A text has one spelling in which nothing is escaped but what must be, and that by a single letter.</summary>
+    private static bool IsSpelledOurWay(ReadOnlySpan<byte> raw)
     {
-        output.Write("\""u8);
+        var rest = raw;
+        while (rest.IndexOf((byte)'\\') is >= 0 and var at)
+        {
+            if (rest[at + 1] is (byte)'u' or (byte)'/')
+            {
+                return false;
+            }
+
+            rest = rest[(at + 2)..];
+        }
+
+        return Utf8.IsValid(raw);
+    }
+
+    private static void Put(ArrayBufferWriter<byte> output, ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(output.GetSpan(bytes.Length));
+        output.Advance(bytes.Length);
+    }
+
+    private static void WriteString(string text, ArrayBufferWriter<byte> output)
+    {
+        Put(output, "\""u8);
         try
         {
             Strict.GetBytes(text.AsSpan().ContainsAny(Escaped) ? Escape(text) : text, output);
@@ -151,7 +170,7 @@ internal static class CanonicalJsonWriter
             throw new CanonicalJsonException(JsonFault.LoneSurrogate, "in a string", e);
         }
 
-        output.Write("\""u8);
+        Put(output, "\""u8);
     }
 
     private static string Escape(string text)
@@ -174,5 +193,51 @@ internal static class CanonicalJsonWriter
         }
 
         return escaped.ToString();
+    }
+
+    /// <summary>RFC 8785 §3.2.3 sorts names by UTF-16 units, as ordinal comparison of strings does; names in ASCII sort as their bytes.</summary>
+    private readonly struct Member : IComparable<Member>
+    {
+        /// <summary>Null where the name is in ASCII, with nothing escaped.</summary>
+        private readonly string? _name;
+
+        /// <summary>The first eight bytes of such a name, which mostly decide.</summary>
+        private readonly ulong _start;
+
+        public Member(JsonProperty property)
+        {
+            Property = property;
+            var raw = JsonMarshal.GetRawUtf8PropertyName(property);
+            _name = Ascii.IsValid(raw) && !raw.Contains((byte)'\\') ? null : Name(property);
+            for (var i = 0; i < sizeof(ulong); i++)
+            {
+                _start = (_start << 8) | (i < raw.Length ? raw[i] : 0u);
+            }
+        }
+
+        public JsonProperty Property { get; }
+
+        private ReadOnlySpan<byte> Raw => JsonMarshal.GetRawUtf8PropertyName(Property);
+
+        public int CompareTo(Member other) =>
+            (_name ?? other._name) is not null ? string.CompareOrdinal(_name ?? Property.Name, other._name ?? other.Property.Name)
+            : _start != other._start ? _start.CompareTo(other._start)
+            : Raw.SequenceCompareTo(other.Raw);
+
+        public void WriteName(ArrayBufferWriter<byte> output)
+        {
+            if (_name is null)
+            {
+                Put(output, "\""u8);
+                Put(output, Raw);
+                Put(output, "\""u8);
+            }
+            else
+            {
+                WriteString(_name, output);
+            }
+
+            Put(output, ":"u8);
+        }
     }
 }

@@ -17,7 +17,7 @@ public sealed record RecordGroup(string Name, ImmutableArray<string> Words, Immu
     public string Text(string name) => One(name).Words[0];
 
     /// <summary>The word of an optional line, or null.</summary>
-    public string? OptionalText(string name) => Children.FirstOrDefault(c => c.Name == name)?.Words[0];
+    public string? OptionalText(string name) => Find(name)?.Words[0];
 
     /// <summary>The digest of the line with that name.</summary>
     public Digest Digest(string name) => Primitives.Digest.FromBase64(Text(name));
@@ -36,7 +36,7 @@ public sealed record RecordGroup(string Name, ImmutableArray<string> Words, Immu
     public ImmutableArray<byte> Bytes(string name) => [.. Convert.FromBase64String(Text(name))];
 
     /// <summary>The line with that name.</summary>
-    public RecordGroup One(string name) => Children.First(c => c.Name == name);
+    public RecordGroup One(string name) => Find(name) ?? throw new InvalidOperationException($"There is no line {name}.");
 
     /// <summary>All lines with that name, in order.</summary>
     public ImmutableArray<T> Many<T>(string name, Func<RecordGroup, T> make) =>
@@ -44,4 +44,17 @@ public sealed record RecordGroup(string Name, ImmutableArray<string> Words, Immu
 
     /// <summary>The single words of all lines with that name, in order.</summary>
     public ImmutableArray<string> Texts(string name) => Many(name, g => g[0]);
+
+    private RecordGroup? Find(string name)
+    {
+        foreach (var child in Children)
+        {
+            if (child.Name == name)
+            {
+                return child;
+            }
+        }
+
+        return null;
+    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Trading.Proofs.Records;
@@ -55,7 +56,7 @@ public sealed record RecordShape(string Type, string Label, string Signers, Immu
             throw new RecordException(RecordFault.NotText, 0, "the last line does not end with a line feed");
         }
 
-        var lines = text.Split('\n')[..^1];
+        var lines = text[..^1].Split('\n');
         for (var i = 0; i < lines.Length; i++)
         {
             if (!RecordCharacters.AreAllowed(lines[i]))
@@ -79,7 +80,12 @@ public sealed record RecordShape(string Type, string Label, string Signers, Immu
     private static ImmutableArray<RecordGroup> ReadFields(
         ImmutableArray<RecordField> fields, string[] lines, ref int at)
     {
-        var groups = ImmutableArray.CreateBuilder<RecordGroup>();
+        if (fields.IsEmpty)
+        {
+            return [];
+        }
+
+        var groups = ImmutableArray.CreateBuilder<RecordGroup>(fields.Length);
         foreach (var field in fields)
         {
             var count = 0;
@@ -102,7 +108,7 @@ public sealed record RecordShape(string Type, string Label, string Signers, Immu
             }
         }
 
-        return groups.ToImmutable();
+        return groups.DrainToImmutable();
     }
 
     private static bool Names(string line, string name) =>
@@ -127,6 +133,6 @@ public sealed record RecordShape(string Type, string Label, string Signers, Immu
             }
         }
 
-        return [.. words];
+        return ImmutableCollectionsMarshal.AsImmutableArray(words);
     }
 }

@@ -77,7 +77,7 @@ public sealed class Envelope
 
     internal byte[] Encode()
     {
-        var writer = new AsnWriter(AsnEncodingRules.DER);
+        var writer = new AsnWriter(AsnEncodingRules.DER, initialCapacity: _issuer.Length + _wrapped.Length + _encrypted.Length + 160);
         using (writer.PushSequence())
         {
             writer.WriteObjectIdentifier(Sm2Oids.EnvelopedData);

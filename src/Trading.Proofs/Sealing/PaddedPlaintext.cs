@@ -29,17 +29,20 @@ public static class PaddedPlaintext
     {
         var hasher = new Sm3Hasher();
         var reader = new PaddedReader(salt, file);
-        var buffer = new byte[BufferSize];
-        long done = 0;
+        var (next, busy) = (new byte[BufferSize], new byte[BufferSize]);
+        var (done, hashing) = (0L, Task.CompletedTask);
         int read;
-        while ((read = await reader.ReadAsync(buffer, cancellation).ConfigureAwait(false)) > 0)
+        while ((read = await reader.ReadAsync(next, cancellation).ConfigureAwait(false)) > 0)
         {
-            hasher.Append(buffer.AsSpan(0, read));
-            marks?.Add(buffer.AsSpan(0, read));
-            done += read;
-            progress?.Report(done);
+            // The piece before is hashed meanwhile.
+            marks?.Add(next.AsSpan(0, read));
+            await hashing.ConfigureAwait(false);
+            hashing = hasher.AppendAsync(next.AsMemory(0, read)).AsTask();
+            (next, busy) = (busy, next);
+            progress?.Report(done += read);
         }
 
+        await hashing.ConfigureAwait(false);
         return hasher.Finish();
     }
 

@@ -20,7 +20,7 @@ internal sealed class PaddedWriter(Stream output)
 
     internal async ValueTask AppendAsync(ReadOnlyMemory<byte> piece, CancellationToken cancellation)
     {
-        _hasher.Append(piece.Span);
+        await _hasher.AppendAsync(piece).ConfigureAwait(false);
         if (_position < _prefix.Length)
         {
             var taken = (int)Math.Min(piece.Length, _prefix.Length - _position);

@@ -70,7 +70,11 @@ public sealed class SealedHeader
         return header is not null;
     }
 
-    /// <summary>The same from a stream at its beginning, which is afterwards somewhere behind the header.</summary>
+    /// <summary>Whether a header's last line is among these bytes, so that to read it takes no more of them.</summary>
+    public static bool EndsWithin(ReadOnlySpan<byte> start) =>
+        start.IndexOf("\n--- "u8) is >= 0 and var at && start.Length > at + "\n--- "u8.Length + SealLimits.Line;
+
+    /// <summary>Reads the header from a stream at its beginning, which is afterwards somewhere behind the header.</summary>
     public static async Task<(SealedHeader? Header, HeaderFault? Fault)> ReadAsync(
         Stream stream, CancellationToken cancellation = default)
     {

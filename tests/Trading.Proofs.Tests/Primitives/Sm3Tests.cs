@@ -1,3 +1,4 @@
+using System.Runtime.Intrinsics.X86;
 using System.Text;
 using FsCheck;
 using FsCheck.Fluent;
@@ -43,6 +44,50 @@ public sealed class Sm3Tests
                 && Sm3.Hash(a, b, c) == Digest.Of(whole)
                 && Digest.Of(whole).ToArray().SequenceEqual(Oracle(whole));
         }).QuickCheckThrowOnFailure();
+    }
+
+    [Fact]
+    public void Long_messages_agree_with_the_library_and_vectors_are_used_where_there_are_some()
+    {
+        Assert.Equal(Avx2.IsSupported, Sm3Lanes.AreSound);
+        foreach (var length in new[] { 511, 512, 513, 1_023, 1_024, 1_600, 100_001 })
+        {
+            Assert.Equal(Oracle(Noise(length, length)), Digest.Of(Noise(length, length)).ToArray());
+        }
+    }
+
+    [Fact]
+    public void Messages_side_by_side_have_their_own_digests_however_many_and_however_long()
+    {
+        for (var round = 0; round < 200; round++)
+        {
+            var sizes = Noise(round, 2 * Sm3Lanes.Count);
+            var messages = Enumerable.Range(0, 1 + (round % Sm3Lanes.Count)).Select(i => Noise((round * 8) + i, sizes[i] + (9 * sizes[8 + i]))).ToArray();
+            var hashers = Array.ConvertAll(messages, _ => new Sm3Hasher());
+            for (var i = 0; i < messages.Length; i++)
+            {
+                hashers[i].Append(messages[i].AsSpan(0, sizes[i]));
+            }
+
+            Sm3Lanes.Append([.. messages.Select((message, i) => (hashers[i], (ReadOnlyMemory<byte>)message.AsMemory(sizes[i])))]);
+
+            Assert.Equal(messages.Select(Oracle), hashers.Select(hasher => hasher.Finish().ToArray()));
+        }
+    }
+
+    [Fact]
+    public async Task Pieces_that_many_hand_over_at_once_go_each_into_its_own_message()
+    {
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(async i =>
+        {
+            var (message, hasher) = (Noise(i, (3 * Sm3Queue.Shortest) + (1_000 * i)), new Sm3Hasher());
+            foreach (var piece in message.Chunk(Sm3Queue.Shortest + i))
+            {
+                await hasher.AppendAsync(piece);
+            }
+
+            Assert.Equal(Oracle(message), hasher.Finish().ToArray());
+        }));
     }
 
     [Fact]
@@ -114,6 +159,13 @@ public sealed class Sm3Tests
         Assert.Equal(8160, Hkdf.Expand(new byte[32], "x", Hkdf.MaximumLength).Length);
         Assert.Throws<ArgumentOutOfRangeException>(() => Hkdf.Expand(new byte[32], "x", Hkdf.MaximumLength + 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => Hkdf.Expand(new byte[32], "x", 0));
+    }
+
+    private static byte[] Noise(int seed, int length)
+    {
+        var bytes = new byte[length];
+        new System.Random(seed).NextBytes(bytes);
+        return bytes;
     }
 
     private static string Hex(byte[] bytes) => Convert.ToHexStringLower(bytes);

@@ -112,6 +112,25 @@ public sealed class Sm4Tests
         }
     }
 
+    [Theory]
+    [MemberData(nameof(Kernels))]
+    public void The_beginning_of_a_text_is_given_only_where_all_of_it_is_whole(string kernel)
+    {
+        foreach (var length in new[] { 2_031, 2_032, 2_048, 2_049, 5_000 })
+        {
+            AssertAlike(new BouncyCipherSuite(), Text(length), Aad);
+        }
+
+        var (gcm, box, start) = (Suites[kernel].CreateGcm(Key), new byte[5_016], new byte[777]);
+        gcm.Seal(Nonce, Text(5_000), box, Aad);
+        Assert.True(gcm.TryOpen(Nonce, box, start, Aad));
+        Assert.Equal(Text(777), start);
+
+        box[4_000] ^= 1;
+        Assert.False(gcm.TryOpen(Nonce, box, start, Aad));
+        Assert.Equal(new byte[777], start);
+    }
+
     [Fact]
     public void Gcm_refuses_other_lengths()
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -12,6 +13,32 @@ namespace Trading.Proofs.Tests.Records;
 
 public sealed class CanonicalJsonTests
 {
+    [Theory]
+    [InlineData("""{"submitted_b":1,"submitted":2,"submitted_a":3,"sub":4,"":5}""", """{"":5,"sub":4,"submitted":2,"submitted_a":3,"submitted_b":1}""")]
+    [InlineData("""{"c":1,"\u0062":2,"é":3,"a":4}""", """{"a":4,"b":2,"c":1,"é":3}""")]
+    [InlineData("""["a\nb\"\\u","a\u000ab","a\/b","\\\u0041"]""", """["a\nb\"\\u","a\nb","a/b","\\A"]""")]
+    public void Names_and_texts_have_one_form_however_they_were_spelled(string given, string canonical) =>
+        Assert.Equal(canonical, Encoding.UTF8.GetString(CanonicalJson.Write(JsonElement.Parse(given))));
+
+    [Fact]
+    public void A_name_stands_twice_also_where_it_is_spelled_in_two_ways() => Assert.Equal(
+        JsonFault.DuplicateName, Assert.Throws<CanonicalJsonException>(() => CanonicalJson.Write(JsonElement.Parse("""{"a":1,"\u0061":2}"""))).Fault);
+
+    [Fact]
+    public void A_time_is_read_exactly_where_its_pattern_would_read_it()
+    {
+        const string Pattern = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+        foreach (var time in new[] { "2026-02-28T23:50:50.090Z", "0001-01-01T00:00:00.000Z", "9999-12-31T23:59:59.999Z" })
+        {
+            foreach (var text in Enumerable.Range(0, time.Length).SelectMany(at => "0123469 -+:.,TtZz٣\0".Select(sign => time.Remove(at, 1).Insert(at, $"{sign}"))))
+            {
+                var isTime = DateTimeOffset.TryParseExact(text, Pattern, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var expected)
+                    && expected.ToString(Pattern, CultureInfo.InvariantCulture) == text;
+                Assert.Equal((text, isTime, isTime ? text : null), (text, UtcTime.TryParse(text, out var found), isTime ? UtcTime.Format(found) : null));
+            }
+        }
+    }
+
     [Fact]
     public void Names_are_sorted_by_utf16_units_as_rfc_8785_shows()
     {
