@@ -11,9 +11,9 @@ public interface IAtRestKey
     /// <summary>Encrypts and authenticates.</summary>
     byte[] Seal(ReadOnlySpan<byte> plain, ReadOnlySpan<byte> context);
 
-    /// <summary>Gives the bytes back.</summary>
+    /// <summary>Gives the bytes back, or the first so many of them; the whole box is checked either way.</summary>
     /// <exception cref="InvalidDataException">The box was changed, moved, or sealed under another key.</exception>
-    byte[] Open(ReadOnlySpan<byte> box, ReadOnlySpan<byte> context);
+    byte[] Open(ReadOnlySpan<byte> box, ReadOnlySpan<byte> context, int most = int.MaxValue);
 
     /// <summary>A keyed digest: the same text has the same digest, and without the key nobody can try texts.</summary>
     Digest Blind(ReadOnlySpan<byte> text);

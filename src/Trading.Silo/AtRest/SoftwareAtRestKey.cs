@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Silo.AtRest;
@@ -24,21 +23,21 @@ public sealed class SoftwareAtRestKey : IAtRestKey
 
     public byte[] Seal(ReadOnlySpan<byte> plain, ReadOnlySpan<byte> context)
     {
-        var box = new byte[Sm4Gcm.NonceSize + plain.Length + Sm4Gcm.TagSize];
+        var box = GC.AllocateUninitializedArray<byte>(Sm4Gcm.NonceSize + plain.Length + Sm4Gcm.TagSize);
         var nonce = box.AsSpan(0, Sm4Gcm.NonceSize);
-        RandomNumberGenerator.Fill(nonce);
+        SmallEntropy.Fill(nonce);
         _gcm.Value!.Seal(nonce, plain, box.AsSpan(Sm4Gcm.NonceSize), context);
         return box;
     }
 
-    public byte[] Open(ReadOnlySpan<byte> box, ReadOnlySpan<byte> context)
+    public byte[] Open(ReadOnlySpan<byte> box, ReadOnlySpan<byte> context, int most = int.MaxValue)
     {
         if (box.Length < Sm4Gcm.NonceSize + Sm4Gcm.TagSize)
         {
             throw Damaged();
         }
 
-        var plain = new byte[box.Length - Sm4Gcm.NonceSize - Sm4Gcm.TagSize];
+        var plain = new byte[Math.Min(most, box.Length - Sm4Gcm.NonceSize - Sm4Gcm.TagSize)];
         return _gcm.Value!.TryOpen(box[..Sm4Gcm.NonceSize], box[Sm4Gcm.NonceSize..], plain, context)
             ? plain
             : throw Damaged();

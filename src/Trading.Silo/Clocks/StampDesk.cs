@@ -99,46 +99,35 @@ public sealed class StampDesk(TimeProvider time, DateTimeOffset floor = default)
     }
 
     /// <summary>Completes when no earlier stamp of this key waits to be sent, or the patience with it is over.</summary>
-    private async Task Turn(string key, DateTimeOffset stamp)
+    private async ValueTask Turn(string key, DateTimeOffset stamp)
     {
-        using var patience = new CancellationTokenSource(Patience);
-        while (true)
+        var turn = NewSignal();
+        lock (_gate)
         {
-            Task moved;
-            lock (_gate)
-            {
-                var stamps = _keys[key];
-                if (First(stamps.Waiting) >= stamp)
-                {
-                    return;
-                }
-
-                moved = stamps.Returned.Task;
-            }
-
-            try
-            {
-                await moved.WaitAsync(patience.Token).ConfigureAwait(false);
-            }
-            catch (OperationCanceledException)
+            var stamps = _keys[key];
+            if (First(stamps.Waiting) >= stamp)
             {
                 return;
             }
+
+            stamps.Turns.Enqueue(turn, stamp);
         }
+
+        await turn.Task.WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>The act of this stamp is on its way, or will never be.</summary>
+    /// <summary>The act of this stamp is on its way, or will never be. Those alone are woken whose turn it is now: thousands may wait.</summary>
     private void Leave(string key, DateTimeOffset stamp)
     {
-        TaskCompletionSource moved;
         lock (_gate)
         {
             var stamps = _keys[key];
             Count(stamps.Waiting, stamp, -1);
-            moved = stamps.Renew();
+            while (stamps.Turns.TryPeek(out _, out var next) && next <= First(stamps.Waiting))
+            {
+                stamps.Turns.Dequeue().SetResult();
+            }
         }
-
-        moved.SetResult();
     }
 
     private static void Count(SortedDictionary<DateTimeOffset, int> stamps, DateTimeOffset stamp, int more)
@@ -166,7 +155,10 @@ public sealed class StampDesk(TimeProvider time, DateTimeOffset floor = default)
         /// <summary>Those not yet sent.</summary>
         public SortedDictionary<DateTimeOffset, int> Waiting { get; } = [];
 
-        /// <summary>Completes at the next change.</summary>
+        /// <summary>Those of them that are ready to be, and wait for an earlier one.</summary>
+        public PriorityQueue<TaskCompletionSource, DateTimeOffset> Turns { get; } = new();
+
+        /// <summary>Completes when the next one is given back.</summary>
         public TaskCompletionSource Returned { get; private set; } = NewSignal();
 
         public DateTimeOffset Earliest => First(Outstanding);

@@ -95,14 +95,7 @@ internal sealed class DocumentIndex
         var tag = Tag(owner);
         if (!done)
         {
-            checkQuota(
-                connection.ReadNumber("select count(*) from upload where owner_tag = @o and done = 0", ("@o", tag)),
-                connection.ReadNumber(
-                    """
-                    select (select coalesce(sum(size), 0) from upload where owner_tag = @o and done = 0)
-                      + (select coalesce(sum(size), 0) from document where owner_tag = @o and claimant is null)
-                    """,
-                    ("@o", tag)));
+            checkQuota(connection.ReadNumber("select count(*) from upload where owner_tag = @o and done = 0", ("@o", tag)), Unclaimed(connection, tag));
         }
 
         connection.Run(
@@ -119,6 +112,9 @@ internal sealed class DocumentIndex
             ("@done", done ? 1 : 0),
             ("@expires", upload.ExpiresAt.ToUnixTimeMilliseconds()));
     });
+
+    /// <summary>Bytes that count against an owner's quota.</summary>
+    public ValueTask<long> Unclaimed(PartyId owner) => _database.ReadAsync(connection => Unclaimed(connection, Tag(owner)));
 
     /// <param name="head">The bytes of its head so far; null where they are as before.</param>
     public Task Received(Upload upload, long received, byte[]? head)
@@ -144,9 +140,9 @@ internal sealed class DocumentIndex
         row => (Name: row.IsDBNull(0) ? upload.Digest.ToString() : row.GetString(0), Box: row.Bytes(1)),
         ("@id", HeadId(upload.Id)))).ConfigureAwait(false) is { Box: { } box } head ? _key.Open(box, HeadOf(head.Name)) : [];
 
-    public async ValueTask<byte[]?> Head(Digest digest) => await _database.ReadAsync(connection => connection.ReadRow(
+    public async ValueTask<byte[]?> Head(Digest digest, int most = PartWriter.HeadSize) => await _database.ReadAsync(connection => connection.ReadRow(
         "select box from sealed_head where id = @digest", row => row.Bytes(0), ("@digest", digest.ToArray()))).ConfigureAwait(false)
-        is { } box ? _key.Open(box, HeadOf(digest.ToString())) : null;
+        is { } box ? _key.Open(box, HeadOf(digest.ToString()), most) : null;
 
     public async Task DropUpload(string id)
     {
@@ -174,8 +170,10 @@ internal sealed class DocumentIndex
 
     /// <summary>Keeps a document, and marks the upload it came by as done, whose head becomes the document's.</summary>
     /// <param name="head">The head of a sealed file that came by no upload.</param>
-    public Task Keep(StoredDocument document, byte[]? head, string? claimant, string? uploadId, DateTimeOffset expiresAt) =>
-        _writes.Write(connection =>
+    public Task Keep(StoredDocument document, byte[]? head, string? claimant, string? uploadId, DateTimeOffset expiresAt)
+    {
+        var box = head is null ? null : _key.Seal(head, HeadOf(document.Digest.ToString()));
+        return _writes.Write(connection =>
         {
             connection.Run(
                 """
@@ -194,16 +192,15 @@ internal sealed class DocumentIndex
                 connection.Run(
                     "update sealed_head set id = @digest where id = @id", ("@digest", document.Digest.ToArray()), ("@id", HeadId(uploadId)));
             }
-            else if (head is not null)
+            else if (box is not null)
             {
-                connection.Run(
-                    "insert into sealed_head (id, box) values (@digest, @box)",
-                    ("@digest", document.Digest.ToArray()), ("@box", _key.Seal(head, HeadOf(document.Digest.ToString()))));
+                connection.Run("insert into sealed_head (id, box) values (@digest, @box)", ("@digest", document.Digest.ToArray()), ("@box", box));
             }
 
             connection.Run("delete from passing where name = @name", ("@name", document.Digest.ToString()));
             MarkDone(connection, uploadId);
         });
+    }
 
     public Task MarkDone(string uploadId) => _writes.Write(connection => MarkDone(connection, uploadId));
 
@@ -340,6 +337,13 @@ internal sealed class DocumentIndex
     private static StoredPlace? ReadPlace(DbConnection connection) => connection.ReadRow(
         "select word, mark from place", row => new StoredPlace(row.GetString(0), row.GetString(1)));
 
+    private static long Unclaimed(DbConnection connection, byte[] owner) => connection.ReadNumber(
+        """
+        select (select coalesce(sum(size), 0) from upload where owner_tag = @o and done = 0)
+          + (select coalesce(sum(size), 0) from document where owner_tag = @o and claimant is null)
+        """,
+        ("@o", owner));
+
     private static bool IsKept(DbConnection connection, Digest digest) =>
         connection.ReadNumber("select count(*) from document where digest = @digest", ("@digest", digest.ToArray())) > 0;
 
@@ -368,12 +372,11 @@ internal sealed class DocumentIndex
     /// release made it has kept it.
     /// </summary>
     internal static List<(Digest Digest, long Length)> FilesOf(SqliteConnection index) => index.ReadRows(
-        $"""
-         select digest, case when {(index.ReadNumber("pragma user_version") < 3 ? "head is null" : "digest not in (select id from sealed_head)")}
-           then size else max(0, size - @head) end from document
-         """,
+        index.ReadNumber("pragma user_version") < 3
+            ? "select digest, size - coalesce(length(head) - @box, 0) from document"
+            : "select digest, size - coalesce((select length(box) - @box from sealed_head where id = digest), 0) from document",
         row => (new Digest(row.Bytes(0)), row.GetInt64(1)),
-        ("@head", PartWriter.HeadSize));
+        ("@box", Sm4Gcm.NonceSize + Sm4Gcm.TagSize));
 
     /// <summary>
     /// Seals everything under another key. Uploads are dropped, since nobody knows whose they are but by the old key: they are sent again.

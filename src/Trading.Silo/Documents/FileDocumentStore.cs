@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Grains.Documents;
@@ -24,6 +23,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     private readonly Turns _uploads = new();
     private readonly ArrivingChunks _arriving;
     private readonly NamedFiles _named;
+    private readonly WholeDocuments _whole;
     private readonly RunningHashes _hashes = new();
 
     /// <summary>
@@ -47,6 +47,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         _index = new DocumentIndex(databases, key);
         _files = StoredPlace.Open(_options, root, databases, _index, key).GetAwaiter().GetResult();
         _named = new NamedFiles(_files, _index, _faults);
+        _whole = new WholeDocuments(_files, _named, _options.MaximumDocument, _faults);
         new CrashRepair(_files, _index, logger ?? NullLogger<FileDocumentStore>.Instance).Run().GetAwaiter().GetResult();
     }
 
@@ -77,7 +78,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
 
         // Whether somebody else has the same document is told to nobody: only the owner's own is found again.
         var whole = await _index.Describe(digest).ConfigureAwait(false) is { } kept && kept.Owner == owner && kept.Size == size && kept.Class == kind;
-        var id = NewId();
+        var id = PartWriter.NewId();
         var upload = new Upload(id, digest, size, whole ? size : 0, kind, Expiry);
         if (!whole)
         {
@@ -125,7 +126,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         var hasher = offset == 0 ? new Sm3Hasher() : running;
         long received;
         var head = offset < PartWriter.HeadSizeOf(upload.Class) ? await _index.Head(upload).ConfigureAwait(false) : [];
-        using (var part = new PartWriter(_files, uploadId, upload.Class, offset, head, hasher, _faults))
+        using (var part = new PartWriter(_files, uploadId, PartWriter.HeadSizeOf(upload.Class), offset, head, hasher, _faults))
         {
             received = await part.Write(chunk, CheckEnd, cancellation).ConfigureAwait(false);
             await _index.Received(upload, received, part.Head).ConfigureAwait(false);
@@ -184,38 +185,31 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         return await _named.Keep(document, head: null, claimant: null, uploadId, done: true, Expiry, cancellation).ConfigureAwait(false);
     }
 
-    public async ValueTask<StoredDocument> Put(
-        DocumentClass kind, PartyId owner, Stream content, CancellationToken cancellation = default)
+    public async ValueTask<StoredDocument> Take(
+        PartyId owner, DocumentClass kind, Digest digest, byte[] content, CancellationToken cancellation = default)
     {
-        var id = PartWriter.OwnId(NewId());
-        await _files.Create(id).ConfigureAwait(false);
-        try
+        using var place = await _arriving.Enter(owner, cancellation).ConfigureAwait(false);
+        if (await _index.Describe(digest).ConfigureAwait(false) is { } kept && kept == new StoredDocument(digest, content.Length, kind, owner))
         {
-            var hasher = new Sm3Hasher();
-            long size;
-            byte[]? head;
-            using (var part = new PartWriter(_files, id, kind, 0, [], hasher, _faults))
-            {
-                size = await part.Write(content, CheckSize, cancellation).ConfigureAwait(false);
-                head = part.Head;
-            }
-
-            var document = new StoredDocument(hasher.Finish(), size, kind, owner);
-            return await _named.Keep(document, head, claimant: "platform", id, done: false, Expiry, cancellation).ConfigureAwait(false);
-        }
-        finally
-        {
-            await _files.Delete(id).ConfigureAwait(false);
+            return kept;
         }
 
-        void CheckSize(long end)
+        CheckQuota(uploads: 0, await _index.Unclaimed(owner).ConfigureAwait(false), content.Length);
+        var document = await _whole.Take(kind, owner, content, digest, Expiry, cancellation).ConfigureAwait(false);
+
+        // Where somebody else brought the same bytes first, an upload that is done says that this owner has them too.
+        if ((await _index.Describe(digest).ConfigureAwait(false))?.Owner != owner
+            && await _index.FindUpload(owner, kind, digest, content.Length).ConfigureAwait(false) is not { IsDone: true })
         {
-            if (end > _options.MaximumDocument)
-            {
-                throw DocumentRefusals.DocumentTooLarge(end, _options.MaximumDocument);
-            }
+            await _index.Add(owner, new Upload(PartWriter.NewId(), digest, content.Length, content.Length, kind, Expiry), done: true, (_, _) => { })
+                .ConfigureAwait(false);
         }
+
+        return document;
     }
+
+    public ValueTask<StoredDocument> Put(DocumentClass kind, PartyId owner, Stream content, CancellationToken cancellation = default) =>
+        _whole.Put(kind, owner, content, Expiry, cancellation);
 
     public async ValueTask Hold(Digest digest, CancellationToken cancellation = default)
     {
@@ -253,7 +247,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         }
 
         var file = await _files.Open(digest.ToString()).ConfigureAwait(false)
-            ?? throw new InvalidDataException($"Document {digest} is lost in storage: DAMAGED_IN_STORAGE.");
+            ?? throw Lost(digest);
         try
         {
             return new VerifyingStream(await _index.Head(digest).ConfigureAwait(false) ?? [], file, digest, document.Size);
@@ -263,6 +257,13 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
             await file.DisposeAsync().ConfigureAwait(false);
             throw;
         }
+    }
+
+    public async ValueTask<byte[]?> Head(Digest digest, int bytes, CancellationToken cancellation = default)
+    {
+        using var naming = await _named.Hold(digest, cancellation).ConfigureAwait(false);
+        var head = await _index.Head(digest, bytes).ConfigureAwait(false);
+        return head is null || await _files.Holds(digest.ToString()).ConfigureAwait(false) ? head : throw Lost(digest);
     }
 
     public async ValueTask Ask(CancellationToken cancellation = default)
@@ -362,5 +363,5 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         }
     }
 
-    private static string NewId() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
+    private static InvalidDataException Lost(Digest digest) => new($"Document {digest} is lost in storage: DAMAGED_IN_STORAGE.");
 }

@@ -17,6 +17,9 @@ internal sealed class FolderFiles : IStoredFiles
     /// <summary>The mark of the data directory, which is the centre's own.</summary>
     public const string Own = "";
 
+    /// <summary>Threads that wait until the disk has kept something, so that those which serve people need not.</summary>
+    private static readonly DatabaseThreads Disk = new("disk", most: 16);
+
     private readonly string _root;
     private readonly bool _isShared;
 
@@ -72,14 +75,16 @@ internal sealed class FolderFiles : IStoredFiles
         return mark;
     }
 
-    public ValueTask Create(string name)
+    public async ValueTask Create(string name)
     {
         using (new FileStream(PlaceOf(name), FileMode.CreateNew, FileAccess.Write))
         {
         }
 
-        Folders.Flush(Uploads);
-        return ValueTask.CompletedTask;
+        if (!PartWriter.IsOwn(name))
+        {
+            await Await(() => Folders.Flush(Uploads)).ConfigureAwait(false);
+        }
     }
 
     public IFileWriter Write(string name, long at) => new Writer(File.OpenHandle(PlaceOf(name), FileMode.Open, FileAccess.Write), at);
@@ -90,7 +95,7 @@ internal sealed class FolderFiles : IStoredFiles
 
     public ValueTask<bool> Holds(string name) => new(Exists(PlaceOf(name)));
 
-    public ValueTask Rename(string name, string to)
+    public ValueTask Rename(string name, string to) => Await(() =>
     {
         var (from, place) = (PlaceOf(name), PlaceOf(to));
         var folder = Path.GetDirectoryName(place)!;
@@ -101,8 +106,7 @@ internal sealed class FolderFiles : IStoredFiles
         }
 
         Move(from, place);
-        return ValueTask.CompletedTask;
-    }
+    });
 
     public ValueTask Delete(string name)
     {
@@ -196,6 +200,12 @@ internal sealed class FolderFiles : IStoredFiles
     private static long NumberOf(string path) =>
         long.TryParse(Path.GetFileName(path), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
+    private static ValueTask Await(Action work) => new(Disk.Run(() =>
+    {
+        work();
+        return true;
+    }));
+
     private static string MarkIn(string folder) => Path.Combine(folder, "documents.id");
 
     private static string DocumentsOf(string root) => Path.Combine(root, "documents");
@@ -209,7 +219,12 @@ internal sealed class FolderFiles : IStoredFiles
     {
         File.Move(from, to, overwrite: true);
         Folders.Flush(Path.GetDirectoryName(to)!);
-        Folders.Flush(Path.GetDirectoryName(from)!);
+
+        // Such a name is worth nothing: where a power cut brings it back, the start deletes it.
+        if (!PartWriter.IsOwn(from))
+        {
+            Folders.Flush(Path.GetDirectoryName(from)!);
+        }
     }
 
     private void DeleteFile(string path)
@@ -240,11 +255,7 @@ internal sealed class FolderFiles : IStoredFiles
             return ValueTask.CompletedTask;
         }
 
-        public ValueTask Flush()
-        {
-            RandomAccess.FlushToDisk(file);
-            return ValueTask.CompletedTask;
-        }
+        public ValueTask Flush() => Await(() => RandomAccess.FlushToDisk(file));
 
         public void Dispose() => file.Dispose();
     }

@@ -20,7 +20,7 @@ internal sealed class NamedFiles(IStoredFiles files, DocumentIndex index, FaultP
     /// <param name="head">Its first bytes, where these are kept in the index.</param>
     /// <param name="claimant">Whom it is kept for; null where nobody has claimed it.</param>
     /// <param name="id">The file that holds the bytes.</param>
-    /// <param name="done">Whether somebody uploaded it, and hears that it is done.</param>
+    /// <param name="done">Whether it came by an upload, which is done then.</param>
     /// <param name="expiresAt">When it goes, unless it is claimed.</param>
     /// <param name="cancellation">Ends the waiting for a turn.</param>
     public async Task<StoredDocument> Keep(
@@ -34,9 +34,9 @@ internal sealed class NamedFiles(IStoredFiles files, DocumentIndex index, FaultP
                 await index.MarkDone(id).ConfigureAwait(false);
                 await files.Delete(id).ConfigureAwait(false);
             }
-            else if (document.Class == DocumentClass.Public)
+            else if (document.Class == DocumentClass.Public && claimant is not null)
             {
-                await index.Publish(document.Digest, claimant!).ConfigureAwait(false);
+                await index.Publish(document.Digest, claimant).ConfigureAwait(false);
                 kept = kept with { Class = DocumentClass.Public };
             }
 

@@ -1,5 +1,8 @@
+using System.Buffers;
+using System.Security.Cryptography;
 using Trading.Grains.Documents;
 using Trading.Proofs.Primitives;
+using Trading.Proofs.Sealing;
 using Trading.Silo.Faults;
 
 namespace Trading.Silo.Documents;
@@ -13,34 +16,50 @@ internal sealed class PartWriter : IDisposable
     /// </summary>
     public const int HeadSize = 64 * 1024;
 
+    /// <summary>Room for a header with ten keys.</summary>
+    private const int ShortHeadSize = 8 * 1024;
+
+    /// <summary>Bytes at once of what the platform writes itself: so many that several documents are hashed side by side.</summary>
+    private const int OwnPiece = 256 * 1024;
+
+    /// <summary>Bytes at once of an upload, of which thousands arrive together.</summary>
+    private const int UploadPiece = 64 * 1024;
+
     /// <summary>How the file of a document is called that the platform itself is still writing.</summary>
     private const string OwnEnding = ".put";
 
     private readonly IFileWriter _file;
     private readonly Sm3Hasher? _hasher;
     private readonly int _headSize;
-    private readonly MemoryStream? _head;
+    private readonly bool _isOwn;
+    private readonly byte[]? _head;
     private readonly FaultPoints _faults;
     private long _at;
 
-    public PartWriter(IStoredFiles files, string id, DocumentClass kind, long at, byte[] head, Sm3Hasher? hasher, FaultPoints faults)
+    public PartWriter(IStoredFiles files, string id, int headSize, long at, byte[] head, Sm3Hasher? hasher, FaultPoints faults)
     {
         (_at, _hasher, _faults) = (at, hasher, faults);
-        _headSize = HeadSizeOf(kind);
+        (_headSize, _isOwn) = (headSize, IsOwn(id));
         if (at < _headSize)
         {
-            _head = new MemoryStream();
-            _head.Write(head);
+            _head = GC.AllocateUninitializedArray<byte>(_headSize);
+            head.CopyTo(_head, 0);
         }
 
         _file = files.Write(id, Math.Max(0, at - _headSize));
     }
 
     /// <summary>The head as it is now, or null where these bytes did not touch it.</summary>
-    public byte[]? Head => _head?.ToArray();
+    public byte[]? Head => _at < _headSize ? _head![..(int)_at] : _head;
 
     /// <summary>How many of a document's bytes are kept aside.</summary>
     public static int HeadSizeOf(DocumentClass kind) => kind == DocumentClass.Sealed ? HeadSize : 0;
+
+    /// <summary>The same of one that is here as a whole: fewer where its header ends early, since what follows a header names nobody.</summary>
+    public static int HeadSizeOf(DocumentClass kind, ReadOnlySpan<byte> content) =>
+        kind == DocumentClass.Sealed && content.Length > ShortHeadSize && SealedHeader.EndsWithin(content[..ShortHeadSize]) ? ShortHeadSize : HeadSizeOf(kind);
+
+    public static string NewId() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
 
     /// <summary>The id under which the platform itself writes a document that nobody was told of yet.</summary>
     public static string OwnId(string id) => id + OwnEnding;
@@ -50,15 +69,16 @@ internal sealed class PartWriter : IDisposable
     /// <summary>Writes the stream to its end, which <paramref name="check"/> may refuse after each piece; gives the new end.</summary>
     public async Task<long> Write(Stream bytes, Action<long> check, CancellationToken cancellation)
     {
-        var buffer = new byte[81_920];
+        var buffer = ArrayPool<byte>.Shared.Rent(_isOwn ? OwnPiece : UploadPiece);
         int read;
-        while ((read = await bytes.ReadAsync(buffer, cancellation).ConfigureAwait(false)) > 0)
+        while ((read = await bytes.ReadAtLeastAsync(buffer, _isOwn ? buffer.Length : 1, throwOnEndOfStream: false, cancellation).ConfigureAwait(false)) > 0)
         {
             check(_at + read);
             await Write(buffer.AsMemory(0, read)).ConfigureAwait(false);
             _faults.At("documents.piece-written");
         }
 
+        ArrayPool<byte>.Shared.Return(buffer);
         await _file.Flush().ConfigureAwait(false);
         _faults.At("documents.chunk-flushed");
         return _at;
@@ -68,11 +88,11 @@ internal sealed class PartWriter : IDisposable
 
     private async ValueTask Write(ReadOnlyMemory<byte> piece)
     {
-        _hasher?.Append(piece.Span);
+        await (_hasher?.AppendAsync(piece) ?? ValueTask.CompletedTask).ConfigureAwait(false);
         var aside = (int)Math.Clamp(_headSize - _at, 0, piece.Length);
         if (aside > 0)
         {
-            _head!.Write(piece.Span[..aside]);
+            piece.Span[..aside].CopyTo(_head.AsSpan((int)_at));
         }
 
         if (aside < piece.Length)

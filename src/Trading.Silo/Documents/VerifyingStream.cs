@@ -31,7 +31,13 @@ internal sealed class VerifyingStream(byte[] head, Stream file, Digest digest, l
     public override int Read(Span<byte> buffer)
     {
         var read = _position < head.Length ? FromHead(buffer) : file.Read(buffer);
-        return Check(buffer[..read], buffer.Length);
+        if (_checked || buffer.IsEmpty)
+        {
+            return read;
+        }
+
+        _hasher.Append(IsToHash(read) ? buffer[..read] : []);
+        return Check(buffer[..read]);
     }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -39,7 +45,13 @@ internal sealed class VerifyingStream(byte[] head, Stream file, Digest digest, l
         var read = _position < head.Length
             ? FromHead(buffer.Span)
             : await file.ReadAsync(buffer, cancellationToken).ConfigureAwait(false);
-        return Check(buffer.Span[..read], buffer.Length);
+        if (_checked || buffer.IsEmpty)
+        {
+            return read;
+        }
+
+        await _hasher.AppendAsync(IsToHash(read) ? buffer[..read] : default).ConfigureAwait(false);
+        return Check(buffer.Span[..read]);
     }
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
@@ -74,31 +86,22 @@ internal sealed class VerifyingStream(byte[] head, Stream file, Digest digest, l
         return read;
     }
 
-    private int Check(Span<byte> read, int asked)
+    /// <summary>Whether bytes that were just read are still to be hashed; the head is, before the first of them or the end.</summary>
+    private bool IsToHash(int read)
     {
-        if (_checked || asked == 0)
-        {
-            return read.Length;
-        }
-
         var isHead = _position < head.Length;
-        _position += read.Length;
-        if (isHead && _position < size)
-        {
-            return read.Length;
-        }
-
-        if (!_isHeadHashed)
+        _position += read;
+        if (!_isHeadHashed && !(isHead && _position < size))
         {
             _hasher.Append(head);
             _isHeadHashed = true;
         }
 
-        if (!isHead)
-        {
-            _hasher.Append(read);
-        }
+        return !isHead;
+    }
 
+    private int Check(Span<byte> read)
+    {
         if (_position < size && read.Length > 0)
         {
             return read.Length;

@@ -1,8 +1,8 @@
-using System.Security.Cryptography;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
+using Trading.Silo.AtRest;
 
 namespace Trading.Silo.Engines;
 
@@ -12,7 +12,7 @@ internal static class GrainServicesSetup
     public static void AddGrainServices(this IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton<Entropy>(_ => RandomNumberGenerator.Fill);
+        services.TryAddSingleton<Entropy>(_ => SmallEntropy.Fill);
         services.TryAddSingleton<IRefusedActs, JournalRefusedActs>();
         services.TryAddSingleton<GrainServices>();
     }

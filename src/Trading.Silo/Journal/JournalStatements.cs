@@ -33,8 +33,8 @@ internal abstract class JournalStatements : IDisposable
     /// <summary>False, and nothing inserted, where the command was answered before, or is by this transaction.</summary>
     public abstract bool TryInsert(StreamId stream, StoredCommand command, byte[] answer);
 
-    /// <summary>Makes all of it durable.</summary>
-    public abstract void Commit();
+    /// <summary>Makes all of it durable; false, and nothing is, where what was remembered instead of asked turned out to be old.</summary>
+    public abstract bool Commit();
 
     public abstract void Dispose();
 

@@ -24,7 +24,7 @@ internal sealed class JournalWriter : IDisposable
     {
         (_database, _boxes, _options, _faults) = (database, boxes, options, faults);
         _queue = Channel.CreateBounded<PreparedEntry>(
-            new BoundedChannelOptions(options.QueueLength) { SingleReader = true });
+            new BoundedChannelOptions(options.QueueLength) { SingleReader = true, AllowSynchronousContinuations = true });
         _thread = new Thread(Work) { IsBackground = true, Name = "journal writer" };
         _thread.Start();
     }
@@ -75,14 +75,12 @@ internal sealed class JournalWriter : IDisposable
         try
         {
             _faults.At("journal.before-begin");
-            var position = _database.Outlast(() => Begin(batch));
-            for (var i = 0; i < batch.Count; i++)
+            while (!TryWrite(batch, accepted))
             {
-                accepted[i] = TryInsert(_statements!, batch[i], ref position);
+                // New statements remember nothing, and ask.
+                Forget();
             }
 
-            _faults.At("journal.before-commit");
-            _statements!.Commit();
             _faults.At("journal.after-commit");
         }
         catch (Exception e)
@@ -103,6 +101,18 @@ internal sealed class JournalWriter : IDisposable
         }
 
         _faults.At("journal.after-answer");
+    }
+
+    private bool TryWrite(List<PreparedEntry> batch, bool[] accepted)
+    {
+        var position = _database.Outlast(() => Begin(batch));
+        for (var i = 0; i < batch.Count; i++)
+        {
+            accepted[i] = TryInsert(_statements!, batch[i], ref position);
+        }
+
+        _faults.At("journal.before-commit");
+        return _statements!.Commit();
     }
 
     /// <summary>Until a transaction has begun nothing was written: where the line broke since the last one, it is begun on another.</summary>

@@ -9,12 +9,15 @@ namespace Trading.Silo.Journal;
 /// <summary>
 /// A batch in two round trips, however many entries it has: the first takes the lock and asks all there is to know, the second sends
 /// all rows and commits. Other nodes may have written meanwhile, so remembered heads are asked about too: each stream of the batch
-/// answers only if it has grown.
+/// answers only if it has grown. A busy writer that has the journal to itself needs the second trip alone (<see cref="LoneWriting"/>).
 /// </summary>
 internal sealed class PostgresStatements : JournalStatements
 {
-    /// <summary>Rows of one statement. The largest events still fit into the gigabyte that a value may have.</summary>
-    private const int RowsAtOnce = 32;
+    /// <summary>Rows of one statement. A column of the largest events, 12 MB each, still fits into the gigabyte that a value may have.</summary>
+    private const int RowsAtOnce = 64;
+
+    /// <summary>Divides by zero where the journal does not end at this position.</summary>
+    private const string EndsAt = "select 1 / (coalesce(max(position), 0) = $1)::int from event";
 
     private const string InsertEvents =
         $"""
@@ -32,7 +35,10 @@ internal sealed class PostgresStatements : JournalStatements
     private readonly HashSet<(StreamId, CommandId)> _known = [];
     private readonly List<(long Position, PreparedEvent Prepared)> _events = [];
     private readonly List<(StreamId Stream, StoredCommand Command, byte[] Answer)> _commands = [];
+    private readonly LoneWriting _lone = new();
     private string _begin = "";
+    private string[] _beginning = [];
+    private bool _isBegun;
     private long? _lease;
 
     public PostgresStatements(PostgresDatabase database, EventBoxes boxes) =>
@@ -46,6 +52,12 @@ internal sealed class PostgresStatements : JournalStatements
         _events.Clear();
         _commands.Clear();
         var streams = batch.Select(one => one.Entry.Stream).Distinct().ToArray();
+        _isBegun = !_lone.Knows(streams) || Array.Exists(streams, stream => Remembered(stream) is null);
+        if (!_isBegun)
+        {
+            return _lone.Position;
+        }
+
         var commands = batch.Where(one => one.Entry.Command is not null).ToArray();
         using var command = new NpgsqlCommand(_begin, _connection)
         {
@@ -74,6 +86,7 @@ internal sealed class PostgresStatements : JournalStatements
             _known.Add((new StreamId(reader.GetString(0)), new CommandId(reader.GetString(1))));
         }
 
+        _lone.Found(last, streams);
         return last;
     }
 
@@ -86,7 +99,7 @@ internal sealed class PostgresStatements : JournalStatements
         }
 
         // Each statement after the lock sees all that was committed before it was given.
-        _lease = lease;
+        (_lease, _beginning) = (lease, _database.BeginningBy(lease));
         _begin =
             $"""
              {_database.BeginBy(lease)};
@@ -121,9 +134,15 @@ internal sealed class PostgresStatements : JournalStatements
         return true;
     }
 
-    public override void Commit()
+    public override bool Commit()
     {
         using var batch = new NpgsqlBatch(_connection);
+        if (!_isBegun)
+        {
+            Array.ForEach(_beginning, statement => Add(batch, statement));
+            Add(batch, EndsAt, _lone.Position);
+        }
+
         foreach (var rows in _events.Chunk(RowsAtOnce))
         {
             Add(batch, InsertEvents,
@@ -156,7 +175,17 @@ internal sealed class PostgresStatements : JournalStatements
         }
 
         Add(batch, "commit");
-        batch.ExecuteNonQuery();
+        try
+        {
+            batch.ExecuteNonQuery();
+        }
+        catch (PostgresException e) when (!_isBegun && e.SqlState is PostgresErrorCodes.DivisionByZero or PostgresErrorCodes.UniqueViolation)
+        {
+            return false;
+        }
+
+        _lone.Wrote(_events.Count);
+        return true;
     }
 
     /// <summary>The driver rolls back what is still open.</summary>

@@ -8,20 +8,24 @@ namespace Trading.Silo.Journal;
 /// <summary>One prepared statement for each row: the database is in the process, and a call costs nothing.</summary>
 internal sealed class SqliteStatements : JournalStatements
 {
+    /// <summary>Commits after which the write-ahead log is copied back, beside the next ones.</summary>
+    private const int CopyAfter = 200;
+
     private readonly SqliteFile _file;
     private readonly DbConnection _connection;
     private readonly EventBoxes _boxes;
     private readonly DbCommand _head;
     private readonly DbCommand _event;
     private readonly DbCommand _command;
+    private int _commits;
 
     public SqliteStatements(SqliteFile file, EventBoxes boxes)
     {
         (_file, _boxes, _connection) = (file, boxes, file.Open());
 
-        // Ids of commands are random, so each touches another page of their index: all of it stays in memory (KiB), and pages are copied
-        // back from the log after many batches (pages), not after each few.
-        _connection.Run("pragma cache_size = -65536; pragma wal_autocheckpoint = 8192");
+        // Ids of commands are random, so each touches another page of their index: it stays in memory (KiB), and the writer itself copies
+        // pages back from the log after many batches alone (pages).
+        _connection.Run("pragma cache_size = -16384; pragma wal_autocheckpoint = 8192");
         _head = Prepare(
             $"select {JournalSchema.Columns} from event where stream = @stream order by version desc limit 1", "@stream");
         _event = Prepare(
@@ -87,7 +91,17 @@ internal sealed class SqliteStatements : JournalStatements
         return _command.ExecuteNonQuery() == 1;
     }
 
-    public override void Commit() => _connection.Run("commit");
+    public override bool Commit()
+    {
+        _connection.Run("commit");
+        if (++_commits == CopyAfter)
+        {
+            _commits = 0;
+            _file.CopyBack();
+        }
+
+        return true;
+    }
 
     public override void Dispose()
     {

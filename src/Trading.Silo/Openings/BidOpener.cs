@@ -25,6 +25,10 @@ internal sealed record OpenedBid(BidVerdict Verdict, ImmutableArray<KeptSecret> 
 internal sealed class BidOpener(
     IDocumentStore store, OpeningListSchema schema, ImmutableArray<Certificate> custodians, int threshold, int openingListBytes)
 {
+    /// <summary>Room for two of the pieces that are opened at once: one is written while the other is kept.</summary>
+    private static readonly PipeOptions Wide = new(
+        pauseWriterThreshold: 512 * 1024, resumeWriterThreshold: 256 * 1024, minimumSegmentSize: 256 * 1024, useSynchronizationContext: false);
+
     /// <param name="bid">A live bid.</param>
     /// <param name="releases">What was released of each part; null where the bidder released nothing.</param>
     /// <param name="fixedCause">Why it cannot be opened, where the evidence of window and shares alone says so.</param>
@@ -155,7 +159,7 @@ internal sealed class BidOpener(
     /// </summary>
     private async Task<StoredDocument?> Keep(LiveBid bid, Func<Stream, Task<bool>> write, CancellationToken cancellation)
     {
-        var pipe = new Pipe();
+        var pipe = new Pipe(Wide);
         var keeping = KeepFrom(bid, pipe.Reader, cancellation);
         Exception? failure = null;
         try

@@ -19,8 +19,8 @@ public sealed record OpeningOptions(ISm2PrivateKey CentreKey, Entropy Entropy)
     /// <summary>Whether a CA that is for tests alone does.</summary>
     public bool AllowTestOnly { get; init; }
 
-    /// <summary>Bids opened beside one another; opening one is mostly arithmetic.</summary>
-    public int Parallelism { get; init; } = Environment.ProcessorCount;
+    /// <summary>Bids opened beside one another; opening one is mostly arithmetic, and the digests of several are found at once.</summary>
+    public int Parallelism { get; init; } = 4 * Environment.ProcessorCount;
 
     /// <summary>How long a session's certificate is valid: an opening is a matter of hours, a postponed one of days.</summary>
     public TimeSpan SessionLifetime { get; init; } = TimeSpan.FromDays(30);

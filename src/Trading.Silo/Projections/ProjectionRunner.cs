@@ -127,16 +127,15 @@ public sealed partial class ProjectionRunner : BackgroundService
     {
         try
         {
-            return new SqliteFile(path, Schema);
+            return new SqliteFile(path, Schema, isTruth: false);
         }
         catch (IOException e) when (e.InnerException is SqliteException { SqliteErrorCode: raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB })
         {
             Damaged(_logger, path);
-            SqliteConnection.ClearAllPools();
             File.Move(path, path + ".damaged", overwrite: true);
             File.Delete(path + "-wal");
             File.Delete(path + "-shm");
-            return new SqliteFile(path, Schema);
+            return new SqliteFile(path, Schema, isTruth: false);
         }
     }
 
@@ -161,7 +160,7 @@ public sealed partial class ProjectionRunner : BackgroundService
                 }
                 while (move.IsCompletedSuccessfully && move.Result && MayGrow(batch, items.Current));
 
-                Apply(batch);
+                await Apply(batch).ConfigureAwait(false);
                 _pulse.Beat();
             }
         }
@@ -200,7 +199,7 @@ public sealed partial class ProjectionRunner : BackgroundService
         }
     }
 
-    private void Apply(List<Step> batch) => _file.Write(connection =>
+    private Task Apply(List<Step> batch) => _file.WriteAsync(connection =>
     {
         foreach (var projection in _projections)
         {

@@ -1,44 +1,37 @@
-using System.Collections.Concurrent;
-
 namespace Trading.Silo.Storage;
 
 /// <summary>
 /// Threads that wait for a database, so that whoever asked it need not: a slow disk or line holds up those alone who need what lies
-/// behind it. There are as many as may wait at once; the next question waits for one of them.
+/// behind it. There are as many as may wait at once; the next question waits for one of them. Idle ones sleep without spinning.
 /// </summary>
 internal sealed class DatabaseThreads(string name, int most) : IDisposable
 {
-    private readonly BlockingCollection<Action> _questions = [];
-    private readonly Lock _gate = new();
+    private readonly Queue<Action> _questions = [];
     private int _threads;
     private int _idle;
-    private int _queued;
+    private bool _isClosed;
 
     public Task<T> Run<T>(Func<T> work)
     {
         var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        lock (_gate)
+        lock (_questions)
         {
-            if (_questions.IsAddingCompleted)
+            if (_isClosed)
             {
                 return Task.FromException<T>(new IOException("The store is closed: nothing was kept."));
             }
 
+            _questions.Enqueue(Answer);
             if (_idle > 0)
             {
                 _idle--;
+                Monitor.Pulse(_questions);
             }
             else if (_threads < most)
             {
                 _threads++;
-                new Thread(Work) { IsBackground = true, Name = name }.Start();
+                new Thread(Work) { IsBackground = true, Name = name }.UnsafeStart();
             }
-            else
-            {
-                _queued++;
-            }
-
-            _questions.Add(Answer);
         }
 
         return answer.Task;
@@ -59,28 +52,32 @@ internal sealed class DatabaseThreads(string name, int most) : IDisposable
     /// <summary>What was asked is still answered; nothing more is taken.</summary>
     public void Dispose()
     {
-        lock (_gate)
+        lock (_questions)
         {
-            _questions.CompleteAdding();
+            _isClosed = true;
+            Monitor.PulseAll(_questions);
         }
     }
 
     private void Work()
     {
-        foreach (var question in _questions.GetConsumingEnumerable())
+        while (Next() is { } question)
         {
             question();
-            lock (_gate)
+        }
+    }
+
+    private Action? Next()
+    {
+        lock (_questions)
+        {
+            while (_questions.Count == 0 && !_isClosed)
             {
-                if (_queued > 0)
-                {
-                    _queued--;
-                }
-                else
-                {
-                    _idle++;
-                }
+                _idle++;
+                Monitor.Wait(_questions);
             }
+
+            return _questions.TryDequeue(out var question) ? question : null;
         }
     }
 }

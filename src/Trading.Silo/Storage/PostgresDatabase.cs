@@ -27,7 +27,7 @@ internal sealed class PostgresDatabase : Database
 
     private readonly PostgresLine _line;
     private readonly string _store;
-    private readonly string _begin;
+    private readonly string[] _begin;
     private readonly string _lock;
 
     public PostgresDatabase(PostgresLine line, string store, string node, string[] steps, TimeSpan patience)
@@ -63,16 +63,24 @@ internal sealed class PostgresDatabase : Database
     /// Begins a transaction in which nobody else writes to this store, and which fails where a lease after this one was taken. Who takes the
     /// next one waits for its end. It gives one result.
     /// </summary>
-    public string BeginBy(long lease) => lease == 0 ? $"{_begin}; {_lock}" : string.Create(
-        CultureInfo.InvariantCulture,
-        $$"""
-          {{_begin}}; do $$ begin
-            perform pg_advisory_xact_lock_shared({{LeadLock}});
-            if (select number from lease) is distinct from {{lease}} then
-              raise exception 'another node leads' using errcode = '{{AnotherLeads}}';
-            end if;
-          end $$; {{_lock}}
-          """);
+    public string BeginBy(long lease) => string.Join("; ", BeginningBy(lease));
+
+    /// <summary>The same, statement by statement.</summary>
+    public string[] BeginningBy(long lease) => lease == 0 ? [.. _begin, _lock] :
+    [
+        .. _begin,
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $$"""
+              do $$ begin
+                perform pg_advisory_xact_lock_shared({{LeadLock}});
+                if (select number from lease) is distinct from {{lease}} then
+                  raise exception 'another node leads' using errcode = '{{AnotherLeads}}';
+                end if;
+              end $$
+              """),
+        _lock,
+    ];
 
     public override string ToString() => $"store {_store} in PostgreSQL";
 
@@ -168,10 +176,10 @@ internal sealed class PostgresDatabase : Database
     }
 
     /// <summary>Everything is said anew for each transaction: a pooler before the server may have dropped what the session was begun with.</summary>
-    private static (string Begin, string Lock) Locking(string store, TimeSpan patience) => (
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"begin isolation level read committed; {PostgresSchema.Durably}; set local idle_in_transaction_session_timeout = '20s'; "
-            + $"set local lock_timeout = {(long)patience.TotalMilliseconds}"),
+    private static (string[] Begin, string Lock) Locking(string store, TimeSpan patience) => (
+        [
+            "begin isolation level read committed", PostgresSchema.Durably, "set local idle_in_transaction_session_timeout = '20s'",
+            string.Create(CultureInfo.InvariantCulture, $"set local lock_timeout = {(long)patience.TotalMilliseconds}"),
+        ],
         $"select pg_advisory_xact_lock(hashtextextended(current_schema() || ' {store}', 0))");
 }

@@ -10,14 +10,15 @@ public static class SqlExtensions
     public static int Run(
         this DbConnection connection, string sql, params ReadOnlySpan<(string Name, object? Value)> parameters)
     {
-        using var command = Command(connection, sql, parameters);
-        return command.ExecuteNonQuery();
+        using var statement = new Statement(connection, sql, parameters);
+        return statement.Command.ExecuteNonQuery();
     }
 
     /// <summary>Runs a statement that may take as long as it takes, such as the making of an index.</summary>
     public static int RunLong(this DbConnection connection, string sql)
     {
-        using var command = Command(connection, sql, []);
+        using var command = connection.CreateCommand();
+        command.CommandText = sql;
         command.CommandTimeout = 0;
         return command.ExecuteNonQuery();
     }
@@ -26,10 +27,10 @@ public static class SqlExtensions
     public static long ReadNumber(
         this DbConnection connection, string sql, params ReadOnlySpan<(string Name, object? Value)> parameters)
     {
-        using var command = Command(connection, sql, parameters);
+        using var statement = new Statement(connection, sql, parameters);
 
         // A sum of whole numbers is a decimal in PostgreSQL.
-        return command.ExecuteScalar() is { } number and not DBNull ? Convert.ToInt64(number, CultureInfo.InvariantCulture) : 0;
+        return statement.Command.ExecuteScalar() is { } number and not DBNull ? Convert.ToInt64(number, CultureInfo.InvariantCulture) : 0;
     }
 
     /// <summary>All rows of a query, which must be bounded.</summary>
@@ -39,8 +40,8 @@ public static class SqlExtensions
         Func<DbDataReader, T> row,
         params ReadOnlySpan<(string Name, object? Value)> parameters)
     {
-        using var command = Command(connection, sql, parameters);
-        using var reader = command.ExecuteReader();
+        using var statement = new Statement(connection, sql, parameters);
+        using var reader = statement.Command.ExecuteReader();
         var rows = new List<T>();
         while (reader.Read())
         {
@@ -57,8 +58,8 @@ public static class SqlExtensions
         Func<DbDataReader, T> row,
         params ReadOnlySpan<(string Name, object? Value)> parameters)
     {
-        using var command = Command(connection, sql, parameters);
-        using var reader = command.ExecuteReader();
+        using var statement = new Statement(connection, sql, parameters);
+        using var reader = statement.Command.ExecuteReader();
         return reader.Read() ? row(reader) : default;
     }
 
@@ -66,18 +67,37 @@ public static class SqlExtensions
     public static byte[]? Bytes(this DbDataReader reader, int column) =>
         reader.IsDBNull(column) ? null : (byte[])reader.GetValue(column);
 
-    private static DbCommand Command(
-        DbConnection connection, string sql, ReadOnlySpan<(string Name, object? Value)> parameters)
+    /// <summary>A statement with its values, for one use.</summary>
+    private readonly struct Statement : IDisposable
     {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in parameters)
+        /// <summary>Null for what is done when it is prepared, not when it runs: SQLite's pragmas.</summary>
+        private readonly KeptConnection? _keeper;
+
+        public Statement(DbConnection connection, string sql, ReadOnlySpan<(string Name, object? Value)> parameters)
         {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, value ?? DBNull.Value);
-            command.Parameters.Add(parameter);
+            _keeper = connection is KeptConnection kept && !sql.StartsWith("pragma", StringComparison.Ordinal) ? kept : null;
+            Command = _keeper?.Take(sql) ?? connection.CreateCommand();
+            Command.CommandText = sql;
+            foreach (var (name, value) in parameters)
+            {
+                var parameter = Command.CreateParameter();
+                (parameter.ParameterName, parameter.Value) = (name, value ?? DBNull.Value);
+                Command.Parameters.Add(parameter);
+            }
         }
 
-        return command;
+        public DbCommand Command { get; }
+
+        public void Dispose()
+        {
+            if (_keeper?.Keep(Command) == true)
+            {
+                Command.Parameters.Clear();
+            }
+            else
+            {
+                Command.Dispose();
+            }
+        }
     }
 }

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
@@ -12,42 +11,57 @@ public sealed class SqliteFile : Database
     /// <summary>How soon it is tried again to empty a write-ahead log of which somebody still read.</summary>
     private static readonly TimeSpan SettleAgain = TimeSpan.FromSeconds(1);
 
+    /// <summary>Connections that wait to be used again.</summary>
+    private const int MostIdle = 32;
+
     private readonly string _path;
     private readonly string _connection;
     private readonly string _settings;
     private readonly Lock _writing = new();
     private readonly DatabaseThreads _writer;
     private readonly CancellationTokenSource _closing = new();
+    private readonly Stack<KeptConnection> _idle = [];
+    private readonly Lock _copying = new();
+    private readonly DatabaseThreads _copier;
+    private Task _copied = Task.CompletedTask;
+    private int _generation;
     private int _isSettling;
-
-    /// <summary>Connections come back from the pool as they went, so each is set up once.</summary>
-    private readonly ConditionalWeakTable<sqlite3, SqliteFile> _settled = [];
 
     static SqliteFile() => Batteries_V2.Init();
 
     /// <summary>Opens or makes the database and its tables.</summary>
+    /// <param name="isTruth">False for what can be made anew: a power cut may then take its last commits, whole.</param>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The file was written by a later release.</exception>
-    public SqliteFile(string path, string[] steps, TimeSpan? patience = null)
+    public SqliteFile(string path, string[] steps, TimeSpan? patience = null, bool isTruth = true)
     {
         _path = path;
         _writer = new DatabaseThreads($"writer of {Path.GetFileName(path)}", 1);
+        _copier = new DatabaseThreads($"copier of {Path.GetFileName(path)}", 1);
         var waits = patience ?? TimeSpan.FromSeconds(5);
         _connection = new SqliteConnectionStringBuilder
         {
             DataSource = path,
             DefaultTimeout = (int)waits.TotalSeconds,
-            Pooling = true,
+            Pooling = false,
         }.ToString();
 
         // SQLite's own waiting begins with a millisecond; the client library's sleeps 150 of them each time it meets a lock.
         _settings = string.Create(
             CultureInfo.InvariantCulture,
-            $"pragma synchronous = full; pragma secure_delete = on; pragma foreign_keys = on; "
+            $"pragma synchronous = {(isTruth ? "full" : "normal")}; pragma secure_delete = on; pragma foreign_keys = on; "
             + $"pragma busy_timeout = {(long)waits.TotalMilliseconds}");
 
-        using var connection = Open();
-        Guard(() => Upgrade(connection, steps));
+        try
+        {
+            using var connection = Open();
+            Guard(() => Upgrade(connection, steps));
+        }
+        catch
+        {
+            Forget();
+            throw;
+        }
     }
 
     /// <summary>How a full disk is tried: the journal's writer may let the file grow to this many pages and no further.</summary>
@@ -61,16 +75,23 @@ public sealed class SqliteFile : Database
 
     public override DbConnection Open()
     {
-        var connection = new SqliteConnection(_connection);
+        KeptConnection? connection;
+        lock (_idle)
+        {
+            if (_idle.TryPop(out connection))
+            {
+                connection.IsLent = true;
+                return connection;
+            }
+
+            connection = new KeptConnection(_connection, TakeBack) { Generation = _generation };
+        }
+
         try
         {
             connection.Open();
-            if (!_settled.TryGetValue(connection.Handle!, out _))
-            {
-                connection.Run(_settings);
-                _settled.Add(connection.Handle!, this);
-            }
-
+            connection.Run(_settings);
+            connection.IsLent = true;
             return connection;
         }
         catch (SqliteException e)
@@ -109,12 +130,38 @@ public sealed class SqliteFile : Database
         }
     }
 
-    /// <summary>Closes the pool's connections to this file.</summary>
+    /// <summary>Closes the connections to this file.</summary>
     public override void Close()
     {
         _closing.Cancel();
         _writer.Dispose();
+        _copier.Dispose();
+        using var turn = _copying.EnterScope();
         Forget();
+    }
+
+    /// <summary>
+    /// Copies the write-ahead log back beside whoever writes. A writer does so by itself when the log is long, and everybody waits for it meanwhile:
+    /// it finds little left then. For one caller.
+    /// </summary>
+    internal void CopyBack()
+    {
+        if (_copied.IsCompleted)
+        {
+            _copied = _copier.Run(() =>
+            {
+                using var turn = _copying.EnterScope();
+                try
+                {
+                    return _closing.IsCancellationRequested ? 0 : Read(connection => connection.ReadNumber("pragma wal_checkpoint(passive)"));
+                }
+                catch (IOException)
+                {
+                    // What the disk refuses, the writer hears too.
+                    return 0;
+                }
+            });
+        }
     }
 
     internal override IOException Translate(DbException e)
@@ -144,7 +191,32 @@ public sealed class SqliteFile : Database
             $"The database {Path.GetFileName(_path)} refused, {cause} (SQLite {refused.SqliteErrorCode}/{refused.SqliteExtendedErrorCode}): nothing was kept.", e);
     }
 
-    private void Forget() => SqliteConnection.ClearPool(new SqliteConnection(_connection));
+    private bool TakeBack(KeptConnection connection)
+    {
+        lock (_idle)
+        {
+            var isWanted = connection.Generation == _generation && _idle.Count < MostIdle && !_closing.IsCancellationRequested;
+            if (isWanted)
+            {
+                _idle.Push(connection);
+            }
+
+            return isWanted;
+        }
+    }
+
+    /// <summary>Closes every connection: those that somebody has, when they come back.</summary>
+    private void Forget()
+    {
+        lock (_idle)
+        {
+            _generation++;
+            while (_idle.TryPop(out var connection))
+            {
+                connection.Dispose();
+            }
+        }
+    }
 
     private bool Upgrade(DbConnection connection, string[] steps)
     {
@@ -175,6 +247,7 @@ public sealed class SqliteFile : Database
     /// <summary>The answer stands in a row: 1 where somebody reads what is to go. Writers wait for this, so it waits for nobody.</summary>
     private bool TrySettle()
     {
+        using var copying = _copying.EnterScope();
         using var turn = _writing.EnterScope();
         try
         {

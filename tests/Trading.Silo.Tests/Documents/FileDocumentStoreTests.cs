@@ -337,6 +337,55 @@ public abstract class FileDocumentStoreTests : IDisposable
         Assert.Single(Files());
     }
 
+    [StoreTheory]
+    [InlineData(3_000)]
+    [InlineData(8_170)]
+    [InlineData(40_000)]
+    public async Task A_sealed_file_that_came_whole_is_kept_once_and_its_header_is_nowhere_in_clear(int headerBytes)
+    {
+        var header = Encoding.ASCII.GetBytes($"{"bidder-in-the-header".PadLeft(headerBytes)}\n--- {new string('A', 44)}\n");
+        byte[] bytes = [.. header, .. Bytes(70_000)];
+        var document = await _store.Take(Owner, DocumentClass.Sealed, Digest.Of(bytes), bytes);
+        Assert.Equal(document, await _store.Take(Owner, DocumentClass.Sealed, Digest.Of(bytes), bytes));
+        Reopen();
+
+        Assert.Equal(bytes, await Read(document.Digest));
+        Assert.Equal(bytes[..(headerBytes == 3_000 ? 8_192 : 65_536)], await _store.Head(document.Digest, 65_536));
+        Assert.Equal(bytes[..100], await _store.Head(document.Digest, 100));
+        Assert.Single(Files());
+        Assert.DoesNotContain("bidder-in-the-header", OnDisk(), StringComparison.Ordinal);
+    }
+
+    [StoreFact]
+    public async Task What_comes_whole_is_refused_as_an_upload_is_publishes_nothing_and_expires_unclaimed()
+    {
+        var bytes = Bytes(900_000);
+        await Refused("DigestDiffers", () => _store.Take(Owner, DocumentClass.Sealed, Digest.OfUtf8("other"), bytes));
+        Assert.Empty(Files());
+        var kept = await _store.Take(Owner, DocumentClass.Restricted, Digest.Of(bytes), bytes);
+        await Refused("QuotaExceeded", () => _store.Take(Owner, DocumentClass.Sealed, Digest.Of(Bytes(700_000)), Bytes(700_000)));
+        await _store.Take(Other, DocumentClass.Public, kept.Digest, bytes);
+        Assert.Equal(kept, await _store.Describe(kept.Digest));
+        Assert.True((await _store.Begin(Other, DocumentClass.Public, kept.Digest, bytes.Length)).IsWhole);
+
+        _clock.Advance(TimeSpan.FromDays(2));
+        Assert.Equal(1, await _store.Expire());
+        Assert.Empty(Files());
+    }
+
+    [StoreTheory]
+    [InlineData("documents.chunk-flushed")]
+    [InlineData("documents.renamed")]
+    public async Task What_came_whole_and_met_a_failure_leaves_nothing_and_is_sent_again(string point)
+    {
+        var bytes = Bytes(100_000);
+        _faults.FailAt = point;
+        await Assert.ThrowsAsync<IOException>(async () => await _store.Take(Owner, DocumentClass.Sealed, Digest.Of(bytes), bytes));
+        Assert.Empty(Files());
+        _faults.FailAt = null;
+        Assert.Equal(bytes, await Read((await _store.Take(Owner, DocumentClass.Sealed, Digest.Of(bytes), bytes)).Digest));
+    }
+
     private async Task<StoredDocument> Upload(
         byte[] bytes, DocumentClass kind, int chunk = 200_000, PartyId? owner = null)
     {

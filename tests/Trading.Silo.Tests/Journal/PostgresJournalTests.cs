@@ -48,6 +48,39 @@ public sealed class PostgresJournalTests() : JournalContract(Kind.Postgres)
     }
 
     [StoreFact]
+    public async Task A_busy_writer_that_goes_by_its_memory_still_meets_what_another_node_wrote_and_what_was_answered()
+    {
+        using var databases = Stores.Again();
+        using var other = Open(databases);
+        var (own, foreign) = (new Story("tender-1"), new Story("tender-2"));
+        Assert.True(await other.Append(foreign.Entry(null, foreign.Next())));
+        await Busy();
+        Assert.False(await Journal.Append(own.Entry($"c-{own.Version - 1}")));
+
+        await Busy();
+        Assert.True(await other.Append(foreign.Entry(null, foreign.Next())));
+        Assert.True(await Journal.Append(own.Entry(null, own.Next())));
+
+        // Neither an entry without events, which no key of the table would catch, nor a refusal may rest on an old head.
+        await Busy();
+        var late = own.Entry("late");
+        Assert.True(await other.Append(own.Entry(null, own.Next())));
+        Assert.False(await Journal.Append(late));
+        await Busy();
+        Assert.True(await other.Append(own.Entry(null, own.Next())));
+        Assert.True(await Journal.Append(own.Entry(null, own.Next())));
+        Assert.Equal(own.Version + foreign.Version, await JournalCheck.Run(other));
+
+        async Task Busy()
+        {
+            for (var i = 0; i < LoneWriting.Streak + 3; i++)
+            {
+                Assert.True(await Journal.Append(own.Entry($"c-{own.Version}", own.Next())));
+            }
+        }
+    }
+
+    [StoreFact]
     public async Task What_another_node_writes_is_heard_at_once()
     {
         using var databases = Stores.Again();

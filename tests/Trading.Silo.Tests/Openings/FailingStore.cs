@@ -45,6 +45,9 @@ internal sealed class FailingStore(
         DocumentClass kind, PartyId owner, Stream content, CancellationToken cancellation = default) =>
         inner.Put(kind, owner, content, cancellation);
 
+    public ValueTask<StoredDocument> Take(PartyId owner, DocumentClass kind, Digest digest, byte[] content, CancellationToken cancellation = default) =>
+        inner.Take(owner, kind, digest, content, cancellation);
+
     public ValueTask Hold(Digest digest, CancellationToken cancellation = default) => inner.Hold(digest, cancellation);
 
     public ValueTask Claim(Digest digest, string claimant, CancellationToken cancellation = default) =>
@@ -55,6 +58,8 @@ internal sealed class FailingStore(
 
     public ValueTask<StoredDocument?> Describe(Digest digest, CancellationToken cancellation = default) =>
         inner.Describe(digest, cancellation);
+
+    public ValueTask<byte[]?> Head(Digest digest, int bytes, CancellationToken cancellation = default) => inner.Head(digest, bytes, cancellation);
 
     public ValueTask Ask(CancellationToken cancellation = default) => inner.Ask(cancellation);
 

@@ -35,6 +35,10 @@ public interface IDocumentStore
     /// <exception cref="DocumentRefusedException">Bytes are missing or the digest is another: the upload is dropped.</exception>
     ValueTask<StoredDocument> Complete(PartyId owner, string uploadId, CancellationToken cancellation = default);
 
+    /// <summary>The three steps of an upload in one, for a small document: all of it is kept, or nothing. A repeat finds it done.</summary>
+    /// <exception cref="DocumentRefusedException">The digest is another, or it is over the size limit or the owner's quota.</exception>
+    ValueTask<StoredDocument> Take(PartyId owner, DocumentClass kind, Digest digest, byte[] content, CancellationToken cancellation = default);
+
     /// <summary>Keeps a whole stream that the platform itself made, such as a published record.</summary>
     ValueTask<StoredDocument> Put(DocumentClass kind, PartyId owner, Stream content, CancellationToken cancellation = default);
 
@@ -61,6 +65,10 @@ public interface IDocumentStore
     /// </summary>
     /// <returns>Null where there is no such document.</returns>
     ValueTask<Stream?> Open(Digest digest, CancellationToken cancellation = default);
+
+    /// <summary>The first bytes of a sealed document, so many at most and no fewer than that of its header; null where there is no such one.</summary>
+    /// <exception cref="InvalidDataException">Storage has lost or damaged it.</exception>
+    ValueTask<byte[]?> Head(Digest digest, int bytes, CancellationToken cancellation = default);
 
     /// <summary>Answers where documents can be found and read now.</summary>
     /// <exception cref="IOException">What they lie in is out of reach.</exception>

@@ -18,10 +18,10 @@ public static class EventChain
     public const int SaltBytes = 32;
 
     /// <summary>The salt under which the body is digested.</summary>
-    public static Digest BodySalt(Digest salt) => Derive(salt, "trading body");
+    public static Digest BodySalt(Digest salt) => Derive(salt, "trading body"u8);
 
     /// <summary>The salt that blinds the event's leaf in the log; its actor gets it with the answer.</summary>
-    public static Digest LeafSalt(Digest salt) => Derive(salt, "trading leaf");
+    public static Digest LeafSalt(Digest salt) => Derive(salt, "trading leaf"u8);
 
     /// <summary>SM3(body_salt ‖ body).</summary>
     public static Digest BodySm3(RecordedEvent e) => Salted(BodySalt(e.Salt), e.Body);
@@ -89,14 +89,14 @@ public static class EventChain
 
     private static Digest Draw(Entropy entropy)
     {
-        var bytes = new byte[SaltBytes];
+        Span<byte> bytes = stackalloc byte[SaltBytes];
         entropy(bytes);
         return new Digest(bytes);
     }
 
     private static Digest Salted(Digest salt, string json) => Sm3.Hash(salt.AsSpan(), Encoding.UTF8.GetBytes(json));
 
-    private static Digest Derive(Digest salt, string purpose) =>
+    private static Digest Derive(Digest salt, ReadOnlySpan<byte> purpose) =>
         new(Hkdf.Expand(salt.AsSpan(), purpose, Digest.Size));
 
     /// <summary>Declared in canonical order, and nothing in it is ever escaped: as it is serialised it is canonical.</summary>

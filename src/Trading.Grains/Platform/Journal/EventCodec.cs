@@ -38,13 +38,14 @@ public sealed class EventCodec<TEvent> where TEvent : class
     public EncodedEvent Encode(TEvent @event)
     {
         var member = _members[@event.GetType()];
-        var json = JsonSerializer.SerializeToElement(@event, GrainJson.Options);
+        using var document = JsonSerializer.SerializeToDocument(@event, GrainJson.Options);
+        var json = document.RootElement;
         return new EncodedEvent(
             member.Type,
             VisibilityOf(@event),
             member.BeginsOpening && @event is not IConfidential { IsConfidential: true },
-            Text(json, name => !member.PrivateNames.Contains(name)),
-            member.PrivateNames.Any(name => json.TryGetProperty(name, out _)) ? Text(json, member.PrivateNames.Contains) : null);
+            Text(json, property => !member.IsPrivate(property)),
+            member.HasPrivate && Text(json, member.IsPrivate) is not "{}" and var hidden ? hidden : null);
     }
 
     /// <summary>The event that was recorded; properties of an erased private part are null.</summary>
@@ -53,7 +54,7 @@ public sealed class EventCodec<TEvent> where TEvent : class
     {
         try
         {
-            var json = recorded.Private is null ? recorded.Body : PrivatePart.Join(recorded.Body, recorded.Private);
+            var json = recorded.Private is null ? Encoding.UTF8.GetBytes(recorded.Body) : PrivatePart.Join(recorded.Body, recorded.Private);
             var @event = JsonSerializer.Deserialize<TEvent>(json, GrainJson.Options)
                 ?? throw new JsonException("its body is null");
             return _members[@event.GetType()].Type == recorded.Type
@@ -69,16 +70,18 @@ public sealed class EventCodec<TEvent> where TEvent : class
         }
     }
 
-    private static string Text(JsonElement json, Func<string, bool> keeps) => Encoding.UTF8.GetString(CanonicalJson.Write(json, keeps));
+    private static string Text(JsonElement json, Func<JsonProperty, bool> keeps) => Encoding.UTF8.GetString(CanonicalJson.Write(json, keeps));
 
     private sealed class Member
     {
+        private readonly byte[][] _privateNames;
+
         public Member(Type type, string name)
         {
             Type = name;
             Visibility = type.GetCustomAttribute<VisibleAttribute>()?.Visibility ?? Visibility.Public;
             BeginsOpening = type.IsDefined(typeof(BeginsOpeningAttribute));
-            PrivateNames =
+            string[] privateNames =
             [
                 .. GrainJson.Options.GetTypeInfo(type).Properties
                     .Where(p => p.AttributeProvider?.IsDefined(typeof(PrivateAttribute), inherit: true) == true)
@@ -87,11 +90,13 @@ public sealed class EventCodec<TEvent> where TEvent : class
                         : throw new InvalidOperationException(
                             $"{type.Name}.{p.Name} is private and must be nullable: after erasure it reads as null.")),
             ];
-            if (PrivateNames.Contains(PrivatePart.SaltName))
+            if (privateNames.Contains(PrivatePart.SaltName))
             {
                 throw new InvalidOperationException(
                     $"{type.Name} has a private property named {PrivatePart.SaltName}: this name is the private part's own.");
             }
+
+            _privateNames = Array.ConvertAll(privateNames, Encoding.UTF8.GetBytes);
         }
 
         public string Type { get; }
@@ -100,6 +105,19 @@ public sealed class EventCodec<TEvent> where TEvent : class
 
         public bool BeginsOpening { get; }
 
-        public string[] PrivateNames { get; }
+        public bool HasPrivate => _privateNames.Length > 0;
+
+        public bool IsPrivate(JsonProperty property)
+        {
+            foreach (var name in _privateNames)
+            {
+                if (property.NameEquals(name))
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
     }
 }

@@ -19,19 +19,21 @@ internal static class PrivatePart
     /// <summary>The recorded form of private properties: canonical JSON in, canonical JSON with the salt out.</summary>
     public static string Seal(string json, Digest salt)
     {
-        using var part = JsonDocument.Parse(json);
-        var members = part.RootElement.EnumerateObject().Select(member => (member.Name, Text: member.ToString()))
-            .Append((Name: SaltName, Text: $"\"{SaltName}\":\"{salt}\""))
-            .OrderBy(member => member.Name, StringComparer.Ordinal);
-        return $"{{{string.Join(',', members.Select(member => member.Text))}}}";
+        var bytes = Encoding.UTF8.GetBytes(json);
+        var before = Encoding.UTF8.GetCharCount(bytes, 0, Find(bytes, name => string.CompareOrdinal(name, SaltName) > 0).Start);
+        return before < json.Length - 1
+            ? json.Insert(before, $"\"{SaltName}\":\"{salt}\",")
+            : json.Insert(before, $"{(before > 1 ? "," : "")}\"{SaltName}\":\"{salt}\"");
     }
 
     /// <summary>The event as it was: its body and, after it, its private properties without their salt.</summary>
-    public static string Join(string body, string recorded)
+    public static byte[] Join(string body, string recorded)
     {
-        using var part = JsonDocument.Parse(recorded);
-        var members = part.RootElement.EnumerateObject().Where(member => !member.NameEquals(SaltName));
-        return $"{body[..^1]}{string.Concat(members.Select(member => $",{member}"))}}}";
+        var bytes = Encoding.UTF8.GetBytes(recorded);
+        var (start, end) = Find(bytes, name => name == SaltName);
+        var before = bytes.AsSpan(1..start).TrimEnd((byte)',');
+        var after = bytes.AsSpan(end..);
+        return [.. Encoding.UTF8.GetBytes(body).AsSpan(..^1), .. before.IsEmpty ? [] : ","u8, .. before, .. after];
     }
 
     /// <summary>SM3 of the recorded form.</summary>
@@ -44,4 +46,22 @@ internal static class PrivatePart
         && part[SaltName] is JsonValue value
         && value.TryGetValue<string>(out var text)
         && Digest.TryParse(text, out _);
+
+    /// <summary>The bytes of the first member that has such a name; none, before the closing brace, where there is no such member.</summary>
+    private static (int Start, int End) Find(ReadOnlySpan<byte> json, Func<string, bool> isIt)
+    {
+        var reader = new Utf8JsonReader(json);
+        reader.Read();
+        while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
+        {
+            var (start, isFound) = ((int)reader.TokenStartIndex, isIt(reader.GetString()!));
+            reader.Skip();
+            if (isFound)
+            {
+                return (start, (int)reader.BytesConsumed);
+            }
+        }
+
+        return (json.Length - 1, json.Length - 1);
+    }
 }

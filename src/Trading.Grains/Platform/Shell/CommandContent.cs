@@ -14,9 +14,18 @@ namespace Trading.Grains.Shell;
 /// <param name="Fields">First 16 hex digits of SM3(command id ‖ field ‖ canonical value), by field.</param>
 internal sealed record CommandContent(Digest Digest, ImmutableSortedDictionary<string, string> Fields)
 {
+    /// <summary>The act with its content beside it.</summary>
+    public static Act<TCommand> Ahead<TCommand>(Act<TCommand> act) where TCommand : class => act with { Content = new Found(act.Id, act.Actor, act.Command, Of(act)) };
+
     public static CommandContent Of<TCommand>(Act<TCommand> act)
     {
-        var said = CanonicalJson.Write(JsonSerializer.SerializeToElement(new Said<TCommand>(act.Command, act.Actor.Party, act.Actor.Role), GrainJson.Options));
+        if (act.Content is { } found && found.Id == act.Id && ReferenceEquals(found.Actor, act.Actor) && ReferenceEquals(found.Command, act.Command))
+        {
+            return found.Content;
+        }
+
+        using var document = JsonSerializer.SerializeToDocument(new Said<TCommand>(act.Command, act.Actor.Party, act.Actor.Role), GrainJson.Options);
+        var said = CanonicalJson.Write(document.RootElement);
         var fields = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         var reader = new Utf8JsonReader(said);
         reader.Read();
@@ -56,7 +65,10 @@ internal sealed record CommandContent(Digest Digest, ImmutableSortedDictionary<s
         .Order(StringComparer.Ordinal));
 
     private static string Short(CommandId id, string name, ReadOnlySpan<byte> value) =>
-        Sm3.Hash(Encoding.UTF8.GetBytes($"{id} {name} "), value).ToString()[..16];
+        Convert.ToHexStringLower(Sm3.Hash(Encoding.UTF8.GetBytes($"{id.Value} {name} "), value).AsSpan()[..8]);
+
+    /// <summary>A content with what it was made of: for an act that was changed since, it does not count.</summary>
+    internal sealed record Found(CommandId Id, Actor Actor, object Command, CommandContent Content);
 
     private sealed record Said<TCommand>(TCommand Command, PartyId Party, Role Role);
 }

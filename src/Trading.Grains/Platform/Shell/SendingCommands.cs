@@ -9,15 +9,18 @@ public static class SendingCommands
     /// <summary>Sends a stamped command in the order of the stamps.</summary>
     /// <inheritdoc cref="Send{TCommand}(IDecidingGrain{TCommand}, Act{TCommand})"/>
     public static Task<Answer> Send<TCommand>(
-        this IDecidingGrain<TCommand> grain, IStampTicket ticket, CommandId id, Actor actor, TCommand command) where TCommand : class =>
-        ticket.InTurn(() => grain.Send(new Act<TCommand>(id, actor, ticket.ReceivedAt, command)));
+        this IDecidingGrain<TCommand> grain, IStampTicket ticket, CommandId id, Actor actor, TCommand command) where TCommand : class
+    {
+        var act = CommandContent.Ahead(new Act<TCommand>(id, actor, ticket.ReceivedAt, command));
+        return ticket.InTurn(() => grain.Send(act));
+    }
 
     /// <summary>Executes the act; repeats it, with the same id, after <see cref="RetryCommandException"/>.</summary>
     /// <exception cref="RetryCommandException">The last attempt's.</exception>
     public static async Task<Answer> Send<TCommand>(this IDecidingGrain<TCommand> grain, Act<TCommand> act)
         where TCommand : class
     {
-        act = act.Origin is null && OriginScope.Of(act.Actor) is { } origin ? act with { Origin = origin } : act;
+        act = CommandContent.Ahead(act.Origin is null && OriginScope.Of(act.Actor) is { } origin ? act with { Origin = origin } : act);
         for (var attempt = 1; ; attempt++)
         {
             try

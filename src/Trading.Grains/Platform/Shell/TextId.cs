@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -17,12 +18,14 @@ public interface ITextId<TSelf> where TSelf : struct, ITextId<TSelf>
 /// </summary>
 public static class TextId
 {
+    private static readonly SearchValues<char> Allowed = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-");
+
     /// <summary>
     /// Returns <paramref name="value"/>, or throws <see cref="FormatException"/> naming what was expected.
     /// </summary>
     public static string Check(string? value, int maximumLength, string name)
     {
-        if (string.IsNullOrEmpty(value) || value.Length > maximumLength || !value.All(IsAllowed))
+        if (string.IsNullOrEmpty(value) || value.Length > maximumLength || value.AsSpan().ContainsAnyExcept(Allowed))
         {
             throw new FormatException(
                 $"{name} must be 1 to {maximumLength} characters of A-Z, a-z, 0-9, '.', '_' and '-'.");
@@ -30,8 +33,6 @@ public static class TextId
 
         return value;
     }
-
-    private static bool IsAllowed(char c) => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-';
 }
 
 /// <summary>Reads and writes a text id as a JSON string, and as the name of a property in a dictionary.</summary>

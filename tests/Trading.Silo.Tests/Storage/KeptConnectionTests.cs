@@ -1,0 +1,54 @@
+using Trading.Silo.Storage;
+
+namespace Trading.Silo.Tests.Storage;
+
+public sealed class KeptConnectionTests : IDisposable
+{
+    private const string Above = "select x from t where x > @x order by x";
+
+    private readonly TestFolder _folder = new();
+    private readonly SqliteFile _file;
+
+    public KeptConnectionTests() => _file = new SqliteFile(_folder.File("kept.db"), ["create table t (x integer primary key); insert into t values (1), (2), (3)"]);
+
+    public void Dispose()
+    {
+        _file.Close();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public void A_statement_is_used_again_with_new_values_also_within_itself_and_after_it_failed()
+    {
+        for (var round = 0; round < 2; round++)
+        {
+            Assert.Equal([2, 1, 0], _file.Read(connection => connection.ReadRows(
+                Above, row => connection.ReadRows(Above, _ => 0, ("@x", row.GetInt64(0))).Count, ("@x", 0))));
+        }
+
+        Assert.Throws<IOException>(() => Insert(3));
+        Assert.Equal(1, Insert(4));
+
+        int Insert(int x) => _file.Write(connection => connection.Run("insert into t values (@x)", ("@x", x)));
+    }
+
+    [Fact]
+    public void Nobody_inherits_a_transaction_or_a_half_read_answer_and_a_closed_file_keeps_no_connection()
+    {
+        using (var careless = _file.Open())
+        {
+            careless.Run("begin immediate; delete from t");
+        }
+
+        Assert.Equal(1, _file.Read(connection => connection.ReadRow(Above, row => row.GetInt64(0), ("@x", 0))));
+        _file.Settle();
+        Assert.Equal(0, new FileInfo(_folder.File("kept.db-wal")).Length);
+
+        using (_file.Open())
+        {
+            _file.Close();
+        }
+
+        Assert.False(File.Exists(_folder.File("kept.db-wal")));
+    }
+}
