@@ -64,25 +64,28 @@ describe('the sealing core', () => {
     const link = desk(store);
     const file = new Blob([content]);
     const seen: number[] = [];
-    const sealed = await link.run('seal', { place, file, order, passphrase: '口令' }, { progress: ({ done }) => void seen.push(done) });
+    const sealed = await link.run('seal', { place, file, order }, { progress: ({ done }) => void seen.push(done) });
     assert.ok(seen.length >= 1);
     const kept = new Uint8Array(await (await store.find(place, 'all.bidseal'))!.arrayBuffer());
     assert.equal(kept.length, sealed.fileSize);
     assert.equal(hex(sm3(kept)), sealed.fileSm3);
-    const record = readSealRecord(sealed.record, '口令');
+    const asked = { fileSm3: sealed.fileSm3, lock: await desk(new MemoryStore()).run('lock', { passphrase: '口令' }) };
+    const text = await link.run('record', asked);
+    await assert.rejects(link.run('record', asked), /No such file/, 'the worker keeps no secret of a file beyond its record');
+    const record = readSealRecord(text, '口令');
     assert.equal(hex(record.fileSm3), sealed.fileSm3);
-    assert.doesNotMatch(sealed.record, /"b"|"t"/);
+    assert.doesNotMatch(text, /"b"|"t"/);
 
-    const again = await link.run('reseal', { file, record: sealed.record, passphrase: '口令' });
+    const again = await link.run('reseal', { file, record: text, passphrase: '口令' });
     assert.ok(again.isSameFile && hex(again.again) === hex(again.expected) && hex(again.again) === sealed.fileSm3);
-    const other = await link.run('reseal', { file: new Blob(['another']), record: sealed.record, passphrase: '口令' });
+    const other = await link.run('reseal', { file: new Blob(['another']), record: text, passphrase: '口令' });
     assert.equal(other.isSameFile, false);
     assert.notEqual(hex(other.again), hex(other.expected));
-    await assert.rejects(link.run('reseal', { file, record: sealed.record, passphrase: 'wrong' }), { name: 'SealRecordError', fault: 'passphrase-wrong' });
+    await assert.rejects(link.run('reseal', { file, record: text, passphrase: 'wrong' }), { name: 'SealRecordError', fault: 'passphrase-wrong' });
   });
 
   test('the own key must open what was sealed, and another key does not', async () => {
-    const sealed = await desk(new MemoryStore()).run('seal', { place, file: new Blob(['x']), order, passphrase: 'p' });
+    const sealed = await desk(new MemoryStore()).run('seal', { place, file: new Blob(['x']), order });
     const key = await readKey(vectorText('b.key'));
     await selfTest(sealed, [{ key: SoftwareKey.generate(), certificate: custodians[0]! }, { key, certificate: own }] as never);
     await assert.rejects(selfTest(sealed, [{ key: SoftwareKey.generate(), certificate: own }] as never), { name: 'Sentence' });
@@ -93,11 +96,11 @@ describe('the sealing core', () => {
     const store = new MemoryStore();
     const link = desk(store);
     assert.equal(await link.run('find', { place }), null);
-    const sealed = await link.run('seal', { place, file: new Blob([content]), order, passphrase: 'p' });
+    const sealed = await link.run('seal', { place, file: new Blob([content]), order });
     assert.equal(await link.run('find', { place }), null);
     assert.equal(await store.find(place, 'all.bidseal'), null);
 
-    const { part, name, fileSm3, fileSize, headerSm3 } = await link.run('seal', { place, file: new Blob([content]), order, passphrase: 'p' });
+    const { part, name, fileSm3, fileSize, headerSm3 } = await link.run('seal', { place, file: new Blob([content]), order });
     assert.notEqual(fileSm3, sealed.fileSm3);
     await link.run('keep', { draft: draftOf(1, { parts: [{ part, name, fileSm3, fileSize, headerSm3 }] }) });
     const found = await link.run('find', { place });
@@ -119,7 +122,7 @@ describe('the sealing core', () => {
         return { ...writer, write: () => { throw new NoSpace(); } };
       },
     });
-    const failing = desk(full).run('seal', { place, file: new Blob([content]), order, passphrase: 'p' });
+    const failing = desk(full).run('seal', { place, file: new Blob([content]), order });
     await assert.rejects(failing, (failure: unknown) => failure instanceof WorkFailed && sealFailure(failure).includes('空间不够'));
     assert.equal(await store.find(place, 'all.bidseal'), null);
   });
@@ -134,7 +137,7 @@ describe('the sealing core', () => {
       return passes === 1 ? piece : new Blob([new Uint8Array(piece.size)]);
     };
     const store = new MemoryStore();
-    const failing = sealDesk(Promise.resolve(store)).seal({ place, file: changing, order, passphrase: 'p' }, { progress: () => undefined, signal: new AbortController().signal });
+    const failing = sealDesk(Promise.resolve(store)).seal({ place, file: changing, order }, { progress: () => undefined, signal: new AbortController().signal });
     await assert.rejects(failing, (failure: unknown) =>
       failure instanceof Error && 'fault' in failure && failure.fault === 'file-changed'
       && sealFailure({ name: failure.name, fault: 'file-changed', message: '' }).includes('重新选择文件'));

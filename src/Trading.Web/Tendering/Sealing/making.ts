@@ -5,11 +5,12 @@ import type { Digest } from '../../Client/proofs/primitives/sm3';
 import type { PolicyRecord } from '../../Client/proofs/records/opening';
 import type { OpenKey } from '../../Client/pages/key-box';
 import { Sentence } from '../../Client/pages/say';
-import type { WorkerLink } from '../../Client/sign/worker-link';
+import { startWorker } from '../../Client/pages/workers';
+import { WorkerLink } from '../../Client/sign/worker-link';
 import type { BidFiles } from './file-choice';
 import type { Held } from './held-bid';
 import { doneOf } from '../../Client/pages/meter';
-import type { SealedPart, SealTasks } from './seal-desk';
+import type { SealedFile, SealedPart, SealTasks } from './seal-desk';
 import { draftPart, selfTest, type BidName } from './submission';
 
 /** What is sealed, for whom, and how the policy asks for it. */
@@ -23,16 +24,25 @@ export interface SealingWork {
   readonly list: Blob;
   readonly files: BidFiles;
   readonly passphrase: string;
+  /** A second seal worker, begun when it is first asked for. */
+  readonly helper: () => WorkerLink<SealTasks>;
   /** The own keys at hand: one of them must open every part. None where only certificates are at hand. */
   readonly keys: readonly OpenKey[];
   /** In bytes of all files; the list is sealed in no time. */
   readonly progress: (done: number, total: number) => void;
 }
 
+/** From so many bytes on a second worker saves more than its start takes. */
+const long_bid = 4 * 1024 * 1024;
+
 export async function sealParts(link: WorkerLink<SealTasks>, work: SealingWork): Promise<readonly SealedPart[]> {
   const { place, name, version, policy, opening, own, list, files, passphrase, keys, progress } = work;
   const total = Array.from(files.values()).reduce((sum, { size }) => sum + size, 0);
-  const sealed: SealedPart[] = [];
+  const locking = (total < long_bid ? link : work.helper()).run('lock', { passphrase }).catch(() => link.run('lock', { passphrase }));
+
+  // Where sealing fails first, nobody asks for it.
+  locking.catch(() => undefined);
+  const sealed: SealedFile[] = [];
   let before = 0;
   for (const part of policy.parts) {
     const file = files.get(part);
@@ -43,7 +53,7 @@ export async function sealParts(link: WorkerLink<SealTasks>, work: SealingWork):
     }
 
     const one = await link.run('seal', {
-      place, file: file ?? list, passphrase,
+      place, file: file ?? list,
       order: {
         ...name, part, version, opening, release: policy.release, threshold: policy.threshold.needed,
         bidderCertificates: own.map(({ der }) => der),
@@ -62,7 +72,8 @@ export async function sealParts(link: WorkerLink<SealTasks>, work: SealingWork):
     sealed.push(one);
   }
 
-  return sealed;
+  const lock = await locking;
+  return Promise.all(sealed.map(async (one) => ({ ...one, record: await link.run('record', { fileSm3: one.fileSm3, lock }) })));
 }
 
 export async function make(link: WorkerLink<SealTasks>, work: SealingWork, now: Date): Promise<Held> {
@@ -77,6 +88,12 @@ export async function make(link: WorkerLink<SealTasks>, work: SealingWork, now: 
     files: sealed.map((one) => one.file),
     survivesReload: sealed.every(({ survivesReload }) => survivesReload),
   };
+}
+
+/** Gives one and the same worker of this address, and begins none before it is asked. */
+export function helperOf(address: string): () => WorkerLink<SealTasks> {
+  let helper: WorkerLink<SealTasks> | null = null;
+  return () => helper ??= new WorkerLink<SealTasks>(startWorker(address));
 }
 
 /** How the files that belong to a version begin. */

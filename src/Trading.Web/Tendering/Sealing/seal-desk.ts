@@ -9,7 +9,7 @@ import { HeaderFault, parseHeader } from '../../Client/proofs/sealing/header-par
 import { limits, type SealPart, type SealRelease } from '../../Client/proofs/sealing/limits';
 import { payloadLength } from '../../Client/proofs/sealing/payload';
 import { drawSecrets, type SealRequest } from '../../Client/proofs/sealing/request';
-import { readSealRecord, recordLock, writeEncryptedSealRecord, type RecordLock } from '../../Client/proofs/sealing/seal-record';
+import { readSealRecord, recordLock, writeEncryptedSealRecord, type RecordLock, type SealRecord } from '../../Client/proofs/sealing/seal-record';
 import { seal } from '../../Client/proofs/sealing/sealer';
 import { Drafts, placeOf, type Draft, type DraftPart } from './draft';
 import { throttled, type Handlers } from '../../Client/sign/worker-link';
@@ -29,14 +29,17 @@ export interface SealOrder {
   readonly custodianCertificates: readonly Bytes[];
 }
 
-export interface SealedPart extends DraftPart {
+export interface SealedFile extends DraftPart {
   readonly file: Blob;
-  /** The seal record under the pass phrase: the file the person keeps. */
-  readonly record: string;
   readonly header: Bytes;
   /** SM3 of the bidder's message: what the own key must find in the header. */
   readonly messageSm3: Digest;
   readonly survivesReload: boolean;
+}
+
+export interface SealedPart extends SealedFile {
+  /** The seal record under the pass phrase: the file the person keeps. */
+  readonly record: string;
 }
 
 export interface TakenIn extends DraftPart {
@@ -60,10 +63,14 @@ export interface SealTasks {
   /** What an earlier page left, whole; damaged or of other sizes it is wiped and there is none. */
   find: { readonly input: { readonly place: string }; readonly progress: never; readonly output: Found | null };
   seal: {
-    readonly input: { readonly place: string; readonly file: Blob; readonly order: SealOrder; readonly passphrase: string };
+    readonly input: { readonly place: string; readonly file: Blob; readonly order: SealOrder };
     readonly progress: Progress;
-    readonly output: SealedPart;
+    readonly output: SealedFile;
   };
+  /** What a pass phrase gives for the records of one bid. It takes as long as sealing 20 MB, and another worker may find it meanwhile. */
+  lock: { readonly input: { readonly passphrase: string }; readonly progress: never; readonly output: RecordLock };
+  /** The record of a file that was just sealed, once: it never leaves the worker but under a lock. */
+  record: { readonly input: { readonly fileSm3: string; readonly lock: RecordLock }; readonly progress: never; readonly output: string };
   /** A file that was sealed elsewhere, copied into the store, so that its upload survives a reload as well. */
   takeIn: {
     readonly input: { readonly place: string; readonly file: Blob };
@@ -107,12 +114,7 @@ export class NotSealed extends Error {
 
 /** The handlers over a store that may still be opening. */
 export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
-  // Of the bid that is being sealed: its parts follow each other, under one pass phrase.
-  let bid: { readonly of: string; readonly lock: RecordLock } | null = null;
-  const lockOf = (of: string, passphrase: string): RecordLock => {
-    bid = bid?.of === of ? bid : { of, lock: recordLock(passphrase) };
-    return bid.lock;
-  };
+  const records = new Map<string, SealRecord>();
   return {
     find: async ({ place }) => {
       const store = await opening;
@@ -128,7 +130,7 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
       return { draft, files: files.filter((file) => file !== null) };
     },
 
-    seal: async ({ place, file, order, passphrase }, { progress }) => {
+    seal: async ({ place, file, order }, { progress }) => {
       const store = await opening;
       await store.makeSure(payloadLength(file.size) + limits.header);
       const name = `${order.part}.bidseal`;
@@ -140,15 +142,25 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
             output.write(piece);
           }, progress: throttled(progress),
         });
+        const whole = await output.finish();
+        records.set(hex(record.fileSm3), record);
         return {
-          part: order.part, name, file: await output.finish(), fileSm3: hex(record.fileSm3), fileSize: record.fileSize,
-          headerSm3: hex(header.headerDigest), record: writeEncryptedSealRecord(record, lockOf(`${place} ${order.version} ${passphrase}`, passphrase)), header: header.bytes,
+          part: order.part, name, file: whole, fileSm3: hex(record.fileSm3), fileSize: record.fileSize,
+          headerSm3: hex(header.headerDigest), header: header.bytes,
           messageSm3: sm3(releaseMessage('bidder', 0, secrets.b)), survivesReload: store.survivesReload,
         };
       } catch (failure) {
         await output.discard();
         throw failure;
       }
+    },
+
+    lock: ({ passphrase }) => Promise.resolve(recordLock(passphrase)),
+
+    record: ({ fileSm3, lock }) => {
+      const record = records.get(fileSm3);
+      records.delete(fileSm3);
+      return record === undefined ? Promise.reject(new Error('No such file was sealed here.')) : Promise.resolve(writeEncryptedSealRecord(record, lock));
     },
 
     takeIn: async ({ place, file }, { progress }) => {
@@ -181,7 +193,7 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
     },
 
     wipe: async ({ place }) => {
-      bid = null;
+      records.clear();
       await (await opening).wipe(place);
       return null;
     },

@@ -13,7 +13,7 @@ import { offerFound } from './found-bid';
 import { clockFault, isSupported, onlyHere } from '../../Client/pages/guard';
 import { HandingIn } from './handing-in';
 import { HeldBid } from './held-bid';
-import { fileNameOf, make } from './making';
+import { fileNameOf, helperOf, make } from './making';
 import { saveRecords, showReceipt } from './receipt-panel';
 import { ResealForm } from './reseal';
 import type { SealTasks } from './seal-desk';
@@ -26,6 +26,7 @@ class SealingPage {
   private readonly box: KeyBox;
   private readonly now: () => Date;
   private readonly link: WorkerLink<SealTasks>;
+  private readonly helper: () => WorkerLink<SealTasks>;
   private readonly name: BidName;
   private readonly bid: HeldBid;
   private readonly handingIn: HandingIn;
@@ -42,6 +43,7 @@ class SealingPage {
     this.box = new KeyBox(keys);
     this.now = centreTime(keys);
     this.link = new WorkerLink<SealTasks>(startWorker(worker));
+    this.helper = helperOf(worker);
     this.name = { tender, lot, bidder: party };
     this.bid = new HeldBid(this.link, placeOf(this.name));
     this.nextVersion = Number(version);
@@ -190,7 +192,7 @@ class SealingPage {
       const { policy, opening } = facts;
       await this.bid.hold(await make(this.link, {
         place: this.bid.place, name: this.name, version: this.nextVersion, policy, opening, own: ownKeys(registered, this.now()), list, files,
-        passphrase, keys: encryption,
+        passphrase, keys: encryption, helper: this.helper,
         progress: (done, total) => {
           this.steps.sealMeter.at(done, total);
         },

@@ -15,7 +15,7 @@ import { ask, askText, Refused, Unreachable, type ActAnswer } from '../../Client
 import type { OpenKey } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
 import type { Draft, DraftPart, SentAct } from './draft';
-import type { SealedPart, TakenIn } from './seal-desk';
+import type { SealedFile, TakenIn } from './seal-desk';
 
 export interface BidName {
   readonly tender: string;
@@ -98,7 +98,7 @@ export function signerFault(signer: Certificate, bidder: string, registered: rea
 }
 
 /** The bidder's own key must open what was sealed, before it counts as sealed (sealing.md C.3, SEALED). */
-export async function selfTest({ header, messageSm3, part }: SealedPart, keys: readonly OpenKey[]): Promise<void> {
+export async function selfTest({ header, messageSm3, part }: SealedFile, keys: readonly OpenKey[]): Promise<void> {
   const parsed = headerOf(header);
   for (const { key } of keys) {
     const message = await openStanza(parsed, 'bidder', key);

@@ -87,9 +87,14 @@ export async function* padded(salt: Uint8Array, file: Blob): AsyncGenerator<Byte
   };
   let next = read(0);
   for (let at = 0; at < length; at += piece_size) {
-    const piece = new Uint8Array(Math.min(piece_size, length - at));
     const found = new Uint8Array(await next);
     next = read(at + piece_size);
+    if (found.length === piece_size) {
+      yield found;
+      continue;
+    }
+
+    const piece = new Uint8Array(Math.min(piece_size, length - at));
     if (at === 0) {
       piece.set(concat(salt, uint64be(file.size)));
     }

@@ -12,7 +12,7 @@ import { embedWorker, startWorker } from '../../../Client/pages/workers';
 import { sealFailure } from '../bid-file';
 import { FileChoices } from '../file-choice';
 import { isSupported } from '../../../Client/pages/guard';
-import { fileNameOf, sealParts } from '../making';
+import { fileNameOf, helperOf, sealParts } from '../making';
 import { megabytes } from '../../../Client/pages/meter';
 import { listBytes, listFaults, showAmounts } from '../opening-list';
 import { Overview } from '../overview';
@@ -30,6 +30,7 @@ import { readTerms, type LotTerms, type SealingTerms } from './terms';
 class OfflinePage {
   private readonly box: KeyBox;
   private readonly link: WorkerLink<SealTasks>;
+  private readonly helper = helperOf('embedded:seal-worker');
   private readonly meter: Meter;
   private readonly files: FileChoices;
   private readonly overview: Overview;
@@ -183,7 +184,7 @@ class OfflinePage {
     tell(say('正在封标，可以切到别的窗口…', 'Sealing; you may use other windows …'));
     const sealed = await sealParts(this.link, {
       place: name, name: bid, version, policy: terms.policy, opening: terms.opening, own: own.certificates, list, files,
-      passphrase: phrase.value, keys: own.keys,
+      passphrase: phrase.value, keys: own.keys, helper: this.helper,
       progress: (done, total) => {
         this.meter.at(done, total);
       },
