@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Net.Http.Headers;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
@@ -10,6 +11,12 @@ public sealed partial class CentreClient
 {
     /// <summary>Bytes of one chunk; a broken connection loses at most this much.</summary>
     public const int ChunkBytes = 4 * 1024 * 1024;
+
+    /// <summary>Bytes of a file that is uploaded in one request.</summary>
+    public const int WholeBytes = 256 * 1024;
+
+    /// <summary>Times that an upload comes again to a centre which is busy: for two minutes or so.</summary>
+    private const int BusyLimit = 80;
 
     /// <summary>
     /// Uploads a file, or goes on with the unfinished upload of the same file. After a broken chunk it asks how many bytes are
@@ -50,6 +57,34 @@ public sealed partial class CentreClient
 
     private async Task<Digest> Upload(Stream file, Digest digest, DocumentClass kind, IProgress<long>? progress, CancellationToken cancellation)
     {
+        var kept = (file.Length is > 0 and <= WholeBytes ? await SendWhole(file, digest, kind, cancellation) : null)
+            ?? await SendChunks(file, digest, kind, progress, cancellation);
+        progress?.Report(file.Length);
+        return kept.Digest == digest
+            ? digest
+            : throw new CentreNotTrustedException($"The centre kept {kept.Digest} where {digest} was sent.");
+    }
+
+    /// <summary>Null where the centre is of a release that takes chunks alone.</summary>
+    private async Task<DocumentState?> SendWhole(Stream file, Digest digest, DocumentClass kind, CancellationToken cancellation)
+    {
+        var content = await Octets(file, 0, (int)file.Length, cancellation);
+        try
+        {
+            return await Insist(
+                () => Send<DocumentState>(HttpMethod.Post, $"api/uploads/{digest}/whole?class={kind.ToString().ToLowerInvariant()}", content, cancellation), cancellation);
+        }
+        catch (Exception e) when (IsNoSuchCall(e))
+        {
+            return null;
+        }
+    }
+
+    private static bool IsNoSuchCall(Exception e) =>
+        e is HttpRequestException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed } or CentreRefusedException { Problem.Status: 404 or 405 };
+
+    private async Task<DocumentState> SendChunks(Stream file, Digest digest, DocumentClass kind, IProgress<long>? progress, CancellationToken cancellation)
+    {
         var begin = new BeginUpload(digest, file.Length, kind);
         var state = await Insist(() => Send<UploadState>(HttpMethod.Post, "api/uploads", Json(begin), cancellation), cancellation);
         var failures = 0;
@@ -68,39 +103,48 @@ public sealed partial class CentreClient
             }
         }
 
-        progress?.Report(state.Received);
-        var kept = await Insist(
-            () => Send<DocumentState>(HttpMethod.Post, $"api/uploads/{state.Id}/complete", null, cancellation), cancellation);
-        return kept.Digest == digest
-            ? digest
-            : throw new CentreNotTrustedException($"The centre kept {kept.Digest} where {digest} was sent.");
+        return await Insist(() => Send<DocumentState>(HttpMethod.Post, $"api/uploads/{state.Id}/complete", null, cancellation), cancellation);
     }
 
     /// <summary>Asks again what changes nothing more when it is asked twice.</summary>
-    private static async Task<T> Insist<T>(Func<Task<T>> ask, CancellationToken cancellation)
+    private async Task<T> Insist<T>(Func<Task<T>> ask, CancellationToken cancellation)
     {
-        for (var attempt = 1; ; attempt++)
+        for (var (attempt, turnedAway) = (1, 0); ;)
         {
             try
             {
                 return await ask();
             }
-            catch (Exception e) when (attempt < AttemptLimit && IsUnknown(e))
+            catch (CentreRefusedException e) when (e.Problem.Code == "TryAgain" && ++turnedAway < BusyLimit)
             {
-                await Task.Delay(Pause * attempt, cancellation);
+                await Task.Delay(BusyPause(), cancellation);
+            }
+            catch (Exception e) when (attempt < AttemptLimit && turnedAway < BusyLimit && IsUnknown(e) && !IsNoSuchCall(e))
+            {
+                await Task.Delay(Pause * attempt++, cancellation);
             }
         }
     }
 
-    private async Task<UploadState> SendChunk(Stream file, UploadState state, CancellationToken cancellation)
+    /// <summary>The second that a busy centre asks for, and up to one more: who was turned away together does not come back together.</summary>
+    private TimeSpan BusyPause()
     {
-        var chunk = new byte[Math.Min(ChunkBytes, state.Size - state.Received)];
-        file.Position = state.Received;
-        await file.ReadExactlyAsync(chunk, cancellation);
-        return await Send<UploadState>(
-            HttpMethod.Patch, $"api/uploads/{state.Id}",
-            () => new ByteArrayContent(chunk) { Headers = { ContentType = new MediaTypeHeaderValue("application/octet-stream") } },
-            cancellation,
-            request => request.Headers.Add("Upload-Offset", state.Received.ToString(CultureInfo.InvariantCulture)));
+        Span<byte> chance = stackalloc byte[1];
+        _entropy(chance);
+        return TimeSpan.FromSeconds(1 + (chance[0] / 256.0));
+    }
+
+    private async Task<UploadState> SendChunk(Stream file, UploadState state, CancellationToken cancellation) => await Send<UploadState>(
+        HttpMethod.Patch, $"api/uploads/{state.Id}",
+        await Octets(file, state.Received, (int)Math.Min(ChunkBytes, state.Size - state.Received), cancellation),
+        cancellation,
+        request => request.Headers.Add("Upload-Offset", state.Received.ToString(CultureInfo.InvariantCulture)));
+
+    private static async Task<Func<HttpContent>> Octets(Stream file, long from, int length, CancellationToken cancellation)
+    {
+        var bytes = GC.AllocateUninitializedArray<byte>(length);
+        file.Position = from;
+        await file.ReadExactlyAsync(bytes, cancellation);
+        return () => new ByteArrayContent(bytes) { Headers = { ContentType = new MediaTypeHeaderValue("application/octet-stream") } };
     }
 }

@@ -142,7 +142,7 @@ internal static class Acts
 
         // ---- 文件
         Post("begin_upload", "/api/uploads", Access.LoggedIn, "开始上传", "Begins an upload, or finds the unfinished one of the same file.",
-            UploadApi.Begin) with { Content = typeof(BeginUpload), Answer = typeof(UploadState) },
+            UploadApi.Begin) with { Content = typeof(BeginUpload), Answer = typeof(UploadState), YieldsToLoad = true },
         Get("upload", "/api/uploads/{upload}", Access.LoggedIn, "上传进度", "How many bytes of an own upload are durable.", UploadApi.State)
             with { Answer = typeof(UploadState), AnswerHeaders = [ApiHeader.UploadOffset] },
         new("upload_offset", "HEAD", "/api/uploads/{upload}", Access.LoggedIn, "上传进度", "The same in the header Upload-Offset.",
@@ -155,6 +155,13 @@ internal static class Acts
             },
         Post("complete_upload", "/api/uploads/{upload}/complete", Access.LoggedIn, "完成上传",
             "Checks the whole against its digest and keeps it.", UploadApi.Complete) with { Answer = typeof(DocumentState) },
+        Post("upload_whole", "/api/uploads/{digest}/whole", Access.LoggedIn, "上传小文件",
+            "The three steps of an upload in one, for a small file; sent again, it finds the file kept.", UploadApi.Whole)
+            with
+            {
+                Answer = typeof(DocumentState), MediaType = "application/octet-stream", BodyLimit = ApiLimits.WholeBytes, YieldsToLoad = true,
+                Query = [(UploadApi.ClassQuery, "public, sealed or restricted")],
+            },
         Get("document", "/api/documents/{digest}", Access.Anybody, "下载文件",
             "A published document by its digest; others only to those they are granted to.", DocumentApi.Download)
             with { MediaType = "application/octet-stream" },

@@ -24,6 +24,7 @@ public static class ApiSetup
         services.AddSingleton<SeatedNow>();
         services.AddSingleton<StepUpCheck>();
         services.AddSingleton<RateLimits>();
+        services.AddSingleton(new Backlog());
         return services;
     }
 

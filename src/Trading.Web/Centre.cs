@@ -74,13 +74,21 @@ public static class Centre
     /// <summary>Runs a node until it is stopped.</summary>
     public static async Task<int> Run(string[] args)
     {
+        HeadStart.OfCode();
         if (StoresOf(args).Lease.Standby)
         {
             return await new StandbyNode(args).Run();
         }
 
-        await using var node = Build(args);
-        Open(node);
+        // Stores are opened, and services made, while the pages are looked up.
+        var opening = Task.CompletedTask;
+        await using var node = Build(args, ClockOf, made: app => opening = Task.Run(() =>
+        {
+            Open(app);
+            app.Services.GetServices<IHostedService>();
+        }));
+        await opening;
+        HeadStart.OfFirstActs();
         using var end = new NodeEnd(node);
         return await end.Run();
     }
@@ -156,10 +164,10 @@ public static class Centre
         configuration.GetSection(CentreOptions.Section).Get<CentreOptions>() ?? new CentreOptions();
 
     private static WebApplication Build(
-        string[] args, Func<CentreOptions, TimeProvider> clock, Action<WebApplicationBuilder>? adjust = null, bool? isJoined = null)
+        string[] args, Func<CentreOptions, TimeProvider> clock, Action<WebApplicationBuilder>? adjust = null, bool? isJoined = null, Action<WebApplication>? made = null)
     {
         var builder = Configured(args);
-        builder.Services.AddSingleton<Entropy>(_ => RandomNumberGenerator.Fill);
+        builder.Services.AddSingleton<Entropy>(_ => SmallEntropy.Fill);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;
@@ -189,6 +197,7 @@ public static class Centre
 
         adjust?.Invoke(builder);
         var app = builder.Build();
+        made?.Invoke(app);
         NodeEnd.EndStreams(app);
         app.UseTradingTelemetry(TelemetryOf(app.Configuration));
         if (joins)

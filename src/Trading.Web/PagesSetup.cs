@@ -118,7 +118,7 @@ public static class PagesSetup
         services.Configure<WebEncoderOptions>(
             options => options.TextEncoderSettings = new TextEncoderSettings(UnicodeRanges.All));
         services.AddScoped<DraftPreviews>();
-        services.AddRazorPages(options =>
+        var pages = services.AddRazorPages(options =>
             {
                 // Pages lie in the areas, beside what belongs to them.
                 options.RootDirectory = "/";
@@ -129,6 +129,7 @@ public static class PagesSetup
             .AddRazorOptions(options => options.PageViewLocationFormats.Add("/Platform/Components/{0}.cshtml"))
             .AddMvcOptions(options => options.Filters.Add<PageAccessFilter>())
             .AddApplicationPart(typeof(PagesSetup).Assembly);
+        PageParts.Use(pages);
         return services;
     }
 

@@ -29,7 +29,7 @@ internal static class AuctionApi
         AuctionEndpoints.Of<StopAuction, StopAuction>(KeepNotice),
         AuctionEndpoints.Of<SealPriceRequest, SealReserve>(SealReserve),
         ApiEndpoint.Act<AdmitBidderRequest, AdmitBidder>(AuctionEndpoints.ActPath, Admit),
-        ApiEndpoint.Act<MakeOffer, MakeOffer>(AuctionEndpoints.ActPath, MakeOffer) with { Rate = RateClass.Offer },
+        ApiEndpoint.Act<MakeOffer, MakeOffer>(AuctionEndpoints.ActPath, MakeOffer) with { Rate = RateClass.Offer, YieldsToLoad = true },
         ApiEndpoint.Act<SealPriceRequest, SealFinalOffer>(AuctionEndpoints.ActPath, MakeFinalOffer) with { Rate = RateClass.Offer },
     ];
 

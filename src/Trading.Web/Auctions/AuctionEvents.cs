@@ -21,20 +21,19 @@ internal sealed class AuctionEvents(LiveAuction live, RoomPace pace, TimeProvide
         using var place = live.Enter();
         try
         {
-            for (var seen = 0L; ;)
+            for (var (seen, changed, shownAt) = (0L, -1L, 0L); ;)
             {
                 // Read before the view: a change in between is then met at once.
                 var changes = live.Changes.Version;
                 var shown = live.Shown;
                 Write(response.BodyWriter, shown.Version == seen ? null : shown);
-                seen = shown.Version;
+                (seen, changed, shownAt) = (shown.Version, changes, changes == changed ? shownAt : pace.Clock.GetTimestamp());
                 if ((await response.BodyWriter.FlushAsync(gone)).IsCompleted)
                 {
                     return;
                 }
 
-                await pace.Breathe(gone);
-                await pace.AwaitPulse(live.Changes.Newer(changes), gone);
+                await pace.AwaitPulse(live.Changes.Newer(changes), shownAt, gone);
             }
         }
         catch (OperationCanceledException) when (gone.IsCancellationRequested)

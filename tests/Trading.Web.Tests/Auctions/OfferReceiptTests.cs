@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Trading.Client;
 using Trading.Evaluation;
 using Trading.Proofs.Records;
+using Trading.Web.Api;
 using Trading.Web.Auctions;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tool;
@@ -33,6 +34,12 @@ public sealed class OfferReceiptTests
         Assert.Equal(OfferReceiptRecord.Accepted, OfferReceipt.Parse(other.Receipts[0]).Record.Outcome);
 
         Assert.Equal(2, (await play.Room).Height);
+
+        // Where the centre is busy an offer is not begun, and the supervisor sees that too.
+        var places = Enumerable.Repeat(play.Bidders[0].Party, Backlog.Most).Select(host.App.Services.GetRequiredService<Backlog>().Enter).ToList();
+        Assert.Equal("TryAgain", (await Refused(() => play.Bidders[0].Client.MakeOffer(AuctionPlay.Id, 1, new Money(1), 2))).Code);
+        Assert.Contains(host.App.Services.GetRequiredService<RefusedOffers>().Of(AuctionPlay.Id), one => one.Refusal.Code == "TryAgain");
+        places.ForEach(place => place.Dispose());
 
         using var tool = new ToolUser(host.Url.ToString(), host.Clock);
         await File.WriteAllTextAsync(tool.At("offer.receipt"), other.Receipts[0]);

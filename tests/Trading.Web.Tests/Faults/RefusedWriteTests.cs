@@ -1,9 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Client;
 using Trading.Grains.Documents;
 using Trading.Grains.Journal;
 using Trading.Grains.Openings;
 using Trading.Grains.Tenders;
 using Trading.Grains.TimeStamps;
+using Trading.Proofs.Primitives;
 using Trading.Silo.Faults;
 using Trading.Silo.Openings;
 using Trading.Web.Tests.Support;
@@ -97,10 +99,15 @@ public sealed class RefusedWriteTests
             .Select((place, i) => (place, i)))
         {
             _disk.Fail(place);
-            var file = bids[i].Files[1];
-            Assert.Equal(file.Digest, await bids[i].Bidder.Client.Upload(file.Content, DocumentClass.Sealed));
+            var file = new byte[CentreClient.WholeBytes + 1 + i];
+            Assert.Equal(Digest.Of(file), await bids[i].Bidder.Client.Upload(new MemoryStream(file), DocumentClass.Sealed));
             Assert.Equal([StoreFailed], _heard.Take());
         }
+
+        // A small file comes again as a whole.
+        _disk.Fail("documents.chunk-flushed");
+        await bids[0].Bidder.Client.Upload(bids[0].Files[1]);
+        Assert.Equal([StoreFailed], _heard.Take());
     }
 
     /// <summary>The machine meets a full disk three times: keeping a content, before its verdicts are kept, and after.</summary>

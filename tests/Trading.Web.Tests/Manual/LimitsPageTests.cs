@@ -36,7 +36,9 @@ public sealed class LimitsPageTests
         ## Uploads and acts
         a document | Silo.Documents.DocumentOptions.MaximumDocument:B | `DocumentTooLarge`
         unfinished uploads of a party | Silo.Documents.DocumentOptions.MaximumUploads | `TooManyUploads`
-        its chunks that arrive at once | Silo.Documents.ArrivingChunks.OfParty | its next one waits
+        a file that is uploaded in one request | Web.Refusals.ApiLimits.WholeBytes:B | `TooLarge`; a longer one goes in chunks
+        changes that wait for their answers at once | Web.Api.Backlog.Most | 503, come again, for new uploads and offers
+        a party's chunks that arrive at once | Silo.Documents.ArrivingChunks.OfParty | its next one waits
         everybody's chunks that arrive at once | Silo.Documents.DocumentOptions.MaximumArriving | 503, come again
         a party's unfinished and unused uploads together | Silo.Documents.DocumentOptions.MaximumUnclaimed:B | `QuotaExceeded`
         how long they are kept | Silo.Documents.DocumentOptions.Unclaimed | they are deleted

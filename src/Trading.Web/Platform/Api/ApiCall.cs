@@ -21,6 +21,9 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     /// <summary>The act of this call once it has its stamp; null before, and where none is kept.</summary>
     public StampedCall? Stamped { get; set; }
 
+    /// <summary>Its place among what the centre has to do; null where it takes none.</summary>
+    public Backlog.Place? Place { get; set; }
+
     /// <summary>Whether the act was sent earlier, and comes from the disk now.</summary>
     public bool IsAgain { get; init; }
 
@@ -64,12 +67,12 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
 
     public T Get<T>() where T : notnull => http.RequestServices.GetRequiredService<T>();
 
-    public Task<T> Body<T>() => JsonBody.Read<T>(http.Request, endpoint.BodyLimit, Aborted);
+    public async Task<T> Body<T>() => JsonBody.Parse<T>(await ReadWhole());
 
     /// <summary>An act as it was sent; a final one only with the person's fresh signature under it.</summary>
     public async Task<ActRequest<TContent>> Act<TContent>()
     {
-        var bytes = _body = await JsonBody.ReadWhole(http.Request, endpoint.BodyLimit, Aborted);
+        var bytes = _body = await ReadWhole();
         var request = JsonBody.ParseAct<TContent>(bytes);
         if (endpoint.IsFinal && !IsAgain)
         {
@@ -111,4 +114,15 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     public Digest RouteDigest(string name) => Route(name, Digest.Parse);
 
     public string? Query(string name) => http.Request.Query.TryGetValue(name, out var values) && values.Count == 1 ? values[0] : null;
+
+    /// <summary>The body as it came.</summary>
+    public async Task<byte[]> Bytes()
+    {
+        Place?.Dispose();
+        var bytes = await JsonBody.ReadBytes(http.Request.BodyReader, endpoint.BodyLimit, Aborted);
+        Place?.Take();
+        return bytes;
+    }
+
+    private Task<byte[]> ReadWhole() => http.Request.HasJsonContentType() ? Bytes() : throw new RefusedException(Problems.MediaType("application/json"));
 }

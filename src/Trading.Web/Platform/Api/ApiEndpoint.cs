@@ -70,6 +70,9 @@ internal sealed record ApiEndpoint(
     /// </summary>
     public bool IsWrittenDown { get; init; } = true;
 
+    /// <summary>Whether it begins new work, which is turned away while the <see cref="Backlog"/> is full.</summary>
+    public bool YieldsToLoad { get; init; }
+
     /// <summary>Which rate limit applies.</summary>
     public RateClass Rate { get; init; } = RateClass.Person;
 

@@ -29,9 +29,22 @@ internal static class ApiMap
     private static async Task<IResult> Serve(HttpContext http, ApiEndpoint endpoint)
     {
         http.Response.Headers.CacheControl = "no-store";
+        if (endpoint.YieldsToLoad && Person.Of(http.User) is { } person && http.RequestServices.GetRequiredService<Backlog>().IsFullFor(person.Party))
+        {
+            RateDoor.Tell(http, Problems.TryAgain);
+            return Answers.Refused(Problems.TryAgain);
+        }
+
         try
         {
+            using var place = Enter(http, endpoint);
             var call = await Admit(http, endpoint);
+            call.Place = place;
+            if (endpoint.MediaType is not null)
+            {
+                place?.Dispose();
+            }
+
             var answer = await call.Get<StampedCalls>().Serve(call, endpoint);
             return FirstReleaseTool.Asks(http.Request) ? FirstReleaseTool.For(endpoint, answer) : answer;
         }
@@ -54,6 +67,11 @@ internal static class ApiMap
                 : Problems.BodyNotRead);
         }
     }
+
+    private static Backlog.Place? Enter(HttpContext http, ApiEndpoint endpoint) =>
+        Changes(endpoint) && Person.Of(http.User) is { } person ? http.RequestServices.GetRequiredService<Backlog>().Enter(person.Party) : null;
+
+    private static bool Changes(ApiEndpoint endpoint) => !HttpMethods.IsGet(endpoint.Method) && !HttpMethods.IsHead(endpoint.Method);
 
     private static async Task<ApiCall> Admit(HttpContext http, ApiEndpoint endpoint)
     {
@@ -91,8 +109,7 @@ internal static class ApiMap
     /// </summary>
     private static void CheckOrigin(HttpContext http, ApiEndpoint endpoint)
     {
-        var changes = !HttpMethods.IsGet(endpoint.Method) && !HttpMethods.IsHead(endpoint.Method);
-        if (changes && http.User.Identity?.AuthenticationType == IdentitySetup.CookieScheme && !IsOurs(http))
+        if (Changes(endpoint) && http.User.Identity?.AuthenticationType == IdentitySetup.CookieScheme && !IsOurs(http))
         {
             throw new RefusedException(Problems.ForeignOrigin);
         }

@@ -14,14 +14,29 @@ namespace Trading.Web.Api;
 /// </summary>
 internal static class JsonBody
 {
-    public static async Task<T> Read<T>(HttpRequest request, long limit, CancellationToken cancellation) =>
-        Parse<T>(await ReadWhole(request, limit, cancellation));
-
     /// <summary>The bytes as they came, for whoever needs them more than once.</summary>
-    public static Task<byte[]> ReadWhole(HttpRequest request, long limit, CancellationToken cancellation) =>
-        request.HasJsonContentType()
-            ? ReadBytes(request.BodyReader, limit, cancellation)
-            : throw new RefusedException(Problems.MediaType("application/json"));
+    public static async Task<byte[]> ReadBytes(PipeReader body, long limit, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var read = await body.ReadAsync(cancellation);
+            if (read.Buffer.Length > limit)
+            {
+                // Else the server could not read on to the connection's next request.
+                body.AdvanceTo(read.Buffer.End);
+                throw new RefusedException(Problems.TooLarge("body", limit));
+            }
+
+            if (read.IsCompleted)
+            {
+                var bytes = read.Buffer.ToArray();
+                body.AdvanceTo(read.Buffer.End);
+                return bytes;
+            }
+
+            body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+        }
+    }
 
     public static T Parse<T>(byte[] bytes)
     {
@@ -73,27 +88,6 @@ internal static class JsonBody
         catch (Exception e) when (e is FormatException or ArgumentException or InvalidOperationException or OverflowException)
         {
             throw new RefusedException(Problems.Malformed("$", "a value is not of the form asked"));
-        }
-    }
-
-    private static async Task<byte[]> ReadBytes(PipeReader body, long limit, CancellationToken cancellation)
-    {
-        while (true)
-        {
-            var read = await body.ReadAsync(cancellation);
-            if (read.Buffer.Length > limit)
-            {
-                throw new RefusedException(Problems.TooLarge("body", limit));
-            }
-
-            if (read.IsCompleted)
-            {
-                var bytes = read.Buffer.ToArray();
-                body.AdvanceTo(read.Buffer.End);
-                return bytes;
-            }
-
-            body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
         }
     }
 

@@ -1,3 +1,4 @@
+using Trading.Grains.Shell;
 using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
@@ -16,14 +17,19 @@ internal sealed class RateDoor(RequestDelegate next, RateLimits limits)
 
         http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
         http.Response.Headers.RetryAfter = $"{wait}";
-        foreach (var one in http.RequestServices.GetServices<ITurnedAway>())
-        {
-            one.Note(http);
-        }
-
+        Tell(http, Problems.TooManyRequests);
         if (http.Request.Path.StartsWithSegments("/api"))
         {
             await Answers.Refused(Problems.TooManyRequests).ExecuteAsync(http);
+        }
+    }
+
+    /// <summary>Lets those know who keep count of what was turned away.</summary>
+    public static void Tell(HttpContext http, Refusal why)
+    {
+        foreach (var one in http.RequestServices.GetServices<ITurnedAway>())
+        {
+            one.Note(http, why);
         }
     }
 }
@@ -31,5 +37,5 @@ internal sealed class RateDoor(RequestDelegate next, RateLimits limits)
 /// <summary>Hears of requests that were turned away unread, since too many had come.</summary>
 internal interface ITurnedAway
 {
-    void Note(HttpContext http);
+    void Note(HttpContext http, Refusal why);
 }

@@ -12,6 +12,7 @@ namespace Trading.Web.Api;
 internal static class UploadApi
 {
     public const string OffsetHeader = "Upload-Offset";
+    public const string ClassQuery = "class";
     private const string Octets = "application/octet-stream";
 
     public static async Task<IResult> Begin(ApiCall call)
@@ -25,6 +26,24 @@ internal static class UploadApi
         var upload = await call.Get<IDocumentStore>()
             .Begin(call.Actor.Party, begin.Class, begin.Digest, begin.Size, call.Aborted);
         return Answers.Json(StateOf(upload));
+    }
+
+    /// <summary>A small document in one request.</summary>
+    public static async Task<IResult> Whole(ApiCall call)
+    {
+        var digest = call.RouteDigest("digest");
+        var kind = call.Query(ClassQuery) switch
+        {
+            "public" => DocumentClass.Public,
+            "sealed" => DocumentClass.Sealed,
+            "restricted" => DocumentClass.Restricted,
+            _ => throw new RefusedException(Problems.Malformed($"query/{ClassQuery}", "expected public, sealed or restricted")),
+        };
+        var content = call.Http.Request.ContentType == Octets ? await call.Bytes() : throw new RefusedException(Problems.MediaType(Octets));
+        var stored = content.Length > 0
+            ? await call.Get<IDocumentStore>().Take(call.Actor.Party, kind, digest, content, call.Aborted)
+            : throw new RefusedException(Problems.Malformed("$", "expected a number of bytes above zero"));
+        return Answers.Json(new DocumentState(stored.Digest, stored.Size));
     }
 
     public static async Task<IResult> State(ApiCall call)

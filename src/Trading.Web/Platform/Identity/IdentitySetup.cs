@@ -46,6 +46,7 @@ internal static class IdentitySetup
                 options.AccessDeniedPath = "/login";
             })
             .AddBearerToken(TokenScheme, options => options.BearerTokenExpiration = sessions.TokenLifetime);
+        services.PostConfigure<BearerTokenOptions>(TokenScheme, options => options.BearerTokenProtector = new ReadTokens(options.BearerTokenProtector));
         services.AddAuthorization();
         return services;
     }

@@ -14,12 +14,9 @@ internal sealed record Person(PartyId Party, Digest Certificate)
 
     public IEnumerable<Claim> Claims => [new Claim(PartyClaim, Party.Value), new Claim(CertificateClaim, Certificate.ToString())];
 
-    public static Person? Of(ClaimsPrincipal user)
-    {
-        var party = user.FindFirst(PartyClaim)?.Value;
-        var certificate = user.FindFirst(CertificateClaim)?.Value;
-        return user.Identity?.IsAuthenticated == true && party is not null && Digest.TryParse(certificate, out var id)
-            ? new Person(PartyId.Create(party), id)
+    public static Person? Of(ClaimsPrincipal user) =>
+        user.Identity is ClaimsIdentity { IsAuthenticated: true } identity && identity.FindFirst(PartyClaim) is { } party
+        && Digest.TryParse(identity.FindFirst(CertificateClaim)?.Value, out var id)
+            ? new Person(PartyId.Create(party.Value), id)
             : null;
-    }
 }

@@ -9,6 +9,9 @@ public sealed record ApiLimits
     /// <summary>One chunk of an upload.</summary>
     public const int ChunkBytes = 8 * 1024 * 1024;
 
+    /// <summary>A file that is uploaded in one request.</summary>
+    public const int WholeBytes = Client.CentreClient.WholeBytes;
+
     /// <summary>Most characters of a PEM certificate.</summary>
     public const int CertificateCharacters = 16 * 1024;
 

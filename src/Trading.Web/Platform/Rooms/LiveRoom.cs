@@ -58,14 +58,14 @@ internal sealed class LiveRoom(RoomView first, TimeProvider clock, RoomPace pace
 
         try
         {
-            var seen = after;
+            var (seen, shownAt) = (after, 0L);
             while (true)
             {
                 var now = Volatile.Read(ref moment);
+                shownAt = now.Shown.View.Version == seen && shownAt != 0 ? shownAt : pace.Clock.GetTimestamp();
                 yield return Frame(now.Shown, seen);
                 seen = now.Shown.View.Version;
-                await pace.Breathe(cancellation);
-                await pace.AwaitPulse(now.Passed.Task, cancellation);
+                await pace.AwaitPulse(now.Passed.Task, shownAt, cancellation);
             }
         }
         finally

@@ -24,6 +24,9 @@ internal static class BiddingActs
         nameof(FileNotUploaded), "A file the statement names was not uploaded whole by you.", "声明所列文件未由您完整上传。",
         "电子招标投标办法 第二十七条");
 
+    /// <summary>Room for a header with ten keys, which nearly all are; then for the longest.</summary>
+    private static readonly int[] HeaderLengths = [8 * 1024, SealLimits.Header];
+
     public static ApiEndpoint Endpoint => TenderEndpoints.Of<SubmitBidRequest, SubmitBid>(Submit, Receipts, NameHeaderFault);
 
     public static async Task<SubmitBid> Submit(ApiCall call, ActRequest<SubmitBidRequest> request, SubmitBidRequest bid)
@@ -101,13 +104,14 @@ internal static class BiddingActs
     /// </summary>
     private static async Task<string> ReadHeader(ApiCall call, SubmittedPart part)
     {
-        await using var stream = await call.Get<IDocumentStore>().Open(part.FileSm3, call.Aborted)
-            ?? throw new RefusedException(FileNotUploaded);
-        var start = new byte[SealLimits.Header];
-        var read = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, call.Aborted);
-        if (SealedHeader.TryParse(start.AsSpan(0, read), out var header, out var fault))
+        HeaderFault? fault = null;
+        foreach (var length in HeaderLengths)
         {
-            return Encoding.ASCII.GetString(header.Bytes);
+            var start = await call.Get<IDocumentStore>().Head(part.FileSm3, length, call.Aborted) ?? throw new RefusedException(FileNotUploaded);
+            if (SealedHeader.TryParse(start, out var header, out fault))
+            {
+                return Encoding.ASCII.GetString(header.Bytes);
+            }
         }
 
         call.Http.Items.TryAdd(typeof(HeaderFault), (part.Part, fault));

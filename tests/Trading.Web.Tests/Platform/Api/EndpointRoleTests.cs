@@ -68,6 +68,7 @@ public sealed partial class EndpointRoleTests
         ["upload_offset"] = LoggedIn,
         ["append_upload"] = LoggedIn,
         ["complete_upload"] = LoggedIn,
+        ["upload_whole"] = LoggedIn,
         ["document"] = Anybody,
         ["notices"] = Anybody,
         ["notice_feed"] = Anybody,

@@ -155,6 +155,38 @@ public sealed class UploadTests
         Assert.Equal(big.Length, seen.Last);
     }
 
+    [Fact]
+    public async Task A_small_file_comes_in_one_request_or_in_chunks_where_the_centre_is_older()
+    {
+        await using var host = await CentreHost.Begin();
+        var (owner, http) = await Owner(host, 1);
+        var most = new byte[CentreClient.WholeBytes];
+        Assert.Null(await Whole(most, Digest.Of(most), "restricted"));
+        Assert.Equal("TooLarge", await Whole([.. most, 0], Digest.Of([.. most, 0]), "sealed"));
+        Assert.Equal("DigestDiffers", await Whole(File, Digest.OfUtf8("other"), "sealed"));
+        Assert.Equal("Malformed", await Whole(File, Digest.Of(File), "secret"));
+        Assert.Equal("Malformed", await Whole([], Digest.Of([]), "sealed"));
+
+        using var client = host.Client(new OlderCentre());
+        await client.Login(owner.Identity);
+        Assert.Equal(File, await http.GetByteArrayAsync($"api/documents/{await client.Upload(new MemoryStream(File), DocumentClass.Public)}"));
+
+        async Task<string?> Whole(byte[] bytes, Digest digest, string kind)
+        {
+            using var answer = await http.PostAsync(
+                $"api/uploads/{digest}/whole?class={kind}", new ByteArrayContent(bytes) { Headers = { ContentType = new MediaTypeHeaderValue("application/octet-stream") } });
+            return answer.IsSuccessStatusCode ? null : (await answer.Content.ReadFromJsonAsync<Problem>(GrainJson.Options))!.Code;
+        }
+    }
+
+    private sealed class OlderCentre() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+            request.RequestUri!.AbsolutePath.EndsWith("/whole", StringComparison.Ordinal)
+                ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound))
+                : base.SendAsync(request, cancellationToken);
+    }
+
     private static async Task<(Someone Owner, HttpClient Http)> Owner(CentreHost host, int number)
     {
         var owner = await host.NewParty($"测试投标人{number}公司", CentreHost.Code(number), PartyKind.Bidder);

@@ -107,6 +107,27 @@ public sealed class LiveRoomTests
     }
 
     [Fact]
+    public async Task Watchers_hear_one_beat_together_and_a_view_right_after_it_does_not_wait()
+    {
+        var clock = new TestClock();
+        var room = new LiveRoom(View(1), clock, new RoomPace(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(1), clock));
+        await using var early = room.Watch(0).GetAsyncEnumerator();
+        await using var late = room.Watch(0).GetAsyncEnumerator();
+        Assert.True(await early.MoveNextAsync() && await late.MoveNextAsync());
+        var first = early.MoveNextAsync().AsTask();
+        clock.Advance(TimeSpan.FromMilliseconds(600));
+        var second = late.MoveNextAsync().AsTask();
+        clock.Advance(TimeSpan.FromMilliseconds(400));
+        await Task.WhenAll(first, second).WaitAsync(Patience);
+        Assert.Equal((null, null), (early.Current.View, late.Current.View));
+
+        room.Show(View(2));
+
+        Assert.True(await late.MoveNextAsync().AsTask().WaitAsync(Patience));
+        Assert.Equal(2, late.Current.View!.Version);
+    }
+
+    [Fact]
     public async Task Watchers_are_counted_while_they_watch()
     {
         var room = new LiveRoom(View(1), TimeProvider.System, Unhurried);

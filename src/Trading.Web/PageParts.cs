@@ -1,0 +1,36 @@
+using System.Reflection;
+using Microsoft.AspNetCore.Mvc.ApplicationModels;
+using Microsoft.AspNetCore.Mvc.Controllers;
+using Microsoft.AspNetCore.Mvc.ModelBinding;
+
+namespace Trading.Web;
+
+/// <summary>
+/// At each start the framework studies every property of every page, to learn whether a request may set it: a tenth of the start. Here one is studied,
+/// and set, only where its own attribute says so.
+/// </summary>
+internal sealed class PageParts(IPageApplicationModelPartsProvider framework) : IPageApplicationModelPartsProvider
+{
+    /// <summary>Also spares the search of all types for controllers, of which there are none.</summary>
+    public static void Use(IMvcBuilder pages)
+    {
+        var framework = pages.Services.Last(service => service.ServiceType == typeof(IPageApplicationModelPartsProvider)).ImplementationType!;
+        pages.Services.AddSingleton<IPageApplicationModelPartsProvider>(
+            services => new PageParts((IPageApplicationModelPartsProvider)ActivatorUtilities.CreateInstance(services, framework)));
+        foreach (var search in pages.PartManager.FeatureProviders.OfType<ControllerFeatureProvider>().ToArray())
+        {
+            pages.PartManager.FeatureProviders.Remove(search);
+        }
+    }
+
+    public PagePropertyModel CreatePropertyModel(PropertyInfo propertyInfo) =>
+        propertyInfo.GetCustomAttributes(inherit: true) is var attributes && attributes.Any(attribute => attribute is IBindingSourceMetadata or IModelNameProvider)
+            ? framework.CreatePropertyModel(propertyInfo)
+            : new PagePropertyModel(propertyInfo, attributes);
+
+    public PageHandlerModel? CreateHandlerModel(MethodInfo method) => framework.CreateHandlerModel(method);
+
+    public PageParameterModel CreateParameterModel(ParameterInfo parameter) => framework.CreateParameterModel(parameter);
+
+    public bool IsHandler(MethodInfo methodInfo) => framework.IsHandler(methodInfo);
+}

@@ -1,0 +1,81 @@
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using Trading.Web.Api;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Api;
+
+public sealed class BacklogTests
+{
+    private static readonly PartyId One = new("one"), Two = new("two"), Three = new("three");
+
+    [Fact]
+    public void One_party_cannot_fill_it_against_the_others_and_many_can()
+    {
+        var backlog = new Backlog(most: 2);
+        using var first = backlog.Enter(One);
+        Assert.False(backlog.IsFullFor(One));
+        using var second = backlog.Enter(One);
+        Assert.Equal((true, false), (backlog.IsFullFor(One), backlog.IsFullFor(Two)));
+
+        var slow = backlog.Enter(Two);
+        Assert.True(backlog.IsFullFor(Three));
+        slow.Dispose();
+        slow.Dispose();
+        Assert.False(backlog.IsFullFor(Three));
+        slow.Take();
+        Assert.True(backlog.IsFullFor(Three));
+    }
+
+    [Fact]
+    public async Task A_busy_centre_tells_new_uploads_when_to_come_again_and_takes_every_bid_whose_files_are_there()
+    {
+        var backlog = new Backlog(most: 2);
+        await using var host = await CentreHost.Begin(builder => builder.Services.AddSingleton(backlog));
+        var play = new TenderPlay(host);
+        await play.Publish();
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        var (bidder, line) = (await play.NewBidder(1), new Listening());
+        using var client = host.Client(line);
+        await client.Login(bidder.Identity);
+        var bid = await play.Seal(bidder, 1, 900_000_000);
+        await Task.WhenAll(bid.Files.Select(file => bidder.Client.Upload(file)));
+
+        Task<Digest> coming;
+        using (backlog.Enter(One))
+        using (backlog.Enter(Two))
+        {
+            coming = client.Upload(new MemoryStream([1, 2, 3]), DocumentClass.Restricted);
+            Assert.Equal(TimeSpan.FromSeconds(1), await line.Told.Task.WaitAsync(TimeSpan.FromMinutes(1)));
+            var statement = new SubmitRecord(
+                false, TenderPlay.Id.Value, TenderPlay.Lot.Value, bidder.Party.Value, 1, bid.Files[0].Header.Meta.Opening,
+                (await client.Tender(TenderPlay.Id)).DocumentsSm3!.Value,
+                [.. bid.Files.Select(file => new SubmittedPart(file.Part, file.Digest, file.Content.Length, file.Header.HeaderDigest))],
+                [bidder.Encryption.Id], TenderPlay.Deadline);
+            Assert.Equal(1, (await bidder.Client.Submit(TenderPlay.Id, TenderPlay.Lot, bidder.Identity.Sign(statement), [bidder.Encryption])).Record.Version);
+            Assert.False(coming.IsCompleted);
+        }
+
+        Assert.Equal(Digest.Of([1, 2, 3]), await coming);
+    }
+
+    private sealed class Listening() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        public TaskCompletionSource<TimeSpan?> Told { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var answer = await base.SendAsync(request, cancellationToken);
+            if (answer.StatusCode == HttpStatusCode.ServiceUnavailable)
+            {
+                Told.TrySetResult(answer.Headers.RetryAfter?.Delta);
+            }
+
+            return answer;
+        }
+    }
+}
