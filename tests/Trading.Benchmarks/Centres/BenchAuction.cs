@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using Trading.Client;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
@@ -74,18 +73,4 @@ internal sealed class BenchAuction(AuctionId id, DemoPerson[] bidders, DemoClock
 }
 
 /// <summary>An offer that only has to be sent.</summary>
-internal sealed record PreparedOffer(BenchAuction Auction, DemoPerson Bidder, MakeOffer Command)
-{
-    /// <summary>Milliseconds from the moment at which it was due to its answer.</summary>
-    public async Task<double> Due(long from, TimeSpan after)
-    {
-        var early = after - Stopwatch.GetElapsedTime(from);
-        if (early > TimeSpan.Zero)
-        {
-            await Task.Delay(early);
-        }
-
-        await Auction.Send(this);
-        return (Stopwatch.GetElapsedTime(from) - after).TotalMilliseconds;
-    }
-}
+internal sealed record PreparedOffer(BenchAuction Auction, DemoPerson Bidder, MakeOffer Command);

@@ -22,7 +22,7 @@ internal sealed class BenchCentre : IAsyncDisposable
     private const int FirstBidder = 200;
 
     /// <summary>Any day will do; the same one always, so that figures are of the same work.</summary>
-    private static readonly DemoDays Days = DemoDays.From(new DateOnly(2026, 3, 2));
+    public static readonly DemoDays Days = DemoDays.From(new DateOnly(2026, 3, 2));
 
     private readonly WebApplication _app;
     private readonly DemoDoor _door;
@@ -43,13 +43,7 @@ internal sealed class BenchCentre : IAsyncDisposable
     public static async Task<BenchCentre> Begin(string data)
     {
         var clock = new DemoClock(Days.Start, TimeProvider.System);
-        var app = Centre.Build(
-            [
-                "--urls", "http://127.0.0.1:0", "--data", data, "--Centre:TestCa=true", "--Logging:LogLevel:Default=Error", "--Log:Interval=00:00:01",
-                "--Limits:DoorRequestsPerMinute=1000000", "--Limits:RequestsPerMinute=10000000", "--Limits:OffersPerSecond=10000000", "--Limits:AddressRequestsPerMinute=10000000",
-            ],
-            clock);
-        await app.StartAsync();
+        var app = await Start(data, "http://127.0.0.1:0", clock);
         var url = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
         var story = new DemoStory(TextWriter.Null, clock, TimeSpan.Zero);
         var door = new DemoDoor(url, Entropy, clock, Path.Combine(data, "keys"));
@@ -61,6 +55,20 @@ internal sealed class BenchCentre : IAsyncDisposable
         return new BenchCentre(app, door, tender, await tender.Policy());
     }
 
+    /// <summary>The node alone. Everybody comes from one address, so nobody is counted; what goes wrong goes to the error stream.</summary>
+    public static async Task<WebApplication> Start(string data, string url, TimeProvider clock)
+    {
+        var app = Centre.Build(
+            [
+                "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01",
+                "--Logging:LogLevel:Default=Error", "--Logging:LogLevel:Orleans=Error", "--Logging:Console:LogToStandardErrorThreshold=Trace",
+                "--Limits:DoorRequestsPerMinute=1000000", "--Limits:RequestsPerMinute=10000000", "--Limits:OffersPerSecond=10000000", "--Limits:AddressRequestsPerMinute=10000000",
+            ],
+            clock);
+        await app.StartAsync();
+        return app;
+    }
+
     /// <summary>How many watch the tender's room now.</summary>
     public async Task<int> Watchers(CancellationToken cancellation) =>
         (await _app.Services.GetRequiredService<LiveRooms>().Find(Tender.Id, DemoTender.Lot, cancellation))?.Watchers ?? 0;
@@ -69,10 +77,13 @@ internal sealed class BenchCentre : IAsyncDisposable
     public int Watchers(AuctionId auction) => _app.Services.GetRequiredService<IAuctions>().Find(auction)?.Watchers ?? 0;
 
     /// <summary>Registers so many companies.</summary>
-    public async Task<DemoPerson[]> Bidders(int count)
+    public Task<DemoPerson[]> Bidders(int count) => Register(_door, count);
+
+    /// <inheritdoc cref="Bidders"/>
+    public static async Task<DemoPerson[]> Register(DemoDoor door, int count)
     {
         var bidders = new DemoPerson[count];
-        await Parallel.ForAsync(0, count, async (i, _) => bidders[i] = await _door.Register(
+        await Parallel.ForAsync(0, count, async (i, _) => bidders[i] = await door.Register(
             PartyKind.Bidder, $"测试投标人{FirstBidder + i}公司", DemoCode.Of(FirstBidder + i)));
         return bidders;
     }

@@ -22,6 +22,14 @@ internal sealed record PreparedBid(
     public static Task<PreparedBid> Small(DemoPerson bidder, long version, PolicyRecord policy) =>
         Seal(bidder, version, policy, new MemoryStream(SmallPackage), _ => new MemoryStream());
 
+    /// <summary>One small bid each of so many companies: nobody replaces, for a replacement also destroys what it replaces.</summary>
+    public static async Task<PreparedBid[]> Small(IReadOnlyList<DemoPerson> bidders, PolicyRecord policy)
+    {
+        var bids = new PreparedBid[bidders.Count];
+        await Parallel.ForAsync(0, bidders.Count, async (i, _) => bids[i] = await Small(bidders[i], 1, policy));
+        return bids;
+    }
+
     /// <summary>A bid of so many bytes for each, sealed into files of a folder, which stay open.</summary>
     public static async Task<PreparedBid[]> InFiles(IReadOnlyList<DemoPerson> bidders, PolicyRecord policy, string folder, long bytes)
     {
@@ -58,8 +66,8 @@ internal sealed record PreparedBid(
     }
 
     /// <summary>Uploads and hands in; the client checks the receipt.</summary>
-    public Task<Receipt> Submit(DemoTender tender) => Bidder.Client.Submit(
-        tender.Id, DemoTender.Lot, Files, Bidder.EncryptionCertificates, replaces: Version > 1);
+    public Task<Receipt> Submit() => Bidder.Client.Submit(
+        DemoPlay.Tender, DemoTender.Lot, Files, Bidder.EncryptionCertificates, replaces: Version > 1);
 
     public async Task Upload()
     {
@@ -70,10 +78,10 @@ internal sealed record PreparedBid(
     }
 
     /// <summary>The signed statement of what <see cref="Upload"/> sent.</summary>
-    public SignedText Statement(DemoTender tender, Digest documents) => Bidder.Identity.Sign(new SubmitRecord(
-        Version > 1, tender.Id.Value, DemoTender.Lot.Value, Bidder.Party.Value, Version, Files[0].Header.Meta.Opening, documents,
+    public SignedText Statement(Digest documents, DateTimeOffset now) => Bidder.Identity.Sign(new SubmitRecord(
+        Version > 1, DemoPlay.Tender.Value, DemoTender.Lot.Value, Bidder.Party.Value, Version, Files[0].Header.Meta.Opening, documents,
         [.. Files.Select(f => new SubmittedPart(f.Part, f.Digest, f.Content.Length, f.Header.HeaderDigest))],
-        [.. Bidder.EncryptionCertificates.Select(c => c.Id)], tender.Now));
+        [.. Bidder.EncryptionCertificates.Select(c => c.Id)], now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMillisecond))));
 
     /// <summary>Opens all parts with the library alone, from the seal records, into nothing.</summary>
     public async Task OpenBare(ImmutableArray<Certificate> custodians)

@@ -42,7 +42,7 @@ internal sealed class UnsignedLotGrain(GrainServices services)
 internal sealed class LotOnJournal : IAsyncDisposable
 {
     /// <summary>Offers under way at once.</summary>
-    private const int AtOnce = 512;
+    private const int AtOnce = 128;
 
     private const string Id = "A1";
 
@@ -98,20 +98,21 @@ internal sealed class LotOnJournal : IAsyncDisposable
         }
     }
 
-    /// <summary>So many offers, each a step above the one before and by another bidder.</summary>
-    public async Task Climb(int offers)
+    /// <summary>So many offers, each a step above the one before and by another bidder. Bidders write them on their own machines.</summary>
+    public Act<AuctionCommand>[] Offers(int count) => [.. Enumerable.Range(0, count).Select(_ => _made++).Select(made => ActOf(
+        (int)(made % 3), Role.Bidder, new MakeOffer(new SignedText(new OfferRecord(Id, (int)(made % 3) + 1, Start.Fen + made, 0, Now).ToText(), []))))];
+
+    public async Task Climb(Act<AuctionCommand>[] offers)
     {
-        var waiting = new Queue<Task>();
-        for (var n = 0; n < offers; n++, _made++)
+        var (lot, waiting) = (Lot, new Queue<Task>());
+        foreach (var offer in offers)
         {
             if (waiting.Count == AtOnce)
             {
                 await waiting.Dequeue();
             }
 
-            var number = (int)(_made % 3) + 1;
-            var text = new OfferRecord(Id, number, Start.Fen + _made, 0, Now).ToText();
-            waiting.Enqueue(Do(number - 1, Role.Bidder, new MakeOffer(new SignedText(text, []))));
+            waiting.Enqueue(Do(lot, offer));
         }
 
         await Task.WhenAll(waiting);
@@ -131,15 +132,18 @@ internal sealed class LotOnJournal : IAsyncDisposable
         _journal.Dispose();
     }
 
-    private async Task Do(int person, Role role, AuctionCommand command)
+    private Task Do(int person, Role role, AuctionCommand command) => Do(Lot, ActOf(person, role, command));
+
+    private static async Task Do(IUnsignedLot lot, Act<AuctionCommand> act)
     {
-        var answer = await Lot.Execute(new Act<AuctionCommand>(
-            CommandId.Create(Guid.NewGuid().ToString("N")), new Actor(PartyOf(person), People[person].Id, role), Now, command));
-        if (answer.Refusal is { } refusal)
+        if ((await lot.Send(act)).Refusal is { } refusal)
         {
-            throw new InvalidOperationException($"{command.GetType().Name} was refused: {refusal.Code}.");
+            throw new InvalidOperationException($"{act.Command.GetType().Name} was refused: {refusal.Code}.");
         }
     }
+
+    private static Act<AuctionCommand> ActOf(int person, Role role, AuctionCommand command) =>
+        new(CommandId.Create(Guid.NewGuid().ToString("N")), new Actor(PartyOf(person), People[person].Id, role), Now, command);
 
     private static PartyId PartyOf(int person) => PartyId.Create(DemoCode.Of(person + 1));
 

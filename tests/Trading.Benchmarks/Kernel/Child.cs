@@ -10,14 +10,56 @@ internal sealed class Child : IDisposable
 
     private Child(Process process) => _process = process;
 
+    /// <summary>Of all its threads so far.</summary>
+    public TimeSpan ProcessorTime
+    {
+        get
+        {
+            _process.Refresh();
+            return _process.TotalProcessorTime;
+        }
+    }
+
+    /// <summary>The most that it had resident, in megabytes.</summary>
+    public double PeakMegabytes
+    {
+        get
+        {
+            _process.Refresh();
+            return _process.PeakWorkingSet64 / 1e6;
+        }
+    }
+
+    /// <summary>This program again, for a step that is told and heard line by line.</summary>
+    /// <param name="heapMegabytes">What its objects may take; null for as much as they like.</param>
+    public static Child Talking(int? heapMegabytes, params string[] step)
+    {
+        var start = Self(step);
+        (start.RedirectStandardInput, start.RedirectStandardOutput) = (true, true);
+        if (heapMegabytes is { } most)
+        {
+            start.Environment["DOTNET_GCHeapHardLimit"] = (most * 1_000_000L).ToString("x", CultureInfo.InvariantCulture);
+        }
+
+        return new Child(Process.Start(start)!);
+    }
+
+    /// <summary>Tells a line, and gives the one that it answers.</summary>
+    public async Task<string> Say(string line)
+    {
+        await _process.StandardInput.WriteLineAsync(line);
+        return await Hear();
+    }
+
+    public async Task<string> Hear() => await _process.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("A step ended before it had answered.");
+
     /// <summary>This program again, for one step.</summary>
     public static Child Start(params string[] step) => new(Process.Start(Self(step))!);
 
-    /// <summary>Another assembly beside this program.</summary>
-    public static Child StartAssembly(string assembly, params string[] args) => new(Process.Start(Quiet(new ProcessStartInfo("dotnet")
-    {
-        ArgumentList = { Path.Combine(AppContext.BaseDirectory, assembly) },
-    }, args))!);
+    /// <summary>A centre by its program; where there is none, by the assembly beside this one.</summary>
+    public static Child StartCentre(string? program, params string[] args) => new(Process.Start(Quiet(
+        program is null ? new ProcessStartInfo("dotnet") { ArgumentList = { Path.Combine(AppContext.BaseDirectory, "Trading.Web.dll") } } : new ProcessStartInfo(program),
+        args))!);
 
     /// <summary>Runs one step and gives the last line it wrote.</summary>
     public static async Task<string> Ask(params string[] step)

@@ -57,14 +57,12 @@ internal static class AuctionRush
     private static async Task At(Bench bench, BenchAuction lot, int rate)
     {
         var (p50, p99, before) = (new List<double>(), new List<double>(), lot.Accepted);
-        var count = Math.Max(rate, 200) * bench.Scale(5, 1);
+        var count = rate * bench.Scale(5, 2);
         for (var round = 0; round < bench.Rounds; round++)
         {
-            var offers = lot.Prepare(count);
-            var from = Stopwatch.GetTimestamp();
-            var times = await Task.WhenAll(offers.Select((offer, n) => Task.Run(() => offer.Due(from, TimeSpan.FromSeconds((double)n / rate)))));
-            p50.Add(Figure.Percentile(times, 0.5));
-            p99.Add(Figure.Percentile(times, 0.99));
+            var times = await Pace.Come(lot.Prepare(count), rate, lot.Send);
+            p50.Add(1_000 * Figure.Percentile(times, 0.5));
+            p99.Add(1_000 * Figure.Percentile(times, 0.99));
         }
 
         bench.Report.Add($"an offer's answer at {rate}/s, p50", "ms", p50);

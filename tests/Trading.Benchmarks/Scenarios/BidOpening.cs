@@ -1,12 +1,14 @@
 using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
 using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
+using Trading.Silo.Openings;
 
 namespace Trading.Benchmarks.Scenarios;
 
 /// <summary>
 /// 开标 of 50 bids of 20 MB by a real centre: from the answer to the last custodian's shares to all verdicts, beside the sealing
-/// library alone on the same files with as many at once. The baseline is measured before and after, for there is one opening only.
+/// library alone on the same files, one for each processor, and as many at once as the centre opens. The baseline is measured before and after, for there is one opening only.
 /// </summary>
 internal static class BidOpening
 {
@@ -20,11 +22,12 @@ internal static class BidOpening
         await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var bidders = await centre.Bidders(count);
         var bids = await PreparedBid.InFiles(bidders, centre.Policy, bench.NewFolder("bids"), BidBytes);
-        await Parallel.ForEachAsync(bids, AtOnce, async (bid, _) => await bid.Submit(centre.Tender));
+        await Parallel.ForEachAsync(bids, async (bid, _) => await bid.Submit());
         await centre.OpenUpToLastShares(bidders);
 
-        var sample = bids.Take(Math.Max(2, count / 5)).ToArray();
-        var before = await Bare(centre, sample);
+        var sample = bids.Take(Math.Min(16, count)).ToArray();
+        var (few, many) = (Environment.ProcessorCount, centre.Services.GetRequiredService<OpeningOptions>().Parallelism);
+        var before = (Few: await Bare(centre, sample, few), Many: await Bare(centre, sample, many));
         PeakMemory.Reset();
         await centre.ReleaseLastShares();
         var (started, busy) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
@@ -32,22 +35,21 @@ internal static class BidOpening
         var used = (Environment.CpuUsage.TotalTime - busy).TotalSeconds;
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         var peak = PeakMemory.IsKnown ? PeakMemory.Megabytes() : double.NaN;
-        var after = await Bare(centre, sample);
+        var after = (Few: await Bare(centre, sample, few), Many: await Bare(centre, sample, many));
 
         var speed = count * BidBytes / 1e6 / seconds;
         bench.Report.Add($"opening {count} bids of 20 MB", "s", [seconds]);
-        bench.Report.Add($"opening {count} bids of 20 MB", "MB/s", "the sealing library alone", [(speed, (before + after) / 2)]);
+        bench.Report.Add($"opening {count} bids of 20 MB", "MB/s", "the sealing library alone", [(speed, (before.Few + after.Few) / 2)]);
+        bench.Report.Add($"opening {count} bids of 20 MB", "MB/s", $"the library with {many} at once", [(speed, (before.Many + after.Many) / 2)]);
         bench.Report.Add("of it processor time of all threads", "s", [used]);
         bench.Report.Add("peak memory of centre and clients", "MB", [peak]);
         Array.ForEach(bids, bid => bid.Files.ToList().ForEach(file => file.Content.Dispose()));
     }
 
-    private static ParallelOptions AtOnce => new() { MaxDegreeOfParallelism = Environment.ProcessorCount };
-
-    private static Task<double> Bare(BenchCentre centre, PreparedBid[] bids)
+    private static Task<double> Bare(BenchCentre centre, PreparedBid[] bids, int atOnce)
     {
         var custodians = PreparedBid.CustodiansOf(centre.Policy);
         return Rounds.Speed(bids.Length * BidBytes, () => Parallel.ForEachAsync(
-            bids, AtOnce, async (bid, _) => await bid.OpenBare(custodians)));
+            bids, new ParallelOptions { MaxDegreeOfParallelism = atOnce }, async (bid, _) => await bid.OpenBare(custodians)));
     }
 }

@@ -15,7 +15,7 @@ internal static class BrowserSealing
     private const string Key = "0123456789abcdeffedcba9876543210";
     private const int Rounds = 5;
 
-    /// <summary>How late each turn of the page's event loop comes, beside the 16 ms asked for.</summary>
+    /// <summary>How late each turn of the page's event loop comes, beside the 16 ms asked for; and the milliseconds from the click to the end.</summary>
     private const string Heartbeat =
         """
         () => {
@@ -27,6 +27,12 @@ internal static class BrowserSealing
             last = now;
           }, 16);
           window.beats = () => gaps.splice(0);
+          const meter = document.querySelector('[data-meter=seal]');
+          document.querySelector('[data-seal]').addEventListener('click', ({ timeStamp }) => {
+            new MutationObserver(() => {
+              window.took ??= meter.classList.contains('done') ? performance.now() - timeStamp : null;
+            }).observe(meter, { attributes: true });
+          });
         }
         """;
 
@@ -46,22 +52,24 @@ internal static class BrowserSealing
         await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var bidder = (await centre.Bidders(1))[0];
         using var playwright = await Playwright.CreateAsync();
-        await using var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
+
+        // With a profile, as people have one: a private window keeps its files in another process's memory.
+        await using var context = await playwright.Chromium.LaunchPersistentContextAsync(bench.NewFolder("profile"), new BrowserTypeLaunchPersistentContextOptions
         {
             ExecutablePath = Browser.Path, Args = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
         });
-        var context = await browser.NewContextAsync(new BrowserNewContextOptions { AcceptDownloads = true });
         var page = await context.NewPageAsync();
         await LogIn(page, centre, bidder);
 
         var (sealing, uploading, beats) = (new List<double>(), new List<double>(), new List<double>());
-        var (tool, openssl) = (new List<double>(), new List<double>());
+        var (tool, openssl, outside) = (new List<double>(), new List<double>(), new List<double>());
         var kit = new SealingKit();
         for (var round = 0; round < (bench.Quick ? 1 : Rounds); round++)
         {
             await Fill(page, centre, bidder, file);
             await page.EvaluateAsync(Heartbeat);
-            sealing.Add(await Kernel.Rounds.Speed(bytes, () => Sealed(page)));
+            outside.Add(await Kernel.Rounds.Speed(bytes, () => Sealed(page)));
+            sealing.Add(bytes / 1e3 / await page.EvaluateAsync<double>("() => window.took"));
             beats.AddRange(await page.EvaluateAsync<double[]>("() => window.beats()"));
             await page.ClickAsync("[data-save]");
             await page.Locator("[data-send]:not([disabled])").WaitForAsync();
@@ -75,6 +83,7 @@ internal static class BrowserSealing
 
         bench.Report.Add("seal in Chromium", "MB/s", "the tool's sealer", [.. sealing.Zip(tool)]);
         bench.Report.Add("seal in Chromium", "MB/s", "openssl enc -sm4-ctr", [.. sealing.Zip(openssl)]);
+        bench.Report.Add("the same with the driver's scrolling and polling", "MB/s", outside);
         bench.Report.Add("upload from Chromium", "MB/s", uploading);
         bench.Report.Add("event loop late while sealing, median", "ms", [Figure.Percentile([.. beats], 0.5)]);
         bench.Report.Add("event loop late while sealing, p99", "ms", [Figure.Percentile([.. beats], 0.99)]);

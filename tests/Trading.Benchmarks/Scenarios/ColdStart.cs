@@ -16,6 +16,9 @@ internal static class ColdStart
 {
     public const string BlankStep = "blank-web";
 
+    /// <summary>The variable that names the program of a package; without it the usual build is started, which is compiled while it starts.</summary>
+    private const string Published = "TRADING_PROGRAM";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     public static readonly Scenario Scenario = new("start", "cold start to the first page", Run);
@@ -35,24 +38,21 @@ internal static class ColdStart
     {
         var data = 0;
         string Fresh() => Path.Combine(bench.Folder, $"data-{++data}");
-        await FirstPage(Start(Fresh()), "");
-        foreach (var (name, path) in new[] { ("/api/health", "api/health"), ("/", "") })
-        {
-            bench.Report.Add($"first start to {name}", "s", "a blank web application", await Rounds.Alternate(
-                bench.Rounds, () => FirstPage(Start(Fresh()), path), () => FirstPage(url => Child.StartQuiet(BlankStep, url), "")));
-        }
+        await FirstPage(Start(Fresh()));
+        bench.Report.Add("first start to /", "s", "a blank web application", await Rounds.Alternate(
+            bench.Scale(5, 1), () => FirstPage(Start(Fresh())), () => FirstPage(url => Child.StartQuiet(BlankStep, url))));
 
         var kept = Fresh();
-        await FirstPage(Start(kept), "");
+        await FirstPage(Start(kept));
         bench.Report.Add("restart to /", "s", "a blank web application", await Rounds.Alternate(
-            bench.Rounds, () => FirstPage(Start(kept), ""), () => FirstPage(url => Child.StartQuiet(BlankStep, url), "")));
+            bench.Rounds, () => FirstPage(Start(kept)), () => FirstPage(url => Child.StartQuiet(BlankStep, url))));
     }
 
-    private static Func<string, Child> Start(string data) => url => Child.StartAssembly(
-        "Trading.Web.dll", "--urls", url, "--data", data, "--Logging:LogLevel:Default=Error");
+    private static Func<string, Child> Start(string data) => url => Child.StartCentre(
+        Environment.GetEnvironmentVariable(Published), "--urls", url, "--data", data, "--Logging:LogLevel:Default=Error");
 
     /// <summary>Seconds to the first answer 200.</summary>
-    private static async Task<double> FirstPage(Func<string, Child> start, string path)
+    private static async Task<double> FirstPage(Func<string, Child> start)
     {
         var url = $"http://127.0.0.1:{FreePort()}";
         using var http = new HttpClient { BaseAddress = new Uri(url) };
@@ -62,7 +62,7 @@ internal static class ColdStart
         {
             try
             {
-                using var response = await http.GetAsync(path);
+                using var response = await http.GetAsync("");
                 if (response.StatusCode == HttpStatusCode.OK)
                 {
                     var took = Stopwatch.GetElapsedTime(started).TotalSeconds;

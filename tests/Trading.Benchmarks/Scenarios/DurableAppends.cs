@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Trading.Benchmarks.Kernel;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
-using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Storage;
@@ -14,13 +13,15 @@ namespace Trading.Benchmarks.Scenarios;
 /// <summary>
 /// Appends a second that are on the disk when they are answered, beside one thread that overwrites as many bytes in a file laid out
 /// before and flushes it. One writer cannot share a flush, so a ratio above 1 there says that the baseline was disturbed and not that
-/// the journal is fast: docs/figures.md.
+/// the journal is fast: docs/figures.md. The journals are in use: they are long, and their connections are not new.
 /// </summary>
 internal static class DurableAppends
 {
     private const int BodyCharacters = 1_000;
+    private const int MostWriters = 64;
 
-    private static int journals;
+    /// <summary>A shared disk's flushes may be ten times slower a second later: many short turns, or the two meet different machines.</summary>
+    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(0.3);
 
     public static readonly Scenario Scenario = new("appends", "durable appends/s of the journal beside raw fsync, and in PostgreSQL beside SQLite", Run);
 
@@ -31,70 +32,73 @@ internal static class DurableAppends
             bench.Report.Say("The temporary directory is in memory: nothing here is durable. Set TMPDIR to a directory on a disk.");
         }
 
-        // A shared disk's flushes may be ten times slower a second later: many short turns, or the two meet different machines.
-        var duration = TimeSpan.FromSeconds(0.3);
-        await Append(InSqlite(bench), 8, duration);
-        foreach (var writers in new[] { 1, 8, 64 })
+        var (turns, events) = (bench.Scale(9, 3), bench.Scale(100_000, 2_000));
+        using var sqlite = new Writers(new SqliteFiles(bench.NewFolder("journal")));
+        using var postgres = PostgresServer.Missing is null ? new Writers(new PostgresDatabases(PostgresServer.NewSchema())) : null;
+        await sqlite.Fill(events);
+        if (postgres is null)
+        {
+            bench.Report.Say(PostgresServer.Missing!);
+        }
+        else
+        {
+            await postgres.Fill(events);
+            foreach (var writers in new[] { MostWriters, 8, 1 })
+            {
+                bench.Report.Add(
+                    $"appends in PostgreSQL, {writers} writers", "1/s", "the same in SQLite",
+                    await Rounds.Alternate(turns, () => postgres.Append(writers), () => sqlite.Append(writers)));
+            }
+        }
+
+        foreach (var writers in new[] { MostWriters, 8, 1 })
         {
             bench.Report.Add(
                 $"appends, {writers} writers", "1/s", "raw fsync of an overwrite",
-                await Rounds.Alternate(
-                    bench.Scale(15, 3),
-                    () => Append(InSqlite(bench), writers, duration),
-                    () => RawDisk.Overwrites(bench.Folder, BodyCharacters, duration)));
-        }
-
-        if (PostgresServer.Missing is { } reason)
-        {
-            bench.Report.Say(reason);
-            return;
-        }
-
-        await Append(new PostgresDatabases(PostgresServer.NewSchema()), 8, duration);
-        foreach (var writers in new[] { 1, 8, 64 })
-        {
-            bench.Report.Add(
-                $"appends in PostgreSQL, {writers} writers", "1/s", "the same in SQLite",
-                await Rounds.Alternate(
-                    bench.Scale(15, 3),
-                    () => Append(new PostgresDatabases(PostgresServer.NewSchema()), writers, duration),
-                    () => Append(InSqlite(bench), writers, duration)));
+                await Rounds.Alternate(turns, () => sqlite.Append(writers), () => RawDisk.Overwrites(bench.Folder, BodyCharacters, Turn)));
         }
     }
 
-    /// <summary>Nothing is deleted between turns: the disk would free the blocks while the next one is measured.</summary>
-    private static SqliteFiles InSqlite(Bench bench) => new(bench.NewFolder($"journal-{Interlocked.Increment(ref journals)}"));
-
-    private static async Task<double> Append(IDatabases place, int writers, TimeSpan duration)
+    /// <summary>Each has a stream of its own, and writes the next event once the last is durable, with its command's answer, as a grain does.</summary>
+    private sealed class Writers(IDatabases databases) : IDisposable
     {
-        using var databases = place;
-        using var journal = new SqlJournal(databases, new SoftwareAtRestKey(RandomNumberGenerator.GetBytes(SoftwareAtRestKey.KeySize)));
-        var started = Stopwatch.GetTimestamp();
-        var counts = await Task.WhenAll(Enumerable.Range(1, writers).Select(w => Task.Run(() => Write(journal, w, started, duration))));
-        return counts.Sum() / Stopwatch.GetElapsedTime(started).TotalSeconds;
-    }
-
-    /// <summary>One writer: a stream of its own, the next event once the last is durable, each with its command's answer.</summary>
-    private static async Task<int> Write(SqlJournal journal, int writer, long started, TimeSpan duration)
-    {
-        var stream = StreamId.Of("bench", $"writer-{writer}");
-        var encoded = new EncodedEvent(
+        private static readonly EncodedEvent Encoded = new(
             "thing_happened", Visibility.Public, BeginsOpening: false, $"{{\"what\":\"{new string('x', BodyCharacters)}\"}}", null);
-        var head = StreamHead.Empty;
-        Entropy entropy = RandomNumberGenerator.Fill;
-        var count = 0;
-        for (; Stopwatch.GetElapsedTime(started) < duration; count++)
+
+        private readonly SqlJournal _journal = new(databases, new SoftwareAtRestKey(RandomNumberGenerator.GetBytes(SoftwareAtRestKey.KeySize)));
+        private readonly StreamHead[] _heads = [.. Enumerable.Repeat(StreamHead.Empty, MostWriters)];
+
+        public Task Fill(int events) => Write(MostWriters, count => count < events / MostWriters);
+
+        /// <summary>How many a second, for one turn.</summary>
+        public async Task<double> Append(int writers)
         {
-            var recorded = EventChain.Seal(stream, head, DateTimeOffset.UnixEpoch.AddMilliseconds(count), encoded, entropy);
-            var command = new StoredCommand(CommandId.Create($"command-{count}"), default, "{}");
-            if (!await journal.Append(new JournalEntry(stream, head.Version, [recorded], command)))
+            var started = Stopwatch.GetTimestamp();
+            return (await Write(writers, _ => Stopwatch.GetElapsedTime(started) < Turn)).Sum() / Stopwatch.GetElapsedTime(started).TotalSeconds;
+        }
+
+        public void Dispose()
+        {
+            _journal.Dispose();
+            databases.Dispose();
+        }
+
+        private Task<int[]> Write(int writers, Func<int, bool> goesOn) => Task.WhenAll(Enumerable.Range(0, writers).Select(writer => Task.Run(async () =>
+        {
+            var (stream, count) = (StreamId.Of("bench", $"writer-{writer}"), 0);
+            for (; goesOn(count); count++)
             {
-                throw new InvalidOperationException("An append was refused.");
+                var before = _heads[writer];
+                var recorded = EventChain.Seal(stream, before, DateTimeOffset.UnixEpoch.AddMilliseconds(before.Version), Encoded, SmallEntropy.Fill);
+                var command = new StoredCommand(CommandId.Create(recorded.Salt.ToString()[..32]), default, "{}");
+                _heads[writer] = EventChain.HeadAfter(recorded);
+                if (!await _journal.Append(new JournalEntry(stream, before.Version, [recorded], command) { After = _heads[writer] }))
+                {
+                    throw new InvalidOperationException("An append was refused.");
+                }
             }
 
-            head = EventChain.HeadAfter(recorded);
-        }
-
-        return count;
+            return count;
+        })));
     }
 }

@@ -33,20 +33,32 @@ internal static class FanOut
         return 0;
     }
 
-    private static async Task Run(Bench bench, CancellationToken cancellation)
+    /// <summary>Three bids are handed in and opened.</summary>
+    public static async Task<DemoPerson[]> Open(BenchCentre centre)
     {
-        var watchers = bench.Scale(2_000, 100);
-        await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
         var bidders = await centre.Bidders(Bids);
-        foreach (var bidder in bidders)
+        foreach (var bid in await PreparedBid.Small(bidders, centre.Policy))
         {
-            await (await PreparedBid.Small(bidder, 1, centre.Policy)).Submit(centre.Tender);
+            await bid.Submit();
         }
 
         await centre.OpenUpToLastShares(bidders);
         await centre.ReleaseLastShares();
         await centre.Opened(Bids);
+        return bidders;
+    }
 
+    /// <summary>One act in the room: an objection in even rounds, its answer in odd ones.</summary>
+    /// <param name="objections">How many there were before the first round.</param>
+    public static Task Speak(BenchCentre centre, IReadOnlyList<DemoPerson> bidders, int round, int objections) => round % 2 == 0
+        ? centre.Tender.Do(bidders[round / 2 % Bids], new RaiseObjection(DemoTender.Lot, "测试异议：请说明开标顺序。"))
+        : centre.Tender.Do(centre.Tender.Cast.Tenderee, new AnswerObjection(DemoTender.Lot, objections + (round / 2) + 1, "测试答复：按递交顺序。"));
+
+    private static async Task Run(Bench bench, CancellationToken cancellation)
+    {
+        var watchers = bench.Scale(2_000, 100);
+        await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
+        var bidders = await Open(centre);
         await CrowdWeight.Weigh(
             bench, watchers, () => centre.Watchers(cancellation), cancellation,
             WatchStep, centre.Url.ToString(), centre.Tender.Id.Value, DemoTender.Lot.Value, watchers.ToString(CultureInfo.InvariantCulture));
@@ -89,9 +101,7 @@ internal static class FanOut
         BenchCentre centre, Crowd crowd, IReadOnlyList<DemoPerson> bidders, long version, int round, int objections)
     {
         crowd.Await(version);
-        await (round % 2 == 0
-            ? centre.Tender.Do(bidders[round / 2 % Bids], new RaiseObjection(DemoTender.Lot, "测试异议：请说明开标顺序。"))
-            : centre.Tender.Do(centre.Tender.Cast.Tenderee, new AnswerObjection(DemoTender.Lot, objections + (round / 2) + 1, "测试答复：按递交顺序。")));
+        await Speak(centre, bidders, round, objections);
         var answered = Stopwatch.GetTimestamp();
         return [.. (await crowd.Arrived()).Select(at => at <= answered ? 0 : Stopwatch.GetElapsedTime(answered, at).TotalMilliseconds)];
     }

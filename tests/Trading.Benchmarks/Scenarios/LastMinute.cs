@@ -17,21 +17,15 @@ internal static class LastMinute
     private static async Task Run(Bench bench, CancellationToken cancellation)
     {
         var count = bench.Scale(2_000, 100);
-        var pause = TimeSpan.FromMilliseconds(30);
-        await using var centre = await BenchCentre.Begin(bench.NewFolder("data"));
-        var bids = await PreparedBid.InFiles(await centre.Bidders(count), centre.Policy, bench.NewFolder("bids"), BidBytes);
+        using var centre = await FarCentre.Begin(bench.NewFolder("data"));
+        var bids = await PreparedBid.InFiles(await centre.Bidders(count), await centre.Policy(), bench.NewFolder("bids"), BidBytes);
         bench.Report.Say($"{count} bids are sealed; the first bidder comes.");
-        var (started, busy) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
-        var waits = await Task.WhenAll(bids.Select(async (bid, i) =>
-        {
-            await Task.Delay(pause * i, cancellation);
-            await bid.Submit(centre.Tender);
-            return (Stopwatch.GetElapsedTime(started) - (pause * i)).TotalSeconds;
-        }));
+        var (started, busy) = (Stopwatch.GetTimestamp(), centre.Process.ProcessorTime);
+        var waits = await Pace.Come(bids, 2_000 / 60.0, bid => bid.Submit());
         bench.Report.Add($"until {count} bidders have their receipts", "s", [Stopwatch.GetElapsedTime(started).TotalSeconds]);
         bench.Report.Add("a bidder's wait, p50", "s", [Figure.Percentile(waits, 0.5)]);
         bench.Report.Add("a bidder's wait, p99", "s", [Figure.Percentile(waits, 0.99)]);
-        bench.Report.Add("a bid's processor time, centre and client", "ms", [(Environment.CpuUsage.TotalTime - busy).TotalMilliseconds / count]);
+        bench.Report.Add("the centre's processor time for a bid", "ms", [(centre.Process.ProcessorTime - busy).TotalMilliseconds / count]);
         Array.ForEach(bids, bid => bid.Files.ToList().ForEach(file => file.Content.Dispose()));
     }
 }

@@ -40,7 +40,7 @@ internal static class Recovery
         {
             await using var lot = await LotOnJournal.Begin(folder, key);
             await lot.Open();
-            await lot.Climb(offers);
+            await lot.Climb(lot.Offers(offers));
         });
         await Measure(bench, $"a tender of {events:#,0} events, 500 bids", Tender, async (folder, key) =>
         {

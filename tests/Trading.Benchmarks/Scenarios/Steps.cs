@@ -1,4 +1,5 @@
 using System.Globalization;
+using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
 
 namespace Trading.Benchmarks.Scenarios;
@@ -16,6 +17,10 @@ internal static class Steps
             FanOut.Watch(new Uri(centre), tender, lot, int.Parse(count, CultureInfo.InvariantCulture)),
         (AuctionRush.WatchStep, [var centre, var auction, var count]) =>
             AuctionRush.Watch(new Uri(centre), auction, int.Parse(count, CultureInfo.InvariantCulture)),
+        (GreatCrowd.WatchStep, [var way, var centre, var count]) =>
+            GreatCrowd.Watch(Enum.Parse<WatchedBy>(way), new Uri(centre), int.Parse(count, CultureInfo.InvariantCulture)),
+        (GreatCrowd.PlainStep, [var count]) => GreatCrowd.Plain(int.Parse(count, CultureInfo.InvariantCulture)),
+        (FarCentre.Step, [var data, .. var url]) => FarCentre.Serve(data, url.SingleOrDefault()),
         (Recovery.Step, [var grain, var folder, var key]) => Recovery.Answer(grain, folder, key),
         (ColdStart.BlankStep, [var url]) => ColdStart.Blank(url),
         _ => throw new ArgumentException($"There is no step {step} with {args.Length} arguments."),

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Net;
+using Trading.Benchmarks.Centres;
+using Trading.Benchmarks.Kernel;
+using Trading.Proofs.Primitives;
+using Trading.Web.Demo;
+
+namespace Trading.Benchmarks.Scenarios;
+
+/// <summary>
+/// Bidders come three times as fast as the centre was just seen to take them, to a centre whose memory is capped. Who is turned away must hear when to
+/// come again, and does. With the last receipt the centre is killed: after its restart every bid must be there, with its files.
+/// </summary>
+internal static class Overload
+{
+    private const int HeapMegabytes = 400;
+
+    public static readonly Scenario Scenario = new("overload", "three times the bids that it bears, under a cap of memory; then it is killed", Run);
+
+    private static async Task Run(Bench bench, CancellationToken cancellation)
+    {
+        var (warm, measured, flood) = (bench.Scale(300, 10), bench.Scale(200, 10), bench.Scale(1_500, 30));
+        using var centre = await FarCentre.Begin(bench.NewFolder("data"), HeapMegabytes);
+        using var line = new Listening();
+        var bids = await PreparedBid.Small(await centre.Bidders(warm + measured + flood, line), await centre.Policy());
+        await Each(bids[..warm], bid => bid.Submit());
+        var rate = measured / await Rounds.Seconds(() => Each(bids[warm..^flood], bid => bid.Submit()));
+        var started = Stopwatch.GetTimestamp();
+        var waits = await Pace.Come(bids[^flood..], 3 * rate, bid => bid.Submit());
+        var taken = flood / Stopwatch.GetElapsedTime(started).TotalSeconds;
+        var peak = centre.Process.PeakMegabytes;
+        await centre.Kill();
+
+        bench.Report.Add($"bids taken while {flood} come at three times the rate", "1/s", "the rate before", [(taken, rate)]);
+        bench.Report.Add("a bidder's wait, p99", "s", [Figure.Percentile(waits, 0.99)]);
+        bench.Report.Add("times that somebody was told to come again", "", [line.TurnedAway.Count]);
+        if (!line.TurnedAway.IsEmpty)
+        {
+            bench.Report.Add("until that was heard, p50", "ms", [Figure.Percentile([.. line.TurnedAway], 0.5)]);
+            bench.Report.Add("until that was heard, p99", "ms", [Figure.Percentile([.. line.TurnedAway], 0.99)]);
+        }
+
+        bench.Report.Add($"peak memory of the centre, its heap capped at {HeapMegabytes} MB", "MB", [peak]);
+        await Each(bids, Find);
+        bench.Report.Say($"All {bids.Length} bids with a receipt are there after the kill, with their files.");
+    }
+
+    private static Task Each(PreparedBid[] bids, Func<PreparedBid, Task> act) =>
+        Parallel.ForEachAsync(bids, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (bid, _) => await act(bid));
+
+    /// <summary>The centre gives a file only of a bid that is live.</summary>
+    private static async Task Find(PreparedBid bid)
+    {
+        foreach (var file in bid.Files)
+        {
+            await using var kept = await bid.Bidder.Client.OwnFile(DemoPlay.Tender, DemoTender.Lot, file.Part);
+            if (await Sm3.HashAsync(kept) != file.Digest)
+            {
+                throw new InvalidOperationException($"The centre has another file of {bid.Bidder.Party} than it gave a receipt for.");
+            }
+        }
+    }
+
+    /// <summary>The bidders' line. Whatever fails without a time to come again ends the scenario.</summary>
+    private sealed class Listening() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        /// <summary>Milliseconds until each such answer was there.</summary>
+        public ConcurrentBag<double> TurnedAway { get; } = [];
+
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var sent = Stopwatch.GetTimestamp();
+            var answer = await base.SendAsync(request, cancellationToken);
+            if (answer.StatusCode >= HttpStatusCode.InternalServerError)
+            {
+                TurnedAway.Add(answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter.Delta: not null }
+                    ? Stopwatch.GetElapsedTime(sent).TotalMilliseconds
+                    : throw new InvalidOperationException($"{request.RequestUri} was answered with {answer.StatusCode}, and no time to come again."));
+            }
+
+            return answer;
+        }
+    }
+}
