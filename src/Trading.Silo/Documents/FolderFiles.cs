@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Microsoft.Win32.SafeHandles;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 
@@ -87,7 +86,8 @@ internal sealed class FolderFiles : IStoredFiles
         }
     }
 
-    public IFileWriter Write(string name, long at) => new Writer(File.OpenHandle(PlaceOf(name), FileMode.Open, FileAccess.Write), at);
+    public IFileWriter Write(string name, long at) =>
+        new DiskWriter(File.OpenHandle(PlaceOf(name), FileMode.Open, FileAccess.Write), at, file => Await(() => RandomAccess.FlushToDisk(file)).AsTask());
 
     public ValueTask<Stream?> Open(string name) => new(Exists(PlaceOf(name))
         ? new FileStream(PlaceOf(name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 81_920, useAsync: true)
@@ -243,20 +243,4 @@ internal sealed class FolderFiles : IStoredFiles
     private string Aside(string name) => Path.Combine(Quarantine, name);
 
     private string PlaceOf(string name) => Digest.TryParse(name, out _) ? Path.Combine(Documents, name[..2], name) : Path.Combine(Uploads, name);
-
-    private sealed class Writer(SafeFileHandle file, long at) : IFileWriter
-    {
-        private long _at = at;
-
-        public ValueTask Write(ReadOnlyMemory<byte> piece)
-        {
-            RandomAccess.Write(file, piece.Span, _at);
-            _at += piece.Length;
-            return ValueTask.CompletedTask;
-        }
-
-        public ValueTask Flush() => Await(() => RandomAccess.FlushToDisk(file));
-
-        public void Dispose() => file.Dispose();
-    }
 }
