@@ -2,15 +2,15 @@
 
 // Bytes from one expanded word of a block to its next: those of three more blocks lie between.
 const apart: usize = 16;
-const words: usize = memory.data(68 * 16, 16);
+const words: usize = memory.data((68 + 64) * 16, 16);
 
-// T_j <<< j, which the compression adds in round j.
-const constants: usize = memory.data(64 * 4, 16);
+// Bytes from word j to T_j <<< j, which the compression adds in round j: one register finds both.
+const constants: usize = 68 * apart;
 
 /** Once, before anything else. */
 export function sm3_begin(): void {
   for (let j = 0; j < 64; j++) {
-    store<u32>(constants + (<usize>j << 2), rotl<u32>(j < 16 ? 0x79cc4519 : 0x7a879d8a, j & 31));
+    v128.store(words + <usize>j * apart, i32x4.splat(rotl<u32>(j < 16 ? 0x79cc4519 : 0x7a879d8a, j & 31)), constants);
   }
 }
 
@@ -77,68 +77,71 @@ export function sm3_blocks(state: usize, at: usize, blocks: i32): void {
   }
 }
 
-/** @param w The first of a block's expanded words. */
+/**
+ * What the round before has just found is added last: the rest of a sum need not wait for it.
+ * @param w The first of a block's expanded words.
+ */
 function rounds(state: usize, w: usize): void {
   let a = load<u32>(state), b = load<u32>(state, 4), c = load<u32>(state, 8), d = load<u32>(state, 12);
   let e = load<u32>(state, 16), f = load<u32>(state, 20), g = load<u32>(state, 24), h = load<u32>(state, 28);
-  for (let j: usize = 0; j < 16 * 4; j += 16, w += 4 * apart) {
+  for (const end = w + 16 * apart; w != end; w += 4 * apart) {
     let x = rotl<u32>(a, 12);
-    let y = rotl<u32>(x + e + load<u32>(constants + j), 7);
+    let y = rotl<u32>(x + load<u32>(w, constants) + e, 7);
     let z = load<u32>(w);
-    d += (a ^ b ^ c) + (y ^ x) + (z ^ load<u32>(w, 4 * apart));
-    h = p0((e ^ f ^ g) + h + y + z);
+    h = p0(h + z + (f ^ g ^ e) + y);
+    d = d + (z ^ load<u32>(w, 4 * apart)) + (b ^ c ^ a) + (y ^ x);
     b = rotl<u32>(b, 9);
     f = rotl<u32>(f, 19);
     x = rotl<u32>(d, 12);
-    y = rotl<u32>(x + h + load<u32>(constants + j, 4), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + apart) + h, 7);
     z = load<u32>(w, apart);
-    c += (d ^ a ^ b) + (y ^ x) + (z ^ load<u32>(w, 5 * apart));
-    g = p0((h ^ e ^ f) + g + y + z);
+    g = p0(g + z + (e ^ f ^ h) + y);
+    c = c + (z ^ load<u32>(w, 5 * apart)) + (a ^ b ^ d) + (y ^ x);
     a = rotl<u32>(a, 9);
     e = rotl<u32>(e, 19);
     x = rotl<u32>(c, 12);
-    y = rotl<u32>(x + g + load<u32>(constants + j, 8), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + 2 * apart) + g, 7);
     z = load<u32>(w, 2 * apart);
-    b += (c ^ d ^ a) + (y ^ x) + (z ^ load<u32>(w, 6 * apart));
-    f = p0((g ^ h ^ e) + f + y + z);
+    f = p0(f + z + (h ^ e ^ g) + y);
+    b = b + (z ^ load<u32>(w, 6 * apart)) + (d ^ a ^ c) + (y ^ x);
     d = rotl<u32>(d, 9);
     h = rotl<u32>(h, 19);
     x = rotl<u32>(b, 12);
-    y = rotl<u32>(x + f + load<u32>(constants + j, 12), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + 3 * apart) + f, 7);
     z = load<u32>(w, 3 * apart);
-    a += (b ^ c ^ d) + (y ^ x) + (z ^ load<u32>(w, 7 * apart));
-    e = p0((f ^ g ^ h) + e + y + z);
+    e = p0(e + z + (g ^ h ^ f) + y);
+    a = a + (z ^ load<u32>(w, 7 * apart)) + (c ^ d ^ b) + (y ^ x);
     c = rotl<u32>(c, 9);
     g = rotl<u32>(g, 19);
   }
 
-  for (let j: usize = 16 * 4; j < 64 * 4; j += 16, w += 4 * apart) {
+  for (const end = w + 48 * apart; w != end; w += 4 * apart) {
     let x = rotl<u32>(a, 12);
-    let y = rotl<u32>(x + e + load<u32>(constants + j), 7);
+    let y = rotl<u32>(x + load<u32>(w, constants) + e, 7);
     let z = load<u32>(w);
-    d += ((a & b) | (c & (a | b))) + (y ^ x) + (z ^ load<u32>(w, 4 * apart));
-    h = p0((g ^ (e & (f ^ g))) + h + y + z);
+    h = p0(h + z + (g ^ (e & (f ^ g))) + y);
+    d = d + (z ^ load<u32>(w, 4 * apart)) + ((b & c) + (a & (b ^ c))) + (y ^ x);
     b = rotl<u32>(b, 9);
     f = rotl<u32>(f, 19);
     x = rotl<u32>(d, 12);
-    y = rotl<u32>(x + h + load<u32>(constants + j, 4), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + apart) + h, 7);
     z = load<u32>(w, apart);
-    c += ((d & a) | (b & (d | a))) + (y ^ x) + (z ^ load<u32>(w, 5 * apart));
-    g = p0((f ^ (h & (e ^ f))) + g + y + z);
+    g = p0(g + z + (f ^ (h & (e ^ f))) + y);
+    c = c + (z ^ load<u32>(w, 5 * apart)) + ((a & b) + (d & (a ^ b))) + (y ^ x);
     a = rotl<u32>(a, 9);
     e = rotl<u32>(e, 19);
     x = rotl<u32>(c, 12);
-    y = rotl<u32>(x + g + load<u32>(constants + j, 8), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + 2 * apart) + g, 7);
     z = load<u32>(w, 2 * apart);
-    b += ((c & d) | (a & (c | d))) + (y ^ x) + (z ^ load<u32>(w, 6 * apart));
-    f = p0((e ^ (g & (h ^ e))) + f + y + z);
+    f = p0(f + z + (e ^ (g & (h ^ e))) + y);
+    b = b + (z ^ load<u32>(w, 6 * apart)) + ((d & a) + (c & (d ^ a))) + (y ^ x);
     d = rotl<u32>(d, 9);
     h = rotl<u32>(h, 19);
     x = rotl<u32>(b, 12);
-    y = rotl<u32>(x + f + load<u32>(constants + j, 12), 7);
+    y = rotl<u32>(x + load<u32>(w, constants + 3 * apart) + f, 7);
     z = load<u32>(w, 3 * apart);
-    a += ((b & c) | (d & (b | c))) + (y ^ x) + (z ^ load<u32>(w, 7 * apart));
-    e = p0((h ^ (f & (g ^ h))) + e + y + z);
+    e = p0(e + z + (h ^ (f & (g ^ h))) + y);
+    a = a + (z ^ load<u32>(w, 7 * apart)) + ((c & d) + (b & (c ^ d))) + (y ^ x);
     c = rotl<u32>(c, 9);
     g = rotl<u32>(g, 19);
   }

@@ -130,12 +130,7 @@ describe('the sealing core', () => {
   test('a file that changes between the two passes is refused by its cause', async () => {
     let passes = 0;
     const changing = new Blob([content]);
-    const slice = changing.slice.bind(changing);
-    changing.slice = (...span): Blob => {
-      passes += span[0] === 0 ? 1 : 0;
-      const piece = slice(...span);
-      return passes === 1 ? piece : new Blob([new Uint8Array(piece.size)]);
-    };
+    changing.stream = () => new Blob([++passes === 1 ? content : new Uint8Array(changing.size)]).stream();
     const store = new MemoryStore();
     const failing = sealDesk(Promise.resolve(store)).seal({ place, file: changing, order }, { progress: () => undefined, signal: new AbortController().signal });
     await assert.rejects(failing, (failure: unknown) =>

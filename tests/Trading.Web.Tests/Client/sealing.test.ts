@@ -237,29 +237,19 @@ describe('sealing and opening', () => {
   test('a file that changes between the passes is not sealed', async () => {
     let reads = 0;
     const bytes = draw(seeded('changing'), 1000);
-    const file = new Proxy(new Blob([bytes]), {
-      get: (blob, name) => {
-        if (name === 'slice') {
-          return (from: number, to: number): Blob => {
-            reads++;
-            return new Blob([reads > 1 ? bytes.map((byte) => byte ^ 1).subarray(from, to) : bytes.subarray(from, to)]);
-          };
-        }
-
-        return Reflect.get(blob, name, blob) as unknown;
-      },
-    });
+    const file = new Blob([bytes]);
+    file.stream = () => new Blob([++reads > 1 ? bytes.map((byte) => byte ^ 1) : bytes]).stream();
     await assert.rejects(
       seal({ request, secrets, file, write: () => undefined }),
       (failure: unknown) => failure instanceof SealError && failure.fault === 'file-changed');
   });
 
   test('a plaintext copy is the very plaintext that is sealed', async () => {
-    for (const length of [0, 1, 65_495, 65_496, 65_497, 300_000]) {
+    for (const length of [0, 1, 65_495, 65_496, 65_497, 300_000, 1_100_000]) {
       const file = new Blob([draw(seeded('copy'), length)]);
       const pieces: Bytes[] = [];
       for await (const piece of padded(secrets.salt, file)) {
-        pieces.push(piece);
+        pieces.push(piece.slice());
       }
 
       const copy = new Uint8Array(await paddedBlob(secrets.salt, file).arrayBuffer());

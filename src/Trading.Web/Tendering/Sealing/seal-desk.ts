@@ -3,6 +3,7 @@
 import { Certificate } from '../../Client/proofs/certificates/certificate';
 import { hex, sameBytes, type Bytes } from '../../Client/proofs/primitives/bytes';
 import { systemEntropy } from '../../Client/proofs/primitives/entropy';
+import { piecesOf } from '../../Client/proofs/primitives/pieces';
 import { Sm3, sm3, type Digest } from '../../Client/proofs/primitives/sm3';
 import { releaseMessage } from '../../Client/proofs/sealing/envelope';
 import { HeaderFault, parseHeader } from '../../Client/proofs/sealing/header-parser';
@@ -238,13 +239,13 @@ function requestOf(order: SealOrder): SealRequest {
 }
 
 async function copy(file: Blob, write: (piece: Bytes) => void, progress: (done: number, total: number) => void): Promise<Digest> {
-  const step = 1024 * 1024;
   const hasher = new Sm3();
-  for (let at = 0; at < file.size; at += step) {
-    const piece = new Uint8Array(await file.slice(at, at + step).arrayBuffer());
+  let done = 0;
+  for await (const piece of piecesOf([file], 1024 * 1024)) {
     hasher.append(piece);
     write(piece);
-    progress(Math.min(at + step, file.size), file.size);
+    done += piece.length;
+    progress(done, file.size);
   }
 
   return hasher.finish();

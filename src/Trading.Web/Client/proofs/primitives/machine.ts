@@ -52,6 +52,7 @@ class Machine implements Blocks {
   private readonly keys: Int32Array;
   private readonly products: Int32Array;
   private readonly text: Uint8Array;
+  private readonly turnedProducts = new WeakMap<Int32Array, Int32Array>();
   private loaded: Int32Array | null = null;
 
   public constructor() {
@@ -91,7 +92,9 @@ class Machine implements Blocks {
 
   public ghash(products: Int32Array, state: Int32Array, input: Uint8Array): void {
     if (this.loaded !== products) {
-      this.products.set(products.map(turned));
+      const inMemory = this.turnedProducts.get(products) ?? products.map(turned);
+      this.turnedProducts.set(products, inMemory);
+      this.products.set(inMemory);
       this.loaded = products;
     }
 

@@ -2,6 +2,7 @@
 // c2sp.org/chunked-encryption@v1 with SM3 and AEAD_SM4_GCM.
 import { concat, uint64be, utf8, type Bytes } from '../primitives/bytes';
 import { hkdfExpand, hkdfExtract } from '../primitives/hmac';
+import { piecesOf } from '../primitives/pieces';
 import type { Digest } from '../primitives/sm3';
 import { nonce_size, Sm4Gcm, tag_size } from '../primitives/sm4-gcm';
 import { limits } from './limits';
@@ -69,43 +70,16 @@ export function payloadLength(fileLength: number): number {
   return payload_salt_size + commitment_size + padded + (padded / limits.chunk + 1) * tag_size;
 }
 
-/** Read at once: large, because each reading waits for another process of the browser. */
-const piece_size = 64 * limits.chunk;
-
-/**
- * P piece by piece, 1 MiB at once, while the file is read once; the next piece is read while the last one is worked on.
- * Throws when the file cannot be read whole.
- */
-export async function* padded(salt: Uint8Array, file: Blob): AsyncGenerator<Bytes, void> {
-  const length = paddedLength(file.size);
-  const read = (at: number): Promise<ArrayBuffer> => {
-    const reading = file.slice(Math.max(at - prefix_size, 0), Math.max(at + piece_size - prefix_size, 0)).arrayBuffer();
-
-    // Who stops early never asks for this piece: its failure is then nobody's.
-    reading.catch(() => undefined);
-    return reading;
-  };
-  let next = read(0);
-  for (let at = 0; at < length; at += piece_size) {
-    const found = new Uint8Array(await next);
-    next = read(at + piece_size);
-    if (found.length === piece_size) {
-      yield found;
-      continue;
-    }
-
-    const piece = new Uint8Array(Math.min(piece_size, length - at));
-    if (at === 0) {
-      piece.set(concat(salt, uint64be(file.size)));
-    }
-
-    piece.set(found, at === 0 ? prefix_size : 0);
-    yield piece;
-  }
+/** P, 1 MiB at once, while the file is read once; each piece is good until the next is asked for. Throws when the file cannot be read whole. */
+export function padded(salt: Bytes, file: Blob): AsyncGenerator<Bytes, void> {
+  return piecesOf(partsOf(salt, file), 64 * limits.chunk);
 }
 
 /** P as one blob, for who hands in a copy of it (sealing.md C.3, remedies): the file is not read for it. */
 export function paddedBlob(salt: Bytes, file: Blob): Blob {
-  const zeros = new Uint8Array(paddedLength(file.size) - prefix_size - file.size);
-  return new Blob([salt, uint64be(file.size), file, zeros]);
+  return new Blob(partsOf(salt, file));
+}
+
+function partsOf(salt: Bytes, file: Blob): (Bytes | Blob)[] {
+  return [salt, uint64be(file.size), file, new Uint8Array(paddedLength(file.size) - prefix_size - file.size)];
 }

@@ -1,5 +1,5 @@
 // Writes bidseal/1 files of suite SM. Deterministic: the same request, secrets and file give the same bytes, in any
-// language. The file is read twice, 256 KiB at a time, and both passes are compared by GHASH, at a fifth of what a
+// language. The file is read twice, 1 MiB at a time, and both passes are compared by GHASH, at a fifth of what a
 // digest costs: it finds every change that was not made to deceive it, and whoever seals has no reason to.
 import type { Bytes } from '../primitives/bytes';
 import { Sm3, type Digest } from '../primitives/sm3';
