@@ -77,7 +77,8 @@ public sealed partial class CentreClient
     public Task<ActAnswer> MakeOffer(
         AuctionId auction, int number, Money price, long seen, long? quantity = null, CommandId? id = null, CancellationToken cancellation = default) =>
         Execute(
-            auction, new MakeOffer(Identity.Sign(new OfferRecord(auction.Value, number, price.Fen, seen, Now) { Quantity = quantity })), id, cancellation);
+            auction, new MakeOffer(Identity.Sign(new OfferRecord(auction.Value, number, price.Fen, seen, Now) { Quantity = quantity })),
+            id ?? CommandId.At(Now, _entropy), cancellation);
 
     /// <summary>Seller: signs its reserve price and seals it to the keepers of the notice.</summary>
     /// <param name="own">The own encryption certificate, which the file names.</param>

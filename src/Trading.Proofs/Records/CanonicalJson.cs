@@ -23,6 +23,12 @@ public static class CanonicalJson
     /// <summary>Bytes of one canonical text; one more is refused.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
 
+    private const int ShortText = 4096;
+
+    /// <summary>Where this thread writes its short texts.</summary>
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _spare;
+
     /// <summary>How values of ours become JSON: snake_case, UTC milliseconds, nulls left out, nothing unknown read.</summary>
     public static JsonSerializerOptions Options => CanonicalJsonOptions.Instance;
 
@@ -36,19 +42,11 @@ public static class CanonicalJson
 
     /// <summary>The canonical bytes of an element that was read elsewhere.</summary>
     /// <exception cref="CanonicalJsonException">As for <see cref="Serialize{T}"/>.</exception>
-    public static byte[] Write(JsonElement element) => Write(element, keeps: null);
+    public static byte[] Write(JsonElement element) => Written(element, keeps: null, static bytes => bytes.ToArray());
 
-    /// <summary>The canonical bytes of an object of which only some members are kept.</summary>
+    /// <summary>The canonical text of an object of which only some members are kept.</summary>
     /// <exception cref="CanonicalJsonException">As for <see cref="Serialize{T}"/>.</exception>
-    public static byte[] Write(JsonElement element, Func<JsonProperty, bool>? keeps)
-    {
-        // Nothing is longer in this form than in any other.
-        var output = new ArrayBufferWriter<byte>(1 + (element.ValueKind == JsonValueKind.Undefined ? 0 : JsonMarshal.GetRawUtf8Value(element).Length));
-        CanonicalJsonWriter.Write(element, output, depth: 0, keeps);
-        return output.WrittenCount <= MaxBytes
-            ? output.WrittenSpan.ToArray()
-            : throw new CanonicalJsonException(JsonFault.TooLong, $"{output.WrittenCount} bytes, at most {MaxBytes}");
-    }
+    public static string Text(JsonElement element, Func<JsonProperty, bool> keeps) => Written(element, keeps, Encoding.UTF8.GetString);
 
     /// <summary>The SM3 digest of the canonical bytes.</summary>
     public static Digest DigestOf<T>(T value) => Digest.Of(Serialize(value));
@@ -99,5 +97,23 @@ public static class CanonicalJson
         {
             return JsonFault.NotJson;
         }
+    }
+
+    private static T Written<T>(JsonElement element, Func<JsonProperty, bool>? keeps, Func<ReadOnlySpan<byte>, T> take)
+    {
+        // Nothing is longer in this form than in any other.
+        var most = 1 + (element.ValueKind == JsonValueKind.Undefined ? 0 : JsonMarshal.GetRawUtf8Value(element).Length);
+        var output = most > ShortText ? new ArrayBufferWriter<byte>(most) : Interlocked.Exchange(ref _spare, null) ?? new ArrayBufferWriter<byte>(ShortText);
+        CanonicalJsonWriter.Write(element, output, depth: 0, keeps);
+        var written = output.WrittenCount <= MaxBytes
+            ? take(output.WrittenSpan)
+            : throw new CanonicalJsonException(JsonFault.TooLong, $"{output.WrittenCount} bytes, at most {MaxBytes}");
+        if (most <= ShortText)
+        {
+            output.Clear();
+            _spare = output;
+        }
+
+        return written;
     }
 }

@@ -10,7 +10,7 @@ public sealed class LineWriter
 {
     private readonly StringBuilder _text;
 
-    internal LineWriter(RecordShape shape) => _text = new StringBuilder(shape.FirstLine).Append('\n');
+    internal LineWriter(RecordShape shape) => _text = new StringBuilder(shape.FirstLine, capacity: 128).Append('\n');
 
     /// <summary>A line of words.</summary>
     public LineWriter Line(string name, params ReadOnlySpan<string> words)

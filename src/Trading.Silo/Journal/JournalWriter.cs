@@ -29,9 +29,32 @@ internal sealed class JournalWriter : IDisposable
         _thread.Start();
     }
 
-    public async ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation)
+    public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation)
     {
-        var prepared = PreparedEntry.Of(entry, _boxes, _options);
+        PreparedEntry prepared;
+        try
+        {
+            prepared = PreparedEntry.Of(entry, _boxes, _options);
+        }
+        catch (Exception e)
+        {
+            return ValueTask.FromException<bool>(e);
+        }
+
+        // Once it is in the queue the entry may be on the disk at any moment, so the caller can no longer turn away from its answer.
+        return new ValueTask<bool>(!cancellation.IsCancellationRequested && _queue.Writer.TryWrite(prepared) ? prepared.Result : WhenThereIsRoom(prepared, cancellation));
+    }
+
+    /// <summary>Writes what is queued, then stops.</summary>
+    public void Dispose()
+    {
+        _queue.Writer.TryComplete();
+        _thread.Join();
+        _statements?.Dispose();
+    }
+
+    private async Task<bool> WhenThereIsRoom(PreparedEntry prepared, CancellationToken cancellation)
+    {
         try
         {
             await _queue.Writer.WriteAsync(prepared, cancellation).ConfigureAwait(false);
@@ -41,16 +64,7 @@ internal sealed class JournalWriter : IDisposable
             throw new IOException("The journal is closed: nothing was kept.", e);
         }
 
-        // From here on the entry may be on the disk at any moment, so the caller can no longer turn away from its answer.
         return await prepared.Result.ConfigureAwait(false);
-    }
-
-    /// <summary>Writes what is queued, then stops.</summary>
-    public void Dispose()
-    {
-        _queue.Writer.TryComplete();
-        _thread.Join();
-        _statements?.Dispose();
     }
 
     private void Work()

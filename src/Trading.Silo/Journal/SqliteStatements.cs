@@ -1,5 +1,5 @@
-using System.Data.Common;
 using System.Globalization;
+using Microsoft.Data.Sqlite;
 using Trading.Grains.Journal;
 using Trading.Silo.Storage;
 
@@ -12,32 +12,24 @@ internal sealed class SqliteStatements : JournalStatements
     private const int CopyAfter = 200;
 
     private readonly SqliteFile _file;
-    private readonly DbConnection _connection;
+    private readonly SqliteConnection _connection;
     private readonly EventBoxes _boxes;
-    private readonly DbCommand _head;
-    private readonly DbCommand _event;
-    private readonly DbCommand _command;
+    private readonly SqliteCommand _head;
+    private readonly SqliteInsert _event;
+    private readonly SqliteInsert _command;
     private int _commits;
 
     public SqliteStatements(SqliteFile file, EventBoxes boxes)
     {
-        (_file, _boxes, _connection) = (file, boxes, file.Open());
+        (_file, _boxes, _connection) = (file, boxes, (SqliteConnection)file.Open());
 
-        // Ids of commands are random, so each touches another page of their index: it stays in memory (KiB), and the writer itself copies
+        // Most ids of commands are random, so each touches another page of their index: it stays in memory (KiB), and the writer itself copies
         // pages back from the log after many batches alone (pages).
         _connection.Run("pragma cache_size = -16384; pragma wal_autocheckpoint = 8192");
-        _head = Prepare(
-            $"select {JournalSchema.Columns} from event where stream = @stream order by version desc limit 1", "@stream");
-        _event = Prepare(
-            $"""
-             insert into event ({JournalSchema.Columns}) values
-               (@position, @stream, @version, @type, @at, @previous, @visibility, @begins, @body, @private, @sm3, @salt)
-             """,
-            "@position", "@stream", "@version", "@type", "@at", "@previous",
-            "@visibility", "@begins", "@body", "@private", "@sm3", "@salt");
-        _command = Prepare(
-            "insert into command (stream, command_id, content_digest, answer) values (@stream, @id, @digest, @answer) on conflict do nothing",
-            "@stream", "@id", "@digest", "@answer");
+        _head = new SqliteCommand($"select {JournalSchema.Columns} from event where stream = @stream order by version desc limit 1", _connection);
+        _head.Parameters.Add("@stream", SqliteType.Text);
+        _event = new SqliteInsert(_connection, $"insert into event ({JournalSchema.Columns}) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+        _command = new SqliteInsert(_connection, "insert into command (stream, command_id, content_digest, answer) values (?, ?, ?, ?) on conflict do nothing");
     }
 
     public override long Begin(IReadOnlyList<PreparedEntry> batch)
@@ -59,7 +51,7 @@ internal sealed class SqliteStatements : JournalStatements
             return head;
         }
 
-        Set(_head, stream.Value);
+        _head.Parameters[0].Value = stream.Value;
         using var reader = _head.ExecuteReader();
         return Remember(stream, reader.Read() ? EventChain.HeadAfter(_boxes.Read(reader)) : StreamHead.Empty);
     }
@@ -67,29 +59,24 @@ internal sealed class SqliteStatements : JournalStatements
     public override void Insert(long position, PreparedEvent prepared)
     {
         var e = prepared.Event;
-        Set(
-            _event,
+        _event.Run(
             position,
             e.Stream.Value,
             e.Version,
             e.Type,
             e.RecordedAt.ToUnixTimeMilliseconds(),
             e.Previous.ToArray(),
-            (int)e.Visibility,
-            e.BeginsOpening ? 1 : 0,
+            (long)e.Visibility,
+            e.BeginsOpening ? 1L : 0L,
             prepared.Body,
             prepared.Private,
             e.PrivateSm3?.ToArray(),
             e.Salt.ToArray());
-        _event.ExecuteNonQuery();
         Remember(e.Stream, new StreamHead(e.Version, prepared.Digest));
     }
 
-    public override bool TryInsert(StreamId stream, StoredCommand command, byte[] answer)
-    {
-        Set(_command, stream.Value, command.Id.Value, command.Content.ToArray(), answer);
-        return _command.ExecuteNonQuery() == 1;
-    }
+    public override bool TryInsert(StreamId stream, StoredCommand command, byte[] answer) =>
+        _command.Run(stream.Value, command.Id.Value, command.Content.ToArray(), answer) == 1;
 
     public override bool Commit()
     {
@@ -110,27 +97,5 @@ internal sealed class SqliteStatements : JournalStatements
         _command.Dispose();
         Database.Abandon(_connection);
         _connection.Dispose();
-    }
-
-    private DbCommand Prepare(string sql, params ReadOnlySpan<string> parameters)
-    {
-        var command = _connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var name in parameters)
-        {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = (name, DBNull.Value);
-            command.Parameters.Add(parameter);
-        }
-
-        return command;
-    }
-
-    private static void Set(DbCommand command, params ReadOnlySpan<object?> values)
-    {
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters[i].Value = values[i] ?? DBNull.Value;
-        }
     }
 }

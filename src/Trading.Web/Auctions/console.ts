@@ -3,7 +3,7 @@
 import { offerText } from '../Client/proofs/records/auctions';
 import { SignedText } from '../Client/proofs/records/signed-text';
 import { amountInWords, fenOf } from '../Client/pages/amounts';
-import { act, Refused, type ActAnswer } from '../Client/pages/centre';
+import { commandIdAt, Refused, sendAct, type ActAnswer } from '../Client/pages/centre';
 import { fromCard } from '../Client/pages/card-act';
 import { fault, find } from '../Client/pages/form';
 import type { KeyBox } from '../Client/pages/key-box';
@@ -242,7 +242,8 @@ export class Console {
     const amount = this.board.word('yuan', yuan(fen)) + (quantity === null ? '' : ` + ${quantityOf(quantity, this.room)}`);
     const text = offerText({ auction: id, number: this.number, priceFen: fen, quantity, seen: height, time: this.now() });
     try {
-      const answer = await act(`/api/auctions/${id}/acts/make_offer`, { statement: (await SignedText.sign(text, key)).toWire() }, 'Bidder');
+      const command = { statement: (await SignedText.sign(text, key)).toWire() };
+      const answer = await sendAct(`/api/auctions/${id}/acts/make_offer`, { command_id: commandIdAt(this.now()), command }, 'Bidder');
       find(this.card, '[data-accepted]').textContent = this.board.word('accepted', amount);
       this.keep(answer.receipts[0] ?? null, fen, answer.events[0]?.recorded_at ?? '');
       return answer;

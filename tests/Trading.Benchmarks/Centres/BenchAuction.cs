@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using Trading.Client;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Demo;
 
@@ -62,7 +64,7 @@ internal sealed class BenchAuction(AuctionId id, DemoPerson[] bidders, DemoClock
     {
         try
         {
-            await offer.Bidder.Client.Execute(id, offer.Command);
+            await offer.Bidder.Client.Execute(id, offer.Command, CommandId.At(clock.GetUtcNow(), RandomNumberGenerator.Fill));
             Interlocked.Increment(ref _accepted);
         }
         catch (CentreRefusedException e) when (e.Problem.Code is "OfferNotBetter" or "OfferOutbidsItself" or "TryAgain")

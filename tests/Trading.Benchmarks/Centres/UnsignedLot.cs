@@ -98,9 +98,13 @@ internal sealed class LotOnJournal : IAsyncDisposable
         }
     }
 
-    /// <summary>So many offers, each a step above the one before and by another bidder. Bidders write them on their own machines.</summary>
+    /// <summary>
+    /// So many offers, each a step above the one before and by another bidder. Bidders write them on their own machines, ten a millisecond, and
+    /// name them as page and client do, by clocks that are 20 ms apart.
+    /// </summary>
     public Act<AuctionCommand>[] Offers(int count) => [.. Enumerable.Range(0, count).Select(_ => _made++).Select(made => ActOf(
-        (int)(made % 3), Role.Bidder, new MakeOffer(new SignedText(new OfferRecord(Id, (int)(made % 3) + 1, Start.Fen + made, 0, Now).ToText(), []))))];
+        (int)(made % 3), Role.Bidder, new MakeOffer(new SignedText(new OfferRecord(Id, (int)(made % 3) + 1, Start.Fen + made, 0, Now).ToText(), [])),
+        Now.AddMilliseconds((made / 10) + (made % 3 * 20))))];
 
     public async Task Climb(Act<AuctionCommand>[] offers)
     {
@@ -132,7 +136,7 @@ internal sealed class LotOnJournal : IAsyncDisposable
         _journal.Dispose();
     }
 
-    private Task Do(int person, Role role, AuctionCommand command) => Do(Lot, ActOf(person, role, command));
+    private Task Do(int person, Role role, AuctionCommand command) => Do(Lot, ActOf(person, role, command, Now));
 
     private static async Task Do(IUnsignedLot lot, Act<AuctionCommand> act)
     {
@@ -142,8 +146,8 @@ internal sealed class LotOnJournal : IAsyncDisposable
         }
     }
 
-    private static Act<AuctionCommand> ActOf(int person, Role role, AuctionCommand command) =>
-        new(CommandId.Create(Guid.NewGuid().ToString("N")), new Actor(PartyOf(person), People[person].Id, role), Now, command);
+    private static Act<AuctionCommand> ActOf(int person, Role role, AuctionCommand command, DateTimeOffset clock) =>
+        new(CommandId.At(clock, RandomNumberGenerator.Fill), new Actor(PartyOf(person), People[person].Id, role), Now, command);
 
     private static PartyId PartyOf(int person) => PartyId.Create(DemoCode.Of(person + 1));
 

@@ -17,11 +17,15 @@ public static class EventChain
     /// <summary>Random bytes of each event, from which the salts of body and leaf are derived.</summary>
     public const int SaltBytes = 32;
 
+    private static ReadOnlySpan<byte> BodyPurpose => "trading body"u8;
+
+    private static ReadOnlySpan<byte> LeafPurpose => "trading leaf"u8;
+
     /// <summary>The salt under which the body is digested.</summary>
-    public static Digest BodySalt(Digest salt) => Derive(salt, "trading body"u8);
+    public static Digest BodySalt(Digest salt) => Derive(new HmacSm3(salt.AsSpan()), BodyPurpose);
 
     /// <summary>The salt that blinds the event's leaf in the log; its actor gets it with the answer.</summary>
-    public static Digest LeafSalt(Digest salt) => Derive(salt, "trading leaf"u8);
+    public static Digest LeafSalt(Digest salt) => Derive(new HmacSm3(salt.AsSpan()), LeafPurpose);
 
     /// <summary>SM3(body_salt ‖ body).</summary>
     public static Digest BodySm3(RecordedEvent e) => Salted(BodySalt(e.Salt), e.Body);
@@ -31,16 +35,27 @@ public static class EventChain
     /// private part,
     /// <c>recorded_at</c>, <c>stream</c>, <c>type</c>, <c>version</c>.
     /// </summary>
-    public static string Line(RecordedEvent e) => Encoding.UTF8.GetString(LineBytes(e));
+    public static string Line(RecordedEvent e) => Encoding.UTF8.GetString(LineBytes(e, BodySm3(e)));
 
     /// <summary>SM3 of the event line: what the next event and the log hold.</summary>
-    public static Digest DigestOf(RecordedEvent e) => Digest.Of(LineBytes(e));
+    public static Digest DigestOf(RecordedEvent e) => Digest.Of(LineBytes(e, BodySm3(e)));
 
     /// <summary>The end of the stream after this event.</summary>
     public static StreamHead HeadAfter(RecordedEvent e) => new(e.Version, DigestOf(e));
 
+    /// <summary><see cref="DigestOf"/> and <see cref="LeafSalt"/>, which begin with the same work.</summary>
+    public static (Digest Digest, Digest LeafSalt) DigestAndLeafSalt(RecordedEvent e)
+    {
+        var salt = new HmacSm3(e.Salt.AsSpan());
+        return (Digest.Of(LineBytes(e, Salted(Derive(salt, BodyPurpose), e.Body))), Derive(salt, LeafPurpose));
+    }
+
     /// <summary>The event's entry in the log: SM3("leaf" ‖ leaf_salt ‖ event digest).</summary>
-    public static Digest Leaf(RecordedEvent e) => BlindedLeaf.Entry(LeafSalt(e.Salt).AsSpan(), DigestOf(e));
+    public static Digest Leaf(RecordedEvent e)
+    {
+        var (digest, salt) = DigestAndLeafSalt(e);
+        return BlindedLeaf.Entry(salt.AsSpan(), digest);
+    }
 
     /// <summary>Seals an event to the end of a stream, with a salt of its own, and one more where it has a private part.</summary>
     public static RecordedEvent Seal(
@@ -84,8 +99,8 @@ public static class EventChain
         : e.Private is not null && e.PrivateSm3 != PrivatePart.Sm3(e.Private) ? $"{e.Stream} {e.Version}: its private part is not the one that was recorded."
         : null;
 
-    private static byte[] LineBytes(RecordedEvent e) => JsonSerializer.SerializeToUtf8Bytes(
-        new EventLine(BodySm3(e), e.Previous, e.PrivateSm3, e.RecordedAt, e.Stream.Value, e.Type, e.Version), CanonicalJson.Options);
+    private static byte[] LineBytes(RecordedEvent e, Digest bodySm3) => JsonSerializer.SerializeToUtf8Bytes(
+        new EventLine(bodySm3, e.Previous, e.PrivateSm3, e.RecordedAt, e.Stream.Value, e.Type, e.Version), CanonicalJson.Options);
 
     private static Digest Draw(Entropy entropy)
     {
@@ -96,8 +111,15 @@ public static class EventChain
 
     private static Digest Salted(Digest salt, string json) => Sm3.Hash(salt.AsSpan(), Encoding.UTF8.GetBytes(json));
 
-    private static Digest Derive(Digest salt, ReadOnlySpan<byte> purpose) =>
-        new(Hkdf.Expand(salt.AsSpan(), purpose, Digest.Size));
+    /// <summary>HKDF-Expand of one block, under a key that may serve again.</summary>
+    private static Digest Derive(HmacSm3 salt, ReadOnlySpan<byte> purpose)
+    {
+        Span<byte> value = stackalloc byte[Digest.Size];
+        salt.Append(purpose);
+        salt.Append([1]);
+        salt.Finish(value);
+        return new Digest(value);
+    }
 
     /// <summary>Declared in canonical order, and nothing in it is ever escaped: as it is serialised it is canonical.</summary>
     private sealed record EventLine(

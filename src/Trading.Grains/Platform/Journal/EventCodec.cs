@@ -44,8 +44,8 @@ public sealed class EventCodec<TEvent> where TEvent : class
             member.Type,
             VisibilityOf(@event),
             member.BeginsOpening && @event is not IConfidential { IsConfidential: true },
-            Text(json, property => !member.IsPrivate(property)),
-            member.HasPrivate && Text(json, member.IsPrivate) is not "{}" and var hidden ? hidden : null);
+            CanonicalJson.Text(json, property => !member.IsPrivate(property)),
+            member.HasPrivate && CanonicalJson.Text(json, member.IsPrivate) is not "{}" and var hidden ? hidden : null);
     }
 
     /// <summary>The event that was recorded; properties of an erased private part are null.</summary>
@@ -69,8 +69,6 @@ public sealed class EventCodec<TEvent> where TEvent : class
                 + e.Message, e);
         }
     }
-
-    private static string Text(JsonElement json, Func<JsonProperty, bool> keeps) => Encoding.UTF8.GetString(CanonicalJson.Write(json, keeps));
 
     private sealed class Member
     {

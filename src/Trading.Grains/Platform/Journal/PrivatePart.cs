@@ -20,7 +20,7 @@ internal static class PrivatePart
     public static string Seal(string json, Digest salt)
     {
         var bytes = Encoding.UTF8.GetBytes(json);
-        var before = Encoding.UTF8.GetCharCount(bytes, 0, Find(bytes, name => string.CompareOrdinal(name, SaltName) > 0).Start);
+        var before = Encoding.UTF8.GetCharCount(bytes, 0, FromSalt(bytes).Start);
         return before < json.Length - 1
             ? json.Insert(before, $"\"{SaltName}\":\"{salt}\",")
             : json.Insert(before, $"{(before > 1 ? "," : "")}\"{SaltName}\":\"{salt}\"");
@@ -30,10 +30,17 @@ internal static class PrivatePart
     public static byte[] Join(string body, string recorded)
     {
         var bytes = Encoding.UTF8.GetBytes(recorded);
-        var (start, end) = Find(bytes, name => name == SaltName);
+        var (start, end) = FromSalt(bytes);
         var before = bytes.AsSpan(1..start).TrimEnd((byte)',');
         var after = bytes.AsSpan(end..);
-        return [.. Encoding.UTF8.GetBytes(body).AsSpan(..^1), .. before.IsEmpty ? [] : ","u8, .. before, .. after];
+        var open = Encoding.UTF8.GetByteCount(body) - (before.IsEmpty ? 1 : 0);
+        var joined = new byte[open + before.Length + after.Length];
+
+        // What follows takes the place of the body's closing brace.
+        joined[Encoding.UTF8.GetBytes(body, joined) - 1] = (byte)',';
+        before.CopyTo(joined.AsSpan(open));
+        after.CopyTo(joined.AsSpan(open + before.Length));
+        return joined;
     }
 
     /// <summary>SM3 of the recorded form.</summary>
@@ -47,14 +54,14 @@ internal static class PrivatePart
         && value.TryGetValue<string>(out var text)
         && Digest.TryParse(text, out _);
 
-    /// <summary>The bytes of the first member that has such a name; none, before the closing brace, where there is no such member.</summary>
-    private static (int Start, int End) Find(ReadOnlySpan<byte> json, Func<string, bool> isIt)
+    /// <summary>The bytes of the salt, or of the first member that is sorted after it; none, before the closing brace, where there is neither.</summary>
+    private static (int Start, int End) FromSalt(ReadOnlySpan<byte> json)
     {
         var reader = new Utf8JsonReader(json);
         reader.Read();
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
-            var (start, isFound) = ((int)reader.TokenStartIndex, isIt(reader.GetString()!));
+            var (start, isFound) = ((int)reader.TokenStartIndex, reader.ValueSpan.SequenceCompareTo("salt"u8) >= 0);
             reader.Skip();
             if (isFound)
             {

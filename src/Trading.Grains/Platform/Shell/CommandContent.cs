@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using Trading.Proofs.Primitives;
@@ -12,7 +11,7 @@ namespace Trading.Grains.Shell;
 /// </summary>
 /// <param name="Digest">SM3 of the canonical JSON of party, role and command.</param>
 /// <param name="Fields">First 16 hex digits of SM3(command id ‖ field ‖ canonical value), by field.</param>
-internal sealed record CommandContent(Digest Digest, ImmutableSortedDictionary<string, string> Fields)
+internal sealed record CommandContent(Digest Digest, Dictionary<string, string> Fields)
 {
     /// <summary>The act with its content beside it.</summary>
     public static Act<TCommand> Ahead<TCommand>(Act<TCommand> act) where TCommand : class => act with { Content = new Found(act.Id, act.Actor, act.Command, Of(act)) };
@@ -26,7 +25,7 @@ internal sealed record CommandContent(Digest Digest, ImmutableSortedDictionary<s
 
         using var document = JsonSerializer.SerializeToDocument(new Said<TCommand>(act.Command, act.Actor.Party, act.Actor.Role), GrainJson.Options);
         var said = CanonicalJson.Write(document.RootElement);
-        var fields = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
+        var fields = new Dictionary<string, string>(capacity: 7, StringComparer.Ordinal);
         var reader = new Utf8JsonReader(said);
         reader.Read();
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
@@ -45,7 +44,7 @@ internal sealed record CommandContent(Digest Digest, ImmutableSortedDictionary<s
             }
         }
 
-        return new CommandContent(Digest.Of(said), fields.ToImmutable());
+        return new CommandContent(Digest.Of(said), fields);
 
         // What is canonical as a whole is so in each of its parts.
         void Add(string prefix, ref Utf8JsonReader reader)

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json.Serialization;
+using Trading.Proofs.Primitives;
 
 namespace Trading.Grains.Shell;
 
@@ -11,6 +13,17 @@ namespace Trading.Grains.Shell;
 public readonly record struct CommandId(string Value) : ITextId<CommandId>
 {
     public static CommandId Create(string value) => new(TextId.Check(value, 64, nameof(CommandId)));
+
+    /// <summary>
+    /// Twelve hexadecimal digits of a time in milliseconds, then 128 random bits. Such ids of one stream lie side by side in the journal's index,
+    /// where each random one changes a page of its own. For commands that come by thousands and say their time anyway.
+    /// </summary>
+    public static CommandId At(DateTimeOffset time, Entropy entropy)
+    {
+        Span<byte> bytes = stackalloc byte[16];
+        entropy(bytes);
+        return Create(string.Create(CultureInfo.InvariantCulture, $"{time.ToUnixTimeMilliseconds():x12}{Convert.ToHexStringLower(bytes)}"));
+    }
 
     public override string ToString() => Value;
 }

@@ -174,6 +174,9 @@ public abstract class DecidingGrain<TState, TCommand, TEvent, TDecider>(GrainSer
 
         // Nothing is awaited before this, so that commands are decided in the order in which they came.
         var written = DecideAndWrite(act, content);
+
+        // Waited for here, so that what follows finds it done and needs no task of its own.
+        await ((Task)written.Append).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         if (!await Journal(written.Append))
         {
             throw Lost(null);
@@ -205,9 +208,9 @@ public abstract class DecidingGrain<TState, TCommand, TEvent, TDecider>(GrainSer
                 var (events, receipts, after) = Evolve(from, act.ReceivedAt, accepted.Events);
                 var answer = new Answer(null, receipts);
                 var entry = new JournalEntry(_stream, from.Head.Version, events, StoredAnswer.Store(act, content, answer)) { After = after.Head };
-                foreach (var (e, receipt) in events.Zip(receipts))
+                for (var i = 0; i < events.Length; i++)
                 {
-                    _pendingHeads[e.Version] = receipt.Digest;
+                    _pendingHeads[events[i].Version] = receipts[i].Digest;
                 }
 
                 _speculative = after;
@@ -228,11 +231,12 @@ public abstract class DecidingGrain<TState, TCommand, TEvent, TDecider>(GrainSer
         foreach (var e in events)
         {
             var recorded = EventChain.Seal(_stream, from.Head, at, Codec.Encode(e), services.Entropy);
+            var (digest, leafSalt) = EventChain.DigestAndLeafSalt(recorded);
 
             // The state grows from what is written, not from what was meant, so that a replay cannot differ from it.
-            from = new Moment(TDecider.Evolve(from.State, Codec.Decode(recorded)), EventChain.HeadAfter(recorded), at);
+            from = new Moment(TDecider.Evolve(from.State, Codec.Decode(recorded)), new StreamHead(recorded.Version, digest), at);
             sealedEvents.Add(recorded);
-            receipts.Add(new RecordedAct(recorded.Type, from.Head.Digest, EventChain.LeafSalt(recorded.Salt), recorded.RecordedAt));
+            receipts.Add(new RecordedAct(recorded.Type, digest, leafSalt, recorded.RecordedAt));
         }
 
         return (sealedEvents.MoveToImmutable(), receipts.MoveToImmutable(), from);

@@ -12,8 +12,7 @@ namespace Trading.Grains.Shell;
 /// body. The act's origin lies here too: written in the act's own transaction, and outside all that is digested, published or erased.
 /// </summary>
 /// <param name="Sender">Null where no origin is kept.</param>
-internal sealed record StoredAnswer(
-    ImmutableArray<RecordedAct> Events, ImmutableSortedDictionary<string, string> Fields, ActSender? Sender = null)
+internal sealed record StoredAnswer(ImmutableArray<RecordedAct> Events, Dictionary<string, string> Fields, ActSender? Sender = null)
 {
     public static StoredCommand Store<TCommand>(Act<TCommand> act, CommandContent content, Answer answer) where TCommand : class => new(
         act.Id,

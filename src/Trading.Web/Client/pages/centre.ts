@@ -83,6 +83,11 @@ export function newCommandId(): string {
   return hex(draw(systemEntropy, 16));
 }
 
+/** With the time in front, so that the journal keeps an auction's offers side by side (docs/api.md). */
+export function commandIdAt(time: Date): string {
+  return time.getTime().toString(16).padStart(12, '0') + newCommandId();
+}
+
 /** An act as it is sent; a final one carries a fresh signature (see step-up.ts). */
 export interface ActRequest {
   readonly command_id: string;

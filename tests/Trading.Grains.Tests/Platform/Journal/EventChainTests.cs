@@ -82,6 +82,7 @@ public sealed class EventChainTests
 
         Assert.Equal(Sm3.Hash(bodySalt, System.Text.Encoding.UTF8.GetBytes(_first.Body)), EventChain.BodySm3(_first));
         Assert.Equal(Digest.OfUtf8(line), EventChain.DigestOf(_first));
+        Assert.Equal((Digest.OfUtf8(line), new Digest(Hkdf.Expand(_first.Salt.AsSpan(), "trading leaf", 32))), EventChain.DigestAndLeafSalt(_first));
         Assert.Equal(
             Sm3.Hash("leaf"u8, EventChain.LeafSalt(_first.Salt).AsSpan(), Digest.OfUtf8(line).AsSpan()),
             EventChain.Leaf(_first));
