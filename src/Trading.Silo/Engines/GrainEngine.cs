@@ -43,6 +43,11 @@ public static class GrainEngine
     private const string Cluster = "trading";
     private const int DefaultPort = 11_111;
 
+    /// <summary>
+    /// Grains whose node is known without asking. The runtime's million are a table of 9 MB, twice, through which each full collection walks.
+    /// </summary>
+    private const int RememberedPlaces = 32_768;
+
     /// <summary>There are no clients but the nodes themselves.</summary>
     private const int NoGateway = 0;
 
@@ -79,6 +84,7 @@ public static class GrainEngine
                 silo.Services.AddSingleton<IMembershipTable, MemberTable>();
             }
 
+            silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = RememberedPlaces);
             silo.Services.AddSingleton<IFatalErrorHandler, EngineEnd>();
             silo.Services.TryAddSingleton(new EngineLimits());
             silo.Services.AddSingleton<IConfigureGrainContextProvider, LiveGrains>();
