@@ -100,7 +100,7 @@ public sealed class AccessLogTests
         Assert.Null(await visiting.LogIn(someone.Identity));
     }
 
-    private static LoginRequest Spoiled(LoginRequest request) => request with { Signature = [.. request.Signature[..^1], 0] };
+    private static LoginRequest Spoiled(LoginRequest request) => request with { Signature = [.. request.Signature[..^1], (byte)(request.Signature[^1] ^ 1)] };
 
     private static async Task<JsonElement[]> History(Visiting visiting)
     {

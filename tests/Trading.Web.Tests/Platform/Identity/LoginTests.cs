@@ -30,9 +30,9 @@ public sealed class LoginTests
 
         host.Clock.MoveTo(answer.ExpiresAt.AddMilliseconds(-1));
         Assert.Equal(HttpStatusCode.OK, await Me(host, answer.Token));
+        Assert.Equal(HttpStatusCode.Unauthorized, await Me(host, $"{answer.Token![..^9]}{(answer.Token[^9] == 'A' ? 'B' : 'A')}{answer.Token[^8..]}"));
         host.Clock.MoveTo(answer.ExpiresAt);
         Assert.Equal(HttpStatusCode.Unauthorized, await Me(host, answer.Token));
-        Assert.Equal(HttpStatusCode.Unauthorized, await Me(host, answer.Token![..^2] + "AA"));
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class LoginTests
         using var http = new HttpClient { BaseAddress = host.Url };
 
         var request = await Request(http, someone);
-        Assert.Equal("LoginSignatureInvalid", await Login(http, request with { Signature = [.. request.Signature[..^1], 0] }));
+        Assert.Equal("LoginSignatureInvalid", await Login(http, request with { Signature = [.. request.Signature[..^1], (byte)(request.Signature[^1] ^ 1)] }));
         request = await Request(http, someone);
         Assert.Equal("LoginSignatureInvalid", await Login(http, request with
         {
