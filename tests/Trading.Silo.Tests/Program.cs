@@ -1,10 +1,15 @@
 namespace Trading.Silo.Tests;
 
-/// <summary>The processes that tests start, to kill or to measure; the test runner never comes here.</summary>
+/// <summary>The processes that tests start, to kill or to measure, and the tests again and again; the test runner never comes here.</summary>
 internal static class Program
 {
     public static async Task<int> Main(string[] arguments)
     {
+        if (arguments is [Repeats.Word, .. var which])
+        {
+            return await Repeats.Run(which);
+        }
+
         if (arguments is [Openings.MemoryChild.Word])
         {
             await Openings.MemoryChild.Run();

@@ -2,11 +2,17 @@ using System.Globalization;
 
 namespace Trading.Web.Tests;
 
-/// <summary>The centre that the tests of a killed process start and kill, the ordeal of a busy one, and the figures of a standby; the test runner never comes here.</summary>
+/// <summary>The centre that the tests of a killed process start and kill, the ordeal of a busy one, the figures of a standby, and repeats; the test runner never comes here.</summary>
 internal static class Program
 {
     public static async Task<int> Main(string[] arguments)
     {
+        if (arguments is [Silo.Tests.Repeats.Word, .. var which])
+        {
+            OpenApi.ApiWatch.Listen();
+            return await Silo.Tests.Repeats.Run(which);
+        }
+
         if (arguments is [Ordeal.Ordeal.Word, .. var how])
         {
             await Ordeal.Ordeal.Run(how);

@@ -31,14 +31,14 @@ public sealed class PostgresDatabasesTests
     [StoreFact]
     public void A_database_in_another_encoding_is_refused()
     {
-        var setting = PostgresServer.NewSchema();
+        var (setting, name) = (PostgresServer.NewSchema(), $"old_{Guid.NewGuid():N}");
         using (var connection = new NpgsqlConnection(setting))
         {
             connection.Open();
-            connection.Run("create database old encoding 'SQL_ASCII' template template0");
+            connection.Run($"create database {name} encoding 'SQL_ASCII' template template0");
         }
 
-        var refused = Assert.Throws<UnusableDatabaseException>(() => new PostgresDatabases($"{setting};Database=old"));
+        var refused = Assert.Throws<UnusableDatabaseException>(() => new PostgresDatabases($"{setting};Database={name}"));
         Assert.Contains("not UTF8", refused.Message, StringComparison.Ordinal);
     }
 

@@ -26,9 +26,11 @@ internal sealed class ApiWatch(Action<ApiExchange> note) : IStartupFilter
     {
         if (Assembly.GetEntryAssembly() != typeof(ApiWatch).Assembly)
         {
-            DiagnosticListener.AllListeners.Subscribe(new Hosts());
+            Listen();
         }
     }
+
+    internal static void Listen() => DiagnosticListener.AllListeners.Subscribe(new Hosts());
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app => next(app.Use(Serve));
 
