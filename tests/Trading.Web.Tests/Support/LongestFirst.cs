@@ -15,6 +15,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
     private static readonly string[] _long =
     [
         nameof(EveryPageTests), nameof(MethodsPlay), nameof(KilledTenderTests), DemoRecordsCollection.Name, nameof(NewcomerPlayTests), nameof(ConformanceTests),
+        nameof(ActPlayTests), nameof(BrowserPlayTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
@@ -13,6 +14,8 @@ namespace Trading.Web.Tests.Survey;
 /// <summary>One person who goes wherever the pages lead it, and asks for whatever they offer.</summary>
 internal sealed class OfferedViewer(CentreHost host, string name, Someone? person, string[] pages)
 {
+    private static readonly ConcurrentDictionary<string, Regex> _templates = new();
+
     /// <summary>Pages of one kind that are looked at in one scene: of a hundred parties, two.</summary>
     private const int Most = 2;
 
@@ -145,6 +148,6 @@ internal sealed class OfferedViewer(CentreHost host, string name, Someone? perso
         return answer.StatusCode;
     }
 
-    private static Match Match(string template, string path) => Regex.Match(
-        path, "^" + Regex.Replace(Regex.Escape(template).Replace("}", "\\}", StringComparison.Ordinal), @"\\\{(\w+)\\\}", "(?<$1>[^/]+)") + "$");
+    private static Match Match(string template, string path) => _templates.GetOrAdd(template, static text => new Regex(
+        "^" + Regex.Replace(Regex.Escape(text).Replace("}", "\\}", StringComparison.Ordinal), @"\\\{(\w+)\\\}", "(?<$1>[^/]+)") + "$")).Match(path);
 }
