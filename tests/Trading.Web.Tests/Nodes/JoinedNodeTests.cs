@@ -74,7 +74,10 @@ public sealed class JoinedNodeTests
             Assert.Equal((HttpStatusCode.ServiceUnavailable, TimeSpan.FromSeconds(1)), (told.StatusCode, told.Headers.RetryAfter?.Delta));
         });
 
-        Assert.Equal(HttpStatusCode.OK, (await http.GetAsync(new Uri("/", UriKind.Relative))).StatusCode);
+        // What is under way when it sees the new lease is broken off, and told to come again.
+        using var served = await Eventually.Is("the node that joined finds who leads", async () =>
+            await http.GetAsync(new Uri("/", UriKind.Relative)) is { StatusCode: not HttpStatusCode.ServiceUnavailable } answer ? answer : null);
+        Assert.Equal(HttpStatusCode.OK, served.StatusCode);
         await node.StopAsync();
     }
 
