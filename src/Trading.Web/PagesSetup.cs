@@ -51,7 +51,7 @@ public static class PagesSetup
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<ILawBook, LawOfRelease>();
         services.AddHttpContextAccessor();
-        services.AddSingleton(ClientAssets.Load());
+        services.AddSingleton(ClientAssets.Shipped);
         services.AddScoped<Texts>();
         services.AddScoped<Visitors>();
         services.AddSingleton<IPageAccess, PageAccess>();

@@ -21,15 +21,20 @@ public sealed class ClientAssets
 
     private readonly Lazy<ShippedModule[]> modules;
     private readonly FrozenDictionary<string, ClientAsset> byName;
-    private readonly FrozenDictionary<string, EmbeddedAsset> byFile;
+    private readonly FrozenDictionary<string, Lazy<EmbeddedAsset>> byFile;
 
     private ClientAssets(Dictionary<string, ClientAsset> manifest)
     {
         modules = new Lazy<ShippedModule[]>(() => [.. ModulesOf(manifest)]);
         byName = manifest.ToFrozenDictionary(StringComparer.Ordinal);
         byFile = manifest.Values.ToFrozenDictionary(
-            a => a.File, a => new EmbeddedAsset(a.Type, Read(a.File), Read($"{a.File}.br")), StringComparer.Ordinal);
+            a => a.File, a => new Lazy<EmbeddedAsset>(() => new(a.Type, Read(a.File), Read($"{a.File}.br"))), StringComparer.Ordinal);
     }
+
+    /// <summary>One for the process, however many centres it runs; a file is read when it is first asked for.</summary>
+    public static ClientAssets Shipped { get; } = new(
+        JsonSerializer.Deserialize<Dictionary<string, ClientAsset>>(Read("manifest.json"), JsonSerializerOptions.Web)
+        ?? throw new InvalidOperationException("The manifest of the pages' bundle is empty."));
 
     public ClientAsset this[string name] => byName[name];
 
@@ -39,17 +44,13 @@ public sealed class ClientAssets
     /// <summary>The offline sealing page, under the name it is downloaded by.</summary>
     public ShippedModule Offline => modules.Value.Single(module => module.Name.StartsWith(OfflineName, StringComparison.Ordinal));
 
-    public EmbeddedAsset? Find(string file) => byFile.GetValueOrDefault(file);
-
-    public static ClientAssets Load() => new(
-        JsonSerializer.Deserialize<Dictionary<string, ClientAsset>>(Read("manifest.json"), JsonSerializerOptions.Web)
-        ?? throw new InvalidOperationException("The manifest of the pages' bundle is empty."));
+    public EmbeddedAsset? Find(string file) => byFile.GetValueOrDefault(file)?.Value;
 
     private IEnumerable<ShippedModule> ModulesOf(Dictionary<string, ClientAsset> manifest) =>
         from entry in manifest
         where entry.Value.Type is "text/javascript" or "text/html"
         orderby entry.Key
-        let bytes = byFile[entry.Value.File].Plain
+        let bytes = byFile[entry.Value.File].Value.Plain
         select new ShippedModule(entry.Key, entry.Value, bytes.Length, Digest.Of(bytes));
 
     private static byte[] Read(string file)

@@ -168,7 +168,7 @@ public sealed partial class OfflinePageTests
     [Fact]
     public void Its_policy_names_its_script_and_style_and_allows_no_connection()
     {
-        var assets = ClientAssets.Load();
+        var assets = ClientAssets.Shipped;
         var html = System.Text.Encoding.UTF8.GetString(assets.Find(assets.Offline.Asset.File)!.Plain);
         var policy = Meta().Match(html).Groups[1].Value;
         Assert.Contains("default-src 'none'", policy, StringComparison.Ordinal);

@@ -25,16 +25,23 @@ public sealed class ReproducibleBundleTests
                 File.Copy(Path.Combine(web, file), Path.Combine(folder.FullName, file));
             }
 
+            // The bundler compresses what is not compressed yet, which takes most of its time and is not compared.
+            var dist = Directory.CreateDirectory(Path.Combine(folder.FullName, "wwwroot/dist")).FullName;
+            foreach (var compressed in Directory.EnumerateFiles(Path.Combine(web, "wwwroot/dist"), "*.br"))
+            {
+                File.Copy(compressed, Path.Combine(dist, Path.GetFileName(compressed)));
+            }
+
             Directory.CreateSymbolicLink(Path.Combine(folder.FullName, "node_modules"), Path.Combine(web, "node_modules"));
             using var node = Process.Start(new ProcessStartInfo("node", ["Client/bundle.mjs"]) { WorkingDirectory = folder.FullName })!;
             await node.WaitForExitAsync();
             Assert.Equal(0, node.ExitCode);
 
-            var assets = ClientAssets.Load();
+            var assets = ClientAssets.Shipped;
             Assert.True(assets.Modules.Count() > 10);
             foreach (var module in assets.Modules)
             {
-                var again = await File.ReadAllBytesAsync(Path.Combine(folder.FullName, "wwwroot/dist", module.Asset.File));
+                var again = await File.ReadAllBytesAsync(Path.Combine(dist, module.Asset.File));
                 Assert.Equal(module.Sm3, Proofs.Primitives.Digest.Of(again));
             }
         }
