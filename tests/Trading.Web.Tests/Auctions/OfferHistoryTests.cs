@@ -97,7 +97,7 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
         var url = host.Url.ToString().TrimEnd('/');
         await host.Restart(async () =>
         {
-            await using (_centre = new KillableCentre(url, host.Data, host.Clock))
+            await using (_centre = new KillableCentre(CentreProcess.Begin, url, host.Data, host.Clock))
             {
                 await rounds(host, tables, play.Terms with { Deposit = Money.Zero });
                 output.WriteLine($"{Histories} histories, {_accepted} acts accepted, {_refused} refused, {_centre.Deaths} deaths");

@@ -1,38 +1,38 @@
-using System.Diagnostics;
-using System.Globalization;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Faults;
 
-/// <summary>Starts <see cref="KilledCentre"/> on a data directory, and again whenever it died.</summary>
+/// <summary>Starts a centre on a data directory, and again whenever it died.</summary>
 internal sealed class KillableCentre : IAsyncDisposable
 {
     /// <summary>A start takes seconds, and a busy machine several times as long: only what never comes is a fault.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
+    private readonly CentreBirth _birth;
     private readonly string _url;
     private readonly string _data;
     private readonly TimeProvider _clock;
     private readonly Queue<string> _killAtStart;
     private readonly Task _supervision;
     private readonly Lock _gate = new();
-    private TaskCompletionSource<Process> _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource<ICentreLife> _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool _isStopping;
 
+    /// <param name="birth">In a process of its own, or in this one.</param>
     /// <param name="url">Where it listens.</param>
     /// <param name="data">Its data directory, which no other process has open.</param>
     /// <param name="clock">What time it is at each start.</param>
     /// <param name="killAtStart">Places at which the first starts die by themselves.</param>
-    public KillableCentre(string url, string data, TimeProvider clock, params string[] killAtStart)
+    public KillableCentre(CentreBirth birth, string url, string data, TimeProvider clock, params string[] killAtStart)
     {
-        (_url, _data, _clock, _killAtStart) = (url, data, clock, new Queue<string>(killAtStart));
+        (_birth, _url, _data, _clock, _killAtStart) = (birth, url, data, clock, new Queue<string>(killAtStart));
         _supervision = Supervise();
     }
 
     public int Deaths { get; private set; }
 
-    /// <summary>The process that serves; a request waits for it.</summary>
-    public Task<Process> Serving
+    /// <summary>The centre that serves; a request waits for it.</summary>
+    public Task<ICentreLife> Serving
     {
         get
         {
@@ -43,13 +43,13 @@ internal sealed class KillableCentre : IAsyncDisposable
         }
     }
 
-    public Task Move(DateTimeOffset at) => Tell($"clock {at:O}");
+    public Task Move(DateTimeOffset at) => Tell(life => life.Move(at));
 
     /// <summary>Does something during which the centre dies at a place, and waits until another one serves.</summary>
     public async Task Kill(string place, Func<Task> act, int skip = 0)
     {
         var before = Deaths;
-        await Tell(string.Create(CultureInfo.InvariantCulture, $"kill {place} {skip}"));
+        await Tell(life => life.Arm(place, skip));
         await act();
         await Died(before + 1, place);
     }
@@ -63,69 +63,36 @@ internal sealed class KillableCentre : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _isStopping = true;
-        var process = await Serving.WaitAsync(Patience);
-        process.StandardInput.Close();
+        (await Serving.WaitAsync(Patience)).Stop();
         await _supervision.WaitAsync(Patience);
     }
 
-    private async Task Tell(string line)
-    {
-        var process = await Serving.WaitAsync(Patience);
-        await process.StandardInput.WriteLineAsync(line);
-        await process.StandardInput.FlushAsync();
-        Assert.Equal(KilledCentre.Done, await process.StandardOutput.ReadLineAsync().WaitAsync(Patience));
-    }
+    private async Task Tell(Func<ICentreLife, Task> what) => await what(await Serving.WaitAsync(Patience)).WaitAsync(Patience);
 
     private async Task Supervise()
     {
         while (!_isStopping)
         {
-            using var process = Start();
-            var errors = process.StandardError.ReadToEndAsync();
-            var isReady = await process.StandardOutput.ReadLineAsync() == KilledCentre.Ready;
+            await using var life = _birth(_url, _data, _clock.GetUtcNow(), _killAtStart.TryDequeue(out var place) ? place : "nowhere");
+            var isReady = await life.Started;
             if (isReady)
             {
-                _ready.SetResult(process);
+                _ready.SetResult(life);
             }
 
-            await process.WaitForExitAsync();
-            if (!_isStopping && (process.ExitCode == 0 || (await errors).Length > 0))
-            {
-                _ready.TrySetException(new InvalidOperationException($"The centre ended with {process.ExitCode}: {await errors}"));
-                return;
-            }
-
+            var end = await Task.WhenAny(life.Ended);
             lock (_gate)
             {
                 _ready = isReady ? new(TaskCreationOptions.RunContinuationsAsynchronously) : _ready;
                 Deaths++;
             }
+
+            if (end.Exception is { } fault)
+            {
+                _ready.SetException(fault.InnerExceptions);
+                await end;
+            }
         }
-    }
-
-    private Process Start()
-    {
-        var host = Environment.ProcessPath;
-        var start = new ProcessStartInfo(Path.GetFileNameWithoutExtension(host) == "dotnet" ? host! : "dotnet")
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-
-        // It lives for a second: measuring what runs hot would cost more than it gives.
-        start.Environment["DOTNET_TieredPGO"] = "0";
-        string[] arguments =
-        [
-            "exec", typeof(KillableCentre).Assembly.Location, KilledCentre.Word, _url, _data,
-            _clock.GetUtcNow().ToString("O", CultureInfo.InvariantCulture), _killAtStart.TryDequeue(out var place) ? place : "nowhere",
-        ];
-        foreach (var argument in arguments)
-        {
-            start.ArgumentList.Add(argument);
-        }
-
-        return Process.Start(start)!;
     }
 }
 

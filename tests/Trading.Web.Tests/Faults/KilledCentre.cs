@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.TimeStamps;
 using Trading.Silo.Faults;
@@ -14,17 +15,19 @@ internal static class KilledCentre
     public const string Ready = "ready";
     public const string Done = "done";
 
+    public static WebApplication Build(string url, string data, TimeProvider clock, FaultPoints places, Action<WebApplicationBuilder>? adjust = null) => Centre.Build(
+        [
+            "--urls", url, "--data", data, "--Log:Interval=00:00:01", "--Logging:LogLevel:Default=None", "--Logging:LogLevel:Orleans=None",
+            "--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=100000", "--Limits:AddressRequestsPerMinute=100000", "--Centre:TestCa=true",
+        ],
+        clock,
+        adjust + (builder => builder.Services.AddSingleton(places).AddSingleton<IStampServices, NoStamps>()));
+
     public static async Task Run(string url, string data, DateTimeOffset now, string killAt)
     {
-        var (clock, places) = (new TestClock(now), new KillingPlaces());
+        var (clock, places) = (new TestClock(now), new DyingPlaces(KillSelf));
         places.Arm(killAt, 0);
-        var app = Centre.Build(
-            [
-                "--urls", url, "--data", data, "--Log:Interval=00:00:01", "--Logging:LogLevel:Default=None", "--Logging:LogLevel:Orleans=None",
-                "--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=100000", "--Limits:AddressRequestsPerMinute=100000", "--Centre:TestCa=true",
-            ],
-            clock,
-            builder => builder.Services.AddSingleton<FaultPoints>(places).AddSingleton<IStampServices, NoStamps>());
+        var app = Build(url, data, clock, places);
         await app.StartAsync();
 
         // The input is waited for on a thread of its own: this one may be a grain's.
@@ -58,32 +61,11 @@ internal static class KilledCentre
         Console.Out.Flush();
     }
 
-    /// <summary>Kills the process at the chosen place, as the kernel would: nothing is cleaned up.</summary>
-    private sealed class KillingPlaces : FaultPoints
+    /// <summary>As the kernel would: nothing is cleaned up.</summary>
+    private static void KillSelf()
     {
-        private readonly Lock _gate = new();
-        private string _place = "";
-        private int _skip;
-
-        public void Arm(string place, int skip)
-        {
-            lock (_gate)
-            {
-                (_place, _skip) = (place, skip);
-            }
-        }
-
-        public override void At(string point)
-        {
-            lock (_gate)
-            {
-                if (point == _place && _skip-- == 0)
-                {
-                    using var self = Process.GetCurrentProcess();
-                    self.Kill();
-                    new ManualResetEventSlim().Wait();
-                }
-            }
-        }
+        using var self = Process.GetCurrentProcess();
+        self.Kill();
+        new ManualResetEventSlim().Wait();
     }
 }

@@ -33,7 +33,7 @@ public sealed class KilledDrawTests
         var url = host.Url.ToString().TrimEnd('/');
         await host.Restart(async () =>
         {
-            await using (_centre = new KillableCentre(url, host.Data, host.Clock))
+            await using (_centre = new KillableCentre(FrozenCentre.Begin, url, host.Data, host.Clock))
             {
                 await BeforeTheList(Play);
                 await AfterTheList(host, Play(9), notifier);

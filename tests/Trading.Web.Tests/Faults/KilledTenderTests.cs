@@ -42,7 +42,7 @@ public sealed class KilledTenderTests
         var url = host.Url.ToString().TrimEnd('/');
         await host.Restart(async () =>
         {
-            await using (_centre = new KillableCentre(url, host.Data, host.Clock))
+            await using (_centre = new KillableCentre(FrozenCentre.Begin, url, host.Data, host.Clock))
             {
                 await Bid(bids, better, receipts);
                 await Close(host, cast);
@@ -182,7 +182,7 @@ public sealed class KilledTenderTests
         await host.Restart(async () =>
         {
             await using (_centre = new KillableCentre(
-                url, host.Data, host.Clock, "documents.piece-written", "documents.renamed", "documents.kept"))
+                FrozenCentre.Begin, url, host.Data, host.Clock, "documents.piece-written", "documents.renamed", "documents.kept"))
             {
                 await _centre.Died(3, "the record");
                 using var anybody = new CentreClient(new Uri(url), CentreHost.Entropy, host.Clock, new PatientHandler(() => _centre));

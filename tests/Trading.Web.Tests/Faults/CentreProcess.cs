@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using System.Globalization;
+
+namespace Trading.Web.Tests.Faults;
+
+/// <summary>A life of <see cref="KilledCentre"/> in a process of its own, which the kernel ends.</summary>
+internal sealed class CentreProcess : ICentreLife
+{
+    private readonly Process _process;
+    private bool _isStopped;
+
+    private CentreProcess(Process process)
+    {
+        _process = process;
+        Started = IsReady();
+        Ended = End();
+    }
+
+    public Task<bool> Started { get; }
+
+    public Task Ended { get; }
+
+    /// <inheritdoc cref="CentreBirth"/>
+    public static ICentreLife Begin(string url, string data, DateTimeOffset now, string killAt)
+    {
+        var host = Environment.ProcessPath;
+        return new CentreProcess(Process.Start(new ProcessStartInfo(
+            Path.GetFileNameWithoutExtension(host) == "dotnet" ? host! : "dotnet",
+            ["exec", typeof(CentreProcess).Assembly.Location, KilledCentre.Word, url, data, now.ToString("O", CultureInfo.InvariantCulture), killAt])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!);
+    }
+
+    public Task Move(DateTimeOffset at) => Tell($"clock {at:O}");
+
+    public Task Arm(string place, int skip) => Tell(string.Create(CultureInfo.InvariantCulture, $"kill {place} {skip}"));
+
+    public void Stop()
+    {
+        _isStopped = true;
+        _process.StandardInput.Close();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _process.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private async Task<bool> IsReady() => await _process.StandardOutput.ReadLineAsync() == KilledCentre.Ready;
+
+    private async Task End()
+    {
+        var errors = await _process.StandardError.ReadToEndAsync();
+        await _process.WaitForExitAsync();
+        if (!_isStopped && (_process.ExitCode == 0 || errors.Length > 0))
+        {
+            throw new InvalidOperationException($"The centre ended with {_process.ExitCode}: {errors}");
+        }
+    }
+
+    private async Task Tell(string line)
+    {
+        await _process.StandardInput.WriteLineAsync(line);
+        await _process.StandardInput.FlushAsync();
+        Assert.Equal(KilledCentre.Done, await _process.StandardOutput.ReadLineAsync());
+    }
+}

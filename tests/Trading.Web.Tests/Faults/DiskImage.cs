@@ -1,0 +1,77 @@
+namespace Trading.Web.Tests.Faults;
+
+/// <summary>A folder's files as they lay at one instant: what a killed process leaves, with SQLite's logs unfinished and half-written uploads.</summary>
+internal sealed class DiskImage
+{
+    private readonly string _folder;
+    private readonly Dictionary<string, byte[]?> _entries;
+
+    private DiskImage(string folder, Dictionary<string, byte[]?> entries) => (_folder, _entries) = (folder, entries);
+
+    /// <summary>Reads until two readings are the same: between them lay an instant at which all was so.</summary>
+    public static DiskImage Of(string folder)
+    {
+        for (var before = Read(folder); ;)
+        {
+            var now = Read(folder);
+            if (now is not null && before?.Count == now.Count
+                && now.All(entry => before.TryGetValue(entry.Key, out var bytes) && bytes.AsSpan().SequenceEqual(entry.Value)))
+            {
+                return new DiskImage(folder, now);
+            }
+
+            before = now;
+        }
+    }
+
+    /// <summary>Undoes all that happened in the folder since. Nobody has it open.</summary>
+    public void PutBack()
+    {
+        foreach (var entry in new DirectoryInfo(_folder).EnumerateFileSystemInfos("*", SearchOption.AllDirectories).Reverse().ToArray())
+        {
+            if (!_entries.ContainsKey(entry.FullName))
+            {
+                entry.Delete();
+            }
+        }
+
+        foreach (var (path, bytes) in _entries)
+        {
+            Directory.CreateDirectory(bytes is null ? path : Path.GetDirectoryName(path)!);
+            if (bytes is not null)
+            {
+                File.WriteAllBytes(path, bytes);
+            }
+        }
+    }
+
+    /// <summary>Files with their bytes and folders without; null where a file went away meanwhile.</summary>
+    private static Dictionary<string, byte[]?>? Read(string folder)
+    {
+        try
+        {
+            // SQLite's shared memory is made anew by whoever opens a database first.
+            return new DirectoryInfo(folder).EnumerateFileSystemInfos("*", SearchOption.AllDirectories)
+                .Where(entry => !entry.Name.EndsWith("-shm", StringComparison.Ordinal) && entry.Name != "health.tmp")
+                .ToDictionary(entry => entry.FullName, entry => entry is FileInfo file ? BytesOf(file) : null);
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    private static byte[] BytesOf(FileInfo file)
+    {
+        // The node's lock is empty, and nobody else may open it.
+        if (file.Length == 0)
+        {
+            return [];
+        }
+
+        using var stream = file.Open(FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        using var bytes = new MemoryStream();
+        stream.CopyTo(bytes);
+        return bytes.ToArray();
+    }
+}

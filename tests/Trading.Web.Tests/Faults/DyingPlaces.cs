@@ -1,0 +1,38 @@
+using Trading.Silo.Faults;
+
+namespace Trading.Web.Tests.Faults;
+
+/// <summary>Lets a centre die at the chosen place of a write. No write passes any place after that.</summary>
+/// <param name="die">What death is; other writers wait at their next place meanwhile.</param>
+internal sealed class DyingPlaces(Action die) : FaultPoints
+{
+    private readonly Lock _gate = new();
+    private string _place = "";
+    private int _skip;
+    private bool _isDead;
+
+    public void Arm(string place, int skip)
+    {
+        lock (_gate)
+        {
+            (_place, _skip) = (place, skip);
+        }
+    }
+
+    public override void At(string point)
+    {
+        lock (_gate)
+        {
+            if (!_isDead && point == _place && _skip-- == 0)
+            {
+                _isDead = true;
+                die();
+            }
+
+            if (_isDead)
+            {
+                throw new IOException($"The centre died at {_place}.");
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using TestClock = Trading.Web.Tests.Support.TestClock;
+
+namespace Trading.Web.Tests.Faults;
+
+/// <summary>
+/// A centre that dies within the tests' process, and starts in a tenth of the time of <see cref="CentreProcess"/>. At its place of death every
+/// connection is cut and its disk is noted; whatever it writes or tidies up after that is undone before the next one starts.
+/// </summary>
+internal sealed class FrozenCentre : ICentreLife
+{
+    private readonly TaskCompletionSource<bool> _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<DiskImage?> _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _dead = new();
+    private readonly TestClock _clock;
+    private readonly DyingPlaces _places;
+    private readonly Task _living;
+
+    private FrozenCentre(string url, string data, DateTimeOffset now, string killAt)
+    {
+        (_clock, _places) = (new TestClock(now), new DyingPlaces(() => Die(data)));
+        _places.Arm(killAt, 0);
+        _living = Task.Run(() => Live(KilledCentre.Build(url, data, _clock, _places, CutAtDeath)));
+    }
+
+    public Task<bool> Started => _started.Task;
+
+    public Task Ended => Task.WhenAny(_over.Task, _living).Unwrap();
+
+    /// <inheritdoc cref="CentreBirth"/>
+    public static ICentreLife Begin(string url, string data, DateTimeOffset now, string killAt) => new FrozenCentre(url, data, now, killAt);
+
+    public Task Move(DateTimeOffset at)
+    {
+        _clock.MoveTo(at);
+        return Task.CompletedTask;
+    }
+
+    public Task Arm(string place, int skip)
+    {
+        _places.Arm(place, skip);
+        return Task.CompletedTask;
+    }
+
+    public void Stop() => _over.TrySetResult(null);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _living;
+        _dead.Dispose();
+    }
+
+    private async Task Live(WebApplication app)
+    {
+        try
+        {
+            await using (app)
+            {
+                await app.StartAsync();
+                _started.SetResult(!_dead.IsCancellationRequested);
+                await _over.Task;
+                await app.StopAsync();
+            }
+        }
+        catch (Exception) when (_dead.IsCancellationRequested)
+        {
+            // What the dead fail at is nobody's business.
+        }
+        finally
+        {
+            _started.TrySetResult(false);
+        }
+
+        (await _over.Task)?.PutBack();
+    }
+
+    private void Die(string data)
+    {
+        _dead.Cancel();
+        try
+        {
+            _over.TrySetResult(DiskImage.Of(data));
+        }
+        catch (IOException e)
+        {
+            _over.TrySetException(e);
+        }
+    }
+
+    private void CutAtDeath(WebApplicationBuilder builder) => builder.WebHost.ConfigureKestrel(kestrel => kestrel.ConfigureEndpointDefaults(
+        listener => listener.Use(next => async connection =>
+        {
+            await using var cut = _dead.Token.Register(connection.Abort);
+            if (!_dead.IsCancellationRequested)
+            {
+                await next(connection);
+            }
+        })));
+}
