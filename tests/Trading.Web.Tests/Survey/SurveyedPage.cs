@@ -52,7 +52,7 @@ internal sealed partial record SurveyedPage(string Template, Web.Api.Access Acce
     }
 
     /// <summary>Where a page leads within the site, as it comes from the centre.</summary>
-    public static IEnumerable<string> LinksIn(string html) => Link().Matches(html).Select(link => link.Value);
+    public static IEnumerable<string> LinksIn(string html) => Link().Matches(html).Select(link => link.Groups[1].Value);
 
     private static string[] Follow(string html)
     {
@@ -63,10 +63,10 @@ internal sealed partial record SurveyedPage(string Template, Web.Api.Access Acce
     private static bool IsNamed(string visitor, string role) =>
         string.Equals(visitor.Split(' ')[0], role, StringComparison.OrdinalIgnoreCase);
 
-    [GeneratedRegex("<[a-z0-9]+|(?<=\\sclass=\")[^\"]*")]
+    [GeneratedRegex("<[a-z0-9]+|class=\"[^\"]*")]
     private static partial Regex Element();
 
-    [GeneratedRegex("(?<=\\shref=\")/[^\"?#]*")]
+    [GeneratedRegex("href=\"(?<=\\shref=\")(/[^\"?#]*)")]
     private static partial Regex Link();
 
     [GeneratedRegex(@"\\\{[^}]+\\\}")]
