@@ -1,6 +1,7 @@
 using Trading.Web.Api;
 using Trading.Web.Auctions;
 using Trading.Web.Draws;
+using Trading.Web.Identity;
 using Trading.Web.Refusals;
 
 namespace Trading.Web;
@@ -18,7 +19,7 @@ public static class ApiSetup
         services.AddHostedService(provider => provider.GetRequiredService<StampedCalls>());
         services.AddSingleton<RecordedCommands>();
         services.AddSingleton<OfferPace>();
-        services.AddSingleton<OfferReceipts>();
+        services.AddSingleton(node => new OfferReceipts(node.GetRequiredService<CentreKeys>().Signer));
         services.AddSingleton<RefusedOffers>();
         services.AddSingleton<ITurnedAway, OffersTurnedAway>();
         services.AddSingleton<SeatedNow>();

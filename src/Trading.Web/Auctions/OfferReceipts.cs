@@ -1,5 +1,5 @@
+using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Auctions;
 
@@ -7,7 +7,7 @@ namespace Trading.Web.Auctions;
 /// Signs receipts of offers in groups: whatever is answered while one signature is being made shares the next. An offer that comes alone
 /// is signed at once.
 /// </summary>
-internal sealed class OfferReceipts(CentreKeys keys)
+internal sealed class OfferReceipts(ISm2PrivateKey centre)
 {
     private readonly Lock _gate = new();
     private Batch _open = new();
@@ -33,8 +33,8 @@ internal sealed class OfferReceipts(CentreKeys keys)
 
     private async Task Sign(Batch batch, Task before)
     {
-        // Off the caller's turn, and after the signature before: meanwhile others join.
-        await Task.WhenAll(before, Task.Run(() => { }));
+        // Never on the caller's turn, which holds the gate, and after the signature before: meanwhile others join.
+        await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         lock (_gate)
         {
             _open = new Batch();
@@ -42,7 +42,7 @@ internal sealed class OfferReceipts(CentreKeys keys)
 
         try
         {
-            batch.Signed.SetResult(OfferReceipt.Sign(batch.Records, keys.Signer));
+            batch.Signed.SetResult(OfferReceipt.Sign(batch.Records, centre));
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

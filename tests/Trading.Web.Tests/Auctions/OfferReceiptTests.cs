@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Client;
 using Trading.Evaluation;
+using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Auctions;
@@ -24,11 +25,10 @@ public sealed class OfferReceiptTests
         var accepted = await play.Bidders[0].Client.MakeOffer(AuctionPlay.Id, 1, start, 0);
         Holds(host, accepted.Receipts[0], OfferReceiptRecord.Accepted);
 
-        // All at once: those that are answered together share one signature, and each finds itself in it.
+        // All at once, and each finds itself in what was signed.
         var flood = await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => Refused(() => play.Bidders[0].Client.MakeOffer(AuctionPlay.Id, 1, new Money(1), 1))));
         Assert.All(flood, problem => Holds(host, problem.Receipt, problem.Code));
         Assert.Equal(["OfferBeyondStart", "TooManyOffers"], flood.Select(problem => problem.Code).Distinct().Order(StringComparer.Ordinal));
-        Assert.Contains(flood, problem => OfferReceipt.Parse(problem.Receipt!).Proof.Checkpoint.Size > 1);
 
         var other = await play.Bidders[1].Client.MakeOffer(AuctionPlay.Id, 2, start + play.Terms.Ladder.Step, 1);
         Assert.Equal(OfferReceiptRecord.Accepted, OfferReceipt.Parse(other.Receipts[0]).Record.Outcome);
@@ -67,6 +67,25 @@ public sealed class OfferReceiptTests
         Assert.All(seen, one => Assert.Equal(play.Bidders[0].Party, one.Party));
     }
 
+    [Fact]
+    public async Task What_is_answered_while_a_signature_is_made_shares_the_next_and_waits_for_no_lock()
+    {
+        var key = new SlowKey();
+        var receipts = new OfferReceipts(key);
+        var alone = Task.Run(() => Issue(0));
+        await key.Began.Task;
+        var together = Enumerable.Range(1, 5).Select(Issue).ToArray();
+        key.Goes.SetResult();
+
+        var signed = (await Task.WhenAll([alone, .. together])).Select(text => OfferReceipt.Parse(text)).ToArray();
+        Assert.Equal([1L, 5, 5, 5, 5, 5], signed.Select(receipt => receipt.Proof.Checkpoint.Size));
+        Assert.Equal(Enumerable.Range(0, 6).Select(number => $"offer-{number}"), signed.Select(receipt => receipt.Record.Command));
+        Assert.All(signed, receipt => Assert.Null(receipt.Check(key.PublicKey)));
+
+        Task<string> Issue(int number) =>
+            receipts.Issue(new OfferReceiptRecord(AuctionPlay.Id.Value, $"offer-{number}", Digest.Of("offer"u8), CentreHost.Start, "OfferBeyondStart", null));
+    }
+
     private static void Holds(CentreHost host, string? text, string outcome)
     {
         var receipt = OfferReceipt.Parse(text!);
@@ -76,4 +95,25 @@ public sealed class OfferReceiptTests
     }
 
     private static async Task<Trading.Client.Messages.Problem> Refused(Func<Task> act) => (await Assert.ThrowsAsync<CentreRefusedException>(act)).Problem;
+
+    /// <summary>Signs when it is let.</summary>
+    private sealed class SlowKey : ISm2PrivateKey
+    {
+        private readonly Sm2PrivateKey _key = Sm2PrivateKey.Generate(CentreHost.Entropy);
+
+        public TaskCompletionSource Began { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource Goes { get; } = new();
+
+        public Sm2PublicKey PublicKey => _key.PublicKey;
+
+        public byte[] Sign(ReadOnlySpan<byte> message)
+        {
+            Began.TrySetResult();
+            Assert.True(Goes.Task.Wait(TimeSpan.FromMinutes(1)), "Nobody could join while it signed.");
+            return _key.Sign(message);
+        }
+
+        public byte[]? Unwrap(ReadOnlySpan<byte> sm2Cipher) => _key.Unwrap(sm2Cipher);
+    }
 }
