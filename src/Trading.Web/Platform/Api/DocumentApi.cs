@@ -14,6 +14,14 @@ namespace Trading.Web.Api;
 /// </summary>
 internal static class DocumentApi
 {
+    /// <summary>The same for everybody, and anybody may ask for it.</summary>
+    private static readonly Lazy<byte[]> Template = new(() =>
+    {
+        var workbook = new MemoryStream();
+        Evaluation.Bills.BillTemplate.Write(workbook);
+        return workbook.ToArray();
+    });
+
     public static async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
@@ -76,14 +84,8 @@ internal static class DocumentApi
             : Answers.File(call.Http, content, "application/octet-stream", await PaperNames.Of(call, part, paper));
     }
 
-    public static Task<IResult> BillTemplate(ApiCall call)
-    {
-        var workbook = new MemoryStream();
-        Evaluation.Bills.BillTemplate.Write(workbook);
-        workbook.Position = 0;
-        return Task.FromResult(Answers.File(
-            call.Http, workbook, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "工程量清单模板.xlsx"));
-    }
+    public static Task<IResult> BillTemplate(ApiCall call) => Task.FromResult(Answers.File(
+        call.Http, new MemoryStream(Template.Value, writable: false), "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "工程量清单模板.xlsx"));
 
     private static async Task<OpenedPart> OpenTo(ApiCall call)
     {
