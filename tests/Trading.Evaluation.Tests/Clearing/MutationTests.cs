@@ -15,6 +15,11 @@ public sealed class MutationTests(ITestOutputHelper output)
 {
     private const int SeedsPerKind = 10;
 
+    /// <summary>Written and read once for all counts: that takes far longer than to clear them.</summary>
+    private static readonly ILookup<FaultKind, Workbooks> Made = FaultKinds.All
+        .SelectMany(kind => Enumerable.Range(0, SeedsPerKind), (kind, seed) => (Kind: kind, Seed: seed))
+        .ToLookup(one => one.Kind, one => Make(one.Kind, one.Seed));
+
     [Fact]
     public void Clearing_finds_at_least_99_percent_of_the_faults_with_at_most_half_a_percent_of_false_alarms()
     {
@@ -46,15 +51,9 @@ public sealed class MutationTests(ITestOutputHelper output)
         foreach (var kind in FaultKinds.All)
         {
             var (met, wrong) = (0, new List<string>());
-            for (var seed = 0; seed < SeedsPerKind; seed++)
+            foreach (var (tender, bid, subject) in Made[kind])
             {
-                var dice = new Dice((FaultKinds.All.IndexOf(kind) * 1_000) + seed);
-                var items = dice.Between(4, 14);
-                var bid = SampleProject.Priced(items, dice.Between(80, 120), bidder: dice.Between(1, 1_000));
-                var (bad, subject) = kind.Inject(bid, dice);
-                var findings = BidClearing.Check(new ClearingInput(
-                    change(SampleProject.Again(SampleProject.Tender(items))), SampleProject.Read(SampleProject.Bytes(bad)), new ClearingFacts()),
-                    pack).Findings;
+                var findings = BidClearing.Check(new ClearingInput(change(tender), bid, new ClearingFacts()), pack).Findings;
                 met += findings.Any(one => Name(one) == kind.Finding && (subject is null || one.Subject == subject)) ? 1 : 0;
                 var strange = findings.Select(Name).Where(name => name != kind.Finding && !kind.Follows.Contains(name)).Distinct().ToArray();
                 wrong.AddRange(strange);
@@ -73,7 +72,17 @@ public sealed class MutationTests(ITestOutputHelper output)
             lines.ToImmutable(), FaultKinds.All.Count(kind => kind.Finding is not null), faults, (decimal)found / faults, (decimal)alarms / workbooks);
     }
 
+    private static Workbooks Make(FaultKind kind, int seed)
+    {
+        var dice = new Dice((FaultKinds.All.IndexOf(kind) * 1_000) + seed);
+        var items = dice.Between(4, 14);
+        var (bad, subject) = kind.Inject(SampleProject.Priced(items, dice.Between(80, 120), bidder: dice.Between(1, 1_000)), dice);
+        return new Workbooks(SampleProject.Again(SampleProject.Tender(items)), SampleProject.Read(SampleProject.Bytes(bad)), subject);
+    }
+
     private static string Name(Finding finding) => $"{finding.Rule}/{finding.Case}";
+
+    private sealed record Workbooks(ProjectBill Tender, ProjectBillReading Bid, string? Subject);
 
     private sealed record Score(ImmutableArray<string> Lines, int Kinds, int Faults, decimal Recall, decimal FalseAlarms);
 }
