@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json;
 
@@ -6,6 +7,11 @@ namespace Trading.Web.Tests.ClientModules;
 /// <summary>Node over the client's TypeScript tests, and a program of them that answers one JSON line for each it is sent.</summary>
 internal sealed class NodeProcess : IDisposable
 {
+    private static readonly Lazy<string?> Lack = new(FindLack);
+
+    /// <summary>Each program is bundled once, with its WebAssembly, for all tests that start it.</summary>
+    private static readonly ConcurrentDictionary<string, Lazy<Task<string>>> Bundles = [];
+
     private readonly Process _process;
     private readonly string _folder;
 
@@ -15,21 +21,7 @@ internal sealed class NodeProcess : IDisposable
     public static string Tests { get; } = Path.Combine(Root(), "tests", "Trading.Web.Tests", "Client");
 
     /// <summary>Why nothing can be run here; null when node and the packages are there.</summary>
-    public static string? Missing()
-    {
-        try
-        {
-            using var version = Process.Start(new ProcessStartInfo("node", "--version") { RedirectStandardOutput = true })!;
-            version.WaitForExit();
-        }
-        catch (System.ComponentModel.Win32Exception)
-        {
-            return "node is not on the PATH";
-        }
-
-        var packages = Path.Combine(Root(), "src", "Trading.Web", "node_modules", ".installed");
-        return File.Exists(packages) ? null : "the pages' npm packages are not installed: build src/Trading.Web";
-    }
+    public static string? Missing() => Lack.Value;
 
     /// <summary>Runs a script of the tests' folder to its end.</summary>
     public static async Task<(int ExitCode, string Output)> RunAsync(params string[] arguments)
@@ -42,13 +34,11 @@ internal sealed class NodeProcess : IDisposable
         return (process.ExitCode, await output + await errors);
     }
 
-    /// <summary>Bundles a program and starts it.</summary>
+    /// <summary>Starts a program of the tests' folder.</summary>
     public static async Task<NodeProcess> StartAsync(string program)
     {
-        var folder = Directory.CreateTempSubdirectory("client-cross-").FullName;
-        var (code, output) = await RunAsync("run.mjs", "--bundle", $"{program}.ts", folder);
-        Assert.True(code == 0, output);
-        return new NodeProcess(Start([Path.Combine(folder, $"{program}.mjs")]), folder);
+        var bundle = await Bundles.GetOrAdd(program, name => new(() => Bundle(name))).Value;
+        return new NodeProcess(Start([bundle]), Directory.CreateTempSubdirectory("client-cross-").FullName);
     }
 
     /// <summary>A new path in the process's own folder.</summary>
@@ -91,6 +81,31 @@ internal sealed class NodeProcess : IDisposable
         var line = await _process.StandardOutput.ReadLineAsync()
             ?? throw new InvalidOperationException($"Node ended: {await _process.StandardError.ReadToEndAsync()}");
         return JsonSerializer.Deserialize<JsonElement>(line);
+    }
+
+    private static string? FindLack()
+    {
+        try
+        {
+            using var version = Process.Start(new ProcessStartInfo("node", "--version") { RedirectStandardOutput = true })!;
+            version.WaitForExit();
+        }
+        catch (System.ComponentModel.Win32Exception)
+        {
+            return "node is not on the PATH";
+        }
+
+        var packages = Path.Combine(Root(), "src", "Trading.Web", "node_modules", ".installed");
+        return File.Exists(packages) ? null : "the pages' npm packages are not installed: build src/Trading.Web";
+    }
+
+    private static async Task<string> Bundle(string program)
+    {
+        var folder = Directory.CreateTempSubdirectory("client-bundle-").FullName;
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
+        var (code, output) = await RunAsync("run.mjs", "--bundle", $"{program}.ts", folder);
+        Assert.True(code == 0, output);
+        return Path.Combine(folder, $"{program}.mjs");
     }
 
     private static Process Start(string[] arguments)
