@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using TestClock = Trading.Web.Tests.Support.TestClock;
+using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Faults;
 
@@ -21,7 +21,7 @@ internal sealed class FrozenCentre : ICentreLife
     {
         (_clock, _places) = (new TestClock(now), new DyingPlaces(() => Die(data)));
         _places.Arm(killAt, 0);
-        _living = Task.Run(() => Live(KilledCentre.Build(url, data, _clock, _places, CutAtDeath)));
+        _living = Task.Run(() => Live(KilledCentre.Build(url, data, _clock, _places, (Action<WebApplicationBuilder>)FrameworkParts.AddTo + CutAtDeath)));
     }
 
     public Task<bool> Started => _started.Task;
