@@ -27,12 +27,25 @@ public sealed class JudgedTests
     public async Task A_new_fault_is_found_beside_what_is_known(string added, string? rule)
     {
         await using var browser = await InChromium.Visit();
-        var context = await browser.NewContextAsync(new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 800, Height = 600 } });
-        await Probe.Arm(context);
-        var (tab, judged) = (await context.NewPageAsync(), new Judged());
+        var (tab, judged) = (await Tab(browser), new Judged());
         Assert.Empty(await Judge(tab, judged, Panel + "<p>一句话</p>"));
         var found = await Judge(tab, judged, $"{Panel}{Panel}{added}");
         Assert.Equal(rule is null ? [] : [rule], found.Select(fault => fault.Split(':')[0]));
+    }
+
+    [ChromiumTheory]
+    [InlineData("<button disabled style='background:#fff;color:#bbb'>Fetch it</button>", "<p style='background:#fff;color:#bbb'>Notice</p>")]
+    [InlineData("<p style='color:#888;font-size:30px'>Notice</p>", "<p style='color:#888'>Notice</p>")]
+    [InlineData("<p style='color:#666'>Notice</p>", "<div style='opacity:.5'><p style='color:#666'>Notice</p></div>")]
+    [InlineData(
+        "<p style='color:#444'>Notice</p>",
+        "<div style='position:relative;padding:9px'><div style='position:absolute;inset:0;background:#111'></div><p style='position:relative;color:#444'>Notice</p></div>")]
+    public async Task A_colour_that_was_enough_or_never_measured_is_measured_where_it_may_not_be(string known, string pale)
+    {
+        await using var browser = await InChromium.Visit();
+        var (tab, judged) = (await Tab(browser), new Judged());
+        Assert.Empty(await Judge(tab, judged, known));
+        Assert.StartsWith("color-contrast:", Assert.Single(await Judge(tab, judged, pale)), StringComparison.Ordinal);
     }
 
     [ChromiumFact]
@@ -40,13 +53,18 @@ public sealed class JudgedTests
     {
         const string Style = "<style>@media (min-width: 500px) { .phone { display: none } } @media (max-width: 499px) { .pale { color: #bbb } }</style>";
         await using var browser = await InChromium.Visit();
-        var context = await browser.NewContextAsync(new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 800, Height = 600 } });
-        await Probe.Arm(context);
-        var (tab, judged) = (await context.NewPageAsync(), new Judged());
+        var (tab, judged) = (await Tab(browser), new Judged());
         Assert.Empty(await Judge(tab, judged, $"{Style}{Panel}<p class=pale>一句话</p><button class=phone></button>"));
         await tab.SetViewportSizeAsync(360, 600);
         Assert.Equal(["button-name", "color-contrast"], (await judged.Rules(tab)).Select(fault => fault.Split(':')[0]).Order());
         Assert.Empty(await judged.Rules(tab));
+    }
+
+    private static async Task<IPage> Tab(BrowserVisit browser)
+    {
+        var context = await browser.NewContextAsync(new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 800, Height = 600 } });
+        await Probe.Arm(context);
+        return await context.NewPageAsync();
     }
 
     private static async Task<string[]> Judge(IPage tab, Judged judged, string body)

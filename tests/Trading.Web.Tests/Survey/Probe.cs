@@ -18,11 +18,17 @@ internal static class Probe
     /// <summary>Puts the probes into every page of the context, beside the page's own script.</summary>
     public static Task Arm(IBrowserContext context) => context.AddInitScriptAsync(Scripts.Value);
 
-    /// <summary>Every element of the page by what decides how a rule answers about it; <see cref="Rules"/> names them by their place.</summary>
-    public static Task<string[]> Forms(IPage page) => Ask(page, "forms");
+    /// <summary>
+    /// Every element of the page by what decides how a rule answers about it, and by what decides the contrast of its letters, if it has any.
+    /// </summary>
+    public static async Task<(string Form, string Ink)[]> Forms(IPage page) =>
+        [.. (await Ask(page, "forms")).Select(line => line.Split(' ')).Select(words => (words[0], words[1]))];
 
-    /// <summary>WCAG 2.1, levels A and AA, as far as a program can tell, of the elements named; of all where none is.</summary>
-    public static async Task<string[]> Rules(IPage page, params IEnumerable<int> fresh)
+    /// <summary>WCAG 2.1, levels A and AA, as far as a program can tell.</summary>
+    public static async Task<string[]> Rules(IPage page) => (await Rules(page, [], contrast: true)).Faults;
+
+    /// <summary>The same of some elements, named by their place in <see cref="Forms"/>; of all where none is.</summary>
+    public static async Task<Verdict> Rules(IPage page, int[] fresh, bool contrast)
     {
         // It is half a megabyte, and most pages show nothing new.
         if (!await page.EvaluateAsync<bool>("'axe' in globalThis"))
@@ -30,7 +36,7 @@ internal static class Probe
             await page.EvaluateAsync(Axe.Value);
         }
 
-        return await Ask(page, "rules", $"[{string.Join(',', fresh)}]");
+        return await Ask<Verdict>(page, "rules", $"[{string.Join(',', fresh)}], {JsonSerializer.Serialize(contrast)}");
     }
 
     /// <summary>Title, one heading, language, labels, nothing to the right of the window.</summary>
@@ -90,11 +96,13 @@ internal static class Probe
     /// <summary>Laid out for print: no controls, no dark grounds, nothing cut off.</summary>
     public static Task<string[]> Paper(IPage page) => Ask(page, "paper");
 
-    private static async Task<string[]> Ask(IPage page, string what, string about = "")
+    private static Task<string[]> Ask(IPage page, string what) => Ask<string[]>(page, what, "");
+
+    private static async Task<T> Ask<T>(IPage page, string what, string about)
     {
         // Only JSON comes back: what a page answers is data.
         var json = await page.EvaluateAsync<string>($"async () => JSON.stringify(await probe.{what}({about}))");
-        return JsonSerializer.Deserialize<string[]>(json) ?? [];
+        return JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web)!;
     }
 
     /// <summary>The probes for a page whose own script does not run.</summary>
@@ -103,3 +111,7 @@ internal static class Probe
     private static string Load(string path, [CallerFilePath] string here = "") =>
         File.ReadAllText(Path.Combine(Path.GetDirectoryName(here)!, path));
 }
+
+/// <param name="Faults">What breaks a rule.</param>
+/// <param name="Legible">Inks whose contrast was measured, and is enough.</param>
+internal sealed record Verdict(string[] Faults, string[] Legible);

@@ -22,6 +22,15 @@ globalThis.probe = (() => {
   const pointers = new Set(['for', 'form', 'list', 'headers', 'aria-labelledby', 'aria-describedby', 'aria-controls', 'aria-owns', 'aria-activedescendant']);
   const told = new Set(['aria-label', 'alt', 'title', 'placeholder', 'value', 'aria-valuetext', 'aria-roledescription']);
   const kept = new Set(['role', 'type', 'lang', 'tabindex', 'scope', 'autocomplete', 'rowspan', 'colspan', 'disabled', 'readonly', 'required']);
+  const laid = new Set(['absolute', 'fixed', 'sticky']);
+  const writes = (element) => [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== '');
+
+  // Of the size of letters contrast asks whether they are large.
+  const isLarge = (style) => {
+    const size = parseFloat(style.fontSize) * 0.75;
+    return size >= 18 || size >= 14 && Number(style.fontWeight) >= 700;
+  };
+
   const own = (element, style) => {
     const parts = [element.tagName];
     for (const { name, value } of element.attributes) {
@@ -30,17 +39,25 @@ globalThis.probe = (() => {
       else if (kept.has(name) || name.startsWith('aria-')) parts.push(name, value);
     }
 
-    // Of the size of letters contrast asks whether they are large; a link in a text is told from it by any difference.
-    const [size, weight] = [parseFloat(style.fontSize) * 0.75, Number(style.fontWeight)];
+    // A link in a text is told from it by any difference.
     const text = element.tagName === 'A' && getComputedStyle(element.parentElement.closest(':not(span, b, strong, em, small, time, code, label)'));
     parts.push(
-      style.color, style.backgroundColor, style.backgroundImage, style.opacity, size >= 18 || size >= 14 && weight >= 700,
-      text && [style.textDecorationLine, style.fontSize === text.fontSize, weight === Number(text.fontWeight)],
-      ['absolute', 'fixed', 'sticky'].includes(style.position) && innerWidth,
-      element.labels?.length, element.labels?.[0]?.textContent.trim() !== '',
-      [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== ''));
+      style.color, style.backgroundColor, style.backgroundImage, style.opacity, isLarge(style),
+      text && [style.textDecorationLine, style.fontSize === text.fontSize, style.fontWeight === text.fontWeight],
+      laid.has(style.position) && innerWidth,
+      element.labels?.length, element.labels?.[0]?.textContent.trim() !== '', writes(element));
     return parts.join();
   };
+
+  // The colours behind an element's letters. Where things lie over each other, all that `here` tells of it may decide them.
+  const backing = (element, style, behind, here) =>
+    laid.has(style.position) || style.position !== 'static' && [...element.children].some((child) => laid.has(getComputedStyle(child).position)) ? here
+    : style.backgroundColor === 'rgba(0, 0, 0, 0)' && style.backgroundImage === 'none' && style.opacity === '1' ? behind
+    : hash([behind, style.backgroundColor, style.backgroundImage, style.opacity].join());
+
+  // What decides the contrast of an element's own letters; empty where it has none.
+  const inkOf = (element, style, behind) => writes(element) || element.matches('input, select, textarea')
+    ? hash([behind, style.webkitTextFillColor, style.textShadow, isLarge(style)].join()) : '';
 
   const moves = new Set(['auto', 'scroll']);
   const scrolls = (element, style) =>
@@ -55,25 +72,26 @@ globalThis.probe = (() => {
   let elements = [];
   const forms = () => {
     elements = [];
-    const visit = (element, ground) => {
+    const visit = (element, ground, colours) => {
       const style = getComputedStyle(element);
       if (style.display === 'none') return '';
       const isThere = style.display === 'contents' || element.checkVisibility({ visibilityProperty: true });
       const here = hash(`${ground} ${isThere} ${own(element, style)}`);
-      const inside = [...new Set([...element.children].map((child) => visit(child, here)))];
+      const behind = backing(element, style, colours, here);
+      const inside = [...new Set([...element.children].map((child) => visit(child, here, behind)))];
       const isPlain = !element.hasAttribute('role') && !scrolls(element, style);
       const form = isPlain && boxes.has(element.tagName) ? here
         : isPlain && frames.has(element.tagName) ? hash(here + [...new Set([...element.querySelectorAll('*')].map(({ tagName }) => tagName))].join())
         : hash(`${here} ${isPlain} ${inside.join()}`);
-      if (isThere) elements.push({ element, form });
+      if (isThere) elements.push({ element, form, ink: inkOf(element, style, behind) });
       return form;
     };
-    visit(document.body, '');
-    return elements.map(({ form }) => form);
+    visit(document.body, '', getComputedStyle(document.documentElement).backgroundColor);
+    return elements.map(({ form, ink }) => `${form} ${ink}`);
   };
 
   // `fresh` names elements of forms() by their place. What holds none of them is left out.
-  const rules = async (fresh) => {
+  const rules = async (fresh, contrast) => {
     const open = new Set();
     for (let element of fresh.map((place) => elements[place].element)) {
       for (; element && !open.has(element); element = element.parentElement) open.add(element);
@@ -82,13 +100,19 @@ globalThis.probe = (() => {
     const known = fresh.length === 0 ? [] : elements.map(({ element }) => element).filter((element) => !open.has(element) && open.has(element.parentElement));
     const found = await axe.run({ include: [document], exclude: known }, {
       runOnly: { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'] },
-      resultTypes: ['violations'],
+      rules: { 'color-contrast': { enabled: contrast } },
+      elementRef: true,
+      selectors: false,
       iframes: false,
       // Of what it would fetch, style sheets and sounds, no rule asked here needs anything.
       preload: false,
     });
-    return found.violations.flatMap((rule) => rule.nodes.slice(0, 4).map(
-      (node) => `${rule.id}: ${node.target.join(' ')}: ${(node.any[0] ?? node.all[0] ?? node.none[0])?.message ?? rule.help}`));
+    const legible = new Set(found.passes.find(({ id }) => id === 'color-contrast')?.nodes.filter(({ any }) => any[0]?.data?.contrastRatio).map(({ element }) => element));
+    return {
+      faults: found.violations.flatMap((rule) => rule.nodes.slice(0, 4).map(
+        (node) => `${rule.id}: ${where(node.element)}: ${(node.any[0] ?? node.all[0] ?? node.none[0])?.message ?? rule.help}`)),
+      legible: elements.filter(({ element }) => legible.has(element)).map(({ ink }) => ink),
+    };
   };
 
   const frame = () => {
