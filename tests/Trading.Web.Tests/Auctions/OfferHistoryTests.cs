@@ -39,7 +39,7 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
     private int _refused;
 
     [Fact]
-    public Task What_concurrent_bidders_of_a_listing_were_answered_is_what_the_rules_say_in_one_order() => Play(async (host, tables, terms) =>
+    public Task What_concurrent_bidders_of_a_listing_were_answered_is_what_the_rules_say_in_one_order() => Play(CentreProcess.Begin, async (host, tables, terms) =>
     {
         terms = terms with { ListingStart = host.Clock.GetUtcNow() };
         for (var round = 0; round * AtOnce < Histories; round++)
@@ -52,7 +52,7 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
     });
 
     [Fact]
-    public Task What_concurrent_bidders_of_a_timed_auction_were_answered_is_what_the_rules_say_in_one_order() => Play(async (host, tables, terms) =>
+    public Task What_concurrent_bidders_of_a_timed_auction_were_answered_is_what_the_rules_say_in_one_order() => Play(FrozenCentre.Begin, async (host, tables, terms) =>
     {
         // A listing takes weeks, so all of them are announced before the first is over.
         terms = terms with { ListingStart = host.Clock.GetUtcNow(), Times = Short, AllGoOn = true };
@@ -88,7 +88,7 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
 
     private static bool IsDeadly(int round) => round % KillEvery == 1;
 
-    private async Task Play(Func<CentreHost, HistoryTable[], AuctionTerms, Task> rounds)
+    private async Task Play(CentreBirth birth, Func<CentreHost, HistoryTable[], AuctionTerms, Task> rounds)
     {
         await using var host = await CentreHost.Begin();
         var play = new AuctionPlay(host);
@@ -97,7 +97,7 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
         var url = host.Url.ToString().TrimEnd('/');
         await host.Restart(async () =>
         {
-            await using (_centre = new KillableCentre(CentreProcess.Begin, url, host.Data, host.Clock))
+            await using (_centre = new KillableCentre(birth, url, host.Data, host.Clock))
             {
                 await rounds(host, tables, play.Terms with { Deposit = Money.Zero });
                 output.WriteLine($"{Histories} histories, {_accepted} acts accepted, {_refused} refused, {_centre.Deaths} deaths");
