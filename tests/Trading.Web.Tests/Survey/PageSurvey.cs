@@ -27,8 +27,6 @@ public sealed class PageSurvey : IAsyncLifetime
     /// <summary>Milliseconds that a page may take.</summary>
     private const float Patience = 120_000;
 
-    private static readonly string? Pictures = Environment.GetEnvironmentVariable("TRADING_PICTURES");
-
     private readonly ConcurrentQueue<Note> notes = [];
     private readonly ConcurrentDictionary<string, bool> links = [];
     private readonly Judged judged = new();
@@ -192,7 +190,7 @@ public sealed class PageSurvey : IAsyncLifetime
     {
         while (true)
         {
-            shown.ForEach(one => one.Parts.ExceptWith(seen));
+            shown.ForEach(one => one.Parts.RemoveWhere(seen.Contains));
             var (visitor, parts) = shown.MaxBy(one => one.Parts.Count);
             if (parts.Count == 0)
             {
@@ -308,11 +306,11 @@ public sealed class PageSurvey : IAsyncLifetime
         {
             var note = new Note(question, $"{page}{(how.Length == 0 ? "" : $" ({how})")}: {text}");
             notes.Enqueue(note);
-            if (Pictures is not null)
+            if (Pictures.Folder is { } folder)
             {
                 lock (notes)
                 {
-                    File.AppendAllText(Path.Combine(Pictures, "complaints.txt"), $"{question}\t{note.Text}\n");
+                    File.AppendAllText(Path.Combine(folder, "complaints.txt"), $"{question}\t{note.Text}\n");
                 }
             }
         }
@@ -320,10 +318,10 @@ public sealed class PageSurvey : IAsyncLifetime
 
     private static async Task Picture(IPage tab, string name)
     {
-        if (Pictures is not null)
+        if (Pictures.Folder is { } folder)
         {
             var file = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-'));
-            await tab.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(Pictures, $"{file}.png"), FullPage = true });
+            await tab.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(folder, $"{file}.png"), FullPage = true });
         }
     }
 

@@ -40,7 +40,7 @@ public sealed class LetterPlayTests
         await tool.Fails(toPaper);
         var page = Assert.Single(pages);
         Assert.True(page.AsSpan().StartsWith("%PDF-"u8));
-        if (Environment.GetEnvironmentVariable("TRADING_PICTURES") is { } pictures)
+        if (Pictures.Folder is { } pictures)
         {
             await File.WriteAllBytesAsync(Path.Combine(pictures, "letter.pdf"), page);
         }

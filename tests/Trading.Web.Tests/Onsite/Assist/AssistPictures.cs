@@ -8,7 +8,7 @@ internal static class AssistPictures
 {
     public static async Task Keep(CentreHost host, Visiting visiting, params (string Address, string Name)[] pages)
     {
-        if (Environment.GetEnvironmentVariable("TRADING_PICTURES") is not { } folder || InChromium.Reason is not null)
+        if (Pictures.Folder is not { } folder || InChromium.Reason is not null)
         {
             return;
         }

@@ -136,7 +136,7 @@ public sealed class DossierPlayTests(ITestOutputHelper output)
 
         await Witness.CountersignVolume(Id, Lot, 1);
         var volume = await Part(1);
-        if (Environment.GetEnvironmentVariable("TRADING_PICTURES") is { Length: > 0 } pictures)
+        if (Pictures.Folder is { } pictures)
         {
             await File.WriteAllBytesAsync(Path.Combine(pictures, "volume.dossier.zip"), volume.Bytes);
         }

@@ -63,7 +63,7 @@ public sealed class BrowserTests
         await page.Locator("tbody tr:visible").First.WaitForAsync();
         await page.Locator("[data-link][data-state=live]").WaitForAsync(
             new LocatorWaitForOptions { State = WaitForSelectorState.Attached });
-        if (Environment.GetEnvironmentVariable("TRADING_PICTURES") is { } pictures)
+        if (Pictures.Folder is { } pictures)
         {
             await page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(pictures, $"projector-{bidders}.png") });
         }

@@ -12,9 +12,6 @@ internal sealed class Desk(IPage page, Uri centre)
     /// <summary>Milliseconds that anything on a page may take.</summary>
     private const float Patience = 120_000;
 
-    /// <summary>Where pictures are kept; null keeps none.</summary>
-    private static readonly string? Pictures = Environment.GetEnvironmentVariable("TRADING_PICTURES");
-
     /// <summary>How often in a second a page may ask for the same: a room at its liveliest asks five times.</summary>
     private const int Restless = 25;
 
@@ -180,14 +177,14 @@ internal sealed class Desk(IPage page, Uri centre)
 
     public async Task Picture(string name)
     {
-        if (Pictures is not null)
+        if (Pictures.Folder is { } folder)
         {
             // Chromium draws nothing of a page that is behind another.
             await page.BringToFrontAsync();
 
             // The heads of tables stay in sight while a page is scrolled: from its top, each stands where it belongs.
             await page.EvaluateAsync("scrollTo(0, 0)");
-            await page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(Pictures, $"{name}.png"), FullPage = true });
+            await page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(folder, $"{name}.png"), FullPage = true });
         }
     }
 

@@ -237,7 +237,7 @@ public sealed partial class OfflinePageTests
 
     private static async Task Picture(IPage page, string name)
     {
-        if (Environment.GetEnvironmentVariable("TRADING_PICTURES") is { } folder)
+        if (Pictures.Folder is { } folder)
         {
             await page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(folder, $"{name}.png"), FullPage = true });
         }
