@@ -142,20 +142,28 @@ public sealed partial class CentreClient : IDisposable
         using var response = await Send(method, path, content, cancellation, adjust);
         try
         {
-            await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
-            return await JsonSerializer.DeserializeAsync<T>(stream, Answers, cancellation)
-                ?? throw new CentreNotTrustedException($"The centre answered nothing to {method} {path}.");
-        }
-        catch (HttpIOException e)
-        {
-            // Callers hear of a broken connection in one way, wherever it broke.
-            throw new HttpRequestException(e.HttpRequestError, "The connection broke in the midst of the answer.", e);
+            return await Read<T>(response, cancellation) ?? throw new CentreNotTrustedException($"The centre answered nothing to {method} {path}.");
         }
         catch (JsonException e)
         {
             throw new JsonException(
                 $"The answer to {method} {path} has at {e.Path} what this program does not know. Where the centre is of a later release, take the program of that release.",
                 e.Path, e.LineNumber, e.BytePositionInLine, e);
+        }
+    }
+
+    private static async Task<T?> Read<T>(HttpResponseMessage response, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
+            return await JsonSerializer.DeserializeAsync<T>(stream, Answers, cancellation);
+        }
+        catch (IOException e)
+        {
+            // Callers hear of a broken connection in one way, wherever it broke, and whether it was closed or reset.
+            throw new HttpRequestException(
+                (e as HttpIOException)?.HttpRequestError ?? HttpRequestError.ResponseEnded, "The connection broke in the midst of the answer.", e);
         }
     }
 
@@ -204,13 +212,9 @@ public sealed partial class CentreClient : IDisposable
 
     private static async Task<Exception> Refused(HttpResponseMessage response, CancellationToken cancellation)
     {
-        if (response.Content.Headers.ContentType?.MediaType == "application/problem+json")
+        if (response.Content.Headers.ContentType?.MediaType == "application/problem+json" && await Read<Problem>(response, cancellation) is { } problem)
         {
-            await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
-            if (await JsonSerializer.DeserializeAsync<Problem>(stream, Answers, cancellation) is { } problem)
-            {
-                return new CentreRefusedException(problem);
-            }
+            return new CentreRefusedException(problem);
         }
 
         return new HttpRequestException($"The centre answered {(int)response.StatusCode}.", null, response.StatusCode);

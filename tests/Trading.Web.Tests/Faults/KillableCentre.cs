@@ -118,7 +118,9 @@ internal sealed class PatientHandler(Func<KillableCentre?> centre) : DelegatingH
             await killed.Serving.WaitAsync(cancellationToken);
             try
             {
-                return await base.SendAsync(request, cancellationToken);
+                var answer = await base.SendAsync(request, cancellationToken);
+                await answer.Content.LoadIntoBufferAsync(cancellationToken);
+                return answer;
             }
             catch (HttpRequestException) when (request.Method == HttpMethod.Get)
             {
