@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -207,7 +208,15 @@ public sealed partial class CentreClient : IDisposable
         }
 
         adjust?.Invoke(request);
-        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        try
+        {
+            return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        }
+        catch (SocketException e)
+        {
+            // .NET lets this one through where a connection is reset at the instant after it was made.
+            throw new HttpRequestException(HttpRequestError.ConnectionError, e.Message, e);
+        }
     }
 
     private static async Task<Exception> Refused(HttpResponseMessage response, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Faults;
@@ -122,7 +123,7 @@ internal sealed class PatientHandler(Func<KillableCentre?> centre) : DelegatingH
                 await answer.Content.LoadIntoBufferAsync(cancellationToken);
                 return answer;
             }
-            catch (HttpRequestException) when (request.Method == HttpMethod.Get)
+            catch (Exception e) when (e is HttpRequestException or SocketException && request.Method == HttpMethod.Get)
             {
                 await killed.Died(deaths + 1, "a write of its own");
             }

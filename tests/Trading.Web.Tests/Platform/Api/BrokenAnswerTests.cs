@@ -28,6 +28,29 @@ public sealed class BrokenAnswerTests
         Assert.Null(broken.StatusCode);
     }
 
+    [Fact]
+    public async Task An_act_whose_connection_is_reset_as_soon_as_it_is_made_is_sent_again()
+    {
+        using var line = new ResetLine();
+        using var client = new CentreClient(new Uri("http://127.0.0.1"), CentreHost.Entropy, TimeProvider.System, line);
+
+        var broken = await Assert.ThrowsAsync<HttpRequestException>(() => client.Execute(AuctionId.Create("A1"), new ResumeAuction()));
+
+        Assert.Equal(HttpRequestError.ConnectionError, broken.HttpRequestError);
+        Assert.True(line.Attempts > 1);
+    }
+
+    private sealed class ResetLine : HttpMessageHandler
+    {
+        public int Attempts { get; private set; }
+
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            Attempts++;
+            throw new SocketException((int)SocketError.NotConnected);
+        }
+    }
+
     private sealed class BreakingLine(HttpStatusCode status, string type, IOException cause) : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
