@@ -74,7 +74,7 @@ public sealed record Party(PartyId Id)
             return [];
         }
 
-        return IsBidder ? [.. person.Roles.Add(Role.Bidder)] : [.. person.Roles];
+        return person.Cover is { } cover ? cover.Roles : IsBidder ? [.. person.Roles.Add(Role.Bidder)] : [.. person.Roles];
     }
 
     /// <summary>

@@ -54,6 +54,9 @@ public sealed record PartyCertificate(TakenCertificate Taken, DateTimeOffset Add
     /// <summary>For which centre a role is held, where that is not the first one.</summary>
     public ImmutableSortedDictionary<Role, CentreId> Centres { get; init; } = ImmutableSortedDictionary<Role, CentreId>.Empty;
 
+    /// <summary>The roles that replace a system administrator's own during a colleague's absence; otherwise null.</summary>
+    public StaffCover? Cover { get; init; }
+
     public bool IsLive => RevokedAt is null;
 
     public bool IsPerson => IsLive && Taken.Usage.HasFlag(CertificateUsage.Sign);

@@ -112,6 +112,16 @@ public static class PartyRefusal
         "A person can work in only one of the reception, organisation and attestation departments.",
         "同一人员不得兼任受理、组织、见证岗位。");
 
+    public static readonly Refusal CoverInForce = new(
+        "CoverInForce", "This person is covering or being covered for. End the cover first.", "该人员正在代岗或者已有人代岗，请先结束代岗。");
+
+    public static readonly Refusal CoverUnfit = new(
+        "CoverUnfit",
+        "Only a system administrator with a valid certificate can cover, and only for an officer of the centre.",
+        "只能由证书有效的系统管理员为中心的业务人员代岗。");
+
+    public static readonly Refusal CoverUnknown = new("CoverUnknown", "This person is not covering for anybody.", "该人员没有在代岗。");
+
     public static readonly Refusal RoleHeld = new("RoleHeld", "The person has this role already.", "该人员已有此角色。");
 
     public static readonly Refusal RoleNotHeld = new("RoleNotHeld", "The person does not have this role.", "该人员无此角色。");

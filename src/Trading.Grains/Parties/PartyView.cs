@@ -62,7 +62,8 @@ public sealed record PartyView(
                 Succession = c.Succession,
                 BoundAt = party.Bindings.TryGetValue(c.Taken.Id, out var boundAt) ? boundAt : null,
                 Former = c.Former.IsEmpty ? null : c.Former,
-                Centres = c.Centres.IsEmpty ? null : c.Centres,
+                Centres = c.Cover?.Centres ?? (c.Centres.IsEmpty ? null : c.Centres),
+                Cover = c.Cover,
             }),
         ])
     {
@@ -116,7 +117,21 @@ public sealed record PartyView(
 
     /// <summary>Who holds a role with a certificate that has not ended.</summary>
     public IEnumerable<CertificateView> Holders(Role role, DateTimeOffset at) =>
-        Certificates.Where(c => c.Roles.Contains(role) && c.IsGoodAt(at));
+        Certificates.Where(c => c.Holds(role) && c.IsGoodAt(at));
+
+    /// <summary>Whether a colleague is covering for this person.</summary>
+    public bool IsAbsent(CertificateView person) => Certificates.Any(c => c.RevokedAt is null && c.Cover?.Absent == person.Id);
+
+    /// <summary>
+    /// Returns the valid encryption certificates that a person can use: those in the person's name or, failing that, those
+    /// that are not in a colleague's name.
+    /// </summary>
+    public IEnumerable<CertificateView> EncryptionKeysOf(CertificateView person, DateTimeOffset at)
+    {
+        CertificateView[] keys = [.. Certificates.Where(c => c.Usage.HasFlag(CertificateUsage.Encrypt) && c.IsGoodAt(at))];
+        return keys.Any(key => key.Name == person.Name) ? keys.Where(key => key.Name == person.Name)
+            : keys.Where(key => !Certificates.Any(c => c.Usage.HasFlag(CertificateUsage.Sign) && IsSamePerson(c, key)));
+    }
 
     /// <summary>
     /// Whether two certificates are one person's: the same one, or of one name. A certificate that a CA issued in the party's own name
@@ -137,7 +152,7 @@ public sealed record PartyView(
     /// nobody else holds the office.
     /// </summary>
     public IEnumerable<CertificateView> EndingHolders(Role office, DateTimeOffset at) => Certificates.Where(c =>
-        c.Roles.Contains(office) && c.NotAfter - at <= HolderWarning && (c.IsGoodAt(at) || !Holders(office, at).Any()));
+        c.Holds(office) && c.NotAfter - at <= HolderWarning && (c.IsGoodAt(at) || !Holders(office, at).Any()));
 
     /// <summary>
     /// The party as somebody in these roles may know it: who is to lose an office does not learn of it before the two others are done.
@@ -189,6 +204,12 @@ public sealed record CertificateView(
 
     /// <summary>For which centre a role is held; null for the first one, and for a role of none.</summary>
     public CentreId? CentreOf(Role role) => Centres is { } centres && centres.TryGetValue(role, out var centre) ? centre : null;
+
+    /// <summary>The roles that replace a system administrator's own during a colleague's absence; otherwise null.</summary>
+    public StaffCover? Cover { get; init; }
+
+    /// <summary>Whether the person holds a role, including an administrator's role that is suspended during a cover.</summary>
+    public bool Holds(Role role) => Roles.Contains(role) || (role == Role.SystemAdministrator && Cover is not null && RevokedAt is null);
 
     /// <summary>Every certificate of the key.</summary>
     public IEnumerable<string> Pems => (Others ?? []).Prepend(Pem);

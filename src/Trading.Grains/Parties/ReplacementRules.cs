@@ -39,7 +39,7 @@ internal static class ReplacementRules
                 return CertificateUnknown.With("certificate", old);
             }
 
-            if (!holder.Roles.Contains(office))
+            if (!holder.Holds(office))
             {
                 return RoleNotHeld.With("role", office);
             }

@@ -94,8 +94,8 @@ public static class RoleRules
     internal static Refusal? Separated(PartyView party, CertificateView holder, Role role)
     {
         var others = Offices.Contains(role)
-            ? party.Certificates.Where(c => c.Id != holder.Id && party.IsSamePerson(c, holder)).SelectMany(c => c.Roles)
-                .Where(r => r != role && Offices.Contains(r))
+            ? party.Certificates.Where(c => c.Id != holder.Id && party.IsSamePerson(c, holder))
+                .SelectMany(c => Offices.Where(c.Holds)).Where(r => r != role)
             : [];
         Role[] held = [.. holder.Roles, .. others];
         return held.Length > 0 && held.Append(role).Any(r => Offices.Contains(r))
@@ -107,6 +107,7 @@ public static class RoleRules
         party.Live(certificate) is not { } holder ? CertificateUnknown.With("certificate", certificate)
         : role is Role.Public or Role.Platform or Role.Bidder || !Enum.IsDefined(role) ? RoleNotGrantable.With("role", role)
         : actor.Certificate == certificate ? SelfGrant
+        : holder.Cover is not null ? CoverInForce
         : holder.IsPerson ? null
         : NotAPerson;
 

@@ -12,7 +12,8 @@ public static class RecordVerifier
     public static ImmutableArray<RecordCheck<OpenedRecord>> Checks { get; } =
     [
         .. CommonChecks.Of<OpenedRecord>(),
-        Again(13, "registration", "登记符合规则", "the registration follows the rules", "tender_registered"),
+        Again(13, "registration", "登记符合规则", "the registration follows the rules", "tender_registered",
+            "mandate_signed", "mandate_revoked", "draw_requested", "award_prepared"),
         Again(14, "hand-overs", "三部门移交有签名，无人兼任", "hand-overs are signed, and nobody acted for two departments", "handed_over"),
         Again(15, "notice", "公告：签名、开标规则、法定期限", "the notice: signatures, policy, schedule, every legal clock", "tender_published", "documents_amended"),
         new(16, "documents", "招标文件与公告摘要一致", "the tender documents are those the notice names", BidChecks.DocumentsAreTheNotices),

@@ -27,6 +27,10 @@ internal sealed class TenderReplay(OpenedRecord record)
 
     private static readonly string Ruling = GrainJson.NameOf(typeof(RulingBound));
 
+    /// <summary>Requests and proposals, on which no rule depends.</summary>
+    private static readonly ImmutableHashSet<string> Preparations =
+        [GrainJson.NameOf(typeof(DrawRequested)), GrainJson.NameOf(typeof(AwardPrepared))];
+
     private static readonly string Closing = GrainJson.NameOf(typeof(BiddingClosed));
 
     private static readonly string Stated = GrainJson.NameOf(typeof(WrittenObjectionStated));
@@ -92,7 +96,7 @@ internal sealed class TenderReplay(OpenedRecord record)
     /// <summary>It belongs to the evaluation or its clearing, or is a question; or it is one of those that only the group may read.</summary>
     protected override Step Withheld(Tender state, EventLine line) =>
         line.Type == Question ? WithheldQuestion(state, line)
-        : line.Type == Ruling ? new Step(state, 1, null)
+        : line.Type == Ruling || (Preparations.Contains(line.Type) && state.Notice is not null) ? new Step(state, 1, null)
         // Of a lot that was never opened; of one that was, its live set would lack the bid.
         : Record.VisibilityOf(line.Type) == Visibility.AtOpening && Record.MayWithhold(line.Type) ? new Step(state, 1, null)
         : record.HidesOffers && Confidentiality.IsWithheld(line.Type) && state.Notice is not null ? new Step(state, 1, null)

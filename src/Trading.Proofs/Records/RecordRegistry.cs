@@ -23,6 +23,7 @@ public static class RecordRegistry
         new(LoginRecord.Layout, LoginRecord.Parse),
         new(StepUpRecord.Layout, StepUpRecord.Parse),
         new(HandoverRecord.Layout, HandoverRecord.Parse),
+        new(MandateRecord.Layout, MandateRecord.Parse),
         new(PolicyRecord.Layout, PolicyRecord.Parse),
         new(ScheduleRecord.Layout, ScheduleRecord.Parse),
         new(CustodyRecord.Layout, CustodyRecord.Parse),

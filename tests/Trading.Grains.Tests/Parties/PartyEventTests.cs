@@ -47,10 +47,16 @@ public sealed class PartyEventTests
     // Each story checks real certificates, so a few dozen are enough time.
     private static readonly Config Stories = Config.QuickThrowOnFailure.WithMaxTest(25);
 
+    private static PartyEvent[] Covers =>
+    [
+        new CoverAssigned(People[0].Id, new StaffCover(People[1].Id, [Role.Attestation], null)) { At = Start, By = Actor.Platform },
+        new CoverEnded(People[0].Id) { At = Start, By = Actor.Platform },
+    ];
+
     [Fact]
     public void Every_event_ever_written_is_still_read()
     {
-        GoldenFiles.Write("party", Replacements().Concat(SuccessionRulesTests.Confirmed.Events).Append(Change).Append(Binding));
+        GoldenFiles.Write("party", Replacements().Concat(SuccessionRulesTests.Confirmed.Events).Append(Change).Append(Binding).Concat(Covers));
         GoldenFiles.Check<PartyEvent>("party");
     }
 
@@ -134,6 +140,7 @@ public sealed class PartyEventTests
             .. SuccessionRulesTests.Confirmed.Events,
             Change,
             Binding,
+            .. Covers,
         ];
 
         Assert.Equal(EventCodec<PartyEvent>.Instance.Types.Count(), events.Select(e => e.GetType()).Distinct().Count());

@@ -94,6 +94,7 @@ public static class RecordExamples
             "https://ggzy.example.cn", "close_window", Tender, "L1", "91440300MA5TENDE0A", Digest.Of("{\"lot\":\"L1\"}"u8),
             "4f1d6a0c9b2e4f5f8a7d3c1b0e9f8a7d", Sm3("sign"), Sm3("nonce"), Noon),
         new HandoverRecord(Tender, Department.Reception, Department.Organisation, Sm3("sign"), "材料齐全", Noon),
+        new MandateRecord(Tender, "91000000000000101C", "91000000000000102F", "代理合同 2026-17", [.. Enum.GetValues<MandatePower>()], Noon),
         Policy,
         new ScheduleRecord(
             Tender, 2, Sm3("schedule 1"), Sm3("documents"), Noon, Noon.AddDays(1), Noon.AddDays(6), Noon.AddDays(25),

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using Trading.Evaluation.Papers;
 using Trading.Grains.Drafts;
 
 namespace Trading.Grains.Findings;
@@ -9,6 +10,10 @@ public sealed partial record DocumentReading(ImmutableArray<ExcludingWords> Excl
 {
     /// <summary>Of a text, or of a file's name.</summary>
     public static DocumentReading Of(string text) => new(ExcludingText.Find(text), Technical().IsMatch(text), Qualification().IsMatch(text));
+
+    /// <summary>Whether a file may hold conditions. Bills and drawings do not; any other file may, even an unreadable one.</summary>
+    public static bool MayHoldText(string name) =>
+        PaperReader.Reads(name) || Path.GetExtension(name).ToLowerInvariant() is not (".xlsx" or ".xls" or ".dwg" or ".dxf");
 
     [GeneratedRegex("技术(?:要求|标准|规范|规格|需求|参数)|采购需求|服务要求|供货要求|(?:发包人|委托人)要求|图纸")]
     private static partial Regex Technical();

@@ -21,5 +21,8 @@ public sealed record RevokeRole(Digest Certificate, Role Role) : PartyCommand
 [Visible(Visibility.Restricted)]
 public sealed record RoleRevoked(Digest Certificate, Role Role) : PartyEvent
 {
-    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with { Roles = certificate.Roles.Remove(Role), Centres = certificate.Centres.Remove(Role) });
+    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with
+    {
+        Roles = certificate.Roles.Remove(Role), Centres = certificate.Centres.Remove(Role), Cover = null,
+    });
 }

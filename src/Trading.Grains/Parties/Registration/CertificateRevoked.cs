@@ -7,5 +7,5 @@ namespace Trading.Grains.Parties;
 [Title("注销证书", "Certificate revoked")]
 public sealed record CertificateRevoked(Digest Certificate, string Reason) : PartyEvent
 {
-    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with { RevokedAt = At, Roles = [] });
+    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with { RevokedAt = At, Roles = [], Cover = null });
 }

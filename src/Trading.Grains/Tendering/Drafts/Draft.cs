@@ -98,7 +98,10 @@ public sealed record Draft(DraftId Id)
         CustodiansNamed e => draft.Change() with { Custodians = e.Custodians },
         FilePut e => draft.Change() with
         {
-            Versions = draft.Versions.Add(new(e.Name, e.Version, e.Digest, e.Size, e.MediaType, e.At, e.By) { Unread = e.Unread, Excluding = e.Excluding }),
+            Versions = draft.Versions.Add(new(e.Name, e.Version, e.Digest, e.Size, e.MediaType, e.At, e.By)
+            {
+                Unread = e.Unread, Excluding = e.Excluding, LacksTechnicalDemands = e.LacksTechnicalDemands,
+            }),
             ConfirmedColumns = e.Columns ?? draft.ConfirmedColumns,
         },
         FileDropped e => draft.Change() with { Versions = draft.Versions.Add(new(e.Name, e.Version, default, 0, "", e.At, e.By)) },

@@ -41,6 +41,8 @@ public static class DraftChecks
             .. Parts(draft, content),
             .. draft.Kind == DraftKind.Notice ? [DraftNotice.Check(fields ?? draft.Fields, content.Registration.Agency is not null, pack.IsProcurement, now)] : Array.Empty<DraftCheck>(),
             .. DraftNotice.CheckCodes(fields ?? draft.Fields, now),
+            .. DraftNotice.CheckPhones(fields ?? draft.Fields),
+            .. DraftNotice.CheckTechnicalDemands(draft, pack, now),
             .. Bills(draft),
             .. FairnessOfDraft.Of(draft, fields ?? draft.Fields, pack.IsProcurement),
             .. pack.IsProcurement ? [] : FairnessOfDraft.Review(pack, content.Documents, now, registered.Law.Rules),

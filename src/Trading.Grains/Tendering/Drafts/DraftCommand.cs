@@ -51,6 +51,9 @@ public abstract record DraftCommand
     {
         /// <summary>The column mapping confirmed with this file; null leaves the draft's mapping unchanged.</summary>
         public BillColumns? Columns { get; init; }
+
+        /// <summary>True if the platform read the file's text and found no technical requirements; otherwise null.</summary>
+        public bool? LacksTechnicalDemands { get; init; }
     }
 
     /// <summary>撤下文件: its versions stay in the history.</summary>
@@ -68,7 +71,11 @@ public abstract record DraftCommand
     public sealed record AcceptDraft(TenderId Tender, long Revision, RegisterTender Registered) : DraftCommand;
 
     /// <summary>招标人签名 of policy/1 and schedule/1; of a change, of its schedule/1 alone.</summary>
-    public sealed record SignDraft(SignedText? Policy, SignedText Schedule, string Certificate) : DraftCommand;
+    public sealed record SignDraft(SignedText? Policy, SignedText Schedule, string Certificate) : DraftCommand
+    {
+        /// <summary>Set by the platform: true if the sender is an agency whose mandate covers the notice; otherwise null.</summary>
+        public bool? IsMandated { get; init; }
+    }
 
     /// <summary>列为中心范本: organisation offers the terms of a notice that was published to all who begin a draft; again, under another name.</summary>
     public sealed record OfferTemplate(string Name) : DraftCommand;

@@ -54,6 +54,9 @@ public abstract record DraftEvent
 
         /// <summary>The column mapping confirmed with this file; null leaves the draft's mapping unchanged.</summary>
         public BillColumns? Columns { get; init; }
+
+        /// <summary>True if the platform read the file's text and found no technical requirements; otherwise null.</summary>
+        public bool? LacksTechnicalDemands { get; init; }
     }
 
     /// <summary>撤下.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Law;
+using Trading.Grains.Settings;
 using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Drafts;
@@ -53,7 +54,7 @@ internal static class DraftNotice
                // Not every project is an investment in fixed assets.
                where field is not CodeField
                where field is not ("period" or "agency_leader") || (!isProcurement && FindingPack.Current.HoldsAt(now))
-               where string.IsNullOrWhiteSpace(fields.GetValueOrDefault(field))
+               where string.IsNullOrWhiteSpace(fields.GetValueOrDefault(field)) || IsPlaceholder(fields, field)
                select field,
         ];
         return new DraftCheck(
@@ -71,6 +72,33 @@ internal static class DraftNotice
         let fault = typed.Code.Length is 0 or > NoticeParticulars.MaximumLine ? null : ProjectCode.FaultOf(typed.Code, BeijingDay.Of(now))
         where fault is not null
         select new DraftCheck($"code/{typed.Field}", [typed.Field], CheckOutcome.Note, fault.Value.Zh, fault.Value.En, "GB/T 40058-2021");
+
+    /// <summary>Returns a note for each contact whose telephone number is a placeholder.</summary>
+    public static IEnumerable<DraftCheck> CheckPhones(IReadOnlyDictionary<string, string> fields) =>
+        from field in Fields
+        where IsPlaceholder(fields, field)
+        select new DraftCheck(
+            $"phone/{field}", [field], CheckOutcome.Note, "请填写能够接通的电话号码。", "Enter a telephone number that can be called.");
+
+    /// <summary>
+    /// Warns of the reminder that publication would cause. A file that could not be read may hold the requirements.
+    /// </summary>
+    public static IEnumerable<DraftCheck> CheckTechnicalDemands(Draft draft, RulePack pack, DateTimeOffset now)
+    {
+        if (FindingPack.Current.HoldsAt(now) && !MethodPlan.Of(pack).IsUnpriced
+            && !draft.Files.IsEmpty && draft.Files.All(file => file.LacksTechnicalDemands == true))
+        {
+            yield return new DraftCheck(
+                "technical_demands", ["files"], CheckOutcome.Note,
+                "上传的文件中没有找到技术要求。请补充，否则发布之后交易中心会向招标人发出提醒。",
+                "No technical requirements were found in the files. Add them, or the centre will issue a reminder after publication.",
+                "公共资源交易中心招标投标现场管理暂行办法 第二十七条");
+        }
+    }
+
+    private static bool IsPlaceholder(IReadOnlyDictionary<string, string> fields, string field) =>
+        field.EndsWith("_phone", StringComparison.Ordinal) && fields.GetValueOrDefault(field) is { Length: > 0 } phone
+        && PhoneNumber.IsPlaceholder(phone);
 
     private static string? Text(FieldReader reader, string field) => reader.Raw(field) is { Length: > 0 } value ? value : null;
 

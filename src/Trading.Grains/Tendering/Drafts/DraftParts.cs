@@ -54,6 +54,9 @@ public sealed record DraftFile(
     /// <summary>Words that look like conditions which keep outsiders away; null where none, or nobody looked.</summary>
     public ImmutableArray<ExcludingWords>? Excluding { get; init; }
 
+    /// <summary>True if the platform read the file's text and found no technical requirements; otherwise null.</summary>
+    public bool? LacksTechnicalDemands { get; init; }
+
     /// <summary>Whether this version says that the file is no longer one of the documents.</summary>
     public bool IsRemoval => Digest == default;
 }

@@ -76,7 +76,7 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
             StartDraft c => actor.Role == Role.Tenderee && actor.Party == c.Tenderee || actor.Role == Role.Agency && actor.Party == c.Agency,
             StartAmendment c => actor.Role == Role.Tenderee && actor.Party == c.Basis.Registered.Tenderee
                 || actor.Role == Role.Agency && actor.Party == c.Basis.Registered.Agency,
-            SignDraft => actor.Role == Role.Tenderee && (draft.Started is null || isWriter),
+            SignDraft c => (actor.Role == Role.Tenderee || c.IsMandated == true) && (draft.Started is null || isWriter),
             AcceptDraft => actor.Role == Role.Reception,
             OfferTemplate or WithdrawTemplate => actor.Role == Role.Organisation,
             ReturnDraft => actor.Role is Role.Reception or Role.Organisation,
@@ -222,7 +222,7 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
             : draft.Last(c.Name) is { } last && last.Digest == c.Digest && c.Columns is null ? ImmutableArray<DraftEvent>.Empty
             : new FilePut(c.Name, c.Version, c.Digest, c.Size, c.MediaType, c.Unread, c.Excluding)
             {
-                Columns = c.Columns, At = act.ReceivedAt, By = act.Actor,
+                Columns = c.Columns, LacksTechnicalDemands = c.LacksTechnicalDemands, At = act.ReceivedAt, By = act.Actor,
             };
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
@@ -25,6 +26,9 @@ public sealed record Award
     public ImmutableArray<CandidatePassedOver> PassedOver { get; init; } = [];
 
     public LotAwarded? Awarded { get; init; }
+
+    /// <summary>The winner that the agency proposed; null if it proposed none.</summary>
+    public PartyId? Prepared { get; init; }
 
     /// <summary>Who goes on, where the lot ends with a list; null else, and wherever it is withheld.</summary>
     public ShortlistDetermined? Shortlist { get; init; }

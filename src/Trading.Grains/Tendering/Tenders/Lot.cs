@@ -15,6 +15,9 @@ public sealed record Lot
     /// <summary>Null until the notice is published.</summary>
     public LotTerms? Terms { get; init; }
 
+    /// <summary>The latest request for a draw of experts; null if there is none.</summary>
+    public DrawRequest? DrawRequest { get; init; }
+
     public LotStage Stage { get; init; }
 
     /// <summary>Who alone may bid, where not anybody may.</summary>

@@ -55,7 +55,7 @@ internal static class NoticeRules
     }
 
     /// <summary>
-    /// Every text is signed by a certificate of the centre and one of the tenderee, and by nobody else.
+    /// Every text is signed by a certificate of the centre and one of the tenderee or its mandated agency, and by nobody else.
     /// </summary>
     /// <param name="successors">Codes under which the tenderee goes on.</param>
     public static Refusal? CheckSigners(
@@ -73,6 +73,17 @@ internal static class NoticeRules
         if (certificates.Any(certificate => certificate is null))
         {
             return TenderRefusal.CertificateMalformed;
+        }
+
+        if (tender.Registration.Agency is { } agency && certificates.Any(one => one!.CreditCode == agency.Value)
+            && agency != parties[0] && !certificates.Any(one => IsOf(one!, parties[1])))
+        {
+            if (!Mandate.Grants(tender, MandatePower.Notice))
+            {
+                return TenderRefusal.MandateMissing;
+            }
+
+            (parties[1], successors) = (agency, null);
         }
 
         foreach (var certificate in certificates)

@@ -15,5 +15,6 @@ internal static class ProcurementCitations
     private static string? Replacement(string? article) =>
         article == TenderRefusal.Stopped.Article ? "政府采购法 第五十七条"
         : article == TenderRefusal.ContractMalformed.Article ? "政府采购法 第四十六条；政府采购法实施条例 第三十三条"
+        : article == TenderRefusal.MandateMissing.Article ? "政府采购法 第二十条"
         : null;
 }

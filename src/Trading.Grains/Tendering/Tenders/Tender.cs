@@ -25,6 +25,9 @@ public sealed record Tender
     /// <summary>Which certificate acted for which of the three departments; nobody acts for two.</summary>
     public ImmutableDictionary<Digest, Role> Departments { get; init; } = ImmutableDictionary<Digest, Role>.Empty;
 
+    /// <summary>The agency's mandate; null if none is in force.</summary>
+    public Mandate? Mandate { get; init; }
+
     /// <summary>The notice in force; null until it is published.</summary>
     public Notice? Notice { get; init; }
 

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -29,6 +30,9 @@ public sealed record TenderAct(Type Command) : ActDefinition(Command)
 
     /// <summary>Of its lot; empty for acts of the whole tender, and for those until the deadline.</summary>
     public ImmutableArray<LotStage> Stages => During is DuringAttribute during ? during.Stages : [];
+
+    /// <summary>The power that an agency needs to send it; null if it needs none.</summary>
+    public MandatePower? Power { get; } = Command.GetCustomAttribute<MandatedAttribute>()?.Power;
 
     public bool IsUntilDeadline { get; } = Command.IsDefined(typeof(UntilDeadlineAttribute), inherit: false);
 

@@ -12,6 +12,7 @@ internal static class TenderGate
     /// <summary>Whether this person may send a command about this lot now.</summary>
     public static bool Allows<TCommand>(Tender tender, Lot lot, Actor actor) where TCommand : LotCommand =>
         TenderAct.Of(typeof(TCommand)) is var entry && entry.By.Roles.Contains(actor.Role) && entry.Stages.Contains(lot.Stage) && IsOpenTo(tender, actor)
+        && !Mandate.IsMissing(tender, actor, entry)
         && (actor.Role != Role.Organisation || HasDesk(tender, lot, actor, entry)) && StopRules.Holding(tender, lot, entry) is null;
 
     /// <summary>The first refusal that holds whatever the command says, or null.</summary>
@@ -25,6 +26,7 @@ internal static class TenderGate
             : act.Command is LotCommand && lot is null ? TenderRefusal.LotUnknown
             : !entry.By.Roles.Contains(act.Actor.Role) ? TenderRefusal.RoleNotAllowed.With("role", act.Actor.Role)
             : !IsParty(tender, act.Actor) ? TenderRefusal.PartyNotAllowed
+            : Mandate.IsMissing(tender, act.Actor, entry) ? TenderRefusal.MandateMissing
             : tender.Registration is { } registration && CentreRefusal.Check(registration.Centre, act.Actor) is { } elsewhere ? elsewhere
             : ActsForTwo(tender, act.Actor) ? TenderRefusal.ActedInOtherDepartment
             : !HasDesk(tender, lot, act.Actor, entry) ? TenderRefusal.DeskElsewhere.With("desk", tender.Desk)

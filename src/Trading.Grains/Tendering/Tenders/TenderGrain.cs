@@ -33,6 +33,7 @@ public sealed class TenderGrain(GrainServices services)
                 Credit = [.. CreditRules.ViewsFor(Current, actor, Services.Time.GetUtcNow())],
                 Ties = TenderViews.TiesOf(State, actor),
                 Panels = PanelView.For(Current, actor, Services.Time.GetUtcNow()),
+                Preparations = LotPreparation.For(State, actor),
                 Offered = [.. TroubleTasks.Offered(Current, actor, Services.Time.GetUtcNow())],
                 Openings = OwnOpenings.Of(State, actor),
                 Invitations = InvitationViews.For(State, actor),

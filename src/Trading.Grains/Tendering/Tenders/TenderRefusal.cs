@@ -22,6 +22,8 @@ public static class TenderRefusal
     public static readonly Refusal RoleNotAllowed = Is("Your role cannot perform this action.", "该操作不属于此角色。");
     public static readonly Refusal PartyNotAllowed = Is(
         "Only another party to the tender can perform this action.", "该操作属于本项目的其他主体。");
+    public static readonly Refusal MandateMissing = Is(
+        "No mandate in force authorises the agency to do this.", "没有授权代理机构办理此事项的有效委托书。", "招标投标法 第十五条");
     public static readonly Refusal ActedInOtherDepartment = Is(
         "This certificate has already acted for another department on this tender. One person cannot act for two departments.",
         "该证书已在本项目的其他科室办理过业务，一人不得跨科室。", "docs/specification.md 三科室相互制约");
@@ -30,6 +32,8 @@ public static class TenderRefusal
     public static readonly Refusal NotOfThisMethod = Is("This procurement method has no such step.", "本项目的采购方式没有这个环节。", "docs/invitations.md");
 
     // ---- when
+    public static readonly Refusal MandateInForce = Is(
+        "A mandate is already in force. Revoke it before signing another.", "已有生效的授权委托书；需要变更的，请先撤销再重新签署。");
     public static readonly Refusal AlreadyPublished = Is("The notice is published already.", "招标公告已发布。");
     public static readonly Refusal NotPublished = Is("The notice is not published yet.", "招标公告尚未发布。");
     public static readonly Refusal SaleNotBegun = Is(
@@ -416,6 +420,10 @@ public static class TenderRefusal
     public static readonly Refusal InviteesNotDrawn = Is(
         "Everyone on the list must be invited; bidders cannot be chosen by a draw.",
         "名单中的单位应当全部邀请，不得抽签、摇号选择投标人。", "发改法规规〔2022〕1117号");
+    public static readonly Refusal DrawRequestMalformed = Is(
+        "Request 1 to 50 experts from up to 10 different specialties, for a time after the bid deadline and within the next year. "
+        + "Exclude at most 50 organisations, by valid credit codes.",
+        "抽取申请须列明 1 至 10 个不同的专业、共 1 至 50 名专家；评审时间不得早于投标截止，且在今后一年之内；回避单位最多 50 家，代码须有效。");
     public static readonly Refusal TooFewInvitees = Is("At least three bidders must be invited.", "应当邀请三家以上。", "招标投标法 第十七条");
     public static readonly Refusal InviteePoolTooSmall = Is(
         "The list is too short. A list from the supplier pool or from recommendations needs at least twice the number to be drawn.",

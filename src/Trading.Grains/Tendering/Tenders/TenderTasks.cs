@@ -19,6 +19,7 @@ public static class TenderTasks
         : !TenderGate.IsOpenTo(tender, actor) ? []
         : [
             .. from task in OfTender(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => OfLot(tender, lot, actor, now)))
+                   .Concat(MandateTasks.Of(tender, actor, now))
                where !IsHeld(tender, task)
                select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
         ];
@@ -87,6 +88,7 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> OfLot(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now), .. InvitationRules.TasksOf(tender, lot, actor), .. SourceRules.TasksOf(tender, lot, actor, now), .. ShortlistViews.TasksOf(tender, lot, actor, now),
+            .. OfAgencyHost(tender, lot, actor, now),
             .. AwardTasks.Of(tender, lot, actor, now)];
 
     private static IEnumerable<OpenTask> OfRole(Tender tender, Lot lot, Actor actor, DateTimeOffset now) => actor.Role switch
@@ -161,6 +163,12 @@ public static class TenderTasks
             yield return new(lot.Id, "release_shares", null, null, null);
         }
     }
+
+    /// <summary>An agency hosts with the same tasks as the centre, except those that are reserved to the centre.</summary>
+    private static IEnumerable<OpenTask> OfAgencyHost(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        actor.Role != Role.Agency || !Mandate.Grants(tender, MandatePower.Opening) ? []
+        : OfHost(tender, lot, now).Concat(ToConfirm(tender, lot, actor, now))
+            .Where(task => TenderAct.Find(task.Command)?.Power == MandatePower.Opening);
 
     private static IEnumerable<OpenTask> OfHost(Tender tender, Lot lot, DateTimeOffset now)
     {

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Trading.Evaluation;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -55,6 +56,12 @@ public sealed record TenderView(
 
     /// <summary>The centre's legal settings at publication, such as <c>question_days=5</c>; null for the defaults.</summary>
     public string? LawParameters { get; init; }
+
+    /// <summary>The agency's mandate; null if none is in force.</summary>
+    public Mandate? Mandate { get; init; }
+
+    /// <summary>Whether the tenderee has delegated this power to its agency.</summary>
+    public bool Delegates(MandatePower power) => Mandate?.Powers.Contains(power) == true;
 
     /// <summary>Whose tender it is; null for the first centre.</summary>
     public CentreId? Centre { get; init; }

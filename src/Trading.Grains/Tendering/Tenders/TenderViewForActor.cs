@@ -41,6 +41,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>For the tenderee and agency, the bids of works candidates that await their publicity; otherwise null.</summary>
     public ImmutableArray<CandidateBids>? CandidateBids { get; init; }
 
+    /// <summary>Draw requests and proposed winners that this actor may see; null if there are none.</summary>
+    public ImmutableArray<LotPreparation>? Preparations { get; init; }
+
     /// <summary>The committees on which this very certificate sits; nobody else's, and no other member's name.</summary>
     public ImmutableArray<CommitteeSeat> Seats { get; init; } = [];
 
@@ -61,6 +64,7 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     {
         OwnEnquiries = Either(OwnEnquiries, other.OwnEnquiries),
         Queue = Queue ?? other.Queue,
+        Preparations = Preparations ?? other.Preparations,
         Qualifications = Either(Qualifications, other.Qualifications),
         Credit = Either(Credit, other.Credit),
         Ties = Either(Ties, other.Ties),

@@ -38,6 +38,7 @@ public static class TenderViews
         Enquiries = EnquiryViews.Of(tender),
         Lengthened = TenderLaw.Lengthened(tender),
         Centre = registration.Centre,
+        Mandate = tender.Mandate,
         LawParameters = tender.Notice?.LawParameters,
     };
 

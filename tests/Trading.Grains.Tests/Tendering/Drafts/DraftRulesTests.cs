@@ -261,6 +261,35 @@ public sealed class DraftRulesTests
     }
 
     [Fact]
+    public void An_agency_signs_its_own_draft_under_a_mandate()
+    {
+        var command = (SignDraft)Sign(Accepted.State, by: Agency).Command with { IsMandated = true };
+
+        Assert.Equal(Agency.Id, Accepted.Done(Act(Agency, command)).State.Signed!.By.Party);
+        Accepted.Refused(Act(Other, command, Role.Agency), DraftRefusal.NotThisActor);
+    }
+
+    [Theory]
+    [InlineData("000-00000000", true)]
+    [InlineData("待定", true)]
+    [InlineData("0755-88886666 转 3", false)]
+    [InlineData("12345", false)]
+    public void A_placeholder_telephone_number_counts_as_missing(string phone, bool isMissing) => Assert.Equal(
+        isMissing, Check(Filled.State, ("agency_phone", phone)).Single(check => check.Id == "notice").Fields.Contains("agency_phone"));
+
+    [Fact]
+    public void Missing_technical_requirements_are_reported_while_drafting()
+    {
+        var file = new PutFile("招标文件.txt", 1, Digest.OfUtf8("v1"), 9, "text/plain");
+        var lacking = Started.Done(Act(Agency, file with { LacksTechnicalDemands = true }));
+
+        Assert.True(Warns(lacking.State));
+        Assert.False(Warns(lacking.Done(Act(Agency, file with { Name = "第七章.txt" })).State));
+
+        static bool Warns(Draft draft) => DraftChecks.Of(draft, null, null, Centre.Id, Now.AddYears(1)).Any(check => check.Id == "technical_demands");
+    }
+
+    [Fact]
     public void What_the_tenderee_signed_is_what_the_tenders_own_rules_take()
     {
         var signed = Signed.State;

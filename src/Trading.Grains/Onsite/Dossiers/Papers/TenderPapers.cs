@@ -68,7 +68,7 @@ public static class TenderPapers
     /// <param name="stage">Of the lot before it.</param>
     private static DossierFolder FolderOf(TenderEvent happened, LotStage stage) => happened switch
     {
-        TenderRegistered or HandedOver or SourceEvent or MethodChanged => DossierFolder.Plan,
+        TenderRegistered or HandedOver or MandateSigned or MandateRevoked or SourceEvent or MethodChanged => DossierFolder.Plan,
         TenderPublished or InviteesListed or InviteeListClosed or InviteesDrawn => DossierFolder.Notices,
         DocumentsAmended or AnswersPublished => DossierFolder.Documents,
         AmendmentConfirmed or ClarificationAsked or ClarificationAnswered or RoundAnswered => DossierFolder.Bids,
@@ -77,7 +77,7 @@ public static class TenderPapers
         CreditLookedUp => DossierFolder.Credit,
         WrittenObjectionLodged or WrittenObjectionStated or WrittenObjectionTakenBack or WrittenObjectionWithdrawn or StopOrdered or StopLifted or RulingBound or LotAnnulled =>
             DossierFolder.Supervision,
-        CommitteeEvent or BidsCleared => DossierFolder.Evaluation,
+        CommitteeEvent or BidsCleared or DrawRequested => DossierFolder.Evaluation,
         LotFailed or LotTerminated => DossierFolder.Award,
         not LotEvent => DossierFolder.Opening,
         _ => stage switch

@@ -1,4 +1,3 @@
-using Trading.Evaluation.Papers;
 using Trading.Grains.Drafts;
 using Trading.Grains.Law;
 using Trading.Grains.Tenders;
@@ -20,7 +19,7 @@ internal static class DocumentFindings
 
     /// <summary>One hit for each version with passages of these conditions that no version before it had.</summary>
     public static Found Conditions(TenderFacts facts, params string[] conditions) => GapOf(facts) is { } gap ? gap : new Found(
-        Passages(facts, conditions), facts.Judged.Last().Documents.Files.Any(file => IsText(file) && !facts.Readings.ContainsKey(file.Digest)) ? RuleGap.NoText : null);
+        Passages(facts, conditions), facts.Judged.Last().Documents.Files.Any(file => DocumentReading.MayHoldText(file.Name) && !facts.Readings.ContainsKey(file.Digest)) ? RuleGap.NoText : null);
 
     private static RuleGap? GapOf(TenderFacts facts) => facts.NoticeGap ?? (facts.WereFilesReadBefore ? RuleGap.NoText : null);
 
@@ -76,8 +75,5 @@ internal static class DocumentFindings
         }
     }
 
-    private static bool IsRead(TenderFacts facts, TenderDocuments documents) => documents.Files.All(file => !IsText(file) || facts.Readings.ContainsKey(file.Digest));
-
-    /// <summary>Bills and drawings hold no conditions; any other kind of file may, whether or not it can be read here.</summary>
-    private static bool IsText(PublishedFile file) => PaperReader.Reads(file.Name) || Path.GetExtension(file.Name).ToLowerInvariant() is not (".xlsx" or ".xls" or ".dwg" or ".dxf");
+    private static bool IsRead(TenderFacts facts, TenderDocuments documents) => documents.Files.All(file => !DocumentReading.MayHoldText(file.Name) || facts.Readings.ContainsKey(file.Digest));
 }

@@ -32,6 +32,18 @@ public sealed record AwardLot(
         AwardLifecycle.IsStrict(tender) && !TenderLaw.Pack(tender).AwardsAfterPublicity && MethodPlan.Of(tender).HasPublicOpening
         && lot.Award.Published is not null && AwardLifecycle.Leader(lot) != TieRules.Places(lot)[0];
 
+    /// <summary>Returns the reason why the ranking does not allow this winner, or null.</summary>
+    internal static Refusal? CheckChoice(LotAct act, PartyId winner)
+    {
+        var pack = TenderLaw.Pack(act.Tender);
+        return !TieRules.Order(act.Lot).Contains(winner) ? TenderRefusal.NotCandidate
+            : !(pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled) ? null
+            : TieRules.NeedsDraw(act.Tender, act.Lot) ? TenderRefusal.TiesNotDrawn
+            : TieRules.IsFirst(act.Lot, winner) ? null
+            : pack.AlwaysTakesFirst ? TenderRefusal.NotFirstRanked with { Article = pack.Limit(RuleIds.Candidates).Source }
+            : TenderRefusal.NotFirstRanked;
+    }
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         var published = act.Lot.Award.Published!;
@@ -50,12 +62,7 @@ public sealed record AwardLot(
                 ("price-fen", ranked is null || read.Record.PriceFen == ranked.Bid.Price.Fen))
             ?? AwardLifecycle.Check(act, AwardStep.Award, new PartyId(read.Record.Winner))
             ?? (pack.AwardsAfterPublicity && act.At < published.Until ? TenderRefusal.PublicityRunning.With("until", UtcText.Of(published.Until))
-                : !TieRules.Order(act.Lot).Any(candidate => candidate.Value == read.Record.Winner) ? TenderRefusal.NotCandidate
-                : !(pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled) ? null
-                : TieRules.NeedsDraw(act.Tender, act.Lot) ? TenderRefusal.TiesNotDrawn
-                : TieRules.IsFirst(act.Lot, new PartyId(read.Record.Winner)) ? null
-                : pack.AlwaysTakesFirst ? TenderRefusal.NotFirstRanked with { Article = pack.Limit(RuleIds.Candidates).Source }
-                : TenderRefusal.NotFirstRanked)
+                : CheckChoice(act, new PartyId(read.Record.Winner)))
             ?? WrittenReports.CheckAward(act.Tender, act.Lot, act.At)
             ?? BudgetRules.CheckAward(act.Tender, act.Lot, ranked!.Bid.Price)
             ?? CreditRules.CheckAward(act.Tender, act.Lot, new PartyId(read.Record.Winner), Credit, act.At)

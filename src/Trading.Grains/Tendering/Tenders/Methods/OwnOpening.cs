@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -30,6 +31,8 @@ internal static class OwnOpenings
         {
             Role.Bidder when lot.LiveBidOf(actor.Party) is not null => OfSupplier(OpeningViews.Of(tender, lot), actor.Party),
             Role.Organisation or Role.Attestation or Role.Supervisor when TenderGate.IsOpenTo(tender, actor) => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
+            Role.Agency when TenderGate.IsOpenTo(tender, actor) && Mandate.Grants(tender, MandatePower.Opening) =>
+                Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             Role.Custodian when tender.Notice?.CustodianOf(actor) is not null => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             _ => null,
         };

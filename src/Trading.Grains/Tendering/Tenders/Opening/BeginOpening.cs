@@ -3,6 +3,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -10,7 +11,8 @@ namespace Trading.Grains.Tenders;
 /// <param name="BlindKeys">Where the documents ask for blind marking item by item, at the lot's first opening; by the platform too.</param>
 [Act("开始开标", "Starts the opening and generates the session key.", IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation), During(LotStage.Closed, LotStage.Evaluating)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency), During(LotStage.Closed, LotStage.Evaluating)]
 public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys? BlindKeys = null) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act)

@@ -1,5 +1,6 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -11,7 +12,8 @@ namespace Trading.Grains.Tenders;
     "Announces the time of the second-envelope opening, or of an opening missed during a suspension.",
     IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation), During(LotStage.Closed, LotStage.Evaluating)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency), During(LotStage.Closed, LotStage.Evaluating)]
 public sealed record CallOpening(LotId Lot, DateTimeOffset Opening) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act)

@@ -1,5 +1,6 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -10,7 +11,8 @@ namespace Trading.Grains.Tenders;
     "Stops waiting for key shares; bids with a quorum are opened, and the rest fail through no fault of their bidders.",
     IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation), During(LotStage.CustodianRelease)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency), During(LotStage.CustodianRelease)]
 public sealed record CloseShares(LotId Lot) : LotCommand(Lot)
 {
     /// <summary>

@@ -11,7 +11,8 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 [Act("截止解密", "Closes the decryption window.", IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation, Role.Platform), During(LotStage.BidderRelease)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency, Role.Platform), During(LotStage.BidderRelease)]
 public sealed record CloseWindow(LotId Lot) : LotCommand(Lot)
 {
     /// <summary>Early when every live bid is released; else after the last window, with nobody undecided.</summary>

@@ -10,7 +10,8 @@ namespace Trading.Grains.Tenders;
 /// <summary>签字确认 of the opening record (opening-record/1) by host, attestation officer or bidder.</summary>
 [Act("确认开标记录", "Confirms the opening record.")]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation, Role.Attestation, Role.Bidder), During(LotStage.Opened)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency, Role.Attestation, Role.Bidder), During(LotStage.Opened)]
 public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
 {
     /// <summary>Below this number of opened bids the documents' second gate is asked (domain rule 2.3).</summary>
@@ -43,7 +44,8 @@ public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Cert
             return refusal;
         }
 
-        var isComplete = IsSignedBy(act, sheet, Role.Organisation) && IsSignedBy(act, sheet, Role.Attestation);
+        var isComplete = (IsSignedBy(act, sheet, Role.Organisation) || IsSignedBy(act, sheet, Role.Agency))
+            && IsSignedBy(act, sheet, Role.Attestation);
         var confirmed = new OpeningConfirmed(act.Id, Statement, Certificate, isComplete)
         {
             At = act.At,

@@ -7,7 +7,8 @@ namespace Trading.Grains.Tenders;
 /// <summary>The host extends the bidders' window, once, where the policy allows it.</summary>
 [Act("延长解密时限", "Extends the decryption window, once.", IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation), During(LotStage.BidderRelease)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency), During(LotStage.BidderRelease)]
 public sealed record ExtendWindow(LotId Lot, int Minutes, string Reason) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act)

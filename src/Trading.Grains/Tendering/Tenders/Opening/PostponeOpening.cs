@@ -1,12 +1,14 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
 /// <summary>推迟开标: an opening that cannot be held at its time, before it began. Bids are closed and stay so; the new time is later, never earlier.</summary>
 [Act("推迟开标", "Postpones an opening that has not begun, with a public reason.", IsFinal = true)]
 [Within(TenderPhase.Opening)]
-[By(Role.Organisation), During(LotStage.Closed)]
+[Mandated(MandatePower.Opening)]
+[By(Role.Organisation, Role.Agency), During(LotStage.Closed)]
 public sealed record PostponeOpening(LotId Lot, DateTimeOffset Opening, string Reason) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotAct act)

@@ -63,6 +63,10 @@ const all: readonly Shape[] = [
     tender, field('from', departments), field('to', departments), field('by', digestForm),
     many(field('remarks', freeForm), 0, 1), time,
   ] },
+  { type: 'mandate/1', fields: [
+    tender, field('tenderee', codeForm), field('agency', codeForm), field('engagement', freeForm),
+    many(field('power', oneOf('notice', 'draw', 'opening', 'preparation')), 1, 4), time,
+  ] },
   { type: 'policy/1', fields: [
     tender, many(lot, 1, 200), many(part, 1, 7), field('threshold', thresholdForm),
     many(

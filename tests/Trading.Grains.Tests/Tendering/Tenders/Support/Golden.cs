@@ -38,6 +38,10 @@ internal static class Golden
             {
                 At = _at, By = _host with { Role = Role.Supervisor },
             },
+        new MandateSigned(Signed("mandate"), "certificate") { At = _at, By = _host },
+        new MandateRevoked { At = _at, By = _host },
+        new DrawRequested(Terms.Lot, [new RequestedSeats("A080101", 5)], _at, [_bidder]) { At = _at, By = _host },
+        new AwardPrepared(Terms.Lot, _bidder) { At = _at, By = _host },
         new WrittenObjectionTakenBack(1) { At = _at, By = _host with { Role = Role.Bidder } },
         new WrittenObjectionWithdrawn(1) { At = _at, By = Actor.Withheld },
         new CustodyTestSet(1, new CustodyTestSealed(Digest.OfUtf8("m"), "AA==")) { At = _at, By = _host },
@@ -169,6 +173,10 @@ internal static class Golden
     [
         Terms.Registration,
         Stages.HandOver(Cast.Host, Proofs.Records.Department.Organisation, Proofs.Records.Department.Attestation),
+        new SignMandate(Signed("x"), "x"),
+        new RevokeMandate(),
+        new RequestDraw(Terms.Lot, [new RequestedSeats("A080101", 5)], _at, []),
+        new PrepareAward(Terms.Lot, _bidder),
         Terms.Publish(),
         new AmendDocuments(Terms.Documents, Signed("x"), "澄清", ["x"]),
         new ListInvitees(Terms.Lot, InviteeSource.Chosen, [new Invitee(_bidder)]),

@@ -1,0 +1,55 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Parties;
+
+/// <summary>
+/// 安排代岗: a system administrator takes over an absent officer's roles, and cannot act as administrator meanwhile. A centre
+/// with six staff thus keeps three different people in its three departments. The security administrator, who grants roles,
+/// and the audit administrator, who reviews them, never cover.
+/// </summary>
+/// <param name="Certificate">The system administrator's signing certificate.</param>
+/// <param name="Absent">The absent officer's signing certificate.</param>
+[Act("安排代岗", "Lets a system administrator cover for an absent officer.", IsFinal = true)]
+[By(Role.SecurityAdministrator)]
+public sealed record AssignCover(Digest Certificate, Digest Absent) : PartyCommand
+{
+    /// <summary>Returns the reason why this cover is not possible, or null.</summary>
+    public Refusal? Check(PartyView party, DateTimeOffset at) =>
+        party.Live(Certificate) is not { } deputy ? PartyRefusal.CertificateUnknown.With("certificate", Certificate)
+        : party.Live(Absent) is not { } absent ? PartyRefusal.CertificateUnknown.With("certificate", Absent)
+        : deputy.Cover is not null || absent.Cover is not null || party.IsAbsent(absent) ? PartyRefusal.CoverInForce
+        : deputy.Roles is not [Role.SystemAdministrator] || !deputy.IsGoodAt(at) || !absent.Roles.Any(CentreId.Roles.Contains)
+            ? PartyRefusal.CoverUnfit
+        : null;
+
+    internal override bool IsOpenTo(Party party, Actor actor) => actor.Party == party.Id;
+
+    internal override Decision<PartyEvent> Decide(Party party, Act<PartyCommand> act)
+    {
+        if (Check(PartyView.Of(party)!, act.ReceivedAt) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // A custodian's role is useless without that custodian's key, so it is not passed on.
+        var absent = party.Certificates[Absent];
+        var cover = new StaffCover(Absent, [.. absent.Roles.Where(CentreId.Roles.Contains)], absent.Centres.IsEmpty ? null : absent.Centres);
+        return new CoverAssigned(Certificate, cover) { At = act.ReceivedAt, By = act.Actor };
+    }
+}
+
+/// <summary>The roles in which a system administrator acts for an absent officer.</summary>
+/// <param name="Absent">The absent officer's signing certificate.</param>
+/// <param name="Centres">The centre of each role that is not held for the first centre; null if there is none.</param>
+public sealed record StaffCover(Digest Absent, ImmutableArray<Role> Roles, ImmutableSortedDictionary<Role, CentreId>? Centres);
+
+[Title("安排代岗", "Cover assigned")]
+[Visible(Visibility.Restricted)]
+public sealed record CoverAssigned(Digest Certificate, StaffCover Cover) : PartyEvent
+{
+    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with { Cover = Cover });
+}

@@ -1,0 +1,29 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Parties;
+
+/// <summary>
+/// 结束代岗, by the security administrator or the deputy. The deputy needs nobody's consent, so the security administrator
+/// cannot use a cover to keep the system administrator out of office.
+/// </summary>
+/// <param name="Certificate">The deputy's signing certificate.</param>
+[Act("结束代岗", "Ends a cover and restores the system administrator's role.", IsFinal = true)]
+[By(Role.SecurityAdministrator, IsForItself = true)]
+public sealed record EndCover(Digest Certificate) : PartyCommand
+{
+    internal override Decision<PartyEvent> Decide(Party party, Act<PartyCommand> act) =>
+        act.Actor.Role != Role.SecurityAdministrator && act.Actor.Certificate != Certificate
+            ? PartyRefusal.NotThisActor.With("role", act.Actor.Role)
+        : party.Live(Certificate)?.Cover is null ? PartyRefusal.CoverUnknown
+        : new CoverEnded(Certificate) { At = act.ReceivedAt, By = act.Actor };
+}
+
+[Title("结束代岗", "Cover ended")]
+[Visible(Visibility.Restricted)]
+public sealed record CoverEnded(Digest Certificate) : PartyEvent
+{
+    internal override Party Evolve(Party party) => party.Change(Certificate, certificate => certificate with { Cover = null });
+}

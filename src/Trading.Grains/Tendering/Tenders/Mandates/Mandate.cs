@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>The mandate in force between a tenderee and its agency (招标投标法 第十五条).</summary>
+/// <param name="Engagement">The name or number of the agency contract.</param>
+public sealed record Mandate(string Engagement, ImmutableArray<MandatePower> Powers, DateTimeOffset SignedAt)
+{
+    /// <summary>Whether the tenderee has delegated this power.</summary>
+    internal static bool Grants(Tender tender, MandatePower power) => tender.Mandate?.Powers.Contains(power) == true;
+
+    /// <summary>Whether the actor is an agency that lacks the power which the command requires.</summary>
+    internal static bool IsMissing(Tender tender, Actor actor, TenderAct act) =>
+        actor.Role == Role.Agency && act.Power is { } power && !Grants(tender, power);
+}
+
+/// <summary>An agency may send the command only under a mandate with this power.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+public sealed class MandatedAttribute(MandatePower power) : Attribute
+{
+    public MandatePower Power { get; } = power;
+}

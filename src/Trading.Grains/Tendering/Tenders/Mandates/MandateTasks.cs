@@ -1,0 +1,29 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>The tasks that lead to a mandate or exist only under one.</summary>
+internal static class MandateTasks
+{
+    public static IEnumerable<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now)
+    {
+        if (actor.Role == Role.Tenderee && tender is { Registration.Agency: not null, Mandate: null, Notice: null })
+        {
+            yield return new(null, "sign_mandate", null, null, ProcurementCitations.For(tender, TenderRefusal.MandateMissing.Article));
+        }
+
+        foreach (var lot in actor.Role == Role.Agency ? tender.LotsInOrder : [])
+        {
+            if (lot is { DrawRequest: null, Evaluation: null } && TenderGate.Allows<RequestDraw>(tender, lot, actor))
+            {
+                yield return new(lot.Id, "request_draw", null, tender.Notice!.Schedule.Opening, null);
+            }
+
+            if (TenderGate.Allows<PrepareAward>(tender, lot, actor) && PrepareAward.ProposalOf(lot) is null
+                && !TieRules.NeedsDraw(tender, lot) && AwardLifecycle.Allows(tender, lot, AwardStep.Award, now))
+            {
+                yield return new(lot.Id, "prepare_award", null, null, null);
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>抽取申请: asks the centre to draw a lot's experts. A later request replaces the earlier one.</summary>
+/// <param name="Meeting">When the evaluation begins.</param>
+/// <param name="Recused">Organisations whose staff must not be drawn, besides the tenderee and the agency.</param>
+[Act("申请抽取专家", "Asks the centre to draw experts.")]
+[By(Role.Tenderee, Role.Agency), Mandated(MandatePower.Draw)]
+[During(LotStage.Bidding, LotStage.Closed, LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease,
+    LotStage.Opened, LotStage.Evaluating)]
+public sealed record RequestDraw(
+    LotId Lot, ImmutableArray<RequestedSeats> Seats, DateTimeOffset Meeting, ImmutableArray<PartyId> Recused) : LotCommand(Lot)
+{
+    /// <summary>The maximum number of specialties in a request for a draw.</summary>
+    public const int MaximumSpecialties = 10;
+
+    /// <summary>The maximum number of experts in a request for a draw.</summary>
+    public const int MaximumExperts = 50;
+
+    /// <summary>The maximum number of excluded organisations in a request for a draw.</summary>
+    public const int MaximumRecused = 50;
+
+    internal override Decision<TenderEvent> Decide(LotAct act)
+    {
+        var field = Seats.IsDefaultOrEmpty || Seats.Length > MaximumSpecialties || !Seats.All(IsValid)
+                || Seats.Sum(one => one.Take) > MaximumExperts || Seats.DistinctBy(one => one.Specialty).Count() < Seats.Length ? "seats"
+            : Meeting <= act.At || Meeting < act.Notice.Schedule.Deadline || Meeting > act.At.AddYears(1) ? "meeting"
+            : Recused.IsDefault || Recused.Length > MaximumRecused || !Recused.All(one => CreditCode.IsValid(one.Value)) ? "recused"
+            : null;
+        return field is not null ? TenderRefusal.DrawRequestMalformed.With("field", field)
+            : new DrawRequested(act.Id, Seats, Meeting, Recused) { At = act.At, By = act.Actor };
+    }
+
+    private static bool IsValid(RequestedSeats? seats) =>
+        seats is { Take: > 0 and <= MaximumExperts, Specialty: [>= 'A' and <= 'Z', .. { Length: 2 or 4 or 6 or 8 } digits] }
+        && digits.All(char.IsAsciiDigit);
+}
+
+/// <summary>The number of experts wanted from one specialty.</summary>
+/// <param name="Specialty">A code of the national classification, such as <c>A080101</c>.</param>
+public sealed record RequestedSeats(string Specialty, int Take);
+
+/// <summary>Restricted, because knowing the specialty weeks before the draw would help a bidder to approach its experts.</summary>
+[Title("申请抽取专家", "Draw requested")]
+[Visible(Visibility.Restricted)]
+public sealed record DrawRequested(
+    LotId Lot, ImmutableArray<RequestedSeats> Seats, DateTimeOffset Meeting, ImmutableArray<PartyId> Recused) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot with { DrawRequest = new DrawRequest(Seats, Meeting, Recused) };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new RequestDraw(Lot, Seats, Meeting, Recused);
+}
+
+/// <summary>The conditions under which the tenderee's side wants a lot's experts drawn.</summary>
+public sealed record DrawRequest(ImmutableArray<RequestedSeats> Seats, DateTimeOffset Meeting, ImmutableArray<PartyId> Recused);
