@@ -11,13 +11,16 @@ const choices: Readonly<Record<string, readonly (readonly [string, string])[]>> 
 };
 const columns: Readonly<Record<string, readonly string[]>> = {
   list: ['code', 'label', 'kind', 'maximum'],
-  marks: ['code', 'group', 'maximum', 'weight', 'standard'],
+  marks: ['name', 'group', 'maximum', 'weight', 'code', 'standard'],
   objective: ['code', 'figure', 'from', 'to', 'points'],
   review: ['code', 'question', 'clause', 'words'],
   deviations: ['code', 'share', 'amount', 'most'],
   price_items: ['name', 'quantity', 'ceiling'],
   goods: ['name', 'model', 'quantity', 'price', 'service'],
 };
+
+/** The stored line of a scoring item begins with "code name". The grid shows the code in this cell instead. */
+const code_cell = 4;
 
 /** Puts a grid before the text area; every change of a cell is a change of the area. */
 export function makeGrid(area: HTMLTextAreaElement): void {
@@ -29,6 +32,7 @@ export function makeGrid(area: HTMLTextAreaElement): void {
   const labels = (area.dataset['columns'] ?? '').split('|');
   const grid = document.createElement('div');
   grid.className = 'grid-edit';
+  grid.classList.toggle('has-paragraph', names.includes('standard'));
   area.before(grid);
   area.hidden = true;
   area.addEventListener('refresh', () => {
@@ -47,7 +51,7 @@ function draw(grid: HTMLElement, area: HTMLTextAreaElement, names: readonly stri
     cell.textContent = label;
     return cell;
   }));
-  const rows = area.value.split('\n').filter((line) => line.trim() !== '').map((line) => row(grid, area, names, labels, line.split('|')));
+  const rows = area.value.split('\n').filter((line) => line.trim() !== '').map((line) => row(grid, area, names, labels, cellsOf(area, line)));
   const add = document.createElement('button');
   add.type = 'button';
   add.className = 'act small quiet';
@@ -61,6 +65,29 @@ function draw(grid: HTMLElement, area: HTMLTextAreaElement, names: readonly stri
   const end = document.createElement('div');
   end.append(add);
   grid.replaceChildren(head, ...rows, end);
+}
+
+function cellsOf(area: HTMLTextAreaElement, line: string): readonly string[] {
+  if (area.dataset['table'] !== 'marks') {
+    return line.split('|');
+  }
+
+  const [item = '', group = '', maximum = '', weight = '', ...rest] = line.split('|');
+  const [code = '', ...name] = item.trim().split(' ');
+  return [name.join(' '), group, maximum, weight, code, ...rest];
+}
+
+/** Fills a scoring item's empty code with the first unused one. */
+function assignCode(grid: HTMLElement, line: HTMLElement): string {
+  const used = Array.from(grid.querySelectorAll('input'), ({ value }) => value);
+  let number = 1;
+  while (used.includes(`item${number}`)) {
+    number++;
+  }
+
+  const field = find<HTMLInputElement>(line, `input:nth-child(${code_cell + 1})`);
+  field.value = `item${number}`;
+  return field.value;
 }
 
 function row(
@@ -92,7 +119,8 @@ function row(
 function cell(area: HTMLTextAreaElement, name: string, label: string, value: string): HTMLElement {
   const options = choices[name];
   if (options === undefined) {
-    const input = document.createElement('input');
+    const input = document.createElement(name === 'standard' ? 'textarea' : 'input');
+    input.placeholder = label;
     input.value = value;
     input.disabled = area.disabled;
     input.autocomplete = 'off';
@@ -109,8 +137,13 @@ function cell(area: HTMLTextAreaElement, name: string, label: string, value: str
 
 function write(grid: HTMLElement, area: HTMLTextAreaElement): void {
   const lines = Array.from(grid.querySelectorAll<HTMLElement>('.grid-row:not(.grid-head)')).map((line) => {
-    const cells = Array.from(line.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select'))
+    const cells = Array.from(line.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select, textarea'))
       .map(({ value }) => value.replace(/[|\n]/g, ' ').trim());
+    if (area.dataset['table'] === 'marks') {
+      const [code = ''] = cells.splice(code_cell, 1);
+      cells[0] = `${code === '' ? assignCode(grid, line) : code} ${cells[0] ?? ''}`.trim();
+    }
+
     const rest = line.dataset['rest'] ?? '';
     return (rest === '' ? cells : [...cells, rest]).join('|');
   });

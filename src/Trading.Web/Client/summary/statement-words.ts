@@ -9,6 +9,7 @@ export const titles: Labels = {
   'login/1': ['登录声明', 'Login'],
   'step-up/1': ['办理确认书', 'Confirmation of an action'],
   'handover/1': ['部门交接单', 'Handover'],
+  'mandate/1': ['授权委托书', 'Mandate'],
   'policy/1': ['开标规则', 'Opening policy'],
   'schedule/1': ['招标日程', 'Schedule'],
   'custody/1': ['保管承诺书：已验证密钥，承诺保管至开标', 'Custody undertaking: the key is tested and will be kept until the opening'],
@@ -68,6 +69,10 @@ export const titles: Labels = {
 
 /** The label of each line that holds more than digests and keys. */
 export const lines: Labels = {
+  'mandate/1 agency': ['招标代理机构', 'Agency'],
+  'mandate/1 engagement': ['委托代理合同', 'Agency contract'],
+  'mandate/1 power': ['委托事项', 'Powers'],
+  'mandate/1 tenderee': ['招标人', 'Tenderee'],
   accused: ['被投诉人', 'Respondent'],
   act: ['事项', 'Action'],
   agency: ['中介服务机构', 'Agency'],
@@ -187,6 +192,10 @@ export const technical: readonly string[] = [
 
 /** The fixed words of statements and commands. A key may be qualified as `NAME VALUE`. */
 export const choices: Labels = {
+  'power draw': ['申请抽取专家', 'Request the draw of experts'],
+  'power notice': ['签署招标公告及其澄清修改', 'Sign the notice and its amendments'],
+  'power opening': ['主持开标', 'Host the opening'],
+  'power preparation': ['拟定中标通知书', 'Prepare the award'],
   acceptance: ['验收书', 'Acceptance'],
   agency: ['招标代理机构', 'Agency'],
   attestation: ['见证', 'Attestation'],

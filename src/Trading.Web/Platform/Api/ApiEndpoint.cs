@@ -1,5 +1,6 @@
 using Trading.Client.Messages;
 using Trading.Grains.Acts;
+using Trading.Grains.Shell;
 using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
@@ -72,6 +73,9 @@ internal sealed record ApiEndpoint(
     /// the node and of which nothing may lie on a disk.
     /// </summary>
     public bool IsWrittenDown { get; init; } = true;
+
+    /// <summary>The role of a caller who holds several permitted ones and names none; null to refuse such a call.</summary>
+    public Role? DefaultRole { get; init; }
 
     /// <summary>Whether it begins new work, which is turned away while the <see cref="Backlog"/> is full.</summary>
     public bool YieldsToLoad { get; init; }

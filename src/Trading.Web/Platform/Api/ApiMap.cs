@@ -91,7 +91,7 @@ internal static class ApiMap
         try
         {
             CheckOrigin(http, endpoint);
-            role = ChooseRole(http, endpoint.Access, roles);
+            role = ChooseRole(http, endpoint, roles);
         }
         catch (RefusedException e) when (e.Refusal.Code is nameof(Problems.ForeignOrigin) or nameof(Problems.RoleNotYours))
         {
@@ -119,8 +119,9 @@ internal static class ApiMap
         ? origin == http.RequestServices.GetRequiredService<CentreOrigin>().Of(http.Request)
         : http.Request.Headers["Sec-Fetch-Site"] == "same-origin";
 
-    private static Role ChooseRole(HttpContext http, Access access, ImmutableArray<Role> held)
+    private static Role ChooseRole(HttpContext http, ApiEndpoint endpoint, ImmutableArray<Role> held)
     {
+        var access = endpoint.Access;
         var asked = http.Request.Headers[RoleHeader];
         var open = access.Roles.IsEmpty ? held : [.. held.Intersect(access.Roles)];
         if (asked.Count > 0)
@@ -136,6 +137,7 @@ internal static class ApiMap
             [var only] => only,
             _ when access.Roles.IsEmpty => Role.Public,
             [] => throw new RefusedException(Problems.RoleNotYours),
+            _ when endpoint.DefaultRole is { } usual && open.Contains(usual) => usual,
             _ => throw new RefusedException(Problems.RoleUnclear.With("roles", string.Join(", ", open))),
         };
     }

@@ -13,7 +13,7 @@ internal static class RefusalStatus
     /// <summary>Refusals of the grains that are about the person: 403.</summary>
     private static readonly string[] AboutThePerson =
     [
-        "CentreElsewhere", "RoleNotAllowed", "PartyNotAllowed", "ActedInOtherDepartment", "CertificateNotActors", "CertificateOfAnother", "BidderBarred",
+        "CentreElsewhere", "RoleNotAllowed", "PartyNotAllowed", "MandateMissing", "ActedInOtherDepartment", "CertificateNotActors", "CertificateOfAnother", "BidderBarred",
         "NotCustodian", "DrawNotParty", "NotCommitteeMember", "NotLeader", "NotPanelMember", "FindingOfAnother", "NotThisActor", "CertificateOfOther", "SelfGrant", "TestCaOff",
         "CodeNotYours", "DrawRoleOther", "DrawPartyOther", "NotThisRole", "EnteredBySame", "SelectionRoleOther", "SelectionPartyOther", "OnlyOwnAgency", "AgencyBarred",
         "OnlyOwnCertificate", "OwnOffice", "SecondOfficerNeeded",
@@ -45,7 +45,7 @@ internal static class RefusalStatus
         "CentreUnknown", "RoleOfNoCentre", "CodeMalformed", "ParticularsMalformed", "AnswerMalformed",
         "CertificateMalformed", "CertificateUsage", "CertificateNotValid", "SignatureMissing", "SignatureInvalid",
         "StatementMalformed", "StatementDiffers", "StatementUnreadable", "StatementOfOther", "NameMissing", "PackUnknown",
-        "LotsMalformed", "EstimateMissing", "TermsMalformed", "BondTooHigh", "CeilingMissing", "FairReviewStale", "PolicyMalformed",
+        "LotsMalformed", "EstimateMissing", "TermsMalformed", "DrawRequestMalformed", "BondTooHigh", "CeilingMissing", "FairReviewStale", "PolicyMalformed",
         "ScheduleMalformed", "OpeningNotAtDeadline", "BeyondCalendar", "PreparationTooShort", "SaleTooShort", "PartsIncomplete",
         "FileSize", "HeaderMalformed", "HeaderDiffers", "HeaderCustodians", "HeaderBidderKeys", "FileNotUploaded",
         "SessionMalformed", "SuccessionMalformed", "PartialRelease", "SecretWrong", "ReasonMissing", "DrawRevealWrong", "DrawShareWrong", "CommitteeMalformed",

@@ -140,6 +140,14 @@ internal static class Words
 
     public static string OfCause(string cause) => Causes.FirstOrDefault(known => known.Cause == cause).Word ?? cause;
 
+    public static string Of(MandatePower power) => power switch
+    {
+        MandatePower.Notice => "签署招标公告及其澄清修改",
+        MandatePower.Draw => "申请抽取专家",
+        MandatePower.Opening => "主持开标",
+        _ => "拟定中标通知书",
+    };
+
     public static string Of(CustodianRole role) => role switch
     {
         CustodianRole.Tenderee => "招标人",

@@ -7,6 +7,8 @@ internal static class EventWords
     [
         ("tender_registered", "项目登记"),
         ("handed_over", "科室移交"),
+        ("mandate_signed", "签署授权委托书"),
+        ("mandate_revoked", "撤销授权委托"),
         ("tender_published", "发布公告"),
         ("documents_amended", "澄清修改招标文件"),
         ("question_asked", "对招标文件提问"),

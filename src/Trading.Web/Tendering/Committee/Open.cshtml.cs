@@ -4,6 +4,7 @@ using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Web.Components;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
@@ -33,6 +34,9 @@ internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IDr
     /// <summary>The draw whose missing seats are drawn now; null where this is a draw of its own.</summary>
     public DrawRoom? Supplemented { get; private set; }
 
+    /// <summary>The conditions that the tenderee or its agency asked for; null if neither did.</summary>
+    public DrawRequest? Requested { get; private set; }
+
     /// <summary>The first number that no draw of the lot has.</summary>
     public string Number { get; private set; } = "";
 
@@ -56,6 +60,8 @@ internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IDr
         Supplemented = Earlier.FirstOrDefault(room => room.Id.Value == supplements && DrawSupplements.IsDue(draws, room));
         var shares = await Task.WhenAll(Pools.Select(async pool => (Lender: pool, Shares: await Grains.GetGrain<IExpertPoolGrain>(pool).Shares())));
         Lent = [.. from one in shares from share in one.Shares where share.IsInForce(Now) select (one.Lender, share)];
+        var own = await Grains.GetGrain<ITenderGrain>(Tender.Id.Value).ViewFor((await visitors.Find())!.As(Role.Organisation));
+        Requested = own?.Preparations?.FirstOrDefault(one => one.Lot == Lot.Id)?.Draw;
         Number = $"{Tender.Id}-{Lot.Id}-E{Earlier.Length + 1}";
         Notifiers = await keepers.Notifiers(Tender.Centre, cancellation);
         return Page();

@@ -4,10 +4,12 @@ using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Grains.Drafts;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Web.Identity;
+using Trading.Web.Resources;
 using Trading.Web.Rooms;
 
 namespace Trading.Web.Drafting;
@@ -17,7 +19,8 @@ namespace Trading.Web.Drafting;
 /// published by the organisation department.
 /// </summary>
 internal sealed class DraftModel(
-    Visitors visitors, IGrainFactory grains, IMaskedTail tail, CentreKeys keys, IPartyNames names, TimeProvider clock, ILawBook law) : PageModel
+    Visitors visitors, IGrainFactory grains, IMaskedTail tail, CentreKeys keys, IPartyNames names, TimeProvider clock, ILawBook law,
+    InstalledCentres centres, Texts texts) : PageModel
 {
     private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
 
@@ -53,9 +56,19 @@ internal sealed class DraftModel(
 
     public bool MayWriteAll => MayWrite && View.State == DraftState.Writing || IsAmendment && MayWrite && View.State == DraftState.Signed;
 
+    /// <summary>Whether the agency may sign for the tenderee.</summary>
+    public bool IsMandated { get; private set; }
+
+    /// <summary>Whether a centre in production has no telephone number that bidders could call in an emergency.</summary>
+    public bool LacksPhone => !IsAmendment && !keys.AllowTestOnly && PhoneNumber.IsPlaceholder(texts.Phone)
+        && PhoneNumber.IsPlaceholder(centres.Of(View.Registration.Centre).Phone);
+
+    /// <summary>The credit codes of the usual custodians, apart from the supervisory authority.</summary>
+    public string UsualCustodians => $"{View.Tenderee} {keys.Party}";
+
     public bool MustRegister => Role == Role.Reception && View.State == DraftState.HandedIn;
 
-    public bool MustSign => Role == Role.Tenderee && !IsPublished && View.ToSign.Length > 0;
+    public bool MustSign => (Role == Role.Tenderee || (Role == Role.Agency && IsMandated)) && !IsPublished && View.ToSign.Length > 0;
 
     public bool MustPublish => Role == Role.Organisation && View.State == DraftState.Signed && !IsPublished;
 
@@ -109,7 +122,8 @@ internal sealed class DraftModel(
         IsPublished = tender?.Notice is { } notice && (IsAmendment
             ? View.Schedule is { } signed && notice.Schedules.Any(one => one.Text == signed.Text)
             : true);
-        Desk = tender is null || IsAmendment ? null : (await grains.GetGrain<ITenderGrain>(tender.Id.Value).View())?.Desk;
+        var registered = tender is null ? null : await grains.GetGrain<ITenderGrain>(tender.Id.Value).View();
+        (Desk, IsMandated) = (IsAmendment ? null : registered?.Desk, registered?.Delegates(MandatePower.Notice) == true);
         Checks = IsPublished ? [] : DraftChecks.Of(Draft, null, IsAmendment ? tender : null, keys.Party, Now, law.InForce);
         TendereeName = await names.NameOf(View.Tenderee, cancellation);
         AgencyName = View.Agency is { } agency ? await names.NameOf(agency, cancellation) : null;
@@ -123,7 +137,7 @@ internal sealed class DraftModel(
     public string Value(string field) => View.Fields.GetValueOrDefault(field, "");
 
     /// <summary>What the text to sign says of itself, shown above it.</summary>
-    public static string TitleOf(string text) => text.StartsWith(PolicyRecord.Layout.Type, StringComparison.Ordinal) ? "开标规则 policy/1" : "日程 schedule/1";
+    public static string TitleOf(string text) => text.StartsWith(PolicyRecord.Layout.Type, StringComparison.Ordinal) ? "开标规则" : "招标日程";
 
     private async Task<Draft?> Find(string text)
     {

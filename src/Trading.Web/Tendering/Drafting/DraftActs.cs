@@ -6,6 +6,7 @@ using Trading.Evaluation.Papers;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
 using Trading.Grains.Drafts;
+using Trading.Grains.Findings;
 using Trading.Grains.Journal;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
@@ -38,6 +39,19 @@ internal static class DraftActs
             FormerPolicy = policy?.ToText(),
             FormerCustodians = policy is null ? null : await StillCustodians(call, policy),
         };
+    }
+
+    public static async Task<DraftCommand.SignDraft> Sign(ApiCall call, DraftCommand.SignDraft command)
+    {
+        if (call.Actor.Role != Role.Agency || (await DraftApi.TryFind(call))?.Tender is not { } id)
+        {
+            return command with { IsMandated = null };
+        }
+
+        var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(id.Value).View();
+        return tender?.Delegates(MandatePower.Notice) == true
+            ? command with { IsMandated = true }
+            : throw new RefusedException(TenderRefusal.MandateMissing);
     }
 
     /// <summary>Only what anybody can read is offered to everybody.</summary>
@@ -74,21 +88,26 @@ internal static class DraftActs
 
         // It stays while the act is decided; the recorded act claims it (DocumentRetentionService).
         await call.Get<IDocumentStore>().Hold(request.Digest, call.Aborted);
+        var reading = await Read(call, request, size);
         return new DraftCommand.PutFile(
             request.Name, request.Version, request.Digest, size, request.MediaType, await UnreadIn(call, request, request.Columns ?? draft?.BillColumns()),
-            await ExcludingIn(call, request, size)) { Columns = request.Columns };
+            reading is { Excluding.IsEmpty: false } ? reading.Excluding : null)
+        {
+            Columns = request.Columns,
+            LacksTechnicalDemands = reading is { HasTechnicalDemands: false } && !DocumentReading.Of(request.Name).HasTechnicalDemands ? true : null,
+        };
     }
 
-    /// <summary>Documents are read for conditions that keep outsiders away, as far as they have a text.</summary>
-    private static async Task<ImmutableArray<ExcludingWords>?> ExcludingIn(ApiCall call, PutFileRequest request, long size)
+    /// <summary>Reads a document as the check after publication will; null if it may have a text that cannot be read.</summary>
+    private static async Task<DocumentReading?> Read(ApiCall call, PutFileRequest request, long size)
     {
         if (!PaperReader.Reads(request.Name) || size > MaximumRead)
         {
-            return null;
+            return DocumentReading.MayHoldText(request.Name) ? null : DocumentReading.Of("");
         }
 
         await using var paper = await call.Get<IClearingFiles>().Open(request.Digest, call.Aborted);
-        return PaperReader.Read(paper, request.Name) is { } read && ExcludingText.Find(read.Text) is { IsEmpty: false } found ? found : null;
+        return PaperReader.Read(paper, request.Name) is { } read && !string.IsNullOrWhiteSpace(read.Text) ? DocumentReading.Of(read.Text) : null;
     }
 
     /// <summary>The tender's own bill is read as bids will be, while it can still be mended.</summary>
@@ -119,11 +138,10 @@ internal static class DraftActs
 
         // The centre's own pair keeps nothing: its key is on the server (People.IsKeeper).
         var own = call.Get<CentreKeys>().Centre.Encryption.Id;
-        var keys = view.Certificates.Where(c => IsKey(c, CertificateUsage.Encrypt) && c.Id != own).OrderBy(c => c.AddedAt).ToArray();
-        var people = from person in view.Certificates
-                     where person.RevokedAt is null && person.Roles.Contains(Role.Custodian)
-                     from key in keys
-                     where key.Name == person.Name || keys.All(other => other.Name != person.Name)
+        var now = call.Get<TimeProvider>().GetUtcNow();
+        var people = from person in view.Holders(Role.Custodian, now)
+                     from key in view.EncryptionKeysOf(person, now).OrderBy(c => c.AddedAt)
+                     where key.Id != own
                      select new CustodianCandidate(person.Name, person.Id, key.Id);
         return Answers.Json(new CustodianCandidates(view.Id, view.Name, view.Kind, [.. people]));
     }

@@ -12,6 +12,9 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
 {
     private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
 
+    private static readonly InboxWait NoMandate = new(
+        "等招标人签署授权委托书，或者由其本人签名。", "The tenderee must sign a mandate, or sign this itself.");
+
     public async Task<IEnumerable<InboxItem>> Of(Visitor visitor, CancellationToken cancellation)
     {
         var found = new List<InboxItem>();
@@ -37,7 +40,7 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
         {
             Or = ["register_tender", "return_draft"], Sentence = "核对之后登记，或者写明意见退回。", Button = "去受理",
         },
-        (DraftState.Accepted, Role.Tenderee) when await View(row) is { Documents: null } => ToSign(row),
+        (DraftState.Accepted, Role.Tenderee or Role.Agency) when await View(row) is { Documents: null } tender => ToSign(row, role, tender),
         _ => null,
     };
 
@@ -54,8 +57,8 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
         }
 
         return row.State == DraftState.Signed
-            ? Item(row, actor.Role, "amend_documents", "发布变更公告") with { Or = ["return_draft"], Due = schedule.Deadline, Sentence = "招标人已经签名。", Button = "去发布" }
-            : actor.Role == Role.Tenderee && !DraftView.Of(draft, now)!.ToSign.IsEmpty ? ToSign(row) with { Due = schedule.Deadline }
+            ? Item(row, actor.Role, "amend_documents", "发布变更公告") with { Or = ["return_draft"], Due = schedule.Deadline, Sentence = "澄清修改已经签名。", Button = "去发布" }
+            : !DraftView.Of(draft, now)!.ToSign.IsEmpty ? ToSign(row, actor.Role, tender) with { Due = schedule.Deadline }
             : ToWrite(row, actor.Role, "change_fields");
     }
 
@@ -64,9 +67,13 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
     private static InboxItem ToWrite(DraftRow row, Role role, string command) =>
         Item(row, role, command, row.IsReturned ? "按退回意见修改" : "继续编制") with { Or = ["discard_draft"], IsOptional = !row.IsReturned, Button = "打开草稿" };
 
-    private static InboxItem ToSign(DraftRow row) => Item(row, Role.Tenderee, "sign_draft", row.Kind == DraftKind.Notice ? "签署招标公告" : "签署澄清修改") with
+    private static InboxItem ToSign(DraftRow row, Role role, TenderView tender) => Item(
+        row, role, "sign_draft", row.Kind == DraftKind.Notice ? "签署招标公告" : "签署澄清修改") with
     {
         Sentence = "签名之后由组织科发布。", Button = "去签名",
+        // Before the notice, the tenderee of an agency is asked for the mandate instead.
+        IsOptional = role == Role.Tenderee && (tender.Delegates(MandatePower.Notice) || tender is { Agency: not null, Mandate: null, Documents: null }),
+        Wait = role == Role.Agency && !tender.Delegates(MandatePower.Notice) ? NoMandate : null,
     };
 
     private static InboxItem Item(DraftRow row, Role role, string command, string title) => new(

@@ -135,7 +135,7 @@ internal static class DraftWords
         new("coefficients", "下浮系数（%）", "开标现场公开抽取一个；留空即不抽取。", FieldKind.Text) { Methods = ByBenchmark },
         new("ceiling_weight", "基准价中限价的权重", "0 到 1；0 即只用平均报价。", FieldKind.Number) { Methods = ByBenchmark },
         new("trim_from", "去掉最高最低价的起点（家）", "达到这个家数时各去掉一个；留空即不去。", FieldKind.Number) { Methods = ByBenchmark },
-        new("marks", "评分项", "评标委员会逐项打分；报价分由系统计算。代码之后空一格写名称，如 plan 施工组织设计。", FieldKind.Table, ("code", "代码 名称"), ("group", "类别"), ("maximum", "满分"), ("weight", "权重（不填为 1）"), ("standard", "评分标准")) { Methods = Marked },
+        new("marks", "评分项", "评标委员会逐项打分；报价分由系统计算。代码供客观评分项引用，不填则自动编号。", FieldKind.Table, ("name", "名称"), ("group", "类别"), ("maximum", "满分"), ("weight", "权重（不填为 1）"), ("code", "代码（可以不填）"), ("standard", "评分标准")) { Methods = Marked },
         new("objective", "客观评分项", "得分由系统按开标一览表中的数字计算，各评委一致；先满足的一行有效，都不满足的得 0 分。", FieldKind.Table,
             ("code", "评分项代码"), ("figure", "开标一览表代码"), ("from", "不少于"), ("to", "不超过"), ("points", "得分")) { Methods = Marked },
         new("review", "否决投标的其他条款", "招标文件另外规定的；法定的否决条款已经列入，不必填写。", FieldKind.Table,

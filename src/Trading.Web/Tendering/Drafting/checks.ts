@@ -73,7 +73,8 @@ export class ChecksPanel {
 
   private todo(checks: readonly Check[]): void {
     const items = itemsOf(this.root, checks);
-    find(this.root, '[data-missing]').textContent = items.length === 0 ? say('全部齐备。', 'Everything is there.')
+    const gap = checks.find(({ id }) => id === 'technical_demands');
+    find(this.root, '[data-missing]').textContent = items.length === 0 ? say(gap?.chinese ?? '全部齐备。', gap?.english ?? 'Everything is there.')
       : say(`还有 ${items.length} 项要填写或者改正`, `${items.length} to enter or correct`);
     const unfinished = this.root.querySelector<HTMLElement>('[data-unfinished]');
     unfinished?.toggleAttribute('hidden', unfinished.hidden || items.length === 0);

@@ -9,6 +9,7 @@ import type { DraftWire } from './wire';
 interface Candidates {
   readonly party: string;
   readonly name: string;
+  readonly kind: string;
   readonly people: readonly { readonly name: string; readonly sign: string; readonly encrypt: string }[];
 }
 
@@ -34,6 +35,7 @@ export function listenForCustodians(root: HTMLElement, wire: DraftWire): void {
 
   const person = find<HTMLSelectElement>(root, '#custodian-person');
   const add = find<HTMLButtonElement>(root, '[data-name]');
+  const role = find<HTMLSelectElement>(root, '#custodian-role');
   let found: Candidates | null = null;
   const look = async (): Promise<void> => {
     fault(code, null);
@@ -45,11 +47,13 @@ export function listenForCustodians(root: HTMLElement, wire: DraftWire): void {
     found = await ask<Candidates>(`/api/custodians/${party}`, { role: wire.role });
     person.replaceChildren(...found.people.map(({ name: text, sign }, i) => new Option(`${text} · ${sign.slice(0, 8)}`, String(i))));
     find<HTMLElement>(root, '[data-candidates]').hidden = found.people.length === 0;
+    if (role.value !== 'deputy' && role.querySelector(`[value="${found.kind}"]`) !== null) {
+      role.value = found.kind;
+    }
+
     add.disabled = found.people.length === 0;
     if (found.people.length === 0) {
-      throw new Sentence(
-        `${found.name}没有持有保管人角色并登记了加密证书的人；请先由安全管理员授予角色。`,
-        `${found.name} has nobody with the custodian's role and a key to seal to; the security administrator grants the role.`);
+      throw nobodyAt(found);
     }
   };
   find<HTMLButtonElement>(root, '[data-look]').addEventListener('click', () => {
@@ -57,13 +61,43 @@ export function listenForCustodians(root: HTMLElement, wire: DraftWire): void {
       fault(code, sentenceOf(failure));
     });
   });
+  const usual = root.querySelector<HTMLElement>('[data-usual]');
+  usual?.addEventListener('click', () => {
+    void usualCustodians(root, usual, wire).then((custodians) => name(root, wire, custodians, code), (failure: unknown) => {
+      fault(code, sentenceOf(failure));
+    });
+  });
   add.addEventListener('click', () => {
     const one = found?.people[Number(person.value)];
     if (found !== null && one !== undefined) {
-      const role = find<HTMLSelectElement>(root, '#custodian-role').value;
-      void name(root, wire, [...chosen(root), { role, party: found.party, sign: one.sign, encrypt: one.encrypt }], code);
+      void name(root, wire, [...chosen(root), { role: role.value, party: found.party, sign: one.sign, encrypt: one.encrypt }], code);
     }
   });
+}
+
+/** The first eligible person of the tenderee, the centre and the authority that the draft names. */
+async function usualCustodians(root: HTMLElement, button: HTMLElement, wire: DraftWire): Promise<readonly Chosen[]> {
+  const authority = typedCode(find<HTMLInputElement>(root, '#f-authority_code').value);
+  if (!isCreditCode(authority)) {
+    throw new Sentence('请先在上面填写监督部门的代码。', 'Enter the supervisory authority\'s credit code above first.');
+  }
+
+  const [tenderee = '', centre = ''] = (button.dataset['usual'] ?? '').split(' ');
+  return Promise.all(Object.entries({ tenderee, centre, supervisor: authority }).map(async ([role, party]) => {
+    const found = await ask<Candidates>(`/api/custodians/${party}`, { role: wire.role });
+    const [first] = found.people;
+    if (first === undefined) {
+      throw nobodyAt(found);
+    }
+
+    return { role, party, sign: first.sign, encrypt: first.encrypt };
+  }));
+}
+
+function nobodyAt(party: Candidates): Sentence {
+  return new Sentence(
+    `${party.name}没有持有保管人角色并登记了加密证书的人；请先由安全管理员授予角色。`,
+    `${party.name} has no custodian with an encryption certificate. The security administrator grants the role.`);
 }
 
 async function name(root: HTMLElement, wire: DraftWire, custodians: readonly Chosen[], field: HTMLInputElement | null): Promise<void> {

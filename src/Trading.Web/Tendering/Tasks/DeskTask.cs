@@ -119,6 +119,9 @@ internal sealed record DeskTask(TenderId Tender, string TenderName, string? LotN
     /// <summary>Whether the record closes without a signed contract, and so for a reason.</summary>
     public bool LacksContract { get; init; }
 
+    /// <summary>Whether this is the centre's task in an opening that an agency hosts. The centre can still step in.</summary>
+    public bool IsLeftToAgency { get; init; }
+
     /// <summary>Whether an agency acts for the tenderee.</summary>
     public bool HasAgency { get; init; }
 

@@ -6,6 +6,7 @@ using Trading.Grains.Ledgers;
 using Trading.Grains.Openings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
 
@@ -63,6 +64,7 @@ internal sealed class DeskTasks(
                 {
                     Party = visitor.Id,
                     Now = now,
+                    IsLeftToAgency = role == Role.Organisation && view?.Delegates(MandatePower.Opening) == true,
                     Kind = view?.Rules.Kind ?? default,
                     Method = view?.Rules.Method ?? default,
                     Opening = lot?.Opening ?? mine?.Openings.FirstOrDefault(one => one.Lot == task.Lot)?.Opening,

@@ -44,6 +44,12 @@ internal static class TaskWords
             { Page = _ => "/drafts" },
         new("hand_over", "移交下一科室", "签署移交书", "移交之后，本科室不能再改动这个项目。")
             { Form = TaskForm.Sign },
+        new("sign_mandate", "签署授权委托书", "去签署", "签署一次，公告、抽取申请和开标即由代理机构办理；中标人仍由您确定。")
+            { IsOnTendereePage = true, Or = ["sign_draft"] },
+        new("request_draw", "申请抽取专家", "去申请", "写明专业、人数和评审时间，由交易中心抽取。")
+            { IsOnTendereePage = true },
+        new("prepare_award", "拟定中标通知书", "去拟定", "招标人签署之后才发出；此前只有招标人看得到。")
+            { IsOnTendereePage = true },
         new("list_invitees", "确定受邀名单", "去确定", "名单只能确定一次，开标之前保密；邀请随公告同时发出。")
         { Page = task => $"{task.LotAddress}/invitation" },
         new("determine_shortlist", "确定名单并发出结果通知", "去确定", "名单由审查结果或者排名得出，不能增减；发出之后不能收回。")
@@ -73,7 +79,7 @@ internal static class TaskWords
         new("sign_live_set", "签署投标文件递交名单", "签署并参加开标", "只需确认一次，之后的保管人解密由开标室页面自动完成。投标份数在开标之前保密。")
             { Form = TaskForm.Sign, IsInOpening = true },
         new("begin_opening", "开始开标", "开始开标", "开标一经开始，投标人名称立即公开，解密时限开始计时。")
-            { Form = TaskForm.Keepers, IsInOpening = true },
+            { Form = TaskForm.Keepers, IsInOpening = true, IsOptional = task => task.IsLeftToAgency },
         new("call_opening", "通知开标时间", "发出通知", "写明开标时间，通知公开；开标之前可以改期。第二信封只开启通过第一信封者的报价。")
             { Form = TaskForm.Call, IsInOpening = true, IsOptional = task => task.Called is not null },
         new("close_window", "截止投标人解密", "截止解密", "此后不再接受任何投标人的解密。")
@@ -103,7 +109,7 @@ internal static class TaskWords
         new("recover_draw_reveal", "有一方没有完成抽取", "代为完成", "只在联系不上对方时使用。")
             { Form = TaskForm.Draw, IsInOpening = true, IsOptional = task => task.Now < task.Draw?.OthersMayActAt },
         new("confirm_opening", "确认开标记录", "签字确认", "您确认开标记录与您所见一致。")
-            { Form = TaskForm.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder },
+            { Form = TaskForm.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder || task.IsLeftToAgency },
         new("check_qualifications", "审查投标人资格", "去审查", "评标之前由采购人或者采购代理机构审查；合格的不足三家，不得评标。")
             { Page = task => $"/tenderee{task.LotAddress}/qualification" },
         new("form_committee", "组建评标委员会", "确定成员名单", "成员名单在中标结果确定前保密，确定之后只能依法更换。")

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
 using Trading.Grains.Feeds;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
 using Trading.Web.Identity;
 using Trading.Web.Inboxes;
 
@@ -11,9 +13,10 @@ namespace Trading.Web.Tasks;
 
 /// <summary>What waits in the tenders that run. Anybody may bid on most of them: a bidder is shown those that it has taken up.</summary>
 internal sealed class TenderInbox(
-    IGrainFactory grains, IRunningTenders running, DeskTasks tasks, IDrafts drafts, IDraws draws, TimeProvider clock) : IInboxSource
+    IGrainFactory grains, IRunningTenders running, DeskTasks tasks, IDrafts drafts, IDraws draws, ILawBook law, TimeProvider clock) : IInboxSource
 {
-    private static readonly InboxWait NotSigned = new("招标人还没有签名。", "The tenderee has not signed yet.");
+    private static readonly InboxWait NotSigned = new("公告还没有签名。", "The notice has not been signed yet.");
+    private static readonly InboxWait NotAwarded = new("等招标人签署中标通知书。", "The tenderee has yet to sign the award.");
     private static readonly InboxWait NotBegun = new("主持人开始开标之后才能解密。", "Bids are released once the host has begun the opening.");
     private static readonly InboxWait NotReady = new(
         "保管人签署投标文件递交名单、异议全部答复之后才能开标；开标室列有要联系的人。",
@@ -32,19 +35,23 @@ internal sealed class TenderInbox(
             var person = followed is not null && (followed.Follows(tender.Id) || (await grain.StandingOf([visitor.As(Role.Bidder)])).TakesPart)
                 ? visitor : asOther;
             var open = await tasks.Open(person, tender.Id, tender.Name, _ => true);
-            if ((open.IsEmpty && !person.Roles.Any(role => role is Role.Bidder or Role.Organisation or Role.Custodian)) || await grain.View() is not { } view)
+            var isAgent = person.Is(Role.Agency) && person.Id == tender.Agency;
+            if ((open.IsEmpty && !isAgent && !person.Roles.Any(role => role is Role.Bidder or Role.Organisation or Role.Custodian)) || await grain.View() is not { } view)
             {
                 continue;
             }
 
             var matter = InboxMatter.OfTender(tender.Id.Value, tender.Name) with { Transaction = view.Rules.Kind, Method = view.Rules.Method };
             var mine = person.Is(Role.Bidder) ? await grain.ViewFor(person.As(Role.Bidder)) : null;
-            found.AddRange(open.Select(task => ItemOf(task, matter)));
+            var prepared = isAgent || Organises(person, view)
+                ? (await grain.ViewFor(person.As(isAgent ? Role.Agency : Role.Organisation)))?.Preparations : null;
+            found.AddRange(open.Where(IsNeeded).Select(task => ItemOf(task, matter)));
             foreach (var lot in view.Schedule is null ? [] : view.With(mine?.Openings ?? []).Lots)
             {
                 ImmutableArray<DeskTask> ofLot = [.. open.Where(task => task.Task.Lot == lot.Id)];
                 found.AddRange(
-                    from item in Beside(person, matter, view, lot, ofLot, now).Concat(Coming(person, matter, view, lot, mine, now))
+                    from item in Beside(person, matter, view, lot, ofLot, prepared?.FirstOrDefault(one => one.Lot == lot.Id), now)
+                        .Concat(Coming(person, matter, view, lot, mine, now))
                     where !ofLot.Any(task => task.Command == item.Command)
                     select item with { Part = lot.Id.Value, Detail = lot.Name });
             }
@@ -52,6 +59,14 @@ internal sealed class TenderInbox(
 
         return found;
     }
+
+    /// <summary>The tender does not know about draws and drafts, either of which can make its task unnecessary.</summary>
+    private bool IsNeeded(DeskTask task) => task.Command switch
+    {
+        "request_draw" => draws.AwaitsDraw(task.Tender, task.Task.Lot!.Value),
+        "sign_mandate" => drafts.Of(task.Tender, DraftKind.Notice) is not { State: DraftState.Signed },
+        _ => true,
+    };
 
     private InboxItem ItemOf(DeskTask task, InboxMatter matter) =>
         new(task.Command, task.Role, matter, TaskWords.Title(task.Command), task.Page ?? $"/desk#{task.Key}")
@@ -68,7 +83,8 @@ internal sealed class TenderInbox(
         };
 
     /// <summary>What belongs to a lot's way and is no act of the tender: a deposit is paid at the bank, experts are drawn in a room of their own.</summary>
-    private IEnumerable<InboxItem> Beside(Visitor person, InboxMatter matter, TenderView view, LotView lot, ImmutableArray<DeskTask> open, DateTimeOffset now)
+    private IEnumerable<InboxItem> Beside(
+        Visitor person, InboxMatter matter, TenderView view, LotView lot, ImmutableArray<DeskTask> open, LotPreparation? prepared, DateTimeOffset now)
     {
         var address = $"/tenders/{view.Id}/lots/{lot.Id}";
         // Who has paid the centre does not know before the deadline, so it cannot ask for it.
@@ -81,13 +97,24 @@ internal sealed class TenderInbox(
             };
         }
 
-        if (Hosts(person, view) && ((lot.Stage == LotStage.Bidding && now < view.Schedule!.Opening) || open.Any(task => task.Command == "form_committee"))
-            && draws.Pools.Any() && !draws.OfTender(view.Id).Any(room => room.Terms.Lot == lot.Id && room.Stage != DrawStage.Void))
+        var request = prepared?.Draw;
+        var isDrawAhead = (lot.Stage == LotStage.Bidding && now < view.Schedule!.Opening) || (request is not null && lot.Stage <= LotStage.Opened);
+        if (Organises(person, view) && (isDrawAhead || open.Any(task => task.Command == "form_committee")) && draws.AwaitsDraw(view.Id, lot.Id))
         {
+            var from = request is null || MethodPlan.Of(view.Rules).HasTalks ? now
+                : EvaluationPack.For(view.Rules.Kind).DrawFrom(request.Meeting, law.InForce.Calendar);
             yield return new InboxItem("open_draw", Role.Organisation, matter, "抽取专家", $"/staff{address}/draw")
             {
-                IsOptional = true, Due = now < view.Schedule!.Opening ? view.Schedule.Opening : null, Button = "录入抽取条件", Sentence = "依法直接确定专家的，不必抽取。",
+                IsOptional = request is null, Button = "录入抽取条件",
+                Due = request?.Meeting ?? (now < view.Schedule!.Opening ? view.Schedule.Opening : null),
+                Sentence = request is null ? "依法直接确定专家的，不必抽取。" : "已收到抽取申请，条件已按申请填好。",
+                Wait = now < from ? InboxWait.Of(DrawRefusal.DrawTooEarly, from) : null,
             };
+        }
+
+        if (prepared?.Winner is not null)
+        {
+            yield return new InboxItem("await_award", Role.Agency, matter, "定标", $"/tenderee/tenders/{view.Id}") { Wait = NotAwarded };
         }
     }
 
@@ -105,14 +132,15 @@ internal sealed class TenderInbox(
             yield return Later("release_bid", Role.Bidder, NotBegun with { From = now < opening ? opening : null });
         }
 
+        var host = person.Is(Role.Agency) ? Role.Agency : Role.Organisation;
         if (now < opening && Hosts(person, view))
         {
-            yield return Later("begin_opening", Role.Organisation, InboxWait.Of(TenderRefusal.OpeningNotDue, opening));
+            yield return Later("begin_opening", host, InboxWait.Of(TenderRefusal.OpeningNotDue, opening));
         }
 
         if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended)
         {
-            yield return new InboxItem("begin_opening", Role.Organisation, matter, TaskWords.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
+            yield return new InboxItem("begin_opening", host, matter, TaskWords.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
             {
                 Due = opening, Wait = NotReady,
             };
@@ -127,5 +155,8 @@ internal sealed class TenderInbox(
     }
 
     private static bool Hosts(Visitor person, TenderView view) =>
+        Organises(person, view) || (person.Is(Role.Agency) && person.Id == view.Agency && view.Delegates(MandatePower.Opening));
+
+    private static bool Organises(Visitor person, TenderView view) =>
         view.Desk == Role.Organisation && person.Is(Role.Organisation) && person.As(Role.Organisation).Serves(view.Centre);
 }

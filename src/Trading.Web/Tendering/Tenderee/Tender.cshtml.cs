@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
 using Trading.Grains.Drafts;
+using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
@@ -21,7 +22,8 @@ namespace Trading.Web.Tenderee;
 /// award.
 /// </summary>
 internal sealed class TendereeTenderModel(
-    IGrainFactory grains, IMaskedTail tail, IDrafts drafts, IPartyNames names, TimeProvider clock, Visitors visitors, ILawBook law)
+    IGrainFactory grains, IMaskedTail tail, IDrafts drafts, IPartyNames names, TimeProvider clock, Visitors visitors, ILawBook law,
+    IDraws draws)
     : TenderPage(grains, names, clock)
 {
     private readonly IGrainFactory _grains = grains;
@@ -66,11 +68,22 @@ internal sealed class TendereeTenderModel(
         var mine = await _grains.GetGrain<ITenderGrain>(Tender.Id.Value).ViewFor(Visitor.As(role));
         (Tasks, Ties, Credit) = (mine?.Tasks ?? [], mine?.Ties ?? [], mine?.Credit ?? []);
         Offered = mine?.Offered ?? [];
+        Preparations = mine?.Preparations ?? [];
         Published = (await PublishedTenders.Read(tail, Tender.Id, cancellation)) with { Law = law.InForce };
         Change = await DraftedChanges.UnderWay(_grains, tail, drafts, Tender.Id, Visitor.As(role), cancellation);
         await Learn([.. Tender.Lots.SelectMany(Parties), .. Ties.SelectMany(ties => ties.Tied.Select(one => one.Party))], cancellation);
         return Page();
     }
+
+    private ImmutableArray<LotPreparation> Preparations { get; set; } = [];
+
+    public LotPreparation? PreparationOf(LotView lot) => Preparations.FirstOrDefault(one => one.Lot == lot.Id);
+
+    public bool MayChangeMandate =>
+        Role == Role.Tenderee && Tender.Agency is not null && Tender.Lots.Any(lot => lot.Stage != LotStage.RecordClosed);
+
+    /// <summary>Whether a request can still affect the draw: the centre has not entered its conditions yet.</summary>
+    public bool MayRequestDraw(LotView lot) => PreparationOf(lot)?.MayRequestDraw == true && draws.AwaitsDraw(Tender.Id, lot.Id);
 
     public bool MayChange => Tender.Schedule is { } schedule && (Now < schedule.Deadline || Tender.IsDeadlineSuspended);
 

@@ -12,6 +12,7 @@ import { KeyBox } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
 import { finalTenderAct } from '../../Client/pages/step-up';
 import { Typed } from '../Committee/typed';
+import { sendMandated } from './mandate';
 
 countDown();
 const root = document.querySelector<HTMLElement>('#tender');
@@ -42,7 +43,7 @@ if (root !== null) {
       wrong.hidden = false;
     });
   });
-  for (const place of document.querySelectorAll<HTMLElement>('[data-publish], [data-award], [data-pass], [data-note]')) {
+  for (const place of document.querySelectorAll<HTMLElement>('[data-publish], [data-award], [data-pass], [data-note], [data-mandated]')) {
     const lot = place.closest<HTMLElement>('[data-lot]')?.dataset['lot'] ?? '';
     const button = place.querySelector<HTMLButtonElement>('[data-do]');
     const wrong = place.querySelector<HTMLElement>('[data-error]');
@@ -54,6 +55,7 @@ if (root !== null) {
       wrong.hidden = true;
       void busy(button, find(place, '[data-working]'), say('正在办理…', 'Working …'), async () => {
         await (place.dataset['award'] !== undefined ? award(place, tender, lot, box)
+          : place.dataset['mandated'] !== undefined ? sendMandated(place, tender, lot, role, () => expect(box))
           : place.dataset['note'] !== undefined ? note(place, tender, lot, role)
           : place.dataset['pass'] !== undefined ? passOver(place, tender, lot, role, box) : publish(place, tender, lot, role, box));
         typed.forget(place);

@@ -29,6 +29,8 @@ internal static class TenderEndpoints
             await AgencyCredit.Complete(call, request.CommandId, await Retendering.Complete(
                 call, await SelectionApi.Register(call, request, TenderNames.Validate(command))))),
         Of<ConfirmCustodianKeyRequest, ConfirmCustodianKey>((call, _, request) => SuccessionApi.ConfirmCustodian(call, request)),
+        // An agency may bid on other tenders, and released clients confirm those openings without naming a role.
+        Then<ConfirmOpening>(null) with { DefaultRole = Role.Bidder },
         CustodyActs.Endpoint, BiddingActs.Endpoint, CreditActs.Endpoint,
         Panels.PanelActs.Endpoint, AnswerFiles.Endpoint, StopActs.Endpoint, InvitationActs.Endpoint,
         .. NoticeActs.Endpoints, .. ContractActs.Endpoints, .. OpeningActs.Endpoints, .. EvaluationActs.Endpoints,
