@@ -1,3 +1,4 @@
+using Trading.Grains.Settings;
 using Trading.Proofs.Certificates;
 using Trading.Web.Identity;
 
@@ -28,6 +29,11 @@ internal static class FirstStartCommand
         {
             isReady &= fault is null;
             output.WriteLine($"[{(fault is null ? 'x' : ' ')}] {what}{(fault is null ? "" : $"\n    {fault}")}");
+        }
+
+        if (PhoneNumber.IsPlaceholder(options.Phone))
+        {
+            output.WriteLine("Note: Centre:Phone is not set. Set it now, or enter the service telephone on /admin/system before the first notice.");
         }
 
         output.WriteLine(isReady

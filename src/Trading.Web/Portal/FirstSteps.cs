@@ -1,48 +1,90 @@
 using System.Collections.Immutable;
+using Trading.Grains.Draws;
+using Trading.Grains.Law;
 using Trading.Grains.Parties;
+using Trading.Grains.Recordings;
 using Trading.Grains.Revocations;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.TimeStamps;
+using Trading.Grains.Workstations;
+using Trading.Web.Components;
 using Trading.Web.Identity;
 
 namespace Trading.Web.Portal;
 
-/// <summary>What a new centre needs of its three administrators: it stands on their desks until it is done.</summary>
-internal sealed class FirstSteps(CentreKeys keys, CentreOptions options, IRevocations revocations, IStampServices stamps)
+/// <summary>The go-live checklist (中心启用清单): everything that a centre with six staff needs for its first tender.</summary>
+internal sealed class FirstSteps(
+    CentreKeys keys, CentreOptions options, IRevocations revocations, IStampServices stamps, CentreNotices notices, Keepers keepers,
+    IDraws draws, ISeats seats, IRecordingDesk recordings)
 {
     private static readonly ImmutableArray<Role> Departments = [Role.Reception, Role.Organisation, Role.Attestation];
 
-    /// <summary>The steps of the visitor's office; none for anybody else, and none once all are done.</summary>
+    /// <summary>Returns all steps to an administrator, and reception's own steps to reception; none once they are done.</summary>
     public async Task<ImmutableArray<FirstStep>> Of(Visitor visitor, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (!RoleRules.Offices.Any(visitor.Is))
-        {
-            return [];
-        }
-
-        var steps = ImmutableArray.CreateBuilder<FirstStep>();
-        if (visitor.Is(Role.SystemAdministrator))
-        {
-            // A test centre asks its own services, which prove nothing to anybody else.
-            steps.Add(new("测试 CA 已关闭，只认真实证书", "Centre:TestCa", "/admin/system", !keys.AllowTestOnly));
-            steps.Add(new("登录地址已固定为 https 地址", "Centre:Origin", "/admin/system", options.Origin?.StartsWith("https://", StringComparison.Ordinal) == true));
-            steps.Add(new("颁发机构的吊销列表已取得", "Revocations:Lists", "/admin/system", !keys.AllowTestOnly && !(await revocations.Book()).Lists.IsEmpty));
-            steps.Add(new("公开日志由外部时间戳服务盖戳", "Stamps:Services", "/admin/system", !keys.AllowTestOnly && !(await stamps.Addresses(cancellation)).IsEmpty));
-        }
-
-        if (visitor.Is(Role.SecurityAdministrator))
-        {
-            steps.Add(new(
-                "受理、组织、见证三个部门都有人任职", null, $"/admin/parties/{visitor.Id}", Departments.All(role => visitor.Party.Holders(role, now).Any())));
-        }
-
-        steps.Add(new(
-            "三个管理员岗位各有两名持有人", null, "/admin/administrators", RoleRules.Offices.All(office => visitor.Party.Holders(office, now).Take(2).Count() == 2)));
-        return steps.All(step => step.IsDone) ? [] : steps.ToImmutable();
+        ImmutableArray<FirstStep> steps = RoleRules.Offices.Any(visitor.Is)
+            ? [.. await OfSystem(cancellation), .. await OfStaff(visitor.Party, now, cancellation), .. await OfReception(null, now)]
+            : visitor.Is(Role.Reception) && !keys.AllowTestOnly ? await OfReception(visitor.As(Role.Reception).Centre, now)
+            : [];
+        return steps.All(step => step.IsDone) ? [] : [.. steps.OrderBy(step => !visitor.Is(step.Role))];
     }
+
+    private async Task<ImmutableArray<FirstStep>> OfSystem(CancellationToken cancellation)
+    {
+        // A test centre asks its own services, which prove nothing to anybody else.
+        var isReal = !keys.AllowTestOnly;
+        return
+        [
+            Setting("测试 CA 已关闭，只认真实证书", "Centre:TestCa", isReal),
+            Setting("登录地址已固定为 https 地址", "Centre:Origin", options.Origin?.StartsWith("https://", StringComparison.Ordinal) == true),
+            Setting("颁发机构的吊销列表已取得", "Revocations:Lists", isReal && !(await revocations.Book()).Lists.IsEmpty),
+            Setting("公开日志由外部时间戳服务盖戳", "Stamps:Services", isReal && !(await stamps.Addresses(cancellation)).IsEmpty),
+            new(Role.SystemAdministrator, "服务电话和中心地址已填写", "/admin/system#contact",
+                notices.Contact is { Address: not null } contact && !PhoneNumber.IsPlaceholder(contact.Phone),
+                "投标人遇到故障时拨打这个电话；抽中的专家按这个地址报到。"),
+        ];
+
+        static FirstStep Setting(string what, string name, bool isDone) =>
+            new(Role.SystemAdministrator, what, "/admin/system", isDone) { Setting = name };
+    }
+
+    private async Task<ImmutableArray<FirstStep>> OfStaff(PartyView centre, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var hasSupervisor = !(await keepers.Supervisors(tender: null, CentreId.All, cancellation)).IsEmpty;
+        return
+        [
+            Step("受理、组织、见证三个部门都有人任职", Departments.All(HasKey), "各一人，每人添加签名和加密两张证书，再授予角色。"),
+            Step("两名财务人员已指定", centre.Holders(Role.Finance, now).Skip(1).Any(), "退还保证金须两人办理，可由受理和见证人员兼任。"),
+            Step("通知员已指定", HasKey(Role.Notifier), "宜由组织人员兼任。"),
+            Step("中心的保管人已指定", HasKey(Role.Custodian), "可由见证人员兼任。"),
+            Step("有人缺勤时可以代岗", HasKey(Role.SystemAdministrator) || Departments.All(role => centre.Holders(role, now).Skip(1).Any()),
+                "为系统管理员添加加密证书，或者每个部门配备两人。"),
+            Step("监督部门已注册并有人任职", hasSupervisor, "请监督部门用签名和加密证书注册，再授予监督和保管人角色。") with { Address = "/admin/parties" },
+            Step("录音录像保管人已指定", recordings.Book.Of(null) is not null, "没有保管人，录音录像无法密封，也就无法保存。") with { Address = "/recordings" },
+        ];
+
+        bool HasKey(Role role) => centre.Holders(role, now)
+            .Any(person => centre.EncryptionKeysOf(person, now).Any(key => key.Id != keys.Centre.Encryption.Id));
+
+        FirstStep Step(string what, bool isDone, string hint) =>
+            new(Role.SecurityAdministrator, what, $"/admin/parties/{centre.Id}", isDone, hint);
+    }
+
+    private async Task<ImmutableArray<FirstStep>> OfReception(CentreId? centre, DateTimeOffset now) =>
+    [
+        new(Role.Reception, "评标专家已入库", "/experts", draws.Pools.Any(), "每个专业不少于抽取人数的两倍；导入之后由见证人员审核，并邀请专家绑定证书。"),
+        new(Role.Reception, "评标室和工位已登记", "/venues#rooms",
+            !(await seats.Day(centre == CentreId.All ? null : centre, BeijingDay.Of(now))).Seats.IsEmpty,
+            "先添加评标室，再在“工位预约”添加至少五个工位；评委凭工位签到和录像。"),
+    ];
 }
 
-/// <param name="What">How it is when it is done.</param>
-/// <param name="Setting">The setting by which the operator does it; null where the administrators do it here.</param>
-/// <param name="Address">Where it is seen or done.</param>
-internal sealed record FirstStep(string What, string? Setting, string Address, bool IsDone);
+/// <param name="Role">The role that is responsible.</param>
+/// <param name="What">The state once the step is done.</param>
+/// <param name="Address">The page on which the step is done or its result is shown.</param>
+internal sealed record FirstStep(Role Role, string What, string Address, bool IsDone, string? Hint = null)
+{
+    /// <summary>The setting that the operator must change; null if the step is done on a page.</summary>
+    public string? Setting { get; init; }
+}

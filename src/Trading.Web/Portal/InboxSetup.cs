@@ -37,5 +37,6 @@ internal static class InboxSetup
         .AddScoped<IInboxSource, PartyInbox>()
         .AddScoped<IInboxSource, OfficeInbox>()
         .AddScoped<IInboxSource, HolidayInbox>()
+        .AddScoped<IInboxSource, Dossiers.DossierPrompts>()
         .AddScoped<IInboxSource, Dossiers.DossierInbox>();
 }

@@ -137,7 +137,8 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
         (Tender, Lot, Now) = (view, looked, clock.GetUtcNow());
         var texts = HttpContext.RequestServices.GetRequiredService<Texts>();
         (texts.Kind, texts.Method) = (Rules.Kind, Rules.Method);
-        if (view.Centre is { } centre && HttpContext.RequestServices.GetRequiredService<InstalledCentres>().Of(centre).Phone is { Length: > 0 } phone)
+        if (view.Centre is { } centre && HttpContext.RequestServices.GetRequiredService<InstalledCentres>().Of(centre).Phone is var phone
+            && !PhoneNumber.IsPlaceholder(phone))
         {
             texts.Phone = phone;
         }

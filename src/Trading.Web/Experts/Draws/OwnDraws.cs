@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Draws;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Web.Identity;
 
 namespace Trading.Web.Draws;
@@ -15,7 +16,8 @@ internal sealed class OwnDraws(IGrainFactory grains, IDraws draws, TimeProvider 
         var found = ImmutableArray.CreateBuilder<DrawCalls>();
         foreach (var room in visitor.Is(Role.Notifier) ? draws.Current.Where(room => room.Calls is not null && room.Terms.Meeting > clock.GetUtcNow()) : [])
         {
-            if (await grains.GetGrain<IDrawGrain>(room.Id.Value).CallsFor(visitor.As(Role.Notifier)) is { } calls)
+            if (await grains.GetGrain<IDrawGrain>(room.Id.Value).CallsFor(visitor.As(Role.Notifier)) is { } calls
+                && !await HasCommittee(room))
             {
                 found.Add(calls);
             }
@@ -23,6 +25,10 @@ internal sealed class OwnDraws(IGrainFactory grains, IDraws draws, TimeProvider 
 
         return found.ToImmutable();
     }
+
+    /// <summary>Whether the committee was formed from this first draw of its lot, so that nobody is left to call.</summary>
+    private async Task<bool> HasCommittee(DrawRoom room) => room is { Stage: DrawStage.Unsealed, Terms.After.IsDefaultOrEmpty: true }
+        && await grains.GetGrain<ITenderGrain>(room.Terms.Tender.Value).EvaluationDossier(room.Terms.Lot) is not null;
 
     /// <summary>Draws whose reserves are used up: the officer opens a supplementary one.</summary>
     public ImmutableArray<DrawRoom> ToSupplement(Visitor visitor) =>

@@ -6,13 +6,13 @@ import { PublicKey, type Signer } from '../../Client/proofs/primitives/sm2';
 import { certifyText } from '../../Client/proofs/records/identity';
 import { KeyFileConnector } from '../../Client/sign/key-file-connector';
 import type { SignTasks } from '../../Client/sign/key-desk';
-import { readKeyFiles } from '../../Client/sign/key-files';
-import { keyText } from '../../Client/sign/key-text';
 import { MiddlewareConnector, webSocketChannel } from '../../Client/sign/middleware-connector';
 import { sentenceFor } from '../../Client/sign/sentences';
 import { WorkerLink } from '../../Client/sign/worker-link';
 import { ask, type ActAnswer } from '../../Client/pages/centre';
 import { fromCard } from '../../Client/pages/card-act';
+import { listenForCover } from '../cover';
+import { addAll, addFile } from './add-certificates';
 import { stateControl } from './control';
 import { busy, centreTime, fault, find, sentenceOf } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
@@ -59,6 +59,7 @@ if (page !== null) {
   addFile(find(page, '#add-file'), desk);
   addHeld(find(page, '#add-file'), desk);
   changeKey(find(page, '#next'), desk.box, desk.maker, desk.party, desk.now, desk.middleware);
+  listenForCover(page, desk.box, desk.party);
   restore(find(page, '#restore'), desk);
   stateControl(page.querySelector('#control'), desk.box, desk.party);
   for (const card of page.querySelectorAll<HTMLElement>('[data-certificate]')) {
@@ -189,26 +190,6 @@ function addPaper(card: HTMLElement | null, desk: Desk): void {
   });
 }
 
-function addFile(card: HTMLElement, desk: Desk): void {
-  const add = find<HTMLButtonElement>(card, '[data-add]');
-  add.addEventListener('click', () => {
-    void fromCard(card, add, async () => {
-      const files = Array.from(find<HTMLInputElement>(card, '#certificate-file').files ?? []);
-      if (files.reduce((sum, file) => sum + file.size, 0) > 262_144) {
-        throw wrong(card, 'certificate-file', '文件太大，不像是证书文件。', 'The file is too large for a certificate.');
-      }
-
-      const { certificates } = readKeyFiles(await keyText(files));
-      if (certificates.length === 0) {
-        throw wrong(card, 'certificate-file', '文件里没有能读取的 SM2 证书；请选择证书文件（.crt、.cer）。',
-          'There is no SM2 certificate in the file that can be read; choose the certificate file (.crt, .cer).');
-      }
-
-      return addAll(desk, certificates);
-    });
-  });
-}
-
 /** Certificates of a USB key that is plugged in, such as a colleague's: those that are not registered yet. */
 function addHeld(card: HTMLElement, desk: Desk): void {
   const button = card.querySelector<HTMLButtonElement>('[data-add-held]');
@@ -290,18 +271,6 @@ function revoke(card: HTMLElement, desk: Desk): void {
       button.disabled = isDone;
     });
   });
-}
-
-async function addAll(desk: Desk, certificates: readonly Certificate[]): Promise<ActAnswer> {
-  const events: ActAnswer['events'][number][] = [];
-  for (const certificate of certificates) {
-    const answer = await finalPartyAct(
-      desk.box, say(`添加证书：${certificate.commonName}`, `Add a certificate: ${certificate.commonName}`), desk.party, 'add_certificate',
-      { certificate: certificate.toPem() });
-    events.push(...answer.events);
-  }
-
-  return { events, receipts: [] };
 }
 
 /** The test CA certifies a pair for whoever signs with its signing half; of a known signing key only the other half is new. */

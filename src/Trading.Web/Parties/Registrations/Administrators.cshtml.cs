@@ -34,7 +34,7 @@ internal sealed class AdministratorsModel(Visitors visitors, TimeProvider clock)
     public bool MayConfirm(Replacement one) => one.AskedAs != Own;
 
     /// <summary>Who holds the office, those included whose certificate has ended.</summary>
-    public IEnumerable<CertificateView> HoldersOf(Role office) => Centre.Certificates.Where(c => c.Roles.Contains(office));
+    public IEnumerable<CertificateView> HoldersOf(Role office) => Centre.Certificates.Where(c => c.Holds(office));
 
     /// <summary>Who could follow: people of the centre without any role, whose certificate is good.</summary>
     public ImmutableArray<CertificateView> Candidates =>

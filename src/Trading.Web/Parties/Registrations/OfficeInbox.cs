@@ -15,7 +15,7 @@ internal sealed class OfficeInbox(INewPeople newPeople, People people, CentreKey
     {
         if (!RoleRules.Offices.Any(visitor.Is))
         {
-            return [];
+            return Covers(visitor);
         }
 
         var (now, role) = (clock.GetUtcNow(), RoleRules.Offices.First(visitor.Is));
@@ -23,6 +23,7 @@ internal sealed class OfficeInbox(INewPeople newPeople, People people, CentreKey
         return
         [
             .. role == Role.SecurityAdministrator ? await ToGrant(now, cancellation) : [],
+            .. Covers(visitor),
             .. from one in duties.ToConfirm
                let number = FormattableString.Invariant($"{one.Number}")
                select new InboxItem("confirm_replacement", role, InboxMatter.General, "待确认：更换{0}", $"/admin/administrators#replacement-{number}")
@@ -46,6 +47,17 @@ internal sealed class OfficeInbox(INewPeople newPeople, People people, CentreKey
                },
         ];
     }
+
+    /// <summary>Keeps a cover in sight of the two people who can end it.</summary>
+    private static IEnumerable<InboxItem> Covers(Visitor visitor) =>
+        from deputy in visitor.Party.Certificates
+        let isOwn = deputy.Id == visitor.Person.Certificate
+        where deputy is { Cover: not null, RevokedAt: null } && (isOwn || visitor.Is(Role.SecurityAdministrator))
+        select new InboxItem("end_cover", visitor.Roles[0], InboxMatter.General, "结束代岗", isOwn ? "/me/certificates" : $"/admin/parties/{visitor.Id}")
+        {
+            Part = $"{deputy.Id}", Detail = deputy.Name, IsOptional = true,
+            Sentence = "同事返岗，并且代岗期间开始的抽取、开标和评标都结束之后，请结束代岗。",
+        };
 
     /// <summary>To bid nobody needs a role, and the centre's own keys are nobody's.</summary>
     private async Task<List<InboxItem>> ToGrant(DateTimeOffset now, CancellationToken cancellation)

@@ -57,6 +57,13 @@ internal sealed class RegistrationModel(People people, Visitors visitors, TimePr
     /// <summary>Roles to offer: what the rules refuse is not offered.</summary>
     public IEnumerable<Role> Open(CertificateView c) => Grantable.Where(role => RoleRules.Grant(Party, Actor, c.Id, role, Now) is null);
 
+    /// <summary>Every cover that the rules would accept now.</summary>
+    public IEnumerable<(CertificateView Deputy, CertificateView Absent)> PossibleCovers =>
+        from deputy in Party.Holders(Role.SystemAdministrator, Now)
+        from absent in Certificates
+        where new AssignCover(deputy.Id, absent.Id).Check(Party, Now) is null
+        select (deputy, absent);
+
     public bool MayWithdraw(CertificateView c, Role role) => RoleRules.Withdraw(Party, Actor, c.Id, role, Now) is null;
 
     /// <summary>Why the certificate cannot be revoked here; null where it can.</summary>

@@ -4,8 +4,11 @@ import { find } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
 import { finalPartyAct } from '../../Client/pages/step-up';
+import { listenForCover } from '../cover';
+import { addFile } from '../Login/add-certificates';
 
 const role = 'SecurityAdministrator';
+const departments = ['Reception', 'Organisation', 'Attestation'];
 const page = document.querySelector<HTMLElement>('[data-party]');
 if (page !== null) {
   start(page, page.dataset['party'] ?? '');
@@ -16,11 +19,22 @@ function start(root: HTMLElement, party: string): void {
   find(root, '#keys').addEventListener('submit', (event) => {
     event.preventDefault();
   });
+  const staff = root.querySelector<HTMLElement>('#add-file');
+  if (staff !== null) {
+    addFile(staff, { party, box });
+    listenForCover(root, box, party);
+  }
+
   for (const card of root.querySelectorAll<HTMLElement>('[data-certificate]')) {
     const certificate = card.dataset['certificate'] ?? '';
     const on = (button: HTMLButtonElement | null, words: string, name: string, command: () => Record<string, string>): void => {
       button?.addEventListener('click', () => {
         void fromCard(card, button, async () => finalPartyAct(box, words, party, name, { certificate, ...command() }, role)).then((isDone) => {
+          if (isDone && name === 'grant_role') {
+            showGranted(card, button);
+            return;
+          }
+
           // What the card shows of roles is no longer so: nothing on it is pressed twice.
           for (const one of isDone ? card.querySelectorAll('button') : []) {
             one.disabled = true;
@@ -36,6 +50,22 @@ function start(root: HTMLElement, party: string): void {
 
     on(card.querySelector('[data-revoke-certificate]'), say('注销证书', 'Revoke a certificate'), 'revoke_certificate', () => ({ reason: reasonOf(card) }));
   }
+}
+
+/** Moves the granted role from the choices to the person's list, so that another can be granted without a reload. */
+function showGranted(card: HTMLElement, button: HTMLButtonElement): void {
+  const choice = find<HTMLSelectElement>(card, '[data-role]');
+  const item = document.createElement('li');
+  item.textContent = choice.selectedOptions[0]?.textContent ?? '';
+  find(card, '.roles').append(item);
+  card.querySelector('[data-no-role]')?.remove();
+  const taken = departments.includes(choice.value) ? departments : [choice.value];
+  for (const option of Array.from(choice.options).filter(({ value }) => taken.includes(value))) {
+    option.remove();
+  }
+
+  choice.dispatchEvent(new Event('change'));
+  button.disabled = choice.length === 0;
 }
 
 /** The centre is asked for beside roles of one alone. */

@@ -8,7 +8,8 @@ internal sealed class CentrePhone(RequestDelegate next, CentreNotices said)
 {
     public Task InvokeAsync(HttpContext context)
     {
-        context.Items[Texts.PhoneItem] = said.Contact?.Phone ?? context.RequestServices.GetService<InstalledCentres>()?.First.Phone;
+        string?[] phones = [said.Contact?.Phone, context.RequestServices.GetService<InstalledCentres>()?.First.Phone];
+        context.Items[Texts.PhoneItem] = phones.FirstOrDefault(phone => !PhoneNumber.IsPlaceholder(phone));
         return next(context);
     }
 }

@@ -43,7 +43,7 @@ internal sealed partial class FirstStart(
                 await Send(grain, $"first-start-{role}-sign", new AddCertificate(pair.Signing.ToPem(), keys.Trust));
             }
 
-            if (!view.RolesOf(pair.Signing.Id).Contains(role))
+            if (known?.Holds(role) != true)
             {
                 await Send(grain, $"first-start-{role}-grant", new GrantRole(pair.Signing.Id, role));
             }
@@ -73,7 +73,7 @@ internal sealed partial class FirstStart(
     /// <summary>Who holds an office is for the three administrators to say, from the first of its holders on: a file changes nothing any more.</summary>
     private async Task Appoint(IPartyGrain grain, PartyView view)
     {
-        foreach (var (role, certificate) in keys.NamedAdministrators.Where(one => !view.Certificates.Any(c => c.Roles.Contains(one.Role))))
+        foreach (var (role, certificate) in keys.NamedAdministrators.Where(one => !view.Certificates.Any(c => c.Holds(one.Role))))
         {
             var name = $"first-{role}-{certificate.Fingerprint.ToString()[..16]}";
             if (view.Certificates.All(c => c.Id != certificate.Id))
@@ -85,7 +85,7 @@ internal sealed partial class FirstStart(
             view = (await grain.View())!;
         }
 
-        if (RoleRules.Offices.Any(office => !view.Certificates.Any(c => c.Roles.Contains(office))))
+        if (RoleRules.Offices.Any(office => !view.Certificates.Any(c => c.Holds(office))))
         {
             NoAdministrator(logger);
         }

@@ -11,7 +11,7 @@ namespace Trading.Web.Identity;
 internal sealed record Keeper(string Name, string Party, Certificate Certificate);
 
 /// <summary>Among whom a person chooses, where something is closed to people of other offices.</summary>
-internal sealed class Keepers(People people, CentreKeys keys, IServiceProvider services)
+internal sealed class Keepers(People people, CentreKeys keys, TimeProvider clock, IServiceProvider services)
 {
     /// <param name="centre">Whose people: those of another centre could open nothing that belongs to this one.</param>
     public Task<ImmutableArray<Keeper>> Attestation(CentreId? centre, CancellationToken cancellation) => Of(keys.Party, Role.Attestation, centre, cancellation);
@@ -24,7 +24,7 @@ internal sealed class Keepers(People people, CentreKeys keys, IServiceProvider s
     /// </summary>
     public Task<ImmutableArray<Keeper>> Supervisors(TenderView tender, CancellationToken cancellation) => Supervisors(tender, tender.Centre, cancellation);
 
-    private async Task<ImmutableArray<Keeper>> Supervisors(TenderView? tender, CentreId? centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<Keeper>> Supervisors(TenderView? tender, CentreId? centre, CancellationToken cancellation)
     {
         PartyId[] offices = tender?.Policy is null ? [] : PolicyRecord.Parse(tender.Policy).Custodians
             .Where(custodian => custodian.Role == CustodianRole.Supervisor)
@@ -64,6 +64,7 @@ internal sealed class Keepers(People people, CentreKeys keys, IServiceProvider s
             .Add(2, owners)
             .Add(3, await Supervisors(tender, centre, cancellation));
 
+    /// <summary>Returns the keys of the people who hold the role and are not absent.</summary>
     private async Task<ImmutableArray<Keeper>> Of(PartyId party, Role role, CentreId? centre, CancellationToken cancellation)
     {
         if (await people.View(party, cancellation) is not { } view)
@@ -71,18 +72,23 @@ internal sealed class Keepers(People people, CentreKeys keys, IServiceProvider s
             return [];
         }
 
+        var now = clock.GetUtcNow();
+        var usable =
+            from holder in view.Holders(role, now)
+            where !view.IsAbsent(holder) && (centre == CentreId.All || view.ActorOf(holder.Id, role).Serves(centre))
+            from key in view.EncryptionKeysOf(holder, now)
+            orderby key.Name != holder.Name
+            select key;
         var found = ImmutableArray.CreateBuilder<Keeper>();
-        foreach (var taken in view.Certificates.Where(c => c.RevokedAt is null && c.Usage.HasFlag(CertificateUsage.Encrypt)))
+        foreach (var key in usable.DistinctBy(key => key.Id))
         {
-            var certificate = Certificate.FromPem(taken.Pem);
+            var certificate = Certificate.FromPem(key.Pem);
             if (await people.IsKeeper(certificate, role, cancellation))
             {
-                found.Add(new Keeper(taken.Name, view.Name, certificate));
+                found.Add(new Keeper(key.Name, view.Name, certificate));
             }
         }
 
-        // People of the same name as one who holds the role come first: each person has a pair under one name.
-        var holders = view.Certificates.Where(c => c.Roles.Contains(role)).ToLookup(c => c.Name, c => centre == CentreId.All || view.ActorOf(c.Id, role).Serves(centre));
-        return [.. found.Where(keeper => !holders.Contains(keeper.Name) || holders[keeper.Name].Any(serves => serves)).OrderBy(keeper => holders.Contains(keeper.Name) ? 0 : 1)];
+        return found.ToImmutable();
     }
 }

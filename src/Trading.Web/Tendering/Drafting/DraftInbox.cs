@@ -40,7 +40,8 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
         {
             Or = ["register_tender", "return_draft"], Sentence = "核对之后登记，或者写明意见退回。", Button = "去受理",
         },
-        (DraftState.Accepted, Role.Tenderee or Role.Agency) when await View(row) is { Documents: null } tender => ToSign(row, role, tender),
+        (DraftState.Accepted, Role.Tenderee or Role.Agency) when await View(row) is { Documents: null } tender =>
+            role == Role.Tenderee && tender is { Agency: not null, Mandate: null } ? ToDelegate(row) : ToSign(row, role, tender),
         _ => null,
     };
 
@@ -67,12 +68,17 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
     private static InboxItem ToWrite(DraftRow row, Role role, string command) =>
         Item(row, role, command, row.IsReturned ? "按退回意见修改" : "继续编制") with { Or = ["discard_draft"], IsOptional = !row.IsReturned, Button = "打开草稿" };
 
+    private static InboxItem ToDelegate(DraftRow row) => Item(row, Role.Tenderee, "sign_mandate", "签署授权委托书") with
+    {
+        Address = $"/tenderee/tenders/{row.Tender}#mandate", Or = ["sign_draft"], Button = "去签署",
+        Sentence = "签署一次，公告、抽取申请和开标即由代理机构办理；中标人仍由您确定。",
+    };
+
     private static InboxItem ToSign(DraftRow row, Role role, TenderView tender) => Item(
         row, role, "sign_draft", row.Kind == DraftKind.Notice ? "签署招标公告" : "签署澄清修改") with
     {
         Sentence = "签名之后由组织科发布。", Button = "去签名",
-        // Before the notice, the tenderee of an agency is asked for the mandate instead.
-        IsOptional = role == Role.Tenderee && (tender.Delegates(MandatePower.Notice) || tender is { Agency: not null, Mandate: null, Documents: null }),
+        IsOptional = role == Role.Tenderee && tender.Delegates(MandatePower.Notice),
         Wait = role == Role.Agency && !tender.Delegates(MandatePower.Notice) ? NoMandate : null,
     };
 

@@ -44,8 +44,6 @@ internal static class TaskWords
             { Page = _ => "/drafts" },
         new("hand_over", "移交下一科室", "签署移交书", "移交之后，本科室不能再改动这个项目。")
             { Form = TaskForm.Sign },
-        new("sign_mandate", "签署授权委托书", "去签署", "签署一次，公告、抽取申请和开标即由代理机构办理；中标人仍由您确定。")
-            { IsOnTendereePage = true, Or = ["sign_draft"] },
         new("request_draw", "申请抽取专家", "去申请", "写明专业、人数和评审时间，由交易中心抽取。")
             { IsOnTendereePage = true },
         new("prepare_award", "拟定中标通知书", "去拟定", "招标人签署之后才发出；此前只有招标人看得到。")

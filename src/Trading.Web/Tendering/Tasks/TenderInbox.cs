@@ -60,13 +60,8 @@ internal sealed class TenderInbox(
         return found;
     }
 
-    /// <summary>The tender does not know about draws and drafts, either of which can make its task unnecessary.</summary>
-    private bool IsNeeded(DeskTask task) => task.Command switch
-    {
-        "request_draw" => draws.AwaitsDraw(task.Tender, task.Task.Lot!.Value),
-        "sign_mandate" => drafts.Of(task.Tender, DraftKind.Notice) is not { State: DraftState.Signed },
-        _ => true,
-    };
+    /// <summary>The tender does not know whether the centre has opened a draw without waiting for a request.</summary>
+    private bool IsNeeded(DeskTask task) => task.Command != "request_draw" || draws.AwaitsDraw(task.Tender, task.Task.Lot!.Value);
 
     private InboxItem ItemOf(DeskTask task, InboxMatter matter) =>
         new(task.Command, task.Role, matter, TaskWords.Title(task.Command), task.Page ?? $"/desk#{task.Key}")

@@ -10,6 +10,7 @@ using Trading.Grains.Tests.Auctions;
 using Trading.Grains.Tests.Draws;
 using Trading.Grains.Tests.Selections;
 using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tests.Origins;
 
@@ -29,6 +30,7 @@ public sealed class StopOfEveryActTests
     [
         Actor.Platform, Authority, Cast.Reception.As(Role.Reception), Cast.Host.As(Role.Organisation), Cast.Officer.As(Role.Attestation), Cast.Tenderee.As(Role.Tenderee),
         Cast.Host.As(Role.Notifier), Stages.B(0), Stages.C(1), Committee.M(0),
+        new(Cast.AgencyCode, default, Role.Agency),
     ];
 
     [Fact]
@@ -58,6 +60,7 @@ public sealed class StopOfEveryActTests
             foreach (var (entry, stage, actor) in from entry in inScope from stage in Enum.GetValues<LotStage>() from actor in Everybody select (entry, stage, actor))
             {
                 var tender = running with { Desk = actor.Role, Lots = running.Lots.SetItem(Terms.Lot, running.Lots[Terms.Lot] with { Stage = stage }) };
+                tender = tender with { Mandate = new Mandate("代理合同", [.. Enum.GetValues<MandatePower>()], at) };
                 var command = Empty<TenderCommand>(entry.Command);
                 var act = new Act<TenderCommand>(default, actor, at, command is LotCommand of ? of with { Lot = Terms.Lot } : command);
                 if (TenderGate.Check(tender, act) is null)

@@ -32,6 +32,7 @@ public sealed class DraftNoticeTests
             },
             said);
         Assert.Equal(DraftNotice.Fields.Select(field => (field, field)), DraftNotice.Write(said));
+        fields = fields.SetItem("tenderee_phone", "000-00000001").SetItem("agency_phone", "000-00000002");
         Assert.Equal(CheckOutcome.Passed, DraftChecks.Of(Filled.State, fields, null, Centre.Id, Now).Single(check => check.Id == "notice").Outcome);
     }
 

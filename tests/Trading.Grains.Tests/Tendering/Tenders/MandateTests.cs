@@ -24,14 +24,12 @@ public sealed class MandateTests
     [Fact]
     public void Only_the_tenderee_signs_a_mandate_and_only_for_its_registered_agency()
     {
-        Assert.Equal(["sign_mandate"], Tasks(Registered, Tenderee));
         Registered.Refuses(TenderRefusal.RoleNotAllowed, Agency, new SignMandate(Agent.Signs(Full), Agent.Pem));
         Registered.Refuses(TenderRefusal.StatementDiffers, Tenderee, Sign(Full with { Agency = Cast.Stranger.Party.Value }));
         Registered.Refuses(TenderRefusal.StatementDiffers, Tenderee, Sign(Full with { Tender = "other" }));
         Registered.Refuses(TenderRefusal.MandateMissing, Tenderee, new RevokeMandate());
         Mandated(Registered).Refuses(TenderRefusal.MandateInForce, Tenderee, Sign(Full));
         Stages.Recorded.Refuses(TenderRefusal.WrongStage, Tenderee, Sign(Full));
-        Assert.Empty(Tasks(Mandated(Registered), Tenderee));
     }
 
     [Fact]

@@ -2,16 +2,11 @@ using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
-/// <summary>The tasks that lead to a mandate or exist only under one.</summary>
+/// <summary>The tasks that exist only under a mandate.</summary>
 internal static class MandateTasks
 {
     public static IEnumerable<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now)
     {
-        if (actor.Role == Role.Tenderee && tender is { Registration.Agency: not null, Mandate: null, Notice: null })
-        {
-            yield return new(null, "sign_mandate", null, null, ProcurementCitations.For(tender, TenderRefusal.MandateMissing.Article));
-        }
-
         foreach (var lot in actor.Role == Role.Agency ? tender.LotsInOrder : [])
         {
             if (lot is { DrawRequest: null, Evaluation: null } && TenderGate.Allows<RequestDraw>(tender, lot, actor))
