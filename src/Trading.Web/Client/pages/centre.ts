@@ -2,6 +2,7 @@
 import { hex, type Bytes } from '../proofs/primitives/bytes';
 import { draw, systemEntropy } from '../proofs/primitives/entropy';
 import type { SignedTextWire } from '../proofs/records/signed-text';
+import { citedAfter } from './citation';
 import { say } from './say';
 
 const attempts = 5;
@@ -169,8 +170,7 @@ async function refusal(response: Response): Promise<Error> {
         'Your session has ended: log in again in another tab, then continue here; nothing is lost.'), response.status, facts);
     }
 
-    const about = article === undefined ? '' : say(`（${article}）`, ` (${article})`);
-    return new Refused(code, say(chinese, english) + about, response.status, facts, receipt ?? null);
+    return new Refused(code, say(chinese, english) + citedAfter(article), response.status, facts, receipt ?? null);
   }
 
   return new Unreachable(say(

@@ -6,7 +6,7 @@ using Trading.Web.Resources;
 namespace Trading.Web.Components;
 
 /// <summary>
-/// A digest as 8 + 8 characters; opened, the whole of it, a copy button, a QR picture and the way to check it.
+/// A digest behind 核验详情, or as 8 + 8 characters inside such a disclosure; opened, the whole of it, a copy button, a QR picture and the way to check it.
 /// It works without script: it is a <c>details</c> element.
 /// </summary>
 [HtmlTargetElement("digest", TagStructure = TagStructure.WithoutEndTag)]
@@ -29,8 +29,8 @@ public sealed class DigestTag(ClientAssets assets, Texts texts, HtmlEncoder enco
         output.Attributes.SetAttribute("class", "digest");
         output.Content.AppendHtml(
             $"""
-             <summary aria-label="{label}"><svg class="icon" aria-hidden="true"><use href="{icons}#shield"/></svg>
-             <code data-whole="{whole}"><span>{whole[..8]}…{whole[^8..]}</span></code></summary>
+             <summary aria-label="{Encode("核验详情")} {label}"><svg class="icon" aria-hidden="true"><use href="{icons}#shield"/></svg>
+             <span class="digest-label">{Encode("核验详情")}</span><code data-whole="{whole}"><span>{whole[..8]}…{whole[^8..]}</span></code></summary>
              <div class="slip"><div><b>{Encode("SM3 摘要")}</b><br><code class="whole">{whole}</code></div>
              <img src="/qr/{whole}.svg" width="116" height="116" loading="lazy" alt="{Encode("摘要的二维码")}">
              <div class="acts"><button type="button" class="act quiet needs-script" data-copy="{whole}" data-copied="{Encode("已复制")}">{Encode("复制")}</button>

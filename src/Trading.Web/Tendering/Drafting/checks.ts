@@ -1,5 +1,6 @@
 // The law's checks beside the fields: asked of the server while one types, drawn here, no rule in this file.
 import { fault, find } from '../../Client/pages/form';
+import { citationOf, citedAfter } from '../../Client/pages/citation';
 import { say } from '../../Client/pages/say';
 import { labelOf, type DraftFields } from './fields';
 import { itemsOf } from './todo';
@@ -91,7 +92,7 @@ export class ChecksPanel {
       const input = this.fields().get(name);
       const wrong = checks.find(({ outcome, fields }) => outcome === 'failed' && fields[0] === name);
       if (input !== undefined) {
-        fault(input, wrong === undefined ? null : say(wrong.chinese, wrong.english) + (wrong.article === undefined ? '' : say(`（${wrong.article}）`, ` (${wrong.article})`)));
+        fault(input, wrong === undefined ? null : say(wrong.chinese, wrong.english) + citedAfter(wrong.article));
       }
     }
   }
@@ -108,7 +109,7 @@ export class ChecksPanel {
     const facts = document.createElement('p');
     facts.className = 'small soft';
     facts.textContent = [
-      check.article ?? '',
+      citationOf(check.article),
       check.not_before === undefined ? '' : say(`不早于 ${beijing(check.not_before)}`, `not before ${beijing(check.not_before)}`),
       check.until === undefined ? '' : say(`最晚 ${beijing(check.until)}`, `by ${beijing(check.until)}`),
       check.limit === undefined ? '' : say(`上限 ${check.limit} 元`, `at most ${check.limit} yuan`),

@@ -131,7 +131,8 @@ internal sealed record DeskTask(TenderId Tender, string TenderName, string? LotN
     public string NameOf(PartyId party) => Names.GetValueOrDefault(party, party.Value);
 
     /// <summary>Whether further steps follow automatically, which needs the live opening room.</summary>
-    public bool NeedsOpeningRoom => Form == TaskForm.Draw || Command is "sign_live_set" or "sign_window_shut" or "release_shares";
+    public bool NeedsOpeningRoom => Form == TaskForm.Draw || Command is "sign_live_set" or "sign_window_shut" or "release_shares"
+        || (Command == "begin_opening" && Role == Role.Agency);
 
     /// <summary>
     /// The opening that a person joins by this task, or must have joined for it to run automatically. Null for a task

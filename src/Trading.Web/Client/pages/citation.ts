@@ -1,0 +1,12 @@
+// Shows the basis of a rule to users, as Citation.cs does.
+import { say } from './say';
+
+export function citationOf(basis = ''): string {
+  return basis.replace(/（platform default）/g, '').split('；').filter((part) => !part.startsWith('docs/')).join('；');
+}
+
+/** The citation in brackets after a sentence, or nothing. */
+export function citedAfter(basis?: string): string {
+  const citation = citationOf(basis);
+  return citation === '' ? '' : say(`（${citation}）`, ` (${citation})`);
+}
