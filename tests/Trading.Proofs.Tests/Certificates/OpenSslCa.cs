@@ -47,6 +47,9 @@ internal sealed class OpenSslCa : IDisposable
 
     public Certificate Root { get; }
 
+    /// <summary>The keys that <see cref="WriteCentreKeys"/> issued to the system, security and audit administrators.</summary>
+    public Dictionary<string, IssuedKey> Administrators { get; } = [];
+
     public IReadOnlyList<Certificate> Issuers { get; }
 
     /// <summary>Issues a new key and certificate. Certificates for the same name and code have the same subject.</summary>
@@ -87,6 +90,7 @@ internal sealed class OpenSslCa : IDisposable
         {
             var issued = Issue($"{office} administrator", code, CertificateUsage.Sign);
             File.Copy(issued.CertificatePath, Path.Combine(folder, $"{office}-administrator.sign.crt"));
+            Administrators[office] = issued;
             return issued;
         }
     }

@@ -111,6 +111,9 @@ public sealed class LimitsPageTests
         size of a notice's workbook or text file for preview | Web.Tenders.PublishedFiles.MaximumShown:B | the file is downloaded instead
         size of a file in a draft | Grains.Drafts.DraftRules.MaximumFileBytes:B | `FileMalformed`
         total file versions per draft | Grains.Drafts.DraftRules.MaximumVersions | `DraftFull`
+        specialties per draw request | Grains.Tenders.RequestDraw.MaximumSpecialties | `DrawRequestMalformed`
+        experts per draw request | Grains.Tenders.RequestDraw.MaximumExperts | `DrawRequestMalformed`
+        excluded organisations per draw request | Grains.Tenders.RequestDraw.MaximumRecused | `DrawRequestMalformed`
         history entries per draft | Grains.Drafts.DraftRules.MaximumHistory | `DraftFull`
         characters in a notice's scope or qualifications | Grains.Tenders.NoticeParticulars.MaximumText | `TermsMalformed`
         characters in any other notice detail | Grains.Tenders.NoticeParticulars.MaximumLine | `TermsMalformed`

@@ -51,6 +51,11 @@ internal sealed class AwardPlay(TenderPlay play)
     public async Task ToAward()
     {
         await Do(play.Organiser, new PublishCandidates(TenderPlay.Lot, PublicityEnds));
+        if (play.Agency is { } agency)
+        {
+            await Do(agency, new PrepareAward(TenderPlay.Lot, (await View()).Result!.Candidates[0]));
+        }
+
         await Decide();
     }
 
@@ -127,7 +132,7 @@ internal sealed class AwardPlay(TenderPlay play)
             await Draw(draw.DrawId);
         }
 
-        foreach (var person in new[] { confirming, play.Organiser, play.Officer })
+        foreach (var person in new[] { confirming, play.Agency ?? play.Organiser, play.Officer })
         {
             await Do(person, new ConfirmOpening(
                 TenderPlay.Lot, await Sign(person, TenderPlay.Lot, "confirm_opening"), Pem(person)));

@@ -62,6 +62,9 @@ internal sealed class TenderPlay(CentreHost host)
     /// <summary>Whether the organisation officer signs the notice too, as on the draft page.</summary>
     public bool IsSignedByOfficer { get; init; }
 
+    /// <summary>The agency that signs the notice under a full mandate; null if the tenderee acts itself.</summary>
+    public Someone? Agency { get; init; }
+
     public Someone Reception { get; private set; } = null!;
 
     public Someone Organiser { get; private set; } = null!;
@@ -116,12 +119,18 @@ internal sealed class TenderPlay(CentreHost host)
         }
 
         await Reception.Client.Execute(Tender, new RegisterTender(
-            Name, Tenderee.Party, null, IsProcurement ? "procurement/2026" : "works/2026", true, "发改测试〔2026〕1号",
+            Name, Tenderee.Party, Agency?.Party, IsProcurement ? "procurement/2026" : "works/2026", true, "发改测试〔2026〕1号",
             [new LotPlan(Lot, "一标段", Money.FromYuan(IsProcurement ? 9_999_999 : 10_000_000))]));
         var handover = (await Reception.Client.FindTask(Tender, null, "hand_over"))!;
         await Reception.Client.Execute(Tender, new HandOver(
             Reception.Identity.Sign(handover.Text!), Role.Organisation, Reception.Identity.Certificate.ToPem()));
         Reach(Day);
+        if (Agency is not null)
+        {
+            var mandate = new MandateRecord(Tender.Value, Tenderee.Party.Value, Agency.Party.Value, "<b>代理合同</b>", [.. Enum.GetValues<MandatePower>()], Day);
+            await Tenderee.Client.Execute(Tender, new SignMandate(Tenderee.Identity.Sign(mandate), Tenderee.Identity.Certificate.ToPem()));
+        }
+
         await Organiser.Client.Execute(Tender, await Notice());
     }
 
@@ -326,9 +335,8 @@ internal sealed class TenderPlay(CentreHost host)
                 [Tenderee.Identity.Certificate.ToPem(), officer.Certificate.ToPem()]);
         }
 
-        return new PublishTender(
-            documents, Tenderee.Identity.Sign(Policy), Tenderee.Identity.Sign(schedule),
-            [Tenderee.Identity.Certificate.ToPem()]);
+        var signer = (Agency ?? Tenderee).Identity;
+        return new PublishTender(documents, signer.Sign(Policy), signer.Sign(schedule), [signer.Certificate.ToPem()]);
     }
 
     private Custodian Of(int number, CustodianRole role)

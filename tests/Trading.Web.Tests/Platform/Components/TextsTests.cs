@@ -40,6 +40,16 @@ public sealed partial class TextsTests
         Assert.Equal(call, new Texts(Language.Chinese)[call]);
     }
 
+    [Theory]
+    [InlineData("docs/sealing.md C.3", "")]
+    [InlineData("招标投标法 第三十四条；docs/specification.md 双信封", "招标投标法 第三十四条")]
+    [InlineData("本平台默认值（platform default）", "本平台默认值")]
+    public void A_citation_names_no_repository_document(string basis, string shown) => Assert.Equal(shown, Citation.Of(basis));
+
+    [Fact]
+    public void Pages_use_one_term_for_each_concept() =>
+        Assert.All(Texts.EnglishNames, text => Assert.DoesNotMatch("可办可不办|登记单位|时间表|开启策略|SM3 摘要", text));
+
     private static string[] Places(string text) =>
         [.. Placeholder().Matches(text).Select(m => m.Value).Distinct().Order(StringComparer.Ordinal)];
 

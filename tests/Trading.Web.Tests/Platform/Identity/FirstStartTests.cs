@@ -53,6 +53,9 @@ public sealed class FirstStartTests : IDisposable
         File.WriteAllText(Path.Combine(_data, "keys", "audit-administrator.sign.crt"), certificates["audit"].ToPem());
         Assert.Contains("https://bid.test/login", Ask(0, settings), StringComparison.Ordinal);
 
+        Assert.Contains("Centre:Phone is not set", Ask(0, settings), StringComparison.Ordinal);
+        Assert.DoesNotContain("Centre:Phone", Ask(0, [.. settings, "--Centre:Phone=000-00000001"]), StringComparison.Ordinal);
+
         await using var centre = Centre.Build([.. settings, "--urls", "http://127.0.0.1:0", "--Centre:Origin=", "--Logging:LogLevel:Default=Error"], TimeProvider.System);
         await centre.StartAsync();
         var url = new Uri(centre.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
@@ -64,7 +67,7 @@ public sealed class FirstStartTests : IDisposable
 
             using var http = new HttpClient { BaseAddress = url };
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", login.Token);
-            Assert.Contains(office == "security" ? "三个部门都有人任职" : "各有两名持有人", WebUtility.HtmlDecode(await http.GetStringAsync("desk")), StringComparison.Ordinal);
+            Assert.Contains("三个部门都有人任职", WebUtility.HtmlDecode(await http.GetStringAsync("desk")), StringComparison.Ordinal);
         }
 
         await centre.StopAsync();

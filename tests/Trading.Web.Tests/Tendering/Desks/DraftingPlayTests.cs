@@ -23,7 +23,7 @@ public sealed class DraftingPlayTests
     private static readonly (string Field, string Value)[] Particulars =
     [
         ("scope", "道路、排水和照明工程"), ("size", "全长 2.4 公里"), ("funding", "财政资金"), ("site", "测试区"), ("qualifications", "市政公用工程施工总承包资质"),
-        ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人"), ("tenderee_phone", "000-00000000"), ("authority", "测试监督部门"),
+        ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人"), ("tenderee_phone", "000-00000001"), ("authority", "测试监督部门"),
     ];
 
     [ChromiumFact]

@@ -1,0 +1,46 @@
+using Trading.Web.Tests.Desks;
+
+namespace Trading.Web.Tests.Pilot;
+
+/// <summary>The pilot from the signed report to the archive.</summary>
+internal static class AwardSteps
+{
+    public static async Task Award(this County county)
+    {
+        var (agency, tenderee) = (county.Agency, county.Tenderee);
+        await agency.Open("publish_candidates");
+        var details = await agency.Page.Locator("[data-detail]").CountAsync();
+        await agency.Fill([.. Enumerable.Range(0, details).Select(n => ($"[data-detail] >> nth={n}", $"测试资格证书 {n}"))]);
+        await agency.Submit("publish_candidates", "[data-publish] [data-do]");
+        await agency.Page.Locator("main").Says("日24时");
+        await agency.Look("award-proposal");
+        await agency.Submit("prepare_award");
+        await agency.Awaits("等招标人签署中标通知书");
+
+        await county.BeginDay(2, 2, agency, tenderee);
+        await agency.LookUpCredit(county);
+        await tenderee.Open("award_lot");
+        await tenderee.Page.Locator("[data-proposed]").IsShown();
+        await tenderee.Look("award");
+        await tenderee.Submit("award_lot", "[data-award] [data-do]");
+        await tenderee.Page.Locator("main").Says("中标价");
+    }
+
+    /// <summary>The attestation officer is absent, so the system administrator closes the archive.</summary>
+    public static async Task CloseWithCover(this County county)
+    {
+        var (deputy, security) = (county.SystemAdministrator, county.SecurityAdministrator);
+        await county.BeginDay(2, 3, deputy, security, county.Organiser);
+        await county.Organiser.Do("hand_over");
+        await security.Go($"/admin/parties/{security.Credentials.Code}");
+        await security.Select("#cover-choice", (await security.Page.GetAttributeAsync("#cover option:has-text('测试见证员')", "value"))!);
+        await security.Look("staff");
+        await security.Submit("assign_cover");
+        await deputy.Open("close_record");
+        await deputy.Fill(("[data-command=close_record] [data-reason]", "试运行，不签订合同。"));
+        await deputy.Send("close_record");
+        await deputy.Open("end_cover");
+        await deputy.Submit("end_cover");
+        await deputy.Awaits("中心启用清单");
+    }
+}

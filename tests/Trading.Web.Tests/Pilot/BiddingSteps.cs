@@ -1,0 +1,107 @@
+using System.Text;
+using Trading.Web.Tests.Desks;
+
+namespace Trading.Web.Tests.Pilot;
+
+/// <summary>The pilot from the draft to the last bid.</summary>
+internal static class BiddingSteps
+{
+    public static async Task Draft(this County county)
+    {
+        var agency = county.Agency;
+        await agency.LogIn();
+        await agency.Go("/drafts");
+        await agency.Fill(("#other", county.Tenderee.Credentials.Code!));
+        await agency.Submit("start_draft", "#start button[type=submit]");
+        await agency.Loading(() => agency.Attach("#upload", "招标文件.txt", Encoding.UTF8.GetBytes("招标文件（仅供测试）。技术要求：按图施工。")));
+        (string Field, string Value)[] fields =
+        [
+            ("name", "测试县第一小学教学楼"), ("approval", "测试核准〔2026〕17号"), ("scope", "教学楼土建和安装"), ("size", "3,000 平方米"),
+            ("funding", "财政资金"), ("site", "测试县城关镇"), ("period", "300 日历天"), ("qualifications", "建筑工程施工总承包资质"),
+            ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人甲"), ("tenderee_phone", "000-00000001"),
+            ("agency_address", "测试路 2 号"), ("agency_person", "测试联系人乙"), ("agency_phone", "000-00000002"), ("agency_leader", "测试负责人"),
+            ("authority", county.Supervisor.Credentials.Name), ("authority_code", county.Supervisor.Credentials.Code!),
+            ("lot-001-estimate", "8000000"), ("lot-001-ceiling", "8000000"), ("lot-001-bond", "100000"),
+            ("fair_by", "测试法规股"), ("fair_day", "2027-01-04"),
+        ];
+        await agency.Fill([.. fields.Select(one => ($"#f-{one.Field}", one.Value))]);
+        await agency.Select("#f-fair_result", "passed");
+        await agency.Click("[data-propose]");
+        await agency.Page.Locator("[data-check=preparation].passed").WaitForAsync();
+        await agency.Page.Locator("[data-propose]:enabled").WaitForAsync();
+        Assert.Equal("2027-01-27T09:30", await agency.Page.InputValueAsync("#f-deadline"));
+        await agency.Submit("name_custodians", "[data-usual]");
+        await agency.Click("[data-suggest=fair_of]");
+        await agency.Page.Locator("[data-missing]").Says("全部齐备");
+        await agency.Submit("hand_in_draft", "[data-hand-in]");
+    }
+
+    public static async Task Publish(this County county)
+    {
+        var (agency, tenderee, reception) = (county.Agency, county.Tenderee, county.Reception);
+        await Task.WhenAll(tenderee.LogIn(), county.Organiser.LogIn(), county.Supervisor.LogIn());
+        await reception.Open("accept_draft");
+        county.Tender = await reception.Page.InputValueAsync("#number");
+        await reception.Send("accept_draft", "button[data-register]");
+        await reception.Do("hand_over");
+        await reception.Open("keep_paper");
+        await reception.Fill(("#paper-title", "招标计划"), ("#paper-dated", "2026-12-01"));
+        await reception.Attach("#paper-file", "招标计划.pdf", County.Pdf("招标计划"));
+        await reception.Submit("keep_paper");
+        Assert.DoesNotContain("keep_paper", await reception.Read("/desk"), StringComparison.Ordinal);
+
+        await agency.Awaits("等招标人签署授权委托书");
+        await tenderee.Open("sign_mandate");
+        await tenderee.Fill(("#engagement", "招标代理合同 2026-17"));
+        await tenderee.Look("mandate");
+        await tenderee.Submit("sign_mandate");
+        await agency.Open("sign_draft");
+        await agency.Submit("sign_draft", "button[data-sign]");
+        await county.Organiser.Open("publish_tender");
+        if (!await county.Organiser.Page.IsVisibleAsync("#publish"))
+        {
+            await county.Organiser.Loading(() => county.Organiser.Click("main a.act:text-is('发布')"));
+        }
+
+        await county.Organiser.Send("publish_tender", "button[data-publish]");
+        await agency.Open("request_draw");
+        await agency.Fill(("#request-001-0", County.Specialty));
+        await agency.Look("draw-request");
+        await agency.Submit("request_draw");
+        await reception.Open("open_ledger");
+        await reception.Fill(("#account-name", "测试启用中心"), ("#account-number", "6217000000000001"), ("#account-bank", "测试银行"));
+        await reception.Submit("open_ledger");
+        await Task.WhenAll(new[] { tenderee, county.Attestor, county.Supervisor }.Select(async custodian =>
+        {
+            await custodian.Open("accept_custody");
+            await custodian.Look("custody");
+            await custodian.Unlock();
+            await custodian.Click("article[data-held] [data-open]");
+            await custodian.Send("accept_custody", "article[data-held] [data-sign]");
+        }));
+    }
+
+    public static async Task Bid(this County county)
+    {
+        await county.BeginDay(1, 20);
+        string[] prices = ["7650000", "7812000", "7493000"];
+        county.Payments.AddRange(await Task.WhenAll(county.Bidders.Select(async (bidder, index) =>
+        {
+            await bidder.Register();
+            await bidder.LogIn();
+            await bidder.Go($"/tenders/{county.Tender}");
+            await bidder.Look("notice");
+            await bidder.Loading(() => bidder.Click($"main a[href='{county.Lot}/bid']"));
+            await bidder.Fill(("#list-price", prices[index]), ("#list-duration_days", "300"), ("#list-quality", "合格"), ("#list-manager", $"测试经理{index}"));
+            await bidder.Attach("#bid-file", "施工组织设计.txt", Encoding.UTF8.GetBytes($"{bidder.Credentials.Name}：建筑工程施工总承包资质。"));
+            await bidder.Unlock();
+            await bidder.Click("[data-seal]");
+            await bidder.Click("[data-save]");
+            await bidder.Send("submit_bid", "[data-send]");
+            await bidder.Page.Locator("[data-receipt]").IsShown();
+            await bidder.Open("pay_deposit");
+            var code = await bidder.Page.InnerTextAsync("dt:has-text('缴款码') + dd");
+            return $"2027-01-20 10:00:00,T{index},100000.00,,{bidder.Credentials.Name},621700000000010{index},投标保证金 {code}";
+        })));
+    }
+}

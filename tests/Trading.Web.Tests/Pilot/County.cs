@@ -1,0 +1,85 @@
+using System.Text;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Tests.Certificates;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Pilot;
+
+/// <summary>The centre and the people of the pilot, each with a browser profile of its own.</summary>
+internal sealed class County(CentreHost host, Participant[] people)
+{
+    public const string Specialty = "A080101";
+
+    public CentreHost Host => host;
+
+    public Participant[] Everybody => people;
+
+    public Participant SystemAdministrator => people[0];
+
+    public Participant SecurityAdministrator => people[1];
+
+    public Participant Reception => people[2];
+
+    public Participant Organiser => people[3];
+
+    public Participant Attestor => people[4];
+
+    public Participant Supervisor => people[5];
+
+    public Participant Tenderee => people[6];
+
+    public Participant Agency => people[7];
+
+    public Participant[] Bidders => people[8..11];
+
+    public Participant[] Experts => people[11..];
+
+    /// <summary>The number that reception accepted for the tender.</summary>
+    public string Tender { get; set; } = "";
+
+    public string Lot => $"/tenders/{Tender}/lots/001";
+
+    /// <summary>The payments that the bidders made, as lines of the bank's statement.</summary>
+    public List<string> Payments { get; } = [];
+
+    public static Credentials[] Issue(OpenSslCa ca, string centre)
+    {
+        return
+        [
+            Of("system administrator", centre, ca.Administrators["system"]), Of("security administrator", centre, ca.Administrators["security"]),
+            Of("测试受理员", centre), Of("测试组织员", centre), Of("测试见证员", centre),
+            Of("测试县住建局", CentreHost.Code(5)), Of("测试县教育局", CentreHost.Code(1)), Of("测试招标代理公司", CentreHost.Code(2)),
+            .. Enumerable.Range(1, 3).Select(n => Of($"测试投标人{n}公司", CentreHost.Code(100 + n))),
+            .. Enumerable.Range(1, 5).Select(n => Of($"测试评委{n}", code: null)),
+        ];
+
+        Credentials Of(string name, string? code, IssuedKey? registered = null)
+        {
+            var sign = registered ?? ca.Issue(name, code, CertificateUsage.Sign);
+            IssuedKey[] keys = code is null ? [sign] : [sign, ca.Issue(name, code, CertificateUsage.Encrypt)];
+            return new Credentials(
+                name, code, string.Concat(keys.Where(one => one != registered).Select(one => one.Certificate.ToPem())),
+                string.Concat(keys.Select(one => one.Certificate.ToPem() + Protect(one))));
+        }
+
+        string Protect(IssuedKey key)
+        {
+            ca.OpenSsl.Run("pkcs8", "-topk8", "-in", key.KeyPath, "-passout", $"pass:{Participant.Passphrase}", "-out", "protected.key");
+            return ca.OpenSsl.Text("protected.key");
+        }
+    }
+
+    public static async Task<County> Open(CentreHost host, BrowserVisit browser, Credentials[] credentials) => new(
+        host, await Task.WhenAll(credentials.Select(async one => new Participant(one, await Desk.Open(browser, host, 1366), host.Url))));
+
+    public static byte[] Pdf(string text) => Encoding.UTF8.GetBytes($"%PDF-1.4 {text}");
+
+    /// <summary>Ends everybody's day, and logs in those who work on the given day of 2027.</summary>
+    public async Task BeginDay(int month, int day, params Participant[] present)
+    {
+        await Task.WhenAll(people.Select(one => one.Leave()));
+        host.Clock.MoveTo(new DateTimeOffset(2027, month, day, 9, 30, 0, TimeSpan.FromHours(8)).ToUniversalTime());
+        await Task.WhenAll(present.Select(one => one.LogIn()));
+    }
+}

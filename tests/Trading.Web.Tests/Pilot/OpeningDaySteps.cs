@@ -1,0 +1,177 @@
+using System.Globalization;
+using System.Text;
+using Trading.Web.Tests.Desks;
+
+namespace Trading.Web.Tests.Pilot;
+
+/// <summary>The pilot's draw of experts, opening and evaluation. The tenderee is absent throughout.</summary>
+internal static class OpeningDaySteps
+{
+    public static async Task DrawExperts(this County county)
+    {
+        var organiser = county.Organiser;
+        await county.BeginDay(1, 27, organiser, county.Supervisor, county.Agency, county.Attestor, county.Reception);
+        await county.Attestor.Awaits("book_seats");
+        await county.Attestor.Awaits("check_recording");
+        await county.Attestor.Look("dossier-prompts");
+        await organiser.Open("open_draw");
+        await organiser.Page.Locator("#notifier option").Counts(2);
+        await organiser.Look("draw-conditions");
+        await organiser.Submit("open_draw", "#open button[type=submit]");
+        await county.Supervisor.Do("countersign_draw");
+        await Task.WhenAll(organiser.Send("join_draw"), county.Agency.Do("join_draw"));
+        await organiser.Open("note_answer");
+        await organiser.Unlock();
+        await organiser.Click("[data-open]");
+        await organiser.Page.GetByText("000-000000").First.WaitForAsync();
+        for (var accepted = 1; accepted <= 5; accepted++)
+        {
+            await organiser.Send("note_answer", "#calls:not([data-noting]) [data-answer=accepts]");
+            await organiser.Page.Locator($"#accepted .count:text-is('{accepted}')").WaitForAsync();
+        }
+    }
+
+    /// <summary>Returns the number of actions from the custodians' signatures to the confirmed record.</summary>
+    public static async Task<int> OpenBids(this County county)
+    {
+        var before = county.Everybody.Sum(one => one.Actions);
+        await Task.WhenAll(county.Attestor.Do("sign_live_set"), county.Supervisor.Do("sign_live_set"));
+        await county.Agency.Open("begin_opening");
+        await county.Agency.Look("host");
+        await county.Agency.Send("begin_opening");
+        await Task.WhenAll(county.Bidders.Select(async bidder =>
+        {
+            await bidder.LogIn();
+            await bidder.Open("release_bid");
+            await bidder.Send("release_bid", "[data-release]");
+        }));
+        await county.Organiser.Do("commit_draw");
+        await Task.WhenAll(county.Bidders.Select(bidder => bidder.Do("confirm_opening")));
+        await county.Agency.Send("confirm_opening");
+        await county.Attestor.Send("confirm_opening");
+        await county.Agency.Look("room");
+        await Task.WhenAll(county.Everybody.Select(one => one.Leave()));
+        return county.Everybody.Sum(one => one.Actions) - before;
+    }
+
+    public static async Task FormCommittee(this County county)
+    {
+        var (organiser, reception) = (county.Organiser, county.Reception);
+        await reception.Open("import_statement");
+        var statement = string.Join('\n', county.Payments.Prepend("交易时间,流水号,收入,支出,对方户名,对方账号,用途"));
+        await reception.Attach("#statement", "流水.csv", Encoding.UTF8.GetBytes(statement));
+        await reception.Submit("import_statement");
+        await reception.Page.Locator("main").Says("余额未核对");
+
+        county.Host.Clock.Advance(TimeSpan.FromMinutes(30));
+        await Task.WhenAll(organiser.Do("release_half"), county.Supervisor.Do("release_half"));
+        await organiser.Page.GetByText("查看名单").First.WaitForAsync();
+        await organiser.Open("form_committee");
+        await reception.Go("/experts");
+        foreach (var number in await organiser.Page.Locator("[data-command=form_committee] .notice.warn .code").AllInnerTextsAsync())
+        {
+            await reception.Click($"[data-expert][value='{number}']");
+        }
+
+        await reception.Send("invite_experts", "#invite button[type=submit]");
+        var links = reception.Page.Locator(".slips [data-address]");
+        await links.Counts(5);
+        await Task.WhenAll(county.Experts.Zip(await links.AllInnerTextsAsync(), async (expert, link) =>
+        {
+            await expert.Go(link);
+            await expert.Fill(("#phone", "000-00000009"));
+            await expert.Send("bind_expert", "#invitation button[type=submit]");
+            await expert.Page.Locator("#invitation [data-done]").IsShown();
+        }));
+        await organiser.Go("/desk");
+        await organiser.Send("form_committee");
+        Assert.DoesNotContain("note_answer", await organiser.Read("/desk"), StringComparison.Ordinal);
+        await Task.WhenAll(organiser.Leave(), county.Supervisor.Leave(), reception.Leave());
+    }
+
+    public static async Task Evaluate(this County county)
+    {
+        var (experts, chair) = (county.Experts, county.Experts[0]);
+        await Task.WhenAll(experts.Select(async expert =>
+        {
+            await expert.Open("declare_interest");
+            await expert.Click("#interest-none");
+            await expert.Send("declare_interest");
+        }));
+        var seat = await chair.Page.GetAttributeAsync("#vote_for_leader label:has-text('本人') input", "id");
+        await Task.WhenAll(experts[..3].Select(async expert =>
+        {
+            await expert.Click($"#{seat}");
+            await expert.Send("vote_for_leader");
+        }));
+        await chair.LookUpCredit(county);
+        await chair.Open("review_bids");
+        await Task.WhenAll(experts.Select(Review));
+        await chair.Send("close_review");
+        county.Host.Clock.Advance(TimeSpan.FromMinutes(45));
+        await Task.WhenAll(experts.Select(Score));
+        await chair.Page.Locator("#answer_finding:visible, #file_report:visible").First.WaitForAsync();
+        if (await chair.Page.Locator("#answer_finding textarea:visible").CountAsync() is > 0 and var findings)
+        {
+            await chair.Fill([.. Enumerable.Range(0, findings).Select(n => ($"#answer_finding textarea >> nth={n}", "已复核，不影响评审。"))]);
+            await chair.Send("answer_finding", times: findings);
+        }
+
+        await chair.Send("file_report");
+        await Task.WhenAll(experts.Select(async expert =>
+        {
+            await expert.Click("#agrees-yes");
+            await expert.Send("sign_report");
+        }));
+        await chair.Look("report");
+    }
+
+    public static async Task LookUpCredit(this Participant person, County county)
+    {
+        await person.Open("look_up_credit");
+        foreach (var code in county.Bidders.Select(one => one.Credentials.Code!))
+        {
+            await person.Click($"input[name='credit-{code}'][value=clear]");
+            await person.Attach($"#credit-{code}-page", "信用中国.pdf", County.Pdf(person.Credentials.Name + code));
+        }
+
+        await person.Submit("look_up_credit");
+    }
+
+    private static async Task Review(Participant expert)
+    {
+        const string Flagged = "[data-matrix] [data-cell=flagged]";
+        var rows = expert.Page.Locator("[data-matrix] [data-confirm]");
+        await rows.First.WaitForAsync();
+        await expert.Page.Locator("[data-matrix]").GetByText("正在检索文件").Counts(0);
+        foreach (var row in await rows.EvaluateAllAsync<string[]>("(all) => all.map((one) => one.dataset.confirm)"))
+        {
+            await expert.Click($"[data-matrix] [data-confirm='{row}']");
+        }
+
+        while (await expert.Page.Locator(Flagged).CountAsync() > 0)
+        {
+            var bidder = await expert.Page.GetAttributeAsync(Flagged, "data-bidder");
+            await expert.Click(Flagged);
+            await expert.Click($"[data-entry='{bidder}'] [data-verdict=pass]");
+            await expert.Click("[data-layout=table]");
+        }
+
+        await expert.Send("review_bids");
+    }
+
+    private static async Task Score(Participant expert, int seat)
+    {
+        foreach (var (item, score) in new[] { ("plan", 16m), ("schedule", 8m), ("record", 7m) })
+        {
+            await expert.Click($"[data-criterion={item}]");
+            await expert.Fill(
+            [
+                .. Enumerable.Range(0, 3).Select(bid =>
+                    ($"#commit_sheet [data-mark] >> nth={bid}", (score + (bid / 2m) + (seat / 10m)).ToString(CultureInfo.InvariantCulture))),
+            ]);
+        }
+
+        await expert.Send("commit_sheet");
+    }
+}

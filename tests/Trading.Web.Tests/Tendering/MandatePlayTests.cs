@@ -1,0 +1,70 @@
+using System.Net;
+using Trading.Grains.Parties;
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Tests.ClientModules;
+using Trading.Web.Tests.Demo;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Tendering;
+
+[Trait(Tier.Name, Tier.Extended)]
+public sealed class MandatePlayTests
+{
+    [NodeFact]
+    public async Task A_tender_run_by_an_agency_with_a_deputy_as_key_holder_ends_in_archives_that_verify()
+    {
+        await using var host = await CentreHost.Begin();
+        var agency = await host.NewParty("测试代理机构", CentreHost.Code(2), PartyKind.Agency, Role.Agency);
+        agency.Client.Role = Role.Agency;
+        var play = new TenderPlay(host) { Agency = agency };
+        await play.Publish();
+        await agency.Client.Execute(TenderPlay.Id, new RequestDraw(TenderPlay.Lot, [new("A080101", 5)], TenderPlay.Deadline, []));
+
+        // The first bidder is an agency elsewhere, and confirms the opening without naming a role.
+        Someone[] bidders =
+            [await host.NewParty("测试投标人1公司", CentreHost.Code(101), PartyKind.Agency, Role.Agency), await play.NewBidder(2), await play.NewBidder(3)];
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        foreach (var (index, bidder) in bidders.Index())
+        {
+            await (await play.Seal(bidder, 1, 900_000_000 + (index * 7_000_000))).Submit();
+        }
+
+        await play.Close();
+        var deputy = await Cover(host, play.Officer);
+        using var visit = await Visiting.Of(host, agency);
+        var room = WebUtility.HtmlDecode(await visit.Http.GetStringAsync($"tenders/{TenderPlay.Id}/lots/{TenderPlay.Lot}/room"));
+        Assert.Equal(
+            [true, false, false],
+            new[] { deputy, play.Officer, play.Reception }.Select(one => room.Contains(one.Encryption.ToPem(), StringComparison.Ordinal)));
+        Assert.DoesNotContain("000-00000000", room, StringComparison.Ordinal);
+        Assert.Contains("&lt;b&gt;", await visit.Http.GetStringAsync($"tenderee/tenders/{TenderPlay.Id}"), StringComparison.Ordinal);
+        await agency.Client.BeginOpening(TenderPlay.Id, TenderPlay.Lot, deputy.Encryption, play.Supervisor.Encryption);
+        await play.ReadOut(bidders);
+        var award = new AwardPlay(play);
+        await award.ToResult(bidders[0]);
+        await award.ToAward();
+        await play.Tenderee.Client.Execute(TenderPlay.Id, new RevokeMandate());
+
+        using var node = await NodeProcess.StartAsync("cross");
+        foreach (var archive in new[] { await award.Archive(isRestricted: false), await award.Download(isRestricted: true) })
+        {
+            Assert.DoesNotContain(await BrowserRecordTests.Check(node, archive.ToArray()), end => end.Outcome == "failed");
+            using var record = OpenedRecord.Open(archive);
+            Assert.Empty((await DemoPlayTests.Verify(record)).Where(check => check.IsFailed).Select(check => check.Detail));
+        }
+    }
+
+    /// <summary>Gives the system administrator an encryption key, and lets it cover for an officer.</summary>
+    private static async Task<Someone> Cover(CentreHost host, Someone absent)
+    {
+        var certificate = host.Keys.AdministratorPairs.Single(one => one.Role == Role.SystemAdministrator).Pair.Signing;
+        using var security = await host.Administrator(Role.SecurityAdministrator);
+        var deputy = await CentreHost.Certify(security, certificate.CommonName, host.Keys.Party.Value);
+        await security.AddCertificate(deputy.Encryption);
+        await security.Execute(host.Keys.Party, new AssignCover(certificate.Id, absent.Identity.Certificate.Id));
+        return deputy;
+    }
+}
