@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Grains.Frameworks;
-using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Web.Frameworks;
@@ -89,9 +88,6 @@ internal static class FrameworkWords
     public static string KeyOf(FrameworkTask task) => task.Supplier is { } supplier ? $"{task.Command}-{supplier}" : task.Command;
 
     public static string Text(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
-    /// <summary>The last day before a moment that is no longer in time.</summary>
-    public static string LastDay(DateTimeOffset due) => Text(BeijingDay.Of(due.AddMilliseconds(-1)));
 
     /// <summary>As JSON names it.</summary>
     public static string Word<T>(T value) where T : struct, Enum => System.Text.Json.JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());

@@ -78,7 +78,7 @@ internal sealed class County(CentreHost host, Participant[] people)
     /// <summary>Ends everybody's day, and logs in those who work on the given day of 2027.</summary>
     public async Task BeginDay(int month, int day, params Participant[] present)
     {
-        await Task.WhenAll(people.Select(one => one.Leave()));
+        await Task.WhenAll(people.Select(one => one.EndDay()));
         host.Clock.MoveTo(new DateTimeOffset(2027, month, day, 9, 30, 0, TimeSpan.FromHours(8)).ToUniversalTime());
         await Task.WhenAll(present.Select(one => one.LogIn()));
     }

@@ -23,6 +23,7 @@ internal sealed class Participant
     private readonly ConcurrentQueue<string> _accepted = new();
     private readonly Uri _centre;
     private int _pages, _clicks, _fields, _pickings, _passphrases;
+    private bool _hasPickedToday;
 
     public Participant(Credentials credentials, Desk desk, Uri centre)
     {
@@ -56,6 +57,13 @@ internal sealed class Participant
 
     /// <summary>Closes the page, as people do when their work is done.</summary>
     public Task Leave() => Page.GotoAsync("about:blank");
+
+    /// <summary>A browser that was closed overnight needs the key file again.</summary>
+    public Task EndDay()
+    {
+        _hasPickedToday = false;
+        return Leave();
+    }
 
     public async Task Click(string selector)
     {
@@ -94,8 +102,9 @@ internal sealed class Participant
             return;
         }
 
-        if (!await Page.IsVisibleAsync("[data-keys] [data-held]:has-text('.pem')"))
+        if (!_hasPickedToday || !await Page.IsVisibleAsync("[data-keys] [data-held]"))
         {
+            _hasPickedToday = true;
             _pickings++;
             await Desk.Choose(Credentials.Keys);
         }

@@ -21,6 +21,10 @@ internal static class BeijingTime
     public static string Deadline(DateTimeOffset end, bool isEnglish = false) =>
         (isEnglish ? DeadlineText.EndOfDay(end, "yyyy-MM-dd 24:00") : DeadlineText.EndOfDay(end)) ?? Second(end);
 
+    /// <summary>The end of a period's last day.</summary>
+    public static string Deadline(DateOnly last, bool isEnglish) =>
+        last.ToString(isEnglish ? "yyyy-MM-dd 24:00" : "yyyy年M月d日24时", CultureInfo.InvariantCulture);
+
     public static string ShortDeadline(DateTimeOffset end, bool isEnglish) =>
         DeadlineText.EndOfDay(end, isEnglish ? "MM-dd 24:00" : "M月d日24时") ?? Short(end);
 
