@@ -91,7 +91,7 @@ internal static class BiddingSteps
             await bidder.LogIn();
             await bidder.Go($"/tenders/{county.Tender}");
             await bidder.Look("notice");
-            await bidder.Loading(() => bidder.Click($"main a[href='{county.Lot}/bid']"));
+            await bidder.Loading(() => bidder.Click($"main :is([data-to-bid], a[href='{county.Lot}/bid'])"));
             await bidder.Fill(("#list-price", prices[index]), ("#list-duration_days", "300"), ("#list-quality", "合格"), ("#list-manager", $"测试经理{index}"));
             await bidder.Attach("#bid-file", "施工组织设计.txt", Encoding.UTF8.GetBytes($"{bidder.Credentials.Name}：建筑工程施工总承包资质。"));
             await bidder.Unlock();
