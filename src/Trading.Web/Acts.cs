@@ -302,7 +302,7 @@ internal static class Acts
             with { MediaType = "application/zip" },
         Get("records", "/api/records", Access.Anybody, "公开档案列表", "Lists the public archives with their digests.", PortalApi.Records)
             with { Answer = typeof(RecordList), Query = PortalApi.Paged },
-        Get("record_of", "/api/records/{digest}", Access.Anybody, "按摘要查档案", "Finds the public archive with this digest.", PortalApi.RecordOf)
+        Get("record_of", "/api/records/{digest}", Access.Anybody, "按校验码查档案", "Finds the public archive with this digest.", PortalApi.RecordOf)
             with { Answer = typeof(FoundRecord) },
         Get("restricted_record", "/api/tenders/{tender}/restricted-record", Readers, "受限档案",
             "The restricted archive, for supervisor and auditor.", RecordApi.Restricted) with { MediaType = "application/zip" },

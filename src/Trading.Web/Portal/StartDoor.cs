@@ -10,7 +10,7 @@ namespace Trading.Web.Portal;
 /// <param name="Look">What anybody can look at meanwhile; null where there is nothing.</param>
 internal sealed record StartDoor(string Id, Said Title, Said Line, Role Role, (Said Name, string Address) First, (Said Name, string Address) Own, (Said Name, string Address)? Look)
 {
-    private static readonly (Said, string) Register = (new("第一次来：登记单位", "New here: register"), "/register");
+    private static readonly (Said, string) Register = (new("第一次来：主体注册", "New here: register"), "/register");
 
     private static readonly (Said, string) Tenders = (new("看正在招标的项目", "See what is open for bids"), "/?state=Bidding");
 

@@ -86,7 +86,7 @@ export class RecordCheck {
     const receipts = Array.from(this.receipts.files ?? []);
     this.clear();
     try {
-      this.working(say('正在计算摘要…', 'Computing the digest …'));
+      this.working(say('正在计算校验码…', 'Computing the digest …'));
       const digest = await this.link.run('digest', { file: chosen.file }, { signal, progress: (passed) => {
         this.report(signal, passed);
       } });

@@ -43,7 +43,7 @@ async function compare(place: HTMLElement, name: string, digest: string): Promis
   if (answer.status === 404) {
     // Only records of tenders are kept and listed: of all others the digest says nothing, for each download is made anew.
     show(
-      place, 'warn', strong(say('本中心没有公布过这个摘要的项目档案。', 'This centre has published no tender archive with this digest.')),
+      place, 'warn', strong(say('本中心没有公布过这个校验码的项目档案。', 'This centre has published no tender archive with this digest.')),
       document.createElement('br'), `${name} · SM3 `, code(digest), document.createElement('br'),
       say(
         '竞价、专家抽取和中介选取的档案每次下载时重新生成，不在这份名单里，以逐项核验为准。如果这是招标项目的档案，它可能没有下载完整或者被改动过：请重新下载再比。',
@@ -62,7 +62,7 @@ async function compare(place: HTMLElement, name: string, digest: string): Promis
   link.href = `/tenders/${encodeURIComponent(found.tender)}/record`;
   link.textContent = `${found.tender_name}（${found.tender}）`;
   show(
-    place, 'good', strong(say('与公布的摘要一致：', 'Equal to the published digest: ')), link, document.createElement('br'), 'SM3 ',
+    place, 'good', strong(say('与公布的校验码一致：', 'Equal to the published digest: ')), link, document.createElement('br'), 'SM3 ',
     code(digest), document.createElement('br'),
     say(
       '这证明：您手里的文件与本中心公布的档案逐字节相同。它不证明档案里的内容正确，下面逐项核验。',
@@ -80,7 +80,7 @@ if (root && answer) {
       // What is in the record can be checked all the same.
       show(
         answer, 'bad', say(
-          '连不上本中心，没有与公布的摘要比对；下面的核验不需要本中心在线。',
+          '连不上本中心，没有与公布的校验码比对；下面的核验不需要本中心在线。',
           'The centre was not reached, so the digest was not compared with the published one; the checks below do not need the centre.'));
     }
   });

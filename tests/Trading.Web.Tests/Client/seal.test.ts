@@ -338,7 +338,7 @@ describe('files sealed elsewhere', () => {
   for (const [what, more, pattern] of [
     ['another lot', { lot: 'L2' }, /不是本标段的/],
     ['another bidder', { bidder: '91440300708461136T' }, /不是本标段的/],
-    ['another policy', { opening: new Uint8Array(32).fill(1) }, /另一份开启策略/],
+    ['another policy', { opening: new Uint8Array(32).fill(1) }, /另一份开标规则/],
     ['another version', { version: 2 }, /版本号不对/],
     ['other custodians', { custodianCertificates: [...custodians].reverse().map(({ der }) => der) }, /证书不对/],
     ['keys that are not registered', { bidderCertificates: [custodians[0]!.der], custodianCertificates: [own, custodians[1]!, custodians[2]!].map(({ der }) => der) }, /证书不对/],

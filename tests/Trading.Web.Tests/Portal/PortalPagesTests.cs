@@ -115,7 +115,7 @@ public sealed class PortalPagesTests
         using var records = JsonDocument.Parse(await http.GetStringAsync("api/records"));
         var digest = records.RootElement.GetProperty("rows")[0].GetProperty("digest").GetString()!;
         Assert.Equal(Proofs.Primitives.Digest.Of(record.ToArray()).ToString(), digest);
-        Assert.Contains("与公布的摘要一致", await http.GetStringAsync($"records?digest={digest}"), StringComparison.Ordinal);
+        Assert.Contains("与公布的校验码一致", await http.GetStringAsync($"records?digest={digest}"), StringComparison.Ordinal);
         Assert.Contains("没有公布过", await http.GetStringAsync($"records?digest={new string('0', 64)}"), StringComparison.Ordinal);
         using var unknown = await http.GetAsync($"api/records/{new string('0', 64)}");
         Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);

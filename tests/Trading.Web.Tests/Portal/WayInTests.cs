@@ -25,7 +25,7 @@ public sealed class WayInTests
         Assert.Equal(["交易信息", "帮助", "登录"], await page.Locator(".masthead nav > :is(a:not(.tongue), details):visible").AllInnerTextsAsync());
         Assert.Equal(["我要投标", "我要竞买", "我是专家"], await page.Locator(".doors b").AllInnerTextsAsync());
         await page.ClickAsync(".doors a >> nth=0");
-        await page.Locator("main .act:not(.quiet)").Says("登记单位");
+        await page.Locator("main .act:not(.quiet)").Says("主体注册");
         await desk.Picture("start");
 
         await page.FillAsync(".site-search input", "测试");

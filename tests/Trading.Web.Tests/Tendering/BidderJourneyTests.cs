@@ -164,7 +164,7 @@ public sealed class BidderJourneyTests
 
         // Who must register first does not lose its way by it.
         await page.ClickAsync("[data-ended] a");
-        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "登记单位，生成密钥" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "主体注册，生成密钥" }).ClickAsync();
         await page.WaitForURLAsync(address => address.Contains("/register", StringComparison.Ordinal));
         Assert.Equal($"/login?back={Uri.EscapeDataString(Tender)}", await page.GetAttributeAsync("#register [data-done] a", "href"));
         await page.FillAsync("#code", string.Join(' ', bidder.Party.Value.ToLowerInvariant().Chunk(4).Select(group => new string(group))));

@@ -7,7 +7,7 @@ const choices: Readonly<Record<string, readonly (readonly [string, string])[]>> 
   question: [
     ['form', say('形式评审', 'Form')], ['qualification', say('资格评审', 'Qualification')], ['response', say('响应性评审', 'Response')],
   ],
-  group: [['technical', say('技术', 'Technical')], ['business', say('商务', 'Business')]],
+  group: [['technical', say('技术', 'Technical')], ['business', say('商务', 'Commercial')]],
 };
 const columns: Readonly<Record<string, readonly string[]>> = {
   list: ['code', 'label', 'kind', 'maximum'],

@@ -134,6 +134,6 @@ async function scriptOf(address: string): Promise<Blob> {
 
 function notStarted(): Sentence {
   return new Sentence(
-    '后台程序没有启动：它没有取到，或与本页记下的摘要不符；您填的内容都还在，请刷新页面再试，仍不行请告知中心。',
+    '后台程序没有启动：它没有取到，或与本页记下的校验码不符；您填的内容都还在，请刷新页面再试，仍不行请告知中心。',
     'The background program did not start: it was not fetched, or is not the one whose digest this page holds. What you entered is still here; reload the page, and tell the centre if it happens again.');
 }

@@ -40,7 +40,7 @@ internal static class RecordingApi
         ApiEndpoint.Get("recordings", OfTender, Readers, "录音录像清单",
             "A tender's recording segments with their digests, and the gaps between them.",
             List) with { Answer = typeof(RecordingList) },
-        ApiEndpoint.Get("recording_root", OfTender + "/root", Access.Anybody, "录音录像摘要", "After the result: the root digest of all segments, and the seconds recorded and missing.", Root)
+        ApiEndpoint.Get("recording_root", OfTender + "/root", Access.Anybody, "录音录像校验码", "After the result: the root digest of all segments, and the seconds recorded and missing.", Root)
             with { Answer = typeof(PublishedRoot) },
         ApiEndpoint.Get("recording_kit", OfTender + "/kit", Keepers, "调阅与换封所需数据", "Returns a key-share holder's envelopes, active playbacks and next re-encryption step.", Kit)
             with { Answer = typeof(RecordingKit) },

@@ -22,7 +22,7 @@ public sealed class DigestTag(ClientAssets assets, Texts texts, HtmlEncoder enco
         var whole = Value.ToString();
         var icons = assets["icons.svg"].Path;
         var label = encoder.Encode(
-            $"{(Of is null ? "" : Of + " ")}{texts["SM3 摘要"]} {whole[..8]}…{whole[^8..]}");
+            $"{(Of is null ? "" : Of + " ")}{texts["SM3 校验码"]} {whole[..8]}…{whole[^8..]}");
 
         output.TagName = "details";
         output.TagMode = TagMode.StartTagAndEndTag;
@@ -31,8 +31,8 @@ public sealed class DigestTag(ClientAssets assets, Texts texts, HtmlEncoder enco
             $"""
              <summary aria-label="{Encode("核验详情")} {label}"><svg class="icon" aria-hidden="true"><use href="{icons}#shield"/></svg>
              <span class="digest-label">{Encode("核验详情")}</span><code data-whole="{whole}"><span>{whole[..8]}…{whole[^8..]}</span></code></summary>
-             <div class="slip"><div><b>{Encode("SM3 摘要")}</b><br><code class="whole">{whole}</code></div>
-             <img src="/qr/{whole}.svg" width="116" height="116" loading="lazy" alt="{Encode("摘要的二维码")}">
+             <div class="slip"><div><b>{Encode("SM3 校验码")}</b><br><code class="whole">{whole}</code></div>
+             <img src="/qr/{whole}.svg" width="116" height="116" loading="lazy" alt="{Encode("校验码的二维码")}">
              <div class="acts"><button type="button" class="act quiet needs-script" data-copy="{whole}" data-copied="{Encode("已复制")}">{Encode("复制")}</button>
              <a class="act quiet" href="/check?digest={whole}">{Encode("自行核验")}</a></div></div>
              """);

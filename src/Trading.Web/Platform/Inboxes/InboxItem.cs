@@ -22,7 +22,7 @@ internal sealed record InboxItem(string Command, Role Role, InboxMatter Matter, 
     public bool IsOptional { get; init; }
 
     /// <summary>What is said of one that is not counted; looked up in the texts.</summary>
-    public string Mark { get; init; } = "可办可不办";
+    public string Mark { get; init; } = "选办";
 
     /// <summary>Until when it is to be done, exclusive; null where no clock runs.</summary>
     public DateTimeOffset? Due { get; init; }

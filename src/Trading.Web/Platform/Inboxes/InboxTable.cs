@@ -31,7 +31,7 @@ internal static class InboxTable
     [
         item.TitleIn(texts), texts[item.Matter.Word], item.Matter.Number, item.Matter.Name, item.Detail, texts[RoleWords.Of(item.Role)],
         item.Wait is not null ? texts["还不能办"] : item.IsOptional ? texts[item.Mark] : texts["须办理"],
-        item.Due is { } due ? BeijingTime.Second(due) : null,
+        item.Due is { } due ? BeijingTime.Deadline(due, texts.IsEnglish) : null,
         item.Wait is not { } wait ? null : wait.From is { } from ? BeijingTime.Second(from) : wait.In(texts),
     ];
 

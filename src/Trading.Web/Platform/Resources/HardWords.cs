@@ -24,9 +24,9 @@ internal static class HardWords
         new("会话密钥", "session key", "只用于这一场开标的密钥。见证人员与监督人员各保管一半，服务器重启后凭两半恢复。",
             "A key used only for this opening. The attestation officer and the supervisor each hold a key share, from "
             + "which it is restored after a restart."),
-        new("揭示", "reveal", "抽取时每一方先交出自己随机数的摘要（承诺），都交齐后才公开随机数（揭示），所以谁也不能左右结果。",
+        new("揭示", "reveal", "抽取时每一方先交出自己随机数的校验码（承诺），都交齐后才公开随机数（揭示），所以谁也不能左右结果。",
             "In a draw each party first submits the digest of its random number, and shows the number only when all have. So nobody can steer the result."),
-        new("摘要", "digest", "由内容算出的 64 位字符，好比指纹：内容改动一个字，摘要就完全不同，从摘要却看不出内容。",
+        new("校验码", "digest", "由内容算出的 64 位字符，好比指纹：内容改动一个字，校验码就完全不同，从校验码却看不出内容。",
             "64 characters computed from a content, like a fingerprint: one changed letter gives another digest, and it tells nothing of the content."),
     ];
 }

@@ -196,7 +196,7 @@ internal static class Words
     {
         Remedy.SecondKey => "换用登记的第二把密钥",
         Remedy.SealRecord => "交出封存记录",
-        Remedy.PlaintextCopy => "交上与封存摘要一致的明文副本",
+        Remedy.PlaintextCopy => "交上与封存校验码一致的明文副本",
         _ => "解密时限延长一次",
     };
 

@@ -16,7 +16,7 @@ namespace Trading.Web.Audit;
 internal static class ActSheet
 {
     private static readonly string[] Columns =
-        ["时间(UTC+8)", "类别", "事项", "主体代码", "主体", "人员", "角色", "项目编号", "项目", "标段", "对象", "结果", "次数", "证书公钥摘要", "事件摘要", "日志叶"];
+        ["时间(UTC+8)", "类别", "事项", "主体代码", "主体", "人员", "角色", "项目编号", "项目", "标段", "对象", "结果", "次数", "证书公钥校验码", "事件校验码", "日志叶"];
 
     /// <summary>UTF-8 with its mark, so that spreadsheets read Chinese.</summary>
     public static byte[] Csv(ImmutableArray<ActRow> rows, bool isWhole)

@@ -170,7 +170,7 @@ public sealed class AuditForm
             return digest;
         }
 
-        found.Add(new AuditFault("person", "应为 64 位十六进制的公钥摘要；按姓名查请填在关键词里。",
+        found.Add(new AuditFault("person", "应为 64 位十六进制的公钥校验码；按姓名查请填在关键词里。",
             "Expected the 64 hexadecimal characters of a key's digest; to search by name, use the keywords field."));
         return null;
     }

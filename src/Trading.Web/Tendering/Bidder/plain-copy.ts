@@ -52,7 +52,7 @@ export async function handInCopies(root: HTMLElement, records: readonly SealReco
   }, 'Bidder');
   if (!answer.events.some(({ type }) => type === 'copy_handed_in')) {
     throw new Sentence(
-      '中心核对后认为副本与封存摘要不符；请立即打电话给主持人。',
+      '中心核对后认为副本与封存校验码不符；请立即打电话给主持人。',
       'The centre compared the copies and they do not match the sealed digests; telephone the host at once.');
   }
 }

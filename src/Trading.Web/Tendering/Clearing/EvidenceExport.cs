@@ -41,11 +41,11 @@ internal static class EvidenceExport
         ["投标人甲", Companies(evidence, [evidence.Pair[0]])],
         ["投标人乙", Companies(evidence, [evidence.Pair[1]])],
         ["导出时间（北京时间）", BeijingTime.Second(evidence.Now)],
-        ["导出人证书摘要", evidence.Viewer.Certificate.ToString()],
+        ["导出人证书校验码", evidence.Viewer.Certificate.ToString()],
         ["文件比对", evidence.Comparison is { } found
             ? $"相同段落 {found.PassageCount} 处，列出 {found.Passages.Length} 处；未读取的文件 {found.Left.Skipped + found.Right.Skipped} 个。"
             : "暗标评审尚未结束，不列出文字和图片。"],
-        ["性质", "系统自动比对的结果，供核查使用，不是认定。原件可凭“比对的文件”中的摘要在受限档案中核对。"],
+        ["性质", "系统自动比对的结果，供核查使用，不是认定。原件可凭“比对的文件”中的校验码在受限档案中核对。"],
     ]);
 
     private static IEnumerable<TableFile> Findings(EvidenceModel evidence)

@@ -51,7 +51,7 @@ internal static class DraftWords
         new("fair_by", "审查机构或者人员", "不属于应当审查的机关的，以下各栏不填。", FieldKind.Text),
         new("fair_rules", "审查依据", "留空即按 2024 年第 16 号令。", FieldKind.Text),
         new("fair_day", "审查日期", "如 2027-02-03。", FieldKind.Text),
-        new("fair_of", "所审查文件的摘要", "审查完毕之后，在旁边的检查中一键填入；此后修改招标文件，须重新审查。", FieldKind.Text),
+        new("fair_of", "所审查文件的校验码", "审查完毕之后，在旁边的检查中一键填入；此后修改招标文件，须重新审查。", FieldKind.Text),
     ];
 
     public static readonly FieldSpec[] Times =
@@ -67,7 +67,7 @@ internal static class DraftWords
     [
         new("threshold", "开启所需保管人数", "另须投标人本人解密；少一方都打不开。", FieldKind.Number),
         new("remedies", "解密失败时的补救", "均在解密截止之前。", FieldKind.Flags,
-            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出封存记录"), ("plaintext-copy", "交上与封存摘要一致的明文副本"),
+            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出封存记录"), ("plaintext-copy", "交上与封存校验码一致的明文副本"),
             ("extend-once", "解密时限延长一次")),
         new("attend", "参加开标的规定", "写入开标规则，人人可见。", FieldKind.Text),
         new("custody_wait", "等候保管人的时限（分钟）", "保管人不足时等候多久，之后由主持人与监督人员决定；不填按 120 分钟。", FieldKind.Number),

@@ -49,10 +49,10 @@ internal static class ReportTables
             ["项目编号", basics.Tender.Value], ["项目名称", basics.Name], ["标段", $"{basics.Lot} {basics.LotName}"],
             [WordsOf(named)["招标人"], named.NameOf(basics.Tenderee)],
             [WordsOf(named)["招标代理机构"], basics.Agency is { } agency ? named.NameOf(agency) : null],
-            ["招标文件摘要", basics.DocumentsSm3.ToString()],
+            ["招标文件校验码", basics.DocumentsSm3.ToString()],
             ["开标时间（北京时间）", BeijingTime.Second(basics.Opened)], ["收到投标", basics.Received],
             ["组建评标委员会（北京时间）", BeijingTime.Second(basics.Formed)],
-            ["开标记录摘要", report.OpeningRecord.ToString()], ["评标报告摘要", named.View.ReportSm3.ToString()],
+            ["开标记录校验码", report.OpeningRecord.ToString()], ["评标报告校验码", named.View.ReportSm3.ToString()],
             ["竞争性论证", report.Competition?.Reasons], ["签订合同前要处理的事宜", report.Matters],
             .. (report.Result?.Opinions ?? []).Select(one => (object?[])[named.NameOf(one.Bidder), $"优点：{one.Strengths}\n风险：{one.Risks}"]),
         ]);

@@ -181,7 +181,7 @@ class SealingPage {
       throw new Sentence('请输入口令，它也用来加密封存记录。', 'Enter the pass phrase; it also encrypts the seal records.');
     }
 
-    tell(say('正在核对证书与开启策略…', 'Checking certificates and the opening policy …'));
+    tell(say('正在核对证书与开标规则…', 'Checking certificates and the opening policy …'));
     const [facts, registered] = await Promise.all([readTender(this.name.tender), readRegistered(this.name.bidder)]);
     this.checkSigner(signing, registered);
     const { list, files } = written;

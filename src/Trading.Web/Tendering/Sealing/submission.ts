@@ -130,7 +130,7 @@ export function checkTaken(
 
     if (!sameBytes(meta.opening, facts.opening)) {
       throw new Sentence(
-        '这些文件是按另一份开启策略封的（资料已更换）；请重新下载封标资料，再封一次。',
+        '这些文件是按另一份开标规则封的（资料已更换）；请重新下载封标资料，再封一次。',
         'These files were sealed under another opening policy; download the current sealing terms and seal again.');
     }
 

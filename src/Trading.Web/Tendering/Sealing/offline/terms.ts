@@ -95,7 +95,7 @@ function check(file: TermsFile): SealingTerms {
     const isByCentre = text.signatures.some(({ certificate }) => sameBytes(certificate, centre.id));
     if (text.check([centre, ...signers].map(({ publicKey }) => publicKey), 2) !== null || !isByCentre) {
       throw new Sentence(
-        '封标资料上的签名不对：开标规则和时间表须由中心与招标人共同签名。不要用它封标，请从项目页重新下载。',
+        '封标资料上的签名不对：开标规则和招标日程须由中心与招标人共同签名。不要用它封标，请从项目页重新下载。',
         'The signatures on the sealing terms are invalid: the policy and schedule must be signed by the centre and the tenderee. Do not seal with them; download them again.');
     }
   }
@@ -105,7 +105,7 @@ function check(file: TermsFile): SealingTerms {
   const isOfDocuments = sameBytes(sm3(canonicalBytes(file.documents as unknown as Json)), schedule.digest('documents'));
   if (policy.tender !== file.tender || schedule.text('tender') !== file.tender || !isOfDocuments) {
     throw new Sentence(
-      '封标资料里的文件互不相符（开标一览表、限价与签过名的时间表不一致）。不要用它封标，请从项目页重新下载。',
+      '封标资料里的文件互不相符（开标一览表、限价与签过名的招标日程不一致）。不要用它封标，请从项目页重新下载。',
       'The sealing terms are inconsistent: the opening list and ceiling are not those of the signed schedule. Do not seal with them; download them again.');
   }
 
