@@ -1,13 +1,12 @@
 using System.Collections.Frozen;
-using Trading.Grains.Law;
 
-namespace Trading.Web.Resources;
+namespace Trading.Grains.Law;
 
 /// <summary>
 /// 政府采购 has its own words and its own law. Pages are written in those of works (招标投标法); on a page about a procurement every text passes here, so that
 /// no purchaser is called a tenderee, and no article is cited that does not hold.
 /// </summary>
-internal static class ProcurementWords
+public static class ProcurementWords
 {
     private const string Measures = "政府采购货物和服务招标投标管理办法 ";
 

@@ -1,13 +1,12 @@
 using System.Collections.Frozen;
-using Trading.Grains.Law;
 
-namespace Trading.Web.Resources;
+namespace Trading.Grains.Law;
 
 /// <summary>
 /// 采购方式 other than tenders have words of their own: nobody bids there, and nothing is opened in public. A text that <see cref="ProcurementWords"/> has given
 /// passes here too, on a page about such a procurement.
 /// </summary>
-internal static class MethodWords
+public static class MethodWords
 {
     private const string OfTenders = "政府采购货物和服务招标投标管理办法 ";
 

@@ -1,11 +1,10 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Trading.Grains.Law;
 
-namespace Trading.Web.Resources;
+namespace Trading.Grains.Law;
 
 /// <summary>Procedures that end with a list have words of their own: one applies, proposes or enters there, and nobody wins. Every text of their pages passes here last.</summary>
-internal static class ShortlistWords
+public static class ShortlistWords
 {
     /// <summary>What is said of a tender, and means it there too.</summary>
     private static readonly string[] _kept = ["招标投标", "投标邀请", "招标人", "重新招标"];
