@@ -24,11 +24,12 @@ public sealed partial class AreasTests
         ["Experts"] = ["Tendering"],
         ["Agencies"] = ["Tendering"],
         ["Complaints"] = ["Tendering"],
+        ["Issuing"] = ["Parties", "Tendering", "Auctions"],
         ["Feeds"] = ["Tendering", "Deposits"],
         ["Notifications"] = ["Tendering", "Auctions", "Feeds"],
         ["Records"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints", "Frameworks"],
         ["Supervision"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints"],
-        ["Onsite"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints", "Exchange", "Notifications", "Records", "Supervision"],
+        ["Onsite"] = ["Parties", "Deposits", "Contracts", "Credit", "Tendering", "Auctions", "Experts", "Agencies", "Complaints", "Exchange", "Issuing", "Notifications", "Records", "Supervision"],
     };
 
     [Fact]

@@ -36,7 +36,7 @@ public static class DraftFields
     /// <summary>Fields of the whole.</summary>
     public static ImmutableArray<string> OfTender { get; } =
         ["name", "approval", "state_controlled", Lots, "threshold", "remedies", "attend", "custody_wait", "explanation", "authority", "authority_contact", "authority_code",
-        "fair_result", "fair_by", "fair_rules", "fair_day", "fair_of",
+        "fair_result", "fair_by", "fair_rules", "fair_day", "fair_of", "generated",
         .. DraftNotice.Fields,
             .. DraftOptions.OfPlan, .. DraftOptions.OfLimit, .. Times];
 

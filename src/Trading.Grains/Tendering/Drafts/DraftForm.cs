@@ -75,6 +75,7 @@ public static class DraftForm
             ])
             {
                 Authority = AuthorityOf(reader),
+                IsGenerated = reader.Raw("generated").Length > 0 && reader.Choice("generated", ("yes", true), ("no", false)) ? true : null,
                 Particulars = DraftNotice.Read(reader),
                 CustodyWaitMinutes = reader.Raw("custody_wait").Length == 0 ? null
                     : reader.Number("custody_wait", CustodyGapRules.LeastMinutes, CustodyGapRules.MostMinutes),
@@ -106,6 +107,11 @@ public static class DraftForm
         if (documents.CustodyWaitMinutes is { } wait)
         {
             fields["custody_wait"] = wait.ToString(System.Globalization.CultureInfo.InvariantCulture);
+        }
+
+        if (documents.IsGenerated == true)
+        {
+            fields["generated"] = "yes";
         }
 
         if (documents.Authority is { } authority)

@@ -17,7 +17,10 @@ public static class DraftPreview
     /// <summary>Null before it is started. Without times or custodians it shows what is there: a registered tender.</summary>
     /// <param name="tender">For a change: the tender as everybody sees it; null else.</param>
     /// <param name="law">The calendars in force; null for those of the release.</param>
-    public static TenderView? Of(Draft draft, Tender? tender, PartyId centre, DateTimeOffset now, LawInForce? law = null)
+    public static TenderView? Of(Draft draft, Tender? tender, PartyId centre, DateTimeOffset now, LawInForce? law = null) =>
+        Publish(draft, tender, centre, now, law) is { } published ? TenderViews.Of(published) : null;
+
+    internal static Tender? Publish(Draft draft, Tender? tender, PartyId centre, DateTimeOffset now, LawInForce? law)
     {
         if (draft.Started is null)
         {
@@ -31,17 +34,17 @@ public static class DraftPreview
             id, c.Name, c.Tenderee, c.Agency, TenderLaw.Pack(c.RulePack, now, LawInForce.CurrentRules)?.Name ?? c.RulePack, c.StateControlled, c.Approval, c.Lots, c.Centre) { At = now, By = by })) with { Law = law ?? LawInForce.OfRelease };
         if (DraftTexts.Schedule(draft, content, id, now) is not { } schedule)
         {
-            return TenderViews.Of(registered);
+            return registered;
         }
 
-        var (digest, unsigned) = (Notice.DigestOf(content.Documents), new SignedText(schedule.ToText(), []));
+        var (digest, text) = (Notice.DigestOf(content.Documents), draft.Signed?.Schedule ?? new SignedText(schedule.ToText(), []));
         var deadlines = DeadlinesOf(registered, schedule, now);
-        return TenderViews.Of(draft.Kind == DraftKind.Amendment
-            ? Tender.Evolve(registered, new DocumentsAmended(content.Documents, digest, unsigned, content.Explanation, [], deadlines) { At = now, By = by })
+        return draft.Kind == DraftKind.Amendment
+            ? Tender.Evolve(registered, new DocumentsAmended(content.Documents, digest, text, content.Explanation, [], deadlines) { At = now, By = by })
             : DraftTexts.Policy(draft, content, id) is { } policy
                 ? Tender.Evolve(registered, new TenderPublished(
-                    content.Documents, digest, new SignedText(policy.ToText(), []), unsigned, [], deadlines) { At = now, By = by })
-            : registered);
+                    content.Documents, digest, new SignedText(policy.ToText(), []), text, [], deadlines) { At = now, By = by })
+            : registered;
     }
 
     /// <summary>Only where every clock can be counted: a preview does not fail for a date beyond the calendars.</summary>

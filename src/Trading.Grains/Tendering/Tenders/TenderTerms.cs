@@ -48,6 +48,9 @@ public sealed record TenderDocuments(ImmutableArray<PublishedFile> Files, Immuta
     /// <summary>Minutes after which host and supervisor decide how an opening goes on without its custodians; null for the platform's default.</summary>
     public int? CustodyWaitMinutes { get; init; }
 
+    /// <summary>True if the tender document is generated from these terms, with the files as attachments; null if it is uploaded.</summary>
+    public bool? IsGenerated { get; init; }
+
     /// <summary>公平竞争审查; null where the documents do not speak of it.</summary>
     public FairReview? FairReview { get; init; }
 

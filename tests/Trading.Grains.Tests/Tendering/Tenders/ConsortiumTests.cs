@@ -4,10 +4,12 @@ using System.Text;
 using System.Text.Json;
 using Trading.Evaluation;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Evaluations;
+using Trading.Grains.Tests.Issuing;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -283,7 +285,7 @@ public sealed class ConsortiumTests
     public void The_award_letter_names_every_member()
     {
         var published = Published(Confirmed(Open(_quoted.Value, (0, Agreed(B(0), Partner)))));
-        var letter = IssuedPaperTests.SheetOf<LotAwarded>(published.When(Quotations.Tenderee, Stages.Award(published)));
+        var letter = published.When(Quotations.Tenderee, Stages.Award(published)).Text(IssuedKind.AwardLetter);
 
         Assert.Contains($"（{B(0).Party}，联合体牵头人）、测试成员公司（{Partner.Party}，联合体成员）", letter, StringComparison.Ordinal);
         Assert.Contains("连带责任（政府采购法 第二十四条）", letter, StringComparison.Ordinal);

@@ -1,15 +1,16 @@
 using Trading.Evaluation.Scoring;
-using Trading.Grains.Dossiers;
+using Trading.Grains.Issuing;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Evaluations;
 using Trading.Grains.Tests.Findings;
 using Trading.Grains.Tests.Tenders.Support;
+using static Trading.Grains.Tests.Issuing.Issued;
 
 namespace Trading.Grains.Tests.Tenders;
 
-/// <summary>The contents of notices, result publications and letters, and of their copies in the dossier.</summary>
+/// <summary>The contents of notices, result publications and letters.</summary>
 public sealed class IssuedPaperTests
 {
     private static readonly Lazy<Play> _quoted = new(() => Quotations
@@ -18,9 +19,9 @@ public sealed class IssuedPaperTests
 
     [Fact]
     public void A_procurement_notice_states_method_budget_and_qualifications() => Says(
-        SheetOf<TenderPublished>(_quoted.Value.With(e => e is not TenderPublished notice ? e
-            : notice with { Documents = notice.Documents with { Particulars = new(Qualifications: "具有医疗器械经营许可") } })),
-        "采购方式|询价", "预算金额（元）|10,000,000.00", "资格要求|具有医疗器械经营许可");
+        _quoted.Value.With(e => e is not TenderPublished notice ? e
+            : notice with { Documents = notice.Documents with { Particulars = new(Qualifications: "具有医疗器械经营许可") } }).Text(IssuedKind.Notice),
+        "采购方式|询价", "预算金额（元）", "（1）|10,000,000.00", "资格要求|具有医疗器械经营许可");
 
     [Fact]
     public void A_works_publicity_adds_the_publishers_details_to_those_read_out()
@@ -28,9 +29,9 @@ public sealed class IssuedPaperTests
         var before = Stages.Candidates.Events.OfType<CandidatesPublished>().Single();
         var details = new CandidateDetails(before.Candidates[0], "合格", Leader: "另一人", Certificate: "一级建造师 测000001", Qualifications: "市政一级");
         var (evaluated, publish) = (Stages.Evaluated.At(before.At), new PublishCandidates(Terms.Lot, before.Until) { Details = [details] });
-        var sheet = SheetOf<CandidatesPublished>(evaluated.When(before.By, publish));
+        var sheet = evaluated.When(before.By, publish).Text(IssuedKind.Candidates);
 
-        Says(sheet, "质量|合格", "测试经理", "一级建造师 测000001", "资格能力条件|市政一级", "资格能力条件|未载明", $"报价（元）|{before.Result.Ranking[0].Bid.Price}");
+        Says(sheet, "质量|合格", "测试经理", "一级建造师 测000001", "资格能力条件|市政一级", "资格能力条件|未载明", $"投标报价|{before.Result.Ranking[0].Bid.Price}");
         Assert.DoesNotContain("另一人", sheet, StringComparison.Ordinal);
         CandidateDetails[][] wrong = [[details, details], [null!], [details with { Party = Cast.TendereeCode }], [details with { Quality = new('优', 201) }]];
         Assert.All(wrong, all => evaluated.Refuses(TenderRefusal.CandidateDetailsMalformed, before.By, publish with { Details = [.. all] }));
@@ -51,9 +52,9 @@ public sealed class IssuedPaperTests
     [Fact]
     public void A_result_states_the_winners_price_after_deductions_and_its_last_day()
     {
-        var sheet = SheetOf<CandidatesPublished>(_quoted.Value);
+        var sheet = _quoted.Value.Text(IssuedKind.ResultNotice);
 
-        Says(sheet, "成交结果公告", "5,000,000.00|4,500,000.00", "公告截止|2026年3月24日24时");
+        Says(sheet, "成交结果公告", "成交金额|5,000,000.00", "评审报价|4,500,000.00", "至 2026年3月24日24时");
         Assert.DoesNotContain("4,600,000", sheet, StringComparison.Ordinal);
         Assert.Equal("03-24 24:00", DeadlineText.EndOfDay(Quotations.Until, "MM-dd 24:00"));
         Assert.Null(DeadlineText.EndOfDay(Quotations.Until.AddSeconds(1)));
@@ -62,9 +63,10 @@ public sealed class IssuedPaperTests
     [Fact]
     public void An_award_letter_has_its_whole_text_and_no_declaration_codes()
     {
-        var sheet = SheetOf<LotAwarded>(_quoted.Value.When(Quotations.Tenderee, Stages.Award(_quoted.Value)));
+        var sheet = _quoted.Value.When(Quotations.Tenderee, Stages.Award(_quoted.Value)).Text(IssuedKind.AwardLetter);
 
-        Says(sheet, "采购人依法确定贵单位为成交供应商", "30 日内", "具有法律效力", "测试经理");
+        Says(sheet, "采购人依法确定贵单位为成交供应商", "30 日内", "具有法律效力");
+        Says(Stages.Awarded.Text(IssuedKind.AwardLetter), "测试经理");
         Assert.DoesNotContain("声明", sheet, StringComparison.Ordinal);
     }
 
@@ -74,7 +76,7 @@ public sealed class IssuedPaperTests
         var published = Lists.Entered.Acts.First(one => one.Act.Command is DetermineShortlist).Before;
 
         Assert.All([published, Lists.Entered.State], state => Assert.Equal(4, TenderViews.Of(state)!.Lots[0].Result!.Entrants!.Value.Length));
-        Says(SheetOf<CandidatesPublished>(Lists.Entered), "入围结果公告", "入围供应商 4");
+        Says(Lists.Entered.Text(IssuedKind.ResultNotice), ["入围结果公告", .. Lists.LotOf(Lists.Entered).Shortlist!.Parties.Select(one => $"入围供应商|{one.Party}")]);
     }
 
     [Fact]
@@ -99,15 +101,4 @@ public sealed class IssuedPaperTests
     [Fact]
     public void Procurement_gets_no_reminders_about_a_publicity_of_candidates() =>
         Assert.All(["no_objection_way", "candidates_wrong"], row => Assert.Equal("NoPublicity", _quoted.Value.Facts().Says(row)));
-
-    /// <summary>Returns the dossier's sheet for the first event of a type, with bars between its cells.</summary>
-    internal static string SheetOf<TEvent>(Play play) where TEvent : TenderEvent
-    {
-        var index = play.Events.TakeWhile(e => e is not TEvent).Count();
-        var pile = new PaperPile(play.State, Terms.Lot, new Dictionary<PartyId, string>());
-        var (title, tables) = EventSheets.Of(pile, play.Events[..(index + 1)].Aggregate(Play.Empty.State, Tender.Evolve), play.Events[index], "")!.Value;
-        return string.Join('|', title.Concat(tables.SelectMany(table => table.Rows.SelectMany(row => row).Prepend(table.Heading))));
-    }
-
-    private static void Says(string text, params string[] parts) => Assert.All(parts, part => Assert.Contains(part, text, StringComparison.Ordinal));
 }

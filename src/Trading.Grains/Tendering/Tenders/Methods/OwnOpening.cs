@@ -37,7 +37,7 @@ internal static class OwnOpenings
             _ => null,
         };
 
-    private static OpeningView WithoutOffers(OpeningView view) => view with { Rows = [.. view.Rows.Select(row => row with { Price = null, Fields = [] })] };
+    public static OpeningView WithoutOffers(OpeningView view) => view with { Rows = [.. view.Rows.Select(row => row with { Price = null, Fields = [] })] };
 
     /// <summary>Neither the others, nor how many there are: lines, signatures and the record's digest tell of them.</summary>
     private static OpeningView OfSupplier(OpeningView view, PartyId supplier) => view with

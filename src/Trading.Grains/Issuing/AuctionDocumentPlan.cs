@@ -1,0 +1,42 @@
+using Trading.Grains.Auctions;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>An auction has one document, the confirmation of the sale, which is public once both sides have signed.</summary>
+internal sealed record AuctionDocumentPlan(Auction Auction) : DocumentPlan(StreamId.Of(AuctionGrain.Kind, Auction.Id.Value))
+{
+    public override string Key => Auction.Id.Value;
+
+    public override string? Name => Auction.Terms?.Asset.Name;
+
+    public override CentreId? Centre => Auction.Announced?.Centre;
+
+    public AuctionDocumentPlan Apply(AuctionEvent happened)
+    {
+        var auction = Auction.Evolve(Auction, happened);
+        if (happened is not LetterSigned)
+        {
+            return this with { Auction = auction };
+        }
+
+        var (code, title) = IssuedKinds.NamesOf(IssuedKind.SaleConfirmation);
+        var document = new PlannedDocument(
+            IssuedKind.SaleConfirmation, $"{code}-1", $"{Key}-{code}-1", title, happened.At, context => SaleContent.Write(auction, context))
+        {
+            IsPending = auction.Letter.Count < 2,
+            IsPublic = auction.Letter.Count >= 2,
+            Confirmations = [.. auction.Letter.Values.Select(one => IssuerConfirmation.Of(SaleContent.PlaceOf(one.By), one.By, one.At))],
+            WriteAnnex = context => SaleContent.Signatures(auction, context),
+        };
+        return this with { Auction = auction, Documents = [document] };
+    }
+
+    private protected override DocumentPlan Evolve(RecordedEvent recorded, LawInForce law) =>
+        (this with { Auction = Auction with { Law = law } }).Apply(EventCodec<AuctionEvent>.Instance.Decode(recorded));
+
+    private protected override bool Admits(PlannedDocument document, Actor actor) =>
+        actor.Party == Auction.Terms!.Seller || actor.Party.Value == Auction.Deal?.Buyer;
+}

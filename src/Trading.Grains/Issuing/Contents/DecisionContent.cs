@@ -1,0 +1,29 @@
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The report of an award panel (定标报告). The system counts the ballots, so the centre alone seals it.</summary>
+internal static class DecisionContent
+{
+    public static DocumentText Write(TenderContent facts)
+    {
+        var decided = facts.Lot.Award.Decided!;
+        var text = facts.Begin().Section("基本情况").Facts(
+            [
+                .. facts.Project, .. facts.Owners, ("定标方法", TermSentences.Of(facts.Terms.Decision!).Zh),
+                ("定标时间", DocumentWording.Time(decided.At) + (decided.IsLate ? "（超过规定的期限）" : "")),
+                ("定标委员会组长", decided.Members[0]), ("定标委员会成员", string.Join('、', decided.Members)),
+                ("成员变更", DocumentWording.Join("\n", decided.Changes)),
+            ])
+            .Section("定标过程");
+        foreach (var (index, round) in decided.Rounds.Index())
+        {
+            text.Subsection($"第 {index + 1} 轮")
+                .Table(["中标候选人", "得票或得分"], round.Points.Select(one => new[] { facts.NameOf(one.Candidate), $"{one.Points}" }))
+                .Table(["选票", "理由"], round.Ballots.Select(one => new[] { string.Join('、', one.Choices.Select(facts.NameOf)), one.Reason }))
+                .Facts(("组长的决定", round.ChairChoice is { } choice ? facts.NameOf(choice) : null));
+        }
+
+        return text.Section("定标结果").Facts(("拟定中标人", facts.FullNameOf(decided.Winner)), ("公示截止时间", DocumentWording.Deadline(decided.Until)));
+    }
+}

@@ -1,0 +1,105 @@
+using Trading.Evaluation;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The publicity of candidates (中标候选人公示) and the notice of the result (中标结果公告), from published facts only.</summary>
+internal static class ResultContent
+{
+    public static DocumentText Candidates(TenderContent facts)
+    {
+        var published = facts.Lot.Award.Published!;
+        var text = facts.Begin().Facts([.. facts.Project, ("公示期", Period(published.At, published.Until))]).Section("中标候选人");
+        foreach (var (index, party) in published.Candidates.Index())
+        {
+            var place = PlaceOf(published, party);
+            text.Facts(
+            [
+                ("排序", !facts.IsRanked ? "不排序" : place.IsShared && published.Ties is null ? $"并列第 {place.Rank} 名" : $"第 {index + 1} 名"),
+                ("名称", facts.FullNameOf(party)), ("投标报价", facts.Price(place.Bid.Price)),
+                .. CandidateDetails.RowsOf(party, facts.ReadOut(party), published.Details)
+                    .Select(row => (row.Name == "leader" ? "项目负责人" : row.Label, (string?)(row.Value.Length == 0 ? DocumentText.Missing : row.Value))),
+            ]);
+        }
+
+        return Evaluation(text, facts, published)
+            .Section("提出异议的渠道和方式")
+            .Paragraph($"投标人或者其他利害关系人对评标结果有异议的，应当在公示期内使用数字证书登录 {facts.Address} 书面提出。招标人自收到异议之日起 3 日内答复。")
+            .Section("联系方式").Facts(facts.Contacts())
+            .Seals(published.At, facts.Issuer(published.By));
+    }
+
+    /// <param name="cause">The publication, or the award if it names a winner that was not announced before.</param>
+    public static DocumentText Result(TenderContent facts, LotEvent cause)
+    {
+        var (published, award) = (facts.Lot.Award.Published!, cause as LotAwarded);
+        var isTied = award is null && TieRules.NeedsDraw(facts.Tender, facts.Lot);
+        PartyId[] winners = award is not null ? [award.Winner]
+            : ShortlistRules.Due(facts.Tender, facts.Lot) is { } entrants ? [.. entrants.Select(one => one.Party)]
+            : isTied ? [.. TieRules.PoolOf(facts.Lot).Select(code => new PartyId(code))] : [published.Candidates[0]];
+
+        // The particulars describe the first candidate, unless the award renewed them.
+        var described = award?.NoticeUntil is null ? published.Candidates[0] : award.Winner;
+        var notice = !isTied && winners.Contains(described) ? published.Notice : null;
+        var text = facts.Begin().Facts(facts.Project).Section("中标信息").Quote(isTied ? "下列候选人并列，随机抽取后另行公告结果。" : null);
+        foreach (var winner in winners)
+        {
+            text.Facts([(isTied ? "中标候选人" : "中标人", facts.FullNameOf(winner)), .. Offer(facts, winner, winner == described ? notice : null)]);
+        }
+
+        if (facts.Rules.IsProcurement)
+        {
+            Procurement(text, facts, notice, cause.At);
+        }
+
+        if ((published.Committee ?? award?.Committee) is { } committee)
+        {
+            text.Section("评标专家名单").Quote(string.Join('、', committee.Select(one => $"{one.Name}（{facts.Term(DocumentWording.Of(one.Kind))}）")));
+        }
+
+        return text.Optional("依次递补的原因", ["原中标候选人", "原因"], facts.Lot.Award.PassedOver.Select(one => new[] { facts.NameOf(one.Candidate), one.Reason }))
+            .Section("联系方式").Facts(facts.Contacts(published.Notice)).Seals(cause.At, facts.Issuer(cause.By));
+    }
+
+    private static (string, string?)[] Offer(TenderContent facts, PartyId winner, ResultNotice? notice)
+    {
+        var (place, isProcurement) = (PlaceOf(facts.Lot.Award.Published!, winner), facts.Rules.IsProcurement);
+        return
+        [
+            ("供应商地址", isProcurement ? notice?.WinnerAddress ?? DocumentText.Missing : null), ("中标金额", facts.Price(place.Bid.Price)),
+            ("价格扣除后的评审报价", isProcurement && ScoreTables.IsByPrice(facts.Terms) ? $"{Money.FromYuan(place.Bid.PriceScore)} 元" : null),
+            ("评审总得分", facts.Terms.Evaluation is CompositeMethod ? place.Total.ToFixed(2) : null),
+        ];
+    }
+
+    private static void Procurement(DocumentText text, TenderContent facts, ResultNotice? notice, DateTimeOffset at)
+    {
+        var published = facts.Lot.Award.Published!;
+        text.Section("主要标的信息").Table(
+            ["名称", "规格型号", "数量", "单价（元）", "服务要求"],
+            notice?.Goods.Select(one => new string?[] { one.Name, one.Model ?? "—", one.Quantity, $"{one.UnitPrice}", one.Service ?? "—" })
+                ?? [[DocumentText.Missing, null, null, null, null]])
+            .Facts(("中小企业声明函", notice?.Declaration));
+        if (facts.Method.HasPublicOpening)
+        {
+            Evaluation(text, facts, published);
+        }
+
+        text.Section("公告期限与质疑").Facts(
+            ("公告期限", Period(at < published.Until ? at : published.At, published.Until)),
+            ("质疑截止时间", Clocks.ResultObjectionsEnd(facts.Tender, published.Until) is { } end ? DocumentWording.Deadline(end.At) : null),
+            ("质疑方式", $"使用数字证书登录 {facts.Address} 书面提出"), ("招标文件", $"随结果一并公告：{facts.Address}/documents"));
+    }
+
+    private static DocumentText Evaluation(DocumentText text, TenderContent facts, CandidatesPublished published) =>
+        ScoreTables.Ranking(text.Section("评标情况"), facts, published.Result).Facts(("并列排序的理由", published.Ties?.Reason))
+            .Facts(("因兼投不兼中未被推荐", DocumentWording.Join("、", (published.Skipped ?? []).Select(facts.NameOf))))
+            .Optional("否决投标的情况", ["投标人", "理由和依据"], ScoreTables.Decisions(facts, published.Result.Rejections ?? []));
+
+    private static RankedBid PlaceOf(CandidatesPublished published, PartyId party) =>
+        published.Result.Ranking.First(one => one.Bid.Bidder == party.Value);
+
+    private static string Period(DateTimeOffset from, DateTimeOffset until) => $"{DocumentWording.Day(from)} 至 {DocumentWording.Deadline(until)}";
+}

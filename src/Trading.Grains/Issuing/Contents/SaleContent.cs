@@ -1,0 +1,43 @@
+using Trading.Documents;
+using Trading.Evaluation;
+using Trading.Grains.Auctions;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The confirmation of an auction's sale (成交确认书).</summary>
+internal static class SaleContent
+{
+    private const string BuyerPlace = "buyer";
+    private const string SellerPlace = "seller";
+
+    public static string PlaceOf(Actor signer) => signer.Role == Role.Bidder ? BuyerPlace : SellerPlace;
+
+    public static DocumentText Write(Auction auction, DocumentContext context)
+    {
+        var (deal, terms, sold) = (auction.Deal!, auction.Terms!, auction.Result!.At);
+        var seller = new SealPlace(SellerPlace, terms.IsReverse ? "采购人" : "出让人", context.NameOf(terms.Seller));
+        var buyer = new SealPlace(BuyerPlace, terms.IsReverse ? "成交供应商" : "竞得人", context.NameOf(new PartyId(deal.Buyer)));
+        var price = new Money(deal.PriceFen);
+        return new DocumentText(rules: null) { Subject = deal.Name }
+            .Paragraph($"下列标的经网上竞价成交，{seller.Role}与{buyer.Role}确认如下：")
+            .Facts(
+                (seller.Role, $"{seller.Name}（{deal.Seller}）"), (buyer.Role, $"{buyer.Name}（{deal.Buyer}）"), ("竞买号", $"{deal.Number}"),
+                ("标的", $"{deal.Name}（{deal.Auction}）"), ("成交价", $"{price} 元\n大写：{price.ToChinese()}"), ("配建数量", $"{deal.Quantity}"),
+                ("成交报价时间", DocumentWording.Time(deal.Time)), ("成交时间", DocumentWording.Time(sold)),
+                ("成交地点", $"{context.Centre} {context.Origin}/auctions/{deal.Auction}"),
+                ("合同签订", AuctionPack.Find(terms.Pack)?.Contract is { } clock ? $"{clock.Zh}（{clock.Source}）" : "按公告规定的时间和地点签订"))
+            .Optional(
+                "后续事项", ["事项", "截止时间"],
+                from duty in AuctionPack.Find(terms.Pack)!.DutiesAfter(sold, true, terms.Deposit > Money.Zero, auction.Law.Calendar)
+                where duty.Before is not null
+                select new[] { duty.Clock.Zh, DocumentWording.Deadline(duty.Before!.Value) })
+            .Paragraph($"本确认书对双方具有法律效力。{seller.Role}改变成交结果，或者{buyer.Role}放弃成交的，应当依法承担责任。")
+            .Seals(sold, seller, buyer);
+    }
+
+    public static DocumentText Signatures(Auction auction, DocumentContext context) => new DocumentText(rules: null).Subsection($"签署记录").Table(
+        ["签署方", "电子签名时间"],
+        auction.Letter.Values.OrderBy(one => (one.At, one.By.Role)).Select(one => new[] { context.NameOf(one.By.Party), DocumentWording.Time(one.At) }));
+}

@@ -1,0 +1,51 @@
+using Trading.Documents;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The generated tender document (招标文件), and the summary that accompanies an uploaded one (关键信息表).</summary>
+internal static class TenderDocumentContent
+{
+    public static DocumentText Write(TenderContent facts) =>
+        facts.Context.Template is { } template ? facts.Begin().Add(DocxReader.Read(TenderTemplate.Fill(template, facts))) : Chapters(facts);
+
+    public static DocumentText KeyFacts(TenderContent facts) => facts.Begin()
+        .Paragraph($"本表根据已签署的条款生成，交易平台按本表的时间和办法执行。交易平台未将本表与上传的招标文件比对；发现不一致的，请及时要求招标人澄清。")
+        .Section("投标人须知前附表").Add(Instructions(facts).Blocks)
+        .Section("评标办法前附表").Add(Method(facts).Blocks)
+        .Section("评审标准").Add(Criteria(facts).Blocks)
+        .Section("投标文件的组成").Add(Required(facts).Blocks)
+        .Section("上传的招标文件").Add(Attachments(facts).Blocks);
+
+    public static DocumentText Instructions(TenderContent facts) =>
+        facts.Begin().Facts(TermRows.OfTender(facts)).Add(PerLot(facts, (text, lot) => text.Facts(TermRows.OfLot(lot))).Blocks);
+
+    public static DocumentText Method(TenderContent facts) => PerLot(facts, (text, lot) => text.Facts(TermRows.OfMethod(lot)));
+
+    public static DocumentText Criteria(TenderContent facts) => PerLot(facts, (text, lot) =>
+        Scoring(text.Paragraph($"有下列情形之一的投标，不通过初步评审。").Facts(TermRows.OfReview(lot)), lot));
+
+    public static DocumentText Scoring(DocumentText text, TenderContent lot) =>
+        text.Optional("评分标准", ["评分项", "类别", "满分", "评分标准"], TermRows.Criteria(lot.Terms));
+
+    public static DocumentText Required(TenderContent facts) => PerLot(facts, (text, lot) => text.Quote(TermRows.Required(lot)!.Split('\n')));
+
+    public static DocumentText Attachments(TenderContent facts) => facts.Begin().Table(
+        ["序号", "文件名称", "校验码（SM3）"],
+        facts.Notice.Documents.Files.Select((file, index) => new[] { $"{index + 1}", file.Name, $"{file.Digest}" }));
+
+    private static DocumentText Chapters(TenderContent facts)
+    {
+        (string Title, DocumentText Text)[] chapters =
+        [
+            ("第一章　招标公告", NoticeContent.Write(facts)), ("第二章　投标人须知前附表", Instructions(facts)),
+            ("第三章　评标办法前附表", Method(facts)), ("第四章　评审标准", Criteria(facts)), ("第五章　投标文件的组成", Required(facts)),
+            ("第六章　附件", facts.Begin().Paragraph($"下列文件是招标文件的组成部分，与本文件一并在 {facts.Address} 下载。").Add(Attachments(facts).Blocks)),
+        ];
+        var cover = facts.Begin().Facts([.. facts.Project, .. facts.Owners, ("版本", $"第 {facts.Notice.Schedule.Number} 版")])
+            .Chapter("目　录").Quote(chapters.Select(chapter => facts.Term(chapter.Title))).Add(new PageBreakBlock());
+        return chapters.Aggregate(cover, (text, chapter) => text.Chapter(chapter.Title).Add(chapter.Text.Blocks));
+    }
+
+    private static DocumentText PerLot(TenderContent facts, Func<DocumentText, TenderContent, DocumentText> write) =>
+        facts.EachLot.Aggregate(facts.Begin(), (text, lot) => write(text.Subsection($"{lot.LotName}"), lot));
+}

@@ -1,0 +1,104 @@
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The signed terms as labelled rows. The tender document prints them, and an amendment compares them.</summary>
+internal static class TermRows
+{
+    /// <summary>The rows of 投标人须知前附表 that all lots share.</summary>
+    public static IEnumerable<(string Label, string? Value)> OfTender(TenderContent facts)
+    {
+        var (notice, enquiries) = (facts.Notice, EnquiryViews.Of(facts.Tender));
+        return
+        [
+            .. NoticeContent.Overview(facts), .. facts.Contacts(), ("投标人资格要求", facts.Particulars.Qualifications ?? DocumentText.Missing),
+            .. NoticeContent.Obtaining(facts), ("提问截止时间", Limit(enquiries.QuestionsUntil)),
+
+            // In procurement the limit runs from the publication, which follows the tenderee's seal.
+            ($"对文件提出{facts.Objection}的期限", facts.Rules.IsProcurement
+                ? "获取文件或者公告期限届满之日起 7 个工作日内（政府采购质疑和投诉办法 第十一条）" : Limit(enquiries.ObjectionsUntil)),
+            .. NoticeContent.Submitting(facts), ("参加开标的方式", notice.Policy.Attend), ("解密时限", $"{notice.Schedule.ReleaseWindowMinutes} 分钟"),
+            ("解密失败的补救", DocumentWording.Join("；", notice.Policy.Remedies.Select(DocumentWording.Of)) ?? "无"),
+            ("等候保管人的时限", notice.Documents.CustodyWaitMinutes is { } minutes ? $"{minutes} 分钟" : null),
+        ];
+    }
+
+    public static IEnumerable<(string Label, string? Value)> OfLot(TenderContent lot)
+    {
+        var terms = lot.Terms;
+        return
+        [
+            ("预算金额", lot.Rules.IsProcurement ? $"{lot.Lot.Plan.Estimate} 元" : null),
+            ("最高投标限价", $"{terms.Ceiling} 元（{terms.Ceiling.ToChinese()}）"),
+            ("投标保证金", terms.Bond.Fen == 0 ? "不收取" : $"{terms.Bond} 元（{terms.Bond.ToChinese()}）"),
+            ("投标有效期", $"{terms.BidValidityDays} 天"), ("联合体", NoticeContent.Consortium(terms)),
+            ("开标一览表的内容", string.Join('、', terms.OpeningList.Fields.Select(field => field.Label))),
+            ("技术标暗标", terms.IsBlind != true ? null : terms.IsBlindByItem == true ? "采用，按评分项分别编制" : "采用"),
+            ("未确认澄清修改的投标", terms.UnconfirmedBid == UnconfirmedBid.Counts ? "仍然有效" : "照常开启，不参加排序"),
+            ("开启的投标文件不足法定家数", lot.Term(terms.FewOpened == FewOpened.Evaluate ? "继续评标" : "招标失败")),
+            ("可能实质性变动的内容", DocumentWording.Join("、", terms.Talks?.Changeable ?? [])),
+            ("其他约定", Options(lot)),
+            ("淘汰比例", terms.EliminatedPercent is { } percent ? $"{percent}%" : null),
+        ];
+    }
+
+    /// <summary>The optional terms, such as bidding by rate; null if the lot has none.</summary>
+    public static string? Options(TenderContent lot) => Numbered(TermSentences.Of(lot.Notice.Documents, lot.Terms).Select(one => one.Zh));
+
+    /// <summary>The rows of 评标办法前附表.</summary>
+    public static IEnumerable<(string Label, string? Value)> OfMethod(TenderContent lot, EvaluationResult? result = null)
+    {
+        var (terms, wording) = (lot.Terms, LotWording.Of(lot.Rules, lot.Terms, lot.Notice.LawParameters, result));
+        return
+        [
+            ("评标办法", MethodNames.Of(terms.Evaluation)), ("评审与计算规则", Numbered(terms.Evaluation.Describe(wording).Select(one => one.Zh))),
+            ("清标规则", Numbered((terms.Clearing?.Describe() ?? []).Select(one => one.Zh))),
+        ];
+    }
+
+    /// <summary>The grounds for rejection, by stage of the preliminary review.</summary>
+    public static IEnumerable<(string Label, string? Value)> OfReview(TenderContent lot) =>
+        from ground in ReviewRules.AllGrounds(lot.Tender, lot.Lot)
+        orderby ground.Kind
+        group $"{ground.Zh}（{ground.Source}）" by ground.Kind into stage
+        select (DocumentWording.Of(stage.Key), Numbered(stage));
+
+    /// <summary>Returns name, category, maximum and standard of each scoring item.</summary>
+    public static IEnumerable<string?[]> Criteria(LotTerms terms) =>
+        from item in terms.Evaluation.Marking?.Items ?? []
+        let rule = terms.Objective?.FirstOrDefault(one => one.Item == item.Id)
+        select new[]
+        {
+            item.Label, item.Group == ScoreGroup.Technical ? "技术" : "商务", $"{item.Maximum * item.Weight}",
+            DocumentWording.Join("\n", item.Standard, rule is null ? null : Describe(rule, terms)),
+        };
+
+    /// <summary>The documents that a bid must contain.</summary>
+    public static string? Required(TenderContent lot) => Numbered(
+    [
+        .. lot.Notice.Policy.Parts.Select(part => lot.Term(part switch
+        {
+            "summary" => "开标一览表（在交易平台填写）",
+            "technical" => "技术标",
+            "qualify" => "商务资格文件",
+            "price" => "报价文件",
+            _ => "投标文件正文",
+        })),
+    ]);
+
+    private static string Describe(ObjectiveItem rule, LotTerms terms) =>
+        $"按“{terms.OpeningList.Fields.FirstOrDefault(field => field.Name == rule.Field)?.Label}”计分：" + string.Join('；', rule.Steps.Select(step =>
+        {
+            var range = DocumentWording.Join(
+                "且", step.AtLeast is { } least ? $"不低于 {least} " : null, step.AtMost is { } most ? $"不高于 {most} " : null);
+            return $"{step.Grade ?? range ?? "其他"}得 {step.Mark} 分";
+        }));
+
+    private static string? Numbered(IEnumerable<string> lines) => DocumentWording.Join("\n", lines.Select((line, index) => $"{index + 1}. {line}"));
+
+    private static string? Limit(LegalTime? limit) => limit is null ? null : $"{DocumentWording.Deadline(limit.At)}（{limit.Article}）";
+}

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Trading.Grains.Auctions;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>The official documents of one tender or auction, folded from its events. Nothing is rendered or stored.</summary>
+public abstract record DocumentPlan(StreamId Stream)
+{
+    /// <summary>The version of the last applied event.</summary>
+    public long Version { get; private init; }
+
+    /// <summary>The documents, oldest first.</summary>
+    public ImmutableList<PlannedDocument> Documents { get; private protected init; } = [];
+
+    public abstract string Key { get; }
+
+    public abstract string? Name { get; }
+
+    public abstract CentreId? Centre { get; }
+
+    public static DocumentPlan Empty(StreamId stream) => stream.KeyOf(TenderGrain.Kind) is { } tender
+        ? new TenderDocumentPlan(Tender.Initial(tender))
+        : new AuctionDocumentPlan(new Auction(AuctionId.Create(stream.KeyOf(AuctionGrain.Kind)!)));
+
+    public DocumentPlan Apply(RecordedEvent recorded, LawInForce law) => Evolve(recorded, law) with { Version = recorded.Version };
+
+    /// <summary>Returns the first of a person's roles that may read a non-public document, or null.</summary>
+    public Actor? ReaderOf(PlannedDocument document, IEnumerable<Actor> roles) => roles.FirstOrDefault(actor => Admits(document, actor));
+
+    public IEnumerable<PlannedDocument> ReadableBy(IReadOnlyCollection<Actor> roles) =>
+        Documents.Where(document => document.IsPublic || ReaderOf(document, roles) is not null);
+
+    /// <summary>Returns the documents of the public archive, or those of the restricted archive and the dossier.</summary>
+    public IEnumerable<PlannedDocument> Archived(bool restricted) =>
+        ReadableBy(restricted ? [Actor.Platform with { Role = Role.Supervisor, Centre = Centre }] : [])
+            .Where(document => !document.IsPending && (restricted || document.Kind != IssuedKind.ResultLetter));
+
+    private protected abstract DocumentPlan Evolve(RecordedEvent recorded, LawInForce law);
+
+    private protected abstract bool Admits(PlannedDocument document, Actor actor);
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Trading.Documents;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>Composes, seals and stores official documents. Callers check <see cref="DocumentPlan.ReadableBy"/> first.</summary>
+public interface IDocumentIssuer
+{
+    /// <summary>The most documents that an issuer seals with one confirmation. The centre alone seals the rest.</summary>
+    const int MaximumSeals = 200;
+
+    Task<DocumentPlan> Plan(StreamId stream, CancellationToken cancellation);
+
+    Task<DocumentRegister> Register(StreamId stream);
+
+    /// <summary>Returns the stored content with its annex, or composes it without storing anything.</summary>
+    Task<OfficialDocument> Read(DocumentPlan plan, PlannedDocument document, CancellationToken cancellation);
+
+    /// <summary>Renders an unsealed copy and stores nothing.</summary>
+    /// <exception cref="Documents.DocumentRefusedException">Rendering failed.</exception>
+    Task<byte[]> Copy(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation);
+
+    /// <summary>Returns the digest of the sealed PDF or OFD file, which the first call makes.</summary>
+    /// <exception cref="Documents.DocumentRefusedException">A confirmation or seal is awaited, or rendering failed.</exception>
+    Task<Digest> Issue(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation);
+
+    /// <summary>Issues a confirmed document for background work. Returns null if rendering fails, which is logged.</summary>
+    Task<Digest?> TryIssue(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation);
+
+    /// <summary>Briefly holds back the files that a signer is about to confirm, until <see cref="Seal"/> is called.</summary>
+    void ExpectSeals(StreamId stream, Actor signer);
+
+    /// <summary>Fixes the content of the documents that a signer has just confirmed, and returns the texts to sign.</summary>
+    Task<ImmutableArray<SealOffer>> Prepare(DocumentPlan plan, Actor signer, CancellationToken cancellation);
+
+    /// <exception cref="Documents.DocumentRefusedException">A seal is invalid or is not the signer's to give.</exception>
+    Task Seal(DocumentPlan plan, Actor signer, Certificate certificate, ImmutableArray<SignedSeal> seals, CancellationToken cancellation);
+}
+
+/// <summary>A document that the caller can seal now.</summary>
+/// <param name="Document">The document's id.</param>
+/// <param name="Text">The <c>document/1</c> statement to sign.</param>
+public sealed record SealOffer(string Document, string Text);
+
+/// <summary>An issuer's signature on a document.</summary>
+/// <param name="Document">The document's id.</param>
+/// <param name="Text">The <c>document/1</c> statement.</param>
+/// <param name="Signature">The SM2 signature of the text, in DER.</param>
+public sealed record SignedSeal(string Document, string Text, byte[] Signature);

@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>Reasons why an official document cannot be sealed or downloaded.</summary>
+public static class IssuingRefusal
+{
+    public static readonly Refusal SealNotOffered = new(
+        nameof(SealNotOffered),
+        "You can seal only a document that you confirmed in the last ten minutes and that has not been issued.",
+        "只能为本人十分钟内确认、且尚未出具的文书加盖电子签章。");
+
+    public static readonly Refusal SealInvalid = new(
+        nameof(SealInvalid), "The seal does not match the document, or its signature or certificate is invalid.",
+        "电子签章与文书不符，或者签名、证书无效。");
+
+    public static readonly Refusal DocumentUnsigned = new(
+        nameof(DocumentUnsigned), "The document is issued after all its issuers have signed. Try again later.",
+        "文书正在等待签署，签署完成后才能下载，请稍后再试。");
+
+    public static readonly Refusal RenderingFailed = new(
+        nameof(RenderingFailed), "The file could not be made. The recorded decision remains valid; please tell the centre.",
+        "文书文件未能生成，已办理的事项仍然有效，请告知交易中心。");
+
+    public static ImmutableArray<Refusal> All { get; } = [SealNotOffered, SealInvalid, DocumentUnsigned, RenderingFailed];
+}

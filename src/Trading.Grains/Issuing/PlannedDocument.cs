@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Trading.Documents;
+using Trading.Grains.Clearings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>An official document that follows from a stream's events, whether or not its files exist yet.</summary>
+/// <param name="Id">Unique in its tender or auction: lot, kind, edition and, for a result letter, the addressee.</param>
+/// <param name="Number">The document number (文书编号): the tender's or auction's id, then <paramref name="Id"/>.</param>
+/// <param name="Write">Builds the content from the state just after the event, so that later events do not change it.</param>
+public sealed record PlannedDocument(
+    IssuedKind Kind, string Id, string Number, string Title, DateTimeOffset At, Func<DocumentContext, DocumentText> Write)
+{
+    public LotId? Lot { get; init; }
+
+    public PartyId? Addressee { get; init; }
+
+    public bool IsPublic { get; init; }
+
+    /// <summary>Whether an issuer has yet to confirm the document. No file is made until then.</summary>
+    public bool IsPending { get; init; }
+
+    /// <summary>The digest of the underlying schedule, record or report; null for other documents.</summary>
+    public Digest? Basis { get; init; }
+
+    /// <summary>The number of the document that this one corrects.</summary>
+    public string? Replaces { get; init; }
+
+    /// <summary>The number of the document that corrects this one.</summary>
+    public string? ReplacedBy { get; init; }
+
+    /// <summary>The position, from 1, of the lot's withdrawal that voided the document.</summary>
+    public int? Withdrawal { get; init; }
+
+    public ImmutableArray<IssuerConfirmation> Confirmations { get; init; } = [];
+
+    /// <summary>Builds the record of signatures, which is known only after the first seal.</summary>
+    public Func<DocumentContext, DocumentText>? WriteAnnex { get; init; }
+
+    /// <summary>The key in the register. Seals on an abandoned version do not carry over to the next.</summary>
+    public string Key => Basis is { } basis ? $"{Id}@{basis}" : Id;
+
+    public bool IsCurrent => ReplacedBy is null && Withdrawal is null;
+
+    internal BidsCleared? Checking { get; init; }
+
+    /// <summary>The number of evaluations of the lot that were set aside before a report.</summary>
+    internal int Evaluation { get; init; }
+
+    /// <summary>The tender whose terms fill the template of a generated tender document.</summary>
+    internal Tender? Terms { get; init; }
+
+    public OfficialDocument Compose(DocumentContext context)
+    {
+        var text = Write(context);
+        DocumentBlock[] correction = Replaces is null ? []
+            : [new ParagraphBlock($"本文书取代编号为 {Replaces} 的文书，以本文书为准。", ParagraphStyle.Plain)];
+        return new OfficialDocument(Title, Number, [.. correction, .. text.Blocks])
+        {
+            Subject = text.Subject,
+            Issuer = text.Letterhead,
+            Landscape = text.IsLandscape,
+        };
+    }
+}
+
+/// <summary>A recorded confirmation, which entitles its signer to seal one place of a document.</summary>
+/// <param name="Remark">A text that the seal also covers.</param>
+public sealed record IssuerConfirmation(string Place, PartyId Party, Digest Certificate, DateTimeOffset At, string? Remark = null)
+{
+    internal static IssuerConfirmation Of(string place, Actor by, DateTimeOffset at) => new(place, by.Party, by.Certificate, at);
+}

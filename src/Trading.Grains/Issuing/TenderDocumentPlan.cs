@@ -1,0 +1,199 @@
+using System.Collections.Immutable;
+using Trading.Grains.Clearings;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Issuing;
+
+/// <summary>Decides which event of a tender gives rise to which document, and which earlier document it corrects.</summary>
+public sealed record TenderDocumentPlan(Tender Tender) : DocumentPlan(StreamId.Of(TenderGrain.Kind, Tender.Id.Value))
+{
+    public override string Key => Tender.Id.Value;
+
+    public override string? Name => Tender.Registration?.Name;
+
+    public override CentreId? Centre => Tender.Registration?.Centre;
+
+    public RulePack Rules => TenderLaw.Pack(Tender);
+
+    public TenderDocumentPlan Apply(TenderEvent happened) =>
+        (this with { Tender = Tender.Evolve(Tender, happened) }).Plan(Tender, happened);
+
+    /// <summary>Adds the documents of the notice that is now in force, or that a draft would publish.</summary>
+    /// <param name="before">The tender before an amendment.</param>
+    /// <param name="explanation">The reason for an amendment; null for the first notice.</param>
+    /// <param name="certificates">The signers' certificates. An agency that signed in the tenderee's place also seals in it.</param>
+    public TenderDocumentPlan WithNotice(Tender before, string? explanation, DateTimeOffset at, IEnumerable<string> certificates)
+    {
+        var (notice, registration) = (Tender.Notice!, Tender.Registration!);
+        var signers = certificates.Select(Statements.ReadCertificate)
+            .Where(one => notice.Schedules[^1].Signatures.Any(signature => signature.Certificate == one?.Id)).Select(one => one!.CreditCode).ToArray();
+        var issuer = registration.Agency is { } agency && signers.Contains(agency.Value) && !signers.Contains(registration.Tenderee.Value)
+            ? new Actor(agency, default, Role.Agency) : new Actor(registration.Tenderee, default, Role.Tenderee);
+        var amended = Documents.Find(one => one.Kind == IssuedKind.Notice)?.Number;
+        var announcement = explanation is null ? Signed(IssuedKind.Notice, NoticeContent.Write)
+            : Signed(IssuedKind.Amendment, facts => AmendmentContent.Write(facts, before, explanation, amended));
+        var terms = notice.Documents.IsGenerated == true
+            ? Signed(IssuedKind.TenderDocument, TenderDocumentContent.Write) with { Terms = Tender }
+            : Signed(IssuedKind.KeyFacts, TenderDocumentContent.KeyFacts);
+        return Add(announcement).Add(terms, Documents.FindLast(one => one.Kind is IssuedKind.TenderDocument or IssuedKind.KeyFacts));
+
+        // These documents are dated by the signature, because they are sealed before the centre publishes them.
+        PlannedDocument Signed(IssuedKind kind, Func<TenderContent, DocumentText> write) => New(
+            kind, null, at, facts => write(facts).Seals(notice.Schedule.Issued, facts.Issuer(issuer))) with
+        {
+            IsPublic = true,
+            Basis = notice.ScheduleSm3,
+            Confirmations =
+            [
+                .. notice.Schedules[^1].Signatures.Select(one =>
+                    new IssuerConfirmation(TenderContent.IssuerPlace, issuer.Party, one.Certificate, at)),
+            ],
+        };
+    }
+
+    private protected override DocumentPlan Evolve(RecordedEvent recorded, LawInForce law) =>
+        (this with { Tender = Tender with { Law = law } }).Apply(EventCodec<TenderEvent>.Instance.Decode(recorded));
+
+    private protected override bool Admits(PlannedDocument document, Actor actor) => DocumentAudience.Includes(Tender, document, actor);
+
+    /// <summary>Staff who publish a result for the tenderee do not seal in its place.</summary>
+    private static ImmutableArray<IssuerConfirmation> IssuerOf(TenderEvent happened) => happened.By.Role is Role.Tenderee or Role.Agency
+        ? [IssuerConfirmation.Of(TenderContent.IssuerPlace, happened.By, happened.At)] : [];
+
+    private TenderDocumentPlan Plan(Tender before, TenderEvent happened) => happened switch
+    {
+        _ when Tender.Notice is null => this,
+        TenderPublished e => WithNotice(before, null, e.At, e.Certificates),
+        DocumentsAmended e => WithNotice(before, e.Explanation, e.At, e.Certificates),
+        AnswersPublished e => WithReplies(e),
+        OpeningConfirmed { By.Role: not Role.Bidder } e => WithOpening(e),
+        BidsCleared e => Correct(New(IssuedKind.CheckingReport, e.Lot, e.At, CheckingContent.Write) with { Checking = e, Basis = e.Report }),
+        ReportFiled e => WithoutPending(IssuedKind.EvaluationReport, e.Lot).WithReport(e),
+        ReportSigned or SilenceNoted => WithSignatures((LotEvent)happened),
+        CandidatesPublished e => WithResult(Rules.IsProcurement ? IssuedKind.ResultNotice : IssuedKind.Candidates, e),
+        AwardDecided e => Correct(New(IssuedKind.DecisionReport, e.Lot, e.At, DecisionContent.Write) with { IsPublic = true }),
+        LotAwarded e => WithAward(e),
+        LotEvent e when Tender.Lots[e.Lot].Withdrawals.Length > before.Lots[e.Lot].Withdrawals.Length => Withdraw(Tender.Lots[e.Lot]),
+        _ => this,
+    };
+
+    private TenderDocumentPlan WithReplies(AnswersPublished answers) =>
+        (Tender.Enquiries.Answers[^1].Record?.Items ?? []).Where(item => item.Enquiry == Enquiry.Objection).Aggregate(this, (plan, item) =>
+        {
+            var objection = Tender.Enquiries.Objections[item.Number].Stated!;
+            var reply = plan.New(IssuedKind.ObjectionReply, objection.Lot, answers.At, facts => ReplyContent.Write(facts, answers, item));
+            return plan.Add(reply with { Addressee = objection.Objector, Confirmations = IssuerOf(answers) });
+        });
+
+    /// <summary>An objection between two confirmations changes the record, and the host and the witness confirm it again.</summary>
+    private TenderDocumentPlan WithOpening(OpeningConfirmed confirmed)
+    {
+        var (lot, plan) = (Tender.Lots[confirmed.Lot], WithoutPending(IssuedKind.OpeningRecord, confirmed.Lot));
+        var sheet = SheetOf(confirmed);
+        return plan.Add(plan.New(IssuedKind.OpeningRecord, lot.Id, confirmed.At, OpeningContent.Write) with
+        {
+            Basis = sheet,
+            IsPublic = MethodPlan.Of(Tender).HasPublicOpening,
+            IsPending = !confirmed.IsComplete,
+            WriteAnnex = Bind(lot.Id, OpeningContent.Signatures),
+            Confirmations =
+            [
+                .. lot.Opening!.Confirmations.Where(one => one.By.Role != Role.Bidder && SheetOf(one) == sheet)
+                    .Select(one => IssuerConfirmation.Of(OpeningContent.PlaceOf(one.By.Role), one.By, one.At)),
+            ],
+        });
+
+        static Proofs.Primitives.Digest SheetOf(OpeningConfirmed one) => OpeningRecord.Parse(one.Statement.Text).RecordSm3;
+    }
+
+    private TenderDocumentPlan WithReport(ReportFiled filed)
+    {
+        var (round, last) = (Tender.Lots[filed.Lot].Former.Length, Last(IssuedKind.EvaluationReport, filed.Lot));
+        var report = New(IssuedKind.EvaluationReport, filed.Lot, filed.At, ReportContent.Write) with
+        {
+            Basis = filed.Report.ToDigest(),
+            IsPending = true,
+            Evaluation = round,
+            WriteAnnex = Bind(filed.Lot, ReportContent.Signatures),
+        };
+
+        // The report on the second envelope continues the first one and does not replace it.
+        return Add(report, last?.Evaluation < round ? last : null);
+    }
+
+    private TenderDocumentPlan WithSignatures(LotEvent heard)
+    {
+        var (report, seats) = (Last(IssuedKind.EvaluationReport, heard.Lot)!, Tender.Lots[heard.Lot].Evaluation!.Seats);
+        return this with
+        {
+            Documents = Documents.Replace(report, report with
+            {
+                IsPending = !seats.All(ReportRules.IsHeard),
+                WriteAnnex = Bind(heard.Lot, ReportContent.Signatures),
+                Confirmations = [.. seats.Where(seat => seat.Signed is not null).Select(ReportContent.ConfirmationOf)],
+            }),
+        };
+    }
+
+    private TenderDocumentPlan WithResult(IssuedKind kind, LotEvent published) => Correct(
+        New(kind, published.Lot, published.At, facts =>
+            kind == IssuedKind.Candidates ? ResultContent.Candidates(facts) : ResultContent.Result(facts, published))
+            with { IsPublic = true, Confirmations = IssuerOf(published) });
+
+    private TenderDocumentPlan WithAward(LotAwarded award)
+    {
+        var lot = Tender.Lots[award.Lot];
+        var isAnnounced = Last(IssuedKind.ResultNotice, lot.Id) is { IsCurrent: true } && lot.Award.Draw.Result is null
+            && award.Winner == lot.Award.Published!.Candidates[0];
+        var plan = Correct(New(IssuedKind.AwardLetter, lot.Id, award.At, LetterContent.Award)
+            with { IsPublic = true, Addressee = award.Winner, Confirmations = IssuerOf(award) });
+        plan = isAnnounced ? plan : plan.WithResult(IssuedKind.ResultNotice, award);
+
+        // A serial number would tell a supplier how many others took part.
+        var edition = Documents.Count(one => one.Kind == IssuedKind.AwardLetter && one.Lot == lot.Id) + 1;
+        var earlier = Documents.Where(one => one.Kind == IssuedKind.ResultLetter && one.Lot == lot.Id).ToLookup(one => one.Addressee);
+        return lot.LiveBids.Select(bid => bid.Bidder).Where(bidder => bidder != award.Winner).Aggregate(plan, (all, bidder) => all.Add(
+            New(IssuedKind.ResultLetter, lot.Id, award.At, facts => LetterContent.Result(facts, bidder), $"{edition}-{bidder}")
+                with { IsPublic = !Rules.IsProcurement, Addressee = bidder, Confirmations = IssuerOf(award) },
+            earlier[bidder].LastOrDefault()));
+    }
+
+    /// <summary>Passing over a candidate voids the award but not the list of candidates.</summary>
+    private TenderDocumentPlan Withdraw(Lot lot) => this with
+    {
+        Documents = Documents.ConvertAll(one => one.Lot == lot.Id && one.IsCurrent
+            && (one.Kind is IssuedKind.ResultNotice or IssuedKind.AwardLetter or IssuedKind.ResultLetter or IssuedKind.DecisionReport
+                || (one.Kind == IssuedKind.Candidates && lot.Withdrawals[^1].Cause != WithdrawalCause.PassedOver))
+            ? one with { Withdrawal = lot.Withdrawals.Length } : one),
+    };
+
+    private PlannedDocument New(
+        IssuedKind kind, LotId? lot, DateTimeOffset at, Func<TenderContent, DocumentText> write, string? edition = null)
+    {
+        edition ??= $"{Documents.Count(one => one.Kind == kind && one.Lot == lot) + 1}";
+        var id = $"{(lot is null ? "" : $"{lot}-")}{IssuedKinds.NamesOf(kind).Code}-{edition}";
+        return new(kind, id, $"{Key}-{id}", DocumentWording.TitleOf(kind, Rules), at, Bind(lot, write)) { Lot = lot };
+    }
+
+    private Func<DocumentContext, DocumentText> Bind(LotId? lot, Func<TenderContent, DocumentText> write) =>
+        context => write(new TenderContent(Tender, lot, context));
+
+    private PlannedDocument? Last(IssuedKind kind, LotId? lot) => Documents.FindLast(one => one.Kind == kind && one.Lot == lot);
+
+    private TenderDocumentPlan WithoutPending(IssuedKind kind, LotId lot) =>
+        this with { Documents = Documents.RemoveAll(one => one.IsPending && one.Kind == kind && one.Lot == lot) };
+
+    private TenderDocumentPlan Correct(PlannedDocument document) => Add(document, Last(document.Kind, document.Lot));
+
+    private TenderDocumentPlan Add(PlannedDocument document, PlannedDocument? replaced = null) => this with
+    {
+        Documents = (replaced is null ? Documents : Documents.Replace(replaced, replaced with { ReplacedBy = document.Number }))
+            .Add(document with { Replaces = replaced?.Number }),
+    };
+}

@@ -1,0 +1,104 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Trading.Documents;
+using Trading.Evaluation;
+using Trading.Grains.Auctions;
+using Trading.Grains.Issuing;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Auctions;
+using Trading.Grains.Tests.Findings;
+using Trading.Grains.Tests.Tenders.Support;
+
+namespace Trading.Grains.Tests.Issuing;
+
+/// <summary>Checks each document against the table of statutory contents in docs/concepts/issued-documents.md.</summary>
+public sealed partial class StatutoryContentTests
+{
+    private static readonly string Page = ReadPage();
+
+    private static readonly Dictionary<string, Lazy<DocumentPlan>> Plans = new()
+    {
+        ["works"] = new(() => Completed(Stages.Awarded).Plan().Amend(Completed(Stages.Published).State.Notice!.Documents with { IsGenerated = true })),
+
+        // The events of the works tender, read under the other law.
+        ["procurement"] = new(() => Completed(Stages.Awarded).With(e => e switch
+        {
+            TenderRegistered registered => registered with { RulePack = "procurement/2026" },
+            TenderPublished published => published with { Deadlines = [] },
+            _ => e,
+        }).Plan()),
+        ["consultation"] = new(() => Completed(DocumentPlanTests.Consulted).Plan()),
+        ["auction"] = new(Sale),
+    };
+
+    public static TheoryData<string, string, string> Rows()
+    {
+        var rows = new TheoryData<string, string, string>();
+        foreach (Match row in Row().Matches(Page))
+        {
+            rows.Add(row.Groups[1].Value, row.Groups[2].Value, row.Groups[3].Value);
+        }
+
+        return rows;
+    }
+
+    [Theory]
+    [MemberData(nameof(Rows))]
+    public void A_document_has_its_statutory_contents(string code, string pack, string items)
+    {
+        var blocks = Plans[pack].Value.Documents.First(one => IssuedKinds.NamesOf(one.Kind).Code == code).Blocks();
+        var stated = blocks.SelectMany((block, index) => block switch
+        {
+            HeadingBlock heading => [(heading.Text, Issued.Text(blocks[index + 1]))],
+            FactsBlock facts => facts.Facts.Select(fact => (fact.Label, fact.Value)),
+            TableBlock table => table.Columns.Select((column, at) => (column.Title, table.Rows[0][at])),
+            _ => Enumerable.Empty<(string, string)>(),
+        });
+
+        Assert.Empty(items.Split(", ").Except(
+            stated.Where(one => one.Item2 is not ("" or "—" or DocumentText.Missing)).Select(one => NumberOrUnit().Replace(one.Item1, ""))));
+    }
+
+    [Fact]
+    public void The_page_lists_every_kind_and_placeholder()
+    {
+        // Only local rules provide for an award panel.
+        var kinds = Enum.GetValues<IssuedKind>().Except([IssuedKind.DecisionReport]);
+
+        Assert.Empty(kinds.Select(kind => IssuedKinds.NamesOf(kind).Code).Except(Row().Matches(Page).Select(row => row.Groups[1].Value)));
+        Issued.Says(Page, [.. TenderTemplate.Placeholders.Select(name => "{{" + name + "}}")]);
+    }
+
+    /// <summary>Fills in the particulars that issuers type.</summary>
+    private static Play Completed(Play play) => play.With(e => e switch
+    {
+        TenderPublished notice => notice with
+        {
+            Documents = notice.Documents with { Particulars = new("道路", "2 公里", "财政资金", "测试市", "市政二级", new("测试路 1 号", "测试联系人", "000")) },
+        },
+        CandidatesPublished result => result with
+        {
+            Details = [new(result.Candidates[0], "合格", "300 天", "测试经理", "一级建造师 测1", "市政一级")],
+            Notice = new(new("测试路 1 号", "000"), null, "测试路 2 号", [new("设备", "A 型", "1 台", Money.FromYuan(1), "保修三年")]),
+            Committee = [new("测试专家", MemberKind.Expert)],
+        },
+        _ => e,
+    });
+
+    private static AuctionDocumentPlan Sale()
+    {
+        var (end, buyer) = (AuctionScene.Moments.End, AuctionScene.Bidder(3));
+        var sold = AuctionScene.Bidding().Done(AuctionScene.ByMachine(new CloseAuction(), end));
+        return new AuctionDocumentPlan(sold.State)
+            .Apply(sold.Event(AuctionScene.ByBidder(3, new SignLetter(buyer.Signs(sold.State.Deal!), buyer.Pem), end)));
+    }
+
+    private static string ReadPage([CallerFilePath] string file = "") =>
+        File.ReadAllText(Path.Combine(Path.GetDirectoryName(file)!, "../../../docs/concepts/issued-documents.md"));
+
+    [GeneratedRegex(@"^\| ([A-Z]{4}) \| (\w+) \| [^|]+ \| ([^|]+) \|", RegexOptions.Multiline)]
+    private static partial Regex Row();
+
+    [GeneratedRegex(@"^[一二三四五六七八九十]+、|^第.章\s|[（(].*$")]
+    private static partial Regex NumberOrUnit();
+}
