@@ -112,7 +112,7 @@ public sealed partial class CentreClient : IDisposable
         {
             try
             {
-                return await Send<ActAnswer>(HttpMethod.Post, path, Json(request), cancellation);
+                return await SendCommand(path, Json(request), cancellation);
             }
             catch (Exception e) when (attempt < AttemptLimit && IsUnknown(e))
             {

@@ -44,7 +44,7 @@ internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, 
     /// <summary>Somebody whose keys are in files already, such as the administrators made at first start.</summary>
     public async Task<DemoPerson> Known(string name, string file, Role role)
     {
-        var client = new CentreClient(centre, entropy, clock, line);
+        var client = new CentreClient(centre, entropy, clock, line) { SealsDocuments = true };
         var (certificate, key) = ReadKey(file);
         var identity = ClientIdentity.Of(key, certificate);
         await client.Login(identity);
@@ -57,7 +57,7 @@ internal sealed class DemoDoor(Uri centre, Entropy entropy, TimeProvider clock, 
 
     private async Task<DemoPerson> Make(string name, string code, int locks, bool isStaff = false)
     {
-        var client = new CentreClient(centre, entropy, clock, line);
+        var client = new CentreClient(centre, entropy, clock, line) { SealsDocuments = true };
         var key = Sm2PrivateKey.Generate(entropy);
         Certificate? signing = null;
         var made = new List<DemoLock>();

@@ -54,6 +54,7 @@ internal static class DemoNotice
         await tender.Do(centre, new PublishTender(
             documents, DemoTender.SignedBy(Policy(tender, documents.Lots[0].IsBlind == true, documents), centre, tenderee), DemoTender.SignedBy(Schedule(tender, documents, times, 1, null), centre, tenderee),
             DemoTender.Pem(centre.Certificate, tenderee.Certificate, await centre.Client.Centre())));
+        await tenderee.Client.SealDocuments(tender.Id);
     }
 
     /// <summary>保管承诺: two of three, as many as are needed to open; the third never comes, and bidders see it.</summary>
@@ -82,6 +83,7 @@ internal static class DemoNotice
         await tender.Do(cast.Organisation, new AmendDocuments(
             documents, DemoTender.SignedBy(schedule, cast.Organisation, cast.Tenderee), "工期要求修改为不超过 280 日历天。",
             DemoTender.Pem(cast.Organisation.Certificate, cast.Tenderee.Certificate)));
+        await cast.Tenderee.Client.SealDocuments(tender.Id);
         var left = BeijingDay.Of(days.Deadline).DayNumber - BeijingDay.Of(days.Amendment).DayNumber;
         await tender.Story.Step(
             $"招标文件修改，距截止 {left} 日（不少于十五日）。开标规则不含时间，已封的投标仍然有效。",

@@ -36,6 +36,7 @@ internal static class DemoScenario
         story.Chapter("离线核验", "Independent verification");
         await DemoVerification.Records(tender, bidding.Receipts.Values);
         await experts.Verify();
+        await DemoIssued.Save(tender, Path.Combine(data, "issued"));
         var records = Path.GetFullPath(Path.Combine(data, "records"));
         story.Say(Path.Combine(records, $"{tender.Id}.zip"));
         foreach (var other in new[] { "draws", "auctions", "selections" }.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(records, folder)).Order(StringComparer.Ordinal)))

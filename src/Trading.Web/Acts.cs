@@ -247,6 +247,7 @@ internal static class Acts
         .. Origins.OriginApi.All,
         .. Findings.FindingApi.All,
         .. KeptPapers.KeptPaperApi.All,
+        .. Issuing.IssuedApi.All,
 
         // ---- 监督
         Get("supervision", "/api/supervision", Access.Of(Role.Supervisor), "监督台",

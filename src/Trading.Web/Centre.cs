@@ -1,5 +1,7 @@
 using System.Data.Common;
 using System.Security.Cryptography;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Options;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Feeds;
@@ -37,6 +39,7 @@ using Trading.Silo.Feeds;
 using Trading.Silo.Findings;
 using Trading.Silo.Frameworks;
 using Trading.Silo.Guests;
+using Trading.Silo.Issuing;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
 using Trading.Silo.Log;
@@ -338,6 +341,8 @@ public static class Centre
         builder.Services.AddComplaints();
         builder.Services.AddFindings();
         builder.Services.AddDossiers(DossiersOf(configuration));
+        builder.Services.AddIssuing(node => options.Origin is { Length: > 0 } origin ? origin
+            : node.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost");
         builder.Services.AddEventTally();
         builder.Services.AddCards(CardsOf(configuration), keys.Signer);
         builder.Services.AddRecordings(RecordingsOf(configuration), options.Data, new RecordingCentre(keys.Centre.Encryption, keys.Centre.EncryptionKey));
@@ -384,6 +389,7 @@ public static class Centre
             .With(AssistOptions.Section, AssistOptions.Of(configuration), new AssistOptions())
             .With(ExchangeOptions.Section, ExchangeOf(configuration), new ExchangeOptions())
             .With(CardOptions.Section, CardsOf(configuration), new CardOptions())
+            .With(IssuingOptions.Section, configuration.GetSection(IssuingOptions.Section).Get<IssuingOptions>() ?? new(), new IssuingOptions())
             .With(DossierOptions.Section, DossiersOf(configuration), new DossierOptions())
             .With(RecordingOptions.Section, RecordingsOf(configuration), new RecordingOptions())
             .With(WebhookOptions.Section, WebhooksOf(configuration), new WebhookOptions())

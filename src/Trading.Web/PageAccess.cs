@@ -29,6 +29,7 @@ internal sealed class PageAccess : IPageAccess
         "/tenders/{tender}/lots/{lot}/notices", "/tenders/{tender}/lots/{lot}/opening-record", "/tenders/{tender}/lots/{lot}/results",
         "/tenders/{tender}/lots/{lot}/room", "/tenders/{tender}/lots/{lot}/scores", "/tenders/{tender}/record",
         "/tenders/{tender}/documents/{file}", "/tenders/{tender}/viewer",
+        "/tenders/{tender}/issued", "/verify",
     ];
 
     private static readonly Access Drafts = Access.Of(Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation);
@@ -108,6 +109,7 @@ internal sealed class PageAccess : IPageAccess
         ["/drafts/{draft}"] = ("/Drafting/Draft", Drafts),
         ["/drafts/{draft}/bill"] = ("/Drafting/Bill", Drafts),
         ["/drafts/{draft}/history"] = ("/Drafting/History", Drafts),
+        ["/drafts/{draft}/issued"] = ("/Drafting/Issued", Drafts),
         ["/drafts/{draft}/preview"] = ("/Tender", Drafts),
         ["/bids"] = ("/Bidder/Bids", Access.Of(Role.Bidder)),
         ["/tenders/{tender}/enquiries"] = ("/Bidder/Enquiries", Access.Of(Role.Bidder)),

@@ -46,6 +46,7 @@ internal static class SettingCatalog
         (Workstations.SeatOptions.Section, new Workstations.SeatOptions()),
         (Silo.Recordings.RecordingOptions.Section, new Silo.Recordings.RecordingOptions()),
         (Guests.GuestOptions.Section, new Guests.GuestOptions()),
+        (Silo.Issuing.IssuingOptions.Section, new Silo.Issuing.IssuingOptions()),
         (Silo.Dossiers.DossierOptions.Section, new Silo.Dossiers.DossierOptions()),
         (Assist.AssistOptions.Section, new Assist.AssistOptions()),
         ("Clock", new ClockOptions()),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Trading.Documents;
 using Trading.Grains.Clearings;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
@@ -9,6 +10,8 @@ namespace Trading.Grains.Records;
 /// <summary>The zip, its manifest, the centre's signature.</summary>
 internal static class ContainerChecks
 {
+    private const int IssuedBytes = 64 * 1024 * 1024;
+
     /// <summary>Every file but the manifest is listed, and nothing else is.</summary>
     public static string ManifestListsTheFiles(PublishedRecord record)
     {
@@ -80,7 +83,7 @@ internal static class ContainerChecks
         foreach (var path in record.Archive.Paths)
         {
             Expect.That(
-                places.Contains(path) || path.StartsWith(RecordPaths.Issuers, StringComparison.Ordinal),
+                places.Contains(path) || path.StartsWith(RecordPaths.Issuers, StringComparison.Ordinal) || IsIssued(record, path),
                 () => $"{path} belongs to nothing in this record");
         }
 
@@ -102,4 +105,10 @@ internal static class ContainerChecks
     public static CertificateFault? ChainFault(
         PublishedRecord record, Certificate certificate, DateTimeOffset at, CertificateUsage required) =>
         CertificateChain.Check(certificate, record.Issuers, at, required, record.AllowTestOnly);
+
+    /// <summary>Returns true for an official document whose seals are intact and whose number belongs to this archive.</summary>
+    private static bool IsIssued(PublishedRecord record, string path) =>
+        Path.GetFileNameWithoutExtension(path) is var id && path == RecordPaths.Issued(id)
+        && DocumentVerifier.Verify(record.Archive.ReadBytes(path, IssuedBytes)) is { Status: SealStatus.Intact } verdict
+        && verdict.Number == $"{record.Manifest.Head.Project}-{id}";
 }

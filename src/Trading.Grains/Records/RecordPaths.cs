@@ -91,4 +91,7 @@ public static class RecordPaths
     public static string Price(int number) => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"sealed/{number}.bidseal");
 
     public static string Opened(string lot, string bidder, string part) => $"opened/{lot}/{bidder}.{part}";
+
+    /// <summary>A sealed official document, by its id in the tender or auction.</summary>
+    public static string Issued(string id) => $"issued/{id}.pdf";
 }

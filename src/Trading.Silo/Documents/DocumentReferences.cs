@@ -11,6 +11,7 @@ using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Findings;
 using Trading.Grains.Frameworks;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.KeptPapers;
 using Trading.Grains.Ledgers;
@@ -42,6 +43,7 @@ internal static class DocumentReferences
         .. For<ExpertEvent>(ExpertPoolGrain.Kind),
         .. For<FindingEvent>(IFindingsGrain.Kind),
         .. For<FrameworkEvent>(FrameworkGrain.Kind),
+        .. For<IssuingEvent>(IIssuingGrain.Kind),
         .. For<KeptPaperEvent>(IKeptPapersGrain.Kind),
         .. For<LedgerEvent>(ILedgerGrain.Kind),
         .. For<PaperEvent>(IPapersGrain.Kind),

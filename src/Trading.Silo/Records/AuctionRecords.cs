@@ -54,6 +54,9 @@ public sealed class AuctionRecords(IJournal journal, RecordAssembler assembler, 
                 .. auction.Sealed.Opened?.Prices.Select(price => new RecordFile(RecordPaths.Price(price.Number), auction.Sealed.All[price.Number].File)) ?? [],
                 .. acts.OfType<AuctionAnnounced>().SelectMany(act => act.Terms.Asset.Files)
                     .Select(file => new RecordFile(RecordPaths.Document(file.Digest), file.Digest)),
-            ]);
+            ])
+        {
+            HasIssuedDocuments = auction.Letter.Count > 1,
+        };
     }
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using Trading.Documents;
 using Trading.Grains.Documents;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Log;
@@ -17,7 +19,8 @@ namespace Trading.Silo.Records;
 /// <summary>Writes a record of any kind: its stream with the proofs under one checkpoint, the certificates of who acted, its files.</summary>
 public sealed class RecordAssembler(
     IJournal journal, IPublicLog log, IDocumentStore documents, IGrainFactory grains, ILawBook law, ILogStamps stamps, IRevocations revocations,
-    RecordOptions options, RecordShelf shelf)
+    RecordOptions options, RecordShelf shelf,
+    IDocumentIssuer issuer)
 {
     /// <summary>Where finished records are kept.</summary>
     internal RecordShelf Shelf => shelf;
@@ -48,8 +51,28 @@ public sealed class RecordAssembler(
         record.AddSuccessions(people.Successions);
         record.AddRevocations(await Revocations(people.Certificates, events[^1].RecordedAt, cancellation));
         record.AddCalendars(events.Where(one => restricted || one.Visibility != Visibility.Restricted).Select(LawNote.Of).OfType<LawNote>(), law.TextOf);
-        await AddFiles(record, parts, cancellation);
+        await AddFiles(record, parts with { Files = parts.Files.Concat(await Issued(parts, restricted, cancellation)) }, cancellation);
         record.Finish(EventChain.DigestOf(events[^1]), options.Centre);
+    }
+
+    /// <summary>Returns the sealed documents. One that cannot be rendered or was lost does not hold up the archive.</summary>
+    private async Task<List<RecordFile>> Issued(RecordParts parts, bool restricted, CancellationToken cancellation)
+    {
+        var files = new List<RecordFile>();
+        if (parts.HasIssuedDocuments)
+        {
+            var plan = await issuer.Plan(parts.Events[0].Stream, cancellation);
+            foreach (var document in plan.Archived(restricted))
+            {
+                if (await issuer.TryIssue(plan, document, DocumentFileFormat.Pdf, cancellation) is { } file
+                    && await documents.Describe(file, cancellation) is not null)
+                {
+                    files.Add(new RecordFile(RecordPaths.Issued(document.Id), file));
+                }
+            }
+        }
+
+        return files;
     }
 
     /// <summary>A deleted attachment is listed as missing. Without a bid or another sealed file there is no archive.</summary>

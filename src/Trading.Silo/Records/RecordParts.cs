@@ -15,6 +15,9 @@ public sealed record RecordParts(
     RecordHead Head, IReadOnlyList<RecordedEvent> Events, IEnumerable<Actor> Actors, IEnumerable<Certificate> Certificates,
     IEnumerable<RecordFile> Files)
 {
+    /// <summary>Whether the archive includes the sealed official documents of its stream.</summary>
+    public bool HasIssuedDocuments { get; init; }
+
     /// <summary>Companies that it names in public and that others may have signed for, beside those that acted.</summary>
     public IEnumerable<PartyId> Companies { get; init; } = [];
 

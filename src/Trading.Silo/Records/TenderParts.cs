@@ -38,6 +38,7 @@ internal static class TenderParts
                 .Concat(acts.OfType<StopOrdered>().Where(_ => restricted).Select(stop => stop.File).OfType<Digest>())
                 .Select(file => new RecordFile(RecordPaths.Document(file), file))))
         {
+            HasIssuedDocuments = true,
             Rulings = rulings.ConvertAll(one => (one.Event, one.Said.By)),
             Companies = [end.Registration!.Tenderee, .. end.Notice?.Policy.Custodians.Select(custodian => new PartyId(custodian.Code)) ?? []],
         };

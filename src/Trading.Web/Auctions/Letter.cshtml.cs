@@ -1,61 +1,28 @@
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
-using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
-using Trading.Proofs.Records;
-using Trading.Web.Rooms;
+using Trading.Web.Issuing;
 
 namespace Trading.Web.Auctions;
 
-/// <summary>成交确认书, a sheet to print: what buyer and seller both signed as deal/1. There once the second one has.</summary>
-internal sealed class LetterModel(IAuctions auctions, IMaskedTail tail, IPartyNames names) : PageModel
+/// <summary>The confirmation of a sale (成交确认书), once buyer and seller have both signed.</summary>
+internal sealed class LetterModel(IAuctions auctions, IDocumentIssuer issuer) : PageModel
 {
-    private const int Sides = 2;
-
     public AuctionRoom Room { get; private set; } = null!;
 
-    public DealRecord Deal { get; private set; } = null!;
-
-    /// <summary>The text with the signatures of both, in the order in which they signed.</summary>
-    public SignedText Signed { get; private set; } = null!;
-
-    /// <summary>When the second one signed.</summary>
-    public DateTimeOffset SignedAt { get; private set; }
-
-    public string Seller { get; private set; } = "";
-
-    public string Buyer { get; private set; } = "";
-
-    public Money Price => new(Deal.PriceFen);
+    public DocumentSheet Sheet { get; private set; } = null!;
 
     public async Task<IActionResult> OnGetAsync(string auction, CancellationToken cancellation)
     {
-        if (AuctionRoutes.Find(auctions, auction)?.Shown?.Room is not { Stage: AuctionStage.Confirmed } room)
+        if (AuctionRoutes.Find(auctions, auction)?.Shown?.Room is not { } room
+            || await issuer.Plan(StreamId.Of(AuctionGrain.Kind, room.Id.Value), cancellation) is not { Documents: [{ IsPublic: true } letter] } plan)
         {
             return NotFound();
         }
 
-        Room = room;
-        var signed = new List<LetterSigned>();
-        await foreach (var recorded in tail.Read(StreamId.Of("auction", room.Id.Value), cancellation: cancellation))
-        {
-            if (recorded.Type == "letter_signed")
-            {
-                signed.Add((LetterSigned)EventCodec<AuctionEvent>.Instance.Decode(recorded));
-                SignedAt = recorded.RecordedAt;
-            }
-        }
-
-        if (signed.Count != Sides)
-        {
-            return NotFound();
-        }
-
-        Signed = new SignedText(signed[0].Statement.Text, [.. signed.SelectMany(one => one.Statement.Signatures)]);
-        Deal = DealRecord.Parse(Signed.Text);
-        Seller = await names.NameOf(room.Terms.Seller, cancellation);
-        Buyer = await names.NameOf(room.Outcome!.Buyer!.Value, cancellation);
+        (Room, Sheet) = (room, await DocumentSheet.Read(issuer, plan, letter, cancellation));
         return Page();
     }
 }

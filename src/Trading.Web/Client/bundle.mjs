@@ -48,6 +48,7 @@ const result = await build({
     'Tendering/Drafting/drafts.ts',
     'Tendering/Drafting/draft.ts',
     'Tendering/Drafting/bill.ts',
+    'Issuing/verify-document.ts',
     'Tendering/Tenderee/tenderee.ts',
     'Tendering/Tenderee/qualification.ts',
     'Tendering/Credit/credit.ts',

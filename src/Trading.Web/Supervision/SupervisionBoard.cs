@@ -8,7 +8,6 @@ using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
-using Trading.Web.Resources;
 
 namespace Trading.Web.Supervision;
 

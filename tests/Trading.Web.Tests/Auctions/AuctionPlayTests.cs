@@ -53,7 +53,7 @@ public sealed class AuctionPlayTests
         var letter = await reader.GetStringAsync($"auctions/{AuctionPlay.Id}/letter");
         Assert.Contains("9,400,000.00 元", letter, StringComparison.Ordinal);
         Assert.Contains("玖佰肆拾万元整", letter, StringComparison.Ordinal);
-        Assert.Equal(2, Regex.Count(letter, "电子签名，证书"));
+        Assert.Equal(2, Regex.Count(letter, "data-label=\"电子签名时间"));
 
         using var tool = new ToolUser(host.Url.ToString(), host.Clock);
         await File.WriteAllBytesAsync(tool.At("sale.zip"), await Record(host, stage => stage == AuctionStage.Confirmed));

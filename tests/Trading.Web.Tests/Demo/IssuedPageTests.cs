@@ -42,7 +42,7 @@ public sealed class IssuedPageTests(MethodsPlay play)
         {
             var reader = await play.Host.Open(browser, person, "/", width: 1366);
             await Read(reader, Lot(Joint, "notices"), [$"{cast.Bidders[5].Party}，联合体成员", "连带责任"], ["企业声明"]);
-            await reader.Page.Locator("[data-letter-to]").Counts(letters);
+            await reader.Page.Locator("[data-kind=ResultLetter]").Counts(letters);
         }
     }
 

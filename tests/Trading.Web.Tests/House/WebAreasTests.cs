@@ -29,13 +29,14 @@ public sealed partial class WebAreasTests
         ("Parties", ["Platform"]),
         ("Experts", ["Platform"]),
         ("Agencies", ["Platform"]),
-        ("Auctions", ["Platform"]),
+        ("Issuing", ["Platform"]),
+        ("Auctions", ["Platform", "Issuing"]),
         ("Contracts", ["Platform"]),
         ("Frameworks", ["Platform"]),
         ("Feeds", ["Platform"]),
         ("Notifications", ["Platform"]),
         // A tender's page shows how its agency was selected; its committee is drawn, and its custodians go on with new keys.
-        ("Tendering", ["Platform", "Parties", "Experts", "Agencies"]),
+        ("Tendering", ["Platform", "Issuing", "Parties", "Experts", "Agencies"]),
         // What is reported of a tender or an auction is one of its pages.
         ("Exchange", ["Platform", "Auctions", "Tendering"]),
         // A complaint begins on a tender's page.

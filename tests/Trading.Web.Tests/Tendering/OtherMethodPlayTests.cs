@@ -109,7 +109,7 @@ public sealed class OtherMethodPlayTests
         var loser = bidders.First(one => one.Party != view.Lots[0].Result!.Winner);
         var place = ranking.Single(one => one.Bid.Bidder == loser.Party.Value);
         var letters = await Page(host, loser, $"{lot}/notices");
-        Assert.Contains($"{place.Total.ToFixed(2)} 分</b>，第 {place.Rank} 名", letters, StringComparison.Ordinal);
+        Assert.Contains($"{place.Total.ToFixed(2)} 分，第 {place.Rank} 名", letters, StringComparison.Ordinal);
         Assert.DoesNotContain("@if", letters, StringComparison.Ordinal);
         Assert.Contains("自中标通知书发出之日起五个工作日内退还，最迟 2026年", letters, StringComparison.Ordinal);
 

@@ -30,7 +30,9 @@ public static class DossierGaps
 
     public static readonly DossierGap Ofd = new("ofd", "OFD 版式文件（转换程序没有给出）");
 
+    public static readonly DossierGap Issued = new("issued", "有签章文书未能生成，请告知系统管理员");
+
     public static readonly DossierGap Continued = new("continued", "材料过多，其余在下一册");
 
-    public static ImmutableArray<DossierGap> All { get; } = [Plan, CheckIns, Contract, Bonds, Credit, Sources, Recordings, RecordingGaps, GuestRecordings, Record, Lost, Ofd, Continued];
+    public static ImmutableArray<DossierGap> All { get; } = [Plan, CheckIns, Contract, Bonds, Credit, Sources, Recordings, RecordingGaps, GuestRecordings, Record, Lost, Ofd, Issued, Continued];
 }

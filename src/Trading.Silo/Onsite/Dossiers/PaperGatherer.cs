@@ -1,3 +1,4 @@
+using Trading.Documents;
 using Trading.Grains.Cards;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Findings;
@@ -13,6 +14,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Workstations;
 using Trading.Silo.Complaints;
+using Trading.Silo.Issuing;
 using Trading.Silo.Records;
 
 namespace Trading.Silo.Dossiers;
@@ -20,7 +22,7 @@ namespace Trading.Silo.Dossiers;
 /// <summary>Asks every part of the centre for what it has of a lot. Of files it takes the digests, and reads none.</summary>
 internal sealed class PaperGatherer(
     IJournal journal, IGrainFactory grains, IRecords records, DossierProjection index, IDrawRecords drawRecords, IKeptPapers keptPapers, ICards cards, ISeats seats, IActOrigins origins,
-    IRecordings recordings, IGuestStays guests, ComplaintProjection complaints)
+    IRecordings recordings, IGuestStays guests, ComplaintProjection complaints, DocumentIssuer issuer)
 {
     public async Task<PaperPile> Gather(TenderId id, LotId lot, CancellationToken cancellation)
     {
@@ -53,6 +55,7 @@ internal sealed class PaperGatherer(
         OnsitePapers.AddRecordings(pile, await recordings.Of(id));
         OnsitePapers.AddStays(pile, await guests.Of(id));
         await AddDraws(pile, cancellation);
+        await AddIssued(pile, cancellation);
         foreach (var (title, isRestricted) in new[] { (DossierPaths.RestrictedRecord, true), (DossierPaths.PublicRecord, false) })
         {
             var record = await records.Find(id, isRestricted, cancellation);
@@ -64,6 +67,18 @@ internal sealed class PaperGatherer(
         }
 
         return pile;
+    }
+
+    private async Task AddIssued(PaperPile pile, CancellationToken cancellation)
+    {
+        var plan = await issuer.Plan(StreamId.Of(TenderGrain.Kind, pile.Tender.Id.Value), cancellation);
+        foreach (var document in plan.Archived(restricted: true).Where(one => one.Lot is null || one.Lot == pile.Lot.Id))
+        {
+            foreach (var format in new[] { DocumentFileFormat.Pdf, DocumentFileFormat.Ofd })
+            {
+                TenderPapers.AddIssued(pile, document, format.Extension(), await issuer.TryIssue(plan, document, format, cancellation));
+            }
+        }
     }
 
     /// <summary>In the public form, which names nobody who was drawn and did not sit.</summary>

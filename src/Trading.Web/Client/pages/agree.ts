@@ -83,7 +83,7 @@ function pause(): Promise<void> {
 
 async function contentOf({ summary = [], command, names }: Agreement, texts: readonly string[]): Promise<readonly HTMLElement[]> {
   const parts = await Promise.all(texts.map(async (text) =>
-    summaryView(summaryOf(text, { ...await contextOf(text, command, names), command }))));
+    summaryView(summaryOf(text, { ...await contextOf(text, command, names), command }), text)));
   if (summary.length > 0) {
     const list = element('ul', '', 'plain-summary');
     list.tabIndex = 0;

@@ -3,6 +3,7 @@ import { hex, type Bytes } from '../proofs/primitives/bytes';
 import { draw, systemEntropy } from '../proofs/primitives/entropy';
 import type { SignedTextWire } from '../proofs/records/signed-text';
 import { citedAfter } from './citation';
+import { sealAddress, sealDocuments } from './document-seals';
 import { say } from './say';
 
 const attempts = 5;
@@ -57,6 +58,8 @@ export interface Call {
   readonly file?: Blob;
   /** The role in which this is done, for a person who holds several. */
   readonly role?: string;
+  /** Asks the server to hold back the command's documents until they are sealed. */
+  readonly sealsFollow?: boolean;
 }
 
 /** Asks for JSON; throws {@link Refused} or {@link Unreachable}. */
@@ -100,9 +103,15 @@ export interface ActRequest {
 }
 
 export async function sendAct(path: string, body: ActRequest, role?: string): Promise<ActAnswer> {
+  const call: Call = { method: 'POST', ...(role === undefined ? {} : { role }) };
+  const seals = sealAddress(path, role);
   for (let attempt = 1; ; attempt++) {
     try {
-      const answer = await ask<ActAnswer>(path, { method: 'POST', body, ...(role === undefined ? {} : { role }) });
+      const answer = await ask<ActAnswer>(path, { ...call, body, sealsFollow: seals !== null });
+      if (seals !== null) {
+        await sealDocuments(seals, (address, content) => ask(address, { ...call, body: content }));
+      }
+
       window.dispatchEvent(new Event(act_done));
       return answer;
     } catch (failure) {
@@ -122,8 +131,8 @@ export function tenderAct(tender: string, name: string, command: unknown, role: 
   return act(`/api/tenders/${tender}/acts/${name}`, command, role);
 }
 
-async function send(path: string, { method = 'GET', body, file, role }: Call): Promise<Response> {
-  const headers: Record<string, string> = {};
+async function send(path: string, { method = 'GET', body, file, role, sealsFollow }: Call): Promise<Response> {
+  const headers: Record<string, string> = sealsFollow === true ? { 'Trading-Seals-Follow': 'true' } : {};
   if (body !== undefined) {
     headers['Content-Type'] = 'application/json';
   }

@@ -18,6 +18,7 @@ import { summariseStatements } from '../summary/view';
 import { login_needed, session_overdue } from './centre';
 import { Readings, whenChosen } from './chosen';
 import { ConfirmingKey } from './confirming-key';
+import { useForSeals } from './document-seals';
 import { fault, find } from './form';
 import { KeyState } from './key-state';
 import { recall, remember, remembered_keys } from './remembered';
@@ -244,6 +245,7 @@ export class KeyBox {
           .sort((one, other) => Number(one.certificate.usage.sign) - Number(other.certificate.usage.sign)),
       };
       this.opened = { source, connector, keys };
+      useForSeals(keys.signing?.key ?? null);
       return keys;
     } catch (failure) {
       throw this.explain(failure);

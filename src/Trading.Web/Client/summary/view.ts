@@ -1,4 +1,5 @@
 // Shows a statement's summary, with the raw text folded beneath it.
+import { confirmsDocument } from '../pages/document-seals';
 import { element } from '../pages/element';
 import { say } from '../pages/say';
 import { RecordError } from '../proofs/records/line-record';
@@ -10,7 +11,7 @@ const most_rows = 2100;
 const statements = 'pre[data-text], pre[data-statement], pre[data-letter]';
 const shown = new WeakMap<Element, { readonly text: string; readonly place: HTMLElement }>();
 
-export function summaryView({ title, rows }: Summary): HTMLElement {
+export function summaryView({ title, rows }: Summary, text: string): HTMLElement {
   const list = element('dl');
   rows.slice(0, most_rows).forEach(([label, value], i) => {
     list.append(...(rows[i - 1]?.[0] === label ? [] : [element('dt', label)]), element('dd', value));
@@ -23,6 +24,11 @@ export function summaryView({ title, rows }: Summary): HTMLElement {
   if (rows.length > most_rows) {
     const rest = rows.length - most_rows;
     view.append(element('p', say(`另有 ${rest} 行，见核验详情。`, `${rest} more lines are in the verification details.`)));
+  }
+
+  if (confirmsDocument(text)) {
+    view.append(element('p', say(
+      '由您出具的文书，将用同一证书加盖电子签章。', 'The same certificate seals the documents that you issue with this.'), 'small soft'));
   }
 
   return view;
@@ -67,7 +73,7 @@ function summariseInPlace(raw: Element): void {
 
 function viewOrWarning(text: string, context: Context): HTMLElement {
   try {
-    return summaryView(summaryOf(text, context));
+    return summaryView(summaryOf(text, context), text);
   } catch (failure) {
     if (!(failure instanceof RecordError)) {
       throw failure;

@@ -101,6 +101,8 @@ internal static class SettingWords
         ["Credit:Token"] = "查询接口所要求的令牌",
         ["Guests:Partners"] = "共享工位的其他中心：每个写地址、空格和它的签名证书文件，以分号分隔",
         ["Credit:Patience"] = "一次查询等待答复的时间",
+        ["Issuing:Templates"] = "存放招标文件 Word 范本的目录；不设时使用内置文本",
+        ["Issuing:Interval"] = "后台出具签章文书的间隔",
         ["Dossier:Converter"] = "把卷宗中的 PDF 转为 OFD 的程序：从标准输入读 PDF，向标准输出写 OFD；不设时卷宗只有 PDF",
         ["Dossier:ConverterTime"] = "转换程序处理一件材料的时限",
         ["Cards:Procurement"] = "政府采购项目的提醒是否推送、线索是否报告；征得财政部门同意后再开启",

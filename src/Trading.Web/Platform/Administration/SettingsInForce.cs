@@ -11,7 +11,7 @@ internal sealed class SettingsInForce(IConfiguration configuration)
     /// <summary>Folders, keys and passwords of the machine: whether they are set is shown, where they point to is not.</summary>
     private static readonly string[] Hidden =
     [
-        "Centre:Data", "Centre:Database", "Centre:KeyFolder", "Centre:Issuers", "Documents:Place", "Documents:Access", "Telemetry:MetricsToken", "Credit:Token",
+        "Centre:Data", "Centre:Database", "Centre:KeyFolder", "Centre:Issuers", "Issuing:Templates", "Documents:Place", "Documents:Access", "Telemetry:MetricsToken", "Credit:Token",
         "Messages:SmtpUser", "Messages:SmtpPassword", "Messages:Gateway", "Messages:GatewaySecret", "Seats:RelaySecret", "Assist:Token",
         "Engine:Certificate", "Engine:Key", "Engine:Issuers", "Exchange:Token",
     ];

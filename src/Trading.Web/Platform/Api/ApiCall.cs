@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Trading.Client.Messages;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.Parties;
 using Trading.Grains.Settings;
@@ -95,9 +96,16 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     /// Stamps an act on a stream that closes at a moment: it is here as a whole, and this is its legal time (decision 0002). It is on the disk before
     /// it is decided. The stamp is outstanding until the call is answered.
     /// </summary>
-    public async Task<IStampTicket> Stamp(StreamId stream, CommandId command) => !endpoint.IsWrittenDown
-        ? Get<IStampDesk>().Take(stream.Value)
-        : (Stamped ??= await Get<StampedCalls>().Stamp(this, endpoint.Name, stream, command, _body)).Act.Ticket;
+    public async Task<IStampTicket> Stamp(StreamId stream, CommandId command)
+    {
+        if (http.Request.Headers[SealDocumentsRequest.Header] == "true" && SealDocumentsRequest.Commands.Contains(endpoint.Name))
+        {
+            Get<IDocumentIssuer>().ExpectSeals(stream, Actor);
+        }
+
+        return !endpoint.IsWrittenDown ? Get<IStampDesk>().Take(stream.Value)
+            : (Stamped ??= await Get<StampedCalls>().Stamp(this, endpoint.Name, stream, command, _body)).Act.Ticket;
+    }
 
     /// <summary>Records, before it is given, that restricted content goes to the caller.</summary>
     public ValueTask Viewed(TenderId? tender, LotId? lot, Digest content) => Get<AccessLog>().Record(

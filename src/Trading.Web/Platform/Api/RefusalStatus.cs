@@ -38,6 +38,7 @@ internal static class RefusalStatus
     /// <summary>Refusals about what the command says, whatever the state: 422.</summary>
     private static readonly string[] AboutTheContent =
     [
+        "SealInvalid",
         "OneDayNeeded", "DayUnreadable", "PauseUnreadable", "LawPackUnknown", "ClockUnknown", "ClockNotInForce", "StartNotAsked",
         "CeilingAboveBudget", "CandidateDetailsMalformed", "DeductionNotClaimed", "RepresentativeUnpaid",
         "TermNotAllowed", "PlanMalformed", "PlanTooRecent", "OpinionsMissing", "PanelMalformed", "BallotMalformed", "BallotNotAsSealed",

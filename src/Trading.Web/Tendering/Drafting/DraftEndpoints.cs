@@ -33,6 +33,7 @@ internal static class DraftEndpoints
         Post("draft_bill", "/api/drafts/{draft}/files/{digest}/bill", DraftReaders, "清单读取预览",
             "Previews a bill under a column mapping and stores nothing; put_file with columns confirms the mapping.", DraftBills.Preview)
             with { Content = typeof(BillColumns), Answer = typeof(BillPreview) },
+        .. DraftIssuing.Endpoints(DraftReaders),
         Get("custodian_candidates", "/api/custodians/{party}", DraftWriters, "可选保管人",
             "Lists a party's people who can be custodians.",
             DraftActs.Candidates) with { Answer = typeof(CustodianCandidates) },

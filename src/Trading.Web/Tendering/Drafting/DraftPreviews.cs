@@ -15,16 +15,26 @@ internal sealed class DraftPreviews(IServiceProvider services)
     /// <summary>The view; null where there is no such draft for this visitor, whom the door let in.</summary>
     public async Task<TenderView?> Find(string text, CancellationToken cancellation)
     {
+        if (await FindDraft(text) is not { } draft)
+        {
+            return null;
+        }
+
+        var tender = draft is { Kind: DraftKind.Amendment, Tender: { } id }
+            ? await PublishedTenders.Read(services.GetRequiredService<IMaskedTail>(), id, cancellation) : null;
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+        return DraftPreview.Of(draft, tender, services.GetRequiredService<CentreKeys>().Party, now, services.GetRequiredService<ILawBook>().InForce);
+    }
+
+    /// <summary>Returns the draft if the visitor may read it.</summary>
+    public async Task<Draft?> FindDraft(string text)
+    {
         var visitor = (await services.GetRequiredService<Visitors>().Find())!;
         foreach (var role in IsId(text) ? Roles.Where(visitor.Is) : [])
         {
             if (await services.GetRequiredService<IGrainFactory>().GetGrain<IDraftGrain>(text).ViewFor(visitor.As(role)) is { } draft)
             {
-                var tender = draft is { Kind: DraftKind.Amendment, Tender: { } id }
-                    ? await PublishedTenders.Read(services.GetRequiredService<IMaskedTail>(), id, cancellation)
-                    : null;
-                var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
-                return DraftPreview.Of(draft, tender, services.GetRequiredService<CentreKeys>().Party, now, services.GetRequiredService<ILawBook>().InForce);
+                return draft;
             }
         }
 

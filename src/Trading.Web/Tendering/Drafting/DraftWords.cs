@@ -73,6 +73,10 @@ internal static class DraftWords
         new("custody_wait", "等候保管人的时限（分钟）", "保管人不足时等候多久，之后由主持人与监督人员决定；不填按 120 分钟。", FieldKind.Number),
     ];
 
+    public static readonly FieldSpec Generated = new(
+        "generated", "招标文件的编制方式", "由平台生成的，只需上传合同条款、技术要求、图纸等附件。不选按自行上传办理，平台另附关键信息表。", FieldKind.Choice,
+        ("yes", "根据草稿生成"), ("no", "自行上传"));
+
     public static readonly FieldSpec Explanation =
         new("explanation", "澄清修改说明", "改了什么、为什么，随变更公告一并公布。", FieldKind.Area);
 
@@ -156,7 +160,7 @@ internal static class DraftWords
     ];
 
     private static readonly FieldSpec[] OfTender =
-        [.. DraftOptionWords.Plan, .. DraftOptionWords.Limit, .. Project, .. DraftNoticeWords.Fields, .. Fairness, .. Times, .. Opening, Explanation];
+        [.. DraftOptionWords.Plan, .. DraftOptionWords.Limit, .. Project, .. DraftNoticeWords.Fields, .. Fairness, .. Times, .. Opening, Explanation, Generated];
 
     private static readonly FieldSpec[] OfLot = [.. LotPlan, .. LotTerms, .. LotMethod, .. DraftTalkWords.Fields, .. DraftOptionWords.Lot];
 

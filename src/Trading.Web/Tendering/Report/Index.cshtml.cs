@@ -2,17 +2,20 @@ using Microsoft.AspNetCore.Mvc;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
+using Trading.Web.Issuing;
 using Trading.Web.Rooms;
 using Trading.Web.Tasks;
 using Trading.Web.Tendering;
 
 namespace Trading.Web.Report;
 
-/// <summary>评标报告, to be read and printed, with the ten contents of 评标委员会和评标方法暂行规定 第四十二条 in their order.</summary>
+/// <summary>The evaluation report (评标报告), with the notes and actions that follow it.</summary>
 internal sealed class ReportModel(Visitors visitors, ReportAccess access, IPartyNames names, IGrainFactory grains, TimeProvider clock)
-    : TenderPage(grains, names, clock)
+    : DocumentPage(grains, names, clock)
 {
     public NamedReport Named { get; private set; } = null!;
+
+    public DocumentSheet Sheet { get; private set; } = null!;
 
     /// <summary>重新评审, by those who may order it, once every member was heard.</summary>
     public DeskTask? Reevaluation { get; private set; }
@@ -22,12 +25,13 @@ internal sealed class ReportModel(Visitors visitors, ReportAccess access, IParty
     {
         var visitor = (await visitors.Find())!;
         if (!await Load(tender, lot, HttpContext.RequestAborted)
-            || await access.Read(HttpContext, visitor.Person, visitor.Roles, Tender.Id, Lot.Id, former) is not { } report)
+            || await access.Read(HttpContext, visitor.Person, visitor.Roles, Tender.Id, Lot.Id, former) is not { } report
+            || (await LoadDocuments()).FindLast(one => one.Basis == report.View.ReportSm3) is not { } document)
         {
             return NotFound();
         }
 
-        Named = report;
+        (Named, Sheet) = (report, await SheetOf(document));
         Reevaluation = former is null && report.Reader is Role.Tenderee or Role.Agency or Role.Supervisor && Lot.Stage != LotStage.Failed
             && !report.Method.HasTwoOpenings && report.View.Voices.All(voice => voice.SignedAt is not null || voice.Silence is not null)
                 ? new DeskTask(Tender.Id, Tender.Name, Lot.Name, report.Reader, new OpenTask(Lot.Id, "order_reevaluation", null, null, null)) { Kind = Rules.Kind, Now = Now }

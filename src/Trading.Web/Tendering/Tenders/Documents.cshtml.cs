@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Documents;
 using Trading.Grains.Documents;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -14,7 +16,7 @@ namespace Trading.Web.Tenders;
 /// <summary>The documents of a tender in all their published versions.</summary>
 internal sealed class DocumentsModel(
     IGrainFactory grains, IMaskedTail tail, IPartyNames names, TimeProvider clock, Visitors visitors)
-    : TenderPage(grains, names, clock)
+    : DocumentPage(grains, names, clock)
 {
     private readonly IGrainFactory _grains = grains;
 
@@ -56,7 +58,7 @@ internal sealed class DocumentsModel(
         }
 
         var words = new Texts(Language.Chinese) { Kind = Rules.Kind, Method = Rules.Method };
-        return new DocumentsZip(store, asked, $"{Tender.Id} {words["招标文件"]} 第{asked.Number}版.zip");
+        return new DocumentsZip(store, asked with { Files = [.. await Generated(asked, cancellation), .. asked.Files] }, $"{Tender.Id} {words["招标文件"]} 第{asked.Number}版.zip");
     }
 
     public static string Of(FileFate fate) => fate switch
@@ -74,4 +76,11 @@ internal sealed class DocumentsModel(
         FileFate.Removed => "bad",
         _ => "",
     };
+
+    /// <summary>Returns the sealed tender document of a version, if it is generated and can be rendered.</summary>
+    private async Task<FileLine[]> Generated(NoticeVersion version, CancellationToken cancellation) =>
+        (await LoadDocuments()).Find(one => one.Kind == IssuedKind.TenderDocument && one.Basis == version.ScheduleSm3) is { } document
+        && await Issuer.TryIssue(Plan, document, DocumentFileFormat.Pdf, cancellation) is { } file
+            ? [new(new PublishedFile($"{document.Number} {document.Title}.pdf", file, 0, DocumentFileFormat.Pdf.MediaType()), FileFate.Kept, null)]
+            : [];
 }

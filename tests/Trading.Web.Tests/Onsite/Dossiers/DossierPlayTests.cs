@@ -152,8 +152,11 @@ public sealed class DossierPlayTests(ITestOutputHelper output)
 
         Assert.Equal(("records:NotYet", made.Sm3), (await volume.Outcomes(), volume.Manifest.Sm3()));
         Assert.Equal(bids[1].Contents[^1], volume.Read(volume.PathOf(" 投标文件_测试投标人2公司_正本.bin")));
-        Assert.Equal(ofd, volume.Read(volume.PathOf(" 开标记录.ofd")));
-        Assert.Contains("测试投标人3公司", TextOf(volume.Read(volume.PathOf(" 开标记录.pdf"))), StringComparison.Ordinal);
+        Assert.Equal(ofd, volume.Read(volume.PathOf(" 数据来源表.ofd")));
+        var issued = (await Witness.Issued(Id)).Single(one => one.Id == "1-KBJL-1");
+        Assert.Equal(issued.Pdf, Digest.Of(volume.Read(volume.PathOf("KBJL-1.pdf"))));
+        Assert.Equal(issued.Ofd, Digest.Of(volume.Read(volume.PathOf("KBJL-1.ofd"))));
+        Assert.Contains("测试投标人3公司", TextOf(volume.Read(volume.PathOf("KBJL-1.pdf"))), StringComparison.Ordinal);
         Assert.Contains("迟迟没有签订合同", string.Concat(volume.Paths.Where(path => path.StartsWith("10 ", StringComparison.Ordinal) && path.EndsWith(".xml", StringComparison.Ordinal)).Select(volume.Text)), StringComparison.Ordinal);
         Assert.Contains("127.0.0.1", volume.Text(volume.PathOf(" 数据来源表.xml")), StringComparison.Ordinal);
         Assert.Matches("缺少招标计划.*合同文本.*评标报告", TextOf(volume.Read(DossierPaths.Catalogue)));
@@ -204,7 +207,7 @@ public sealed class DossierPlayTests(ITestOutputHelper output)
 
         async Task Names(string fault, DossierZip zip, params string[] more) => Assert.Contains(fault, await user.Fails(["dossier", "verify", await Saved(zip), .. more]), StringComparison.Ordinal);
 
-        var (first, report) = (await Saved(volume, "1.zip"), volume.PathOf(" 评标报告.pdf"));
+        var (first, report) = (await Saved(volume, "1.zip"), volume.PathOf("PBBG-1.pdf"));
         await user.Does("dossier", "verify", await Saved(supplement, "2.zip"), "--after", first, "--ca", await user.Write("ca.crt", Host.Keys.TestCa!.Root.ToPem()));
         Assert.Matches("(?s)holds .*项目档案_受限版 \\d+ checks.*招标计划 \\(plan\\).*it follows", user.Out);
         await Names($"changed: {report}", volume.With(report, [.. volume.Read(report)[..^1], 0]));
@@ -255,8 +258,8 @@ public sealed class DossierPlayTests(ITestOutputHelper output)
         {
             var links = (await officer.Read($"cases?case={remote}&part=1")).QuerySelectorAll(".dossier-files a");
             Assert.All(links, link => Assert.StartsWith("05-", link.TextContent, StringComparison.Ordinal));
-            var sheet = links.Single(link => link.TextContent.EndsWith(" 开标记录.pdf", StringComparison.Ordinal)).GetAttribute("href")!;
-            Assert.Equal(volume.Read(volume.PathOf(" 开标记录.pdf")), await officer.Http.GetByteArrayAsync(sheet));
+            var sheet = links.Single(link => link.TextContent.EndsWith("KBJL-1.pdf", StringComparison.Ordinal)).GetAttribute("href")!;
+            Assert.Equal(volume.Read(volume.PathOf("KBJL-1.pdf")), await officer.Http.GetByteArrayAsync(sheet));
             Assert.Equal(Scan, await officer.Http.GetByteArrayAsync($"api/cases/{remote}/paper"));
             Assert.Equal(HttpStatusCode.Forbidden, await officer.Get($"api/cases/{remote}/lots/1/volumes/1/files/1"));
             Assert.Equal(HttpStatusCode.NotFound, await officer.Get($"cases?case={desk}"));
@@ -264,7 +267,7 @@ public sealed class DossierPlayTests(ITestOutputHelper output)
 
         Assert.Equal("OutsideOfCase", await Refusal(() => police.Client.Copy(remote, Lot, 1)));
         var look = Assert.Single((await _play.Supervisor.Client.Case(remote)).Looks);
-        Assert.Equal((police.Party, volume.PathOf(" 开标记录.pdf")), (look.By.Party, look.Path));
+        Assert.Equal((police.Party, volume.PathOf("KBJL-1.pdf")), (look.By.Party, look.Path));
         Assert.Contains(await Host.App.Services.GetRequiredService<IAccessHistory>().Newest(police.Party, 20), entry => entry is AccessEvent.ContentViewed { Reason: "DY-2" });
         foreach (var party in new[] { _play.Tenderee, _bidders[0] })
         {

@@ -73,6 +73,7 @@ public sealed partial class PageRoleTests
         ["/drafts/{draft}"] = "Tenderee Agency Reception Organisation",
         ["/drafts/{draft}/bill"] = "Tenderee Agency Reception Organisation",
         ["/drafts/{draft}/history"] = "Tenderee Agency Reception Organisation",
+        ["/drafts/{draft}/issued"] = "Tenderee Agency Reception Organisation",
         ["/drafts/{draft}/preview"] = "Tenderee Agency Reception Organisation",
         ["/papers"] = "Bidder Reception",
         ["/deposits"] = "Finance Supervisor",

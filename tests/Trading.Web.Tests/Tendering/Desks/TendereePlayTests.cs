@@ -161,6 +161,7 @@ public sealed class TendereePlayTests
         await Desk.Either(tenderee.Page.GetByText("打印中标通知书与结果通知书"), tenderee.Page.Locator("[data-award] [data-error]"));
         await tenderee.Page.GetByText("打印中标通知书与结果通知书").ClickAsync();
         await tenderee.Page.Locator(".sheet").Counts(3);
+        await tenderee.Page.Locator("[data-sealed]").Counts(3);
         await tenderee.Page.Locator(".sheet").First.Says("玖佰万");
         await tenderee.Picture("award-notices");
         Assert.Empty(tenderee.Complaints);

@@ -45,9 +45,9 @@ public sealed class TroublePlayTests
         var anybody = await Desk.Open(browser, host);
         await anybody.Go($"{Lot}/notices");
         await anybody.Fits("letters-second");
-        var letters = await anybody.Page.Locator("article .to").AllInnerTextsAsync();
+        var letters = await anybody.Page.Locator("[data-kind=AwardLetter]").AllInnerTextsAsync();
         Assert.Contains(second.Value, letters[0], StringComparison.Ordinal);
-        Assert.Contains("资金困难", await anybody.Page.Locator($"[data-letter-to='{first}']").InnerTextAsync(), StringComparison.Ordinal);
+        Assert.Contains("资金困难", await anybody.Page.Locator($"[data-to='{first}']").InnerTextAsync(), StringComparison.Ordinal);
 
         var authority = await Desk.Open(browser, host, width: 360);
         await authority.Enter(Desk.SigningKeyOf(play.Supervisor), $"{Lot}/trouble");

@@ -184,8 +184,8 @@ public sealed class TalksPlayTests
         await loser.Page.Locator("main").Says("762,000.50");
         await loser.Page.Locator("main").Says("93.85");
         await loser.Go($"{Lot}{DemoTender.Lot}/notices");
-        await loser.Page.Locator("[data-letter-to]").Says("成交结果通知书");
-        await loser.Page.Locator("[data-letter-to]").Says("88.80 分，第 2 名");
+        await loser.Page.Locator("[data-kind=ResultLetter]").Says("成交结果通知书");
+        await loser.Page.Locator("[data-kind=ResultLetter]").Says("88.80 分，第 2 名");
         await loser.Go(Own);
         await loser.Page.GetByRole(AriaRole.Link, new() { Name = "English" }).ClickAsync();
         await loser.Page.Locator("main").Says("The negotiation is over");

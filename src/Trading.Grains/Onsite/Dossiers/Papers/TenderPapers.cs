@@ -2,6 +2,7 @@ using Trading.Evaluation.Printing;
 using Trading.Grains.Acts;
 using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
@@ -49,6 +50,26 @@ public static class TenderPapers
         pile.Lacks(DossierGaps.Credit, pile.Lot is { Evaluation: { Review: not null } evaluation, Credit.IsEmpty: true } && CreditRules.RuleOn(pile.Tender, evaluation.Formed.At) is not null);
     }
 
+    /// <summary>Adds a sealed file as it was issued, or notes the gap if it could not be made.</summary>
+    public static void AddIssued(PaperPile pile, PlannedDocument document, string extension, Digest? file)
+    {
+        var (folder, maker) = document.Kind switch
+        {
+            IssuedKind.Notice => (DossierFolder.Notices, null),
+            IssuedKind.TenderDocument or IssuedKind.KeyFacts or IssuedKind.Amendment => (DossierFolder.Documents, null),
+            IssuedKind.OpeningRecord => (DossierFolder.Opening, PaperPile.Centre),
+            IssuedKind.CheckingReport => (DossierFolder.Evaluation, PaperPile.Centre),
+            IssuedKind.EvaluationReport => (DossierFolder.Evaluation, "评标委员会"),
+            IssuedKind.ObjectionReply => (DossierFolder.Supervision, null),
+            _ => (DossierFolder.Award, (string?)null),
+        };
+        pile.Lacks(DossierGaps.Issued, file is null);
+        if (file is { } issued)
+        {
+            pile.AddFile(folder, [document.Title], document.Id + extension, issued, document.At, maker ?? PaperPile.RoleOf(Shell.Role.Tenderee));
+        }
+    }
+
     /// <summary>Nothing of another lot; and of a lot that was never opened only what is public, so that nobody learns who bid (招标投标法 第二十二条).</summary>
     private static bool Belongs(PaperPile pile, RecordedEvent recorded, TenderEvent happened)
     {
@@ -90,8 +111,8 @@ public static class TenderPapers
         },
     };
 
-    /// <summary>The catalogue names no member of a committee.</summary>
-    private static string MakerOf(TenderEvent happened) => happened is ReportFiled ? "评标委员会" : happened.By.Role == Shell.Role.Platform ? PaperPile.Centre : PaperPile.RoleOf(happened.By.Role);
+    /// <summary>The catalogue names roles, never a member of a committee.</summary>
+    private static string MakerOf(TenderEvent happened) => happened.By.Role == Shell.Role.Platform ? PaperPile.Centre : PaperPile.RoleOf(happened.By.Role);
 
     private static void AddFiles(PaperPile pile, DossierFolder folder, TenderEvent happened)
     {
@@ -131,7 +152,7 @@ public static class TenderPapers
 
                 break;
             case BidsCleared cleared:
-                Add(folder, ["清标报告"], cleared.Report, maker);
+                Add(folder, ["清标数据"], cleared.Report, maker);
                 break;
             case StopOrdered stop:
                 Add(folder, ["暂停通知原件", stop.Notice], stop.File, maker);

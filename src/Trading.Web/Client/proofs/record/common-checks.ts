@@ -149,7 +149,8 @@ export async function haveTheirPlaces(record: OpenedRecord, own: readonly string
     ...laws.flatMap((years) => years.split('+')).map((year) => `calendars/${year.replace('@', '-')}.json`),
     ...[...(await record.certificates()).keys()].map((id) => `${certificates}${id}.pem`),
   ]);
-  const strange = record.archive.paths.find((path) => !places.has(path) && ![issuers, successions, revocations].some((folder) => path.startsWith(folder)));
+  const strange = record.archive.paths.find((path) => !places.has(path) && !/^issued\/[\w.-]+\.pdf$/.test(path)
+    && ![issuers, successions, revocations].some((folder) => path.startsWith(folder)));
   expect(strange === undefined, `${strange} 不属于这份档案`, `${strange} belongs to nothing in this record`);
   return held(`${record.archive.paths.length} 个文件`, `${record.archive.paths.length} files`);
 }

@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using System.Text;
+using Trading.Client.Messages;
+using Trading.Documents;
+using Trading.Grains.Auctions;
+using Trading.Grains.Issuing;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+
+namespace Trading.Client;
+
+public sealed partial class CentreClient
+{
+    /// <summary>
+    /// Whether a command that confirms an official document also seals it with this client's key. If sealing fails, the
+    /// command still succeeds and the centre alone seals the document.
+    /// </summary>
+    public bool SealsDocuments { get; set; }
+
+    /// <summary>Lists the official documents that the caller may read.</summary>
+    public Task<ImmutableArray<IssuedDocument>> Issued(TenderId tender, CancellationToken cancellation = default) =>
+        Send<ImmutableArray<IssuedDocument>>(HttpMethod.Get, $"api/tenders/{tender}/issued", null, cancellation);
+
+    public Task<ImmutableArray<IssuedDocument>> Issued(AuctionId auction, CancellationToken cancellation = default) =>
+        Send<ImmutableArray<IssuedDocument>>(HttpMethod.Get, $"api/auctions/{auction}/issued", null, cancellation);
+
+    /// <summary>Downloads a sealed PDF or OFD file, or an unsealed .docx copy.</summary>
+    public Task<Stream> IssuedFile(TenderId tender, string document, DocumentFileFormat format, CancellationToken cancellation = default) =>
+        Download($"api/tenders/{tender}/issued/{Uri.EscapeDataString(document)}{format.Extension()}", cancellation);
+
+    public Task<Stream> IssuedFile(AuctionId auction, string document, DocumentFileFormat format, CancellationToken cancellation = default) =>
+        Download($"api/auctions/{auction}/issued/{Uri.EscapeDataString(document)}{format.Extension()}", cancellation);
+
+    /// <summary>Seals the documents that this person has just confirmed, and returns their number.</summary>
+    public Task<int> SealDocuments(TenderId tender, CancellationToken cancellation = default) => SealAt($"api/tenders/{tender}", cancellation);
+
+    private async Task<int> SealAt(string resource, CancellationToken cancellation)
+    {
+        var offers = await Send<ImmutableArray<SealOffer>>(HttpMethod.Post, $"{resource}/seal-offers", null, cancellation);
+
+        // Parsing ensures that the key signs nothing but a seal's statement.
+        var seals = offers.Select(offer => new SignedSeal(
+            offer.Document, offer.Text, Identity.Key.Sign(Encoding.UTF8.GetBytes(DocumentSealRecord.Parse(offer.Text).ToText()))));
+        var request = new SealDocumentsRequest([.. seals]);
+        return (await Send<SealDocumentsAnswer>(HttpMethod.Post, $"{resource}/seals", Json(request), cancellation)).Sealed;
+    }
+
+    private async Task<ActAnswer> SendCommand(string path, Func<HttpContent> content, CancellationToken cancellation)
+    {
+        if (!SealsDocuments || path.Split("/acts/") is not [var resource, var name] || !SealDocumentsRequest.Commands.Contains(name))
+        {
+            return await Send<ActAnswer>(HttpMethod.Post, path, content, cancellation);
+        }
+
+        var answer = await Send<ActAnswer>(
+            HttpMethod.Post, path, content, cancellation, request => request.Headers.Add(SealDocumentsRequest.Header, "true"));
+        try
+        {
+            await SealAt(resource, cancellation);
+        }
+        catch (Exception e) when (e is CentreRefusedException || IsUnknown(e))
+        {
+            // The command is recorded, so it must not be reported as failed.
+        }
+
+        return answer;
+    }
+}

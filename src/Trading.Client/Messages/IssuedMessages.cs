@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using Trading.Grains.Issuing;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Client.Messages;
+
+/// <summary>An official document that the caller may read.</summary>
+/// <param name="Id">Its id in the tender or auction.</param>
+/// <param name="Number">The document number (文书编号).</param>
+/// <param name="IsPending">Whether an issuer has yet to sign. The sealed files are available afterwards.</param>
+/// <param name="IsWithdrawn">Whether the result that it states was withdrawn.</param>
+/// <param name="ReplacedBy">The number of the document that corrects it.</param>
+/// <param name="Pdf">The digest of the sealed PDF, once it is made.</param>
+/// <param name="Ofd">The digest of the sealed OFD file, once it is made.</param>
+public sealed record IssuedDocument(
+    string Id, IssuedKind Kind, string Number, string Title, DateTimeOffset At, bool IsPending, bool IsWithdrawn,
+    LotId? Lot = null, PartyId? Addressee = null, string? ReplacedBy = null, Digest? Pdf = null, Digest? Ofd = null);
+
+/// <summary>An issuer's seals on the documents that it has just confirmed.</summary>
+/// <param name="Seals">At most 200. An empty list ends the wait for the caller's seals.</param>
+public sealed record SealDocumentsRequest(ImmutableArray<SignedSeal> Seals)
+{
+    /// <summary>The header with which a command announces that seals follow. Its value is <c>true</c>.</summary>
+    public const string Header = "Trading-Seals-Follow";
+
+    /// <summary>The commands whose signers seal a document.</summary>
+    public static ImmutableArray<string> Commands { get; } =
+        ["sign_draft", "publish_answers", "confirm_opening", "sign_report", "publish_candidates", "award_lot", "sign_letter"];
+}
+
+/// <param name="Sealed">The number of seals that are recorded.</param>
+public sealed record SealDocumentsAnswer(int Sealed);

@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using Trading.Documents;
+using Trading.Grains.Clearings;
+using Trading.Grains.Issuing;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Parties;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+
+namespace Trading.Silo.Issuing;
+
+/// <summary>Gathers the facts from outside a document's stream, builds its content and stores it.</summary>
+internal sealed class DocumentComposer(
+    IGrainFactory grains, IssuedStore store, TenderTemplates templates, InstalledCentres centres, Func<string> origin)
+{
+    /// <summary>Returns the document's entry in the register, and stores its content first if there is none.</summary>
+    public async Task<RegisteredDocument> Fix(DocumentPlan plan, PlannedDocument document, CancellationToken cancellation)
+    {
+        if ((await store.Register(plan.Stream)).Find(document) is { } known)
+        {
+            return known;
+        }
+
+        var code = RandomNumberGenerator.GetHexString(24, lowercase: true);
+        var content = await Compose(plan, document, cancellation) with { VerificationUrl = $"{origin()}/verify?of={plan.Stream}&code={code}" };
+        return await store.Record(plan.Stream, new ComposeDocument(document.Key, new DocumentContent(
+            await store.Put(content.ToJson(), cancellation), code,
+            await FillTemplate(plan, document) is { } docx ? await store.Put(docx, cancellation) : null)));
+    }
+
+    /// <summary>Returns the stored content if there is an entry, and otherwise composes it. Adds the annex to either.</summary>
+    public async Task<OfficialDocument> Read(
+        DocumentPlan plan, PlannedDocument document, RegisteredDocument? entry, CancellationToken cancellation)
+    {
+        var content = entry is null ? await Compose(plan, document, cancellation)
+            : OfficialDocument.FromJson(await store.Read(entry.Content.Json, cancellation));
+        return document.WriteAnnex is { } annex ? content with { Annex = (await WithParties(ContextOf(plan), annex)).Blocks } : content;
+    }
+
+    /// <summary>Returns the centre's template with the tender's terms, or null if none applies.</summary>
+    public async Task<byte[]?> FillTemplate(DocumentPlan plan, PlannedDocument document) =>
+        document.Terms is { } tender && ContextOf(plan) is { Template: { } template } context
+            ? await WithParties(context, named => TenderTemplate.Fill(template, new TenderContent(tender, null, named))) : null;
+
+    private DocumentContext ContextOf(DocumentPlan plan) => new(centres.Of(plan.Centre).Name, origin(), _ => null)
+    {
+        Template = plan is TenderDocumentPlan tender ? templates.Find(plan.Centre, tender.Rules) : null,
+    };
+
+    private async Task<OfficialDocument> Compose(DocumentPlan plan, PlannedDocument document, CancellationToken cancellation)
+    {
+        var context = ContextOf(plan) with
+        {
+            Checked = document.Checking is { } cleared ? await ClearingDocuments.Read(cleared, file => store.Read(file, cancellation)) : null,
+            ValidDeposits = document.Kind == IssuedKind.OpeningRecord ? await ValidDeposits((TenderDocumentPlan)plan, document.Lot!.Value) : null,
+        };
+        return await WithParties(context, document.Compose);
+    }
+
+    private async Task<ImmutableHashSet<PartyId>?> ValidDeposits(TenderDocumentPlan plan, LotId lot)
+    {
+        var report = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(plan.Tender.Id, lot))
+            .Report([.. plan.Tender.Lots[lot].LiveBids.Select(bid => bid.Bidder)]);
+        return report?.Standings.Where(one => one.State == DepositState.Valid).Select(one => one.Party).ToImmutableHashSet();
+    }
+
+    /// <summary>Runs a pure builder twice: first to learn which parties it names, then with their registrations.</summary>
+    private async Task<T> WithParties<T>(DocumentContext context, Func<DocumentContext, T> build)
+    {
+        var parties = new Dictionary<PartyId, PartyView?>();
+        build(context with { FindParty = party => parties[party] = null });
+        foreach (var party in parties.Keys.ToArray())
+        {
+            parties[party] = await grains.GetGrain<IPartyGrain>(party.Value).View();
+        }
+
+        return build(context with { FindParty = parties.GetValueOrDefault });
+    }
+}

@@ -1,0 +1,180 @@
+using System.Collections.Immutable;
+using System.Data.Common;
+using Microsoft.Extensions.Logging;
+using Trading.Documents;
+using Trading.Grains.Documents;
+using Trading.Grains.Issuing;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+using Trading.Silo.Records;
+
+namespace Trading.Silo.Issuing;
+
+/// <summary>Collects issuers' seals and makes each sealed file once. No command waits for it or depends on its success.</summary>
+internal sealed partial class DocumentIssuer(
+    DocumentPlans plans, DocumentComposer composer, IssuedStore store, ExpectedSeals expected, DocumentRenderer renderer,
+    RecordOptions centre, TimeProvider time, ILogger<DocumentIssuer> log) : IDocumentIssuer
+{
+    /// <summary>The time after a confirmation in which its signer can add a seal.</summary>
+    public static readonly TimeSpan SealWindow = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan DownloadWait = TimeSpan.FromSeconds(5);
+
+    /// <summary>Keeps a seal from being recorded while its document is rendered, and bounds concurrent rendering.</summary>
+    private readonly SemaphoreSlim[] _turns = [.. Enumerable.Range(0, 4).Select(_ => new SemaphoreSlim(1))];
+
+    private string CentreCode => centre.CentreCertificate.CreditCode!;
+
+    private DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
+
+    public Task<DocumentPlan> Plan(StreamId stream, CancellationToken cancellation) => plans.Of(stream, cancellation);
+
+    public Task<DocumentRegister> Register(StreamId stream) => store.Register(stream);
+
+    public async Task<OfficialDocument> Read(DocumentPlan plan, PlannedDocument document, CancellationToken cancellation) =>
+        await composer.Read(plan, document, (await Register(plan.Stream)).Find(document), cancellation);
+
+    public Task<byte[]> Copy(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation) =>
+        InTurn(document, async () =>
+        {
+            var entry = (await Register(plan.Stream)).Find(document);
+            var filled = format != DocumentFileFormat.Docx ? null
+                : entry is null ? await composer.FillTemplate(plan, document)
+                : entry.Content.Docx is { } stored ? await store.Read(stored, cancellation) : null;
+            return filled ?? renderer.Render(await composer.Read(plan, document, entry, cancellation), format);
+        }, cancellation);
+
+    public async Task<Digest> Issue(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation) =>
+        (await Register(plan.Stream)).Find(document)?.FileOf(format)?.File
+        ?? (!document.IsPending && await expected.Wait(plan.Stream, document, DownloadWait, cancellation)
+            ? await Render(plan, document, format, cancellation)
+            : throw new DocumentRefusedException(IssuingRefusal.DocumentUnsigned));
+
+    public async Task<Digest?> TryIssue(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation)
+    {
+        try
+        {
+            await expected.Wait(plan.Stream, document, ExpectedSeals.Timeout, cancellation);
+            return await Render(plan, document, format, cancellation);
+        }
+        catch (DocumentRefusedException)
+        {
+            return null;
+        }
+    }
+
+    public void ExpectSeals(StreamId stream, Actor signer) => expected.Add(stream, signer.Certificate);
+
+    public async Task<ImmutableArray<SealOffer>> Prepare(DocumentPlan plan, Actor signer, CancellationToken cancellation)
+    {
+        var (register, offers) = (await Register(plan.Stream), ImmutableArray.CreateBuilder<SealOffer>());
+        foreach (var document in plan.Documents)
+        {
+            if (offers.Count < IDocumentIssuer.MaximumSeals && ConfirmationOf(document, signer) is { } own
+                && register.Find(document)?.TakesSeal(own.Place) != false)
+            {
+                offers.Add(await InTurn(document, async () =>
+                {
+                    var content = await composer.Read(plan, document, await composer.Fix(plan, document, cancellation), cancellation);
+                    return new SealOffer(document.Id, IssuerSeal.Prepare(content, own.Place, CentreCode, Now, own.Remark));
+                }, cancellation));
+            }
+        }
+
+        return offers.ToImmutable();
+    }
+
+    public async Task Seal(
+        DocumentPlan plan, Actor signer, Certificate certificate, ImmutableArray<SignedSeal> seals, CancellationToken cancellation)
+    {
+        try
+        {
+            foreach (var seal in seals)
+            {
+                if (plan.Documents.Find(one => one.Id == seal.Document) is not { } document || ConfirmationOf(document, signer) is not { } own
+                    || (await Register(plan.Stream)).Find(document) is not { } entry)
+                {
+                    throw new DocumentRefusedException(IssuingRefusal.SealNotOffered);
+                }
+
+                Verify(new IssuerSeal(seal.Text, seal.Signature, certificate, own.Remark), await composer.Read(plan, document, entry, cancellation), own);
+                var stored = new StoredSeal(own.Place, seal.Text, Convert.ToBase64String(seal.Signature), certificate.ToPem(), own.Remark);
+                var after = await InTurn(document, () => store.Record(plan.Stream, new SealDocument(document.Key, stored)), cancellation);
+                if (after.Seals.All(one => one.Place != own.Place))
+                {
+                    throw new DocumentRefusedException(IssuingRefusal.SealNotOffered);
+                }
+            }
+        }
+        finally
+        {
+            expected.Remove(plan.Stream, signer.Certificate);
+        }
+    }
+
+    private IssuerConfirmation? ConfirmationOf(PlannedDocument document, Actor signer) => document.Confirmations
+        .FirstOrDefault(one => one.Party == signer.Party && one.Certificate == signer.Certificate && Now < one.At + SealWindow);
+
+    private void Verify(IssuerSeal seal, OfficialDocument content, IssuerConfirmation own)
+    {
+        try
+        {
+            var statement = seal.Check(content, CentreCode);
+            if (statement.Place != own.Place || (statement.Time - Now).Duration() > SealWindow)
+            {
+                throw new DocumentRefusedException(IssuingRefusal.SealInvalid);
+            }
+        }
+        catch (DocumentException e)
+        {
+            throw new DocumentRefusedException(IssuingRefusal.SealInvalid with { English = e.Message, Chinese = e.Chinese });
+        }
+    }
+
+    private Task<Digest> Render(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation) =>
+        InTurn(document, async () =>
+        {
+            var entry = await composer.Fix(plan, document, cancellation);
+            if (entry.FileOf(format) is null)
+            {
+                // A member who was replaced after sealing no longer has a confirmation.
+                var seals = from one in entry.Seals
+                            let certificate = Certificate.FromPem(one.Certificate)
+                            where document.Confirmations.Any(own => own.Place == one.Place && own.Certificate == certificate.Id)
+                            select new IssuerSeal(one.Statement, Convert.FromBase64String(one.Signature), certificate, one.Remark);
+                var content = await composer.Read(plan, document, entry, cancellation);
+                var file = renderer.Seal(content, format, [.. seals], new CentreSeal(centre.Centre, centre.CentreCertificate, Now));
+                entry = await store.Record(plan.Stream, new IssueDocument(document.Key, format, await store.Put(file, cancellation)));
+            }
+
+            return entry.FileOf(format)!.File;
+        }, cancellation);
+
+    /// <summary>Storage outages pass through, so that callers retry. Any other failure becomes a refusal.</summary>
+    private async Task<T> InTurn<T>(PlannedDocument document, Func<Task<T>> work, CancellationToken cancellation)
+    {
+        var turn = _turns[Math.Abs(StringComparer.Ordinal.GetHashCode(document.Number) % _turns.Length)];
+        await turn.WaitAsync(cancellation);
+        try
+        {
+            return await work();
+        }
+        catch (Exception e) when (!cancellation.IsCancellationRequested && e is not
+            (IOException or DbException or TimeoutException or OperationCanceledException or RetryCommandException or OrleansException))
+        {
+            Failed(log, document.Title, e.Message, e is DocumentException ? null : e);
+            var refusal = IssuingRefusal.RenderingFailed;
+            throw new DocumentRefusedException(e is DocumentException known
+                ? refusal with { English = $"{refusal.English} {known.Message}", Chinese = refusal.Chinese + known.Chinese } : refusal);
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Could not make the document {Title}; the next download tries again: {Cause}")]
+    private static partial void Failed(ILogger log, string title, string cause, Exception? defect);
+}

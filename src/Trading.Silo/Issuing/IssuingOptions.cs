@@ -1,0 +1,13 @@
+namespace Trading.Silo.Issuing;
+
+/// <summary>Settings of official documents.</summary>
+public sealed record IssuingOptions
+{
+    public const string Section = "Issuing";
+
+    /// <summary>The folder with the centre's .docx templates of the tender document; empty for the built-in text.</summary>
+    public string Templates { get; init; } = "";
+
+    /// <summary>The pause between background runs, which seal the documents that nobody has downloaded yet.</summary>
+    public TimeSpan Interval { get; init; } = TimeSpan.FromMinutes(1);
+}

@@ -1,0 +1,45 @@
+// Seals the official documents that a command confirmed, with the key that has just signed the command.
+import { base64, utf8 } from '../proofs/primitives/bytes';
+import type { Signer } from '../proofs/primitives/sm2';
+
+interface SealOffer {
+  readonly document: string;
+  readonly text: string;
+}
+
+type Post = <T>(path: string, body?: unknown) => Promise<T>;
+
+/** The same commands as in SealDocumentsRequest.Commands. */
+const sealing = /^(.+)\/acts\/(?:sign_draft|publish_answers|confirm_opening|sign_report|publish_candidates|award_lot|sign_letter)$/;
+
+let key: Signer | null = null;
+
+export function useForSeals(signer: Signer | null): void {
+  key = signer;
+}
+
+/** Whether a statement belongs to one of those commands, so that its summary mentions the seal. */
+export function confirmsDocument(text: string): boolean {
+  return /^(?:(?:schedule|answer|opening|report|award|deal)\/1 SM|act publish_candidates)$/m.test(text);
+}
+
+/** Returns the address under which a command's documents are sealed, or null. Bidders only confirm an opening record. */
+export function sealAddress(path: string, role?: string): string | null {
+  return key === null || (role?.toLowerCase() === 'bidder' && path.endsWith('/confirm_opening')) ? null : sealing.exec(path)?.[1] ?? null;
+}
+
+/** Never throws, because the command is recorded. The centre alone seals what is left, and the document says so. */
+export async function sealDocuments(address: string, post: Post): Promise<void> {
+  const seals: (SealOffer & { signature: string })[] = [];
+  try {
+    for (const { document, text } of await post<SealOffer[]>(`${address}/seal-offers`)) {
+      if (key !== null && text.startsWith('document/1 SM\n')) {
+        seals.push({ document, text, signature: base64(await key.sign(utf8(text))) });
+      }
+    }
+  } catch {
+    // The seals made so far are still sent, which also ends the server's wait.
+  }
+
+  await post(`${address}/seals`, { seals }).catch(() => undefined);
+}

@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using Trading.Client.Messages;
+using Trading.Documents;
+using Trading.Grains.Auctions;
+using Trading.Grains.Documents;
+using Trading.Grains.Issuing;
+using Trading.Grains.Journal;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Web.Api;
+using Trading.Web.Refusals;
+
+namespace Trading.Web.Issuing;
+
+/// <summary>Lists, downloads and seals official documents (docs/concepts/issued-documents.md).</summary>
+internal static class IssuedApi
+{
+    public static IEnumerable<ApiEndpoint> All =>
+    [
+        .. Of(TenderGrain.Kind, call => call.Tender.Value),
+        .. Of(AuctionGrain.Kind, call => call.Route("auction", AuctionId.Create).Value),
+    ];
+
+    public static IEnumerable<ApiEndpoint> Sealing(string kind, Access signers, Func<ApiCall, Task<DocumentPlan>> plan) =>
+    [
+        ApiEndpoint.Post(
+            $"{kind}_seal_offers", $"{PathOf(kind)}/seal-offers", signers, "待签章的文书",
+            "Returns a statement to sign for each document that the caller has just confirmed.",
+            async call => Answers.Json(await call.Get<IDocumentIssuer>().Prepare(await plan(call), call.Actor, call.Aborted)))
+            with { Answer = typeof(ImmutableArray<SealOffer>) },
+        ApiEndpoint.Post($"{kind}_seals", $"{PathOf(kind)}/seals", signers, "加盖电子签章", "Records the caller's seals. Safe to repeat.", call => Seal(call, plan))
+            with { Content = typeof(SealDocumentsRequest), Answer = typeof(SealDocumentsAnswer) },
+    ];
+
+    /// <summary>Declares the route of a file, whose name is a document's id with .pdf, .ofd or .docx.</summary>
+    public static ApiEndpoint Download(string kind, Access readers, string english, Func<ApiCall, Task<IResult>> handle) =>
+        ApiEndpoint.Get($"{kind}_issued_file", $"{PathOf(kind)}/issued/{{file}}", readers, "下载文书", english, handle) with
+        {
+            MediaType = DocumentFileFormat.Pdf.MediaType(),
+            OtherMediaTypes = [DocumentFileFormat.Ofd.MediaType(), DocumentFileFormat.Docx.MediaType()],
+        };
+
+    public static (PlannedDocument Document, DocumentFileFormat Format) Requested(ApiCall call, IEnumerable<PlannedDocument> documents)
+    {
+        var name = call.Route("file", text => text);
+        return documents.SelectMany(_ => Enum.GetValues<DocumentFileFormat>(), (document, format) => (document, format))
+            .FirstOrDefault(one => one.document.Id + one.format.Extension() == name) is { document: not null } found
+            ? found : throw new RefusedException(Problems.NotFound);
+    }
+
+    public static async Task<IResult> Copy(ApiCall call, DocumentPlan plan, PlannedDocument document, DocumentFileFormat format) => Answers.File(
+        call.Http, new MemoryStream(await call.Get<IDocumentIssuer>().Copy(plan, document, format, call.Aborted)), format.MediaType(),
+        $"{document.Number} {document.Title}（未签章）{format.Extension()}");
+
+    private static string PathOf(string kind) => $"/api/{kind}s/{{{kind}}}";
+
+    private static IEnumerable<ApiEndpoint> Of(string kind, Func<ApiCall, string> key)
+    {
+        return
+        [
+            ApiEndpoint.Get(
+                $"{kind}_issued", $"{PathOf(kind)}/issued", Access.Anybody, "签章文书", "Lists the official documents that the caller may read.",
+                async call => await List(call, await Plan(call))) with { Answer = typeof(ImmutableArray<IssuedDocument>) },
+            Download(
+                kind, Access.Anybody, "Downloads ID.pdf or ID.ofd as issued, or ID.docx as an unsealed copy.",
+                async call => await File(call, await Plan(call))),
+            .. Sealing(kind, Access.LoggedIn, Plan),
+        ];
+
+        async Task<DocumentPlan> Plan(ApiCall call) =>
+            await call.Get<IDocumentIssuer>().Plan(StreamId.Of(kind, key(call)), call.Aborted) is { Name: not null } plan
+                ? plan : throw new RefusedException(Problems.NotFound);
+    }
+
+    private static async Task<IResult> List(ApiCall call, DocumentPlan plan)
+    {
+        var register = await call.Get<IDocumentIssuer>().Register(plan.Stream);
+        return Answers.Json(plan.ReadableBy([.. call.InEachRole]).Select(one => new IssuedDocument(
+            one.Id, one.Kind, one.Number, one.Title, one.At, one.IsPending, one.Withdrawal is not null, one.Lot, one.Addressee, one.ReplacedBy,
+            register.Find(one)?.FileOf(DocumentFileFormat.Pdf)?.File, register.Find(one)?.FileOf(DocumentFileFormat.Ofd)?.File)).ToImmutableArray());
+    }
+
+    private static async Task<IResult> File(ApiCall call, DocumentPlan plan)
+    {
+        var (document, format) = Requested(call, plan.ReadableBy([.. call.InEachRole]));
+        await ReportReads.Record(call.Http, plan, document, call.InEachRole);
+        if (format == DocumentFileFormat.Docx)
+        {
+            return await Copy(call, plan, document, format);
+        }
+
+        var file = await call.Get<IDocumentIssuer>().Issue(plan, document, format, call.Aborted);
+        var content = await call.Get<IDocumentStore>().Open(file, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        return Answers.File(call.Http, content, format.MediaType(), $"{document.Number} {document.Title}{format.Extension()}");
+    }
+
+    private static async Task<IResult> Seal(ApiCall call, Func<ApiCall, Task<DocumentPlan>> plan)
+    {
+        var seals = (await call.Body<SealDocumentsRequest>()).Seals;
+        if (seals.IsDefault || seals.Length > IDocumentIssuer.MaximumSeals || seals.Any(seal => seal is null))
+        {
+            throw new RefusedException(Problems.Malformed("seals", $"Send a list of at most {IDocumentIssuer.MaximumSeals} seals."));
+        }
+
+        // A renewed key has several registered certificates.
+        var now = call.Get<TimeProvider>().GetUtcNow();
+        var certificate = call.Held!.Pems.Select(Certificate.FromPem).MaxBy(one => (one.NotBefore <= now, one.NotAfter))!;
+        await call.Get<IDocumentIssuer>().Seal(await plan(call), call.Actor, certificate, seals, call.Aborted);
+        return Answers.Json(new SealDocumentsAnswer(seals.Length));
+    }
+}

@@ -1,0 +1,29 @@
+using Trading.Grains.Issuing;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+using Trading.Web.Issuing;
+using Trading.Web.Rooms;
+
+namespace Trading.Web.Tendering;
+
+/// <summary>A page that shows official documents of a tender.</summary>
+internal abstract class DocumentPage(IGrainFactory grains, IPartyNames names, TimeProvider clock) : TenderPage(grains, names, clock)
+{
+    protected TenderDocumentPlan Plan { get; private set; } = null!;
+
+    protected Actor[] Roles { get; private set; } = [];
+
+    protected IDocumentIssuer Issuer => HttpContext.RequestServices.GetRequiredService<IDocumentIssuer>();
+
+    /// <summary>Loads the plan and returns the documents that the visitor may read, oldest first.</summary>
+    protected async Task<List<PlannedDocument>> LoadDocuments()
+    {
+        Plan = (TenderDocumentPlan)await Issuer.Plan(StreamId.Of(TenderGrain.Kind, Tender.Id.Value), HttpContext.RequestAborted);
+        Roles = [.. (await HttpContext.RequestServices.GetRequiredService<Visitors>().Find())?.InEachRole ?? []];
+        return [.. Plan.ReadableBy(Roles)];
+    }
+
+    protected Task<DocumentSheet> SheetOf(PlannedDocument document) => DocumentSheet.Read(Issuer, Plan, document, HttpContext.RequestAborted);
+}

@@ -1,0 +1,37 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Issuing;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Issuing;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Tenders;
+
+/// <summary>Lists a tender's official documents, or shows one: by its id, or the latest of a kind.</summary>
+internal sealed class IssuedModel(IGrainFactory grains, IPartyNames names, TimeProvider clock) : DocumentPage(grains, names, clock)
+{
+    public ListPage<PlannedDocument> Documents { get; private set; } = null!;
+
+    public DocumentSheet? Sheet { get; private set; }
+
+    public async Task<IActionResult> OnGetAsync(string tender, string? document, IssuedKind? kind, string? lot, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation))
+        {
+            return NotFound();
+        }
+
+        var readable = await LoadDocuments();
+        if (readable.FindLast(one => one.Id == document || (one.Kind == kind && one.Lot?.Value == lot)) is { } chosen)
+        {
+            await ReportReads.Record(HttpContext, Plan, chosen, Roles);
+            Sheet = await SheetOf(chosen);
+            return Page();
+        }
+
+        Documents = Request.PageOf(readable, "documents");
+        await Learn(Documents.Items.Select(one => one.Addressee).OfType<PartyId>(), cancellation);
+        return document is null ? Page() : NotFound();
+    }
+}

@@ -1,0 +1,205 @@
+using System.Collections.Immutable;
+using System.IO.Compression;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Client;
+using Trading.Client.Messages;
+using Trading.Documents;
+using Trading.Grains.Drafts;
+using Trading.Grains.Issuing;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Secrecy;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Issuing;
+
+/// <summary>Official documents through the API: seals, readers, archives, templates and failures.</summary>
+[Trait(Tier.Name, Tier.Extended)]
+public sealed class IssuingTests
+{
+    private static readonly TenderId Id = TenderPlay.Id;
+
+    [Fact]
+    public async Task Documents_carry_their_issuers_seals_and_stay_the_same_file()
+    {
+        await using var host = await CentreHost.Begin();
+        var play = new TenderPlay(host);
+        var (bidders, award) = (await ActPlayTests.ToPrices(play), new AwardPlay(play));
+        Array.ForEach([play.Tenderee, play.Organiser, play.Officer], one => one.Client.SealsDocuments = true);
+        var committee = await award.ToCommittee(bidders[0]);
+        committee.Skip(1).ToList().ForEach(one => one.Client.SealsDocuments = true);
+        await AwardPlay.Robots(committee).GoTo("sign_report");
+        Assert.Equal("DocumentUnsigned", await Refusal(() => Download(play.Supervisor.Client, "1-PBBG-1")));
+        await award.ToResult(bidders[0], committee);
+        await award.ToAward();
+
+        var letters = await Task.WhenAll(bidders.Select(one => Download(one.Client, "1-ZBTZ-1")));
+        using var open = new ZipArchive(await award.Archive(isRestricted: false));
+        using var restricted = new ZipArchive(await award.Download(isRestricted: true));
+
+        Assert.All(letters, letter => Assert.Equal(Entry(open, "1-ZBTZ-1"), letter));
+        foreach (var (document, seals) in new[] { ("ZBGG-1", 1), ("1-KBJL-1", 3), ("1-PBBG-1", 5), ("1-HXGS-1", 1), ("1-ZBTZ-1", 2) })
+        {
+            var file = await Download(play.Supervisor.Client, document);
+            Assert.Equal(Entry(restricted, document), file);
+            Assert.Equal((document, seals), (document, SealsOf(file)));
+        }
+
+        Assert.Null(open.GetEntry("issued/1-PBBG-1.pdf"));
+        Assert.Equal("NotFound", await Refusal(() => Download(bidders[0].Client, "1-PBBG-1")));
+        Assert.Equal("NotFound", await Refusal(() => Download(bidders[0].Client, "1-QBBG-1", DocumentFileFormat.Docx)));
+        await host.Restart();
+        using var visitor = host.Client();
+        Assert.Equal(letters[0], await Download(visitor, "1-ZBTZ-1"));
+        Assert.Equal(2, SealsOf(await Download(visitor, "1-ZBTZ-1", DocumentFileFormat.Ofd)));
+    }
+
+    [Fact]
+    public async Task A_seal_needs_the_issuers_key_and_the_offered_text_and_an_unissued_document()
+    {
+        await using var host = await CentreHost.Begin("--Issuing:Interval=00:00:00.1");
+        var play = new TenderPlay(host);
+        await play.Publish();
+        using var http = await Outsiders.Login(host, play.Tenderee);
+        using var response = await http.PostAsync($"api/tenders/{Id}/seal-offers", null);
+        var offers = await response.Content.ReadFromJsonAsync<ImmutableArray<SealOffer>>(GrainJson.Options);
+        var (notice, facts) = (offers[0], offers[1]);
+
+        Assert.Equal(0, await play.Organiser.Client.SealDocuments(Id));
+        Assert.Equal("SealInvalid", await Seal(notice, play.Organiser));
+        Assert.Equal("SealInvalid", await Seal(notice with { Text = facts.Text }, play.Tenderee));
+        Assert.Null(await Seal(notice, play.Tenderee));
+        Assert.Null(await Seal(notice, play.Tenderee));
+        Assert.Equal(1, SealsOf(await Download(play.Tenderee.Client, facts.Document)));
+        Assert.Equal("SealNotOffered", await Seal(facts, play.Tenderee));
+
+        host.Clock.Advance(TimeSpan.FromMinutes(10));
+        var issued = await Eventually.Is("the notice", async () => (await play.Tenderee.Client.Issued(Id)).FirstOrDefault(one => one is { Id: "ZBGG-1", Pdf: not null }));
+        var file = await Download(play.Tenderee.Client, issued.Id);
+        Assert.Equal((issued.Pdf, 2), (Digest.Of(file), SealsOf(file)));
+
+        async Task<string?> Seal(SealOffer offer, Someone signer)
+        {
+            var seal = new SignedSeal(offer.Document, offer.Text, signer.Identity.Key.Sign(Encoding.UTF8.GetBytes(offer.Text)));
+            using var answer = await http.PostAsJsonAsync($"api/tenders/{Id}/seals", new SealDocumentsRequest([seal]), GrainJson.Options);
+            return await Visiting.CodeOf(answer);
+        }
+    }
+
+    [Fact]
+    public async Task An_award_and_its_archive_survive_a_failure_to_render()
+    {
+        await using var host = await CentreHost.Begin(builder => builder.Services.AddSingleton(new DocumentRenderer(new DocumentFonts("missing"))));
+        var play = new TenderPlay(host);
+        var bidders = await ActPlayTests.ToPrices(play);
+        play.Tenderee.Client.SealsDocuments = true;
+
+        using var archive = new ZipArchive(await new AwardPlay(play).Finish(bidders[0]));
+
+        Assert.Null(archive.GetEntry("issued/1-ZBTZ-1.pdf"));
+        Assert.Equal("RenderingFailed", await Refusal(() => Download(play.Tenderee.Client, "1-ZBTZ-1")));
+        Assert.Contains("已电子签章", (await Outsiders.Read(host, play.Tenderee, $"/tenders/{Id}/lots/1/notices")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_draft_fills_the_centres_template_and_is_sealed_before_its_publication()
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        try
+        {
+            await WriteTemplate("{{天气}}");
+            var refused = await Assert.ThrowsAsync<InvalidDataException>(() => CentreHost.Begin($"--Issuing:Templates={folder}"));
+            Assert.Matches("works.docx.*天气", refused.Message);
+
+            await WriteTemplate("本中心范本：{{项目编号}}", "{{投标人须知前附表}}");
+            await using var host = await CentreHost.Begin($"--Issuing:Templates={folder}");
+            var play = new TenderPlay(host);
+            await play.Publish();
+            await AmendFromDraft(play);
+
+            var blocks = DocxReader.Read(await Download(play.Tenderee.Client, "ZBWJ-1", DocumentFileFormat.Docx));
+            Assert.Contains(blocks.OfType<ParagraphBlock>(), one => one.Text == $"本中心范本：{Id}");
+            Assert.Equal(2, SealsOf(await Download(play.Tenderee.Client, "BGGG-1")));
+            using var visitor = Visiting.Of(host);
+            using var zip = new ZipArchive(new MemoryStream(await visitor.Http.GetByteArrayAsync($"tenders/{Id}/documents?handler=Zip")));
+            Assert.Equal(2, SealsOf(Bytes(zip.Entries[0].Open())));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+
+        Task WriteTemplate(params string[] lines) => File.WriteAllBytesAsync(
+            Path.Combine(folder.FullName, "works.docx"),
+            new DocumentRenderer(DocumentFonts.Installed).Render(new("范本", "1", [.. lines.Select(line => new ParagraphBlock(line))]), DocumentFileFormat.Docx));
+    }
+
+    [ChromiumFact]
+    public async Task The_verification_page_detects_one_changed_byte()
+    {
+        var play = await TenderPlay.Begin();
+        await using var host = play.Host;
+        await using var browser = await InChromium.Visit();
+        var (desk, file) = (await Desk.Open(browser, host, width: 360), await Download(play.Tenderee.Client, "ZBGG-1"));
+        await desk.Go($"/tenders/{Id}/issued?document=ZBGG-1");
+        await desk.Fits("issued-notice");
+        await desk.Page.ClickAsync("a[href^='/verify']");
+        await desk.Page.WaitForURLAsync("**/verify?*");
+        await desk.Page.Locator("main").Says("仅由交易中心签章");
+
+        foreach (var verdict in new[] { "完全一致", "不一致" })
+        {
+            await desk.Page.SetInputFilesAsync("#held", new Microsoft.Playwright.FilePayload { Name = $"{verdict}.pdf", MimeType = "application/pdf", Buffer = file });
+            await desk.Page.Locator("#verdict").Says(verdict);
+            file[100] ^= 1;
+        }
+
+        await desk.Fits("issued-verify");
+        using var visitor = Visiting.Of(host);
+        Assert.Equal(HttpStatusCode.NotFound, await visitor.Get($"/verify?of=tender-{Id}&code=0"));
+    }
+
+    private static async Task AmendFromDraft(TenderPlay play)
+    {
+        var (id, tenderee) = (DraftId.Create("amendment"), play.Tenderee);
+        tenderee.Client.SealsDocuments = true;
+        await tenderee.Client.StartAmendment(id, Id);
+        await tenderee.Client.Execute(id, new DraftCommand.ChangeFields([new("generated", "", "yes"), new("explanation", "", "联系人改为𠮷<b>")]));
+        Assert.Contains("&lt;b&gt;", (await Outsiders.Read(play.Host, tenderee, $"/drafts/{id}/issued")).Body, StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, (await Outsiders.Read(play.Host, tenderee, $"/api/drafts/{id}/issued/ZBWJ-1.pdf")).Status);
+
+        var draft = await tenderee.Client.Draft(id);
+        var (schedule, certificate) = (tenderee.Identity.Sign(draft.ToSign[0]), tenderee.Identity.Certificate.ToPem());
+        await tenderee.Client.Execute(id, new DraftCommand.SignDraft(null, schedule, certificate));
+        Assert.Equal("NotFound", await Refusal(() => Download(tenderee.Client, "ZBWJ-1")));
+        play.Host.Clock.Advance(TimeSpan.FromHours(1));
+        await play.Organiser.Client.Execute(Id, new AmendDocuments(draft.Documents, schedule, draft.Explanation, [certificate]));
+    }
+
+    private static int SealsOf(byte[] file)
+    {
+        var verdict = DocumentVerifier.Verify(file);
+        Assert.Equal(SealStatus.Intact, verdict.Status);
+        return verdict.Seals.Length;
+    }
+
+    private static async Task<byte[]> Download(CentreClient client, string document, DocumentFileFormat format = DocumentFileFormat.Pdf) =>
+        Bytes(await client.IssuedFile(Id, document, format));
+
+    private static byte[] Entry(ZipArchive zip, string document) => Bytes(zip.GetEntry($"issued/{document}.pdf")!.Open());
+
+    private static byte[] Bytes(Stream stream)
+    {
+        using var source = stream;
+        using var bytes = new MemoryStream();
+        source.CopyTo(bytes);
+        return bytes.ToArray();
+    }
+
+    private static async Task<string> Refusal(Func<Task> call) => (await Assert.ThrowsAsync<CentreRefusedException>(call)).Problem.Code;
+}
