@@ -46,10 +46,12 @@ public sealed record PackedFile(string Path, ZipArchiveEntry Entry)
 public sealed class BidPackage : IDisposable
 {
     private readonly ZipArchive _zip;
+    private readonly PackedFile? _manifest;
 
-    private BidPackage(ZipArchive zip, ImmutableArray<PackedFile> files) => (_zip, Files) = (zip, files);
+    private BidPackage(ZipArchive zip, ImmutableArray<PackedFile> files, PackedFile? manifest = null) =>
+        (_zip, Files, _manifest) = (zip, files, manifest);
 
-    /// <summary>In the order of the zip.</summary>
+    /// <summary>In the order of the zip, without its manifest.</summary>
     public ImmutableArray<PackedFile> Files { get; }
 
     /// <summary>Whether it is one paper itself: a workbook, a document of Word or a 版式文件 is a zip too.</summary>
@@ -69,8 +71,13 @@ public sealed class BidPackage : IDisposable
 
         var zip = new ZipArchive(package, ZipArchiveMode.Read, leaveOpen: true, Encoding.Latin1);
         var names = PackageNames.Read([.. zip.Entries.Select(entry => entry.FullName)]);
-        return new BidPackage(zip, [.. zip.Entries.Zip(names, (entry, name) => new PackedFile(name.Replace('\\', '/'), entry)).Where(file => !IsLitter(file))]);
+        var files = zip.Entries.Zip(names, (entry, name) => new PackedFile(name.Replace('\\', '/'), entry))
+            .Where(file => !IsLitter(file)).ToLookup(BidManifest.Is);
+        return new BidPackage(zip, [.. files[false]], files[true].LastOrDefault());
     }
+
+    /// <summary>Returns the manifest's page marks, which may name files or pages that do not exist.</summary>
+    public ImmutableArray<PageMark> ReadMarks() => _manifest is null ? [] : BidManifest.MarksOf(_manifest);
 
     public void Dispose() => _zip.Dispose();
 

@@ -43,7 +43,7 @@ public static class DraftFields
     /// <summary>Fields of one lot.</summary>
     public static ImmutableArray<string> OfLot { get; } =
     [
-        "name", "estimate", "category", "class", "large", "ceiling", "bond", "list", "validity_days", "unconfirmed", "few_opened", "consortia",
+        "name", "estimate", "category", "class", "large", "ceiling", "bond", "list", "validity_days", "unconfirmed", "few_opened", "consortia", DraftChecklist.Field,
         .. DraftBenchmark.Fields, "marks", "drop_from", "ranking",
         "pass", "openings", "order", "object", "small_micro", "shared", "domestic", "deviations", "blind", "tie_rule", "eliminated", "method_approval",
         DraftReview.Grounds, DraftReview.Objective, DraftTalks.Changeable, DraftTalks.Two,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Law;
+using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Drafts;
 
@@ -16,8 +17,8 @@ public sealed record DraftTemplate(
     string Id, string RulePack, string Zh, string En, string Basis, string ZhNote, string EnNote,
     ImmutableSortedDictionary<string, string> Fields, ImmutableSortedDictionary<string, string> Lot)
 {
-    /// <summary>Values of each lot. Works must say whether they take consortia (招标投标法实施条例 第三十七条); their files are older than the field, and never change.</summary>
-    public ImmutableSortedDictionary<string, string> Lot { get; } = RulePacks.Find(RulePack) is { IsProcurement: false } ? Lot.SetItem("consortia", Lot.GetValueOrDefault("consortia", "no")) : Lot;
+    /// <summary>Values of each lot, with defaults for the fields that are newer than the template files.</summary>
+    public ImmutableSortedDictionary<string, string> Lot { get; } = RulePacks.Find(RulePack) is { } pack ? WithDefaults(Lot, pack) : Lot;
 
     /// <summary>The values of a new draft: those of the whole, and one lot.</summary>
     public ImmutableSortedDictionary<string, string> Begin()
@@ -33,6 +34,14 @@ public sealed record DraftTemplate(
         }
 
         return fields.ToImmutable();
+    }
+
+    private static ImmutableSortedDictionary<string, string> WithDefaults(ImmutableSortedDictionary<string, string> lot, RulePack pack)
+    {
+        lot = lot.ContainsKey(DraftChecklist.Field) ? lot : lot.Add(DraftChecklist.Field, DraftChecklist.Write(BidChecklist.Customary(pack)));
+
+        // Works must say whether they accept consortia (招标投标法实施条例 第三十七条).
+        return pack.IsProcurement ? lot : lot.SetItem("consortia", lot.GetValueOrDefault("consortia", "no"));
     }
 }
 

@@ -46,6 +46,7 @@ internal static class DraftTerms
             Talks = DraftTalks.Read(reader, lot),
             Clearing = DraftClearing.Read(reader, Of, published?.Clearing),
             Review = DraftReview.GroundsOf(reader, Of(DraftReview.Grounds), published?.Review),
+            BidDocuments = DraftChecklist.Read(reader, Of(DraftChecklist.Field)),
             IsBlind = reader.Raw(Of("blind")) is "yes" or "by_item" ? true : null,
             IsBlindByItem = reader.Raw(Of("blind")) == "by_item" ? true : null,
             // Templates of works begin with an answer, which cannot be taken away (招标投标法实施条例 第三十七条).
@@ -80,6 +81,7 @@ internal static class DraftTerms
         ("ceiling", terms.Ceiling.ToString()),
         ("bond", terms.Bond.ToString()),
         ("list", string.Join('\n', terms.OpeningList.Fields.Except(OptionalTerms.FieldsOf(terms)).Select(Write))),
+        (DraftChecklist.Field, DraftChecklist.Write(terms.BidDocuments)),
         ("validity_days", terms.BidValidityDays.ToString(CultureInfo.InvariantCulture)),
         ("unconfirmed", terms.UnconfirmedBid == UnconfirmedBid.Counts ? "counts" : "set_aside"),
         ("few_opened", terms.FewOpened == FewOpened.Evaluate ? "evaluate" : "retender"),

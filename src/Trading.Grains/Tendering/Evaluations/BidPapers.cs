@@ -58,6 +58,14 @@ public sealed class BidPapers(IClearingFiles files) : IDisposable
         return part.IsBlind != true ? papers : [.. papers.Select((paper, at) => paper with { Number = at, Name = BlindName(paper, at) })];
     }
 
+    /// <summary>Returns the bidder's page marks, by the numbers under which the files are listed for this reader.</summary>
+    public async ValueTask<ImmutableArray<(string Criterion, int Number, int Page)>> MarksOf(OpenedPart part, CancellationToken cancellation)
+    {
+        var (list, shown) = (await List(part.Stored(), part.Part, cancellation), await Shown(part, cancellation));
+        return [.. list.Marks.Join(
+            shown.Index().DistinctBy(one => one.Item.Name), mark => mark.File, one => one.Item.Name, (mark, one) => (mark.Criterion, one.Index, mark.Page))];
+    }
+
     /// <summary>A page of a listed paper as the journal names it: by the stored part, and the paper's place in all of it. Null where there is no such paper.</summary>
     public async ValueTask<CoveredPage?> PageOf(OpenedPart part, int number, int? page, CancellationToken cancellation) =>
         (await Shown(part, cancellation)).ElementAtOrDefault(number) is { } paper ? new CoveredPage(part.Stored(), paper.Number, page) : null;
@@ -186,10 +194,11 @@ public sealed class BidPapers(IClearingFiles files) : IDisposable
         await using var stream = await OpenSeekable(content, cancellation);
         using var package = Unpack(stream);
         var list = package is null
-            ? new PaperList([new BidPaper(0, $"{part}.{KindOf(stream)}", stream.Length, IsWhole: true)], 0)
+            ? new PaperList([new BidPaper(0, $"{part}.{KindOf(stream)}", stream.Length, IsWhole: true)], 0, [])
             : new PaperList(
                 [.. Papers(package).Select((file, i) => new BidPaper(i, file.Path, file.Length, IsWhole: false))],
-                Math.Max(0, package.Files.Length - MaximumPapers));
+                Math.Max(0, package.Files.Length - MaximumPapers),
+                [.. package.ReadMarks().Where(mark => package.Files.Any(file => file.Path == mark.File))]);
         if (_known.Count < MaximumKnown)
         {
             _known[content] = list;
@@ -303,5 +312,5 @@ public sealed class BidPapers(IClearingFiles files) : IDisposable
     }
 
     /// <param name="Left">How many there are beside those that are listed.</param>
-    private sealed record PaperList(ImmutableArray<BidPaper> Papers, int Left);
+    private sealed record PaperList(ImmutableArray<BidPaper> Papers, int Left, ImmutableArray<PageMark> Marks);
 }

@@ -160,6 +160,7 @@ internal static class NoticeTerms
         : MethodFaultOf(terms) is { } parameter ? parameter
         : ObjectiveMarks.FaultOf(terms) is { } item ? $"objective.{item}"
         : ReviewRules.FaultOf(terms.Review ?? []) is { } ground ? $"review.{ground}"
+        : terms.BidDocuments is { } listed && !BidChecklist.IsValid(listed) ? "bid_documents"
         : terms.BidValidityDays is < 1 or > 366 ? "bid_validity_days"
         : !Enum.IsDefined(terms.UnconfirmedBid) ? "unconfirmed_bid"
         : !Enum.IsDefined(terms.FewOpened) ? "few_opened"

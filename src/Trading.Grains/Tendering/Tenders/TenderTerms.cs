@@ -107,6 +107,9 @@ public sealed record LotTerms(
     /// <summary>The documents' own grounds of rejection, beside those of the law; null where they list none.</summary>
     public ImmutableArray<ReviewGround>? Review { get; init; }
 
+    /// <summary>The documents that a bid should contain (投标文件的组成); null if the tender lists none.</summary>
+    public ImmutableArray<BidDocument>? BidDocuments { get; init; }
+
     /// <summary>暗标: members mark the part <c>technical</c> without knowing whose it is; null where they know.</summary>
     public bool? IsBlind { get; init; }
 

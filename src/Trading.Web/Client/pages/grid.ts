@@ -4,6 +4,8 @@ import { say } from './say';
 
 const choices: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
   kind: [['price', say('报价（元）', 'Price (yuan)')], ['integer', say('整数', 'Whole number')], ['text', say('文字', 'Text')]],
+  content: [['commercial', say('商务', 'Commercial')], ['technical', say('技术', 'Technical')], ['price', say('报价', 'Price')]],
+  need: [['required', say('必须提供', 'Required')], ['optional', say('如有', 'If applicable')]],
   question: [
     ['form', say('形式评审', 'Form')], ['qualification', say('资格评审', 'Qualification')], ['response', say('响应性评审', 'Response')],
   ],
@@ -14,6 +16,7 @@ const columns: Readonly<Record<string, readonly string[]>> = {
   marks: ['name', 'group', 'maximum', 'weight', 'code', 'standard'],
   objective: ['code', 'figure', 'from', 'to', 'points'],
   review: ['code', 'question', 'clause', 'words'],
+  bid_documents: ['name', 'content', 'need'],
   deviations: ['code', 'share', 'amount', 'most'],
   price_items: ['name', 'quantity', 'ceiling'],
   goods: ['name', 'model', 'quantity', 'price', 'service'],

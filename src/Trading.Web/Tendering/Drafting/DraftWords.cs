@@ -102,6 +102,8 @@ internal static class DraftWords
         new("consortia", "是否接受联合体", "工程必须载明；政府采购不写的，不得拒绝联合体。", FieldKind.Choice, ("yes", "接受联合体"), ("no", "不接受联合体")),
         new("list", "开标一览表", "投标人必须填写、开标时唱读的栏目；有且只有一项报价。", FieldKind.Table,
             ("code", "代码"), ("label", "名称"), ("kind", "类型"), ("maximum", "上限")),
+        new("bid_documents", "投标文件的组成", "投标人按此逐项放入文件；缺项时只提醒，不妨碍递交。", FieldKind.Table,
+            ("name", "名称"), ("content", "类别"), ("need", "要求")),
     ];
 
     private const string Marked = "composite lowest_price procurement consulted gated finalists";

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace Trading.Grains.Packages;
+
+/// <summary>评审点: the page of a file at which, according to its bidder, a bid answers a criterion.</summary>
+public sealed record PageMark(string Criterion, string File, int Page);
+
+/// <summary>Reads the optional index of a bid's package. It only helps readers, so anything invalid is ignored.</summary>
+public static class BidManifest
+{
+    public const string Name = "投标文件.json";
+
+    public const int MaximumBytes = 1 << 20;
+
+    public const int MaximumMarks = 500;
+
+    public const int MaximumPage = 99_999;
+
+    private const int HeadBytes = 256;
+
+    /// <summary>Checks the content too: an older bid may hold another file of this name, which must keep its number.</summary>
+    internal static bool Is(PackedFile file) => file.Path == Name && Read(file, HeadBytes).IndexOf("\"bid-manifest/1\""u8) >= 0;
+
+    internal static ImmutableArray<PageMark> MarksOf(PackedFile file)
+    {
+        try
+        {
+            var json = Read(file, MaximumBytes);
+            var content = JsonSerializer.Deserialize<Content>(json.StartsWith("\uFEFF"u8) ? json[3..] : json, JsonSerializerOptions.Web);
+            return content?.Anchors is { Length: <= MaximumMarks } marks
+                ? [.. marks.Where(mark => mark is { Criterion.Length: > 0 and <= 100, File: not null, Page: > 0 and <= MaximumPage }).Distinct()]
+                : [];
+        }
+        catch (JsonException)
+        {
+            return [];
+        }
+    }
+
+    private static ReadOnlySpan<byte> Read(PackedFile file, int limit)
+    {
+        try
+        {
+            var bytes = new byte[Math.Clamp(file.Length, 0, limit)];
+            using var content = file.Entry.Open();
+            return bytes.AsSpan(0, content.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
+        }
+        catch (Exception e) when (e is InvalidDataException or NotSupportedException or EndOfStreamException)
+        {
+            return [];
+        }
+    }
+
+    private sealed record Content(PageMark[]? Anchors);
+}

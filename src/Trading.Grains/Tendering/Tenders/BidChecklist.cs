@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using Trading.Grains.Law;
+using Trading.Proofs.Records;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>A document that a bid should contain (投标文件的组成).</summary>
+/// <param name="Content">Determines its part in a blind or two-envelope bid.</param>
+/// <param name="IsOptional">Whether only some bidders need it, such as a power of attorney.</param>
+public sealed record BidDocument(string Name, BidContent Content, bool IsOptional = false);
+
+/// <summary>The kind of content of a bid document.</summary>
+public enum BidContent
+{
+    /// <summary>商务及资格文件, which may name the bidder.</summary>
+    Commercial,
+
+    /// <summary>技术文件.</summary>
+    Technical,
+
+    /// <summary>报价文件.</summary>
+    Price,
+}
+
+/// <summary>The list of a bid's documents. It guides bidders; no rule refuses or scores a bid by it.</summary>
+public static class BidChecklist
+{
+    public const int MaximumDocuments = 40;
+
+    public const int MaximumName = 60;
+
+    public const string MarksNote = "评审点页码只为方便评委查阅；未标注或者标注有误的，不否决投标，也不扣分。";
+
+    /// <summary>Returns the customary list, with which a new draft starts.</summary>
+    public static ImmutableArray<BidDocument> Customary(RulePack pack)
+    {
+        var plan = MethodPlan.Of(pack);
+        ImmutableArray<BidDocument> identity =
+        [
+            new("法定代表人身份证明", BidContent.Commercial),
+            new("授权委托书", BidContent.Commercial, IsOptional: true),
+            new("资格审查资料", BidContent.Commercial),
+        ];
+        if (plan.IsUnpriced)
+        {
+            return identity.Add(plan.Shortlists == Shortlisting.Qualified
+                ? new("资格预审申请函", BidContent.Commercial) : new("技术建议书", BidContent.Technical));
+        }
+
+        ImmutableArray<BidDocument> specific = pack.IsProcurement
+            ? [new("技术响应文件", BidContent.Technical), new("分项报价表", BidContent.Price), new("中小企业声明函", BidContent.Commercial, true)]
+            : [new("项目管理机构", BidContent.Commercial), new("施工组织设计", BidContent.Technical), new("已标价工程量清单", BidContent.Price)];
+        return
+        [
+            new(plan.HasPublicOpening ? "投标函" : "响应函", BidContent.Price), .. identity, .. specific,
+            new("保证金凭证或保函", BidContent.Commercial, IsOptional: true),
+        ];
+    }
+
+    /// <summary>Returns the part, among those of the opening policy, in which a document is sealed.</summary>
+    public static string PartOf(BidContent content, ImmutableArray<string> parts)
+    {
+        string[] preferred = content switch
+        {
+            BidContent.Technical => ["technical"],
+            BidContent.Price => ["price"],
+            _ => ["qualify", "all", "technical"],
+        };
+        return preferred.FirstOrDefault(part => parts.Contains(part), "all");
+    }
+
+    internal static bool IsValid(ImmutableArray<BidDocument> documents) =>
+        documents is { IsDefaultOrEmpty: false, Length: <= MaximumDocuments }
+        && documents.All(one => one is { Name.Length: > 0 and <= MaximumName } && Enum.IsDefined(one.Content)
+            && RecordForm.IsParagraph(one.Name) && one.Name == one.Name.Trim() && one.Name.AsSpan().IndexOfAny('|', '\n') < 0)
+        && documents.DistinctBy(one => one.Name).Count() == documents.Length;
+}
