@@ -7,9 +7,9 @@ namespace Trading.Grains.Records;
 /// <summary>What bidders answered to their committee, and what was shown of their credit.</summary>
 internal static class AnswerChecks
 {
-    /// <summary>The files that answers name; none in the public form, which withholds the answers.</summary>
+    /// <summary>The files that answers and objections name. Only the restricted form contains them.</summary>
     public static IEnumerable<AnswerFile> FilesOf(OpenedRecord record) =>
-        record.Acts.SelectMany(act => AnswerFile.In(act.Event));
+        record.Manifest.Restricted ? record.Acts.SelectMany(act => AnswerFile.In(act.Event)) : [];
 
     /// <summary>What look-ups of bidders' credit showed; none in the public form, but for the winner's of the award.</summary>
     public static IEnumerable<Digest> PagesOf(OpenedRecord record) => record.Acts.Select(act => act.Event).OfType<CreditLookedUp>()

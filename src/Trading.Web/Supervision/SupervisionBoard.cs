@@ -70,7 +70,8 @@ internal sealed class SupervisionBoard(ISupervisedTenders tenders, IDraws draws,
                 opening?.Locks.Count(one => one.Released) ?? 0,
                 notice.Policy.Custodians.Length,
                 notice.Policy.Threshold.Needed,
-                opening?.Objections.Count(one => one.Answer is null) ?? 0,
+                (opening?.Objections.Count(one => one.Answer is null) ?? 0)
+                    + tender.Enquiries.Unanswered(null).Count() + tender.Enquiries.Unanswered(lot.Id).Count(),
                 lot is { Stage: LotStage.BidderRelease, Opening: { } folded }
                     ? lot.BidsInOpening.Count(bid => folded.ReleaseOf(bid.Bidder).IsUndecided && now >= folded.WindowEndsFor(bid.Bidder))
                     : 0);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
@@ -21,8 +22,9 @@ public sealed record AnswerFile(Digest Sm3, long Size, string Kind)
     public static ImmutableArray<AttachedFile> NamedIn(SignedText answer) =>
         Statements.TryParse(answer.Text, ClarificationRecord.Parse)?.Files ?? Statements.TryParse(answer.Text, ResponseRecord.Parse)?.Files ?? [];
 
-    /// <summary>The files that came with an answer, or with a response in the talks; none for any other event.</summary>
-    public static ImmutableArray<AnswerFile> In(object? @event) => (@event as ClarificationAnswered)?.Files ?? (@event as RoundAnswered)?.Files ?? [];
+    /// <summary>The files that came with an answer, a response in the talks or an objection; none for any other event.</summary>
+    public static ImmutableArray<AnswerFile> In(object? @event) =>
+        (@event as ClarificationAnswered)?.Files ?? (@event as RoundAnswered)?.Files ?? (@event as WrittenObjectionStated)?.Files ?? [];
 
     /// <summary>The refusal of the first file that cannot go with an answer, or null.</summary>
     /// <param name="named">As the signed answer names them.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -49,7 +50,8 @@ internal static class EnquiryRules
         && lines.All(RecordForm.IsParagraph);
 
     public static Decision<TenderEvent> Object(
-        Tender tender, Act<TenderCommand> act, LotId? lot, SignedText statement, string certificate, params ReadOnlySpan<ObjectionSubject> subjects)
+        Tender tender, Act<TenderCommand> act, LotId? lot, SignedText statement, string certificate,
+        ImmutableArray<AnswerFile>? files, params ReadOnlySpan<ObjectionSubject> subjects)
     {
         if (BiddingRules.IsBarred(tender, act.Actor.Party))
         {
@@ -68,9 +70,9 @@ internal static class EnquiryRules
             ?? (objections.Count >= RecordLimits.Enquiries
                 || objections.Values.Count(one => one.Stated?.Objector == act.Actor.Party) >= MaximumObjections
                 ? TenderRefusal.TooManyWrittenObjections
-                : null);
+                : files is null ? null : AnswerFile.Check(ObjectionFiles.NamedIn(statement), files));
         return refusal is not null ? refusal : ImmutableArray.Create<TenderEvent>(
-            new WrittenObjectionStated(number, lot, act.Actor.Party, statement, certificate) { At = act.ReceivedAt, By = act.Actor },
+            new WrittenObjectionStated(number, lot, act.Actor.Party, statement, certificate) { At = act.ReceivedAt, By = act.Actor, Files = files },
             new WrittenObjectionLodged(number, lot) { At = act.ReceivedAt, By = Actor.Withheld });
     }
 

@@ -124,7 +124,8 @@ public static class EnquiryViews
     }
 
     private static ImmutableArray<string> TextOf(WrittenObjectionStated stated) =>
-        Statements.TryParse(stated.Statement.Text, ObjectionRecord.Parse)?.Paragraphs ?? [];
+        [.. (Statements.TryParse(stated.Statement.Text, ObjectionRecord.Parse)?.Paragraphs ?? [])
+            .Select(paragraph => stated.Files is null ? paragraph : ObjectionFiles.WithoutDigest(paragraph))];
 
     private static LegalTime? Due(Tender tender, LotId? lot, DateTimeOffset raised) =>
         TenderLaw.IsKnown(tender) ? TenderLaw.AnswerDue(tender, lot, raised) : null;

@@ -28,6 +28,7 @@ public sealed class TenderGrain(GrainServices services)
             : new TenderViewForActor(TenderViews.OwnBids(State, actor), TenderTasks.Of(Current, actor, Services.Time.GetUtcNow()))
             {
                 OwnEnquiries = EnquiryViews.Own(Current, actor),
+                ObjectionFiles = ObjectionFiles.For(State, actor),
                 Queue = EnquiryViews.Queue(Current, actor),
                 Qualifications = QualificationRules.ViewsFor(State, actor),
                 Credit = [.. CreditRules.ViewsFor(Current, actor, Services.Time.GetUtcNow())],

@@ -14,6 +14,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>The actor's own party's questions and written objections; nobody else's.</summary>
     public ImmutableArray<OwnEnquiry> OwnEnquiries { get; init; } = [];
 
+    /// <summary>The attachments of objections that this actor may download; null if there are none.</summary>
+    public ImmutableArray<ObjectionFile>? ObjectionFiles { get; init; }
+
     /// <summary>What a tenderee or its agency has to answer; null for everybody else.</summary>
     public AnswerQueue? Queue { get; init; }
 
@@ -63,6 +66,7 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     public TenderViewForActor And(TenderViewForActor other) => new(Either(OwnBids, other.OwnBids), [.. Tasks.Union(other.Tasks)])
     {
         OwnEnquiries = Either(OwnEnquiries, other.OwnEnquiries),
+        ObjectionFiles = ObjectionFiles ?? other.ObjectionFiles,
         Queue = Queue ?? other.Queue,
         Preparations = Preparations ?? other.Preparations,
         Qualifications = Either(Qualifications, other.Qualifications),

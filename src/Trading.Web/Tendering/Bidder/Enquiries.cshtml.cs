@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Mvc;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Records;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
 using Trading.Web.Tendering;
@@ -45,23 +44,10 @@ internal sealed class EnquiriesModel(IGrainFactory grains, IPartyNames names, Ti
 
     public bool MayObject => IsOffered && Tender.Enquiries.ObjectionsUntil is { } until && Now < (until.TakenUntil ?? until.At);
 
-    /// <summary>The lots that can be objected to now, in what, and until when.</summary>
-    public IEnumerable<(LotView Lot, ImmutableArray<ObjectionSubject> Subjects, LegalTime? Until)> Heard =>
-        from lot in Tender.Lots
-        let subjects = SubjectsOf(lot)
-        let until = lot.Stage == LotStage.Failed ? lot.FailureObjectionsUntil : lot.Result?.ObjectionsUntil ?? lot.FailureObjectionsUntil
-        where MayBid(Visitor) && subjects.Length > 0 && (until is null || Now < (until.TakenUntil ?? until.At))
-        select (lot, subjects, until);
+    public IEnumerable<ObjectionForm> Forms =>
+        MayBid(Visitor) ? Tender.Lots.Select(lot => ObjectionForm.Of(Tender, lot, Now)).OfType<ObjectionForm>() : [];
 
-    public bool NeedsKey => MayObject || Heard.Any();
-
-    private ImmutableArray<ObjectionSubject> SubjectsOf(LotView lot) => lot.Stage switch
-    {
-        LotStage.CandidatesPublished or LotStage.Awarded when lot.Result?.Until is not null => IsProcured ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Result],
-        LotStage.Failed or LotStage.Shortlisted when IsProcured => [ObjectionSubject.Result, ObjectionSubject.Process],
-        LotStage.Opened or LotStage.Evaluating or LotStage.Evaluated when IsProcured => [ObjectionSubject.Process],
-        _ => [],
-    };
+    public bool NeedsKey => MayObject || Forms.Any();
 
     public AnsweredView? AnswerTo(OwnEnquiry own) => Tender.Enquiries.Answers
         .FirstOrDefault(answer => answer.Number == own.AnsweredIn)?.Items

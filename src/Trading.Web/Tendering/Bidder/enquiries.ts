@@ -1,4 +1,6 @@
 // A bidder's questions and written objections: a question goes without a name, an objection is signed.
+import { answerFiles } from '../../Client/acts/answer-files';
+import { hex } from '../../Client/proofs/primitives/bytes';
 import { objectionText, paragraphsOf } from '../../Client/proofs/records/enquiries';
 import { SignedText } from '../../Client/proofs/records/signed-text';
 import { tenderAct } from '../../Client/pages/centre';
@@ -29,14 +31,15 @@ if (root !== null) {
         if (form.dataset['object'] === undefined) {
           await tenderAct(tender, 'ask_question', { text: paragraphs.join('\n') }, 'Bidder');
         } else {
-          await object(form.dataset['lot'] ?? '', form.querySelector<HTMLSelectElement>('[data-subject]')?.value === 'process' ? 'process' : 'result', paragraphs);
+          const subject = form.querySelector<HTMLSelectElement>('[data-subject]')?.value === 'process' ? 'process' : 'result';
+          await object(form.dataset['lot'] ?? '', subject, [...paragraphs, ...await attachmentsOf(form)]);
         }
 
         find<HTMLTextAreaElement>(form, 'textarea').value = '';
         window.location.reload();
       }).catch((failure: unknown) => {
         // What is wrong with a field stands beside it already.
-        wrong.hidden = failure instanceof Sentence && failure.field === 'text';
+        wrong.hidden = failure instanceof Sentence && (failure.field === 'text' || failure.field?.startsWith('evidence-') === true);
         wrong.textContent = sentenceOf(failure);
       });
     });
@@ -71,13 +74,20 @@ if (root !== null) {
   };
 }
 
+/** Uploads the chosen files and returns the paragraphs that name them. See ObjectionFiles.cs. */
+async function attachmentsOf(form: HTMLElement): Promise<string[]> {
+  const field = form.querySelector<HTMLInputElement>('[data-files]');
+  return (field === null ? [] : await answerFiles(field)).map(({ name, sm3 }) => `附件：${name}（校验码 ${hex(sm3)}）`);
+}
+
 /** What was typed, paragraph by paragraph; says beside the field what is wrong with it. */
 function textOf(form: HTMLElement): readonly string[] {
   const field = find<HTMLTextAreaElement>(form, 'textarea');
   const paragraphs = paragraphsOf(field.value);
+  const room = 40 - Math.min(20, form.querySelector<HTMLInputElement>('[data-files]')?.files?.length ?? 0);
   const sentence = paragraphs.length === 0 ? new Sentence('请填写内容。', 'Write what you want to say.', 'text')
-    : paragraphs.join('\n').length > most_characters || paragraphs.length > 40
-      ? new Sentence('不超过 2000 字、40 段。', 'At most 2,000 characters in 40 paragraphs.', 'text')
+    : paragraphs.join('\n').length > most_characters || paragraphs.length > room
+      ? new Sentence(`不超过 2000 字、${room} 段。`, `At most 2,000 characters in ${room} paragraphs.`, 'text')
       : null;
   fault(field, sentence?.message ?? null);
   if (sentence !== null) {

@@ -27,18 +27,19 @@ internal static class AnswerFiles
             return answer with { Files = answered.Files };
         }
 
-        return answer with { Files = await FilesOf(call, answer.Statement) };
+        return answer with { Files = await FilesOf(call, AnswerFile.NamedIn(answer.Statement)) };
     }
 
     /// <summary>The same for a response in a round of talks.</summary>
     public static async Task<AnswerRound> Find(ApiCall call, ActRequest<AnswerRound> request, AnswerRound response) => response with
     {
-        Files = await OpeningActs.Recorded<RoundAnswered>(call, request.CommandId) is { } answered ? answered.Files : await FilesOf(call, response.Statement),
+        Files = await OpeningActs.Recorded<RoundAnswered>(call, request.CommandId) is { } answered ? answered.Files
+            : await FilesOf(call, AnswerFile.NamedIn(response.Statement)),
     };
 
-    private static async Task<ImmutableArray<AnswerFile>?> FilesOf(ApiCall call, SignedText statement)
+    /// <summary>Describes the caller's uploads that a statement names.</summary>
+    public static async Task<ImmutableArray<AnswerFile>?> FilesOf(ApiCall call, ImmutableArray<AttachedFile> named)
     {
-        var named = AnswerFile.NamedIn(statement);
         var found = ImmutableArray.CreateBuilder<AnswerFile>(named.Length);
         foreach (var file in named)
         {
@@ -63,14 +64,20 @@ internal static class AnswerFiles
         var talking = (room?.Talks?.Suppliers ?? []).Concat(own?.Talks.Where(one => one.Lot == call.Lot).Select(one => one.Own) ?? []);
         var file = (room?.Clarifications ?? []).Concat<IClarification>(own?.Clarifications.Where(one => one.Lot == call.Lot) ?? [])
             .SelectMany(one => one.Files).Concat(talking.SelectMany(one => one.Talks).SelectMany(talk => talk.Files)).FirstOrDefault(one => one.Sm3 == digest);
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        return await Send(call, call.Lot, file);
+    }
+
+    /// <summary>Logs the access and returns a file that the caller may read; refuses if it is null.</summary>
+    public static async Task<IResult> Send(ApiCall call, LotId? lot, AnsweredFile? file)
+    {
+        var content = file is null ? null : await call.Get<IDocumentStore>().Open(file.Sm3, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
         }
 
-        await call.Viewed(call.Tender, call.Lot, digest);
-        return file!.Kind == "pdf" ? Answers.Framed(call.Http, content, "application/pdf")
+        await call.Viewed(call.Tender, lot, file!.Sm3);
+        return file.Kind == "pdf" ? Answers.Framed(call.Http, content, "application/pdf")
             : Answers.File(call.Http, content, "application/octet-stream", $"{Path.GetFileNameWithoutExtension(file.Name)}.{file.Kind}");
     }
 }

@@ -31,7 +31,7 @@ internal static class TenderEndpoints
         Of<ConfirmCustodianKeyRequest, ConfirmCustodianKey>((call, _, request) => SuccessionApi.ConfirmCustodian(call, request)),
         // An agency may bid on other tenders, and released clients confirm those openings without naming a role.
         Then<ConfirmOpening>(null) with { DefaultRole = Role.Bidder },
-        CustodyActs.Endpoint, BiddingActs.Endpoint, CreditActs.Endpoint,
+        CustodyActs.Endpoint, BiddingActs.Endpoint, CreditActs.Endpoint, ObjectionApi.Endpoint,
         Panels.PanelActs.Endpoint, AnswerFiles.Endpoint, StopActs.Endpoint, InvitationActs.Endpoint,
         .. NoticeActs.Endpoints, .. ContractActs.Endpoints, .. OpeningActs.Endpoints, .. EvaluationActs.Endpoints,
     ];

@@ -13,5 +13,5 @@ public sealed record ObjectToDocuments(SignedText Statement, string Certificate)
         (EnquiryRules.CheckNotice(tender, act)
             ?? TenderLaw.Refuse(TenderLaw.DocumentObjectionClock(tender, act.ReceivedAt), TenderRefusal.ObjectionTooLate)) is { } refusal
             ? refusal
-            : EnquiryRules.Object(tender, act, null, Statement, Certificate, ObjectionSubject.Documents);
+            : EnquiryRules.Object(tender, act, null, Statement, Certificate, null, ObjectionSubject.Documents);
 }

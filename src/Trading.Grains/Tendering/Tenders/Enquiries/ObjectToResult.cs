@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -11,6 +13,9 @@ namespace Trading.Grains.Tenders;
 [By(Role.Bidder), During(LotStage.Opened, LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
 public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
 {
+    /// <summary>The uploaded files that the statement names. The server fills this in.</summary>
+    public ImmutableArray<AnswerFile>? Files { get; init; }
+
     /// <summary>
     /// For works during the publicity. In procurement each step can be objected to from the opening on, the result, and that a lot failed: a step's own days
     /// begin when its bidders could know of it (政府采购质疑和投诉办法 第十条), which no machine judges, so nobody is refused before the result's are over.
@@ -32,6 +37,6 @@ public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Cert
             : isPublished || lot.Failed is not null ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Process];
         return end is not null && act.At >= (end.TakenUntil ?? end.At) && !StopRules.IsPublicityHeld(tender, lot)
             ? TenderRefusal.PublicityOver.With("until", UtcText.Of(end.TakenUntil ?? end.At))
-            : EnquiryRules.Object(tender, act.Act, act.Id, Statement, Certificate, subjects);
+            : EnquiryRules.Object(tender, act.Act, act.Id, Statement, Certificate, Files, subjects);
     }
 }

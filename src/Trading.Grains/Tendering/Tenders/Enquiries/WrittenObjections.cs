@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
@@ -10,12 +14,17 @@ namespace Trading.Grains.Tenders;
 [Title("提出书面异议", "Objection stated")]
 [Visible(Visibility.AtOpening)]
 public sealed record WrittenObjectionStated(
-    int Number, LotId? Lot, PartyId Objector, SignedText Statement, string Certificate) : TenderEvent
+    int Number, LotId? Lot, PartyId Objector, SignedText Statement, string Certificate) : TenderEvent, IReferencesDocuments
 {
+    /// <summary>The attachments that the statement names, in its order; null if there are none.</summary>
+    public ImmutableArray<AnswerFile>? Files { get; init; }
+
+    public IEnumerable<Digest> ReferencedDocuments() => (Files ?? []).Select(file => file.Sm3);
+
     internal override Tender Evolve(Tender tender) => tender with { Enquiries = tender.Enquiries.Of(Number, one => one with { Stated = this }) };
 
     internal override TenderCommand Behind(IGrounds grounds) =>
-        Lot is { } lot ? new ObjectToResult(lot, Statement, Certificate) : new ObjectToDocuments(Statement, Certificate);
+        Lot is { } lot ? new ObjectToResult(lot, Statement, Certificate) { Files = Files } : new ObjectToDocuments(Statement, Certificate);
 }
 
 /// <summary>That an objection was lodged: from here on the procedure pauses, and everybody can see why.</summary>
