@@ -267,6 +267,12 @@ public sealed record OwnClarification(
     LotId Lot, int Number, string Text, DateTimeOffset AskedAt, DateTimeOffset Until, DateTimeOffset? AnsweredAt, Money? Corrected = null,
     ImmutableArray<string>? Answer = null, bool? Accepted = null) : IClarification
 {
+    /// <summary>The price as read out, while its correction awaits an answer; otherwise null.</summary>
+    public Money? Original { get; init; }
+
+    /// <summary>The rules that led from <see cref="Original"/> to the corrected price.</summary>
+    public ImmutableArray<ScoreStep>? CorrectionSteps { get; init; }
+
     /// <summary>What it handed in with its answer.</summary>
     public ImmutableArray<AnsweredFile> Files { get; init; } = [];
 }

@@ -90,8 +90,13 @@ internal static class EvaluationViews
            from one in AskedIn(evaluation)
            where one.Bidder == actor.Party
            let answered = evaluation.Clarifications.First(asked => asked.Asked.Number == one.Number).Answered
+           let correction = one.Corrected is null || answered is not null ? null
+               : CorrectedBids.Of(tender, lot).FirstOrDefault(bid => bid.Bidder == actor.Party)
            select new OwnClarification(
-               lot.Id, one.Number, one.Text, one.AskedAt, one.Until, answered?.At, one.Corrected, one.Answer, one.Accepted) { Files = one.Files },
+               lot.Id, one.Number, one.Text, one.AskedAt, one.Until, answered?.At, one.Corrected, one.Answer, one.Accepted)
+           {
+               Files = one.Files, Original = correction?.Read, CorrectionSteps = correction?.Steps,
+           },
     ];
 
     public static EvaluationDossier? DossierOf(Tender tender, LotId id) =>
