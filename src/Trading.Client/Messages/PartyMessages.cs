@@ -9,7 +9,11 @@ namespace Trading.Client.Messages;
 /// <summary>主体登记; the certificates trusted at the moment are the platform's to add.</summary>
 public sealed record RegisterPartyRequest(
     SignedText Statement, string SigningCertificate, ImmutableArray<string> EncryptionCertificates, PartyContact Contact,
-    Digest ContactSalt);
+    Digest ContactSalt)
+{
+    /// <summary>True to use the contact's e-mail address and mobile number for the registrant's notifications.</summary>
+    public bool? Notify { get; init; }
+}
 
 /// <summary>Another certificate of the caller's own party, PEM.</summary>
 public sealed record AddCertificateRequest(string Certificate);

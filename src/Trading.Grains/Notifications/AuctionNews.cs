@@ -8,6 +8,18 @@ public static class AuctionNews
 {
     public static readonly TimeSpan BeforeEnd = TimeSpan.FromMinutes(10);
 
+    /// <summary>Returns a message for each admitted bidder that can still make its first offer.</summary>
+    public static IEnumerable<(AuctionBidder Bidder, Notification News)> Admissions(Auction auction, DateTimeOffset now) =>
+        from bidder in auction.Bidders.Values
+        where bidder is { IsAdmitted: true, HasOffered: false } && now < auction.Moments?.Quiet
+        select (bidder, Once(auction, MessageTemplates.Admitted, now).Due(auction.Moments!.Quiet));
+
+    /// <summary>Returns the winner's message while it still has to sign the letter of confirmation.</summary>
+    public static IEnumerable<(AuctionBidder Bidder, Notification News)> Win(Auction auction, AuctionRoom? room) =>
+        room is { Stage: AuctionStage.Sold, Outcome: { Number: { } number, LetterUntil: { } until } outcome }
+            ? [(auction.Bidders[number], Once(auction, MessageTemplates.AuctionWon, outcome.At).Due(until) with { Command = "sign_letter" })]
+            : [];
+
     /// <summary>What holds now.</summary>
     /// <param name="seen">The height up to which offers were looked at before.</param>
     public static IEnumerable<(AuctionBidder Bidder, Notification News)> Of(Auction auction, long seen, DateTimeOffset now)
@@ -55,4 +67,7 @@ public static class AuctionNews
             where bidder.IsAdmitted && bidder.Number != auction.Top!.Number && offer.IsOfListing == (template == MessageTemplates.OvertakenInListing)
             select (bidder, News(template, offer.At.ToUnixTimeSeconds() / 60).Due(until) with { Command = "make_offer" });
     }
+
+    private static Notification Once(Auction auction, MessageTemplate template, DateTimeOffset at) =>
+        new($"{template.Name}\n{auction.Id}", template, "/desk", at) { Role = Role.Bidder, Matter = auction.Id.Value };
 }

@@ -43,9 +43,36 @@ public static class BidderNews
             OwnLetterKind.Failure or OwnLetterKind.Termination => MessageTemplates.NoAward,
             _ => null,
         } is { } template
-            ? News($"{letter.At.ToUnixTimeMilliseconds()}", template, letter.Lot, letter.Page, letter.At).With("price", $"{letter.Price}") with { Details = ReasonsOf(letter) }
+            ? News($"{letter.At.ToUnixTimeMilliseconds()}", template, letter.Lot, $"{letter.Page}#own-letter", letter.At)
+                .With("price", $"{letter.Price}") with { Details = ReasonsOf(letter) }
             : null;
     }
+
+    /// <summary>Returns the result and objection deadline of each lot whose public opening named the bidder.</summary>
+    public static IEnumerable<Notification> Results(TenderView tender, PartyId bidder)
+    {
+        foreach (var lot in tender.Lots.Where(lot => lot.Failure is null && OutboxAccess.BiddersOf(lot).Contains(bidder)))
+        {
+            if (lot.Result is { PublishedAt: { } published } result && (result.ObjectionsUntil?.At ?? result.Until) is { } until)
+            {
+                var (template, page) = (MessageTemplates.ObjectionPeriod, $"/tenders/{tender.Id}/lots/{lot.Id}/results");
+                yield return new Notification($"{template.Name}\n{page}\n{until.ToUnixTimeSeconds()}\n{published.ToUnixTimeSeconds()}", template, page, published)
+                {
+                    Role = Role.Bidder, Matter = tender.Id.Value, Part = lot.Id.Value, Command = "read_result",
+                    Details = result.Candidates.Contains(bidder)
+                        ? new("贵单位是中标候选人。", "You are an award candidate.") : new("贵单位不是中标候选人。", "You are not an award candidate."),
+                }.With("name", tender.Name).With("tender", tender.Id.Value).With("lot", lot.Id.Value).Due(until);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns the bidders that receive a followers' message without following: those that a public opening had named by
+    /// then. Results are left out, because each bidder has its own message about them.
+    /// </summary>
+    public static IEnumerable<PartyId> AlsoReceiving(TenderView tender, Notification news, DateTimeOffset at) =>
+        news.Template == MessageTemplates.Candidates || news.Template == MessageTemplates.Awarded || news.Template == MessageTemplates.Ended
+            ? [] : tender.Lots.Where(lot => (lot.FirstOpening ?? lot.Opening)?.Began <= at).SelectMany(OutboxAccess.BiddersOf);
 
     private static Wording? ReasonsOf(OwnLetter letter)
     {

@@ -84,6 +84,11 @@ public static class MessageTemplates
         "{name}（{tender}）标段 {lot} 的澄清要求还没有答复。请在 {time}（北京时间）之前答复；逾期不答复，投标可能被否决。",
         "You have not answered the clarification request for lot {lot} of {name} ({tender}). Reply before {time} (Beijing time), or your bid may be rejected.");
 
+    public static readonly MessageTemplate ObjectionPeriod = Is(
+        MessageTopic.Bids, isUrgent: false, new("评标结果已公布：{name}", "Evaluation result published: {name}"),
+        "贵单位所投的 {name}（{tender}）标段 {lot} 已公布评标结果。有异议（质疑）的，请在 {time}（北京时间）之前在结果页面提出。",
+        "The result of lot {lot} of {name} ({tender}), on which you bid, is published. To object, use the result page before {time} (Beijing time).");
+
     public static readonly MessageTemplate Won = Is(
         MessageTopic.Bids, isUrgent: false, new("贵单位已中标：{name}", "You have won: {name}"),
         "贵单位在 {name}（{tender}）标段 {lot} 中标，价格 {price} 元。请登录领取通知书。",
@@ -98,6 +103,16 @@ public static class MessageTemplates
         MessageTopic.Bids, isUrgent: false, new("所投标段没有中标人：{name}", "Your lot has ended without an award: {name}"),
         "贵单位所投的 {name}（{tender}）标段 {lot} 已终止或失败。原因见通知书。",
         "Lot {lot} of {name} ({tender}), on which you bid, has ended without an award. The result notice gives the reasons.");
+
+    public static readonly MessageTemplate Admitted = Is(
+        MessageTopic.Auctions, isUrgent: false, new("竞买资格已确认", "You have been admitted to an auction"),
+        "您的竞买资格已经确认，挂牌报价于 {time}（北京时间）截止。",
+        "You have been admitted to an auction. Its listing accepts offers until {time} (Beijing time).");
+
+    public static readonly MessageTemplate AuctionWon = Is(
+        MessageTopic.Auctions, isUrgent: false, new("您已竞得，请签署成交确认书", "You have won an auction"),
+        "您参加的竞价已由您竞得。请在 {time}（北京时间）之前签署成交确认书；逾期不签，保证金可能不予退还。",
+        "You have won an auction. Sign the letter of confirmation before {time} (Beijing time), or you may forfeit your deposit.");
 
     public static readonly MessageTemplate Overtaken = Is(
         MessageTopic.Auctions, isUrgent: true, new("您的报价已被超过", "You have been outbid"),

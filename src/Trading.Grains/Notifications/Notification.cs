@@ -36,7 +36,8 @@ public sealed record Notification(string Key, MessageTemplate Template, string L
 
     /// <summary>With the time that it names, in Beijing, after which it is of no use.</summary>
     public Notification Due(DateTimeOffset time) =>
-        With("time", time.ToOffset(BeijingDay.Offset).ToString(time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)) with { Until = time };
+        With("time", DeadlineText.EndOfDay(time, "yyyy-MM-dd '24:00'")
+            ?? time.ToOffset(BeijingDay.Offset).ToString(time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)) with { Until = time };
 
     /// <summary>The subject is one line, whatever a name holds.</summary>
     public (string Subject, string Text) In(bool english, MessageChannel channel)

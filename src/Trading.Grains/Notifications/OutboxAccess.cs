@@ -17,5 +17,5 @@ public static class OutboxAccess
         _ => false,
     };
 
-    private static IEnumerable<PartyId> BiddersOf(LotView lot) => ((lot.FirstOpening ?? lot.Opening)?.Rows ?? []).Select(row => row.Bidder);
+    internal static IEnumerable<PartyId> BiddersOf(LotView lot) => ((lot.FirstOpening ?? lot.Opening)?.Rows ?? []).Select(row => row.Bidder);
 }

@@ -1,5 +1,6 @@
 using Trading.Client.Messages;
 using Trading.Grains.Journal;
+using Trading.Grains.Notifications;
 using Trading.Grains.Parties;
 using Trading.Grains.Revocations;
 using Trading.Grains.Shell;
@@ -43,9 +44,25 @@ internal static class PartyApi
             _ => call.Actor,
         };
         var answer = await call.Get<IGrainFactory>().GetGrain<IPartyGrain>(party.Value).Send(ticket, request.CommandId, actor, command);
+        if (answer.Refusal is null && request.Command is RegisterPartyRequest { Notify: true } registration)
+        {
+            await SetUpNotifications(call.Get<IMessages>(), actor, registration);
+        }
+
         return answer.Refusal is { } refusal
             ? Answers.Refused(refusal)
             : Answers.Json(new ActAnswer(answer.Events, []));
+    }
+
+    /// <summary>A refused address, such as a landline, does not fail the registration: the bidder's pages ask for another.</summary>
+    private static async Task SetUpNotifications(IMessages messages, Actor registrant, RegisterPartyRequest request)
+    {
+        // A repeated request must not restore an address that the user has changed since.
+        if ((await messages.ContactsOf(registrant)).Entered == 0)
+        {
+            await messages.Enter(registrant, MessageChannel.Email, request.Contact.Mail ?? "", CancellationToken.None);
+            await messages.Enter(registrant, MessageChannel.Sms, request.Contact.Phone, CancellationToken.None);
+        }
     }
 
     private static Task<RegisterParty> Register(ApiCall call, RegisterPartyRequest request) => Task.FromResult(new RegisterParty(

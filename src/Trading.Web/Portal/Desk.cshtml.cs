@@ -108,7 +108,9 @@ internal sealed class DeskModel(
     }
 
     /// <summary>我要投标: the party follows the tender, and is shown what it has to do there.</summary>
-    public async Task<IActionResult> OnPostTakeUpAsync([FromForm] string? tender, [FromServices] OwnSubscriptions subscriptions, CancellationToken cancellation)
+    /// <param name="lot">Continues to this lot's bid page instead.</param>
+    public async Task<IActionResult> OnPostTakeUpAsync(
+        [FromForm] string? tender, [FromForm] string? lot, [FromServices] OwnSubscriptions subscriptions, CancellationToken cancellation)
     {
         TenderId id;
         try
@@ -121,7 +123,14 @@ internal sealed class DeskModel(
         }
 
         var command = new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true));
-        if ((await subscriptions.Send((await visitors.Find())!.Itself, command, new FollowTender(id))).Refusal is not { } refusal)
+        var answer = await subscriptions.Send((await visitors.Find())!.Itself, command, new FollowTender(id));
+        if (lot is not null)
+        {
+            // Reaching the limit of followed tenders must not prevent a bid.
+            return LocalRedirect($"/tenders/{id}/lots/{Uri.EscapeDataString(lot)}/bid");
+        }
+
+        if (answer.Refusal is not { } refusal)
         {
             return LocalRedirect($"/desk#matter-{id}");
         }

@@ -103,12 +103,12 @@ internal sealed class TenderWatch(
         var told = await events.Select(one => PublicNews.Of(one, tender.Name) is { } item ? FollowerNews.Of(item) : null).ToListAsync(cancellation);
         foreach (var news in told.OfType<Notification>().Where(news => IsNews(news, now)))
         {
-            await queue.Announce(news, Followers(id, tender, index, news.At), cancellation);
+            await queue.Announce(news, Recipients(view, tender, index, news, news.At), cancellation);
         }
 
         foreach (var news in reminders.Where(news => news.At <= now && now < news.Until))
         {
-            await queue.Announce(news, Followers(id, tender, index, now), cancellation);
+            await queue.Announce(news, Recipients(view, tender, index, news, now), cancellation);
         }
 
         var times = reminders.Concat(own.Select(one => one.News)).Select(news => news.At).Where(at => at > now)
@@ -117,12 +117,11 @@ internal sealed class TenderWatch(
         _marks[id.Value] = new Mark(version, contacts, tender.Running.IsEmpty ? [] : bidders, times.Min());
     }
 
-    /// <summary>Who is told follows from who followed then: nothing here asks who bids.</summary>
-    private IEnumerable<Contacts> Followers(TenderId id, IndexedTender tender, FeedIndex index, DateTimeOffset at) =>
-        from party in tender.Followers.Order(StringComparer.Ordinal)
-        where index.Of(new PartyId(party)).Subscriptions.Followed.TryGetValue(id.Value, out var since) && since <= at
-        from person in _book.Of(new PartyId(party))
-        select person;
+    /// <summary>Returns the followers at a time, and the bidders that were public by then. Sealed bids play no part.</summary>
+    private IEnumerable<Contacts> Recipients(TenderView view, IndexedTender tender, FeedIndex index, Notification news, DateTimeOffset at) =>
+        tender.Followers.Order(StringComparer.Ordinal).Select(party => new PartyId(party))
+            .Where(party => index.Of(party).Subscriptions.Followed.TryGetValue(tender.Id, out var since) && since <= at)
+            .Union(BidderNews.AlsoReceiving(view, news, at)).SelectMany(_book.Of);
 
     private async Task<IEnumerable<Notification>> NewsFor(Contacts person, TenderView tender, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -134,7 +133,7 @@ internal sealed class TenderWatch(
         var grain = grains.GetGrain<ITenderGrain>(tender.Id.Value);
         var standing = await grain.StandingOf([bidder]).WaitAsync(cancellation);
         var questions = standing.Tasks.Any(one => one.Task.Command == "answer_clarification") ? (await grain.ViewFor(bidder).WaitAsync(cancellation))?.Clarifications : null;
-        return BidderNews.Of(tender.Id, tender.Name, standing, questions ?? [], now);
+        return BidderNews.Of(tender.Id, tender.Name, standing, questions ?? [], now).Concat(BidderNews.Results(tender, bidder.Party));
     }
 
     /// <summary>What is a day older than the store was sent from the one before it, or never will be; but what still waits for its receiver is worth a second message.</summary>

@@ -40,6 +40,7 @@ export class Registration {
     await act(`/api/parties/${this.party.code}/acts/register_party`, {
       statement: (await SignedText.sign(this.statement, key)).toWire(), signing_certificate: this.signing.toPem(),
       encryption_certificates: this.encryption.map((one) => one.toPem()), contact: this.party.contact, contact_salt: hex(this.salt),
+      notify: true,
     });
   }
 }
