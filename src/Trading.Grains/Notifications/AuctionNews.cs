@@ -17,7 +17,7 @@ public static class AuctionNews
     /// <summary>Returns the winner's message while it still has to sign the letter of confirmation.</summary>
     public static IEnumerable<(AuctionBidder Bidder, Notification News)> Win(Auction auction, AuctionRoom? room) =>
         room is { Stage: AuctionStage.Sold, Outcome: { Number: { } number, LetterUntil: { } until } outcome }
-            ? [(auction.Bidders[number], Once(auction, MessageTemplates.AuctionWon, outcome.At).Due(until) with { Command = "sign_letter" })]
+            ? [(auction.Bidders[number], Once(auction, MessageTemplates.AuctionWon, outcome.At).DueByDay(until) with { Command = "sign_letter" })]
             : [];
 
     /// <summary>What holds now.</summary>

@@ -61,7 +61,7 @@ public static class BidderNews
                     Role = Role.Bidder, Matter = tender.Id.Value, Part = lot.Id.Value, Command = "read_result",
                     Details = result.Candidates.Contains(bidder)
                         ? new("贵单位是中标候选人。", "You are an award candidate.") : new("贵单位不是中标候选人。", "You are not an award candidate."),
-                }.With("name", tender.Name).With("tender", tender.Id.Value).With("lot", lot.Id.Value).Due(until);
+                }.With("name", tender.Name).With("tender", tender.Id.Value).With("lot", lot.Id.Value).DueByDay(until);
             }
         }
     }

@@ -36,8 +36,11 @@ public sealed record Notification(string Key, MessageTemplate Template, string L
 
     /// <summary>With the time that it names, in Beijing, after which it is of no use.</summary>
     public Notification Due(DateTimeOffset time) =>
-        With("time", DeadlineText.EndOfDay(time, "yyyy-MM-dd '24:00'")
-            ?? time.ToOffset(BeijingDay.Offset).ToString(time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)) with { Until = time };
+        With("time", time.ToOffset(BeijingDay.Offset).ToString(time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)) with { Until = time };
+
+    /// <summary>Like <see cref="Due"/>, but writes midnight as 24:00 of the last day.</summary>
+    public Notification DueByDay(DateTimeOffset time) =>
+        DeadlineText.EndOfDay(time, "yyyy-MM-dd '24:00'") is { } day ? Due(time).With("time", day) : Due(time);
 
     /// <summary>The subject is one line, whatever a name holds.</summary>
     public (string Subject, string Text) In(bool english, MessageChannel channel)

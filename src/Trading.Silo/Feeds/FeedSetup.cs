@@ -24,6 +24,7 @@ public static class FeedSetup
         services.AddHostedService<SearchMailer>();
         services.AddSingleton<IWebhooks, WebhookDesk>();
         services.AddSingleton<ISubscribers, Subscribers>();
+        services.AddSingleton<IPartyTenders, PartyTenders>();
         return services;
     }
 }

@@ -29,6 +29,7 @@ const result = await build({
     'Parties/Login/invitation.ts',
     'Client/sign/keys-worker.ts',
     'Tendering/Tasks/tasks.ts',
+    'Portal/live-tasks.ts',
     'Tendering/Sealing/sealing.ts',
     'Tendering/Sealing/seal-worker.ts',
     'Tendering/Bidder/releasing.ts',

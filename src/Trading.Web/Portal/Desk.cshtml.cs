@@ -75,6 +75,12 @@ internal sealed class DeskModel(
 
     public Task OnGetAsync(CancellationToken cancellation) => OnPostAsync(null, cancellation);
 
+    public async Task<JsonResult> OnGetTasksAsync(CancellationToken cancellation)
+    {
+        await Find(null, cancellation);
+        return new JsonResult(TaskSummary.Of(All, MostShown, Now, texts));
+    }
+
     /// <summary>Names are looked for by what is sent, so that none stands in an address, a history or a log.</summary>
     public async Task OnPostAsync([FromForm] string? q, CancellationToken cancellation)
     {

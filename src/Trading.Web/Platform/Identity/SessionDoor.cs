@@ -9,6 +9,9 @@ internal sealed class SessionDoor(RequestDelegate next, Sessions sessions)
     /// <summary>The address of the live rooms, which go on asking by themselves.</summary>
     public const string LiveRooms = "/rooms";
 
+    /// <summary>Marks a page's poll, which neither extends the session nor changes its cookie.</summary>
+    public const string PollHeader = "Trading-Poll";
+
     public async Task InvokeAsync(HttpContext http)
     {
         if (http.User.Identity is { IsAuthenticated: true, AuthenticationType: var way })
@@ -19,7 +22,7 @@ internal sealed class SessionDoor(RequestDelegate next, Sessions sessions)
                 : null;
             if (session is null)
             {
-                if (way == IdentitySetup.CookieScheme)
+                if (way == IdentitySetup.CookieScheme && !http.Request.Headers.ContainsKey(PollHeader))
                 {
                     // Else the cookie of an ended session might be renewed with this answer.
                     await http.SignOutAsync(IdentitySetup.CookieScheme);
@@ -42,7 +45,7 @@ internal sealed class SessionDoor(RequestDelegate next, Sessions sessions)
     /// </summary>
     public static bool IsAct(HttpRequest request)
     {
-        if (request.Path.StartsWithSegments(LiveRooms))
+        if (request.Path.StartsWithSegments(LiveRooms) || request.Headers.ContainsKey(PollHeader))
         {
             return false;
         }

@@ -12,6 +12,9 @@ internal sealed record BidRow(LotRow Notice, OwnBid? Own, bool MustRelease, bool
     /// <summary>Whether its committee asked something of the own party, answered or not.</summary>
     public bool WasAsked { get; init; }
 
+    /// <summary>The deadline of an unanswered clarification request, or null.</summary>
+    public DateTimeOffset? AnswerDue { get; init; }
+
     /// <summary>Whether a group has the own response before it, to talk about.</summary>
     public bool HasTalks { get; init; }
 

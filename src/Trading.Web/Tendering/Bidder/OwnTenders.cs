@@ -46,6 +46,7 @@ internal sealed class OwnTenders(INotices notices, IBidHistory history, IRunning
                 {
                     HasEnquired = mine?.OwnEnquiries.IsEmpty == false,
                     WasAsked = mine?.Clarifications.Any(one => one.Lot == row.Lot) == true,
+                    AnswerDue = mine?.Tasks.Where(task => task.Lot == row.Lot && task.Command == "answer_clarification").Min(task => task.Due),
                     HasTalks = mine?.Talks.Any(one => one.Lot == row.Lot) == true,
                     WithdrawnAward = view?.Lots.FirstOrDefault(one => one.Id == row.Lot)?.Withdrawals.Index()
                         .Where(one => one.Item.Result.Winner == visitor.Id).Select(one => (int?)(one.Index + 1)).LastOrDefault(),

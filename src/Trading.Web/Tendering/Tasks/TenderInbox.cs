@@ -13,7 +13,7 @@ namespace Trading.Web.Tasks;
 
 /// <summary>What waits in the tenders that run. Anybody may bid on most of them: a bidder is shown those that it has taken up.</summary>
 internal sealed class TenderInbox(
-    IGrainFactory grains, IRunningTenders running, DeskTasks tasks, IDrafts drafts, IDraws draws, ILawBook law, TimeProvider clock) : IInboxSource
+    IGrainFactory grains, IRunningTenders running, IPartyTenders index, DeskTasks tasks, IDrafts drafts, IDraws draws, ILawBook law, TimeProvider clock) : IInboxSource
 {
     private static readonly InboxWait NotSigned = new("公告还没有签名。", "The notice has not been signed yet.");
     private static readonly InboxWait NotAwarded = new("等招标人签署中标通知书。", "The tenderee has yet to sign the award.");
@@ -27,13 +27,14 @@ internal sealed class TenderInbox(
     {
         var (found, now) = (new List<InboxItem>(), clock.GetUtcNow());
         var followed = visitor.Is(Role.Bidder) ? await grains.GetGrain<ISubscriptionsGrain>(visitor.Id.Value).View() : null;
+        var mayTakePart = followed is null ? _ => false : await index.FilterFor(visitor.As(Role.Bidder), cancellation);
         var asOther = visitor with { Roles = visitor.Roles.Remove(Role.Bidder) };
         foreach (var tender in running.All)
         {
             cancellation.ThrowIfCancellationRequested();
             var grain = grains.GetGrain<ITenderGrain>(tender.Id.Value);
-            var person = followed is not null && (followed.Follows(tender.Id) || (await grain.StandingOf([visitor.As(Role.Bidder)])).TakesPart)
-                ? visitor : asOther;
+            var standing = mayTakePart(tender.Id) ? await grain.StandingOf([visitor.As(Role.Bidder)]) : null;
+            var person = followed?.Follows(tender.Id) == true || standing?.TakesPart == true ? visitor : asOther;
             var open = await tasks.Open(person, tender.Id, tender.Name, _ => true);
             var isAgent = person.Is(Role.Agency) && person.Id == tender.Agency;
             if ((open.IsEmpty && !isAgent && !person.Roles.Any(role => role is Role.Bidder or Role.Organisation or Role.Custodian)) || await grain.View() is not { } view)
@@ -46,6 +47,7 @@ internal sealed class TenderInbox(
             var prepared = isAgent || Organises(person, view)
                 ? (await grain.ViewFor(person.As(isAgent ? Role.Agency : Role.Organisation)))?.Preparations : null;
             found.AddRange(open.Where(IsNeeded).Select(task => ItemOf(task, matter)));
+            found.AddRange(standing is null ? [] : ResultItems.Of(matter, view, standing, now));
             foreach (var lot in view.Schedule is null ? [] : view.With(mine?.Openings ?? []).Lots)
             {
                 ImmutableArray<DeskTask> ofLot = [.. open.Where(task => task.Task.Lot == lot.Id)];

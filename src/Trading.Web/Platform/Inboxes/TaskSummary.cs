@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Trading.Web.Resources;
+
+namespace Trading.Web.Inboxes;
+
+/// <summary>The part of a user's inbox that every page polls for.</summary>
+/// <param name="Count">The number of required tasks.</param>
+/// <param name="Open">The keys of the items that the inbox page would offer now.</param>
+internal sealed record TaskSummary(DateTimeOffset Now, int Count, ImmutableArray<string> Open, ImmutableArray<UrgentTask> Urgent)
+{
+    private static readonly TimeSpan Ahead = TimeSpan.FromDays(1);
+
+    /// <summary>An opening can still begin late, but a long overdue task must not hide a running deadline.</summary>
+    private static readonly TimeSpan Overdue = TimeSpan.FromHours(1);
+
+    public static TaskSummary Of(ImmutableArray<InboxItem> items, int limit, DateTimeOffset now, Texts texts) => new(
+        now,
+        items.Count(item => item.IsWaiting),
+        [.. items.Where(item => item.Wait is null).Take(limit).Select(item => item.Key)],
+        [
+            .. items.Where(item => item.IsWaiting && item.Due - now <= Ahead && now - item.Due < Overdue)
+                .OrderBy(item => item.Due < now).ThenBy(item => item.Due).Take(limit)
+                .Select(item => new UrgentTask(item.Key, item.TitleIn(texts), item.Matter.Name, item.Address, item.Due!.Value)),
+        ]);
+}
+
+internal sealed record UrgentTask(string Key, string Title, string Matter, string Address, DateTimeOffset Due);

@@ -1,0 +1,37 @@
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Bidder;
+using Trading.Web.Inboxes;
+
+namespace Trading.Web.Tasks;
+
+/// <summary>A bidder's inbox items about results: the objection period and its own letter.</summary>
+internal static class ResultItems
+{
+    private static readonly TimeSpan LetterShownFor = TimeSpan.FromDays(30);
+
+    public static IEnumerable<InboxItem> Of(InboxMatter matter, TenderView tender, TenderStanding standing, DateTimeOffset now)
+    {
+        foreach (var lot in tender.Lots.Where(lot => standing.Bids.Contains(lot.Id)))
+        {
+            InboxItem Item(string command, string title, string address) => new(command, Role.Bidder, matter, title, address)
+            {
+                Part = lot.Id.Value, Detail = lot.Name, IsOptional = true, Mark = "待阅", Button = "查看",
+            };
+
+            if (lot is { Failure: null, Result.PublishedAt: not null } && ObjectionForm.Of(tender, lot, now) is { } objection)
+            {
+                yield return Item("read_result", "评标结果已公布", $"/tenders/{tender.Id}/lots/{lot.Id}/results") with
+                {
+                    Due = objection.Until?.At, Article = objection.Until?.Article, Sentence = "有异议的，请在期限之前在结果页面提出。",
+                };
+            }
+
+            if (standing.Letters.FirstOrDefault(one => one.Lot == lot.Id && one.Kind != OwnLetterKind.Invitation) is { } letter
+                && now - letter.At < LetterShownFor)
+            {
+                yield return Item("read_letter", letter.Kind == OwnLetterKind.Award ? "领取中标通知书" : "查看结果通知书", $"{letter.Page}#own-letter");
+            }
+        }
+    }
+}
