@@ -21,11 +21,19 @@ internal sealed record Criterion(string Id, string Name, string? Requirement);
 /// <summary>One bid with what was found in it.</summary>
 /// <param name="Text">Null while it is being read.</param>
 /// <param name="Count">Pages that have the words which were typed.</param>
-internal sealed record ReadBid(MarkedBid Bid, string Name, BidText? Text, ImmutableArray<FoundPlace> Places, int Count, ImmutableArray<(AssistUse Use, Asked? Asked)> Help);
+internal sealed record ReadBid(MarkedBid Bid, string Name, BidText? Text, ImmutableArray<FoundPlace> Places, int Count, ImmutableArray<(AssistUse Use, Asked? Asked)> Help)
+{
+    /// <summary>Links to the bidder's page marks and to files whose names match.</summary>
+    public ImmutableArray<(string Name, string Address, string Origin)> Links { get; init; } = [];
+
+    /// <summary>The names of files in formats without searchable text.</summary>
+    public ImmutableArray<string> Unsearched { get; init; } = [];
+}
 
 /// <summary>对照查阅: one criterion or one search in all bids that a member may read, and a model's help where the centre has one. It works without script.</summary>
 internal sealed class ReadingModel(
-    Visitors visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, BidTexts bids, AssistDesk desk, AssistOptions options, AccessLog accessLog, Texts texts)
+    Visitors visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, BidTexts bids, BidPapers papers,
+    AssistDesk desk, AssistOptions options, AccessLog accessLog, Texts texts)
     : TenderPage(grains, names, clock)
 {
     public const int MostTyped = 100;
@@ -167,7 +175,8 @@ internal sealed class ReadingModel(
             }
 
             var (places, count) = text is null ? ([], 0) : Chosen is null ? PageSearch.Words(text.Papers, Typed) : (text.Find(Chosen.Name), 0);
-            found.Add(new ReadBid(bid, Room.IsBlind ? texts["暗标 {0}", at + 1] : NameOf(bid.Bidder), text, places, count, help.ToImmutable()));
+            found.Add(await WithFiles(
+                new ReadBid(bid, Room.IsBlind ? texts["暗标 {0}", at + 1] : NameOf(bid.Bidder), text, places, count, help.ToImmutable()), cancellation));
         }
 
         (Bids, Summary) = (found.ToImmutable(), OwnWords.IsEmpty ? null : await AskedOf(SummaryInput(), null));
@@ -175,6 +184,29 @@ internal sealed class ReadingModel(
 
         async Task<Asked?> AskedOf(AssistInput input, PartyId? bid) => refused is { } one && one.Use == input.Use && one.Bid == bid ? new Asked(null, one.Refusal)
             : await desk.Kept(Matter, input) is { } kept ? new Asked(kept) : null;
+    }
+
+    private async Task<ReadBid> WithFiles(ReadBid bid, CancellationToken cancellation)
+    {
+        var (words, files) = (Chosen?.Name ?? Typed, new List<PaperPlace>());
+        foreach (var part in bid.Bid.Parts)
+        {
+            files.AddRange((await papers.List(part, cancellation)).Select(paper => new PaperPlace(part, paper)).Where(one => !one.IsOpeningList));
+        }
+
+        var marked = await new BidCriteria(Tender, Terms!).MarkedIn(bid.Bid, words, papers, cancellation);
+        return bid with
+        {
+            Links =
+            [
+                .. marked.Select(one => ($"{one.Place.Paper.Name} {texts["第 {0} 页", one.Page]}", LinkTo(one.Place, one.Page), texts["投标人所指"])),
+                .. files.Where(one => one.IsNamedAfter(words)).Take(PageSearch.MostPlaces).Select(one => (one.Paper.Name, LinkTo(one, 1), texts["文件名"])),
+            ],
+            Unsearched = [.. files.Select(one => one.Paper.Name).Where(name => !PaperReader.Reads(name))],
+        };
+
+        string LinkTo(PaperPlace place, int page) =>
+            $"{LotAddress}/viewer{new Viewer.ViewerPlace(Viewer.ViewerFile.IdOf(place.Part.Content, place.Paper.Number), page).ToQuery()}";
     }
 
     /// <summary>Pages of this one bid, none of a part that holds prices alone.</summary>

@@ -61,6 +61,11 @@ internal sealed class BidViewerModel(
         return new JsonResult(PageSearch.Item(text.Papers, label).Select(one => ViewerPlace.Of(text, one.Paper, one.Page, one.Excerpt)));
     }
 
+    /// <summary>Returns the pages that the bidder marked for a criterion.</summary>
+    public async Task<IActionResult> OnGetMarksAsync(string? label) => !await LoadFiles() ? NotFound() : new JsonResult(
+        (await new BidCriteria(Tender, Terms!).MarkedIn(_bid, label ?? "", papers, Aborted))
+        .Select(one => new ViewerPlace(ViewerFile.IdOf(one.Place.Part.Content, one.Place.Paper.Number), one.Page)));
+
     /// <summary>Unpacks or cleans the largest files of this bid and the next, so that the reader does not wait for them.</summary>
     public async Task<IActionResult> OnGetPrepareAsync()
     {

@@ -37,20 +37,24 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
 
   tell(say('正在查找…', 'Searching…'));
   const named = viewer.files.filter(({ name, refusal }) => refusal === null && isNamedAfter(name, words));
-  const local: Place[] = [...await bookmarked(), ...named.map(({ id }) => ({ file: id, page: null, search: null }))];
-  if (local[0] !== undefined && !signal.aborted) {
+  const isBid = viewer.files.some(({ part }) => part !== null);
+  const found: Place[] = [...await bookmarked(), ...named.map(({ id }) => ({ file: id, page: null, search: null }))];
+  const marked = isBid ? await openMarked(viewer, label, signal) : [];
+  const local = [...marked, ...found];
+  if (marked.length === 0 && local[0] !== undefined && !signal.aborted) {
     await open(local[0], true);
   }
 
   const before = position();
-  const remote = viewer.files.some(({ part }) => part !== null) ? await askServer(viewer.address, label, signal) : [];
+  const remote = isBid ? await askServer(viewer.address, label, signal) : [];
   const places = [...local, ...remote ?? []].filter((place, index, all) =>
     index === all.findIndex(({ file, page, search }) => file === place.file && page === place.page && search === place.search));
 
   // A reader who moved on while the server was searching is not pulled back.
   const mayMove = !signal.aborted && local.length === 0 && position() === before;
   if (places[0] !== undefined) {
-    tell(...places.slice(0, 12).map((place) => button(nameOf(viewer, place), () => open(place), { lang: 'zh' })));
+    const origin = (place: Place): string => (marked.includes(place) ? say('投标人所指：', 'Marked by the bidder: ') : '');
+    tell(...places.slice(0, 12).map((place) => button(origin(place) + nameOf(viewer, place), () => open(place), { lang: 'zh' })));
     if (mayMove) {
       await open(places[0], true);
     }
@@ -60,6 +64,21 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
     tell(remote === null ? say('查找没有完成，请检查网络后重试。', 'The search failed. Check the connection and try again.')
       : say('系统没有找到，请从目录查阅；扫描件无法查找。', 'Not found. Use the bookmarks; scans cannot be searched.'));
   }
+}
+
+/** Opens the first of the bidder's marks whose page exists, and returns the marks from that one on. */
+async function openMarked(viewer: FileViewer, label: string, signal: AbortSignal): Promise<Place[]> {
+  const marks = await new Source(viewer.address, '', signal).json<Place[]>('Marks', { label: label.slice(0, 200) }).catch(() => []);
+  for (const [index, { file, page }] of marks.entries()) {
+    if (page !== null && !signal.aborted) {
+      await viewer.go({ file, page });
+      if (viewer.file?.id === file && page <= (viewer.view?.pages ?? 0)) {
+        return marks.slice(index);
+      }
+    }
+  }
+
+  return [];
 }
 
 /** Ignores the extension and a leading number. */
