@@ -1,27 +1,18 @@
 // What a person typed on a page, kept for this tab so that it outlives the end of a session. Browsers write a tab's storage to their disk, and a
 // price is secret until the opening: so it lies there encrypted. The key is in this page's memory, and in a slip that the centre opens for the same
 // person alone; the centre never has the text. Pass phrases, keys and files are not kept at all.
-import { base64, fromBase64, utf8, type Bytes } from '../proofs/primitives/bytes';
-import { ask } from './centre';
 import { forget, recall, remember } from './remembered';
+import { decryptTyping, encryptTyping, newTypingKey, type EncryptedTyping, type TypingKey } from './typing-cipher';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
 /** A field's id, what the page had put there, and what the person made of it. */
 type Typed = readonly [string, string, string];
 
-interface Kept {
+interface Kept extends EncryptedTyping {
   readonly page: string;
   /** When the session in which it was typed ends at the latest, which tells one session from another. */
   readonly session: number;
-  readonly slip: string;
-  readonly nonce: string;
-  readonly sealed: string;
-}
-
-interface Key {
-  readonly key: CryptoKey;
-  readonly slip: string;
 }
 
 const place = 'typing';
@@ -30,13 +21,10 @@ const kinds = ['text', 'textarea', 'tel', 'email', 'number', 'date', 'datetime-l
 /** Characters of all fields together; of more, nothing is kept. */
 const most_characters = 500_000;
 
-/** Texts are filled up to a multiple of this, so that their length tells nothing of a price. */
-const block = 1024;
-
 export class KeptTyping {
   private readonly page = location.pathname + location.search;
   private readonly typed = new Map<string, Typed>();
-  private key: Promise<Key> | null = null;
+  private key: Promise<TypingKey> | null = null;
   private saving = Promise.resolve();
 
   public constructor(private session: number) {
@@ -64,9 +52,7 @@ export class KeptTyping {
         return false;
       }
 
-      const { key } = await keyOf(kept.slip);
-      const text = await crypto.subtle.decrypt({ name: 'AES-GCM', iv: bytesOf(kept.nonce) }, key, bytesOf(kept.sealed));
-      const filled = (JSON.parse(new TextDecoder().decode(text)) as Typed[]).flatMap(fill);
+      const filled = (JSON.parse(await decryptTyping(kept)) as Typed[]).flatMap(fill);
       filled.at(-1)?.focus();
       return filled.length > 0;
     } catch {
@@ -96,19 +82,16 @@ export class KeptTyping {
   /** One after the other, so that the last text is the one that stays. Where no key is to be had, nothing is kept. */
   private save(): void {
     this.saving = this.saving.then(async () => {
-      const { key, slip } = await (this.key ??= keyOf(null));
+      const key = await (this.key ??= newTypingKey());
       const text = JSON.stringify([...this.typed.values()]);
       if (text.length > most_characters) {
         forget('tab', place);
         return;
       }
 
-      const [bytes, nonce] = [utf8(text), crypto.getRandomValues(new Uint8Array(12))];
-      const filled = new Uint8Array(Math.ceil(bytes.length / block) * block).fill(0x20);
-      filled.set(bytes);
-      const sealed = new Uint8Array(await crypto.subtle.encrypt({ name: 'AES-GCM', iv: nonce }, key, filled));
+      const encrypted = await encryptTyping(text, key);
       if (this.typed.size > 0) {
-        remember('tab', place, JSON.stringify({ page: this.page, session: this.session, slip, nonce: base64(nonce), sealed: base64(sealed) } satisfies Kept));
+        remember('tab', place, JSON.stringify({ page: this.page, session: this.session, ...encrypted } satisfies Kept));
       }
     }).catch(() => undefined);
   }
@@ -122,21 +105,11 @@ function isKept(field: unknown): field is Field {
 /** A field that holds something else by now is left alone: somebody changed it, or the page keeps it in its own way. */
 function fill([id, before, value]: Typed): Field[] {
   const field = document.getElementById(id);
-  if (!isKept(field) || field.disabled || field.readOnly || field.value !== before || value === before) {
+  if (!isKept(field) || field.disabled || field.readOnly || ![before, field.dataset['prefilled']].includes(field.value) || value === before) {
     return [];
   }
 
   field.value = value;
   field.dispatchEvent(new Event('input', { bubbles: true }));
   return [field];
-}
-
-/** @param slip Null for a new key. */
-async function keyOf(slip: string | null): Promise<Key> {
-  const given = await ask<{ readonly key: string; readonly slip: string }>(`/login?handler=TypingKey${slip === null ? '' : `&slip=${encodeURIComponent(slip)}`}`);
-  return { key: await crypto.subtle.importKey('raw', bytesOf(given.key), 'AES-GCM', false, ['encrypt', 'decrypt']), slip: given.slip };
-}
-
-function bytesOf(text: string): Bytes {
-  return fromBase64(text) ?? new Uint8Array();
 }

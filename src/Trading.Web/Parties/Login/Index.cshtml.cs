@@ -44,8 +44,8 @@ internal sealed class LoginModel(Visitors visitors, People people) : PageModel
     }
 
     /// <summary>For the pages' script: a new key for what is typed, or the one in a slip that this person was given.</summary>
-    public IActionResult OnGetTypingKey(string? slip, [FromServices] IDataProtectionProvider protection) =>
-        Person.Of(User) is { } person && (slip is null ? TypingKey.New(protection, person) : TypingKey.Of(protection, person, slip)) is { } key
+    public IActionResult OnGetTypingKey(string? slip, bool lasting, [FromServices] IDataProtectionProvider protection) =>
+        Person.Of(User) is { } person && (slip is null ? TypingKey.New(protection, person, lasting) : TypingKey.Of(protection, person, slip)) is { } key
             ? new JsonResult(key) : NotFound();
 
     /// <summary>Returns this browser session's <see cref="Session.UnlockKey"/> to the pages' script.</summary>

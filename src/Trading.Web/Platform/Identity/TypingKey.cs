@@ -14,10 +14,13 @@ internal sealed record TypingKey(string Key, string Slip)
     /// <summary>How long a slip is opened.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(24);
 
-    public static TypingKey New(IDataProtectionProvider protection, Person person)
+    /// <summary>The lifetime for a bid's entries, which may be needed for a replacement weeks later.</summary>
+    public static readonly TimeSpan LongLifetime = TimeSpan.FromDays(60);
+
+    public static TypingKey New(IDataProtectionProvider protection, Person person, bool isLasting)
     {
         var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
-        return new TypingKey(key, ProtectorOf(protection, person).Protect(key, Lifetime));
+        return new TypingKey(key, ProtectorOf(protection, person).Protect(key, isLasting ? LongLifetime : Lifetime));
     }
 
     /// <summary>Null where the slip is none, another person's, or too old.</summary>

@@ -5,6 +5,7 @@ using Trading.Evaluation;
 using Trading.Grains.Packages;
 using Trading.Grains.Tenders;
 using Trading.Web.Bidder;
+using Trading.Web.Committee;
 using Trading.Web.Identity;
 using Trading.Web.Resources;
 using Trading.Web.Rooms;
@@ -33,6 +34,15 @@ internal sealed class SealModel(IGrainFactory grains, IPartyNames names, TimePro
     /// <summary>What would tell whose a bid is, to be looked for in the papers that are marked blind: the own names, number and people.</summary>
     public IEnumerable<string> OwnWords => BlindLook.WithShortNames(
         [Visitor.Party.Name, .. Visitor.Party.FormerNames ?? [], Visitor.Party.Id.Value, .. Visitor.Party.Certificates.Where(one => one.RevokedAt is null).Select(one => one.Name).Distinct()]);
+
+    public BidCriteria Criteria => new(Tender, Terms!);
+
+    /// <summary>The digest under which this browser may have stored the entries of the previous version.</summary>
+    public string? PreviousList => Own?.Parts.FirstOrDefault(part => part.Part == VerdictLaw.PublicPart)?.File.ToString();
+
+    /// <summary>Returns the longest duration in days if this field states the duration, unless it uses another unit.</summary>
+    public int? DaysAllowed(OpeningListField field) =>
+        field == ReviewCriteria.DurationField(Terms!) && field.Label.AsSpan().IndexOfAny("年月周") < 0 ? Criteria.LongestDuration : null;
 
     /// <summary>What the script says of tender and lots before sealing, as JSON.</summary>
     public string Facts => JsonSerializer.Serialize(new

@@ -1,5 +1,6 @@
 // What others will see of a package once it is opened: which files there are, which of them is taken for the priced bill, and its total. Its bidder
 // looks on its own machine, before it seals, when all can still be mended. The centre's BidPackage and PackedBill choose by the same words.
+import { checkArithmetic, not_checked, type BillArithmetic } from './bill-arithmetic';
 import { coverOf, no_cover, type BillCover } from './bill-cover';
 import { entriesOf, isLitter, unpack, type Entry } from './zip-entries';
 
@@ -16,6 +17,7 @@ export interface PackageLook extends BillCover {
   readonly isOld: boolean;
   /** Whether a file of it needs a password, which nobody will have. */
   readonly isLocked: boolean;
+  readonly arithmetic: BillArithmetic;
 }
 
 export const mostFiles = 2_000;
@@ -36,16 +38,17 @@ export async function lookInto(file: Blob): Promise<PackageLook | null> {
   }
 
   if (entries.some(({ name }) => name === '[Content_Types].xml')) {
-    return { files: [], left: 0, bill: '', rivals: [], isOld: false, isLocked: false, ...await coverOf(file) };
+    return { files: [], left: 0, bill: '', rivals: [], isOld: false, isLocked: false, arithmetic: await checkArithmetic(file), ...await coverOf(file) };
   }
 
   const own = entries.filter(({ name }) => !isLitter(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const likely = likelyOf(own);
-  let [bill, cover] = [likely[0], no_cover];
+  let [bill, cover, arithmetic] = [likely[0], no_cover, not_checked];
   for (const one of likely.filter(isNew)) {
-    const read = await unpack(file, one, longest_bill).then((bytes) => coverOf(new Blob([bytes])), () => no_cover);
+    const workbook = new Blob([await unpack(file, one, longest_bill).catch(() => '')]);
+    const read = await coverOf(workbook);
     if (one === bill || read.total !== null) {
-      [bill, cover] = [one, read];
+      [bill, cover, arithmetic] = [one, read, await checkArithmetic(workbook)];
     }
 
     if (read.total !== null) {
@@ -56,7 +59,7 @@ export async function lookInto(file: Blob): Promise<PackageLook | null> {
   return {
     files: own.slice(0, mostFiles).map(({ name }) => name), left: Math.max(0, own.length - mostFiles), bill: bill?.name ?? null,
     rivals: likely.filter((one) => one !== bill && isRead(one)).map(({ name }) => name), isOld: bill !== undefined && !isRead(bill),
-    isLocked: own.some(({ isLocked }) => isLocked), ...cover,
+    isLocked: own.some(({ isLocked }) => isLocked), arithmetic, ...cover,
   };
 }
 

@@ -2,6 +2,7 @@
 import { amountInFigures } from '../../Client/pages/amounts';
 import { say } from '../../Client/pages/say';
 import type { PackageLook } from './bid-package';
+import type { WrongCell } from './bill-arithmetic';
 import { partName } from './part-name';
 
 export interface LotName {
@@ -13,6 +14,9 @@ export interface LookedPart {
   readonly part: string;
   readonly look: PackageLook | null;
 }
+
+const most_named = 5;
+const not_viewable = /\.(?:7z|rar|zip|tar|gz|doc|wps|pptx?|dwg|heic)$/i;
 
 /** The part in which the centre looks for the bill. */
 export function isPriced({ part }: LookedPart): boolean {
@@ -40,14 +44,19 @@ export function doubtsOf(parts: readonly LookedPart[], own: LotName, others: rea
       return [];
     }
 
+    const unviewable = look.files.filter((path) => not_viewable.test(path)).slice(0, most_named).join('、');
     const doubts: (string | false)[] = [
       look.isLocked && say(`${name}的 zip 设了密码，开标后没有人打得开：请不设密码重新打包。`, `${name}: the zip has a password, and nobody could open it after the opening. Pack it again without one.`),
       look.bill !== '' && look.files.length === 0 && say(`${name}的 zip 里没有文件。`, `${name}: the zip holds no file.`),
+      unviewable !== '' && say(
+        `评委不能在线查阅这些文件：${unviewable}。压缩包请先解压，其他文件建议另存为 PDF。`,
+        `Experts cannot view these files online: ${unviewable}. Unpack archives, and save other files as PDF.`),
     ];
     if (isPriced(one)) {
       const isNamed = ({ id, name: words }: LotName): boolean => look.lot === id || look.lot === words;
       const other = isNamed(own) ? undefined : others.find(isNamed);
       doubts.push(
+        ...wrongCells(look.arithmetic.wrong),
         look.isOld && say(`清单“${look.bill}”是旧格式，清标时读不了：请另存为 .xlsx。`, `The bill “${look.bill}” is in an old format, which is not read: save it as .xlsx.`),
         look.rivals.length > 0 && say(
           `从文件名看不出哪一份是清单（还有 ${look.rivals.join('、')}），中心将取填了单价的第一份：请只把清单命名为“已标价工程量清单.xlsx”。`,
@@ -60,4 +69,23 @@ export function doubtsOf(parts: readonly LookedPart[], own: LotName, others: rea
 
     return doubts.filter((doubt) => doubt !== false);
   });
+}
+
+/** @param typed A number of days, or a text such as 320日历天. */
+export function durationWarning(typed: string, allowed: number): string | null {
+  const days = Number(/^(\d+)\s*(?:个?(?:日历)?[天日].*)?$/.exec(typed.normalize('NFKC').trim())?.[1]);
+  return allowed > 0 && days > allowed ? say(
+    `所填 ${days} 天超过招标文件要求的 ${allowed} 天，投标可能被否决。`,
+    `${days} days exceeds the ${allowed} that the tender allows, so the bid may be rejected.`) : null;
+}
+
+function wrongCells(wrong: readonly WrongCell[]): string[] {
+  const yuan = (value: number): string => value.toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+  const more = wrong.length - most_named;
+  return [
+    ...wrong.slice(0, most_named).map(({ cell, kind, found, expected }) => say(
+      `清单 ${cell} 填的是 ${yuan(found)}，${kind === 'line' ? '工程量乘单价' : '各行相加'}为 ${yuan(expected)}；评标时报价可能被修正。`,
+      `Cell ${cell} of the bill is ${yuan(found)}, but ${kind === 'line' ? 'quantity times unit price' : 'the sum of its lines'} is ${yuan(expected)}. Your price may be corrected.`)),
+    ...more > 0 ? [say(`清单另有 ${more} 处算术错误。`, `The bill has ${more} more arithmetic errors.`)] : [],
+  ];
 }

@@ -10,7 +10,9 @@ import { save } from '../../Client/pages/saving';
 import { lookInto, type PackageLook } from './bid-package';
 import { areLoose, looseSentence, packed } from './loose-papers';
 import { withOwnPapers } from './own-papers';
+import { partName } from './part-name';
 import { entriesOf, isLitter } from './zip-entries';
+import { emptyZip, zipWith, type AddedFile } from './zip-with';
 
 /** By part; the opening list is none of them. */
 export type BidFiles = ReadonlyMap<string, File>;
@@ -21,6 +23,19 @@ export interface ChosenPart {
   readonly file: File | null;
   /** Null without a file, and where its directory cannot be read. */
   readonly look: PackageLook | null;
+}
+
+export function whenDropped(target: HTMLElement, take: (files: readonly File[]) => void): void {
+  for (const kind of ['dragover', 'dragleave', 'drop'] as const) {
+    target.addEventListener(kind, (event) => {
+      event.preventDefault();
+      target.classList.toggle('over', kind === 'dragover');
+    });
+  }
+
+  target.addEventListener('drop', (event) => {
+    take(Array.from(event.dataTransfer?.files ?? []));
+  });
 }
 
 export class FileChoices {
@@ -40,7 +55,22 @@ export class FileChoices {
 
   /** Until what was chosen is checked, the file before it would be sealed. */
   public async read(): Promise<void> {
-    await Promise.all(this.choices.map(({ readings }) => readings.done));
+    const pending = this.choices.map(({ readings }) => readings.done);
+    await Promise.all(pending);
+    // New files can change the page marks, which are packed in turn.
+    if (this.choices.some(({ readings }, index) => readings.done !== pending[index])) {
+      await this.read();
+    }
+  }
+
+  /** The packages that exist only in this page, because it added files or marks. */
+  public get packed(): readonly File[] {
+    return this.choices.flatMap(({ file, zip }) => (file === null || file === zip ? [] : [file]));
+  }
+
+  /** Sets the files that are added to a part's zip, or that make up the part if no zip is chosen. */
+  public extend(part: string, added: readonly AddedFile[]): void {
+    this.choices.find((choice) => choice.part === part)?.extend(added);
   }
 
   /** Shows only the places of these parts; the others ask for nothing. */
@@ -53,8 +83,8 @@ export class FileChoices {
   /** What is chosen for the parts asked for; what is missing is said in its place and added to the faults. */
   public complete(faults: (readonly [HTMLElement, string])[]): BidFiles {
     const asked = this.choices.filter(({ isAsked }) => isAsked);
-    for (const { field, part, loose } of asked.filter(({ file }) => file === null)) {
-      const sentence = loose.length > 0 ? looseSentence(loose)
+    for (const { field, part, loose, addedFault } of asked.filter(({ file }) => file === null)) {
+      const sentence = addedFault !== '' ? addedFault : loose.length > 0 ? looseSentence(loose)
         : part === 'technical' ? say('请选择技术标（zip）。', 'Choose the technical bid (zip).')
         : part === 'qualify' ? say('请选择商务资格文件（zip）。', 'Choose the business and qualification documents (zip).')
         : part === 'price' ? say('请选择报价文件（zip）。', 'Choose the price documents (zip).')
@@ -78,13 +108,21 @@ export class FileChoices {
 class FileChoice {
   public readonly part: string;
   public readonly field: HTMLInputElement;
+  /** What will be sealed: the bidder's zip with the checklist's files. */
   public file: File | null = null;
+  public zip: File | null = null;
+  /** Why the checklist's files could not be packed, if so. */
+  public addedFault = '';
   public look: PackageLook | null = null;
   /** Papers that were chosen where a zip is asked for. */
   public loose: readonly File[] = [];
   public readonly readings = new Readings();
   private readonly drop: HTMLElement;
   private readonly packButton = document.createElement('button');
+  private readonly removeButton = document.createElement('button');
+  private added: readonly AddedFile[] = [];
+  /** Whether the last choice gave no zip. The checklist's files are then not sealed without it. */
+  private isUnresolved = false;
   /** The bid with the company's papers, once they are in it. */
   private withPapers: File | null = null;
 
@@ -92,15 +130,8 @@ class FileChoice {
     this.part = place.dataset['part'] ?? '';
     this.field = find(place, 'input');
     this.drop = find(place, '[data-drop]');
-    for (const kind of ['dragover', 'dragleave', 'drop'] as const) {
-      this.drop.addEventListener(kind, (event) => {
-        event.preventDefault();
-        this.drop.classList.toggle('over', kind === 'dragover');
-      });
-    }
-
-    this.drop.addEventListener('drop', (event) => {
-      this.choose(Array.from(event.dataTransfer?.files ?? []));
+    whenDropped(this.drop, (files) => {
+      this.choose(files);
     });
     whenChosen(this.field, () => {
       this.choose(Array.from(this.field.files ?? []));
@@ -114,7 +145,14 @@ class FileChoice {
         this.readings.add(() => this.pack());
       }
     });
-    line.append(this.packButton);
+    Object.assign(this.removeButton, { type: 'button', className: 'act quiet', hidden: true, textContent: say('只用上面逐项放入的文件', 'Use only the files of the checklist') });
+    this.removeButton.addEventListener('click', () => {
+      this.readings.add(() => {
+        this.forget();
+        return this.assemble();
+      });
+    });
+    line.append(this.packButton, ' ', this.removeButton);
     this.drop.after(line);
     const papers = place.querySelector<HTMLButtonElement>('[data-own-papers]');
     papers?.addEventListener('click', () => {
@@ -131,14 +169,23 @@ class FileChoice {
   }
 
   public forget(): void {
-    this.field.value = '';
+    [this.field.value, this.zip, this.isUnresolved] = ['', null, false];
     this.offer([]);
     this.take(null);
   }
 
+  public extend(added: readonly AddedFile[]): void {
+    this.added = added;
+    this.readings.add(async () => {
+      if (this.added === added) {
+        await this.assemble();
+      }
+    });
+  }
+
   /** Puts the company's confirmed papers into the chosen bid. */
   private async addPapers(button: HTMLButtonElement): Promise<void> {
-    const { file } = this;
+    const file = this.file === null ? null : this.zip ?? emptyZip(partName(this.part));
     if (file === null) {
       fault(this.field, say('请先选择投标文件，再放入企业资料。', 'Choose the bid documents first, then add the credentials.'));
       return;
@@ -156,7 +203,8 @@ class FileChoice {
       const wrong = await fileFault(bid);
       fault(this.field, wrong);
       if (wrong === null) {
-        this.take(bid, await lookInto(bid));
+        this.zip = bid;
+        await this.assemble();
         this.withPapers = bid;
         button.textContent = say(`已放入 ${count} 份企业资料；再存一次`, `${count} credentials are in the bid; save it again`);
 
@@ -174,6 +222,7 @@ class FileChoice {
     const [file] = files;
     if (file !== undefined) {
       this.readings.add(async () => {
+        [this.zip, this.isUnresolved, this.addedFault] = [null, true, ''];
         this.take(null);
         this.offer(areLoose(files) ? files : []);
         if (this.loose.length > 0) {
@@ -191,8 +240,29 @@ class FileChoice {
     const wrong = await fileFault(file) ?? await this.lookBlind(file);
     fault(this.field, wrong);
     if (wrong === null) {
-      this.take(file, await lookInto(file));
+      [this.zip, this.isUnresolved] = [file, false];
+      await this.assemble();
     }
+  }
+
+  private async assemble(): Promise<void> {
+    const { zip, added } = this;
+    if (this.isUnresolved) {
+      this.take(null);
+      return;
+    }
+
+    // A zip that cannot be extended is sealed without its page marks rather than not at all.
+    const hasFiles = added.some(({ name }) => !isLitter(name));
+    const whole = added.length === 0 || (zip === null && !hasFiles) ? null
+      : await zipWith(zip ?? emptyZip(partName(this.part)), added).catch(() => null);
+    const wrong = !hasFiles ? null : whole !== null ? await fileFault(whole) ?? await this.lookBlind(whole) : say(
+      '打包失败：有文件已改动或读不了，合计超过 4 GiB，或者所选 zip 是 Zip64 格式。请重新放入，或自行打包。',
+      'Packing failed: a file changed or is unreadable, the total exceeds 4 GiB, or your zip uses Zip64. Add the files again, or pack them yourself.');
+    const file = wrong === null ? whole ?? zip : null;
+    this.addedFault = wrong ?? '';
+    fault(this.field, wrong);
+    this.take(file, file === null ? null : await lookInto(file));
   }
 
   private offer(loose: readonly File[]): void {
@@ -260,10 +330,11 @@ class FileChoice {
   private take(file: File | null, look: PackageLook | null = null): void {
     [this.file, this.look] = [file, look];
     this.packButton.classList.toggle('quiet', file !== null);
-    this.drop.classList.toggle('full', file !== null);
-    find<HTMLElement>(this.drop, '[data-chosen]').textContent = file === null
+    this.removeButton.hidden = this.added.length < 2 || (this.zip === null && !this.isUnresolved);
+    this.drop.classList.toggle('full', this.zip !== null);
+    find<HTMLElement>(this.drop, '[data-chosen]').textContent = this.zip === null
       ? say('把 zip 文件拖到这里，或', 'Drop the zip file here, or')
-      : `${file.name} · ${megabytes(file.size)}`;
+      : `${this.zip.name} · ${megabytes(this.zip.size)}`;
     this.place.dispatchEvent(new Event('chosen', { bubbles: true }));
   }
 }

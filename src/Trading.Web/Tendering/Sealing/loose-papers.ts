@@ -2,16 +2,13 @@
 import { megabytes } from '../../Client/pages/meter';
 import { say, Sentence } from '../../Client/pages/say';
 import { partName } from './part-name';
-import { zipWith, type AddedFile } from './zip-with';
+import { emptyZip, zipWith, type AddedFile } from './zip-with';
 
 /** They are packed in memory. */
 export const most_loose_bytes = 256 * 1024 ** 2;
 
 /** By name: a workbook, a document of Word and a 版式文件 are zips within. */
 const papers = /\.(?:xlsx?|xlsm|et|ods|docx?|wps|pptx?|pdf|ofd|txt|png|jpe?g|dwg|json|consortium)$/i;
-
-/** A zip without files: its end alone. */
-const empty_zip = Uint8Array.from({ length: 22 }, (_, i) => [0x50, 0x4b, 5, 6][i] ?? 0);
 
 export function areLoose(files: readonly File[]): boolean {
   return files.every(({ name }) => papers.test(name));
@@ -38,7 +35,7 @@ export async function packed(files: readonly File[], part: string): Promise<File
   }
 
   const zip = files.reduce((sum, { size }) => sum + size, 0) > most_loose_bytes ? null
-    : await zipWith(new File([empty_zip], `${partName(part)}.zip`, { type: 'application/zip' }), await contentsOf(files));
+    : await zipWith(emptyZip(partName(part)), await contentsOf(files));
   if (zip === null) {
     throw new Sentence(
       `本页最多打包 ${megabytes(most_loose_bytes)}；请自行压缩成 zip 再选。`, `This page packs ${megabytes(most_loose_bytes)} at most; pack the zip yourself and choose it.`);

@@ -62,7 +62,6 @@ function faultOf(field: HTMLInputElement): string | null {
   const label = field.labels?.[0]?.textContent ?? '';
   const value = valueOf(field);
   const most = Number(field.dataset['maximum']);
-  const ceiling = Number(field.dataset['ceiling'] ?? Number.NaN);
   if (field.value.trim() === '') {
     // A calculated price is empty only while another field is wrong.
     return field.readOnly ? null : say(`请填写${label}。`, `Fill in ${label}.`);
@@ -76,7 +75,7 @@ function faultOf(field: HTMLInputElement): string | null {
     case 'price':
       return typeof value !== 'number' || value < 1 || value > most
         ? say(`${label}不对：填大于零的金额，精确到分，如 9,399,880.00 或 939.988万元。`, `${label} is not right: an amount above zero, to the fen, such as 9,399,880.00.`)
-        : value > ceiling ? say('报价高于最高投标限价，将被否决；请核对。', 'The price is above the ceiling and would be rejected; check it.') : null;
+        : null;
     case 'integer':
       return typeof value !== 'number' || value > most
         ? say(`${label}不对：填不大于 ${most} 的整数。`, `${label} is not right: a whole number of at most ${most}.`) : null;

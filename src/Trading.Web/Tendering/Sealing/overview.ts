@@ -5,7 +5,7 @@ import { fault, find } from '../../Client/pages/form';
 import { megabytes } from '../../Client/pages/meter';
 import { say } from '../../Client/pages/say';
 import type { PackageLook } from './bid-package';
-import { differenceOf, doubtsOf, isPriced, type LotName } from './doubts';
+import { differenceOf, doubtsOf, durationWarning, isPriced, type LotName } from './doubts';
 import type { ChosenPart, FileChoices } from './file-choice';
 import { valueOf } from './opening-list';
 import { partName } from './part-name';
@@ -35,12 +35,15 @@ export class Overview {
   private isLive = true;
 
   /** @param facts Null while no tender is known. */
-  public constructor(private readonly form: HTMLElement, private readonly files: FileChoices, private readonly facts: () => BidFacts | null) {
+  public constructor(
+    private readonly form: HTMLElement, private readonly files: FileChoices, private readonly facts: () => BidFacts | null,
+    private readonly warnings: () => readonly string[] = () => [],
+  ) {
     this.place = find(form, '[data-overview]');
     const error = made('p', 'error');
     [this.tick.type, this.tick.id, error.id, error.hidden] = ['checkbox', 'price-differs', 'price-differs-error', true];
     this.tick.setAttribute('aria-describedby', error.id);
-    this.consent = made('div', '', error, made('label', 'tick', this.tick, made('span', '', say('我知道两者不一致，仍按填写的报价封标', 'I know that they differ, and seal the typed price all the same'))));
+    this.consent = made('div', '', error, made('label', 'tick', this.tick, made('span', '', say('我已看到提示，仍按填写的报价加密', 'I have read the warning and want to keep this price'))));
     this.place.append(this.heading, this.body, this.consent);
     for (const kind of ['input', 'chosen']) {
       form.addEventListener(kind, ({ target }) => {
@@ -62,10 +65,10 @@ export class Overview {
     }
   }
 
-  /** A price that is not the bill's is sealed only by who says that it knows. */
+  /** The bidder confirms once a price that differs from the bill or exceeds the ceiling. */
   public complete(faults: (readonly [HTMLElement, string])[]): void {
     if (this.difference !== null && !this.tick.checked) {
-      const sentence = say('请改正其中一个，或勾选确认。', 'Correct one of them, or tick the box to confirm.');
+      const sentence = say('请改正，或勾选确认。', 'Correct it, or tick the box to confirm.');
       fault(this.tick, sentence);
       faults.push([this.tick, `${this.difference}${say('', ' ')}${sentence}`]);
     }
@@ -86,7 +89,10 @@ export class Overview {
     const look = parts.find(isPriced)?.look ?? null;
     const priceField = fields.find(({ dataset }) => dataset['kind'] === 'price');
     const price = priceField === undefined ? null : valueOf(priceField) as number | null;
-    const difference = differenceOf(price, look?.total ?? null);
+    const ceiling = Number(priceField?.dataset['ceiling']);
+    const excess = price !== null && ceiling > 0 && price > ceiling ? say(
+      `报价高于最高投标限价 ${amountInFigures(ceiling)} 元，将被否决。`, `The price exceeds the ceiling of ${amountInFigures(ceiling)} yuan and will be rejected.`) : null;
+    const difference = [excess, differenceOf(price, look?.total ?? null)].join(' ').trim() || null;
     if (difference !== this.difference) {
       [this.difference, this.tick.checked] = [difference, false];
       fault(this.tick, null);
@@ -97,10 +103,13 @@ export class Overview {
       [say('标段', 'Lot'), written(own.name), ...others.length === 0 ? [] : [
         words(say(`只投这一个标段；本项目另外 ${others.length} 个标段要分别封标。`, `This lot alone; each of the tender's ${others.length} others is sealed separately.`))]],
       [say('投标截止', 'Deadline'), `${facts.deadline}${say('（北京时间）', ' Beijing time')}`],
-      ...fields.flatMap((field) => field === priceField && look !== null ? [fieldRow(field), billRow(look, price)] : [fieldRow(field)]),
+      ...fields.flatMap((field) => field === priceField && look !== null ? [fieldRow(field), billRow(look, price), ...arithmeticRows(look)] : [fieldRow(field)]),
       ...parts.map(partRow),
     ];
-    const doubts = [...difference === null ? [] : [difference], ...doubtsOf(parts, own, others)];
+    const doubts = [
+      difference, ...fields.map(({ value, dataset }) => durationWarning(value, Number(dataset['days']))),
+      ...doubtsOf(parts, own, others), ...this.warnings(),
+    ].filter((doubt) => doubt !== null);
     this.body.replaceChildren(
       made('dl', 'facts', ...rows.flatMap(([name, ...value]) => [made('dt', '', written(name)), made('dd', '', ...value)])),
       ...doubts.map((doubt) => made('div', 'notice warn', made('p', '', doubt))));
@@ -129,6 +138,14 @@ function billRow({ bill, total }: PackageLook, price: number | null): Row {
   const verdict = price === null ? ''
     : price === total ? made('span', 'state good', say('✓ 与报价一致', '✓ same as the price')) : made('span', 'state bad', say('✗ 与报价不一致', '✗ differs from the price'));
   return [name, figure, ' ', verdict, inWords, from];
+}
+
+function arithmeticRows({ bill, arithmetic: { lines, wrong } }: PackageLook): Row[] {
+  const verdict = lines === 0 ? made('span', 'soft', say('没有读到可以验算的行，请自己核对。', 'No lines could be checked; check them yourself.'))
+    : wrong.length > 0 ? made('span', 'state bad', say(`✗ ${wrong.length} 处有误`, `✗ errors: ${wrong.length}`))
+      : say(`验算了 ${lines} 行合价，没有发现错误。`, `No error in the ${lines} line amounts checked.`);
+  const scope = words(say('取费、税金、各表汇总和单价分析不在此验算。', 'Charges, taxes, summary sheets and price analyses are not checked here.'));
+  return bill === null ? [] : [[say('清单验算', 'Arithmetic'), verdict, scope]];
 }
 
 function partRow(one: ChosenPart): Row {

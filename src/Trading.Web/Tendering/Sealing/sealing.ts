@@ -6,6 +6,7 @@ import { save } from '../../Client/pages/saving';
 import { say, Sentence } from '../../Client/pages/say';
 import { startWorker } from '../../Client/pages/workers';
 import { WorkerLink, WorkFailed } from '../../Client/sign/worker-link';
+import { keepEntries } from './bid-entries';
 import { sealFailure } from './bid-file';
 import { BidForm } from './bid-form';
 import { placeOf } from './draft';
@@ -110,6 +111,9 @@ class SealingPage {
         save(button, { name: `${this.fileName}-summary.json`, content: this.list });
       }
     });
+    this.on('save-packed', (button) => {
+      save(button, ...this.written.packed.map((content) => ({ name: `${this.fileName}-${content.name}`, content })));
+    });
     this.on('send', (button) => this.run(button, say('正在打开签名密钥…', 'Opening your signing key …'), (tell) => this.send(tell)));
     window.addEventListener('beforeunload', (event) => {
       if (this.wouldLose()) {
@@ -173,6 +177,7 @@ class SealingPage {
       return;
     }
 
+    const { entries } = this.written;
     this.written.overview.show('sealed');
     tell(say('正在打开密钥…', 'Opening your keys …'));
     const { signing, encryption } = await this.box.open('both');
@@ -206,6 +211,11 @@ class SealingPage {
       }
 
       throw failure;
+    }
+
+    const summary = this.bid.current?.draft.parts.find(({ part }) => part === 'summary');
+    if (summary !== undefined) {
+      void keepEntries(summary.fileSm3, entries);
     }
 
     this.showHeld();
@@ -261,6 +271,7 @@ class SealingPage {
     this.steps.making(false);
     notice(this.form, 'memory', held.survivesReload ? null : '');
     find<HTMLElement>(this.form, '[data-save-list]').hidden = this.list === null;
+    find<HTMLElement>(this.form, '[data-save-packed]').hidden = this.list === null || this.written.packed.length === 0;
     this.showSteps();
     const { draft } = held;
     if (draft.sent !== null) {

@@ -114,7 +114,10 @@ function decoderOf(names: readonly Uint8Array[]): TextDecoder {
   }
 }
 
+export const manifest_name = '投标文件.json';
+
 export function isLitter(path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  return name === '' || path.startsWith('__MACOSX/') || name.startsWith('._') || name.startsWith('~$') || ['.DS_Store', 'Thumbs.db', 'desktop.ini'].includes(name);
+  return name === '' || path === manifest_name
+    || path.startsWith('__MACOSX/') || name.startsWith('._') || name.startsWith('~$') || ['.DS_Store', 'Thumbs.db', 'desktop.ini'].includes(name);
 }

@@ -3,11 +3,15 @@ import { concat, utf8, type Bytes } from '../../Client/proofs/primitives/bytes';
 
 export interface AddedFile {
   readonly name: string;
-  readonly content: Bytes;
+  readonly content: Bytes | Blob;
 }
 
 const end_length = 22;
 const most_entries = 0xfffe;
+
+export function emptyZip(name: string): File {
+  return new File([four(0x06054b50), new Uint8Array(end_length - 4)], `${name}.zip`, { type: 'application/zip' });
+}
 
 /** Null where the zip is none that can be continued: split, in the long form, or broken. */
 export async function zipWith(zip: File, added: readonly AddedFile[]): Promise<File | null> {
@@ -22,22 +26,22 @@ export async function zipWith(zip: File, added: readonly AddedFile[]): Promise<F
   }
 
   const [count, size, place] = [tail.getUint16(at + 10, true), tail.getUint32(at + 12, true), tail.getUint32(at + 16, true)];
-  const grown = added.reduce((sum, { name, content }) => sum + 2 * utf8(name).length + content.length + 76, 0);
+  const grown = added.reduce((sum, { name, content }) => sum + 2 * utf8(name).length + sizeOf(content) + 76, 0);
   if (place + size + grown > 0xfffffffe || count + added.length > most_entries || tail.getUint16(at + 8, true) !== count) {
     return null;
   }
 
-  const files: Bytes[] = [];
+  const files: BlobPart[] = [];
   const directory: Bytes[] = [];
   let from = place;
   for (const { name, content } of added) {
-    const label = utf8(name);
+    const [label, length, checksum] = [utf8(name), sizeOf(content), await crc32(content)];
     // Stored as it is, its name in UTF-8, dated on the format's first day.
-    const common = concat(two(20), two(0x800), two(0), two(0), two(0x21), four(crc32(content)), four(content.length), four(content.length), two(label.length), two(0));
+    const common = concat(two(20), two(0x800), two(0), two(0), two(0x21), four(checksum), four(length), four(length), two(label.length), two(0));
     files.push(concat(four(0x04034b50), common, label), content);
     // As a readable file of Unix: some programs take the names of DOS for its code page, whatever is said of them.
     directory.push(concat(four(0x02014b50), two(0x300 + 20), common, two(0), two(0), two(0), four(0o100644 << 16), four(from), label));
-    from += 30 + label.length + content.length;
+    from += 30 + label.length + length;
   }
 
   const list = concat(...directory);
@@ -55,13 +59,31 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return value;
 });
 
-function crc32(bytes: Bytes): number {
-  let value = 0xffffffff;
-  for (const byte of bytes) {
-    value = (value >>> 8) ^ table[(value ^ byte) & 0xff]!;
+/** A package is rebuilt after every change, but each of its files is read once. */
+const checksums = new WeakMap<Blob, number>();
+const chunk_bytes = 4 * 1024 ** 2;
+
+async function crc32(content: Bytes | Blob): Promise<number> {
+  const blob = content instanceof Blob ? content : new Blob([content]);
+  let value = checksums.get(blob);
+  if (value === undefined) {
+    value = -1;
+    for (let at = 0; at < blob.size; at += chunk_bytes) {
+      value = new Uint8Array(await blob.slice(at, at + chunk_bytes).arrayBuffer()).reduce(addByte, value);
+    }
+
+    checksums.set(blob, value);
   }
 
-  return (value ^ 0xffffffff) >>> 0;
+  return ~value >>> 0;
+}
+
+function addByte(checksum: number, byte: number): number {
+  return (checksum >>> 8) ^ table[(checksum ^ byte) & 0xff]!;
+}
+
+function sizeOf(content: Bytes | Blob): number {
+  return content instanceof Blob ? content.size : content.length;
 }
 
 function two(value: number): Bytes {

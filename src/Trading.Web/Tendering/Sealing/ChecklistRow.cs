@@ -1,0 +1,24 @@
+using Trading.Grains.Evaluations;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+
+namespace Trading.Web.Sealing;
+
+/// <summary>A document on the bid page's checklist.</summary>
+/// <param name="Folder">Its folder in the package. Bid checking finds technical files by it, and blind scoring their item.</param>
+internal sealed record ChecklistRow(string Name, bool IsOptional, string Part, string Folder)
+{
+    public static IEnumerable<ChecklistRow> Of(TenderView tender, LotTerms terms, PolicyRecord policy)
+    {
+        var documents = terms.BidDocuments ?? BidChecklist.Customary(tender.Rules);
+        var rows = documents.Append(new BidDocument("其他材料", BidContent.Commercial, IsOptional: true)).DistinctBy(one => one.Name)
+            .Select(one => new ChecklistRow(one.Name, one.IsOptional, BidChecklist.PartOf(one.Content, policy.Parts), one.Content switch
+            {
+                BidContent.Technical => "技术标",
+                BidContent.Price => "报价文件",
+                _ => "商务标",
+            }));
+        return terms.IsBlindByItem != true ? rows : rows.Where(row => row.Part != "technical")
+            .Concat(SheetForm.BlindItems(terms).Select(item => new ChecklistRow(item.Label, IsOptional: false, "technical", item.Id)));
+    }
+}
