@@ -166,7 +166,7 @@ internal static class AuctionWords
         words["accepted"] = t["您的报价 {0}已接受。"];
         words["receipt"] = t["保存回执（{0} 元）"];
         words["title:asked"] = t["请确认继续 {0}"];
-        words["title:out"] = t["您已出局"];
+        words["title:out"] = t["不能继续竞价"];
         words["title:overtaken"] = t["已被超过：{0}"];
         words["unknown"] = t["连接中断，不知道谁领先"];
         words["old"] = t["超过三秒没有收到大厅的消息，页面上的价格可能已经变了。"];

@@ -34,6 +34,6 @@ internal sealed record BuyerOutlook(string Title, string Sentence, bool IsOut = 
         string Missed() => isAsked ? t["您没有在询问时间内确认继续，不能再报价。"] : t["您在挂牌期内没有报价，不能参加限时竞价。"];
 
         BuyerOutlook Out(string why) => new(
-            t["您已出局"], leads && stage == AuctionStage.Bidding ? $"{why} {t["已有的报价仍然有效：没有人超过，就由您成交。"]}" : why, IsOut: true);
+            t["不能继续竞价"], leads && stage == AuctionStage.Bidding ? $"{why} {t["已有的报价仍然有效：没有人超过，就由您成交。"]}" : why, IsOut: true);
     }
 }

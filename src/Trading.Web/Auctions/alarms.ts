@@ -59,6 +59,13 @@ export class Alarms {
     }
   }
 
+  /** The timed phase has begun, or the connection has stalled. */
+  public sound(news: 'started' | 'stalled'): void {
+    if (!this.isOut) {
+      this.bell.ring(news);
+    }
+  }
+
   /** The asking is over: an unanswered question leaves the screen. */
   public withdraw(): void {
     if (this.question !== null) {

@@ -162,6 +162,10 @@ function hear(next: Room): void {
       alarms?.withdraw();
     }
 
+    if (stage === 'bidding') {
+      alarms?.sound('started');
+    }
+
     // Before the listing the notice comes first; from then on the price does.
     const notice = root.querySelector('.auction-notice');
     notice?.parentElement?.append(notice);
@@ -201,6 +205,10 @@ const pulse = new Pulse((old) => {
   tick();
   if (old) {
     tell(board.word('old'));
+    if (root.querySelector('[data-console], [data-asked]') !== null) {
+      alarms?.sound('stalled');
+    }
+
     again();
   } else if (room !== null) {
     board.draw(room);

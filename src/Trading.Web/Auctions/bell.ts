@@ -2,7 +2,9 @@
 import { recall, remember } from '../Client/pages/remembered';
 
 /** In hertz, one after the other. */
-const tunes = { on: [660], overtaken: [880, 660], asked: [660, 880, 660, 880, 1100], out: [440, 330, 220] } as const;
+const tunes = {
+  on: [660], overtaken: [880, 660], asked: [660, 880, 660, 880, 1100], out: [440, 330, 220], started: [523, 659, 784], stalled: [294, 294],
+} as const;
 const tone_s = 0.16;
 const loudness = 0.25;
 const remembered_sound = 'auction-sound';

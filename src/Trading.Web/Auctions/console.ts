@@ -90,6 +90,7 @@ export class Console {
       find(this.match, '[data-match-price]').textContent = top === undefined ? '' : yuan(top.price);
     }
 
+    this.showAmount();
     this.look.follow(room);
   }
 
@@ -170,7 +171,16 @@ export class Console {
     fault(this.field, null);
     const fen = this.isQuantity ? null : fenOf(this.text);
     find(this.card, '[data-offer-words]').textContent = fen === null || fen === 0 ? '' : amountInWords(fen);
-    find(this.card, '[data-offer-amount]').textContent = fen === null || fen === 0 ? '' : this.board.word('yuan', yuan(fen));
+    this.showAmount();
+  }
+
+  /** The button names the amount only while it can still be offered. */
+  private showAmount(): void {
+    const fen = this.isQuantity ? null : fenOf(this.text);
+    const isMatch = this.match?.hidden === false && fen === this.room?.offers[0]?.price;
+    find(this.card, '[data-offer-amount]').textContent = fen === null || fen === 0 ? ''
+      : this.room !== null && !isMatch && isBeaten(fen, this.room) ? say('（金额不够，请重选）', '(choose a new amount)')
+        : this.board.word('yuan', yuan(fen));
   }
 
   private get text(): string {

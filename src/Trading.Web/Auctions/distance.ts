@@ -26,8 +26,8 @@ export function distanceOf(fen: number, { offers, is_reverse: isReverse, terms: 
   const count = Number.isInteger(steps) ? steps.toLocaleString('en-US') : say(`约 ${steps.toFixed(1)}`, `about ${steps.toFixed(1)}`);
   return {
     words: say(
-      `比${base}${isAbove ? '高' : '低'} ${yuan(far)} 元（${share}），${count} 步`,
-      `${yuan(far)} yuan ${isAbove ? 'above' : 'below'} ${base} (${share}), ${count} steps`),
+      `比${base}${isAbove ? '高' : '低'} ${yuan(far)} 元（${share}），${count} 个${isReverse ? '降价' : '加价'}幅度`,
+      `${yuan(far)} yuan ${isAbove ? 'above' : 'below'} ${base} (${share}), ${count} increments`),
     isFar: isAbove !== isReverse && steps > usual_steps,
   };
 }

@@ -100,7 +100,7 @@ public sealed class BuyerScreenTests
         host.Clock.MoveTo(AuctionPlay.Asking.AddMinutes(5));
 
         await absent.Page.Locator("[data-out]").Says("没有在询问时间内确认继续");
-        await IsTold(absent.Page, "您已出局", 440, 330, 220);
+        await IsTold(absent.Page, "不能继续竞价", 440, 330, 220);
         await absent.Page.Locator("[data-asked]").Counts(0);
         await absent.Fits("buyer-out");
 

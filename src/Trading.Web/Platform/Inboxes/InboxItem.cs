@@ -53,6 +53,9 @@ internal sealed record InboxItem(string Command, Role Role, InboxMatter Matter, 
     /// <summary>Its title in the viewer's language, and in the words of its way of buying.</summary>
     public string TitleIn(Texts texts) => TitleWord is null ? Matter.WordsIn(texts)[Title] : texts[Title, texts[TitleWord]];
 
+    /// <summary>The Chinese name of its role, which differs for a bidder in an auction.</summary>
+    public string RoleName => Role == Role.Bidder && Matter.Kind == MatterKind.Auction ? "竞买人" : Components.RoleWords.Of(Role);
+
     public bool IsDoneBy(string command) => Command == command || Or.Contains(command);
 }
 

@@ -1,5 +1,4 @@
 using Trading.Evaluation.Tables;
-using Trading.Web.Components;
 using Trading.Web.Resources;
 
 namespace Trading.Web.Inboxes;
@@ -29,7 +28,7 @@ internal static class InboxTable
 
     private static string?[] Row(InboxItem item, Texts texts) =>
     [
-        item.TitleIn(texts), texts[item.Matter.Word], item.Matter.Number, item.Matter.Name, item.Detail, texts[RoleWords.Of(item.Role)],
+        item.TitleIn(texts), texts[item.Matter.Word], item.Matter.Number, item.Matter.Name, item.Detail, texts[item.RoleName],
         item.Wait is not null ? texts["还不能办"] : item.IsOptional ? texts[item.Mark] : texts["须办理"],
         item.Due is { } due ? BeijingTime.Deadline(due, texts.IsEnglish) : null,
         item.Wait is not { } wait ? null : wait.From is { } from ? BeijingTime.Second(from) : wait.In(texts),
