@@ -53,6 +53,21 @@ public sealed partial class NewsTests
     }
 
     [Fact]
+    public void Only_bidders_named_at_the_opening_get_the_objection_deadline_and_later_news()
+    {
+        var (closed, awarded) = (TenderViews.Of(Stages.Closed.State)!, TenderViews.Of(Stages.Awarded.State)!);
+        var result = Assert.Single(BidderNews.Results(awarded, Stages.B(0).Party));
+        Assert.Equal((awarded.Lots[0].Result!.Until, $"/tenders/{Terms.Id}/lots/{Terms.Lot}/results"), (result.Until, result.Link));
+        Assert.EndsWith(" 24:00", result.Values["time"], StringComparison.Ordinal);
+        Assert.All([3, 4], bidder => Assert.Empty(BidderNews.Results(awarded, Stages.B(bidder).Party)));
+
+        var (news, began) = (result with { Template = MessageTemplates.Answers }, awarded.Lots[0].Opening!.Began);
+        Assert.Equal(3, BidderNews.AlsoReceiving(awarded, news, began).Count());
+        Assert.Empty(BidderNews.AlsoReceiving(awarded, news, began - Tick));
+        Assert.Empty(BidderNews.AlsoReceiving(closed, news, DateTimeOffset.MaxValue));
+    }
+
+    [Fact]
     public void Who_lost_is_told_why_but_not_by_SMS()
     {
         var letter = new OwnLetter(Terms.Id, Terms.Lot, OwnLetterKind.Result, Now, "/letter") { Price = Money.FromYuan(1_000), Faults = [new OwnFault("第五十一条", ["缺少许可证"])] };

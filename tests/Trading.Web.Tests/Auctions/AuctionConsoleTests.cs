@@ -27,7 +27,7 @@ public sealed class AuctionConsoleTests
 
         await Ask(bidder, "60,500,000");
         var look = await bidder.Page.InnerTextAsync("[data-look]");
-        Assert.All(["60,500,000", "陆仟零伍拾万元整", "54,500,000 元（908.33%），1,090 步", "请核对位数"],
+        Assert.All(["60,500,000", "陆仟零伍拾万元整", "54,500,000 元（908.33%），1,090 个加价幅度", "请核对位数"],
             words => Assert.Contains(words, look, StringComparison.Ordinal));
         await bidder.Picture("auction-look");
         Assert.Empty(await Probe.Rules(bidder.Page));
@@ -146,17 +146,20 @@ public sealed class AuctionConsoleTests
         await Stands("您领先");
         await old.Counts(0);
 
+        await bidder.Page.ClickAsync("[data-steps='1']");
         line.IsSilent = true;
         await play.Offer(2);
         await Stands("不知道谁领先");
         Assert.Equal((2, "—"), (await old.CountAsync(), await bidder.Page.InnerTextAsync("[data-live=left]")));
         await bidder.Fits("auction-silent");
-        await bidder.Page.SetViewportSizeAsync(360, 860);
+        await bidder.Page.SetViewportSizeAsync(360, 740);
         await bidder.Fits("auction-silent-phone");
+        Assert.InRange(await bidder.Page.Locator("[data-offer]").EvaluateAsync<double>("(one) => one.getBoundingClientRect().bottom + scrollY"), 0, 700);
 
         line.IsSilent = false;
         await Stands("您未领先");
         await old.Counts(0);
+        await bidder.Page.Locator("[data-offer-amount]").Says("金额不够");
 
         Task Stands(string words) => bidder.Page.Locator("[data-standing]", new PageLocatorOptions { HasText = words }).WaitForAsync();
     }

@@ -68,13 +68,13 @@ describe('what a screen reader hears', () => {
 
 describe('how far an offer goes', () => {
   test('a nought too many is pointed out, ten steps are not', () => {
-    assert.deepEqual(distanceOf(9_400_000_000, room(940_000_000)), { words: '比当前价高 84,600,000 元（900.00%），1,692 步', isFar: true });
+    assert.deepEqual(distanceOf(9_400_000_000, room(940_000_000)), { words: '比当前价高 84,600,000 元（900.00%），1,692 个加价幅度', isFar: true });
     assert.equal(distanceOf(990_000_000, room(940_000_000)).isFar, false);
     assert.equal(distanceOf(995_000_000, room(940_000_000)).isFar, true);
   });
 
   test('before the first offer it is counted from the start price, and a broken step is said to be one', () => {
-    assert.equal(distanceOf(607_500_000, room(null)).words, '比起始价高 75,000 元（1.25%），约 1.5 步');
+    assert.equal(distanceOf(607_500_000, room(null)).words, '比起始价高 75,000 元（1.25%），约 1.5 个加价幅度');
     assert.equal(distanceOf(600_000_000, room(null)).words, '与起始价相同');
   });
 

@@ -191,7 +191,7 @@ public sealed class LimitsPageTests
         ## Evaluations
         clarification requests per committee | Grains.Evaluations.AskClarification.MaximumClarifications | `TooManyClarifications`
         attachments per clarification | Proofs.Records.RecordLimits.AnswerFiles |
-        size of a clarification attachment | Grains.Evaluations.AnswerFile.MaximumBytes:B |
+        size of a clarification or objection attachment | Grains.Evaluations.AnswerFile.MaximumBytes:B |
         characters in a committee discussion message | Grains.Evaluations.PostDiscussion.MaximumText |
         discussion messages from one committee seat | Grains.Evaluations.PostDiscussion.MaximumMessages |
         characters in the reason for a score | Grains.Evaluations.ScoreReasons.MaximumText |
@@ -270,6 +270,9 @@ public sealed class LimitsPageTests
         merged ranges | Evaluation.Bills.SheetRows.MaxMerged | the bill is refused
         errors retained per bill | Evaluation.Bills.ProjectBillReading.MaxFaults |
         bids per lot in bid checking | Evaluation.Clearing.LotClearing.MaxBids |
+        required documents listed per lot | Grains.Tenders.BidChecklist.MaximumDocuments | `TermsMalformed`
+        page marks per part of a bid | Grains.Packages.BidManifest.MaximumMarks | the marks are ignored
+        size of a bid's manifest | Grains.Packages.BidManifest.MaximumBytes:B | the marks are ignored
         size of a bid document displayed to members | Grains.Evaluations.BidPapers.MaximumBytes:B | the document is not displayed
         size of a Word document, picture or workbook in the viewer | Web.Viewer.ViewerFile.MaximumWholeBytes:B | the document is not displayed
         pages of an OFD file in the viewer | Web.Viewer.OfdRenderer.MaximumPages | the document is not displayed

@@ -108,12 +108,14 @@ public sealed partial class MessagePlayTests
         await award.ToResult(bidding, committee);
         await play.Organiser.Client.Execute(Tender, new PublishCandidates(Lot, new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero)));
         await Alike("候选人公示");
+        Assert.Contains("2026-03-28 24:00", (await Mail(server, silent, "评标结果已公布")).TextBody, StringComparison.Ordinal);
         await award.Decide();
         await Alike("中标（成交）结果");
         foreach (var bidder in new[] { bidding, silent })
         {
             var letter = Assert.Single(await bidder.Client.Letters(Tender));
             var mail = await Mail(server, bidder, letter.Kind == OwnLetterKind.Award ? "贵单位已中标" : "贵单位未中标");
+            Assert.Contains("/notices#own-letter", mail.TextBody, StringComparison.Ordinal);
             Assert.Equal(letter.Kind == OwnLetterKind.Result, mail.TextBody!.Contains($"排名第 {letter.Rank}", StringComparison.Ordinal));
         }
 
@@ -134,9 +136,11 @@ public sealed partial class MessagePlayTests
         var (recipient, words) = (Recipient.Of(ActorOf(first)), new Wording("新的公告", "New notices"));
         Assert.False(await messenger.Mail(recipient, "search", words, words, "/", CancellationToken.None));
         Assert.False(File.Exists(Path.Combine(host.Data, "messages.db")));
+        await Press(host, first, "Choose", ("take", "Auctions-Sms"), ("from", "0"), ("until", "0"), ("language", "en"));
         await Press(host, first, "Enter", ("channel", "Email"), ("address", "one@example.com"));
         await Press(host, first, "Enter", ("channel", "Sms"), ("address", "138 0000 0000"));
-        await Press(host, first, "Choose", ("take", "Auctions-Sms"), ("from", "0"), ("until", "0"), ("language", "en"));
+        await Press(host, play.Bidders[1], "Enter", ("channel", "Sms"), ("address", "138 0000 0001"));
+        await Kept(first, "You have been admitted to an auction");
         await Press(host, play.Reception, "Enter", ("channel", "WechatWork"), ("address", "reception"));
 
         for (var times = 0; times < 2; times++)
@@ -151,8 +155,10 @@ public sealed partial class MessagePlayTests
         host.Clock.MoveTo(AuctionPlay.Asking);
         await Kept(first, "Confirm now to continue bidding");
         await Kept(play.Reception, $"待办即将到期：{DueTomorrow.Name}");
+        host.Clock.Advance(TimeSpan.FromHours(1));
+        await Kept(play.Bidders[1], "您已竞得，请签署成交确认书");
         Assert.Equal(
-            [("asking", MessageChannel.Sms), ("overtaken_in_listing", MessageChannel.Sms), ("requested", MessageChannel.Email)],
+            [("asking", MessageChannel.Sms), ("overtaken_in_listing", MessageChannel.Sms), ("requested", MessageChannel.Email), ("admitted", MessageChannel.Sms)],
             (await Deliveries(host, first)).Select(one => (one.Template, one.Channel)));
 
         Task Kept(Someone person, string subject) => Eventually.Is(subject, async () =>

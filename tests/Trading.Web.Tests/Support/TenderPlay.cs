@@ -46,6 +46,8 @@ internal sealed class TenderPlay(CentreHost host)
     /// <summary>The documents' own grounds for rejection.</summary>
     public ImmutableArray<Grains.Law.ReviewGround>? Review { get; init; }
 
+    public ImmutableArray<BidDocument>? BidDocuments { get; init; }
+
     public NoticeParticulars? Particulars { get; init; }
 
     /// <summary>Further files of the documents, which are uploaded already.</summary>
@@ -317,7 +319,7 @@ internal sealed class TenderPlay(CentreHost host)
             UnconfirmedBid.SetAside,
             IsProcurement ? FewOpened.Retender : FewOpened.Evaluate) { IsBlind = IsBlind ? true : null, IsBlindByItem = IsBlindByItem ? true : null };
         terms = Method is null ? terms : terms with { Method = null, Marks = null, Ranking = null, OtherMethod = Method };
-        var documents = new TenderDocuments(files.ToImmutable(), [terms with { Clearing = Clearing, Review = Review }]) { Particulars = Particulars };
+        var documents = new TenderDocuments(files.ToImmutable(), [terms with { Clearing = Clearing, Review = Review, BidDocuments = BidDocuments }]) { Particulars = Particulars };
         Policy = new PolicyRecord(
             Tender.Value, [Lot.Value], HasTwoOpenings ? [.. IsBlind ? ["qualify"] : Array.Empty<string>(), "technical", "summary", "price"] : IsBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
             [

@@ -81,8 +81,8 @@ public static class EvaluationRefusal
     public static readonly Refusal ClarificationOver = Is(
         "The time for this answer is over.", "答复澄清的时间已过。", "招标投标法 第三十九条");
     public static readonly Refusal AnswerFileUnusable = Is(
-        "An attachment to an answer must be a PDF, OFD, image, Excel or Word file of at most 50 MB.",
-        "答复的附件须为 PDF、OFD、图片、Excel 或 Word 文件，每份不超过 50 MB。", "招标投标法 第三十九条");
+        "An attachment must be a PDF, OFD, image, Excel or Word file of at most 50 MB.",
+        "附件须为 PDF、OFD、图片、Excel 或 Word 文件，每份不超过 50 MB。", "招标投标法 第三十九条");
     public static readonly Refusal ClarificationTime = Is(
         "The time to answer is too short or too long.", "答复澄清的时间过短或过长。", "docs/specification.md 澄清");
     public static readonly Refusal TooManyClarifications = Is(

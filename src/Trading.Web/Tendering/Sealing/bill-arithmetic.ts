@@ -60,7 +60,8 @@ function checkSheet({ name, rows }: Sheet): BillArithmetic {
     const figures = columns.map((wanted) => cells.find(({ column }) => column === wanted));
     const [quantity = NaN, price = NaN, found = NaN] = figures.map(numberOf);
     const cell = `${name}!${figures[2]?.column ?? ''}${figures[2]?.row ?? ''}`;
-    const expected = quantity * price;
+    // Some bills write the rate of a tax or charge in the column of unit prices.
+    const expected = quantity === 1 && price < 1 && keys.some((key) => /[税费]/.test(key)) ? NaN : quantity * price;
     if (!Number.isNaN(expected + found)) {
       const isRight = Math.abs(found - expected) <= tolerance + tolerance_per_unit * Math.abs(quantity) || found === Math.round(expected);
       wrong.push(...isRight ? [] : [{ cell, kind: 'line', found, expected } as const]);

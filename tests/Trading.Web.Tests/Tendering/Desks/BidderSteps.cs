@@ -22,6 +22,7 @@ internal static class BidderSteps
         await page.Locator("#code-mark").Says("校验通过");
         await page.FillAsync("#person", "测试联系人");
         await page.FillAsync("#phone", "000-00000000");
+        await page.FillAsync("#mail", "bidder@example.com");
         await page.FillAsync("#new-passphrase", Passphrase);
         await page.FillAsync("#again", Passphrase);
         await desk.Picture("register");

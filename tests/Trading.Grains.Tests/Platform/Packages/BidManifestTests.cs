@@ -1,0 +1,62 @@
+using System.IO.Compression;
+using Trading.Grains.Packages;
+
+namespace Trading.Grains.Tests.Packages;
+
+public sealed class BidManifestTests
+{
+    private const string Mark = """{"criterion":"plan","file":"方案.pdf","page":12,"to":30}""";
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("\uFEFF\r\n")]
+    public void A_manifest_gives_its_marks_and_is_not_listed(string prefix)
+    {
+        using var package = Open(prefix + Manifest($"{Mark},null,{Mark}"));
+
+        Assert.Equal("方案.pdf", Assert.Single(package.Files).Path);
+        Assert.Equal(new PageMark("plan", "方案.pdf", 12), Assert.Single(package.ReadMarks()));
+    }
+
+    [Fact]
+    public void Invalid_marks_are_ignored()
+    {
+        string[] pages = ["0", "-1", "1000000000", "1e99", "null", "{"];
+        string[] anchors =
+        [
+            .. pages.Select(page => Mark.Replace("12", page, StringComparison.Ordinal)), "{}",
+            string.Join(',', Enumerable.Repeat(Mark, BidManifest.MaximumMarks + 1)), Mark + new string(' ', BidManifest.MaximumBytes),
+        ];
+        foreach (var anchor in anchors)
+        {
+            using var package = Open(Manifest(anchor));
+            Assert.Empty(package.ReadMarks());
+            Assert.Single(package.Files);
+        }
+    }
+
+    [Fact]
+    public void Another_file_of_the_same_name_stays_listed()
+    {
+        using var package = Open("""{"made_by":"another program"}""");
+
+        Assert.Equal([BidManifest.Name, "方案.pdf"], package.Files.Select(file => file.Path));
+    }
+
+    private static string Manifest(string anchors) => $$"""{"type":"bid-manifest/1","anchors":[{{anchors}}]}""";
+
+    private static BidPackage Open(string manifest)
+    {
+        var stream = new MemoryStream();
+        using (var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true))
+        {
+            foreach (var (name, text) in new[] { (BidManifest.Name, manifest), ("方案.pdf", "%PDF") })
+            {
+                using var writer = new StreamWriter(zip.CreateEntry(name).Open());
+                writer.Write(text);
+            }
+        }
+
+        return BidPackage.Open(stream);
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Trading.Grains.Drafts;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Tests.Tenders;
+
+public sealed class BidChecklistTests
+{
+    [Theory]
+    [InlineData("summary all", "all all all")]
+    [InlineData("summary technical all", "all technical all")]
+    [InlineData("technical summary price", "technical technical price")]
+    [InlineData("qualify technical summary price", "qualify technical price")]
+    public void Names_stay_out_of_a_blind_part_and_prices_out_of_a_first_envelope(string parts, string expected) =>
+        Assert.Equal(expected.Split(' '), Enum.GetValues<BidContent>().Select(content => BidChecklist.PartOf(content, [.. parts.Split(' ')])));
+
+    [Fact]
+    public void Every_template_starts_with_a_valid_list() => Assert.All(
+        DraftTemplates.All.Select(template => template.Lot[DraftChecklist.Field]), text => Assert.Equal(text, DraftChecklist.Write(Read(text)!.Value)));
+
+    [Theory]
+    [InlineData("投标函")]
+    [InlineData("|price|required")]
+    [InlineData("投标函|other|required")]
+    [InlineData("投标函|price|required\n投标函|technical|optional")]
+    public void A_malformed_list_is_not_accepted(string text) => Assert.Null(Read(text));
+
+    [Theory]
+    [InlineData(BidChecklist.MaximumDocuments, BidChecklist.MaximumName, true)]
+    [InlineData(BidChecklist.MaximumDocuments + 1, 1, false)]
+    [InlineData(1, BidChecklist.MaximumName + 1, false)]
+    public void A_list_has_limits(int count, int length, bool isValid) => Assert.Equal(isValid, BidChecklist.IsValid(
+        [.. Enumerable.Range('一', count).Select(letter => new BidDocument(new string((char)letter, length), BidContent.Price))]));
+
+    private static ImmutableArray<BidDocument>? Read(string text) =>
+        DraftChecklist.Read(new FieldReader(new Dictionary<string, string> { ["list"] = text }), "list");
+}

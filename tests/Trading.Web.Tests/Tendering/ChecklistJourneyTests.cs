@@ -1,0 +1,223 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Trading.Evaluation;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Records;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Web.Demo;
+using Trading.Web.Tests.Assist;
+using Trading.Web.Tests.Desks;
+using Trading.Web.Tests.Sealing;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Tendering;
+
+/// <summary>A bidder that does not follow the tender, from its checklist to its objection.</summary>
+public sealed class ChecklistJourneyTests
+{
+    private const string Tasks = "/desk?handler=Tasks";
+
+    private static readonly string Lot = $"/tenders/{TenderPlay.Id}/lots/{TenderPlay.Lot}";
+    private static readonly byte[] Evidence = BidPackage.Pdf("Evidence");
+
+    [Fact]
+    public async Task A_poll_shows_a_bid_only_to_its_bidder_and_does_not_extend_the_session()
+    {
+        var play = await TenderPlay.Begin("--Sessions:Idle=00:30:00");
+        await using var host = play.Host;
+        host.Clock.MoveTo(TenderPlay.Deadline.AddHours(-2));
+        var (bidder, follower) = (await play.NewBidder(1), await play.NewBidder(2));
+        await follower.Client.Follow(TenderPlay.Id);
+        using var own = await Visiting.Of(host, bidder);
+        var before = await Others();
+        Assert.Contains("submit_bid", JsonNode.Parse(before[0])!["urgent"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("submit_bid", await own.Http.GetStringAsync(Tasks), StringComparison.Ordinal);
+
+        await (await play.Seal(bidder, 1, 900_000_000)).Submit();
+        Assert.Equal(before, await Others());
+        Assert.Contains("submit_bid", await own.Http.GetStringAsync(Tasks), StringComparison.Ordinal);
+
+        own.Http.DefaultRequestHeaders.Add(Web.Identity.SessionDoor.PollHeader, "1");
+        foreach (var status in new[] { HttpStatusCode.OK, HttpStatusCode.Found })
+        {
+            host.Clock.Advance(TimeSpan.FromMinutes(20));
+            Assert.Equal(status, await own.Get(Tasks));
+        }
+
+        Task<string[]> Others() => Task.WhenAll(new[] { follower, play.Tenderee, play.Organiser, play.Supervisor, play.Custodians[1] }.Select(async person =>
+        {
+            using var visiting = await Visiting.Of(host, person);
+            var summary = JsonNode.Parse(await visiting.Http.GetStringAsync(Tasks))!.AsObject();
+            summary.Remove("now");
+            return summary.ToJsonString();
+        }));
+    }
+
+    [ChromiumFact]
+    public async Task A_bidder_fills_the_checklist_sees_a_correction_in_time_and_objects_with_evidence()
+    {
+        await using var host = await CentreHost.Begin();
+        var play = new TenderPlay(host)
+        {
+            Bill = DemoBill.Published(),
+            Review = [new ReviewGround("days", GroundKind.Response, "第二章 1.3.2", "工期超过 300 日历天", null)],
+            BidDocuments = [new("投标函", BidContent.Price), new("施工组织设计", BidContent.Technical), new("已标价工程量清单", BidContent.Price)],
+        };
+        await play.Publish();
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        Someone[] bidders = [await play.NewBidder(1), await play.NewBidder(2), await play.NewBidder(3)];
+        await (await play.Seal(bidders[0], BidPackage.Of(1))).Submit();
+        await (await play.Seal(bidders[2], BidPackage.Of(3))).Submit();
+        await using var browser = await InChromium.Visit();
+        var (bidder, keys) = (bidders[1], Desk.KeysOf(bidders[1]));
+        var desk = await BidFiles.Sit(browser, host, bidder);
+        await Bid(desk, keys);
+
+        await play.Open(bidders);
+        var award = new AwardPlay(play);
+        var committee = await award.ToCommittee(bidders[0], "review_bids");
+        await ReadMarks(await Desk.Open(browser, host), committee[1], bidders);
+        await desk.Enter(keys, "/help");
+        await AcceptCorrection(desk, host, committee[0], bidder);
+
+        await award.ToResult(bidders[0], committee);
+        await play.Organiser.Client.Execute(TenderPlay.Id, new PublishCandidates(TenderPlay.Lot, new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero)));
+        var attachment = await Object(desk, keys);
+        foreach (var reader in new[] { bidder, play.Tenderee, play.Supervisor, bidders[0] })
+        {
+            using var visiting = await Visiting.Of(host, reader);
+            Assert.Equal(reader == bidders[0] ? HttpStatusCode.NotFound : HttpStatusCode.OK, await visiting.Get(attachment));
+        }
+
+        await bidder.Client.Execute(TenderPlay.Id, new WithdrawObjection(1));
+        await award.Decide();
+        await desk.Enter(keys, "/desk");
+        await desk.Page.Locator($"[data-item=read_letter] a.act[href='{Lot}/notices#own-letter']").IsShown();
+        Assert.Empty(desk.Complaints);
+
+        foreach (var (isRestricted, archive) in new[] { (false, await award.Archive(isRestricted: false)), (true, await award.Download(isRestricted: true)) })
+        {
+            using var record = OpenedRecord.Open(archive);
+            Assert.DoesNotContain(await RecordVerifier.VerifyAsync(record).ToListAsync(), check => check.IsFailed);
+            Assert.Equal(isRestricted, record.Manifest.Files.Any(file => file.Sm3 == Digest.Of(Evidence)));
+        }
+    }
+
+    private static async Task Bid(Desk desk, string keys)
+    {
+        var (page, bill) = (desk.Page, DemoBill.Priced(80, item => DemoSlips.Of(1, item)));
+        var (overview, price) = (page.Locator("[data-overview]"), new Money((long)(bill.Cover.Total.Value!.Value * 100)).ToString());
+        var plan = BidFiles.Payload("方案.pdf", ChinesePdf.Of(["项目班子\n从略。", "概况", "总体部署", "附录"]));
+        await BidFiles.FillList(page);
+        await page.FillAsync("#list-price_fen", "10000000.01");
+        await overview.Says("报价高于最高投标限价 10,000,000.00 元");
+        await page.FillAsync("#list-price_fen", price);
+        await page.FillAsync("#list-days", "320");
+        await page.SetInputFilesAsync("#piece-0", BidFiles.Payload("空.pdf", []));
+        await page.Locator("#piece-0-error").Says("是空文件");
+        await page.SetInputFilesAsync("#piece-0", plan);
+        await page.ClickAsync("[data-piece=投标函] button");
+        await page.SetInputFilesAsync("#piece-1", plan);
+        await page.SetInputFilesAsync("#piece-2", BidFiles.Payload("最终.xlsx", DemoBill.Workbook(bill)));
+        await page.SetInputFilesAsync("#bid-file", BidFiles.Payload("其余.zip", BidFiles.Zip(100, "项目班子证书.7z")));
+        foreach (var warning in new[] { "超过招标文件要求的 300 天", "工程量乘单价为", "不能在线查阅这些文件：项目班子证书.7z", "还有 1 项没有找到：投标函" })
+        {
+            await overview.Says(warning);
+        }
+
+        await page.ClickAsync("[data-marks] summary");
+        foreach (var (criterion, number) in new[] { ("plan", "３"), ("team", "52") })
+        {
+            await page.SelectOptionAsync($"[data-criterion={criterion}] select", "all:技术标/施工组织设计/方案.pdf");
+            await page.FillAsync($"[data-criterion={criterion}] input", number);
+        }
+
+        await desk.Choose(keys);
+        await page.FillAsync("#passphrase", BidFiles.Passphrase);
+        await Fits(desk, "checklist");
+        await BidFiles.Seal(page);
+        Assert.Contains("bid-manifest/1", await desk.Download(page.Locator("[data-save-packed]")), StringComparison.Ordinal);
+        await BidFiles.Save(page);
+        await page.ClickAsync("[data-send]");
+        await BidFiles.Received(page);
+        Assert.DoesNotMatch($"{price}|方案|项目经理", await Eventually.Is("the entries", () => page.EvaluateAsync<string?>("localStorage.getItem('bid-entries')")));
+
+        await page.ReloadAsync();
+        await page.Locator("[data-notice=restored]").IsShown();
+        Assert.Equal((price, "３"), (await page.InputValueAsync("#list-price_fen"), await page.InputValueAsync("[data-criterion=plan] input")));
+    }
+
+    private static async Task ReadMarks(Desk desk, Someone expert, Someone[] bidders)
+    {
+        var (page, first) = (desk.Page, desk.Page.Locator("#places button").First);
+        await desk.Enter(Desk.KeysOf(expert), $"{Lot}/viewer?bid={bidders[1].Party}&find=施工组织设计");
+        await first.Says("投标人所指：方案.pdf 第 3 页");
+        Assert.Equal("3", await page.InputValueAsync("#page"));
+        Assert.DoesNotContain("投标文件.json", await page.InnerHTMLAsync("#file"), StringComparison.Ordinal);
+
+        // A mark beyond the last page, and a plain zip, fall back to the search.
+        await desk.Go($"{Lot}/viewer?bid={bidders[1].Party}&find=项目班子");
+        await first.Says("方案.pdf 第 1 页");
+        await desk.Go($"{Lot}/viewer?bid={bidders[0].Party}&find=施工组织设计");
+        await first.Says("施工组织设计.pdf");
+
+        await desk.Go($"{Lot}/reading?for=item:team");
+        await page.Locator("[data-named]:has-text('项目班子证书.7z'), [data-unsearched]:has-text('项目班子证书.7z')").Counts(2);
+        await page.CloseAsync();
+    }
+
+    private static async Task AcceptCorrection(Desk desk, CentreHost host, Someone chair, Someone bidder)
+    {
+        var page = desk.Page;
+        using var member = await Visiting.Of(host, chair);
+        await Eventually.Is("bid checking", async () => await member.Get($"/api{Lot}/clearing") == HttpStatusCode.OK ? "" : null);
+        await chair.Client.Execute(TenderPlay.Id, new AskClarification(
+            TenderPlay.Lot, bidder.Party, "请确认修正后的报价", host.Clock.GetUtcNow().AddHours(1), ConfirmsPrice: true));
+        await page.Locator(".task-bar [role=timer]").Says("59:");
+        await page.Locator("[data-task-count='1']").IsShown();
+        await desk.Go("/bids");
+        await page.Locator(".task-bar").Says("答复评标委员会的澄清要求");
+        await Fits(desk, "task-bar");
+        await page.ClickAsync(".task-bar a");
+
+        var card = page.Locator("[data-command=answer_clarification]");
+        await card.Locator("[data-correction] .facts").Says($"{new Money(BidPackage.Of(2).Fen)}");
+        await card.Locator("[data-correction] tbody").Says("!J");
+        await Fits(desk, "correction");
+        await desk.Choose(Desk.KeysOf(bidder));
+        await card.Locator("[data-corrected] input").First.CheckAsync();
+        await card.Locator("textarea").FillAsync("接受修正。");
+        await desk.Press(card.Locator("[data-do]"));
+        await desk.Finish(card);
+        await page.Locator("[data-task-count='']").IsShown();
+    }
+
+    private static async Task<string> Object(Desk desk, string keys)
+    {
+        var page = desk.Page;
+        await desk.Enter(keys, "/desk");
+        await page.ClickAsync("[data-item=read_result] a.act");
+        await page.WaitForURLAsync("**/results");
+        await page.FillAsync("[data-object] textarea", "第一候选人的业绩不实。");
+        await desk.Choose(keys);
+        await page.SetInputFilesAsync("[data-files]", BidFiles.Payload("改名.pdf", [1, 2, 3, 4]));
+        await desk.Press("[data-object] button[type=submit]");
+        await page.Locator("[data-object] [data-error]").Says("附件");
+        await page.SetInputFilesAsync("[data-files]", BidFiles.Payload("证据.pdf", Evidence));
+        await desk.Press("[data-object] button[type=submit]");
+        await Desk.Either(page.Locator("[data-objection-file]"), page.Locator("#enquiries .error"));
+        Assert.Equal("第一候选人的业绩不实。\n附件：证据.pdf", await page.TextContentAsync("blockquote.asked"));
+        await Fits(desk, "objection");
+        return (await page.GetAttributeAsync("[data-objection-file] a", "href"))!;
+    }
+
+    private static async Task Fits(Desk desk, string name)
+    {
+        await desk.Page.SetViewportSizeAsync(360, 740);
+        await desk.Fits($"{name}-phone");
+        await desk.Page.SetViewportSizeAsync(1366, 768);
+        await desk.Fits(name);
+    }
+}
