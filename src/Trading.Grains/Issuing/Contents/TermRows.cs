@@ -88,6 +88,8 @@ internal static class TermRows
             "price" => "报价文件",
             _ => "投标文件正文",
         })),
+        .. (lot.Terms.BidDocuments ?? []).Select(one => one.IsOptional ? $"{one.Name}（如有）" : one.Name),
+        .. lot.Terms.BidDocuments is null ? Array.Empty<string>() : [lot.Term(BidChecklist.MarksNote)],
     ]);
 
     private static string Describe(ObjectiveItem rule, LotTerms terms) =>
