@@ -28,7 +28,7 @@ internal sealed class DemoBidding(DemoTender tender, DemoDays days, string recei
 
         await Submit(0, version: 1, Percents[0]);
         await story.Step(
-            "投标人1 在自己的机器上封标并递交，当即收到中心签名的回执。",
+            "投标人1 在自己的机器上加密并递交，当即收到中心签名的回执。",
             "Bidder 1 seals its bid on its own computer, submits it and immediately receives a signed receipt.");
         story.Say($"sealed summary SM3 {Receipts[0].Record.Parts[0].FileSm3}");
 
@@ -38,7 +38,7 @@ internal sealed class DemoBidding(DemoTender tender, DemoDays days, string recei
         var first = tender.Cast.Bidders[0];
         await tender.Do(first, new ConfirmAmendment(
             DemoTender.Lot, await tender.SignTask(first, DemoTender.Lot, "confirm_amendment"), first.Certificate.ToPem()));
-        await story.Step("投标人1 签字确认修改，不必重新封标。", "Bidder 1 signs to confirm the amendment; its bid does not need to be sealed again.");
+        await story.Step("投标人1 签字确认修改，不必重新加密。", "Bidder 1 signs to confirm the amendment; its bid does not need to be sealed again.");
 
         tender.Clock.JumpTo(days.LastBids);
         for (var i = 1; i < tender.Cast.Bidders.Length; i++)
@@ -46,7 +46,7 @@ internal sealed class DemoBidding(DemoTender tender, DemoDays days, string recei
             await Submit(i, version: 1, Percents[i]);
         }
 
-        await story.Step("投标人2 至 7 封标递交。", "Bidders 2 to 7 seal and submit.");
+        await story.Step("投标人2 至 7 加密递交。", "Bidders 2 to 7 seal and submit.");
         await Submit(5, version: 2, 95.5m);
         await story.Step("投标人6 以第 2 版替换投标；第 1 版的密文被销毁。", "Bidder 6 replaces its bid with version 2; version 1 is destroyed.");
         await tender.Cast.Bidders[6].Client.Withdraw(tender.Id, DemoTender.Lot, version: 1, "测试撤回");

@@ -202,7 +202,7 @@ internal static class Acts
             DocumentApi.BillTemplate) with { MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" },
         Get("tender", "/api/tenders/{tender}", Access.Anybody, "招标项目", "Returns a tender's public details.", TenderApi.View)
             with { Answer = typeof(TenderView) },
-        Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "封标资料",
+        Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "加密资料",
             "Returns the sealing terms for the offline page: the signed policy and schedule, terms and certificates.", SealingTermsApi.Download)
             with { Answer = typeof(SealingTerms) },
         Get("opening", "/api/tenders/{tender}/lots/{lot}/opening", Access.Anybody, "开标室", "The opening room, once the opening began.",

@@ -83,7 +83,7 @@ internal static class DemoOnsite
             await bidder.Client.Submit(tender.Id, DemoTender.Lot, bid.Files, bidder.EncryptionCertificates);
         }
 
-        await tender.Story.Step("三家投标人封标递交，技术标里每个评分项一个文件。", "Three bidders seal and submit, with one technical file for each criterion.");
+        await tender.Story.Step("三家投标人加密递交，技术标里每个评分项一个文件。", "Three bidders seal and submit, with one technical file for each criterion.");
         return bidders;
     }
 

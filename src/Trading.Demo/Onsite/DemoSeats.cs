@@ -77,7 +77,7 @@ internal sealed class DemoSeats(DemoTender tender, DoorId door, DateTimeOffset s
         }
 
         await tender.Story.Step(
-            "每个工位的录音录像在工位上封好才上传，摘要记入日志（机器人没有摄像头，这里是一段测试音）。评委签退。",
+            "每个工位的录音录像在工位上加密好才上传，摘要记入日志（机器人没有摄像头，这里是一段测试音）。评委签退。",
             "Each seat encrypts its recording before uploading it, and the journal stores the digest. (The demo records a test tone.) The members leave.");
     }
 

@@ -37,7 +37,7 @@ internal static class PracticeNotice
         }
 
         await tender.Story.Step(
-            $"练习项目 {tender.Id} 已发布，三家测试投标人已封标递交；离截止还有一天，等您来投标。",
+            $"练习项目 {tender.Id} 已发布，三家测试投标人已加密递交；离截止还有一天，等您来投标。",
             $"The practice tender {tender.Id} is published. Three test bidders have submitted, and you have one day to submit your bid.");
     }
 }

@@ -71,12 +71,12 @@ public sealed class GuidesTests
     public void List_items_and_table_rows_are_paired_with_their_translation()
     {
         var topic = HelpTopics.Pair(
-            Head + "1. 点击**封标**。\n\n| 甲 | 乙 |\n|---|---|\n| 一 | 二 |\n",
+            Head + "1. 点击**加密投标文件**。\n\n| 甲 | 乙 |\n|---|---|\n| 一 | 二 |\n",
             Head + "1. Click\n   **Seal**.\n\n| A | B |\n|---|---|\n| 1 | 2 |\n").Single();
 
-        Assert.Equal([new Said("点击封标。", "Click Seal."), new Said("一 · 二", "1 · 2")], topic.Passages.ToList());
+        Assert.Equal([new Said("点击加密。", "Click Seal."), new Said("一 · 二", "1 · 2")], topic.Passages.ToList());
         Assert.Equal("2", Render(topic, true).QuerySelector("td[data-label=B]")!.TextContent);
-        Assert.True(topic.Has(["封标", "seal"]));
+        Assert.True(topic.Has(["加密投标文件", "seal"]));
         Assert.False(topic.Has(["Introduction"]));
     }
 

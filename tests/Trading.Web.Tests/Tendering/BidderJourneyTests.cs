@@ -145,7 +145,7 @@ public sealed class BidderJourneyTests
         await BidFiles.Save(page);
         await page.ClickAsync("[data-send]");
         await BidFiles.Received(page);
-        Assert.Equal("封存的内容", await overview.Locator("h3").InnerTextAsync());
+        Assert.Equal("加密的内容", await overview.Locator("h3").InnerTextAsync());
         await Fits(desk, "handed-in");
 
         await desk.Go((await page.GetAttributeAsync("[data-receipt-print]", "href"))!);

@@ -107,7 +107,7 @@ export async function upload({ file, sm3, progress, waiting }: Uploading, wire: 
   const kept = await insist(() => wire.complete(id));
   if (kept.digest !== digest) {
     throw new Refused('OtherFile', say(
-      '服务器保存的文件与封好的文件不同，没有递交；请再点一次上传。',
+      '服务器保存的文件与加密好的文件不同，没有递交；请再点一次上传。',
       'The file stored by the centre differs from the sealed file; nothing was submitted. Upload again.'), 500, {});
   }
 }

@@ -42,9 +42,9 @@ internal sealed record NewcomerPath(TenderView Tender, bool HasBid, string? Ques
                 Act = new("/register", t["去登记"]), Look = visitor is null ? new("/login?back=/demo", t["登记过了，去登录"]) : null,
             },
             new(t["用密钥文件登录"], t["登录就是签一段可读的文字，私钥不离开浏览器。"], visitor is not null),
-            new(t["看招标文件，封标并递交"], t["选一个 zip、PDF 或 Word 文件作投标文件，报价可以填 9,400,000 元；文件在您的浏览器里加密，上传的只是密文。"], hasBid)
+            new(t["看招标文件，加密并递交"], t["选一个 zip、PDF 或 Word 文件作投标文件，报价可以填 9,400,000 元；文件在您的浏览器里加密，上传的只是密文。"], hasBid)
             {
-                Act = new($"{address}/bid", t["封标并递交"]), Passed = visitor is not null && mine is null ? t["您现在的角色不是投标人"] : without,
+                Act = new($"{address}/bid", t["加密并递交"]), Passed = visitor is not null && mine is null ? t["您现在的角色不是投标人"] : without,
             },
             new(t["到投标截止时间"], t["演示的时钟可以拨快，法定的期限一天不少。"], lot.Opening is not null || lot.Stage > LotStage.Closed) { Look = isBidding ? null : room },
             new(t["解密我的投标"], t["主持人宣布后有一小时。没有您，谁也打不开您的标书。"], row is { State: RowState.Released or RowState.Opened })

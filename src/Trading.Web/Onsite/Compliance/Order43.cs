@@ -45,7 +45,7 @@ internal static class Order43
             Of(13, "暗标：格式统一，隐藏特征，按评分项随机排序和编号。", "Blind scoring: a uniform format, no identifying features, and random ordering and numbering for each criterion.", "BlindItemsTests BlindItemsPlayTests BlindLookTests") with
             {
                 Public = "blind_key_committed blind_seed_drawn", Restricted = "page_covered",
-                ByHand = [Hand("名称在封标前查找；留在文字和图片里的，以及版式，由评委发现后遮盖该页。", "Bids are searched for names before sealing. If members find identifying text, images or layout, they have the page masked.")],
+                ByHand = [Hand("名称在加密前查找；留在文字和图片里的，以及版式，由评委发现后遮盖该页。", "Bids are searched for names before sealing. If members find identifying text, images or layout, they have the page masked.")],
             },
             Of(14, "以模型解析文件和响应度，供专家参考。", "A model reads documents and bids, for experts to consider.", "CheckedAnswerTests AssistPlayTests") with
             {

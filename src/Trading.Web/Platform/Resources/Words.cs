@@ -195,7 +195,7 @@ internal static class Words
     public static string Of(Remedy remedy) => remedy switch
     {
         Remedy.SecondKey => "换用登记的第二把密钥",
-        Remedy.SealRecord => "交出封存记录",
+        Remedy.SealRecord => "交出应急解密文件",
         Remedy.PlaintextCopy => "交上与封存校验码一致的明文副本",
         _ => "解密时限延长一次",
     };

@@ -9,7 +9,7 @@ import type { OwnPart } from '../../Client/acts/opening-kit';
 export function recordOf({ part, header }: OwnPart, records: readonly SealRecord[]): Promise<SealRecord> {
   const record = records.find(({ digest }) => sameBytes(digest, header.meta.digest));
   return record === undefined
-    ? Promise.reject(new Sentence(`没有 ${part} 这一版的封存记录；请把同一次封标保存的文件全部选上。`,
+    ? Promise.reject(new Sentence(`没有 ${part} 这一版的应急解密文件；请把同一次加密保存的文件全部选上。`,
       `No seal record matches this version of part ${part}; choose all files saved at that sealing.`))
     : Promise.resolve(record);
 }
@@ -21,7 +21,7 @@ export async function readRecords(root: HTMLFormElement, passphrase: string): Pr
   const files = Array.from(field.files ?? []);
   try {
     if (files.length === 0) {
-      throw new Sentence('请选择封存记录文件。', 'Choose the seal record files.');
+      throw new Sentence('请选择应急解密文件文件。', 'Choose the seal record files.');
     }
 
     return (await Promise.all(files.map((file) => file.text())))
@@ -29,8 +29,8 @@ export async function readRecords(root: HTMLFormElement, passphrase: string): Pr
   } catch (failure) {
     const sentence = failure instanceof SealRecordError
       ? failure.fault === 'passphrase-wrong' || failure.fault === 'passphrase-needed'
-        ? new Sentence('封存记录的口令不对，或文件被改动；请再试。', 'The pass phrase of the seal record is wrong, or the file was changed; try again.', field.id)
-        : new Sentence('这不是封存记录；请选择封标时保存的 .seal.json 文件。', 'This is not a seal record; choose the .seal.json files saved when sealing.', field.id)
+        ? new Sentence('应急解密文件的口令不对，或文件被改动；请再试。', 'The pass phrase of the seal record is wrong, or the file was changed; try again.', field.id)
+        : new Sentence('这不是应急解密文件；请选择加密时保存的 .seal.json 文件。', 'This is not a seal record; choose the .seal.json files saved when sealing.', field.id)
       : failure;
     fault(field, sentenceOf(sentence));
     throw sentence instanceof Sentence ? new Sentence(sentence.message, sentence.message, field.id) : sentence;

@@ -68,7 +68,7 @@ async function copyOf({ part, header }: OwnPart, record: SealRecord, field: HTML
   }
 
   const sentence = new Sentence(
-    `所选文件里没有 ${part} 封标时的原文（一个字节也不能不同），没有送出任何东西。`,
+    `所选文件里没有 ${part} 加密时的原文（一个字节也不能不同），没有送出任何东西。`,
     `None of the files chosen is the one sealed as part ${part}, byte for byte; nothing was sent.`, field.id);
   fault(field, sentence.message);
   throw sentence;

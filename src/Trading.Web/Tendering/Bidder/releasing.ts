@@ -161,7 +161,7 @@ async function release(
     // The last word is the sealed file's own: what is sent must be what was sealed, or the bid would fail by our doing.
     if (checkBidderRelease(part.header, message, own) === 'different') {
       throw new Sentence(
-        `取出的秘密与封存的 ${part.part} 不符，没有送出；请换用第二把密钥或封存记录。`,
+        `取出的秘密与封存的 ${part.part} 不符，没有送出；请换用第二把密钥或应急解密文件。`,
         `The decrypted secret does not match the sealed part ${part.part}, so nothing was sent; use your second key or the seal records.`);
     }
 
@@ -178,7 +178,7 @@ async function release(
   }, 'Bidder');
   if (!answer.events.some(({ type }) => type === 'bid_released')) {
     throw new Sentence(
-      '中心核对后认为解密数据与封存文件不符；请换用第二把密钥或封存记录再试。',
+      '中心核对后认为解密数据与封存文件不符；请换用第二把密钥或应急解密文件再试。',
       'The centre checked the secret and it does not match the sealed file; try your second key or the seal records.');
   }
 }
@@ -207,7 +207,7 @@ async function byKey({ part, header }: OwnPart, keys: readonly OpenKey[]): Promi
   throw keys.length === 0
     ? new Sentence('所选文件里没有加密密钥；请同时选择主密钥文件或备用加密密钥文件。',
       'The files chosen hold no encryption key; choose the main key file or the second encryption key as well.')
-    : new Sentence(`这把加密密钥打不开 ${part}；请换用第二把密钥，或用封存记录。`,
+    : new Sentence(`这把加密密钥打不开 ${part}；请换用第二把密钥，或用应急解密文件。`,
       `This encryption key does not open part ${part}; use your second key, or the seal records.`);
 }
 

@@ -67,7 +67,7 @@ internal static class DraftWords
     [
         new("threshold", "开启所需保管人数", "另须投标人本人解密；少一方都打不开。", FieldKind.Number),
         new("remedies", "解密失败时的补救", "均在解密截止之前。", FieldKind.Flags,
-            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出封存记录"), ("plaintext-copy", "交上与封存校验码一致的明文副本"),
+            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出应急解密文件"), ("plaintext-copy", "交上与封存校验码一致的明文副本"),
             ("extend-once", "解密时限延长一次")),
         new("attend", "参加开标的规定", "写入开标规则，人人可见。", FieldKind.Text),
         new("custody_wait", "等候保管人的时限（分钟）", "保管人不足时等候多久，之后由主持人与监督人员决定；不填按 120 分钟。", FieldKind.Number),

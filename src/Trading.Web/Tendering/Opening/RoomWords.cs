@@ -59,7 +59,7 @@ internal static class RoomWords
     public static string Of(ReleaseWay way) => way switch
     {
         ReleaseWay.Copy => "明文副本",
-        ReleaseWay.SecretAndRecord => "密钥与封存记录",
+        ReleaseWay.SecretAndRecord => "密钥与应急解密文件",
         _ => "",
     };
 

@@ -12,7 +12,7 @@ using Trading.Web.Refusals;
 namespace Trading.Web.Sealing;
 
 /// <summary>
-/// 封标资料: all that sealing needs of a tender, in one small file that may come from any mirror. policy/1 and schedule/1 are as
+/// 加密资料: all that sealing needs of a tender, in one small file that may come from any mirror. policy/1 and schedule/1 are as
 /// signed; the documents' terms are bound to the schedule by their digest, so nothing that matters can be changed on the way.
 /// </summary>
 /// <param name="Certificates">PEM of everybody who signed the two texts.</param>

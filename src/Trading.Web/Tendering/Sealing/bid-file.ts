@@ -12,7 +12,7 @@ export async function fileFault(file: File): Promise<string | null> {
 
   if (payloadLength(file.size) > limits.file - limits.header) {
     return say(
-      `文件太大（${megabytes(file.size)}）：封好之后不能超过 4 GiB。请压缩图片，或去掉不要求的附件，再打包选择。`,
+      `文件太大（${megabytes(file.size)}）：加密之后不能超过 4 GiB。请压缩图片，或去掉不要求的附件，再打包选择。`,
       `The file is too large (${megabytes(file.size)}): sealed it may have at most 4 GiB. Compress its pictures or leave out what is not asked for, pack it and choose it again.`);
   }
 
@@ -33,19 +33,19 @@ export function sealFailure(failure: { readonly name: string; readonly fault: st
   switch (failure.fault) {
     case 'file-changed': case 'NotReadableError': case 'NotFoundError':
       return say(
-        '封标过程中文件变了或不见了，所以没有封；请关闭正在编辑它的程序，重新选择文件，再点封标。其他内容都还在。',
+        '加密过程中文件变了或不见了，所以没有加密；请关闭正在编辑它的程序，重新选择文件，再点加密。其他内容都还在。',
         'The file changed or disappeared during sealing, so nothing was sealed; close whatever edits it, choose it again and seal. Everything else is still here.');
     case 'no-space':
       return say(
-        '这台电脑留给浏览器的空间不够放密文；请清理磁盘（需要约与投标文件同样大的空间）再封，或换一台电脑，或用离线封标页。已填内容都还在。',
+        '这台电脑留给浏览器的空间不够放密文；请清理磁盘（需要约与投标文件同样大的空间）再加密，或换一台电脑，或用离线加密页。已填内容都还在。',
         'This computer has not enough space left for the browser to hold the sealed file; free about as much as the bid documents take and seal again, or use another computer or the offline page. What you entered is still here.');
     case 'too-large':
-      return say('文件太大：封好之后不能超过 4 GiB；请缩小后再选。', 'The file is too large: sealed it may have at most 4 GiB; make it smaller and choose it again.');
+      return say('文件太大：加密之后不能超过 4 GiB；请缩小后再选。', 'The file is too large: sealed it may have at most 4 GiB; make it smaller and choose it again.');
     case 'NotSealed': default:
       return failure.name === 'NotSealed'
         ? say(
-          `这不是完整的封存文件（${failure.message}）；请选择扩展名为 .bidseal、封标时得到的文件。`,
+          `这不是完整的封存文件（${failure.message}）；请选择扩展名为 .bidseal、加密时得到的文件。`,
           `This is not a whole sealed file (${failure.message}); choose the .bidseal files that sealing gave you.`)
-        : say(`没有封成：${failure.message}。已填内容都还在，请再试；仍不行请用离线封标页。`, `Sealing failed: ${failure.message}. What you entered is still here; try again, or use the offline page.`);
+        : say(`加密失败：${failure.message}。已填内容都还在，请再试；仍不行请用离线加密页。`, `Sealing failed: ${failure.message}. What you entered is still here; try again, or use the offline page.`);
   }
 }

@@ -55,7 +55,7 @@ export class HandingIn {
     }
 
     const signer = await this.desk.signer();
-    tell(say('正在上传密文…', 'Uploading the sealed files …'));
+    tell(say('正在上传投标文件…', 'Uploading the sealed files …'));
     await this.upload(held.draft, held.files);
     tell(say('正在签署递交书并递交…', 'Signing and submitting …'));
     const { documents } = await readTender(held.draft.tender);

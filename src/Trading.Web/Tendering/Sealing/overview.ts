@@ -59,7 +59,7 @@ export class Overview {
   /** It follows the form; it stays as it was when sealing began; or it says nothing, of a bid that was sealed elsewhere or earlier. */
   public show(state: 'live' | 'sealed' | 'none'): void {
     [this.isLive, this.tick.disabled, this.place.hidden] = [state === 'live', state !== 'live', state === 'none'];
-    this.heading.textContent = this.isLive ? say('请核对将要封存的内容', 'Check what will be sealed') : say('封存的内容', 'What is sealed');
+    this.heading.textContent = this.isLive ? say('请核对将要加密的内容', 'Check what will be sealed') : say('加密的内容', 'What is sealed');
     if (this.isLive) {
       this.draw();
     }
@@ -101,7 +101,7 @@ export class Overview {
     const rows: readonly Row[] = [
       [say('项目', 'Tender'), written(facts.name), words(facts.tender)],
       [say('标段', 'Lot'), written(own.name), ...others.length === 0 ? [] : [
-        words(say(`只投这一个标段；本项目另外 ${others.length} 个标段要分别封标。`, `This lot alone; each of the tender's ${others.length} others is sealed separately.`))]],
+        words(say(`只投这一个标段；本项目另外 ${others.length} 个标段要分别加密。`, `This lot alone; each of the tender's ${others.length} others is sealed separately.`))]],
       [say('投标截止', 'Deadline'), `${facts.deadline}${say('（北京时间）', ' Beijing time')}`],
       ...fields.flatMap((field) => field === priceField && look !== null ? [fieldRow(field), billRow(look, price), ...arithmeticRows(look)] : [fieldRow(field)]),
       ...parts.map(partRow),

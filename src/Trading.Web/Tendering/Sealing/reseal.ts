@@ -28,42 +28,42 @@ export function verdictOf(again: Resealed, witness: Witness): Verdict {
   const digest = hex(again.again);
   if (!again.isSameFile) {
     return differs(
-      '所选的原文不是当初封的那一个（内容不同），没法比：请换成封标时的原文再试。如果确信就是它，说明当初封进去的不是您的文件，请立即报告监督部门。',
+      '所选的原文不是当初加密的那一个（内容不同），没法比：请换成加密时的原文再试。如果确信就是它，说明当初加密的不是您的文件，请立即报告监督部门。',
       'The file chosen is not the one that was sealed: its content differs, so nothing can be compared. Choose the file as it was. If you are sure it is the one, something else was sealed: tell the supervisor at once.');
   }
 
   if (!sameBytes(again.again, again.expected)) {
     return differs(
-      `不一致：重新封得到 SM3 ${digest}，封存记录写的是 ${hex(again.expected)}。当初的程序没有按公开的格式封，请不要递交，并报告监督部门。`,
+      `不一致：重新加密得到 SM3 ${digest}，应急解密文件写的是 ${hex(again.expected)}。当初的程序没有按公开的格式加密，请不要递交，并报告监督部门。`,
       `Different: sealing again gives SM3 ${digest}, the seal record says ${hex(again.expected)}. The program did not seal as the format says; do not submit it, and tell the supervisor.`);
   }
 
   switch (witness.kind) {
     case 'record':
       return { isEqual: true, sentence: say(
-        `一致：重新封得到 SM3 ${digest}，与封存记录相同。再选回执或密文，才能知道中心收到的是不是这一份。`,
+        `一致：重新加密得到 SM3 ${digest}，与应急解密文件相同。再选回执或密文，才能知道中心收到的是不是这一份。`,
         `Equal: sealing again gives SM3 ${digest}, as the seal record says. Choose the receipt or the sealed file as well to know whether the centre has this one.`) };
     case 'file':
       return sameBytes(witness.sm3, again.again)
-        ? { isEqual: true, sentence: say(`一致：${witness.name} 与重新封的逐字节相同，SM3 ${digest}。`, `Equal: ${witness.name} is byte for byte what sealing again gives, SM3 ${digest}.`) }
+        ? { isEqual: true, sentence: say(`一致：${witness.name} 与重新加密的逐字节相同，SM3 ${digest}。`, `Equal: ${witness.name} is byte for byte what sealing again gives, SM3 ${digest}.`) }
         : differs(
-          `不一致：${witness.name} 的 SM3 是 ${hex(witness.sm3)}，重新封得到 ${digest}。请确认选的是同一部分、同一版本的密文。`,
+          `不一致：${witness.name} 的 SM3 是 ${hex(witness.sm3)}，重新加密得到 ${digest}。请确认选的是同一部分、同一版本的密文。`,
           `Different: ${witness.name} has SM3 ${hex(witness.sm3)}, sealing again gives ${digest}. Make sure it is the same part and version.`);
     case 'receipt': {
       const { record } = witness.receipt;
       const part = record.parts.find((one) => one.part === again.part);
       if (record.tender !== again.tender || record.lot !== again.lot || record.version !== again.version || part === undefined) {
         return differs(
-          `回执是 ${record.tender} 标段 ${record.lot} 第 ${record.version} 版的，封存记录是 ${again.tender} 标段 ${again.lot} 第 ${again.version} 版 ${again.part} 的：请选对应的回执。`,
+          `回执是 ${record.tender} 标段 ${record.lot} 第 ${record.version} 版的，应急解密文件是 ${again.tender} 标段 ${again.lot} 第 ${again.version} 版 ${again.part} 的：请选对应的回执。`,
           `The receipt is of ${record.tender}, lot ${record.lot}, version ${record.version}; the seal record is of ${again.tender}, lot ${again.lot}, version ${again.version}, part ${again.part}: choose the receipt that belongs to it.`);
       }
 
       return sameBytes(part.fileSm3, again.again)
         ? { isEqual: true, sentence: say(
-          `一致：中心回执上 ${again.part} 的 SM3 正是重新封得到的 ${digest}。中心收到的就是您的原文封成的。`,
+          `一致：中心回执上 ${again.part} 的 SM3 正是重新加密得到的 ${digest}。中心收到的就是您的原文加密而成的。`,
           `Equal: the SM3 of ${again.part} on the centre's receipt is what sealing again gives, ${digest}. What the centre has is your file, sealed as the format says.`) }
         : differs(
-          `不一致：回执上 ${again.part} 的 SM3 是 ${hex(part.fileSm3)}，重新封得到 ${digest}。中心收到的不是您的原文封成的：截止前请换一台机器用命令行工具重新封、替换，并报告监督部门。`,
+          `不一致：回执上 ${again.part} 的 SM3 是 ${hex(part.fileSm3)}，重新加密得到 ${digest}。中心收到的不是您的原文加密而成的：截止前请换一台机器用命令行工具重新加密、替换，并报告监督部门。`,
           `Different: the receipt says SM3 ${hex(part.fileSm3)} for ${again.part}, sealing again gives ${digest}. The centre has something else: before the deadline seal again with the tool on another machine, replace it, and tell the supervisor.`);
     }
   }
@@ -78,7 +78,7 @@ export class ResealForm {
     const button = find<HTMLButtonElement>(root, '[data-reseal]');
     button.disabled = false;
     button.addEventListener('click', () => {
-      void busy(button, find(root, '[data-working]'), say('正在重新封…', 'Sealing again …'), () => this.compare())
+      void busy(button, find(root, '[data-working]'), say('正在重新加密…', 'Sealing again …'), () => this.compare())
         .catch((failure: unknown) => {
           this.say(failure instanceof WorkFailed ? failureOf(failure) : sentenceOf(failure), 'bad');
         });
@@ -89,8 +89,8 @@ export class ResealForm {
     find<HTMLElement>(this.root, '[data-verdict]').hidden = true;
     const [recordField, fileField, witnessField] = ['record', 'file', 'witness'].map((name) =>
       find<HTMLInputElement>(this.root, `#reseal-${name}`));
-    const [record, file] = [chosen(recordField!, say('请选择封存记录（.seal.json）。', 'Choose the seal record (.seal.json).')),
-      chosen(fileField!, say('请选择当初封的原文。', 'Choose the file that was sealed.'))];
+    const [record, file] = [chosen(recordField!, say('请选择应急解密文件（.seal.json）。', 'Choose the seal record (.seal.json).')),
+      chosen(fileField!, say('请选择当初加密的原文。', 'Choose the file that was sealed.'))];
     const phrase = find<HTMLInputElement>(this.root, '#reseal-passphrase').value;
     const witness = await this.witness(witnessField!.files?.[0] ?? null);
     this.meter.clear();
@@ -99,7 +99,7 @@ export class ResealForm {
     }, { progress: (passed) => {
       this.meter.at(doneOf(file, passed), file.size);
     } });
-    this.meter.finish(say('已重新封完', 'Sealed again'));
+    this.meter.finish(say('已重新加密完', 'Sealed again'));
     const { isEqual, sentence } = verdictOf(again, witness);
     this.say(sentence, isEqual ? 'good' : 'bad');
   }
@@ -145,11 +145,11 @@ function chosen(field: HTMLInputElement, missing: string): File {
 function failureOf(failure: WorkFailed): string {
   switch (failure.fault) {
     case 'passphrase-wrong':
-      return say('口令打不开封存记录；请再试，注意大小写和输入法。', 'The pass phrase does not open the seal record; try again, and mind capitals and the input method.');
+      return say('口令打不开应急解密文件；请再试，注意大小写和输入法。', 'The pass phrase does not open the seal record; try again, and mind capitals and the input method.');
     case 'passphrase-needed':
-      return say('封存记录是加密的；请输入封标时的口令。', 'The seal record is encrypted; enter the pass phrase of the sealing.');
+      return say('应急解密文件是加密的；请输入加密时的口令。', 'The seal record is encrypted; enter the pass phrase of the sealing.');
     case 'no-record': case 'unknown-encryption':
-      return say('所选的不是封存记录；请选择封标时保存的 .seal.json 文件。', 'This is not a seal record; choose the .seal.json file saved at the sealing.');
+      return say('所选的不是应急解密文件；请选择加密时保存的 .seal.json 文件。', 'This is not a seal record; choose the .seal.json file saved at the sealing.');
     default:
       return sealFailure(failure);
   }

@@ -76,7 +76,7 @@ class SealingPage {
     if (draft.version < this.nextVersion && draft.sent === null) {
       await this.bid.wipe();
       notice(this.form, 'stale', say(
-        `本机上封好的第 ${draft.version} 版已经用不上（中心已有同版或更高的版本），已清除。`,
+        `本机上加密好的第 ${draft.version} 版已经用不上（中心已有同版或更高的版本），已清除。`,
         `Version ${draft.version} sealed on this computer is obsolete (the centre has that version or a higher one) and was deleted.`));
       return;
     }
@@ -86,7 +86,7 @@ class SealingPage {
     offerFound(find(this.form, '[data-found]'), draft, {
       goOn: () => {
         this.bid.takeUp(found);
-        this.steps.sealMeter.finish(say('已封好', 'Sealed'));
+        this.steps.sealMeter.finish(say('已加密', 'Sealed'));
         this.showHeld();
         (draft.isSaved ? this.steps.sendButton : this.steps.saveButton).focus();
       },
@@ -183,7 +183,7 @@ class SealingPage {
     const { signing, encryption } = await this.box.open('both');
     const { passphrase } = this.box;
     if (passphrase === '') {
-      throw new Sentence('请输入口令，它也用来加密封存记录。', 'Enter the pass phrase; it also encrypts the seal records.');
+      throw new Sentence('请输入口令，它也用来保护应急解密文件。', 'Enter the pass phrase; it also encrypts the seal records.');
     }
 
     tell(say('正在核对证书与开标规则…', 'Checking certificates and the opening policy …'));
@@ -191,7 +191,7 @@ class SealingPage {
     this.checkSigner(signing, registered);
     const { list, files } = written;
     this.list = list;
-    tell(say('正在封标，可以切到别的窗口…', 'Sealing; you may use other windows …'));
+    tell(say('正在加密，可以切到别的窗口…', 'Sealing; you may use other windows …'));
     await this.bid.wipe();
     try {
       const { policy, opening } = facts;
@@ -219,7 +219,7 @@ class SealingPage {
     }
 
     this.showHeld();
-    this.steps.sealMeter.finish(say('已封好，并用自己的密钥试开', 'Sealed, and tried with your own key'));
+    this.steps.sealMeter.finish(say('已加密，并用自己的密钥试开', 'Sealed, and tried with your own key'));
   }
 
   private checkSigner(signing: OpenKey | null, registered: readonly Registered[]): void {

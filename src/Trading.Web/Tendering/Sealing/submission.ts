@@ -112,7 +112,7 @@ export async function selfTest({ header, messageSm3, part }: SealedFile, keys: r
   }
 
   throw new Sentence(
-    `试开没有通过：所选的加密密钥打不开刚封好的 ${part}，所以没有保留。请选择登记在册的那把加密密钥（主密钥文件或备用密钥文件）再封一次。`,
+    `试开没有通过：所选的加密密钥打不开刚加密好的 ${part}，所以没有保留。请选择登记在册的那把加密密钥（主密钥文件或备用密钥文件）再加密一次。`,
     `The trial opening failed: the encryption key chosen does not open the part ${part} just sealed, so it was not kept. Choose the registered encryption key (main or second key file) and seal again.`);
 }
 
@@ -130,13 +130,13 @@ export function checkTaken(
 
     if (!sameBytes(meta.opening, facts.opening)) {
       throw new Sentence(
-        '这些文件是按另一份开标规则封的（资料已更换）；请重新下载封标资料，再封一次。',
+        '这些文件是按另一份开标规则封的（资料已更换）；请重新下载加密资料，再加密一次。',
         'These files were sealed under another opening policy; download the current sealing terms and seal again.');
     }
 
     if (meta.version !== headers[0]!.meta.version || meta.version < leastVersion) {
       throw new Sentence(
-        `版本号不对：文件是第 ${meta.version} 版，各部分须相同且不低于第 ${leastVersion} 版；请用正确的版本号重新封。`,
+        `版本号不对：文件是第 ${meta.version} 版，各部分须相同且不低于第 ${leastVersion} 版；请用正确的版本号重新加密。`,
         `The version is not right: this file is version ${meta.version}; all parts need the same, at least ${leastVersion}. Seal again with the right one.`);
     }
   }
@@ -155,7 +155,7 @@ export function checkTaken(
   if (headers.some((header) => header.of('custodian').map(({ keyId }) => hex(keyId)).join() !== custodians)
     || new Set(ids).size !== 1 || own.includes(undefined)) {
     throw new Sentence(
-      '这些文件封给的证书不对：须是本项目的全部保管人，和贵单位登记在册、未注销的加密证书。请用正确的证书重新封。',
+      '这些文件封给的证书不对：须是本项目的全部保管人，和贵单位登记在册、未注销的加密证书。请用正确的证书重新加密。',
       'These files are sealed to other certificates than they must be: all custodians of this tender, and your registered encryption certificates. Seal again to the right ones.');
   }
 

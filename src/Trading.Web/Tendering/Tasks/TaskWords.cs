@@ -60,7 +60,7 @@ internal static class TaskWords
             { Page = task => $"{task.LotAddress}/source#{task.Command}" },
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
-        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人封标之前看得到。")
+        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人加密之前看得到。")
             { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
@@ -68,7 +68,7 @@ internal static class TaskWords
             { Page = task => $"/tenders/{task.Tender}/stops", IsOptional = _ => true },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")
             { Page = task => $"/tenderee/tenders/{task.Tender}/answers" },
-        new("submit_bid", "封标并递交", "去封标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
+        new("submit_bid", "加密并递交", "去投标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
             { Page = task => $"{task.LotAddress}/bid", IsOptional = task => task.Bid is not null || task.HasWithdrawn, Or = ["withdraw_bid"] },
         new("confirm_amendment", "确认招标文件的修改", "签署确认书", "确认您已收到修改后的招标文件。")
             { Form = TaskForm.Sign, IsOptional = task => task.Bid is null },
@@ -92,7 +92,7 @@ internal static class TaskWords
             { Form = TaskForm.Extend, IsInOpening = true, IsOptional = _ => true },
         new("reopen_session", "恢复开标会话", "确认恢复开标", "两半到齐，开标从中断处继续；交出之后不能收回。")
             { Form = TaskForm.Reopen, IsInOpening = true },
-        new("hand_in_secret", "用封存记录补交保管密钥", "去补交", "保管人份额不足；交出封存记录里的密钥，投标文件仍可开启。")
+        new("hand_in_secret", "用应急解密文件补交保管密钥", "去补交", "保管人份额不足；交出应急解密文件里的密钥，投标文件仍可开启。")
             { Page = task => $"{task.LotAddress}/release", IsInOpening = true },
         new("decide_failure", "认定解密失败的责任", "认定", "主持人与监督人员各自认定，一致才生效。")
             { Form = TaskForm.Failure, IsInOpening = true },

@@ -30,7 +30,7 @@ public sealed class BrowserPlayTests
         await bidder.Picture("my-tenders");
         Assert.Contains("bidder@example.com", await bidder.Page.EvaluateAsync<string>("fetch('/me/messages').then((page) => page.text())"), StringComparison.Ordinal);
         await bidder.Page.Locator(".whoami").Says("测试投标人甲有限公司");
-        await bidder.Page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "封标并递交" }).ClickAsync();
+        await bidder.Page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "加密并递交" }).ClickAsync();
         var receipt = await BidderSteps.Seal(bidder, BidderSteps.Bid(5), "9399880.00", "玖佰叁拾玖万玖仟捌佰捌拾元整");
         Assert.Equal(1, receipt.Record.Version);
         await bidder.Go("/receipts");

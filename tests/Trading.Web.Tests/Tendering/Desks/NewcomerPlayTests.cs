@@ -45,7 +45,7 @@ public sealed class NewcomerPlayTests
         await page.ClickAsync("#login button[type=submit]");
         await page.WaitForURLAsync(new Uri(host.Url, "/bids").ToString());
         await newcomer.Go("/demo");
-        await Follow(page, "封标并递交");
+        await Follow(page, "加密并递交");
         var receipt = await BidderSteps.Seal(newcomer, BidderSteps.Bid(Megabytes), "9399880.00", "玖佰叁拾玖万玖仟捌佰捌拾元整");
         Assert.Equal(1, receipt.Record.Version);
 

@@ -33,7 +33,7 @@ public sealed class LargeBidTests(ITestOutputHelper output)
             CultureInfo.InvariantCulture, $"event loop while sealing: median {median:F0} ms, p99 {last:F0} ms, {beats.Length} beats"));
         Assert.True(beats.Length > 20, $"{beats.Length} beats: nothing was measured");
         Assert.True(median < 200, $"median {median} ms");
-        Assert.Matches("已封好", await page.Locator("[data-meter=seal] [data-text]").InnerTextAsync());
+        Assert.Matches("已加密", await page.Locator("[data-meter=seal] [data-text]").InnerTextAsync());
         await BidFiles.Save(page);
 
         // The line breaks at some 60 %, and the person reloads.

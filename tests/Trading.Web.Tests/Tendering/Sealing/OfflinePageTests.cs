@@ -161,7 +161,7 @@ public sealed partial class OfflinePageTests
             Assert.Equal(0, await page.EvaluateAsync<int>("document.documentElement.scrollWidth - document.documentElement.clientWidth"));
             var text = await page.Locator("main").InnerTextAsync();
             Assert.Equal(language == "en", text.Contains("Sealing terms", StringComparison.Ordinal));
-            Assert.Equal(language == "zh", text.Contains("封标资料文件", StringComparison.Ordinal));
+            Assert.Equal(language == "zh", text.Contains("加密资料文件", StringComparison.Ordinal));
         }
     }
 

@@ -40,10 +40,10 @@ public sealed partial class ResealTests
         await stranger.Go("/check");
         await page.ClickAsync("[data-compare] > summary");
         await Compare(page, record, zip, null, BidFiles.Passphrase, "一致：", "good");
-        await Compare(page, record, zip, receipt, "wrong", "口令打不开封存记录", "bad");
-        await Compare(page, record, zip, receipt, "", "封存记录是加密的", "bad");
-        await Compare(page, receipt, zip, null, "", "不是封存记录", "bad");
-        await Compare(page, record, BidFiles.Zip(300_000), receipt, BidFiles.Passphrase, "不是当初封的那一个", "bad");
+        await Compare(page, record, zip, receipt, "wrong", "口令打不开应急解密文件", "bad");
+        await Compare(page, record, zip, receipt, "", "应急解密文件是加密的", "bad");
+        await Compare(page, receipt, zip, null, "", "不是应急解密文件", "bad");
+        await Compare(page, record, BidFiles.Zip(300_000), receipt, BidFiles.Passphrase, "不是当初加密的那一个", "bad");
         await Compare(page, record, zip, BidFiles.Payload("other.bidseal", [1, 2, 3]), BidFiles.Passphrase, "不一致：other.bidseal", "bad");
         await stranger.Picture("reseal");
         var other = BidFiles.Payload("v1.receipt.txt", System.Text.Encoding.UTF8.GetBytes(
@@ -53,7 +53,7 @@ public sealed partial class ResealTests
 
         // A page that sealed something else: the record says one digest, sealing gives another.
         var bid = await play.Seal(bidder, 1, 900_000_000);
-        await Compare(page, Dishonest(bid.Records[0]), bid.Contents[0], null, "", "没有按公开的格式封", "bad");
+        await Compare(page, Dishonest(bid.Records[0]), bid.Contents[0], null, "", "没有按公开的格式加密", "bad");
         Assert.Empty(stranger.Complaints);
     }
 

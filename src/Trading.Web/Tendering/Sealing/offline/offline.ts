@@ -136,7 +136,7 @@ class OfflinePage {
   private get lot(): LotTerms {
     const lot = this.terms?.lots.find(({ id }) => id === this.lotField.value);
     if (lot === undefined) {
-      throw new Sentence('请先选择封标资料和标段。', 'Choose the sealing terms and a lot first.');
+      throw new Sentence('请先选择加密资料和标段。', 'Choose the sealing terms and a lot first.');
     }
 
     return lot;
@@ -166,7 +166,7 @@ class OfflinePage {
     const files = this.files.complete(faults);
     this.overview.complete(faults);
     const phrase = find<HTMLInputElement>(this.form, '#passphrase');
-    this.note(faults, phrase, phrase.value !== '', say('请输入口令，它也用来加密封存记录。', 'Enter the pass phrase; it also encrypts the seal records.'));
+    this.note(faults, phrase, phrase.value !== '', say('请输入口令，它也用来保护应急解密文件。', 'Enter the pass phrase; it also encrypts the seal records.'));
     if (!summarise(this.form, faults) || terms === null) {
       return;
     }
@@ -183,7 +183,7 @@ class OfflinePage {
     this.overview.show('sealed');
     const bid = { tender: terms.tender, lot: lot.id, bidder: own.bidder };
     const name = fileNameOf(bid, version);
-    tell(say('正在封标，可以切到别的窗口…', 'Sealing; you may use other windows …'));
+    tell(say('正在加密，可以切到别的窗口…', 'Sealing; you may use other windows …'));
     const sealed = await sealParts(this.link, {
       place: name, name: bid, version, policy: terms.policy, opening: terms.opening, own: own.certificates, list, files,
       passphrase: phrase.value, keys: own.keys, helper: this.helper,
@@ -197,7 +197,7 @@ class OfflinePage {
       { name: `${name}-summary.json`, content: list },
     ];
     this.isKept = false;
-    this.meter.finish(own.keys.length > 0 ? say('已封好，并用自己的密钥试开', 'Sealed, and tried with your own key') : say('已封好', 'Sealed'));
+    this.meter.finish(own.keys.length > 0 ? say('已加密，并用自己的密钥试开', 'Sealed, and tried with your own key') : say('已加密', 'Sealed'));
     this.show(sealed, own.keys.length > 0, `trading submit --server URL --tender ${terms.tender} --lot ${lot.id} --version ${version} \\\n`
       + '  --key sign.key --cert sign.crt --encrypt-cert encrypt.crt '
       + this.kept.filter((one) => one.name.endsWith('.bidseal')).map((one) => one.name).join(' '));
@@ -213,8 +213,8 @@ class OfflinePage {
   private show(sealed: readonly SealedPart[], isTried: boolean, submit: string): void {
     this.making(false);
     find<HTMLElement>(this.form, '[data-tried]').textContent = isTried
-      ? say('已封好，并用您自己的密钥试开过。请把下面的文件全部保存。', 'Sealed, and tried with your own key. Keep every file below.')
-      : say('已封好。只选了证书，所以没有试开：开标之前请确认 USB Key 就是这张证书的。请把下面的文件全部保存。',
+      ? say('已加密，并用您自己的密钥试开过。请把下面的文件全部保存。', 'Sealed, and tried with your own key. Keep every file below.')
+      : say('已加密。只选了证书，所以没有试开：开标之前请确认 USB Key 就是这张证书的。请把下面的文件全部保存。',
         'Sealed. Only certificates were chosen, so nothing was tried: make sure that your USB key is the one of this certificate. Keep every file below.');
     const files = find<HTMLElement>(this.form, '[data-files]');
     const table = files.closest('.table-box') ?? files;
