@@ -40,10 +40,10 @@ internal static class DemoNotice
     }
 
     /// <summary>受理科 registers a tender and hands it over.</summary>
-    public static async Task Register(DemoTender tender, string name, string rulePack, string approval, LotPlan lot)
+    public static async Task Register(DemoTender tender, string name, string rulePack, string approval, params LotPlan[] lots)
     {
         var reception = tender.Cast.Reception;
-        await tender.Do(reception, new RegisterTender(name, tender.Cast.Tenderee.Party, null, rulePack, StateControlled: true, approval, [lot]));
+        await tender.Do(reception, new RegisterTender(name, tender.Cast.Tenderee.Party, null, rulePack, StateControlled: true, approval, [.. lots]));
         await tender.Do(reception, new HandOver(await tender.SignTask(reception, null, "hand_over"), Role.Organisation, reception.Certificate.ToPem()));
     }
 
@@ -52,8 +52,9 @@ internal static class DemoNotice
     {
         var (centre, tenderee) = (tender.Cast.Organisation, tender.Cast.Tenderee);
         await tender.Do(centre, new PublishTender(
-            documents, DemoTender.SignedBy(Policy(tender, documents.Lots[0].IsBlind == true), centre, tenderee), DemoTender.SignedBy(Schedule(tender, documents, times, 1, null), centre, tenderee),
+            documents, DemoTender.SignedBy(Policy(tender, documents.Lots[0].IsBlind == true, documents), centre, tenderee), DemoTender.SignedBy(Schedule(tender, documents, times, 1, null), centre, tenderee),
             DemoTender.Pem(centre.Certificate, tenderee.Certificate, await centre.Client.Centre())));
+        await tenderee.Client.SealDocuments(tender.Id);
     }
 
     /// <summary>保管承诺: two of three, as many as are needed to open; the third never comes, and bidders see it.</summary>
@@ -67,7 +68,7 @@ internal static class DemoNotice
 
         var proved = (await cast.Tenderee.Client.Tender(tender.Id)).Custodians.Count(one => one.AcceptedAt is not null);
         await tender.Story.Step(
-            $"三名保管人中的 {proved} 名打开各自的测试信封，证明手中确有解密用的私钥；投标人封标之前就看得到。",
+            $"三名保管人中的 {proved} 名打开各自的测试信封，证明手中确有解密用的私钥；投标人加密之前就看得到。",
             $"{proved} of three custodians prove that they hold their keys by opening test envelopes. Bidders can see this before sealing.");
     }
 
@@ -82,20 +83,21 @@ internal static class DemoNotice
         await tender.Do(cast.Organisation, new AmendDocuments(
             documents, DemoTender.SignedBy(schedule, cast.Organisation, cast.Tenderee), "工期要求修改为不超过 280 日历天。",
             DemoTender.Pem(cast.Organisation.Certificate, cast.Tenderee.Certificate)));
+        await cast.Tenderee.Client.SealDocuments(tender.Id);
         var left = BeijingDay.Of(days.Deadline).DayNumber - BeijingDay.Of(days.Amendment).DayNumber;
         await tender.Story.Step(
             $"招标文件修改，距截止 {left} 日（不少于十五日）。开标规则不含时间，已封的投标仍然有效。",
             $"The documents are amended {left} days before the deadline. The opening policy contains no dates, so bids already sealed remain valid.");
     }
 
-    public static PolicyRecord Policy(DemoTender tender, bool isBlind = false)
+    public static PolicyRecord Policy(DemoTender tender, bool isBlind = false, TenderDocuments? documents = null)
     {
         var custodians = tender.Cast.Custodians;
         Custodian Of(int number, CustodianRole role) => new(
             number, role, custodians[number - 1].Party.Value, custodians[number - 1].Name,
             [.. custodians[number - 1].Encryption.Der], [.. custodians[number - 1].Certificate.Der]);
         return new PolicyRecord(
-            tender.Id.Value, [DemoTender.Lot.Value], isBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
+            tender.Id.Value, [.. documents?.Lots.Select(terms => terms.Lot.Value) ?? [DemoTender.Lot.Value]], isBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
             [Of(1, CustodianRole.Tenderee), Of(2, CustodianRole.Centre), Of(3, CustodianRole.Notary)], Escrow: false,
             [Remedy.SecondKey, Remedy.SealRecord, Remedy.PlaintextCopy, Remedy.ExtendOnce], "任何人可以在线观看开标。");
     }

@@ -204,7 +204,7 @@ internal static class Acts
             DocumentApi.BillTemplate) with { MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" },
         Get("tender", "/api/tenders/{tender}", Access.Anybody, "招标项目", "Returns a tender's public details.", TenderApi.View)
             with { Answer = typeof(TenderView) },
-        Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "封标资料",
+        Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "加密资料",
             "Returns the sealing terms for the offline page: the signed policy and schedule, terms and certificates.", SealingTermsApi.Download)
             with { Answer = typeof(SealingTerms) },
         Get("opening", "/api/tenders/{tender}/lots/{lot}/opening", Access.Anybody, "开标室", "The opening room, once the opening began.",
@@ -250,6 +250,7 @@ internal static class Acts
         .. Origins.OriginApi.All,
         .. Findings.FindingApi.All,
         .. KeptPapers.KeptPaperApi.All,
+        .. Issuing.IssuedApi.All,
 
         // ---- 监督
         Get("supervision", "/api/supervision", Access.Of(Role.Supervisor), "监督台",
@@ -268,6 +269,7 @@ internal static class Acts
 
         .. ReportApi.All,
 
+        .. Plans.PlanApi.All,
         .. DraftEndpoints.All,
 
         .. ComplaintApi.All,
@@ -304,7 +306,7 @@ internal static class Acts
             with { MediaType = "application/zip" },
         Get("records", "/api/records", Access.Anybody, "公开档案列表", "Lists the public archives with their digests.", PortalApi.Records)
             with { Answer = typeof(RecordList), Query = PortalApi.Paged },
-        Get("record_of", "/api/records/{digest}", Access.Anybody, "按摘要查档案", "Finds the public archive with this digest.", PortalApi.RecordOf)
+        Get("record_of", "/api/records/{digest}", Access.Anybody, "按校验码查档案", "Finds the public archive with this digest.", PortalApi.RecordOf)
             with { Answer = typeof(FoundRecord) },
         Get("restricted_record", "/api/tenders/{tender}/restricted-record", Readers, "受限档案",
             "The restricted archive, for supervisor and auditor.", RecordApi.Restricted) with { MediaType = "application/zip" },

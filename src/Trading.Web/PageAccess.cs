@@ -25,10 +25,12 @@ internal sealed class PageAccess : IPageAccess
         "/search", "/start/{door}", "/frameworks", "/frameworks/{framework}", "/frameworks/{framework}/call-offs/{number}",
         "/demo/auction", "/duties", "/office-scores", "/parties", "/parties/{party}", "/records", "/register", "/register/certificates", "/register/successor", "/results", "/selections",
         "/selections/{selection}", "/specialties", "/tenders/{tender}", "/tenders/{tender}/documents", "/tenders/{tender}/lots/{lot}/contract", "/tenders/{tender}/lots/{lot}/method",
-        "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium", "/tenders/{tender}/lots/{lot}/source", "/single-sources", "/tender-papers", "/experts/disqualified",
+        "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium",
+        "/tenders/{tender}/lots/{lot}/decision", "/plans", "/tenders/{tender}/lots/{lot}/source", "/single-sources", "/tender-papers", "/experts/disqualified",
         "/tenders/{tender}/lots/{lot}/notices", "/tenders/{tender}/lots/{lot}/opening-record", "/tenders/{tender}/lots/{lot}/results",
         "/tenders/{tender}/lots/{lot}/room", "/tenders/{tender}/lots/{lot}/scores", "/tenders/{tender}/record",
         "/tenders/{tender}/documents/{file}", "/tenders/{tender}/viewer",
+        "/tenders/{tender}/issued", "/verify",
     ];
 
     private static readonly Access Drafts = Access.Of(Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation);
@@ -109,6 +111,7 @@ internal sealed class PageAccess : IPageAccess
         ["/drafts/{draft}"] = ("/Drafting/Draft", Drafts),
         ["/drafts/{draft}/bill"] = ("/Drafting/Bill", Drafts),
         ["/drafts/{draft}/history"] = ("/Drafting/History", Drafts),
+        ["/drafts/{draft}/issued"] = ("/Drafting/Issued", Drafts),
         ["/drafts/{draft}/preview"] = ("/Tender", Drafts),
         ["/bids"] = ("/Bidder/Bids", Access.Of(Role.Bidder)),
         ["/tenders/{tender}/enquiries"] = ("/Bidder/Enquiries", Access.Of(Role.Bidder)),

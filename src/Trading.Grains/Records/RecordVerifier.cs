@@ -12,7 +12,8 @@ public static class RecordVerifier
     public static ImmutableArray<RecordCheck<OpenedRecord>> Checks { get; } =
     [
         .. CommonChecks.Of<OpenedRecord>(),
-        Again(13, "registration", "登记符合规则", "the registration follows the rules", "tender_registered"),
+        Again(13, "registration", "登记符合规则", "the registration follows the rules", "tender_registered",
+            "mandate_signed", "mandate_revoked", "draw_requested", "award_prepared"),
         Again(14, "hand-overs", "三部门移交有签名，无人兼任", "hand-overs are signed, and nobody acted for two departments", "handed_over"),
         Again(15, "notice", "公告：签名、开标规则、法定期限", "the notice: signatures, policy, schedule, every legal clock", "tender_published", "documents_amended"),
         new(16, "documents", "招标文件与公告摘要一致", "the tender documents are those the notice names", BidChecks.DocumentsAreTheNotices),
@@ -43,9 +44,10 @@ public static class RecordVerifier
         // 39 to 41 are free: what they looked at was in no release.
         new(42, "price-scores", "价格得分可重算", "the price scores follow from prices, method and coefficient", AwardChecks.PriceScoresFollow),
         new(43, "ranking", "排名可重算", "points and ranking follow from the marks", AwardChecks.RankingFollows),
-        Also(44, "candidates", "候选人与公示期合法", "the candidates are the first ranked, and were published in time and long enough", AwardChecks.CandidatesFollow, "candidates_published", "winner_determined"),
+        Also(44, "candidates", "候选人与公示期合法", "the candidates are the first ranked, and were published in time and long enough", AwardChecks.CandidatesFollow, "candidates_published", "winner_determined", "candidates_exhausted"),
         Again(45, "award-signed", "中标由招标人签名", "the tenderee signed the award", "lot_awarded", "candidate_passed_over", "lot_annulled", "lot_terminated", "contract_refused", "method_changed", "ruling_bound",
-            "validity_extension_requested", "validity_extension_answered"),
+            "validity_extension_requested", "validity_extension_answered",
+            "award_panel_formed", "panel_interest_declared", "ballot_sealed", "ballot_released", "vote_tied", "award_decided"),
         new(46, "award", "中标人、价格与公示一致", "winner and price are those of ranking and opening list", AwardChecks.AwardFollows),
         Again(47, "closed", "见证部门归档", "the attestation department closed the record", "written_report_noted", "contract_noted", "refund_noted", "record_closed"),
         new(48, "replay", "重放事件得到归档状态", "replaying the events ends with a closed record", ChainChecks.ReplayEndsClosed),
@@ -60,7 +62,7 @@ public static class RecordVerifier
             "absence_noted", "committee_addressed", "discussion_posted", "reevaluation_ordered", "result_withdrawn"),
         Also(55, "review", "否决投标有依据、过半数并经澄清", "bids were rejected on listed grounds, by a majority, after they could be clarified",
             AnswerChecks.FilesAreThere, "bids_reviewed", "clarification_asked", "clarification_answered", "review_closed", "credit_looked_up",
-            "review_questioned", "review_reopened"),
+            "review_questioned", "review_reopened", "entrants_added"),
         Also(56, "closed-sheets", "评分表先密封承诺，后一并开启，与公布的评分一致", "sheets were closed before any was opened, and hold the published marks",
             SheetChecks.HoldThePublishedMarks, "sheet_committed", "sheets_revealed", "bids_unblinded", "sheet_amended", "page_covered"),
         Again(57, "report", "评标报告可重算并经全体评委签署", "the report follows from the evaluation, and every member was heard on it",

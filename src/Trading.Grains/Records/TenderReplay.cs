@@ -27,6 +27,10 @@ internal sealed class TenderReplay(OpenedRecord record)
 
     private static readonly string Ruling = GrainJson.NameOf(typeof(RulingBound));
 
+    /// <summary>Requests and proposals, on which no rule depends.</summary>
+    private static readonly ImmutableHashSet<string> Preparations =
+        [GrainJson.NameOf(typeof(DrawRequested)), GrainJson.NameOf(typeof(AwardPrepared))];
+
     private static readonly string Closing = GrainJson.NameOf(typeof(BiddingClosed));
 
     private static readonly string Stated = GrainJson.NameOf(typeof(WrittenObjectionStated));
@@ -36,6 +40,8 @@ internal sealed class TenderReplay(OpenedRecord record)
     private static readonly string Listed = GrainJson.NameOf(typeof(InviteesListed));
 
     private static readonly string Question = GrainJson.NameOf(typeof(QuestionAsked));
+
+    private static readonly ImmutableHashSet<string> OfPanel = [.. GrainJson.MembersOf(typeof(PanelEvent)).Select(GrainJson.NameOf)];
 
     private readonly WithheldResults _withheld = new(record);
 
@@ -70,13 +76,15 @@ internal sealed class TenderReplay(OpenedRecord record)
     /// </summary>
     protected override bool IsEndOfWithheld(Tender state, TenderEvent first, int at) =>
         (first is WrittenObjectionLodged && IsWithheld(at - 1, Stated)) || (first is WrittenObjectionWithdrawn && IsWithheld(at - 1, TakenBack))
+        || (first is AwardDecided decided && IsWithheld(at - 1, GrainJson.NameOf(typeof(BallotReleased)))
+            && state.Lots.TryGetValue(decided.Lot, out var lot) && AwardLifecycle.Allows(state, lot, AwardStep.Decide, first.At))
         || (first is InviteeListClosed && IsWithheld(at - 1, Listed))
         || (record.HidesOffers ? RestsOnOffers(state, first) : IsEndOfEvaluation(state, first, at));
 
     private bool IsWithheld(int at, string type) => at >= 0 && Acts[at] is { Event: null, Shown.Line.Type: var found } && found == type;
 
     private bool IsEndOfEvaluation(Tender state, TenderEvent first, int at) =>
-        (first is LotFailed { Article: QualificationRules.TooFewQualified } or FirstEnvelopeJudged || (first is LotFailed failed && ReportRules.IsTooFewLeft(state, failed)))
+        (first is LotFailed { Article: QualificationRules.TooFewQualified or LotLimit.Article } or FirstEnvelopeJudged || (first is LotFailed failed && ReportRules.IsTooFewLeft(state, failed)))
         && state.Lots.GetValueOrDefault(((LotEvent)first).Lot) is { Stage: LotStage.Evaluating, AwaitsSecondOpening: false }
         && at > 0 && Acts[at - 1] is { Event: null, Shown.Line.Type: var type } && OfEvaluation.Contains(type);
 
@@ -88,11 +96,12 @@ internal sealed class TenderReplay(OpenedRecord record)
     /// <summary>It belongs to the evaluation or its clearing, or is a question; or it is one of those that only the group may read.</summary>
     protected override Step Withheld(Tender state, EventLine line) =>
         line.Type == Question ? WithheldQuestion(state, line)
-        : line.Type == Ruling ? new Step(state, 1, null)
+        : line.Type == Ruling || (Preparations.Contains(line.Type) && state.Notice is not null) ? new Step(state, 1, null)
         // Of a lot that was never opened; of one that was, its live set would lack the bid.
         : Record.VisibilityOf(line.Type) == Visibility.AtOpening && Record.MayWithhold(line.Type) ? new Step(state, 1, null)
         : record.HidesOffers && Confidentiality.IsWithheld(line.Type) && state.Notice is not null ? new Step(state, 1, null)
         : (OfEvaluation.Contains(line.Type) && state.Lots.Values.Any(lot => lot.Stage == LotStage.Evaluating))
+            || (OfPanel.Contains(line.Type) && state.Lots.Values.Any(PanelRules.IsAwaited))
             || (line.Type == Credit && state.Lots.Values.Any(lot => lot.Stage is LotStage.Opened or LotStage.CandidatesPublished))
             || (line.Type == Clearing && state.Lots.Values.Any(lot => lot.Stage is LotStage.Opened or LotStage.Evaluating))
                 ? new Step(state, 1, null)

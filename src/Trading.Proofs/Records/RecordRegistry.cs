@@ -23,6 +23,7 @@ public static class RecordRegistry
         new(LoginRecord.Layout, LoginRecord.Parse),
         new(StepUpRecord.Layout, StepUpRecord.Parse),
         new(HandoverRecord.Layout, HandoverRecord.Parse),
+        new(MandateRecord.Layout, MandateRecord.Parse),
         new(PolicyRecord.Layout, PolicyRecord.Parse),
         new(ScheduleRecord.Layout, ScheduleRecord.Parse),
         new(CustodyRecord.Layout, CustodyRecord.Parse),
@@ -53,6 +54,7 @@ public static class RecordRegistry
         new(ClarificationRecord.Layout, ClarificationRecord.Parse),
         new(ResponseRecord.Layout, ResponseRecord.Parse),
         new(LeaveRecord.Layout, LeaveRecord.Parse),
+        new(BallotRecord.Layout, BallotRecord.Parse),
         new(LastOfferRecord.Layout, LastOfferRecord.Parse),
         new(MarksRecord.Layout, MarksRecord.Parse),
         new(SheetRecord.Layout, SheetRecord.Parse),
@@ -71,6 +73,7 @@ public static class RecordRegistry
         .. ManifestRecord.Layouts.Values.Select(layout => new RegisteredRecord(layout, ManifestRecord.Parse)),
         new(DossierRecord.Layout, DossierRecord.Parse),
         new(DossierCopyRecord.Layout, DossierCopyRecord.Parse),
+        new(DocumentSealRecord.Layout, DocumentSealRecord.Parse),
     ];
 
     /// <summary>The record with that type, such as <c>submit/1</c>, or null.</summary>

@@ -5,6 +5,7 @@ using Trading.Grains.Draws;
 using Trading.Grains.Journal;
 using Trading.Grains.OfficeScores;
 using Trading.Grains.Parties;
+using Trading.Grains.Plans;
 using Trading.Grains.Tenders;
 using Trading.Silo.Clearings;
 using Trading.Silo.Subscriptions;
@@ -22,6 +23,7 @@ public static class ReadModelSetup
         .Add<INewPeople, NewPeople>()
         .Add<IPoolFigures, PoolFigures>()
         .Add<IOtherDraws, OtherDraws>()
+        .Add<IPlans, PlanProjection>()
         .Add<ISourcePublicities, SourcePublicities>();
 
     /// <summary>Adds the collusion evidence and history, which also need the document store.</summary>

@@ -38,5 +38,6 @@ internal static class InboxSetup
         .AddScoped<IInboxSource, OfficeInbox>()
         .AddScoped<IInboxSource, HolidayInbox>()
         .AddScoped<IInboxSource, OfficeScores.OfficeScoreInbox>()
+        .AddScoped<IInboxSource, Dossiers.DossierPrompts>()
         .AddScoped<IInboxSource, Dossiers.DossierInbox>();
 }

@@ -94,6 +94,7 @@ public static class RecordExamples
             "https://ggzy.example.cn", "close_window", Tender, "L1", "91440300MA5TENDE0A", Digest.Of("{\"lot\":\"L1\"}"u8),
             "4f1d6a0c9b2e4f5f8a7d3c1b0e9f8a7d", Sm3("sign"), Sm3("nonce"), Noon),
         new HandoverRecord(Tender, Department.Reception, Department.Organisation, Sm3("sign"), "材料齐全", Noon),
+        new MandateRecord(Tender, "91000000000000101C", "91000000000000102F", "代理合同 2026-17", [.. Enum.GetValues<MandatePower>()], Noon),
         Policy,
         new ScheduleRecord(
             Tender, 2, Sm3("schedule 1"), Sm3("documents"), Noon, Noon.AddDays(1), Noon.AddDays(6), Noon.AddDays(25),
@@ -151,6 +152,7 @@ public static class RecordExamples
             Files = [new AttachedFile(Digest.OfUtf8("服务方案"), "服务方案.pdf")],
         },
         new LeaveRecord(Tender, "L1", Bidder, "无法满足变动后的服务要求", Noon),
+        new BallotRecord(Tender, "L1", Sm3("member"), 1, Sm3("ballot"), Noon),
         new LastOfferRecord(Tender, "L1", Bidder, 1, LastOfferRecord.Commit(Sm3("salt"), Tender, "L1", Bidder, 912_000_000), Noon),
         new MarksRecord(
             Tender, "L1", Sm3("member"), [new(Bidder, "T1", 8.5m), new(Bidder, "T2", 10m), new(Bidder, "T3", 0m)], Noon),
@@ -188,6 +190,7 @@ public static class RecordExamples
             "12440300MB2TEST01X", Tender, "001", 2, Sm3("volume"), Noon, [new("contract", "合同")],
             [new("04 投标文件/04-01 投标文件_测试建工_技术标.pdf", 4, Sm3("text")), new("index.xml", 512, Sm3("a"))]),
         new DossierCopyRecord("DY-0001", 3, "测试市公安局", "测公调〔2027〕1号", Tender, "001", 1, Sm3("volume"), Noon),
+        new DocumentSealRecord($"{Tender}-001-1", "中标通知书", Sm3("content"), "12440300MB2TEST01X", "tenderee", null, Noon),
     ];
 
     public static ImmutableArray<byte> Key(byte number) =>

@@ -113,10 +113,18 @@ public sealed class LimitsPageTests
         that sheet, at 36 bytes plus the item's id for each score | Proofs.Sealing.SessionEnvelope.MaximumPayload:B | `LotFull`
         extensions of a lot's bid validity | Grains.Tenders.BidValidity.MaximumExtensions | `ValidityRequestMalformed`
         days that one extension of bid validity adds | Grains.Tenders.BidValidity.MaximumDays | `ValidityRequestMalformed`
+        priced items per lot | Grains.Tenders.Pricing.MaximumItems | `TermNotAllowed`
+        places in a screening by price | Grains.Tenders.ScreeningRule.MaximumPlaces | `TermNotAllowed`
+        unranked candidates, not counting ties | Grains.Tenders.DecisionTerms.MaximumCandidates | `TermNotAllowed`
+        members of an award panel | Grains.Tenders.DecisionTerms.MaximumMembers | `TermNotAllowed`
+        votes of a lot's award panels | Grains.Tenders.FormAwardPanel.Limit | `PanelLimitReached`
         files per notice | Grains.Tenders.NoticeTerms.MaximumFiles | `TermsMalformed`
         size of a notice's workbook or text file for preview | Web.Tenders.PublishedFiles.MaximumShown:B | the file is downloaded instead
         size of a file in a draft | Grains.Drafts.DraftRules.MaximumFileBytes:B | `FileMalformed`
         total file versions per draft | Grains.Drafts.DraftRules.MaximumVersions | `DraftFull`
+        specialties per draw request | Grains.Tenders.RequestDraw.MaximumSpecialties | `DrawRequestMalformed`
+        experts per draw request | Grains.Tenders.RequestDraw.MaximumExperts | `DrawRequestMalformed`
+        excluded organisations per draw request | Grains.Tenders.RequestDraw.MaximumRecused | `DrawRequestMalformed`
         history entries per draft | Grains.Drafts.DraftRules.MaximumHistory | `DraftFull`
         characters in a notice's scope or qualifications | Grains.Tenders.NoticeParticulars.MaximumText | `TermsMalformed`
         characters in any other notice detail | Grains.Tenders.NoticeParticulars.MaximumLine | `TermsMalformed`
@@ -148,6 +156,7 @@ public sealed class LimitsPageTests
         matches per rule per lot | Grains.Findings.RuleAnswer.MostHits | further matches raise no alerts
         manually filed documents per tender | Grains.KeptPapers.PaperFolder.MostPapers | `TooManyKeptPapers`
         characters in each field describing a filed document | Grains.KeptPapers.PaperFolder.LineCharacters | `KeptPaperTextWrong`
+        documents that an issuer seals per confirmation | Grains.Issuing.IDocumentIssuer.MaximumSeals | the centre alone seals the rest
         parts per lot dossier | Proofs.Records.DossierRecord.MostParts | `TooManySupplements`
         files per dossier part | Proofs.Records.DossierRecord.MostFiles | documents beyond 6,000 go into the next part
         length of a dossier file title, in bytes | Grains.Dossiers.DossierPaths.TitleBytes | the title is truncated
@@ -193,7 +202,7 @@ public sealed class LimitsPageTests
         ## Evaluations
         clarification requests per committee | Grains.Evaluations.AskClarification.MaximumClarifications | `TooManyClarifications`
         attachments per clarification | Proofs.Records.RecordLimits.AnswerFiles |
-        size of a clarification attachment | Grains.Evaluations.AnswerFile.MaximumBytes:B |
+        size of a clarification or objection attachment | Grains.Evaluations.AnswerFile.MaximumBytes:B |
         characters in a committee discussion message | Grains.Evaluations.PostDiscussion.MaximumText |
         discussion messages from one committee seat | Grains.Evaluations.PostDiscussion.MaximumMessages |
         characters in the reason for a score | Grains.Evaluations.ScoreReasons.MaximumText |
@@ -272,6 +281,9 @@ public sealed class LimitsPageTests
         merged ranges | Evaluation.Bills.SheetRows.MaxMerged | the bill is refused
         errors retained per bill | Evaluation.Bills.ProjectBillReading.MaxFaults |
         bids per lot in bid checking | Evaluation.Clearing.LotClearing.MaxBids |
+        required documents listed per lot | Grains.Tenders.BidChecklist.MaximumDocuments | `TermsMalformed`
+        page marks per part of a bid | Grains.Packages.BidManifest.MaximumMarks | the marks are ignored
+        size of a bid's manifest | Grains.Packages.BidManifest.MaximumBytes:B | the marks are ignored
         size of a bid document displayed to members | Grains.Evaluations.BidPapers.MaximumBytes:B | the document is not displayed
         size of a Word document, picture or workbook in the viewer | Web.Viewer.ViewerFile.MaximumWholeBytes:B | the document is not displayed
         pages of an OFD file in the viewer | Web.Viewer.OfdRenderer.MaximumPages | the document is not displayed
@@ -280,6 +292,23 @@ public sealed class LimitsPageTests
         matching passages on the evidence page | Grains.Collusion.BidComparison.MaximumPassages | the rest are only counted
         matching pictures on the evidence page | Grains.Collusion.BidComparison.MaximumPictures | the rest are not displayed
         lots in the figures of a history page | Grains.Collusion.HistoryFigures.Window | the latest lots are used
+
+        ## Sealed documents
+        size of a document's content as JSON | Documents.OfficialDocumentLimits.ContentBytes:B | the document is refused
+        table cells per document | Documents.OfficialDocumentLimits.Cells | the document is refused
+        pages per document | Documents.OfficialDocumentLimits.Pages | the document is refused
+        places for seals per document | Documents.OfficialDocumentLimits.SealPlaces | the document is refused
+        characters in a document number | Documents.OfficialDocumentLimits.NumberCharacters | the document is refused
+        characters in a signer's role and name | Documents.OfficialDocumentLimits.SignerCharacters | the document is refused
+        characters in the QR code's address | Documents.OfficialDocumentLimits.UrlCharacters | the document is refused
+        characters in a signer's remark | Documents.OfficialDocumentLimits.RemarkCharacters | the seal is refused
+        size of a Word template | Documents.DocxTemplate.MaximumBytes:B | the template is refused
+        unpacked size of a Word template | Documents.DocxTemplate.MaximumUnpackedBytes:B | the template is refused
+        placeholders per template | Documents.DocxTemplate.MaximumPlaceholders | the template is refused
+        size of a file whose seals are verified | Documents.DocumentVerifier.MaximumBytes:B | the file is refused
+        seals verified per file | Documents.DocumentVerifier.MaximumSeals | the rest are reported as not verified
+        data hashed for the seals of one file | Documents.DocumentVerifier.MaximumHashedBytes:B | the rest are reported as not verified
+        size of a PDF whose signed revisions are compared | Documents.Pdf.PdfVerifier.MaximumComparedBytes:B | earlier seals are reported as not verified
 
         ## Records
         files per archive | Grains.Records.ArchiveLimits.Files | the archive is rejected
@@ -292,7 +321,7 @@ public sealed class LimitsPageTests
     private static readonly Assembly[] Ours =
     [
         typeof(SealLimits).Assembly, typeof(Money).Assembly, typeof(Act<>).Assembly, typeof(SiloOptions).Assembly, typeof(Centre).Assembly,
-        typeof(Web.Demo.DemoClock).Assembly,
+        typeof(Web.Demo.DemoClock).Assembly, typeof(Trading.Documents.OfficialDocument).Assembly,
     ];
 
     [Fact]

@@ -46,6 +46,8 @@ internal sealed class TenderPlay(CentreHost host)
     /// <summary>The documents' own grounds for rejection.</summary>
     public ImmutableArray<Grains.Law.ReviewGround>? Review { get; init; }
 
+    public ImmutableArray<BidDocument>? BidDocuments { get; init; }
+
     public NoticeParticulars? Particulars { get; init; }
 
     /// <summary>Further files of the documents, which are uploaded already.</summary>
@@ -61,6 +63,9 @@ internal sealed class TenderPlay(CentreHost host)
 
     /// <summary>Whether the organisation officer signs the notice too, as on the draft page.</summary>
     public bool IsSignedByOfficer { get; init; }
+
+    /// <summary>The agency that signs the notice under a full mandate; null if the tenderee acts itself.</summary>
+    public Someone? Agency { get; init; }
 
     public Someone Reception { get; private set; } = null!;
 
@@ -123,12 +128,17 @@ internal sealed class TenderPlay(CentreHost host)
         }
 
         await Reception.Client.Execute(Tender, new RegisterTender(
-            Name, Tenderee.Party, null, IsProcurement ? "procurement/2026" : "works/2026", true, "发改测试〔2026〕1号",
+            Name, Tenderee.Party, Agency?.Party, IsProcurement ? "procurement/2026" : "works/2026", true, "发改测试〔2026〕1号",
             [new LotPlan(Lot, "一标段", Money.FromYuan(IsProcurement ? 9_999_999 : 10_000_000))]));
         var handover = (await Reception.Client.FindTask(Tender, null, "hand_over"))!;
         await Reception.Client.Execute(Tender, new HandOver(
             Reception.Identity.Sign(handover.Text!), Role.Organisation, Reception.Identity.Certificate.ToPem()));
         Reach(Day);
+        if (Agency is not null)
+        {
+            var mandate = new MandateRecord(Tender.Value, Tenderee.Party.Value, Agency.Party.Value, "<b>代理合同</b>", [.. Enum.GetValues<MandatePower>()], Day);
+            await Tenderee.Client.Execute(Tender, new SignMandate(Tenderee.Identity.Sign(mandate), Tenderee.Identity.Certificate.ToPem()));
+        }
     }
 
     /// <summary>A centre of its own in which the plain tender was just published.</summary>
@@ -314,7 +324,7 @@ internal sealed class TenderPlay(CentreHost host)
             UnconfirmedBid.SetAside,
             IsProcurement ? FewOpened.Retender : FewOpened.Evaluate) { IsBlind = IsBlind ? true : null, IsBlindByItem = IsBlindByItem ? true : null };
         terms = Method is null ? terms : terms with { Method = null, Marks = null, Ranking = null, OtherMethod = Method };
-        var documents = new TenderDocuments(files.ToImmutable(), [terms with { Clearing = Clearing, Review = Review }]) { Particulars = Particulars };
+        var documents = new TenderDocuments(files.ToImmutable(), [terms with { Clearing = Clearing, Review = Review, BidDocuments = BidDocuments }]) { Particulars = Particulars };
         Policy = new PolicyRecord(
             Tender.Value, [Lot.Value], HasTwoOpenings ? [.. IsBlind ? ["qualify"] : Array.Empty<string>(), "technical", "summary", "price"] : IsBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
             [
@@ -332,9 +342,8 @@ internal sealed class TenderPlay(CentreHost host)
                 [Tenderee.Identity.Certificate.ToPem(), officer.Certificate.ToPem()]);
         }
 
-        return new PublishTender(
-            documents, Tenderee.Identity.Sign(Policy), Tenderee.Identity.Sign(schedule),
-            [Tenderee.Identity.Certificate.ToPem()]);
+        var signer = (Agency ?? Tenderee).Identity;
+        return new PublishTender(documents, signer.Sign(Policy), signer.Sign(schedule), [signer.Certificate.ToPem()]);
     }
 
     private Custodian Of(int number, CustodianRole role)

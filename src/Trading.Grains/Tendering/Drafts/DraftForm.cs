@@ -75,11 +75,12 @@ public static class DraftForm
             ])
             {
                 Authority = AuthorityOf(reader),
+                IsGenerated = reader.Raw("generated").Length > 0 && reader.Choice("generated", ("yes", true), ("no", false)) ? true : null,
                 Particulars = DraftNotice.Read(reader),
                 CustodyWaitMinutes = reader.Raw("custody_wait").Length == 0 ? null
                     : reader.Number("custody_wait", CustodyGapRules.LeastMinutes, CustodyGapRules.MostMinutes),
             };
-        documents = documents with { FairReview = FairnessOfDraft.Read(reader) };
+        documents = DraftOptions.Read(reader, documents) with { FairReview = FairnessOfDraft.Read(reader) };
         var times = new DraftTimes(
             reader.Time("sale_from"),
             reader.Time("sale_to"),
@@ -108,6 +109,11 @@ public static class DraftForm
             fields["custody_wait"] = wait.ToString(System.Globalization.CultureInfo.InvariantCulture);
         }
 
+        if (documents.IsGenerated == true)
+        {
+            fields["generated"] = "yes";
+        }
+
         if (documents.Authority is { } authority)
         {
             fields["authority"] = authority.Name;
@@ -115,7 +121,8 @@ public static class DraftForm
             fields["authority_code"] = authority.Code?.Value ?? "";
         }
 
-        foreach (var (field, value) in FairnessOfDraft.Write(documents.FairReview).Concat(DraftNotice.Write(documents.Particulars)))
+        foreach (var (field, value) in FairnessOfDraft.Write(documents.FairReview).Concat(DraftNotice.Write(documents.Particulars))
+            .Concat(DraftOptions.Write(documents)))
         {
             fields[field] = value;
         }

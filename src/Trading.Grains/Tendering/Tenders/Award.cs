@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
@@ -15,10 +16,19 @@ public sealed record Award
     /// <summary>The draw among those who are tied; it begins where the law asks for one.</summary>
     public TieDraw Draw { get; init; } = new();
 
+    /// <summary>The award panel while it sits.</summary>
+    public AwardPanel? Panel { get; init; }
+
+    /// <summary>The award panel's decision, until its winner is passed over.</summary>
+    public AwardDecided? Decided { get; init; }
+
     /// <summary>Candidates who do not win, in the order in which they fell out.</summary>
     public ImmutableArray<CandidatePassedOver> PassedOver { get; init; } = [];
 
     public LotAwarded? Awarded { get; init; }
+
+    /// <summary>The winner that the agency proposed; null if it proposed none.</summary>
+    public PartyId? Prepared { get; init; }
 
     /// <summary>Who goes on, where the lot ends with a list; null else, and wherever it is withheld.</summary>
     public ShortlistDetermined? Shortlist { get; init; }

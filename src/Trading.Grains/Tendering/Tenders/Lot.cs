@@ -15,6 +15,9 @@ public sealed record Lot
     /// <summary>Null until the notice is published.</summary>
     public LotTerms? Terms { get; init; }
 
+    /// <summary>The latest request for a draw of experts; null if there is none.</summary>
+    public DrawRequest? DrawRequest { get; init; }
+
     public LotStage Stage { get; init; }
 
     /// <summary>Who alone may bid, where not anybody may.</summary>
@@ -77,6 +80,9 @@ public sealed record Lot
     public ImmutableArray<CandidatePassedOver> PassOvers { get; init; } = [];
 
     public ValidityExtensions Validity { get; init; } = new();
+
+    /// <summary>The votes, recusals and decisions of the lot's award panels.</summary>
+    public PanelHistory Panels { get; init; } = new(0, [], []);
 
     /// <summary>Identifies the current award's contract: the number of pass-overs, or the next number that no contract has used.</summary>
     public int ContractNumber => Enumerable.Range(Award.PassedOver.Length, Withdrawals.Length + 1).First(number =>

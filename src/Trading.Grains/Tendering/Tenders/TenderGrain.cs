@@ -28,10 +28,13 @@ public sealed class TenderGrain(GrainServices services)
             : new TenderViewForActor(TenderViews.OwnBids(State, actor), TenderTasks.Of(Current, actor, Services.Time.GetUtcNow()))
             {
                 OwnEnquiries = EnquiryViews.Own(Current, actor),
+                ObjectionFiles = ObjectionFiles.For(State, actor),
                 Queue = EnquiryViews.Queue(Current, actor),
                 Qualifications = QualificationRules.ViewsFor(State, actor),
                 Credit = [.. CreditRules.ViewsFor(Current, actor, Services.Time.GetUtcNow())],
                 Ties = TenderViews.TiesOf(State, actor),
+                Panels = PanelView.For(Current, actor, Services.Time.GetUtcNow()),
+                Preparations = LotPreparation.For(State, actor),
                 Offered = [.. TroubleTasks.Offered(Current, actor, Services.Time.GetUtcNow())],
                 Openings = OwnOpenings.Of(State, actor),
                 Invitations = InvitationViews.For(State, actor),

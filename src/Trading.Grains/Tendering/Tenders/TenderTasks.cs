@@ -19,6 +19,7 @@ public static class TenderTasks
         : !TenderGate.IsOpenTo(tender, actor) ? []
         : [
             .. from task in OfTender(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => OfLot(tender, lot, actor, now)))
+                   .Concat(MandateTasks.Of(tender, actor, now))
                where !IsHeld(tender, task)
                select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
         ];
@@ -87,6 +88,7 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> OfLot(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         [.. OfRole(tender, lot, actor, now), .. TroubleTasks.Of(tender, lot, actor, now), .. InvitationRules.TasksOf(tender, lot, actor), .. SourceRules.TasksOf(tender, lot, actor, now), .. ShortlistViews.TasksOf(tender, lot, actor, now),
+            .. OfAgencyHost(tender, lot, actor, now),
             .. AwardTasks.Of(tender, lot, actor, now)];
 
     private static IEnumerable<OpenTask> OfRole(Tender tender, Lot lot, Actor actor, DateTimeOffset now) => actor.Role switch
@@ -96,7 +98,7 @@ public static class TenderTasks
         Role.Organisation => [.. OfHost(tender, lot, now), .. OfDraw(tender, lot, actor, now), .. ToConfirm(tender, lot, actor, now)],
         Role.Attestation => [.. ToConfirm(tender, lot, actor, now), .. OfArchive(tender, lot, actor, now)],
         Role.Supervisor => [.. OfFailures(lot, now), .. OfDraw(tender, lot, actor, now)],
-        Role.Tenderee or Role.Agency => 
+        Role.Tenderee or Role.Agency =>
             [.. OfDraw(tender, lot, actor, now), .. EvaluationTasks.OfPurchaser(tender, lot, now), .. OfTenderee(tender, lot, actor, now), .. AfterAward(tender, lot, now), .. ContractTasks.Of(tender, lot, actor, now), .. EvaluationTasks.OfMember(tender, lot, actor, now)],
         Role.Expert => EvaluationTasks.OfMember(tender, lot, actor, now),
         _ => [],
@@ -162,6 +164,12 @@ public static class TenderTasks
         }
     }
 
+    /// <summary>An agency hosts with the same tasks as the centre, except those that are reserved to the centre.</summary>
+    private static IEnumerable<OpenTask> OfAgencyHost(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        actor.Role != Role.Agency || !Mandate.Grants(tender, MandatePower.Opening) ? []
+        : OfHost(tender, lot, now).Concat(ToConfirm(tender, lot, actor, now))
+            .Where(task => TenderAct.Find(task.Command)?.Power == MandatePower.Opening);
+
     private static IEnumerable<OpenTask> OfHost(Tender tender, Lot lot, DateTimeOffset now)
     {
         if (StopRules.NeedsCall(tender, lot))
@@ -207,7 +215,7 @@ public static class TenderTasks
             yield return task;
         }
 
-        if (lot.Stage == LotStage.Evaluated && TieRules.ToOrder(tender, lot).IsEmpty && AwardLifecycle.Allows(tender, lot, AwardStep.Publish, now))
+        if (lot.Stage == LotStage.Evaluated && TieRules.ToOrder(tender, lot).IsEmpty && IsToPublish(tender, lot, now))
         {
             yield return ToPublish(tender, lot);
         }
@@ -221,9 +229,14 @@ public static class TenderTasks
         }
 
         // Who comes first among equals the tenderee alone can say.
-        if (lot.Stage == LotStage.Evaluated && (actor.Role == Role.Tenderee || TieRules.ToOrder(tender, lot).IsEmpty) && AwardLifecycle.Allows(tender, lot, AwardStep.Publish, now))
+        if (lot.Stage == LotStage.Evaluated && (actor.Role == Role.Tenderee || TieRules.ToOrder(tender, lot).IsEmpty) && IsToPublish(tender, lot, now))
         {
             yield return ToPublish(tender, lot);
+        }
+
+        if (PanelRules.IsAwaited(lot))
+        {
+            yield break;
         }
 
         if (lot.Stage == LotStage.CandidatesPublished && CreditRules.IsAwaitedOfTenderee(tender, lot, now)
@@ -271,6 +284,10 @@ public static class TenderTasks
         var due = TenderLaw.Due(tender, RuleIds.Determination, lot.Award.Completed!.At, lot.Id) ?? TenderLaw.Due(tender, RuleIds.PublicityStart, lot.Award.Completed.At, lot.Id);
         return new(lot.Id, "publish_candidates", null, due?.At, due?.Article);
     }
+
+    /// <summary>A lot that only waits for an earlier one keeps its task, marked as waiting.</summary>
+    private static bool IsToPublish(Tender tender, Lot lot, DateTimeOffset now) =>
+        AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code is null or nameof(TermsRefusal.EarlierLotFirst);
 
     private static IEnumerable<OpenTask> OfFailures(Lot lot, DateTimeOffset now) =>
         lot.Stage == LotStage.BidderRelease && lot.BidsInOpening.Any(bid =>

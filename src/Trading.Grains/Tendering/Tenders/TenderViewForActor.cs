@@ -14,6 +14,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>The actor's own party's questions and written objections; nobody else's.</summary>
     public ImmutableArray<OwnEnquiry> OwnEnquiries { get; init; } = [];
 
+    /// <summary>The attachments of objections that this actor may download; null if there are none.</summary>
+    public ImmutableArray<ObjectionFile>? ObjectionFiles { get; init; }
+
     /// <summary>What a tenderee or its agency has to answer; null for everybody else.</summary>
     public AnswerQueue? Queue { get; init; }
 
@@ -26,6 +29,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// <summary>Lots whose tied candidates the tenderee orders before it publishes them; nobody else's.</summary>
     public ImmutableArray<TiesToOrder> Ties { get; init; } = [];
 
+    /// <summary>The award panels that have yet to decide, for the tenderee and the supervisor.</summary>
+    public ImmutableArray<PanelView> Panels { get; init; } = [];
+
     /// <summary>Openings that are not public, as this person has a part in them; none for everybody else.</summary>
     public ImmutableArray<OwnOpening> Openings { get; init; } = [];
 
@@ -37,6 +43,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
 
     /// <summary>For the tenderee and agency, the bids of works candidates that await their publicity; otherwise null.</summary>
     public ImmutableArray<CandidateBids>? CandidateBids { get; init; }
+
+    /// <summary>Draw requests and proposed winners that this actor may see; null if there are none.</summary>
+    public ImmutableArray<LotPreparation>? Preparations { get; init; }
 
     /// <summary>The committees on which this very certificate sits; nobody else's, and no other member's name.</summary>
     public ImmutableArray<CommitteeSeat> Seats { get; init; } = [];
@@ -57,10 +66,13 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     public TenderViewForActor And(TenderViewForActor other) => new(Either(OwnBids, other.OwnBids), [.. Tasks.Union(other.Tasks)])
     {
         OwnEnquiries = Either(OwnEnquiries, other.OwnEnquiries),
+        ObjectionFiles = ObjectionFiles ?? other.ObjectionFiles,
         Queue = Queue ?? other.Queue,
+        Preparations = Preparations ?? other.Preparations,
         Qualifications = Either(Qualifications, other.Qualifications),
         Credit = Either(Credit, other.Credit),
         Ties = Either(Ties, other.Ties),
+        Panels = Either(Panels, other.Panels),
         Openings = Either(Openings, other.Openings),
         Invitations = Either(Invitations, other.Invitations),
         Shortlists = Either(Shortlists, other.Shortlists),

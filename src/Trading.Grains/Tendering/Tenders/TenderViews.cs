@@ -38,6 +38,7 @@ public static class TenderViews
         Enquiries = EnquiryViews.Of(tender),
         Lengthened = TenderLaw.Lengthened(tender),
         Centre = registration.Centre,
+        Mandate = tender.Mandate,
         LawParameters = tender.Notice?.LawParameters,
     };
 
@@ -201,6 +202,8 @@ public static class TenderViews
             ContractNumber = lot.ContractNumber,
             ContractEnd = lot.Award.ContractEnd,
             ContractKept = lot.Award.Kept,
+            Skipped = lot.Award.Published?.Skipped,
+            Chosen = lot.Failed is null ? lot.Award.Decided?.Winner : null,
             RenewedAt = lot.Award.Awarded is { NoticeUntil: not null } renewed ? renewed.At : null,
             Consortia = [.. (lot.Award.Published?.Candidates ?? []).Select(candidate => Consortia.Of(lot, candidate)).OfType<OpenedConsortium>()],
         })
@@ -220,6 +223,7 @@ public static class TenderViews
             Refusals = lot.Refusals,
             Withdrawals = [.. lot.Withdrawals.Select(one => WithdrawalView.Of(lot, one))],
             Validity = ValidityView.Of(tender, lot),
+        Decisions = lot.Panels.Decisions.IsEmpty ? null : lot.Panels.Decisions,
             FailureObjectionsUntil = (lot.Failed?.At ?? (lot.Award.Published is null ? lot.Award.Notified?.At : null)) is { } ended ? Clocks.FailureObjectionsEnd(tender, ended) : null,
         };
 

@@ -2,6 +2,8 @@
 import { hex, type Bytes } from '../proofs/primitives/bytes';
 import { draw, systemEntropy } from '../proofs/primitives/entropy';
 import type { SignedTextWire } from '../proofs/records/signed-text';
+import { citedAfter } from './citation';
+import { sealAddress, sealDocuments } from './document-seals';
 import { say } from './say';
 
 const attempts = 5;
@@ -10,6 +12,9 @@ const pause_ms = 400;
 /** Events of the window: the centre took an act of this page; it knows this page's session no more. */
 export const act_done = 'act-done';
 export const login_needed = 'login-needed';
+
+/** Event of the window: the session's time has run out while the server is unreachable. */
+export const session_overdue = 'session-overdue';
 
 /** A refusal by its name, with the sentence in the person's language and the article it rests on. */
 export class Refused extends Error {
@@ -27,7 +32,7 @@ export class Refused extends Error {
 
 /** The person did this before, such as in another tab: nothing is left to do, and nothing went wrong. */
 export function isDoneBefore(failure: unknown): boolean {
-  return failure instanceof Refused && (failure.code === 'AlreadySigned' || failure.code === 'AlreadyReleased');
+  return failure instanceof Refused && ['AlreadySigned', 'AlreadyReleased', 'DrawRoundOver'].includes(failure.code);
 }
 
 export class Unreachable extends Error {
@@ -53,6 +58,8 @@ export interface Call {
   readonly file?: Blob;
   /** The role in which this is done, for a person who holds several. */
   readonly role?: string;
+  /** Asks the server to hold back the command's documents until they are sealed. */
+  readonly sealsFollow?: boolean;
 }
 
 /** Asks for JSON; throws {@link Refused} or {@link Unreachable}. */
@@ -96,9 +103,15 @@ export interface ActRequest {
 }
 
 export async function sendAct(path: string, body: ActRequest, role?: string): Promise<ActAnswer> {
+  const call: Call = { method: 'POST', ...(role === undefined ? {} : { role }) };
+  const seals = sealAddress(path, role);
   for (let attempt = 1; ; attempt++) {
     try {
-      const answer = await ask<ActAnswer>(path, { method: 'POST', body, ...(role === undefined ? {} : { role }) });
+      const answer = await ask<ActAnswer>(path, { ...call, body, sealsFollow: seals !== null });
+      if (seals !== null) {
+        await sealDocuments(seals, (address, content) => ask(address, { ...call, body: content }));
+      }
+
       window.dispatchEvent(new Event(act_done));
       return answer;
     } catch (failure) {
@@ -118,8 +131,8 @@ export function tenderAct(tender: string, name: string, command: unknown, role: 
   return act(`/api/tenders/${tender}/acts/${name}`, command, role);
 }
 
-async function send(path: string, { method = 'GET', body, file, role }: Call): Promise<Response> {
-  const headers: Record<string, string> = {};
+async function send(path: string, { method = 'GET', body, file, role, sealsFollow }: Call): Promise<Response> {
+  const headers: Record<string, string> = sealsFollow === true ? { 'Trading-Seals-Follow': 'true' } : {};
   if (body !== undefined) {
     headers['Content-Type'] = 'application/json';
   }
@@ -166,8 +179,7 @@ async function refusal(response: Response): Promise<Error> {
         'Your session has ended: log in again in another tab, then continue here; nothing is lost.'), response.status, facts);
     }
 
-    const about = article === undefined ? '' : say(`（${article}）`, ` (${article})`);
-    return new Refused(code, say(chinese, english) + about, response.status, facts, receipt ?? null);
+    return new Refused(code, say(chinese, english) + citedAfter(article), response.status, facts, receipt ?? null);
   }
 
   return new Unreachable(say(

@@ -22,7 +22,7 @@ internal sealed record InboxItem(string Command, Role Role, InboxMatter Matter, 
     public bool IsOptional { get; init; }
 
     /// <summary>What is said of one that is not counted; looked up in the texts.</summary>
-    public string Mark { get; init; } = "可办可不办";
+    public string Mark { get; init; } = "选办";
 
     /// <summary>Until when it is to be done, exclusive; null where no clock runs.</summary>
     public DateTimeOffset? Due { get; init; }
@@ -52,6 +52,9 @@ internal sealed record InboxItem(string Command, Role Role, InboxMatter Matter, 
 
     /// <summary>Its title in the viewer's language, and in the words of its way of buying.</summary>
     public string TitleIn(Texts texts) => TitleWord is null ? Matter.WordsIn(texts)[Title] : texts[Title, texts[TitleWord]];
+
+    /// <summary>The Chinese name of its role, which differs for a bidder in an auction.</summary>
+    public string RoleName => Role == Role.Bidder && Matter.Kind == MatterKind.Auction ? "竞买人" : Components.RoleWords.Of(Role);
 
     public bool IsDoneBy(string command) => Command == command || Or.Contains(command);
 }

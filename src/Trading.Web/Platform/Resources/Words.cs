@@ -55,7 +55,7 @@ internal static class Words
         LotStage.Bidding => "投标中",
         LotStage.Closed => "已截止，待开标",
         LotStage.BidderRelease => "投标人解密",
-        LotStage.WindowShutting or LotStage.CustodianRelease => "保管人解封",
+        LotStage.WindowShutting or LotStage.CustodianRelease => "保管人解密",
         LotStage.Opened => "唱标与异议",
         LotStage.Evaluating => "评标中",
         LotStage.Evaluated => "评标完成",
@@ -140,6 +140,14 @@ internal static class Words
 
     public static string OfCause(string cause) => Causes.FirstOrDefault(known => known.Cause == cause).Word ?? cause;
 
+    public static string Of(MandatePower power) => power switch
+    {
+        MandatePower.Notice => "签署招标公告及其澄清修改",
+        MandatePower.Draw => "申请抽取专家",
+        MandatePower.Opening => "主持开标",
+        _ => "拟定中标通知书",
+    };
+
     public static string Of(CustodianRole role) => role switch
     {
         CustodianRole.Tenderee => "招标人",
@@ -187,9 +195,9 @@ internal static class Words
     public static string Of(Remedy remedy) => remedy switch
     {
         Remedy.SecondKey => "换用登记的第二把密钥",
-        Remedy.SealRecord => "交出封存记录",
-        Remedy.PlaintextCopy => "交上与封存摘要一致的明文副本",
-        _ => "解密窗口延长一次",
+        Remedy.SealRecord => "交出应急解密文件",
+        Remedy.PlaintextCopy => "交上与封存校验码一致的明文副本",
+        _ => "解密时限延长一次",
     };
 
     /// <summary>What a clock of the law is about, by its id in the rule pack.</summary>

@@ -52,7 +52,7 @@ export async function handInCopies(root: HTMLElement, records: readonly SealReco
   }, 'Bidder');
   if (!answer.events.some(({ type }) => type === 'copy_handed_in')) {
     throw new Sentence(
-      '中心核对后认为副本与封存摘要不符；请立即打电话给主持人。',
+      '中心核对后认为副本与封存校验码不符；请立即打电话给主持人。',
       'The centre compared the copies and they do not match the sealed digests; telephone the host at once.');
   }
 }
@@ -68,7 +68,7 @@ async function copyOf({ part, header }: OwnPart, record: SealRecord, field: HTML
   }
 
   const sentence = new Sentence(
-    `所选文件里没有 ${part} 封标时的原文（一个字节也不能不同），没有送出任何东西。`,
+    `所选文件里没有 ${part} 加密时的原文（一个字节也不能不同），没有送出任何东西。`,
     `None of the files chosen is the one sealed as part ${part}, byte for byte; nothing was sent.`, field.id);
   fault(field, sentence.message);
   throw sentence;

@@ -31,7 +31,8 @@ export async function actInRoom(
   const agreed = async <T>(write: (base: MemberRecord) => string, then: (text: string) => Promise<T>): Promise<T> => {
     const { certificate } = await box.signing();
     const text = write({ tender, lot, member: certificate.id, time: now() });
-    const { closed } = await agree({ ...wordsOf(card), summary: sheet?.data.command === command ? sheet.summary() : choicesOf(card) }, text);
+    const summary = sheet?.data.command === command ? sheet.summary() : command === 'answer_finding' ? choicesOf(card) : [];
+    const { closed } = await agree({ ...wordsOf(card), summary, names: sheet?.names() ?? new Map() }, text);
     try {
       return await then(text);
     } finally {
@@ -121,7 +122,13 @@ export async function actInRoom(
     case 'file_report': {
       const matters = find<HTMLTextAreaElement>(card, '[data-reason]');
       const uncleared = card.querySelector<HTMLTextAreaElement>('[data-uncleared]');
+      const opinions = Array.from(card.querySelectorAll<HTMLElement>('[data-opinion]'), (one) => ({
+        bidder: one.dataset['opinion'] ?? '',
+        strengths: reasonOf(find(one, '[data-name=strengths]')),
+        risks: reasonOf(find(one, '[data-name=risks]')),
+      }));
       return confirm({
+        ...(opinions.length === 0 ? {} : { opinions }),
         ...(matters.value.trim() === '' ? {} : { matters: reasonOf(matters) }),
         ...(uncleared === null ? {} : { uncleared: reasonOf(uncleared) }),
       });

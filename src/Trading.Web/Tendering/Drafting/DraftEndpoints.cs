@@ -33,6 +33,7 @@ internal static class DraftEndpoints
         Post("draft_bill", "/api/drafts/{draft}/files/{digest}/bill", DraftReaders, "清单读取预览",
             "Previews a bill under a column mapping and stores nothing; put_file with columns confirms the mapping.", DraftBills.Preview)
             with { Content = typeof(BillColumns), Answer = typeof(BillPreview) },
+        .. DraftIssuing.Endpoints(DraftReaders),
         Get("custodian_candidates", "/api/custodians/{party}", DraftWriters, "可选保管人",
             "Lists a party's people who can be custodians.",
             DraftActs.Candidates) with { Answer = typeof(CustodianCandidates) },
@@ -49,7 +50,8 @@ internal static class DraftEndpoints
         DraftAct<ReturnDraft>(Access.Of(Role.Reception, Role.Organisation), "退回草稿", "Returns a draft with remarks."),
         DraftAct<AcceptDraftRequest, AcceptDraft>(Access.Of(Role.Reception), "按草稿受理登记",
             "Records which tender was registered from a draft.", DraftActs.Accept),
-        DraftAct<SignDraft>(Access.Of(Role.Tenderee), "招标人签名", "The tenderee signs policy and schedule of a draft."),
+        DraftAct<SignDraft, SignDraft>(DraftWriters, "招标人签名", "The tenderee or its mandated agency signs policy and schedule of a draft.",
+            DraftActs.Sign),
         DraftAct<OfferTemplate, OfferTemplate>(Access.Of(Role.Organisation), "列为中心范本", "Offers the terms of a published notice as a template of the centre.",
             DraftActs.OfferTemplate),
         DraftAct<WithdrawTemplate>(Access.Of(Role.Organisation), "撤下中心范本", "Withdraws a template of the centre."),

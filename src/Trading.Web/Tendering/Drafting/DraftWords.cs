@@ -25,6 +25,9 @@ internal sealed record FieldSpec(
 {
     /// <summary>The methods (评标办法) that have this parameter, by their words, with spaces between; empty: all.</summary>
     public string Methods { get; init; } = "";
+
+    /// <summary>The field that switches this one on, followed by the values that do so. Without values, any value does.</summary>
+    public string Needs { get; init; } = "";
 }
 
 /// <summary>What the fields, states and acts of a draft are called.</summary>
@@ -48,7 +51,7 @@ internal static class DraftWords
         new("fair_by", "审查机构或者人员", "不属于应当审查的机关的，以下各栏不填。", FieldKind.Text),
         new("fair_rules", "审查依据", "留空即按 2024 年第 16 号令。", FieldKind.Text),
         new("fair_day", "审查日期", "如 2027-02-03。", FieldKind.Text),
-        new("fair_of", "所审查文件的摘要", "审查完毕之后，在旁边的检查中一键填入；此后修改招标文件，须重新审查。", FieldKind.Text),
+        new("fair_of", "所审查文件的校验码", "审查完毕之后，在旁边的检查中一键填入；此后修改招标文件，须重新审查。", FieldKind.Text),
     ];
 
     public static readonly FieldSpec[] Times =
@@ -57,18 +60,22 @@ internal static class DraftWords
         new("sale_to", "招标文件发售截止", "不少于五日。", FieldKind.Time),
         new("deadline", "投标截止（即开标时间）", "招标的，自文件开始发出之日起不少于二十日；其他方式和资格预审的期限较短，不足时这里会指出。", FieldKind.Time),
         new("place", "开标地点", "网上开标室，或详细地址。", FieldKind.Text),
-        new("release_window_minutes", "解密窗口（分钟）", "开标开始后，投标人须在此时间内解密。", FieldKind.Number),
+        new("release_window_minutes", "解密时限（分钟）", "开标开始后，投标人须在此时间内解密。", FieldKind.Number),
     ];
 
     public static readonly FieldSpec[] Opening =
     [
         new("threshold", "开启所需保管人数", "另须投标人本人解密；少一方都打不开。", FieldKind.Number),
-        new("remedies", "解密失败时的补救", "均在解密窗口关闭之前。", FieldKind.Flags,
-            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出封存记录"), ("plaintext-copy", "交上与封存摘要一致的明文副本"),
-            ("extend-once", "解密窗口延长一次")),
+        new("remedies", "解密失败时的补救", "均在解密截止之前。", FieldKind.Flags,
+            ("second-key", "换用登记的第二把密钥"), ("seal-record", "交出应急解密文件"), ("plaintext-copy", "交上与封存校验码一致的明文副本"),
+            ("extend-once", "解密时限延长一次")),
         new("attend", "参加开标的规定", "写入开标规则，人人可见。", FieldKind.Text),
         new("custody_wait", "等候保管人的时限（分钟）", "保管人不足时等候多久，之后由主持人与监督人员决定；不填按 120 分钟。", FieldKind.Number),
     ];
+
+    public static readonly FieldSpec Generated = new(
+        "generated", "招标文件的编制方式", "由平台生成的，只需上传合同条款、技术要求、图纸等附件。不选按自行上传办理，平台另附关键信息表。", FieldKind.Choice,
+        ("yes", "根据草稿生成"), ("no", "自行上传"));
 
     public static readonly FieldSpec Explanation =
         new("explanation", "澄清修改说明", "改了什么、为什么，随变更公告一并公布。", FieldKind.Area);
@@ -95,6 +102,8 @@ internal static class DraftWords
         new("consortia", "是否接受联合体", "工程必须载明；政府采购不写的，不得拒绝联合体。", FieldKind.Choice, ("yes", "接受联合体"), ("no", "不接受联合体")),
         new("list", "开标一览表", "投标人必须填写、开标时唱读的栏目；有且只有一项报价。", FieldKind.Table,
             ("code", "代码"), ("label", "名称"), ("kind", "类型"), ("maximum", "上限")),
+        new("bid_documents", "投标文件的组成", "投标人按此逐项放入文件；缺项时只提醒，不妨碍递交。", FieldKind.Table,
+            ("name", "名称"), ("content", "类别"), ("need", "要求")),
     ];
 
     private const string Marked = "composite lowest_price procurement consulted gated finalists";
@@ -132,7 +141,7 @@ internal static class DraftWords
         new("coefficients", "下浮系数（%）", "开标现场公开抽取一个；留空即不抽取。", FieldKind.Text) { Methods = ByBenchmark },
         new("ceiling_weight", "基准价中限价的权重", "0 到 1；0 即只用平均报价。", FieldKind.Number) { Methods = ByBenchmark },
         new("trim_from", "去掉最高最低价的起点（家）", "达到这个家数时各去掉一个；留空即不去。", FieldKind.Number) { Methods = ByBenchmark },
-        new("marks", "评分项", "评标委员会逐项打分；报价分由系统计算。代码之后空一格写名称，如 plan 施工组织设计。", FieldKind.Table, ("code", "代码 名称"), ("group", "类别"), ("maximum", "满分"), ("weight", "权重（不填为 1）"), ("standard", "评分标准")) { Methods = Marked },
+        new("marks", "评分项", "评标委员会逐项打分；报价分由系统计算。代码供客观评分项引用，不填则自动编号。", FieldKind.Table, ("name", "名称"), ("group", "类别"), ("maximum", "满分"), ("weight", "权重（不填为 1）"), ("code", "代码（可以不填）"), ("standard", "评分标准")) { Methods = Marked },
         new("objective", "客观评分项", "得分由系统按开标一览表中的数字计算，各评委一致；先满足的一行有效，都不满足的得 0 分。", FieldKind.Table,
             ("code", "评分项代码"), ("figure", "开标一览表代码"), ("from", "不少于"), ("to", "不超过"), ("points", "得分")) { Methods = Marked },
         new("review", "否决投标的其他条款", "招标文件另外规定的；法定的否决条款已经列入，不必填写。", FieldKind.Table,
@@ -152,9 +161,10 @@ internal static class DraftWords
             ("unit_price", "以单价为准，修正总价"), ("total", "总价不变，调整单价")),
     ];
 
-    private static readonly FieldSpec[] OfTender = [.. Project, .. DraftNoticeWords.Fields, .. Fairness, .. Times, .. Opening, Explanation];
+    private static readonly FieldSpec[] OfTender =
+        [.. DraftOptionWords.Plan, .. DraftOptionWords.Limit, .. Project, .. DraftNoticeWords.Fields, .. Fairness, .. Times, .. Opening, Explanation, Generated];
 
-    private static readonly FieldSpec[] OfLot = [.. LotPlan, .. LotTerms, .. LotMethod, .. DraftTalkWords.Fields];
+    private static readonly FieldSpec[] OfLot = [.. LotPlan, .. LotTerms, .. LotMethod, .. DraftTalkWords.Fields, .. DraftOptionWords.Lot];
 
     public static readonly (DraftState State, string Word, string Class)[] States =
     [

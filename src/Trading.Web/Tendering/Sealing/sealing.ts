@@ -6,6 +6,7 @@ import { save } from '../../Client/pages/saving';
 import { say, Sentence } from '../../Client/pages/say';
 import { startWorker } from '../../Client/pages/workers';
 import { WorkerLink, WorkFailed } from '../../Client/sign/worker-link';
+import { keepEntries } from './bid-entries';
 import { sealFailure } from './bid-file';
 import { BidForm } from './bid-form';
 import { placeOf } from './draft';
@@ -75,7 +76,7 @@ class SealingPage {
     if (draft.version < this.nextVersion && draft.sent === null) {
       await this.bid.wipe();
       notice(this.form, 'stale', say(
-        `本机上封好的第 ${draft.version} 版已经用不上（中心已有同版或更高的版本），已清除。`,
+        `本机上加密好的第 ${draft.version} 版已经用不上（中心已有同版或更高的版本），已清除。`,
         `Version ${draft.version} sealed on this computer is obsolete (the centre has that version or a higher one) and was deleted.`));
       return;
     }
@@ -85,7 +86,7 @@ class SealingPage {
     offerFound(find(this.form, '[data-found]'), draft, {
       goOn: () => {
         this.bid.takeUp(found);
-        this.steps.sealMeter.finish(say('已封好', 'Sealed'));
+        this.steps.sealMeter.finish(say('已加密', 'Sealed'));
         this.showHeld();
         (draft.isSaved ? this.steps.sendButton : this.steps.saveButton).focus();
       },
@@ -109,6 +110,9 @@ class SealingPage {
       if (this.list !== null) {
         save(button, { name: `${this.fileName}-summary.json`, content: this.list });
       }
+    });
+    this.on('save-packed', (button) => {
+      save(button, ...this.written.packed.map((content) => ({ name: `${this.fileName}-${content.name}`, content })));
     });
     this.on('send', (button) => this.run(button, say('正在打开签名密钥…', 'Opening your signing key …'), (tell) => this.send(tell)));
     window.addEventListener('beforeunload', (event) => {
@@ -173,20 +177,21 @@ class SealingPage {
       return;
     }
 
+    const { entries } = this.written;
     this.written.overview.show('sealed');
     tell(say('正在打开密钥…', 'Opening your keys …'));
     const { signing, encryption } = await this.box.open('both');
     const { passphrase } = this.box;
     if (passphrase === '') {
-      throw new Sentence('请输入口令，它也用来加密封存记录。', 'Enter the pass phrase; it also encrypts the seal records.');
+      throw new Sentence('请输入口令，它也用来保护应急解密文件。', 'Enter the pass phrase; it also encrypts the seal records.');
     }
 
-    tell(say('正在核对证书与开启策略…', 'Checking certificates and the opening policy …'));
+    tell(say('正在核对证书与开标规则…', 'Checking certificates and the opening policy …'));
     const [facts, registered] = await Promise.all([readTender(this.name.tender), readRegistered(this.name.bidder)]);
     this.checkSigner(signing, registered);
     const { list, files } = written;
     this.list = list;
-    tell(say('正在封标，可以切到别的窗口…', 'Sealing; you may use other windows …'));
+    tell(say('正在加密，可以切到别的窗口…', 'Sealing; you may use other windows …'));
     await this.bid.wipe();
     try {
       const { policy, opening } = facts;
@@ -208,8 +213,13 @@ class SealingPage {
       throw failure;
     }
 
+    const summary = this.bid.current?.draft.parts.find(({ part }) => part === 'summary');
+    if (summary !== undefined) {
+      void keepEntries(summary.fileSm3, entries);
+    }
+
     this.showHeld();
-    this.steps.sealMeter.finish(say('已封好，并用自己的密钥试开', 'Sealed, and tried with your own key'));
+    this.steps.sealMeter.finish(say('已加密，并用自己的密钥试开', 'Sealed, and tried with your own key'));
   }
 
   private checkSigner(signing: OpenKey | null, registered: readonly Registered[]): void {
@@ -261,6 +271,7 @@ class SealingPage {
     this.steps.making(false);
     notice(this.form, 'memory', held.survivesReload ? null : '');
     find<HTMLElement>(this.form, '[data-save-list]').hidden = this.list === null;
+    find<HTMLElement>(this.form, '[data-save-packed]').hidden = this.list === null || this.written.packed.length === 0;
     this.showSteps();
     const { draft } = held;
     if (draft.sent !== null) {

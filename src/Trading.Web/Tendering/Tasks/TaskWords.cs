@@ -44,6 +44,10 @@ internal static class TaskWords
             { Page = _ => "/drafts" },
         new("hand_over", "移交下一科室", "签署移交书", "移交之后，本科室不能再改动这个项目。")
             { Form = TaskForm.Sign },
+        new("request_draw", "申请抽取专家", "去申请", "写明专业、人数和评审时间，由交易中心抽取。")
+            { IsOnTendereePage = true },
+        new("prepare_award", "拟定中标通知书", "去拟定", "招标人签署之后才发出；此前只有招标人看得到。")
+            { IsOnTendereePage = true },
         new("list_invitees", "确定受邀名单", "去确定", "名单只能确定一次，开标之前保密；邀请随公告同时发出。")
         { Page = task => $"{task.LotAddress}/invitation" },
         new("determine_shortlist", "确定名单并发出结果通知", "去确定", "名单由审查结果或者排名得出，不能增减；发出之后不能收回。")
@@ -56,7 +60,7 @@ internal static class TaskWords
             { Page = task => $"{task.LotAddress}/source#{task.Command}" },
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
-        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人封标之前看得到。")
+        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人加密之前看得到。")
             { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
@@ -64,46 +68,46 @@ internal static class TaskWords
             { Page = task => $"/tenders/{task.Tender}/stops", IsOptional = _ => true },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")
             { Page = task => $"/tenderee/tenders/{task.Tender}/answers" },
-        new("submit_bid", "封标并递交", "去封标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
+        new("submit_bid", "加密并递交", "去投标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
             { Page = task => $"{task.LotAddress}/bid", IsOptional = task => task.Bid is not null || task.HasWithdrawn, Or = ["withdraw_bid"] },
         new("confirm_amendment", "确认招标文件的修改", "签署确认书", "确认您已收到修改后的招标文件。")
             { Form = TaskForm.Sign, IsOptional = task => task.Bid is null },
-        new("release_bid", "解密我的投标", "去解密", "窗口关闭之前不解密，视为撤销投标文件。")
+        new("release_bid", "解密我的投标", "去解密", "解密截止之前不解密，视为撤销投标文件。")
             { Page = task => $"{task.LotAddress}/release", IsInOpening = true, Or = ["fetch_for_release", "hand_in_copy"] },
-        new("sign_live_set", "签署在册投标清单", "签署清单", "签名之后清单不可更改：截止之后再没有投标文件能加入或离开。")
+        new("sign_live_set", "签署投标文件递交名单", "签署并参加开标", "只需确认一次，之后的保管人解密由开标室页面自动完成。投标份数在开标之前保密。")
             { Form = TaskForm.Sign, IsInOpening = true },
-        new("begin_opening", "开始开标", "开始开标", "开标一经开始，投标人名称立即公开，解密窗口开始计时。")
-            { Form = TaskForm.Keepers, IsInOpening = true },
+        new("begin_opening", "开始开标", "开始开标", "开标一经开始，投标人名称立即公开，解密时限开始计时。")
+            { Form = TaskForm.Keepers, IsInOpening = true, IsOptional = task => task.IsLeftToAgency },
         new("call_opening", "通知开标时间", "发出通知", "写明开标时间，通知公开；开标之前可以改期。第二信封只开启通过第一信封者的报价。")
             { Form = TaskForm.Call, IsInOpening = true, IsOptional = task => task.Called is not null },
         new("close_window", "截止投标人解密", "截止解密", "此后不再接受任何投标人的解密。")
             { Form = TaskForm.Plain, IsInOpening = true },
-        new("sign_window_shut", "签署解密截止书", "签署截止书", "签名确认哪些投标人已经解密；之后才释放份额。")
+        new("sign_window_shut", "解密截止确认", "确认并继续", "确认哪些投标人已经解密，随后进行保管人解密。")
             { Form = TaskForm.Sign, IsInOpening = true },
-        new("release_shares", "释放保管份额（解封）", "释放份额", "份额一经释放，报价即将公开，不能收回。")
+        new("release_shares", "保管人解密", "确认并继续", "达到规定人数之后，投标文件一起开启，不能收回。")
             { Form = TaskForm.Shares, IsInOpening = true },
         new("close_shares", "不再等候保管人份额", "截止份额", "份额不足的投标文件不再等候，其余照常开启，不能收回。")
             { Form = TaskForm.Plain, IsInOpening = true },
         new("extend_window", "延长解密时限", "延长时限", "只能延长一次，延长之后不能收回。")
             { Form = TaskForm.Extend, IsInOpening = true, IsOptional = _ => true },
-        new("reopen_session", "恢复开标会话", "交出我保管的一半", "两半到齐，开标从中断处继续；交出之后不能收回。")
+        new("reopen_session", "恢复开标会话", "确认恢复开标", "两半到齐，开标从中断处继续；交出之后不能收回。")
             { Form = TaskForm.Reopen, IsInOpening = true },
-        new("hand_in_secret", "用封存记录补交保管密钥", "去补交", "保管人份额不足；交出封存记录里的密钥，投标文件仍可开启。")
+        new("hand_in_secret", "用应急解密文件补交保管密钥", "去补交", "保管人份额不足；交出应急解密文件里的密钥，投标文件仍可开启。")
             { Page = task => $"{task.LotAddress}/release", IsInOpening = true },
         new("decide_failure", "认定解密失败的责任", "认定", "主持人与监督人员各自认定，一致才生效。")
             { Form = TaskForm.Failure, IsInOpening = true },
         new("answer_objection", "当场答复异议", "答复", "答复写入开标记录。")
             { Form = TaskForm.Answer, IsInOpening = true },
-        new("commit_draw", "公开抽取：作出承诺", "产生随机数并承诺", "先承诺、后揭示，任何一方都不能左右结果。")
+        new("commit_draw", "参加抽取", "参加抽取", "只需点一次：三方都参加之后，本页自动完成抽取。请保持本页打开。")
             { Form = TaskForm.Draw, IsInOpening = true },
-        new("hand_in_draw_envelope", "公开抽取：递交信封", "签署并递交信封", "任何一方不揭示时，其余各方可以恢复。")
+        new("hand_in_draw_envelope", "抽取进行中", "继续抽取", "本页自动办理；任何一方都不能预知或者左右结果。")
             { Form = TaskForm.Draw, IsInOpening = true },
-        new("reveal_draw", "公开抽取：揭示", "揭示我的随机数", "揭示之后抽取结果立即可算。")
+        new("reveal_draw", "抽取进行中", "继续抽取", "本页自动办理；任何一方都不能预知或者左右结果。")
             { Form = TaskForm.Draw, IsInOpening = true },
-        new("recover_draw_reveal", "公开抽取：恢复揭示", "打开份额", "打开另一方信封中交给您的份额。")
+        new("recover_draw_reveal", "有一方没有完成抽取", "代为完成", "只在联系不上对方时使用。")
             { Form = TaskForm.Draw, IsInOpening = true, IsOptional = task => task.Now < task.Draw?.OthersMayActAt },
         new("confirm_opening", "确认开标记录", "签字确认", "您确认开标记录与您所见一致。")
-            { Form = TaskForm.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder },
+            { Form = TaskForm.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder || task.IsLeftToAgency },
         new("check_qualifications", "审查投标人资格", "去审查", "评标之前由采购人或者采购代理机构审查；合格的不足三家，不得评标。")
             { Page = task => $"/tenderee{task.LotAddress}/qualification" },
         new("form_committee", "组建评标委员会", "确定成员名单", "成员名单在中标结果确定前保密，确定之后只能依法更换。")
@@ -188,6 +192,14 @@ internal static class TaskWords
             { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
         new("pass_over_candidate", "依次递补", "去办理", "异议或者投诉成立、投标失效或者合同已经撤销、解除：由下一名递补；不能递补的，重新招标。")
             { IsOnTendereePage = true },
+        new("form_award_panel", "组建定标委员会", "确定名单", "名单在定标结果公示之前保密。")
+            { Page = task => $"{task.LotAddress}/decision" },
+        new("declare_panel_interest", "定标回避声明", "签署声明", "与任何一名中标候选人有利害关系的，应当回避。")
+            { Page = task => $"{task.LotAddress}/decision" },
+        new("seal_ballot", "密封定标选票", "密封并提交", "提交之后不能更改；全体成员提交之后才开启。")
+            { Page = task => $"{task.LotAddress}/decision" },
+        new("release_ballot", "开启定标选票", "开启选票", "请使用投票时的浏览器；全部开启之后自动计票。")
+            { Page = task => $"{task.LotAddress}/decision" },
         new("request_validity_extension", "要求延长投标有效期", "去办理", "投标有效期即将届满：不能按期定标、签订合同的，须在期满之前要求所有投标人延长。")
             { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
         new("answer_validity_extension", "答复延长投标有效期", "去办理", "逾期不答复的，投标在原有效期届满时失效。")

@@ -36,14 +36,14 @@ public sealed class UsbKeyPlayTests
         await page.FillAsync("#code", company.Party.Value);
         await page.ClickAsync("#register-own button[type=submit]");
         await Desk.Either(page.Locator("[data-register]"), page.Locator("#register-own .error"));
-        await page.Locator("[data-statement]").Says("register/1");
+        await page.Locator(".signed-summary").Says("主体登记书");
         await desk.Picture("register-own");
         await desk.Press("[data-register]");
         await Desk.Either(page.Locator("[data-done]"), page.Locator("#register-own .error"));
         Assert.Contains("register/1", middleware.Shown, StringComparison.Ordinal);
 
         await LogIn(desk, host, "/bids");
-        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "封标并递交" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "加密并递交" }).ClickAsync();
         await BidderSteps.Seal(desk, BidderSteps.Bid(5), "9399880.00", "玖佰叁拾玖万玖仟捌佰捌拾元整");
         for (var number = 1; number <= 2; number++)
         {

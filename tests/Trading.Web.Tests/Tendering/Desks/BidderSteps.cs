@@ -22,6 +22,7 @@ internal static class BidderSteps
         await page.Locator("#code-mark").Says("校验通过");
         await page.FillAsync("#person", "测试联系人");
         await page.FillAsync("#phone", "000-00000000");
+        await page.FillAsync("#mail", "bidder@example.com");
         await page.FillAsync("#new-passphrase", Passphrase);
         await page.FillAsync("#again", Passphrase);
         await desk.Picture("register");
@@ -61,7 +62,7 @@ internal static class BidderSteps
 
         await page.Locator("[data-words]").First.Says(words);
         await page.SetInputFilesAsync("#bid-file", bid);
-        await page.FillAsync("#passphrase", Passphrase);
+        await page.EnterPassphrase(Passphrase);
         await page.ClickAsync("[data-seal]");
         await Desk.Either(page.Locator("[data-meter=seal].done"), page.Locator("#seal .error"));
         await page.Locator("[data-send]").IsShut();

@@ -28,8 +28,9 @@ public sealed class BrowserPlayTests
         var keys = await BidderSteps.Register(bidder, "测试投标人甲有限公司", CentreHost.Code(777));
         await bidder.LogIn(keys, Passphrase, "/bids");
         await bidder.Picture("my-tenders");
+        Assert.Contains("bidder@example.com", await bidder.Page.EvaluateAsync<string>("fetch('/me/messages').then((page) => page.text())"), StringComparison.Ordinal);
         await bidder.Page.Locator(".whoami").Says("测试投标人甲有限公司");
-        await bidder.Page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "封标并递交" }).ClickAsync();
+        await bidder.Page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "加密并递交" }).ClickAsync();
         var receipt = await BidderSteps.Seal(bidder, BidderSteps.Bid(5), "9399880.00", "玖佰叁拾玖万玖仟捌佰捌拾元整");
         Assert.Equal(1, receipt.Record.Version);
         await bidder.Go("/receipts");
@@ -69,9 +70,8 @@ public sealed class BrowserPlayTests
         }
 
         await chair.Do("close_window", Desk.KeysOf(play.Organiser));
-        await custodian.Do("sign_window_shut", custodianKeys);
+        await custodian.Page.Locator("[data-command=sign_window_shut].is-done").WaitForAsync();
         await play.Custodians[1].Client.SignWindowShut(TenderPlay.Id, TenderPlay.Lot);
-        await custodian.Do("release_shares", custodianKeys);
         await play.Custodians[1].Client.ReleaseShares(TenderPlay.Id, TenderPlay.Lot, play.Custodians[1].EncryptionKey);
 
         await bidder.Go($"/tenders/{TenderPlay.Id}/lots/{TenderPlay.Lot}/room");
@@ -250,6 +250,8 @@ public sealed class BrowserPlayTests
     private static async Task Release(Desk desk)
     {
         var page = desk.Page;
+        await page.KeysAre("unlocked");
+        await page.ClickAsync(".key-state button");
         await page.FillAsync("#passphrase", "wrong");
         await page.ClickAsync("[data-release]");
         await page.Locator("#passphrase-error:visible").WaitForAsync();

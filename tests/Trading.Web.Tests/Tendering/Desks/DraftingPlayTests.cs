@@ -23,7 +23,7 @@ public sealed class DraftingPlayTests
     private static readonly (string Field, string Value)[] Particulars =
     [
         ("scope", "道路、排水和照明工程"), ("size", "全长 2.4 公里"), ("funding", "财政资金"), ("site", "测试区"), ("qualifications", "市政公用工程施工总承包资质"),
-        ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人"), ("tenderee_phone", "000-00000000"), ("authority", "测试监督部门"),
+        ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人"), ("tenderee_phone", "000-00000001"), ("authority", "测试监督部门"),
     ];
 
     [ChromiumFact]
@@ -64,7 +64,7 @@ public sealed class DraftingPlayTests
         await reception.Do("hand_over", Desk.SigningKeyOf(cast.Reception));
 
         await tenderee.Go(address);
-        await tenderee.Page.Locator("#sign [data-text]").First.Says("policy/1 SM");
+        await tenderee.Page.Locator("#sign .signed-summary").First.Says("先投标人，后保管人");
         await tenderee.Choose(Desk.SigningKeyOf(cast.Tenderee));
         await tenderee.Picture("draft-sign");
         await tenderee.Press("button[data-sign]");
@@ -186,7 +186,7 @@ public sealed class DraftingPlayTests
     private static async Task TryFormula(Desk desk)
     {
         var page = desk.Page;
-        await page.ClickAsync("[data-lot-fields] .more > summary");
+        await page.ClickAsync("[data-lot-fields] .more:not([data-options]) > summary");
         await page.SelectOptionAsync("#f-lot-001-formula-preset", "two_coefficients");
         Assert.True(await page.IsHiddenAsync("#f-lot-001-coefficients"));
         await page.FillAsync("#trial-001-prices", "9000000 10000000 11000000");
@@ -290,7 +290,7 @@ public sealed class DraftingPlayTests
     /// <summary>A method has its own parameters on the page and no others; beside them stands what it does.</summary>
     private static async Task ChooseMethod(IPage page)
     {
-        await page.Locator("details.more > summary").ClickAsync();
+        await page.Locator("details.more:not([data-options]) > summary").ClickAsync();
         foreach (var (kind, own, others, sentence) in new[]
         {
             ("lowest_evaluated", "deviations", "marks", "评标价最低的排第一"), ("composite", "marks", "deviations", "报价等于基准价得"),

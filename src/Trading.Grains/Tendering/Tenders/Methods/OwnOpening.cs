@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
 
@@ -30,11 +31,13 @@ internal static class OwnOpenings
         {
             Role.Bidder when lot.LiveBidOf(actor.Party) is not null => OfSupplier(OpeningViews.Of(tender, lot), actor.Party),
             Role.Organisation or Role.Attestation or Role.Supervisor when TenderGate.IsOpenTo(tender, actor) => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
+            Role.Agency when TenderGate.IsOpenTo(tender, actor) && Mandate.Grants(tender, MandatePower.Opening) =>
+                Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             Role.Custodian when tender.Notice?.CustodianOf(actor) is not null => Consortia.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             _ => null,
         };
 
-    private static OpeningView WithoutOffers(OpeningView view) => view with { Rows = [.. view.Rows.Select(row => row with { Price = null, Fields = [] })] };
+    public static OpeningView WithoutOffers(OpeningView view) => view with { Rows = [.. view.Rows.Select(row => row with { Price = null, Fields = [] })] };
 
     /// <summary>Neither the others, nor how many there are: lines, signatures and the record's digest tell of them.</summary>
     private static OpeningView OfSupplier(OpeningView view, PartyId supplier) => view with

@@ -63,6 +63,10 @@ const all: readonly Shape[] = [
     tender, field('from', departments), field('to', departments), field('by', digestForm),
     many(field('remarks', freeForm), 0, 1), time,
   ] },
+  { type: 'mandate/1', fields: [
+    tender, field('tenderee', codeForm), field('agency', codeForm), field('engagement', freeForm),
+    many(field('power', oneOf('notice', 'draw', 'opening', 'preparation')), 1, 4), time,
+  ] },
   { type: 'policy/1', fields: [
     tender, many(lot, 1, 200), many(part, 1, 7), field('threshold', thresholdForm),
     many(
@@ -173,6 +177,7 @@ const all: readonly Shape[] = [
     many(field('text', paragraphForm), 1, 40), many(field('file', digestForm, nameForm), 0, 20), time,
   ] },
   { type: 'leave/1', fields: [tender, lot, bidder, many(field('reason', freeForm), 0, 1), time] },
+  { type: 'ballot/1', fields: [tender, lot, member, field('vote', numberForm(1, 99)), field('ballot-sm3', digestForm), time] },
   { type: 'last-offer/1', fields: [tender, lot, bidder, changes, field('offer-sm3', digestForm), time] },
   { type: 'marks/1', mostBytes: 4 * 1024 * 1024, fields: [
     tender, lot, member, many(field('mark', codeForm, shortForm, decimalForm), 1, 20_000), time,
@@ -231,6 +236,10 @@ const all: readonly Shape[] = [
   { type: 'dossier-copy/1', fields: [
     field('case', tenderForm), field('look', numberForm(1, 10_000)), field('authority', nameForm), field('paper', nameForm), tender, lot,
     field('number', numberForm(1, 1_000)), field('dossier-sm3', digestForm), time,
+  ] },
+  { type: 'document/1', fields: [
+    field('number', freeForm), field('title', freeForm), field('content-sm3', digestForm), field('centre', codeForm),
+    field('place', tenderForm), field('remark-sm3', digestOrNoneForm), time,
   ] },
 ];
 

@@ -1,0 +1,110 @@
+using System.Numerics;
+using PdfSharp.Drawing;
+using PdfSharp.Pdf;
+using PdfSharp.Pdf.IO;
+using Trading.Documents.Fonts;
+using Trading.Documents.Layout;
+
+namespace Trading.Documents.Pdf;
+
+/// <summary>Writes laid-out pages with PDFsharp.</summary>
+internal sealed class PdfWriter
+{
+    public const double PointsPerMillimetre = 72 / 25.4;
+
+    /// <summary>PDFsharp shares each font, with its read position, among all documents.</summary>
+    private static readonly Lock Library = new();
+
+    private readonly Dictionary<(TrueTypeFont, float), XFont> _fonts = [];
+
+    public static byte[] Write(DocumentLayout layout, CheckedSeals? seals)
+    {
+        // Font streams exist only after saving, so a second pass repairs and seals the file.
+        using var pdf = PdfReader.Open(new MemoryStream(WritePages(layout)), PdfDocumentOpenMode.Modify);
+        PdfStreams.Repair(pdf);
+        if (seals is null)
+        {
+            return Save(pdf);
+        }
+
+        PdfSealer.Prepare(pdf, layout.CentreStamp!, seals);
+        return PdfSealer.Sign(Save(pdf), seals);
+    }
+
+    private static byte[] WritePages(DocumentLayout layout)
+    {
+        lock (Library)
+        {
+            using var pdf = new PdfDocument { Version = 17, Language = "zh-CN" };
+            (pdf.Info.Creator, pdf.Options.CompressContentStreams) = (CheckedSeals.Producer, true);
+
+            // The title is also copied into XML metadata.
+            pdf.Info.Title = layout.Title.Replace('&', '＆').Replace('<', '＜').Replace('>', '＞');
+            new PdfWriter().AddPages(pdf, layout);
+            return Save(pdf);
+        }
+    }
+
+    private static byte[] Save(PdfDocument pdf)
+    {
+        using var output = new MemoryStream();
+        pdf.Save(output);
+        return output.ToArray();
+    }
+
+    private void AddPages(PdfDocument pdf, DocumentLayout layout)
+    {
+        foreach (var drawing in layout.Pages)
+        {
+            var page = pdf.AddPage();
+            (page.Width, page.Height) = (XUnit.FromMillimeter(drawing.Width), XUnit.FromMillimeter(drawing.Height));
+            using var graphics = XGraphics.FromPdfPage(page);
+            drawing.Marks.ForEach(mark => Draw(graphics, mark));
+
+            // As page content, the seal also shows in readers that hide signatures which they cannot verify.
+            var stamp = drawing == layout.Pages[^1] ? layout.CentreStamp : null;
+            stamp?.Picture.Marks.ForEach(mark => Draw(graphics, mark.Moved(stamp.At)));
+        }
+
+        layout.Bookmarks.ForEach(bookmark => pdf.Outlines.Add(bookmark.Title, pdf.Pages[bookmark.Page]));
+    }
+
+    private void Draw(XGraphics graphics, Mark mark)
+    {
+        var colour = XColor.FromArgb(mark.Colour.R, mark.Colour.G, mark.Colour.B);
+        switch (mark)
+        {
+            case TextMark { Transform.IsIdentity: true } text:
+                graphics.DrawString(text.Text, FontOf(text), new XSolidBrush(colour), Point(text.At));
+                break;
+            case TextMark { Transform: var matrix } text:
+                var (state, at) = (graphics.Save(), Point(text.At));
+                graphics.MultiplyTransform(new XMatrix(matrix.M11, matrix.M12, matrix.M21, matrix.M22, at.X, at.Y));
+                graphics.DrawString(text.Text, FontOf(text), new XSolidBrush(colour), 0, 0);
+                graphics.Restore(state);
+                break;
+            case ShapeMark { LineWidth: { } width } shape:
+                graphics.DrawPath(new XPen(colour, width * PointsPerMillimetre), PathOf(shape));
+                break;
+            case ShapeMark shape:
+                graphics.DrawPath(new XSolidBrush(colour), PathOf(shape));
+                break;
+        }
+    }
+
+    private XFont FontOf(TextMark text) => _fonts.TryGetValue((text.Font, text.Size), out var font)
+        ? font : _fonts[(text.Font, text.Size)] = PdfFonts.Of(text.Font, text.Size * PointsPerMillimetre);
+
+    private static XGraphicsPath PathOf(ShapeMark shape)
+    {
+        var path = new XGraphicsPath { FillMode = XFillMode.Winding };
+        foreach (var figure in shape.Figures)
+        {
+            path.AddPolygon(Array.ConvertAll(figure, Point));
+        }
+
+        return path;
+    }
+
+    private static XPoint Point(Vector2 point) => new(point.X * PointsPerMillimetre, point.Y * PointsPerMillimetre);
+}
