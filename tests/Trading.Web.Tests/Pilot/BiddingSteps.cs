@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text;
 using Trading.Web.Tests.Desks;
 
@@ -93,7 +94,7 @@ internal static class BiddingSteps
             await bidder.Look("notice");
             await bidder.Loading(() => bidder.Click($"main :is([data-to-bid], a[href='{county.Lot}/bid'])"));
             await bidder.Fill(("#list-price", prices[index]), ("#list-duration_days", "300"), ("#list-quality", "合格"), ("#list-manager", $"测试经理{index}"));
-            await bidder.Attach("#bid-file", "施工组织设计.txt", Encoding.UTF8.GetBytes($"{bidder.Credentials.Name}：建筑工程施工总承包资质。"));
+            await bidder.Attach("#bid-file", "投标文件.zip", Zip($"{bidder.Credentials.Name}：建筑工程施工总承包资质。"));
             await bidder.Unlock();
             await bidder.Click("[data-seal]");
             await bidder.Click("[data-save]");
@@ -103,5 +104,17 @@ internal static class BiddingSteps
             var code = await bidder.Page.InnerTextAsync("dt:has-text('缴款码') + dd");
             return $"2027-01-20 10:00:00,T{index},100000.00,,{bidder.Credentials.Name},621700000000010{index},投标保证金 {code}";
         })));
+    }
+
+    private static byte[] Zip(string plan)
+    {
+        using var stream = new MemoryStream();
+        using (var zip = new ZipArchive(stream, ZipArchiveMode.Create))
+        {
+            using var entry = zip.CreateEntry("施工组织设计.txt").Open();
+            entry.Write(Encoding.UTF8.GetBytes(plan));
+        }
+
+        return stream.ToArray();
     }
 }

@@ -80,8 +80,7 @@ internal static class OpeningDaySteps
         {
             await expert.Go(link);
             await expert.Fill(("#phone", "000-00000009"));
-            await expert.Send("bind_expert", "#invitation button[type=submit]");
-            await expert.Page.Locator("#invitation [data-done]").IsShown();
+            await expert.Submit("bind_expert", "#invitation button[type=submit]");
         }));
         await organiser.Go("/desk");
         await organiser.Send("form_committee");
