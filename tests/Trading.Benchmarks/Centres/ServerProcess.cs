@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Text.Json;
 using Trading.Benchmarks.Kernel;
 using Trading.Web;
 using Trading.Web.Demo;
@@ -54,7 +56,13 @@ internal sealed class ServerProcess(Child process, Uri url) : IDisposable
             }
         }
 
-        await server.Settle();
+        // A rebuilding server looks idle while it waits for the database or for a processor.
+        do
+        {
+            await server.Settle();
+        }
+        while (!args.Contains(Standby) && !await server.HasCurrentReadModels());
+
         return server;
     }
 
@@ -84,6 +92,13 @@ internal sealed class ServerProcess(Child process, Uri url) : IDisposable
     {
         _http.Dispose();
         process.Dispose();
+    }
+
+    private async Task<bool> HasCurrentReadModels()
+    {
+        using var response = await _http.GetAsync("/api/health");
+        var health = await response.Content.ReadFromJsonAsync<JsonElement>();
+        return health.GetProperty("parts").GetProperty("read_models").ValueEquals("good");
     }
 
     private async Task<bool> IsUp()
