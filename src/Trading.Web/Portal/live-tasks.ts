@@ -56,7 +56,7 @@ function isInboxStale(open: readonly string[]): boolean {
 
 for (const kind of ['input', 'click']) {
   document.addEventListener(kind, ({ target }) => {
-    isTouched ||= target instanceof Element && target.closest('main :is(input, textarea, select, button)') !== null;
+    isTouched ||= target instanceof Element && target.closest('main input, main textarea, main select, main button') !== null;
   }, { capture: true });
 }
 

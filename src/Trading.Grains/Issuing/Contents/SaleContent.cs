@@ -26,6 +26,7 @@ internal static class SaleContent
                 (seller.Role, $"{seller.Name}（{deal.Seller}）"), (buyer.Role, $"{buyer.Name}（{deal.Buyer}）"), ("竞买号", $"{deal.Number}"),
                 ("标的", $"{deal.Name}（{deal.Auction}）"), ("成交价", $"{price} 元\n大写：{price.ToChinese()}"), ("配建数量", $"{deal.Quantity}"),
                 ("成交报价时间", DocumentWording.Time(deal.Time)), ("成交时间", DocumentWording.Time(sold)),
+                ("拍卖机构", terms.Host?.Name), ("拍卖师", terms.Host?.Auctioneer is { } who ? $"{who.Name}（{who.Licence}）" : null),
                 ("成交地点", $"{context.Centre} {context.Origin}/auctions/{deal.Auction}"),
                 ("合同签订", AuctionPack.Find(terms.Pack)?.Contract is { } clock ? $"{clock.Zh}（{clock.Source}）" : "按公告规定的时间和地点签订"))
             .Optional(
