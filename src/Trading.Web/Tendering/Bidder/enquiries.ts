@@ -32,7 +32,7 @@ if (root !== null) {
           await tenderAct(tender, 'ask_question', { text: paragraphs.join('\n') }, 'Bidder');
         } else {
           const subject = form.querySelector<HTMLSelectElement>('[data-subject]')?.value === 'process' ? 'process' : 'result';
-          await object(form.dataset['lot'] ?? '', subject, [...paragraphs, ...await attachmentsOf(form)]);
+          await object(form.dataset, subject, [...paragraphs, ...await attachmentsOf(form)]);
         }
 
         find<HTMLTextAreaElement>(form, 'textarea').value = '';
@@ -60,7 +60,7 @@ if (root !== null) {
     });
   }
 
-  const object = async (lot: string, subject: 'result' | 'process', paragraphs: readonly string[]): Promise<void> => {
+  const object = async ({ command = 'object_to_documents', lot = '' }: DOMStringMap, subject: 'result' | 'process', paragraphs: readonly string[]): Promise<void> => {
     if (box === null) {
       throw new Error('The page has no keys.');
     }
@@ -68,7 +68,7 @@ if (root !== null) {
     const { key, certificate } = await box.signing();
     const text = objectionText({ tender, subject: lot === '' ? 'documents' : subject, lot: lot === '' ? null : lot, objector: party, paragraphs, time: now() });
     const statement = (await SignedText.sign(text, key)).toWire();
-    await tenderAct(tender, lot === '' ? 'object_to_documents' : 'object_to_result', {
+    await tenderAct(tender, command, {
       ...(lot === '' ? {} : { lot }), statement, certificate: certificate.toPem(),
     }, 'Bidder');
   };

@@ -28,6 +28,9 @@ internal sealed record TaskRow(string Command, string Title, string Button, stri
     /// <summary>Whether the opening room offers it too.</summary>
     public bool IsInOpening { get; init; }
 
+    /// <summary>Whether it is needed only when something went wrong. The opening room shows it collapsed.</summary>
+    public bool IsFallback { get; init; }
+
     /// <summary>What the person does on the way to it or in its place, in the same room or on the same page.</summary>
     public ImmutableArray<string> Or { get; init; } = [];
 
@@ -89,7 +92,7 @@ internal static class TaskWords
         new("close_shares", "不再等候保管人份额", "截止份额", "份额不足的投标文件不再等候，其余照常开启，不能收回。")
             { Form = TaskForm.Plain, IsInOpening = true },
         new("extend_window", "延长解密时限", "延长时限", "只能延长一次，延长之后不能收回。")
-            { Form = TaskForm.Extend, IsInOpening = true, IsOptional = _ => true },
+            { Form = TaskForm.Extend, IsInOpening = true, IsFallback = true, IsOptional = _ => true },
         new("reopen_session", "恢复开标会话", "确认恢复开标", "两半到齐，开标从中断处继续；交出之后不能收回。")
             { Form = TaskForm.Reopen, IsInOpening = true },
         new("hand_in_secret", "用应急解密文件补交保管密钥", "去补交", "保管人份额不足；交出应急解密文件里的密钥，投标文件仍可开启。")
@@ -105,7 +108,7 @@ internal static class TaskWords
         new("reveal_draw", "抽取进行中", "继续抽取", "本页自动办理；任何一方都不能预知或者左右结果。")
             { Form = TaskForm.Draw, IsInOpening = true },
         new("recover_draw_reveal", "有一方没有完成抽取", "代为完成", "只在联系不上对方时使用。")
-            { Form = TaskForm.Draw, IsInOpening = true, IsOptional = task => task.Now < task.Draw?.OthersMayActAt },
+            { Form = TaskForm.Draw, IsInOpening = true, IsFallback = true, IsOptional = task => task.Now < task.Draw?.OthersMayActAt },
         new("confirm_opening", "确认开标记录", "签字确认", "您确认开标记录与您所见一致。")
             { Form = TaskForm.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder || task.IsLeftToAgency },
         new("check_qualifications", "审查投标人资格", "去审查", "评标之前由采购人或者采购代理机构审查；合格的不足三家，不得评标。")
