@@ -120,7 +120,7 @@ internal static class DemoAward
         tender.Clock.JumpTo(days.Publicity);
         var details = (await cast.Supervisor.Client.Evaluation(tender.Id, DemoTender.Lot)).Report!.Candidates.Select(party =>
             new CandidateDetails(party, Certificate: $"一级建造师 测{party.Value[^6..]}", Qualifications: "市政公用工程施工总承包二级"));
-        await tender.Do(cast.Organisation, new PublishCandidates(DemoTender.Lot, days.PublicityEnds) { Details = [.. details] });
+        await tender.Do(cast.Tenderee, new PublishCandidates(DemoTender.Lot, days.PublicityEnds) { Details = [.. details] });
         var result = (await tender.View()).Result!;
         await story.Step(
             $"公示中标候选人：{string.Join("、", result.Candidates)}", $"The candidates are published for {(days.PublicityEnds - days.Publicity).Days} whole days.");

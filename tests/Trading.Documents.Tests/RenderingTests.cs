@@ -37,6 +37,17 @@ public sealed class RenderingTests
     }
 
     [Fact]
+    public void Seals_share_their_page_with_text_at_any_length()
+    {
+        foreach (var lines in Enumerable.Range(10, 24))
+        {
+            var letter = Letter() with { Blocks = [.. Enumerable.Repeat(new ParagraphBlock("正文"), lines), Letter().Blocks[^1]] };
+
+            Assert.All(PagesOf(Sealed(letter, Pdf), Pdf), page => Assert.Contains("正文", page));
+        }
+    }
+
+    [Fact]
     public void A_fallback_font_supplies_missing_characters()
     {
         var folder = Directory.CreateTempSubdirectory("fonts-");

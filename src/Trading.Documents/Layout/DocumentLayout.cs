@@ -3,10 +3,18 @@ namespace Trading.Documents.Layout;
 /// <summary>The pages of a document, which PDF and OFD files show alike.</summary>
 internal sealed class DocumentLayout
 {
-    private readonly PageFlow _flow;
+    private const float NarrowTopMargin = 14;
 
-    private DocumentLayout(OfficialDocument document, DocumentFonts fonts) =>
-        (Title, _flow) = (PlainText.OneLine(document.Title), new PageFlow(new Typesetter(fonts), document.Landscape));
+    /// <summary>A narrow top margin is tried only on documents of up to this many pages.</summary>
+    private const int ShortDocument = 3;
+
+    private readonly PageFlow _flow;
+    private (int Page, float Y) _textEnd;
+
+    /// <summary>The end of the text before the first page that starts with a seal; null if no page does.</summary>
+    private (int Page, float Y)? _beforeDetachedSeal;
+
+    private DocumentLayout(OfficialDocument document, PageFlow flow) => (Title, _flow) = (PlainText.OneLine(document.Title), flow);
 
     public string Title { get; }
 
@@ -17,21 +25,51 @@ internal sealed class DocumentLayout
     /// <summary>The centre's seal on the last page. Each format draws it with its signature.</summary>
     public Stamp? CentreStamp { get; private set; }
 
+    /// <summary>
+    /// A sealed page without text could be attached to any printout. Such a document is laid out again, with a narrower
+    /// margin or with its last lines on the seals' page.
+    /// </summary>
     public static DocumentLayout Of(OfficialDocument document, CheckedSeals? seals, DocumentFonts fonts)
     {
-        var layout = new DocumentLayout(document, fonts);
+        var layout = With(PageFlow.Margin, null);
+        if (layout._beforeDetachedSeal is not { } end || end.Y < layout.Pages[end.Page - 1].Height / 3)
+        {
+            return layout;
+        }
+
+        return layout.Pages.Count <= ShortDocument && With(NarrowTopMargin, null) is { _beforeDetachedSeal: null } compact
+            ? compact : With(PageFlow.Margin, (end.Page, end.Y - (2 * TextStyle.Body.LineHeight)));
+
+        DocumentLayout With(float top, (int, float)? earlyBreak) =>
+            new DocumentLayout(document, new PageFlow(new Typesetter(fonts), document.Landscape, top, earlyBreak)).DrawAll(document, seals);
+    }
+
+    private DocumentLayout DrawAll(OfficialDocument document, CheckedSeals? seals)
+    {
         var number = $"编号：{PlainText.OneLine(document.Number)}";
-        layout.DrawHead(document, number);
+        DrawHead(document, number);
+        _textEnd = (Pages.Count, _flow.Y);
         var blocks = document.PrintedBlocks();
         foreach (var (i, block) in blocks.Index())
         {
-            layout.Draw(block, blocks.Skip(i + 1).Take(3), seals);
+            Draw(block, blocks.Skip(i + 1).Take(3), seals);
+            if (block is SealsBlock)
+            {
+                DetectDetachedSeal();
+            }
+            else
+            {
+                _textEnd = (Pages.Count, _flow.Y);
+            }
         }
 
-        layout.CentreStamp = ClosingLayout.Draw(layout._flow, document.VerificationUrl, seals);
-        layout.DrawFooters(number);
-        return layout;
+        CentreStamp = ClosingLayout.Draw(_flow, document.VerificationUrl, seals);
+        DetectDetachedSeal();
+        DrawFooters(number);
+        return this;
     }
+
+    private void DetectDetachedSeal() => _beforeDetachedSeal ??= Pages.Count > _textEnd.Page ? _textEnd : null;
 
     private void DrawHead(OfficialDocument document, string number)
     {

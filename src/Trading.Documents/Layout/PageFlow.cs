@@ -3,9 +3,13 @@ using System.Drawing;
 namespace Trading.Documents.Layout;
 
 /// <summary>Fills A4 pages from top to bottom.</summary>
-internal sealed class PageFlow(Typesetter typesetter, bool landscape)
+/// <param name="top">The top margin.</param>
+/// <param name="earlyBreak">Ends one page above its bottom margin.</param>
+internal sealed class PageFlow(Typesetter typesetter, bool landscape, float top, (int Page, float Y)? earlyBreak)
 {
     public const float Margin = 25;
+
+    private readonly float _top = top;
 
     public Typesetter Type => typesetter;
 
@@ -13,13 +17,13 @@ internal sealed class PageFlow(Typesetter typesetter, bool landscape)
 
     public Drawing Page => Pages[^1];
 
-    public float Y { get; set; } = Margin;
+    public float Y { get; set; } = top;
 
     public float Width => Page.Width - (2 * Margin);
 
     public float Height => Page.Height - (2 * Margin);
 
-    public float Remaining => Page.Height - Margin - Y;
+    public float Remaining => (earlyBreak is { } end && end.Page == Pages.Count ? end.Y : Page.Height - Margin) - Y;
 
     public static Drawing A4(bool landscape) => landscape ? new(297, 210) : new(210, 297);
 
@@ -33,7 +37,7 @@ internal sealed class PageFlow(Typesetter typesetter, bool landscape)
         }
 
         Pages.Add(next);
-        Y = Margin;
+        Y = _top;
         OfficialDocumentLimits.Limit(Pages.Count, OfficialDocumentLimits.Pages, "pages", "页数");
     }
 

@@ -17,7 +17,7 @@ internal sealed class SealsLayout(PageFlow flow, CheckedSeals? seals)
             var width = kind.Key ? 53f : 80;
             foreach (var row in kind.Chunk((int)(flow.Width / width)))
             {
-                var cells = Array.ConvertAll(row, place => Cell(place, width));
+                var cells = Array.ConvertAll(row, place => Cell(place, width, block.Date));
                 var height = cells.Max(cell => cell.Height) + 3;
                 flow.Reserve(height);
                 var left = PageFlow.Margin + (kind.Key ? 0 : flow.Width - (row.Length * width));
@@ -43,7 +43,7 @@ internal sealed class SealsLayout(PageFlow flow, CheckedSeals? seals)
     }
 
     /// <summary>An organisation's seal overlaps its name and the date. A person's seal is above them.</summary>
-    private Drawing Cell(SealPlace place, float width)
+    private Drawing Cell(SealPlace place, float width, string? date)
     {
         var style = TextStyle.Caption;
         var (seal, time) = seals?.Issuers.GetValueOrDefault(place.Id) ?? default;
@@ -52,6 +52,7 @@ internal sealed class SealsLayout(PageFlow flow, CheckedSeals? seals)
         [
             .. flow.Type.Wrap(PlainText.OneLine($"{place.Role}：{place.Name}"), style, width - 3),
             seal is null ? Unsealed : InBeijing(time, "yyyy年M月d日"),
+            .. seal is null && date is not null ? flow.Type.Wrap(date, style, width - 3) : [],
         ];
         var textHeight = lines.Length * style.LineHeight;
         var (above, below) = place.IsPerson ? ((picture?.Height ?? 0) + 1, 0) : (2f, 6.5f);

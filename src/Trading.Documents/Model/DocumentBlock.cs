@@ -64,7 +64,11 @@ public enum TextAlign
 public sealed record PageBreakBlock(bool Landscape = false) : DocumentBlock;
 
 /// <summary>The issuers' signature block (落款).</summary>
-public sealed record SealsBlock(ImmutableArray<SealPlace> Places) : DocumentBlock;
+public sealed record SealsBlock(ImmutableArray<SealPlace> Places) : DocumentBlock
+{
+    /// <summary>The document's date, printed under a place without a seal. A seal shows the day of its signature.</summary>
+    public string? Date { get; init; }
+}
 
 /// <summary>The place for one issuer's seal.</summary>
 /// <param name="Id">Unique in the document: 1 to 64 letters, digits, dots, underscores or hyphens.</param>

@@ -20,8 +20,8 @@ internal static class DocxBlocks
         FactsBlock facts => Tables([FittedTable.Of(facts, width)]),
         TableBlock table => Tables(FittedTable.Of(table, width, EstimateWidth)),
         PageBreakBlock => [new Paragraph(new Run(new Break { Type = BreakValues.Page }))],
-        SealsBlock seals => seals.Places.Select(place =>
-            ParagraphOf($"{place.Role}：{place.Name}{SealsLayout.Unsealed}", TextStyle.Of(ParagraphStyle.Right))),
+        SealsBlock seals => seals.Places.Select(place => $"{place.Role}：{place.Name}{SealsLayout.Unsealed}")
+            .Append(seals.Date).OfType<string>().Select(line => ParagraphOf(line, TextStyle.Of(ParagraphStyle.Right))),
         _ => throw new ArgumentOutOfRangeException(nameof(block)),
     };
 

@@ -98,7 +98,7 @@ public sealed class DocumentPlanTests
         Assert.Equal((before.Key, before.Compose(Issued.Context).Sm3()), (after.Key, after.Compose(Issued.Context).Sm3()));
         Assert.Null(first.Play.Plan().ReaderOf(before, [Tenderee, Stages.Host]));
         var prices = all.Lot.Award.Completed!.Result.Prices!;
-        Issued.Says(after.Text(), "第一名的方案不可行", "评分表：评委5", $"评标基准价|{Money.FromYuan(prices.Benchmark!.Value)} 元", $"K = {prices.Coefficient}");
+        Issued.Says(after.Text(), "第一名的方案不可行", "评分表：评委5", $"评标基准价|{Money.FromYuan(prices.Benchmark!.Value)} 元", $"下浮系数 {prices.Coefficient * 100}%");
     }
 
     [Fact]

@@ -24,7 +24,7 @@ internal static class Issued
 
     public static string Text(this Play play, IssuedKind kind) => play.Plan().Last(kind).Text();
 
-    public static string Text(this PlannedDocument document) => $"{document.Title}|{Text(document.Blocks())}";
+    public static string Text(this PlannedDocument document) => $"{document.Compose(Context).Subject}|{document.Title}|{Text(document.Blocks())}";
 
     /// <summary>Joins all texts with bars.</summary>
     public static string Text(params IEnumerable<DocumentBlock> blocks) => string.Join('|', blocks.SelectMany(block => block switch

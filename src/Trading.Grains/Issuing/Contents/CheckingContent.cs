@@ -1,5 +1,6 @@
 using Trading.Documents;
 using Trading.Evaluation.Clearing;
+using Trading.Grains.Law;
 
 namespace Trading.Grains.Issuing;
 
@@ -27,12 +28,13 @@ internal static class CheckingContent
             .Section("清标汇总").Table(["投标人", "清单总价（元）", "重要问题", "提示事项"], lot.Report.Bidders.Select(one =>
                 new[] { facts.NameOf(one.Bidder), one.Total?.ToString(), $"{one.Reds}", $"{one.Yellows}" }))
             .Section("发现的问题").Table(["投标人", "级别", "位置", "问题", "依据"], findings.Select(one =>
-                new[] { facts.NameOf(one.Bidder), Level(one.Finding.Severity), one.Finding.Cell, one.Finding.Zh, one.Finding.Source }))
+                new[] { facts.NameOf(one.Bidder), Level(one.Finding.Severity), one.Finding.Cell, one.Finding.Zh, Citation.Of(one.Finding.Source) }))
             .Section("雷同性线索").Table(["投标人", "级别", "线索", "依据"], signals.Take(MaximumSignals).Select(one =>
-                new[] { Names(one.Bidders), Level(one.Severity), facts.WithNames(one.Zh), one.Source }))
+                new[] { Names(one.Bidders), Level(one.Severity), facts.WithNames(one.Zh), Citation.Of(one.Source) }))
             .Optional("未能进行的检查", ["投标人", "原因"],
             [
-                .. lot.SkippedChecks().Select(one => new[] { Names(one), one.Key.Zh }),
+                .. lot.SkippedChecks().Select(one =>
+                    new[] { lot.Report.Bidders.Select(bid => bid.Bidder).Except(one).Any() ? Names(one) : "全部", one.Key.Zh }),
                 .. (lot.Report.UnreadFiles ?? []).Select(one =>
                     new[] { one.Bidder is { } bidder ? facts.NameOf(bidder) : null, $"{one.File}：{one.Explain().Zh}" }),
             ])

@@ -83,8 +83,7 @@ public sealed class DocumentText
         rows.ToList() is { Count: > 0 } all ? Subsection($"{Term(title)}").Table(headers, all) : this;
 
     internal DocumentText Seals(DateTimeOffset date, params IEnumerable<SealPlace> places) => Add(
-        new SealsBlock([.. places.Select(place => place with { Role = Term(place.Role) })]),
-        new ParagraphBlock(DocumentWording.Day(date), ParagraphStyle.Right));
+        new SealsBlock([.. places.Select(place => place with { Role = Term(place.Role) })]) { Date = DocumentWording.Day(date) });
 
     private string Term(string text) => _rules is null ? text : DocumentWording.Term(text, _rules);
 

@@ -1,5 +1,6 @@
 using Trading.Documents;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
 using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Issuing;
@@ -83,7 +84,7 @@ internal static class ReportContent
                     Members(ground.For), Members(ground.Against),
                 })
             .Optional("少数评委认为不符合的", ["投标人", "评委", "理由", "依据"], (report.Minority ?? []).Select(one =>
-                new[] { facts.NameOf(one.Bidder), Members(one.Members), string.Join('；', one.Reasons.Distinct()), one.Source }))
+                new[] { facts.NameOf(one.Bidder), Members(one.Members), string.Join('；', one.Reasons.Distinct()), Citation.Of(one.Source) }))
             .Optional("信用查询", ["投标人", "查询人", "查询时间", "来源", "结果"], (report.Credit ?? []).Select(one => new[]
             {
                 facts.NameOf(one.Answer.Bidder), one.Member is { } member ? $"评委{member}" : facts.Term("招标人"),
@@ -140,7 +141,7 @@ internal static class ReportContent
         .Table(["级别", "投标人", "事项", "说明"], report.Findings.Select(one => new[]
         {
             one.Finding.Weight == FindingWeight.Grave ? "重要" : "提示", DocumentWording.Join("、", one.Finding.Bidders.Select(facts.NameOf)),
-            $"{facts.WithNames(one.Finding.Chinese)}（{one.Finding.Article}）", one.Answer,
+            $"{facts.WithNames(one.Finding.Chinese)}（{Citation.Of(one.Finding.Article)}）", one.Answer,
         }));
 
     private static string? Members(IEnumerable<int> numbers) => DocumentWording.Join("、", numbers.Select(number => $"{number}"));

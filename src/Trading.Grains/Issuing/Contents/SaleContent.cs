@@ -28,7 +28,7 @@ internal static class SaleContent
                 ("成交报价时间", DocumentWording.Time(deal.Time)), ("成交时间", DocumentWording.Time(sold)),
                 ("拍卖机构", terms.Host?.Name), ("拍卖师", terms.Host?.Auctioneer is { } who ? $"{who.Name}（{who.Licence}）" : null),
                 ("成交地点", $"{context.Centre} {context.Origin}/auctions/{deal.Auction}"),
-                ("合同签订", AuctionPack.Find(terms.Pack)?.Contract is { } clock ? $"{clock.Zh}（{clock.Source}）" : "按公告规定的时间和地点签订"))
+                ("合同签订", AuctionPack.Find(terms.Pack)?.Contract is { } clock ? $"{clock.Zh}（{Citation.Of(clock.Source)}）" : "按公告规定的时间和地点签订"))
             .Optional(
                 "后续事项", ["事项", "截止时间"],
                 from duty in AuctionPack.Find(terms.Pack)!.DutiesAfter(sold, true, terms.Deposit > Money.Zero, auction.Law.Calendar)

@@ -79,7 +79,7 @@ internal static class ScoreTables
     private static (string, string?)[] Benchmark(BenchmarkResult prices) =>
     [
         ("报价平均值", Yuan(prices.Mean)),
-        ("基准价系数", prices.Values.IsDefaultOrEmpty ? $"K = {prices.Coefficient}" : DrawnValue.Join(prices.Values)),
+        ("基准价系数", prices.Values.IsDefaultOrEmpty ? $"下浮系数 {prices.Coefficient * 100}%" : DrawnValue.Join(prices.Values)),
         ("最高投标限价的权重", prices.CeilingWeight?.ToString()), ("评标基准价", Yuan(prices.Benchmark)),
     ];
 

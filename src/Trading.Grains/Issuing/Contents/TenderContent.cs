@@ -71,7 +71,7 @@ internal sealed partial record TenderContent(Tender Tender, LotId? LotId, Docume
         NameOf(code.Value) is var name && !text.Contains(name, StringComparison.Ordinal) ? $"{name}（{code}）" : code.Value);
 
     public string? Reasons(IEnumerable<RejectionGround> grounds) =>
-        DocumentWording.Join("\n", grounds.Select(one => $"{WithNames(string.Join('；', one.Reasons.Distinct()))}（{one.Source}）"));
+        DocumentWording.Join("\n", grounds.Select(one => $"{WithNames(string.Join('；', one.Reasons.Distinct()))}（{Citation.Of(one.Source)}）"));
 
     public bool IsUnqualified(IEnumerable<RejectionGround> grounds) =>
         grounds.Any(one => EvaluationPack.For(Rules.Kind).IsQualification(one.Ground, Terms.Review));

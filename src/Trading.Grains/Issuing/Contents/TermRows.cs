@@ -64,7 +64,7 @@ internal static class TermRows
     public static IEnumerable<(string Label, string? Value)> OfReview(TenderContent lot) =>
         from ground in ReviewRules.AllGrounds(lot.Tender, lot.Lot)
         orderby ground.Kind
-        group $"{ground.Zh}（{ground.Source}）" by ground.Kind into stage
+        group $"{ground.Zh}（{Citation.Of(ground.Source)}）" by ground.Kind into stage
         select (DocumentWording.Of(stage.Key), Numbered(stage));
 
     /// <summary>Returns name, category, maximum and standard of each scoring item.</summary>
@@ -102,5 +102,5 @@ internal static class TermRows
 
     private static string? Numbered(IEnumerable<string> lines) => DocumentWording.Join("\n", lines.Select((line, index) => $"{index + 1}. {line}"));
 
-    private static string? Limit(LegalTime? limit) => limit is null ? null : $"{DocumentWording.Deadline(limit.At)}（{limit.Article}）";
+    private static string? Limit(LegalTime? limit) => limit is null ? null : $"{DocumentWording.Deadline(limit.At)}（{Citation.Of(limit.Article)}）";
 }

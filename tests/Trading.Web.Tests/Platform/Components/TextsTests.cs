@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
+using Trading.Grains.Law;
 using Trading.Web.Resources;
 
 namespace Trading.Web.Tests.Pages;

@@ -1,7 +1,7 @@
-namespace Trading.Web.Resources;
+namespace Trading.Grains.Law;
 
 /// <summary>Shows the basis of a rule to users. The API and recorded events keep the full text.</summary>
-internal static class Citation
+public static class Citation
 {
     /// <summary>Omits references to the repository's documents, and the English gloss that the rule packs carry.</summary>
     public static string Of(string? basis) => string.Join('；', (basis ?? "")
