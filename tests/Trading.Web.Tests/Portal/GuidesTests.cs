@@ -74,7 +74,7 @@ public sealed class GuidesTests
             Head + "1. 点击**加密投标文件**。\n\n| 甲 | 乙 |\n|---|---|\n| 一 | 二 |\n",
             Head + "1. Click\n   **Seal**.\n\n| A | B |\n|---|---|\n| 1 | 2 |\n").Single();
 
-        Assert.Equal([new Said("点击加密。", "Click Seal."), new Said("一 · 二", "1 · 2")], topic.Passages.ToList());
+        Assert.Equal([new Said("点击加密投标文件。", "Click Seal."), new Said("一 · 二", "1 · 2")], topic.Passages.ToList());
         Assert.Equal("2", Render(topic, true).QuerySelector("td[data-label=B]")!.TextContent);
         Assert.True(topic.Has(["加密投标文件", "seal"]));
         Assert.False(topic.Has(["Introduction"]));
