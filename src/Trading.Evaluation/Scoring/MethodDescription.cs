@@ -20,7 +20,7 @@ public static class MethodDescription
             ? [new("报价前后不一致的投标不通过评审。", "A bid that contradicts itself about its price is not conforming.")]
             : Array.Empty<MethodSentence>(),
         .. Envelope(method),
-        .. method.Benchmark is { } benchmark ? BenchmarkDescription.Of(benchmark) : [],
+        .. method.Benchmark is { } benchmark && !method.RanksByPriceAlone() ? BenchmarkDescription.Of(benchmark) : [],
         .. method switch
         {
             ProcurementComposite { Price.IsFixed: true } => [new("价格不列为评审因素。", "Price is not scored.")],
@@ -32,6 +32,15 @@ public static class MethodDescription
         .. method is MarkedMethod { Marks.DropFrom: { } from } marked ? [Dropped(marked.Marks, from)] : Array.Empty<MethodSentence>(),
         .. wording.IsSingleSource ? [] : Order(method, wording.TieRule),
     ];
+
+    /// <summary>Whether a composite method gives every bid a total of zero, so that its first tie-break, the price, decides.</summary>
+    public static bool RanksByPriceAlone(this EvaluationMethod method) => method is BenchmarkComposite
+    {
+        Ranking: { TechnicalWeight.Sign: 0, PriceWeight.Sign: 0, TieBreaks: [TieBreak.PriceAscending, ..] }, Marks.Items: var items,
+    } && items.All(item => item.Group == ScoreGroup.Technical);
+
+    /// <summary>Whether the method ranks bids by a total of points.</summary>
+    public static bool HasTotals(this EvaluationMethod method) => method is CompositeMethod && !method.RanksByPriceAlone();
 
     private static IEnumerable<MethodSentence> Envelope(EvaluationMethod method) => method switch
     {
@@ -105,7 +114,11 @@ public static class MethodDescription
 
     private static IEnumerable<MethodSentence> Order(EvaluationMethod method, string? tieRule)
     {
-        if (method is CompositeMethod { Ranking: var ranking }
+        if (method.RanksByPriceAlone())
+        {
+            yield return new("通过评审的投标按报价由低到高排序。", "Conforming bids are ranked by price, lowest first.");
+        }
+        else if (method is CompositeMethod { Ranking: var ranking }
             && (ranking.TechnicalWeight, ranking.BusinessWeight, ranking.PriceWeight) != (Rational.One, Rational.One, Rational.One))
         {
             yield return new(

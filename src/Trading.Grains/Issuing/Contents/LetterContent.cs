@@ -32,7 +32,7 @@ internal static class LetterContent
         var result = facts.Method.HasPublicOpening ? lot.Award.Published!.Result : lot.Award.Completed!.Result;
         var place = result.Ranking.FirstOrDefault(one => one.Bid.Bidder == bidder.Value);
         var grounds = result.Rejections?.FirstOrDefault(one => one.Bidder == bidder)?.Grounds ?? [];
-        var hasPoints = facts.Terms.Evaluation is CompositeMethod;
+        var hasPoints = facts.Terms.Evaluation.HasTotals();
         return facts.BeginLetter(award.By, bidder)
             .Paragraph($"感谢贵单位参加{facts.Registration.Name}（项目编号 {facts.Tender.Id}）{lot.Plan.Name}的投标。招标人已依法确定中标人，现将结果通知如下：")
             .Facts(

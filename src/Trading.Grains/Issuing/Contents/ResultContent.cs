@@ -70,7 +70,7 @@ internal static class ResultContent
         [
             ("供应商地址", isProcurement ? notice?.WinnerAddress ?? DocumentText.Missing : null), ("中标金额", facts.Price(place.Bid.Price)),
             ("价格扣除后的评审报价", isProcurement && ScoreTables.IsByPrice(facts.Terms) ? $"{Money.FromYuan(place.Bid.PriceScore)} 元" : null),
-            ("评审总得分", facts.Terms.Evaluation is CompositeMethod ? place.Total.ToFixed(2) : null),
+            ("评审总得分", facts.Terms.Evaluation.HasTotals() ? place.Total.ToFixed(2) : null),
         ];
     }
 

@@ -53,15 +53,16 @@ internal static class ScoreTables
 
     public static DocumentText Ranking(DocumentText text, TenderContent facts, EvaluationResult result)
     {
-        var (isComposite, isPriced) = (facts.Terms.Evaluation is CompositeMethod, IsByPrice(facts.Terms));
+        var (isComposite, isPriced) = (facts.Terms.Evaluation.HasTotals(), IsByPrice(facts.Terms));
         var bids = facts.IsRanked ? result.Ranking : [.. result.Ranking.OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal)];
-        return text.Facts(result.Prices is { } prices ? Benchmark(prices) : [])
+        var isByPriceAlone = facts.Terms.Evaluation.RanksByPriceAlone();
+        return text.Facts(result.Prices is { } prices && !isByPriceAlone ? Benchmark(prices) : [])
             .Table(["名次", "投标人", "投标报价（元）", "评标价（元）", "技术分", "商务分", "报价得分", "总分"], bids.Select(one => new[]
             {
                 Rank(facts, one), facts.NameOf(one.Bid.Bidder), facts.Amount(one.Bid.Price),
                 isPriced ? Money.FromYuan(one.Bid.PriceScore).ToString() : null,
                 isComposite ? one.WeightedTechnical.ToFixed(2) : null, isComposite ? one.WeightedBusiness.ToFixed(2) : null,
-                isPriced ? null : one.WeightedPrice.ToFixed(2), isComposite ? one.Total.ToFixed(2) : null,
+                isPriced || isByPriceAlone ? null : one.WeightedPrice.ToFixed(2), isComposite ? one.Total.ToFixed(2) : null,
             }))
             .Facts(("未入围的投标人", DocumentWording.Join("、", (result.ScreenedOut ?? []).Select(facts.NameOf))))
             .Optional("对中标候选人的评审意见", ["中标候选人", "优点", "风险"], (result.Opinions ?? []).Select(one =>

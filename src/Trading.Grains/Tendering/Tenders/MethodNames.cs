@@ -7,6 +7,7 @@ public static class MethodNames
 {
     public static string Of(EvaluationMethod method) => method switch
     {
+        _ when method.RanksByPriceAlone() => "最低投标价法",
         BenchmarkComposite => "综合评估法",
         ProcurementComposite => "综合评分法",
         LowestEvaluatedPrice { Price.Policy: not null } => "最低评标价法",

@@ -54,7 +54,7 @@ public static class OptionalTerms
             "price_form", "有最后报价的采购方式，只能按总价、费率、下浮率或者折扣报价。", "A final offer is one amount or one rate."),
         { Base: not null } or { Decimals: not null } or { Form: PriceForm.Fixed, Items: not null } => Fault(
             "price_form", "填写了不属于该报价方式的参数。", "A parameter does not belong to this price form."),
-        { Form: PriceForm.Fixed } => terms.Evaluation is CompositeMethod ? null : Fault(
+        { Form: PriceForm.Fixed } => terms.Evaluation.HasTotals() ? null : Fault(
             "price_form", "固定价不能按报价排序，请改用综合评分或者综合评估。", "Fixed prices cannot be ranked by price. Use a scored method.",
             terms.Evaluation.Transaction.IsProcurement() ? $"{Order87} 第五十五条" : "招标投标法 第四十一条"),
         { Items: { Length: > 0 and <= Pricing.MaximumItems } items, Form: var form }

@@ -1,5 +1,6 @@
 using Trading.Evaluation;
 using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
 using Trading.Grains.National;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.AwardModel;
@@ -86,6 +87,22 @@ public sealed class PricingTests
 
         Assert.Equal([0, 0, 0], result.Ranking.Select(one => one.Bid.PriceScore.Sign));
         Assert.Equal("A", Letters(result.Rejections?.Select(one => one.Bidder)));
+    }
+
+    [Fact]
+    public void A_lowest_price_lot_is_described_as_one_and_cannot_have_a_fixed_price()
+    {
+        var (tender, documents) = (Stages.Published.State, Stages.Published.State.Notice!.Documents);
+        var lot = documents.Lots[0];
+        lot = lot with
+        {
+            Ranking = new() { TechnicalWeight = 0, PriceWeight = 0 }, Pricing = new(PriceForm.Fixed),
+            Marks = lot.Marks! with { Items = [.. lot.Marks.Items.Where(item => item.Group == ScoreGroup.Technical)] },
+        };
+
+        Assert.Equal("最低投标价法", MethodNames.Of(lot.Evaluation));
+        Assert.Equal("通过评审的投标按报价由低到高排序。", lot.Evaluation.Describe()[^2].Zh);
+        Assert.Equal("price_form", Assert.Single(OptionalTerms.Faults(tender, documents with { Lots = [lot] })).Facts["field"]);
     }
 
     [Fact]
