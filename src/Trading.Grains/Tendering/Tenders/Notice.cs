@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Proofs.Certificates;
@@ -59,9 +60,14 @@ public sealed record Notice(
             DocumentsSm3 = e.DocumentsSm3,
             Schedules = Schedules.Add(e.Schedule),
             Schedule = schedule,
-            Deadlines = e.Deadlines,
+            Deadlines = [.. e.Deadlines.Select(one => KeptUnder(schedule, one))],
             PublishedAt = e.At,
         };
+
+    /// <summary>The periods that run from the sale of the documents do not restart with an amendment.</summary>
+    private ComputedDeadline KeptUnder(ScheduleRecord amended, ComputedDeadline recounted) =>
+        recounted.Clock is RuleIds.Preparation or RuleIds.DocumentSale && (amended.SaleFrom, amended.SaleTo) == (Schedule.SaleFrom, Schedule.SaleTo)
+            ? recounted with { At = Deadlines.FirstOrDefault(one => one.Clock == recounted.Clock)?.At ?? recounted.At } : recounted;
 
     /// <summary>
     /// The certificates of the keys that custodians sign with since theirs ended, by their numbers: those who rely on them confirmed each.

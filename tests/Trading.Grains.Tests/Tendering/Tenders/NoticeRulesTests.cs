@@ -272,6 +272,15 @@ public sealed class NoticeRulesTests
     }
 
     [Fact]
+    public void An_amendment_does_not_restart_the_preparation_period()
+    {
+        var play = Stages.Published.At(Terms.Beijing(2026, 3, 8, 12, 0));
+        var amended = play.When(Stages.Host, Amendment(play, Terms.Deadline));
+
+        Assert.Equal(("preparation", play.State.Notice!.Deadlines[0].At), (amended.State.Notice!.Deadlines[0].Clock, amended.State.Notice.Deadlines[0].At));
+    }
+
+    [Fact]
     public void A_changed_schedule_supersedes_the_one_in_force()
     {
         var play = Stages.Published.After(TimeSpan.FromDays(1));
