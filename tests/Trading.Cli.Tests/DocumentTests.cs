@@ -42,5 +42,13 @@ public sealed class DocumentTests : IDisposable
         Assert.Contains("Not a readable", await _bench.FailsAsync(1, "document", "verify", _bench.Write("a.pdf", "text")), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("empty.pdf", "", "it is empty")]
+    [InlineData("cut.pdf", "%PDF-1.7", "it is incomplete")]
+    [InlineData("copy.docx", "PK", "a Word copy has no seal")]
+    [InlineData("page.pdf", "<html>", "it has another format")]
+    public async Task An_unreadable_file_gets_its_cause(string name, string content, string cause) =>
+        Assert.Contains(cause, await _bench.FailsAsync(1, "document", "verify", _bench.Write(name, content)), StringComparison.Ordinal);
+
     public void Dispose() => _bench.Dispose();
 }

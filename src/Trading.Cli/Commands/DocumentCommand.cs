@@ -48,7 +48,8 @@ internal sealed class DocumentVerifyCommand : ToolCommand
 
             var digest = await Sm3.HashAsync(file, cancellation);
             var verdict = DocumentVerifier.Verify(file, trust, cancellation);
-            var failure = verdict.Status != SealStatus.Intact ? verdict.Status.English()
+            var failure = verdict.Status == SealStatus.Unreadable ? $"Not a readable PDF or OFD file: {WhyUnreadable(path, file)}"
+                : verdict.Status != SealStatus.Intact ? verdict.Status.English()
                 : verdict.Seals.Any(seal => seal.CertificateFault is not null) ? "Seals intact, but a certificate is not accepted" : null;
             Print($"{path}: {failure ?? verdict.Status.English()}");
             Print($"  SM3 {digest}");
@@ -63,6 +64,18 @@ internal sealed class DocumentVerifyCommand : ToolCommand
         }
     }
 
+    private static string WhyUnreadable(string path, Stream file)
+    {
+        file.Position = 0;
+        return file.ReadByte() switch
+        {
+            -1 => "it is empty",
+            _ when path.EndsWith(".docx", StringComparison.OrdinalIgnoreCase) => "a Word copy has no seal",
+            '%' or 'P' => "it is incomplete, damaged or protected by a password",
+            _ => "it has another format",
+        };
+    }
+
     private void Print(DocumentVerdict verdict)
     {
         if (verdict.Number is not null)
@@ -74,11 +87,11 @@ internal sealed class DocumentVerifyCommand : ToolCommand
         {
             string?[] facts =
             [
-                seal.Signer, seal.Certificate?.CreditCode, seal.Time?.ToString("u", CultureInfo.InvariantCulture),
+                seal.Signer, seal.Certificate?.CreditCode, seal.Time?.ToOffset(TimeSpan.FromHours(8)).ToString("yyyy-MM-dd HH:mm:ss zzz", CultureInfo.InvariantCulture),
                 seal.Detail ?? "intact", Describe(seal.CertificateFault), seal.Certificate?.IsTestOnly == true ? "TEST ONLY" : null,
                 seal.IsPartial ? "covers the pages but not every other part" : null,
             ];
-            Print($"  {(seal.Role is null ? "file" : $"issuer ({seal.Role})")}: {string.Join(", ", facts.Where(fact => fact is [_, ..]))}");
+            Print($"  {(seal.Role is null ? "seal over the file" : $"issuer ({seal.Role})")}: {string.Join(", ", facts.Where(fact => fact is [_, ..]))}");
         }
 
         foreach (var place in verdict.EmptyPlaces)
@@ -96,7 +109,7 @@ internal sealed class DocumentVerifyCommand : ToolCommand
         null => null,
         CertificateFault.Expired => "the certificate had expired",
         CertificateFault.NotYetValid => "the certificate was not yet valid",
-        CertificateFault.WrongIssuer or CertificateFault.BadSignature => "the certificate does not chain to a given SM2 root",
+        CertificateFault.WrongIssuer or CertificateFault.BadSignature => "the certificate does not chain to a given SM2 root; give the intermediate CAs too",
         _ => $"the certificate is not accepted ({fault})",
     };
 }
