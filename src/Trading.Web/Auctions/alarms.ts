@@ -61,7 +61,8 @@ export class Alarms {
 
   /** The timed phase has begun, or the connection has stalled. */
   public sound(news: 'started' | 'stalled'): void {
-    if (!this.isOut) {
+    // A bidder who has not confirmed is out, although its card does not say so yet.
+    if (!this.isOut && !(news === 'started' && this.question?.isConnected === true)) {
       this.bell.ring(news);
     }
   }

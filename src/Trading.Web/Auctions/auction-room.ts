@@ -158,12 +158,12 @@ function hear(next: Room): void {
   prices.stir();
   if (next.stage !== stage) {
     stage = next.stage;
-    if (stage !== 'asking') {
-      alarms?.withdraw();
-    }
-
     if (stage === 'bidding') {
       alarms?.sound('started');
+    }
+
+    if (stage !== 'asking') {
+      alarms?.withdraw();
     }
 
     // Before the listing the notice comes first; from then on the price does.
