@@ -118,9 +118,7 @@ internal static class DemoAward
     {
         var (cast, story) = (tender.Cast, tender.Story);
         tender.Clock.JumpTo(days.Publicity);
-        var details = (await cast.Supervisor.Client.Evaluation(tender.Id, DemoTender.Lot)).Report!.Candidates.Select(party =>
-            new CandidateDetails(party, Certificate: $"一级建造师 测{party.Value[^6..]}", Qualifications: "市政公用工程施工总承包二级"));
-        await tender.Do(cast.Tenderee, new PublishCandidates(DemoTender.Lot, days.PublicityEnds) { Details = [.. details] });
+        await PublishWithDetails(tender, days.PublicityEnds);
         var result = (await tender.View()).Result!;
         await story.Step(
             $"公示中标候选人：{string.Join("、", result.Candidates)}", $"The candidates are published for {(days.PublicityEnds - days.Publicity).Days} whole days.");
@@ -159,6 +157,14 @@ internal static class DemoAward
 
     /// <summary>The purchaser publishes the result.</summary>
     public static Task Publish(DemoTender tender, DateTimeOffset until) => tender.Do(tender.Cast.Tenderee, new PublishCandidates(tender.CurrentLot, until));
+
+    /// <summary>Publishes the candidates of a works lot with their certificates and qualifications.</summary>
+    public static async Task PublishWithDetails(DemoTender tender, DateTimeOffset until)
+    {
+        var details = (await tender.Cast.Supervisor.Client.Evaluation(tender.Id, DemoTender.Lot)).Report!.Candidates.Select(party =>
+            new CandidateDetails(party, Certificate: $"一级建造师 测{party.Value[^6..]}", Qualifications: "市政公用工程施工总承包二级"));
+        await tender.Do(tender.Cast.Tenderee, new PublishCandidates(DemoTender.Lot, until) { Details = [.. details] });
+    }
 
     /// <summary>移交见证科, 归档.</summary>
     /// <param name="noContract">Why there is no contract; null where there is one.</param>

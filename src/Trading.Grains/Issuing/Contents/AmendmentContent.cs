@@ -30,7 +30,7 @@ internal static class AmendmentContent
             .. from lot in facts.EachLot
                from row in OfLot(lot)
                select ($"{lot.LotName}：{facts.Term(row.Label)}", row.Value),
-            .. facts.Notice.Documents.Files.Select(file => ($"文件：{file.Name}", (string?)$"校验码 {file.Digest}")),
+            .. facts.Notice.Documents.Files.Select(file => ($"文件：{file.Name}", (string?)$"以此校验码的文件为准：\n{file.Digest}")),
         ];
         return rows.Where(row => row.Value is not null).ToLookup(row => row.Label, row => row.Value);
     }

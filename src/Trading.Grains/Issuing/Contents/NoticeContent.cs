@@ -1,3 +1,4 @@
+using System.Globalization;
 using Trading.Grains.Law;
 using Trading.Grains.Tenders;
 
@@ -24,7 +25,7 @@ internal static class NoticeContent
 
     public static (string, string?)[] Overview(TenderContent facts)
     {
-        var (stated, isProcurement) = (facts.Particulars, facts.Rules.IsProcurement);
+        var (stated, plan, isProcurement) = (facts.Particulars, facts.Notice.Documents.Plan, facts.Rules.IsProcurement);
         var ofWorks = isProcurement ? null : DocumentText.Missing;
         return
         [
@@ -32,6 +33,8 @@ internal static class NoticeContent
             ("采购方式的批准文号", DocumentWording.Join("、", facts.EachLot.Select(lot => lot.Terms.MethodApproval).Distinct())),
             ("投资项目代码", stated.ProjectCode), (isProcurement ? "采购需求" : "招标内容与范围", stated.Scope ?? DocumentText.Missing),
             ("项目规模", stated.Size ?? ofWorks), ("资金来源", stated.Funding ?? ofWorks), ("项目地点", stated.Site), ("实施时间", stated.Period),
+            (isProcurement ? "采购意向公开日期" : "招标计划发布日期", plan?.PublishedOn.ToString("yyyy年M月d日", CultureInfo.InvariantCulture)),
+            ("提前发布公告的理由", plan?.Urgency),
         ];
     }
 

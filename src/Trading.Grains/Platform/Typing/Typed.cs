@@ -83,7 +83,7 @@ public static partial class Typed
     }
 
     /// <summary>Full width as ASCII, every space and dash as the plain one, nothing invisible. Not NFKC, which would make 102 of 10².</summary>
-    private static string Narrow(string text) => string.Concat(text
+    internal static string Narrow(string text) => string.Concat(text
         .Where(letter => letter is not ((>= '\u200b' and <= '\u200f') or (>= '\u202a' and <= '\u202e') or '\u2060' or '\ufeff'))
         .Select(letter => letter switch
         {

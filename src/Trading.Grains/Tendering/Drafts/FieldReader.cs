@@ -48,7 +48,7 @@ internal sealed class FieldReader(IReadOnlyDictionary<string, string> fields, IR
     {
         var value = Raw(field);
         return value.Length == 0 ? whenEmpty ?? Missing(field, minimum)
-            : !int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number < minimum || number > maximum
+            : !int.TryParse(Typed.Narrow(value), NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number < minimum || number > maximum
                 ? Fault(
                     field,
                     string.Create(CultureInfo.InvariantCulture, $"请填写 {minimum} 到 {maximum} 之间的整数。"),

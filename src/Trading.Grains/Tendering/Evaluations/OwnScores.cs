@@ -14,6 +14,7 @@ internal static class OwnScores
 
     private static OwnScore? OfResult(Lot lot, EvaluationResult result, PartyId bidder) =>
         result.Ranking.FirstOrDefault(one => one.Bid.Bidder == bidder.Value) is not { } own || PointsOf(result, bidder) is not { } points ? null
+        : lot.Terms!.Decision is not null ? new OwnScore(ItemsOf(lot, points), own.Total, null, null, IsFirstEnvelope: false)
         // Where offers stay secret the total stands alone: less the items it would be the points of the price, which tell the lowest offer.
         : new OwnScore(lot.Award.Determined is null ? ItemsOf(lot, points) : [], own.Total, result.Ranking[0].Total, own.Rank, IsFirstEnvelope: false);
 

@@ -93,6 +93,7 @@ export const lines: Labels = {
   centre: ['交易中心', 'Centre'],
   'certify/1 subject': ['持有人', 'Holder'],
   changes: ['已知悉的实质性变动（项）', 'Changes acknowledged'],
+  'clarification/1 price-fen': ['本单位接受修正后的报价', 'Corrected price that we accept'],
   closed: ['截止时间', 'Closed at'],
   code: ['单位', 'Organisation'],
   complainant: ['投诉人', 'Complainant'],
@@ -109,7 +110,6 @@ export const lines: Labels = {
   'draw-envelope/1 party': ['参加方序号', 'Party number'],
   fault: ['不通过项', 'Failure'],
   file: ['文件', 'File'],
-  'file-size': ['大小（字节）', 'Size in bytes'],
   form: ['范围', 'Edition'],
   framework: ['框架协议', 'Framework'],
   from: ['自', 'From'],
@@ -186,7 +186,7 @@ export const lines: Labels = {
 
 /** Lines that hold only protocol data. They appear in the raw text alone. */
 export const technical: readonly string[] = [
-  'clock-source', 'command', 'custodian-encrypt', 'custodian-sign', 'document/1 place',
+  'clock-source', 'command', 'custodian-encrypt', 'custodian-sign', 'document/1 place', 'file-size',
   'step-up/1 act', 'step-up/1 origin', 'window-shut/1 release',
 ];
 

@@ -25,6 +25,8 @@ internal sealed class ScoresModel(Visitors visitors, IGrainFactory grains, IPart
 
     public MarkMethod? Marks => (Case.Method as MarkedMethod)?.Marks;
 
+    public bool IsRanked => Terms?.Decision is null;
+
     public bool IsPublished => Lot.Result is not null;
 
     public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)

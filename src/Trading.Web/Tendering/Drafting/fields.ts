@@ -196,7 +196,7 @@ export class DraftFields {
     const place = input.closest('section')?.querySelector<HTMLElement>('[data-saved]');
     if (place) {
       place.dataset['state'] = state;
-      const clock = new Date().toTimeString().slice(0, 8);
+      const clock = new Date().toLocaleTimeString('en-GB', { timeZone: 'Asia/Shanghai' });
       place.textContent = state === 'saved' ? say(`已保存 ${clock}`, `saved ${clock}`)
         : state === 'wait' ? say('未保存', 'not saved') : say('没有保存', 'could not be saved');
     }

@@ -44,7 +44,8 @@ function calculatePrice(root: HTMLElement, pricing: Pricing, ceiling: number): v
     field.addEventListener('input', update);
     return (): number => {
       const figure = read(field.value);
-      [field.dataset['sealedAs'], words.textContent] = [figure?.text ?? '', figure?.said ?? ''];
+      const problem = field.value.trim() === '' ? '' : say('不符合本栏的要求，无法计算报价。', 'This does not meet the field\'s requirements, so there is no price.');
+      [field.dataset['sealedAs'], words.textContent] = [figure?.text ?? '', figure?.said ?? problem];
       field.setCustomValidity(figure === null ? hint : '');
       return figure?.fen ?? Number.NaN;
     };

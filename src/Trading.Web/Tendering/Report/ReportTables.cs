@@ -105,7 +105,7 @@ internal static class ReportTables
         let candidate = named.View.Report.Candidates.IndexOf(bidder)
         select (object?[])
         [
-            place.Rank, named.NameOf(bidder), bidder.Value, place.Bid.Price, Number(place.WeightedTechnical), Number(place.WeightedBusiness),
+            named.Terms?.Decision is null ? place.Rank : null, named.NameOf(bidder), bidder.Value, place.Bid.Price, Number(place.WeightedTechnical), Number(place.WeightedBusiness),
             Number(place.WeightedPrice), Number(place.Total), candidate < 0 ? null : named.Terms?.Decision is null ? (object)(candidate + 1) : "是（不排序）",
         ]);
 

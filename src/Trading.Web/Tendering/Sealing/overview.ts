@@ -107,7 +107,7 @@ export class Overview {
       ...parts.map(partRow),
     ];
     const doubts = [
-      difference, ...fields.map(({ value, dataset }) => durationWarning(value, Number(dataset['days']))),
+      difference, lowPriceWarning(price, ceiling), ...fields.map(({ value, dataset }) => durationWarning(value, Number(dataset['days']))),
       ...doubtsOf(parts, own, others), ...this.warnings(),
     ].filter((doubt) => doubt !== null);
     this.body.replaceChildren(
@@ -115,6 +115,13 @@ export class Overview {
       ...doubts.map((doubt) => made('div', 'notice warn', made('p', '', doubt))));
     this.consent.hidden = difference === null;
   }
+}
+
+/** Catches 92 typed for 8% off, and an amount typed in units of 10,000 yuan. */
+function lowPriceWarning(price: number | null, ceiling: number): string | null {
+  return price !== null && price < ceiling / 2 ? say(
+    '报价不到最高投标限价的一半。请核对金额单位，以及是否填反了下浮率和折扣。',
+    'The price is less than half of the ceiling. Check its unit, and whether a rate means the share off or the share payable.') : null;
 }
 
 function fieldRow(field: HTMLInputElement): Row {

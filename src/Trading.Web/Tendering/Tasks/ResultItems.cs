@@ -1,5 +1,6 @@
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
 using Trading.Web.Bidder;
 using Trading.Web.Inboxes;
 
@@ -9,6 +10,16 @@ namespace Trading.Web.Tasks;
 internal static class ResultItems
 {
     private static readonly TimeSpan LetterShownFor = TimeSpan.FromDays(30);
+
+    /// <summary>The time limit for a complaint runs from the reply to an objection.</summary>
+    public static IEnumerable<InboxItem> Replies(InboxMatter matter, TenderView tender, TenderViewForActor? mine, DateTimeOffset now) =>
+        from own in mine?.OwnEnquiries ?? []
+        where own.Enquiry == Enquiry.Objection
+            && tender.Enquiries?.Answers.Any(answer => answer.Number == own.AnsweredIn && now - answer.At < LetterShownFor) == true
+        select new InboxItem("read_reply", Role.Bidder, matter, "异议已答复", $"/tenders/{tender.Id}/enquiries#own-{own.Enquiry}-{own.Number}")
+        {
+            Part = $"{own.Number}", IsOptional = true, Mark = "待阅", Button = "查看",
+        };
 
     public static IEnumerable<InboxItem> Of(InboxMatter matter, TenderView tender, TenderStanding standing, DateTimeOffset now)
     {

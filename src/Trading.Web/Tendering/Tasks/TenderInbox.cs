@@ -48,6 +48,7 @@ internal sealed class TenderInbox(
                 ? (await grain.ViewFor(person.As(isAgent ? Role.Agency : Role.Organisation)))?.Preparations : null;
             found.AddRange(open.Where(IsNeeded).Select(task => ItemOf(task, matter)));
             found.AddRange(standing is null ? [] : ResultItems.Of(matter, view, standing, now));
+            found.AddRange(ResultItems.Replies(matter, view, mine, now));
             foreach (var lot in view.Schedule is null ? [] : view.With(mine?.Openings ?? []).Lots)
             {
                 ImmutableArray<DeskTask> ofLot = [.. open.Where(task => task.Task.Lot == lot.Id)];

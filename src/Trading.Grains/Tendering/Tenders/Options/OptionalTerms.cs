@@ -145,7 +145,7 @@ public static class OptionalTerms
         var one when one.Most < 1 || one.Most >= one.Order.Length || one.Fewest is < 1 or > 3 || !Enum.IsDefined(one.DropOut) => Fault(
             "lot_limit", "可以中标的标段数至少为 1，且须少于标段总数。", "The limit must be at least 1 and below the number of lots."),
         var one when documents.Lots.Where(terms => one.Order.Contains(terms.Lot)).DistinctBy(terms => terms.Decision is null).Count() > 1 => Fault(
-            "lot_order", "兼投不兼中的各标段须都采用或者都不采用评定分离。", "Either all lots under the limit have an award panel, or none has."),
+            "lot_limit", "兼投不兼中的各标段须都采用或者都不采用评定分离。", "Either all lots under the limit have an award panel, or none has."),
         { Fewest: > 1 } one when documents.Lots.Any(terms => one.Order.Contains(terms.Lot) && terms.Decision is not null) => Fault(
             "lot_fewest", "评定分离在定标时才排除已中标的候选人，其投标仍计入家数。", "With an award panel, bidders at the limit still count as valid bids."),
         _ => null,

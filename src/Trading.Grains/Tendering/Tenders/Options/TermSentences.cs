@@ -87,7 +87,7 @@ public static class TermSentences
     private static MethodSentence Of(LotLimit limit) => Join(
         new(
             $"兼投不兼中：每家（含联合体成员）最多中 {limit.Most} 个标段，按 {string.Join("、", limit.Order)} 的顺序确定。"
-            + $"已满额的不能再中标，其报价仍参与计算；其余有效投标不足 {limit.Fewest} 家的，该标段失败。",
+            + $"已满额的不能再中标，其报价仍参与计算；{(limit.Fewest == 1 ? "没有其他有效投标" : $"其余有效投标不足 {limit.Fewest} 家")}的，该标段失败。",
             $"A company wins at most {limit.Most} of the lots {string.Join(", ", limit.Order)}, which are decided in that order. "
             + $"A bidder at the limit is skipped, but its price counts in the scores. A lot fails if fewer than {limit.Fewest} remain."),
         limit.DropOut == AfterDropOut.OthersStand
