@@ -1,7 +1,6 @@
 using Trading.Grains.Drafts;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Issuing;
 

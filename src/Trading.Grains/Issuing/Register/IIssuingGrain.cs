@@ -1,4 +1,3 @@
-using Orleans.Concurrency;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Issuing;

@@ -18,7 +18,7 @@ namespace Trading.Web.Committee;
 /// </summary>
 internal sealed record Worksheet(
     string Command, string Scope, string Bidders, int Offset, int PageSize, IEnumerable<string> Names, IEnumerable<WorksheetRow> Rows,
-    ImmutableArray<ReviewFault>? Signed, int? Decimals, bool IsByItem)
+    ImmutableArray<ReviewFault>? Signed, int? Decimals, bool IsByItem, ImmutableArray<PartyId>? Added)
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -40,7 +40,7 @@ internal sealed record Worksheet(
                 command, page.Readable, string.Join(' ', room.Bids.Select(bid => bid.Bidder)), bids.Offset, ListPage.Size,
                 bids.Items.Select(bid => page.BidderOf(bid.Bidder)),
                 isReview ? ReviewRows(page, texts) : room.Items!.Items.Select(item => RowOf(item, texts)),
-                isReview ? room.Reviewed : null, room.Items?.MarkDecimals, room.ByItem is not null),
+                isReview ? room.Reviewed : null, room.Items?.MarkDecimals, room.ByItem is not null, room.Added),
             Options);
     }
 

@@ -49,7 +49,7 @@ export class ReviewSheet extends Worksheet {
 
   /** Passes the row's undecided cells on all pages, except the flagged ones. */
   public confirm(row: Row): void {
-    this.store(this.rowKey(row), 'confirmed');
+    this.store(this.rowKey(row), this.confirmation);
   }
 
   public takesReason(row: Row, bid: number): boolean {
@@ -104,9 +104,16 @@ export class ReviewSheet extends Worksheet {
     return `review_bids ${this.data.scope} ${row.id}`;
   }
 
+  /** Names the refill, so that a row confirmed before it does not pass the new bids. */
+  private get confirmation(): string {
+    return `confirmed${this.data.added?.[0] ?? ''}`;
+  }
+
   private defaultOf(row: Row, bid: number): string | undefined {
-    return this.signedReason(row, bid) !== undefined ? 'fail'
-      : this.data.signed !== undefined || this.drafts.get(this.rowKey(row)) !== undefined ? '0' : undefined;
+    const confirmed = this.drafts.get(this.rowKey(row));
+    const passes = this.data.added?.includes(this.bidders[bid] ?? '') === true
+      ? confirmed === this.confirmation : this.data.signed !== undefined || confirmed !== undefined;
+    return this.signedReason(row, bid) !== undefined ? 'fail' : passes ? '0' : undefined;
   }
 
   /** This row's part of the signed reason, which restores a review in another browser. */

@@ -15,6 +15,8 @@ export interface WorksheetData {
   readonly rows: readonly Row[];
   /** The faults in the member's last signed review. */
   readonly signed?: readonly ReviewFault[];
+  /** The bidders that the last refill admitted. */
+  readonly added?: readonly string[];
   readonly decimals?: number;
   /** Whether each item orders the blind bids differently. */
   readonly isByItem: boolean;

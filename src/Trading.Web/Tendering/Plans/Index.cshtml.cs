@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Grains.Law;
@@ -21,7 +22,7 @@ internal sealed class PlansModel(IPlans plans, IGrainFactory grains, Visitors vi
 
     public PartyId? Tenderee { get; private set; }
 
-    public string NewId { get; } = Guid.NewGuid().ToString("N")[..16];
+    public string NewId { get; } = RandomNumberGenerator.GetHexString(16, lowercase: true);
 
     public IEnumerable<DateOnly> Months =>
         from ahead in Enumerable.Range(0, 24)

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Grains.Journal;
 using Trading.Grains.Plans;
-using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
 using Trading.Web.Components;
