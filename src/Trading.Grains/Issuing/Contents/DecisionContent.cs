@@ -13,7 +13,7 @@ internal static class DecisionContent
                 .. facts.Project, .. facts.Owners, ("定标方法", TermSentences.Of(facts.Terms.Decision!).Zh),
                 ("定标时间", DocumentWording.Time(decided.At) + (decided.IsLate ? "（超过规定的期限）" : "")),
                 ("定标委员会组长", decided.Members[0]), ("定标委员会成员", string.Join('、', decided.Members)),
-                ("成员变更", DocumentWording.Join("\n", decided.Changes)),
+                ("成员变更", DocumentWording.Join("\n", decided.Changes)), facts.AtLotLimit,
             ])
             .Section("定标过程");
         foreach (var (index, round) in decided.Rounds.Index())
@@ -24,6 +24,9 @@ internal static class DecisionContent
                 .Facts(("组长的决定", round.ChairChoice is { } choice ? facts.NameOf(choice) : null));
         }
 
-        return text.Section("定标结果").Facts(("拟定中标人", facts.FullNameOf(decided.Winner)), ("公示截止时间", DocumentWording.Deadline(decided.Until)));
+        var price = facts.Lot.Award.Published!.Result.Ranking.First(one => one.Bid.Bidder == decided.Winner.Value).Bid.Price;
+        return text.Section("定标结果")
+            .Facts(("拟定中标人", facts.FullNameOf(decided.Winner)), ("投标报价", facts.Price(price)), ("公示截止时间", DocumentWording.Deadline(decided.Until)))
+            .Paragraph($"对定标结果有异议的，应当在公示期内使用数字证书登录 {facts.Address} 书面提出。");
     }
 }

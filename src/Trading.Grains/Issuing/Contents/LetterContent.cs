@@ -41,7 +41,8 @@ internal static class LetterContent
                     place is null || !facts.IsRanked ? null : $"{(hasPoints ? $"{place.Total.ToFixed(2)} 分，" : "")}第 {place.Rank} 名"),
                 (facts.IsUnqualified(grounds) ? "未通过资格审查的原因" : "否决投标的原因", facts.Reasons(grounds)),
                 ("不予价格扣除的原因", facts.Reasons(Declarations.DeniedTo(lot, bidder))),
-                ("不能中标的原因", lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bidder)?.Reason))
+                ("不能中标的原因", lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bidder)?.Reason
+                    ?? ((lot.Award.Determined?.Skipped ?? LotLimits.Excluded(facts.Tender, lot))?.Contains(bidder) == true ? "兼投不兼中：贵单位可中的标段数已满" : null)))
             .Quote(facts.Terms.Bond.Fen > 0 ? Refund(facts, bidder, award.At) : null, "特此通知。")
             .Seals(award.At, facts.Issuer(award.By));
     }

@@ -25,7 +25,7 @@ internal static class ResultContent
             ]);
         }
 
-        return Evaluation(text, facts, published)
+        return Evaluation(text.Facts(facts.AtLotLimit), facts, published)
             .Section("提出异议的渠道和方式")
             .Paragraph($"投标人或者其他利害关系人对评标结果有异议的，应当在公示期内使用数字证书登录 {facts.Address} 书面提出。招标人自收到异议之日起 3 日内答复。")
             .Paragraph($"公示期内暂停招标投标活动的，期限是否顺延以交易平台公布的为准。", ParagraphStyle.Note)

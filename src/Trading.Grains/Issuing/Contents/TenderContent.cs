@@ -31,6 +31,9 @@ internal sealed partial record TenderContent(Tender Tender, LotId? LotId, Docume
     /// <summary>False where an award panel chooses among unranked candidates (评定分离).</summary>
     public bool IsRanked => Terms.Decision is null;
 
+    public (string, string?) AtLotLimit =>
+        ("因兼投不兼中不能中标的投标人", DocumentWording.Join("、", (LotLimits.Excluded(Tender, Lot) ?? []).Select(NameOf)));
+
     public string LotName => $"{Lot.Plan.Name}（{Lot.Id}）";
 
     public IEnumerable<TenderContent> EachLot =>

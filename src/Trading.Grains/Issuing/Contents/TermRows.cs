@@ -89,8 +89,7 @@ internal static class TermRows
             _ => "投标文件正文",
         })),
         .. (lot.Terms.BidDocuments ?? []).Select(one => one.IsOptional ? $"{one.Name}（如有）" : one.Name),
-        .. lot.Terms.BidDocuments is null ? Array.Empty<string>() : [lot.Term(BidChecklist.MarksNote)],
-    ]);
+    ]) + (lot.Terms.BidDocuments is null ? "" : $"\n注：{lot.Term(BidChecklist.MarksNote)}");
 
     private static string Describe(ObjectiveItem rule, LotTerms terms) =>
         $"按“{terms.OpeningList.Fields.FirstOrDefault(field => field.Name == rule.Field)?.Label}”计分：" + string.Join('；', rule.Steps.Select(step =>

@@ -202,7 +202,7 @@ public static class TenderViews
             ContractNumber = lot.ContractNumber,
             ContractEnd = lot.Award.ContractEnd,
             ContractKept = lot.Award.Kept,
-            Skipped = lot.Award.Published?.Skipped,
+            Skipped = LotLimits.Excluded(tender, lot),
             Chosen = lot.Failed is null ? lot.Award.Decided?.Winner : null,
             RenewedAt = lot.Award.Awarded is { NoticeUntil: not null } renewed ? renewed.At : null,
             Consortia = [.. (lot.Award.Published?.Candidates ?? []).Select(candidate => Consortia.Of(lot, candidate)).OfType<OpenedConsortium>()],

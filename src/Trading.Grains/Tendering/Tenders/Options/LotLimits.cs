@@ -37,6 +37,19 @@ internal static class LotLimits
         : lot.Stage > LotStage.Evaluated ? lot.Award.Determined?.Skipped ?? lot.Award.Published?.Skipped ?? []
         : [.. result.Ranking.Select(one => new PartyId(one.Bid.Bidder)).Where(bidder => IsReached(tender, lot, bidder))];
 
+    /// <summary>Returns the published bidders that the limit keeps from the candidates or a panel's ballot; null if none.</summary>
+    public static ImmutableArray<PartyId>? Excluded(Tender tender, Lot lot)
+    {
+        if (lot.Terms?.Decision is null || lot.Award.Published is not { } published)
+        {
+            return lot.Award.Published?.Skipped;
+        }
+
+        var onBallot = (lot.Award.Decided?.Rounds ?? []).SelectMany(round => round.Points).Select(one => one.Candidate);
+        ImmutableArray<PartyId> excluded = [.. published.Candidates.Except(onBallot).Where(one => IsReached(tender, lot, one))];
+        return excluded.IsEmpty ? null : excluded;
+    }
+
     public static ImmutableArray<RankedBid> Remaining(Tender tender, Lot lot, EvaluationResult result)
     {
         var skipped = Skipped(tender, lot, result);
