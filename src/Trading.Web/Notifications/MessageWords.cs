@@ -24,7 +24,7 @@ internal static class MessageWords
     {
         MessageTopic.Followed => (texts["所关注项目的消息"], texts["文件修改、答疑、开标前一小时、候选人和结果。投标不等于关注：请在项目页面按“关注”。"]),
         MessageTopic.Bids => (texts["本单位投标的消息"], texts["公开开标之后：解密、澄清要求、中标或未中标及原因。谈判、磋商、询价等不公开开标的，请看待办。"]),
-        MessageTopic.Auctions => (texts["我参加的竞价"], texts["被超过、截止前十分钟、询问。消息不写标的和价格，但发送方能得知您在参加竞价。"]),
+        MessageTopic.Auctions => (texts["我参加的竞价"], texts["资格确认、被超过、截止前十分钟、询问、竞得。消息不写标的和价格，但发送方能得知您在参加竞价。"]),
         _ => (texts["即将到期的待办"], texts["期限前一天提醒一次。"]),
     };
 
