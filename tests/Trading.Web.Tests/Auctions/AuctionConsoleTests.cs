@@ -87,7 +87,7 @@ public sealed class AuctionConsoleTests
 
         // The buyer signs what it can read, and finance gives the other one its deposit back.
         await holder.Go(Room);
-        await holder.Page.Locator("[data-command=sign_letter] [data-letter]").WaitForAsync();
+        await holder.Page.Locator("[data-command=sign_letter] dt:text-is('竞得人')").First.WaitForAsync();
         Assert.Empty(await Probe.Rules(holder.Page));
         await holder.Fits("auction-letter-card");
         await Do(holder, "sign_letter", Desk.KeysOf(play.Bidders[1]));

@@ -73,7 +73,7 @@ public sealed class FaultyOpeningTests
         await ReleaseWrongShare(play, 2, good.Bidder);
         Assert.All((await Room(play)).Rows, row => Assert.Null(row.Price));
         Assert.Equal(OpeningPhase.CustodianRelease, (await Room(play)).Phase);
-        Assert.Contains((await Room(play)).Feed, entry => entry.English.Contains("share", StringComparison.OrdinalIgnoreCase));
+        Assert.Contains((await Room(play)).Feed, entry => entry.English == "Custodian 2 decrypted");
         await Share(play, 2);
 
         // The third one's share of the file that nobody could read is missing to its quorum: it comes from the first custodian.

@@ -7,13 +7,13 @@ using Trading.Web.Tests.Support;
 namespace Trading.Web.Tests.Pilot;
 
 /// <summary>The centre and the people of the pilot, each with a browser profile of its own.</summary>
-internal sealed class County(CentreHost host, Participant[] people)
+internal sealed class County(CentreHost host, BrowserVisit browser, Participant[] people, Credentials[] pool)
 {
     public const string Specialty = "A080101";
 
     public CentreHost Host => host;
 
-    public Participant[] Everybody => people;
+    public Participant[] Everybody => [.. people, .. Experts];
 
     public Participant SystemAdministrator => people[0];
 
@@ -33,7 +33,7 @@ internal sealed class County(CentreHost host, Participant[] people)
 
     public Participant[] Bidders => people[8..11];
 
-    public Participant[] Experts => people[11..];
+    public Participant[] Experts { get; private set; } = [];
 
     /// <summary>The number that reception accepted for the tender.</summary>
     public string Tender { get; set; } = "";
@@ -51,7 +51,7 @@ internal sealed class County(CentreHost host, Participant[] people)
             Of("测试受理员", centre), Of("测试组织员", centre), Of("测试见证员", centre),
             Of("测试县住建局", CentreHost.Code(5)), Of("测试县教育局", CentreHost.Code(1)), Of("测试招标代理公司", CentreHost.Code(2)),
             .. Enumerable.Range(1, 3).Select(n => Of($"测试投标人{n}公司", CentreHost.Code(100 + n))),
-            .. Enumerable.Range(1, 5).Select(n => Of($"测试评委{n}", code: null)),
+            .. Enumerable.Range(10, 12).Select(n => Of($"测试专家{n}", code: null)),
         ];
 
         Credentials Of(string name, string? code, IssuedKey? registered = null)
@@ -70,16 +70,23 @@ internal sealed class County(CentreHost host, Participant[] people)
         }
     }
 
-    public static async Task<County> Open(CentreHost host, BrowserVisit browser, Credentials[] credentials) => new(
-        host, await Task.WhenAll(credentials.Select(async one => new Participant(one, await Desk.Open(browser, host, 1366), host.Url))));
+    public static async Task<County> Open(CentreHost host, BrowserVisit browser, Credentials[] credentials) =>
+        new(host, browser, await Browse(host, browser, credentials[..11]), credentials[11..]);
+
+    /// <summary>Opens a browser for each expert who was drawn.</summary>
+    public async Task Summon(IEnumerable<string> names) =>
+        Experts = await Browse(host, browser, names.Select(name => pool.Single(one => one.Name == name)));
 
     public static byte[] Pdf(string text) => Encoding.UTF8.GetBytes($"%PDF-1.4 {text}");
 
     /// <summary>Ends everybody's day, and logs in those who work on the given day of 2027.</summary>
     public async Task BeginDay(int month, int day, params Participant[] present)
     {
-        await Task.WhenAll(people.Select(one => one.EndDay()));
+        await Task.WhenAll(Everybody.Select(one => one.EndDay()));
         host.Clock.MoveTo(new DateTimeOffset(2027, month, day, 9, 30, 0, TimeSpan.FromHours(8)).ToUniversalTime());
         await Task.WhenAll(present.Select(one => one.LogIn()));
     }
+
+    private static Task<Participant[]> Browse(CentreHost host, BrowserVisit browser, IEnumerable<Credentials> people) =>
+        Task.WhenAll(people.Select(async one => new Participant(one, await Desk.Open(browser, host, 1366), host.Url)));
 }

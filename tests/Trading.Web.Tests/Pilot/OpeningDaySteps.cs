@@ -76,6 +76,7 @@ internal static class OpeningDaySteps
         await reception.Send("invite_experts", "#invite button[type=submit]");
         var links = reception.Page.Locator(".slips [data-address]");
         await links.Counts(5);
+        await county.Summon(await reception.Page.Locator(".slips [data-name]").AllInnerTextsAsync());
         await Task.WhenAll(county.Experts.Zip(await links.AllInnerTextsAsync(), async (expert, link) =>
         {
             await expert.Go(link);

@@ -34,8 +34,8 @@ public sealed class WayInTests
         await desk.Picture("search");
         await page.ClickAsync($"main a[href='/tenders/{TenderPlay.Id}']");
 
-        await page.Locator("dfn.term", new PageLocatorOptions { HasText = "份额" }).FocusAsync();
-        await page.Locator(".term-meaning:visible").Says("单独一份什么也打不开");
+        await page.Locator("dfn.term", new PageLocatorOptions { HasText = "保管人" }).FocusAsync();
+        await page.Locator(".term-meaning:visible").Says("他们合起来也打不开");
         await desk.Picture("term");
         await page.Keyboard.PressAsync("Escape");
         await page.Locator(".term-meaning:visible").Counts(0);

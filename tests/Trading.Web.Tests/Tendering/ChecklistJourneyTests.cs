@@ -184,7 +184,8 @@ public sealed class ChecklistJourneyTests
 
         var card = page.Locator("[data-command=answer_clarification]");
         await card.Locator("[data-correction] .facts").Says($"{new Money(BidPackage.Of(2).Fen)}");
-        await card.Locator("[data-correction] tbody").Says("!J");
+        await card.Locator("[data-correction] tbody").Says("表-08!H10");
+        await card.Locator("[data-correction] tbody").Says("675840");
         await Fits(desk, "correction");
         await desk.Choose(Desk.KeysOf(bidder));
         await card.Locator("[data-corrected] input").First.CheckAsync();

@@ -34,7 +34,9 @@ public sealed class TwoEnvelopePlayTests(TwoEnvelopePlay play) : IClassFixture<T
             // Prices are cleared after the second opening, and the reader clears them again.
             Assert.Equal(record.Manifest.Restricted, results.Single(result => result.Number == 59).Outcome != CheckOutcome.NotApplicable);
             Assert.Equal(2, record.Tender.Lots[TenderPlay.Lot].Award.Published!.Result.Ranking.Length);
-            Assert.DoesNotContain(record.Archive.Paths, path =>
+
+            // The centre writes the result letter without the sealed price.
+            Assert.DoesNotContain(record.Archive.Paths.Except([$"issued/1-JGTZ-1-{play.Bidders[1].Party}.pdf"]), path =>
                 path.Contains(play.Bidders[1].Party.Value, StringComparison.Ordinal) && !path.Contains("technical", StringComparison.Ordinal));
         }
     }
@@ -86,8 +88,8 @@ public sealed class TwoEnvelopePlayTests(TwoEnvelopePlay play) : IClassFixture<T
     [Theory]
     [InlineData("", "本标段分两次开标：")]
     [InlineData("room", "未通过，报价不开启")]
-    [InlineData("opening-record", "第二信封开标：")]
-    [InlineData("opening-record?first=true", "第一信封开标：")]
+    [InlineData("opening-record", "第二信封（报价文件）")]
+    [InlineData("opening-record?first=true", "第一信封（商务及技术文件）")]
     [InlineData("results", "测试投标人1公司")]
     [InlineData("scores", "第一信封未通过")]
     [InlineData("report", "双信封")]
@@ -105,7 +107,7 @@ public sealed class TwoEnvelopePlayTests(TwoEnvelopePlay play) : IClassFixture<T
         Assert.Equal(
             [HttpStatusCode.OK, HttpStatusCode.NotFound, HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.OK],
             play.Between.Select(page => page.Status));
-        Assert.Contains("这是第一信封的评审报告", play.Between[0].Text, StringComparison.Ordinal);
+        Assert.Contains("本报告是第一信封的评审报告", play.Between[0].Text, StringComparison.Ordinal);
         Assert.Contains("第二信封开标", play.Between[2].Text, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, play.Workbook);
     }

@@ -47,7 +47,8 @@ public sealed class TiesPlayTests
         Assert.Contains("抽出之前不能定标", published, StringComparison.Ordinal);
         Assert.Contains("未附依法缴纳税收的证明", published, StringComparison.Ordinal);
         Assert.Contains("候选人并列，公开抽取先后", await Page(host, null, $"tenders/{TenderPlay.Id}"), StringComparison.Ordinal);
-        Assert.Contains("并列投标人的先后", await Page(host, play.Supervisor, "desk"), StringComparison.Ordinal);
+        Assert.Contains($"{Lot}/room#own", await Page(host, play.Supervisor, "desk"), StringComparison.Ordinal);
+        Assert.Contains("并列投标人的先后", await Page(host, play.Supervisor, $"{Lot}/room"), StringComparison.Ordinal);
         var refused = await Assert.ThrowsAsync<CentreRefusedException>(() => play.Tenderee.Client.Execute(TenderPlay.Id, new AwardLot(
             TenderPlay.Lot,
             play.Tenderee.Identity.Sign(new AwardRecord(
