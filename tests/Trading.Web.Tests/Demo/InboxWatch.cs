@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Authentication.BearerToken;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -71,10 +72,11 @@ internal sealed class InboxWatch(HashSet<string> leftUndone) : IDemoWatcher
     private async Task<HttpResponseMessage> Watch(Person person, Step step, Func<Task<HttpResponseMessage>> send)
     {
         bool IsOffered(InboxItem item) => item.Wait is null && step.Does(item);
+        bool IsOfferedForLot(InboxItem item) => IsOffered(item) && (step.Lot is null || item.Part is null || item.Part == step.Lot);
 
         if (DemoTender.ExpectedRefusal is { } code)
         {
-            if (!InboxExceptions.WronglyFilledIn.Contains(code) && await Until(person, items => !items.Any(IsOffered)) is not null)
+            if (!InboxExceptions.WronglyFilledIn.Contains(code) && await Until(person, items => !items.Any(IsOfferedForLot)) is not null)
             {
                 _faults.Add($"{step.Command} was offered, and is refused with {code}");
             }
@@ -150,7 +152,7 @@ internal sealed class InboxWatch(HashSet<string> leftUndone) : IDemoWatcher
         _centre.GetRequiredService<IOptionsMonitor<BearerTokenOptions>>().Get(IdentitySetup.TokenScheme).BearerTokenProtector.Unprotect(token)!.Principal)!;
 
     /// <param name="Path">The parts of its address, the act's name last.</param>
-    private sealed record Step(string[] Path, string? Role)
+    private sealed record Step(string[] Path, string? Role, string? Lot)
     {
         public string Command => Path[^1];
 
@@ -188,9 +190,14 @@ internal sealed class InboxWatch(HashSet<string> leftUndone) : IDemoWatcher
 
             return request.Method == HttpMethod.Post && path.Length > 2 && Names.Contains(path[^1]) && request.Headers.Authorization?.Parameter is { } token
                 ? await watch.Watch(
-                    watch.Remember(token), new Step(path, request.Headers.TryGetValues(ApiMap.RoleHeader, out var role) ? role.First() : null),
+                    watch.Remember(token),
+                    new Step(path, request.Headers.TryGetValues(ApiMap.RoleHeader, out var role) ? role.First() : null, await LotOf(request)),
                     () => base.SendAsync(request, cancellationToken))
                 : await base.SendAsync(request, cancellationToken);
         }
+
+        private static async Task<string?> LotOf(HttpRequestMessage request) =>
+            DemoTender.ExpectedRefusal is null || request.Content is null ? null
+                : JsonNode.Parse(await request.Content.ReadAsStringAsync())?["command"]?["lot"]?.ToString();
     }
 }

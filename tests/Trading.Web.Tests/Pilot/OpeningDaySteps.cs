@@ -143,6 +143,8 @@ internal static class OpeningDaySteps
         const string Flagged = "[data-matrix] [data-cell=flagged]";
         var rows = expert.Page.Locator("[data-matrix] [data-confirm]");
         await rows.First.WaitForAsync();
+        // The chair's credit check arrives live and redraws the matrix.
+        await expert.Page.Locator("[data-matrix]").GetByText("没有限制投标的信息").Counts(3);
         await expert.Page.Locator("[data-matrix]").GetByText("正在检索文件").Counts(0);
         foreach (var row in await rows.EvaluateAllAsync<string[]>("(all) => all.map((one) => one.dataset.confirm)"))
         {

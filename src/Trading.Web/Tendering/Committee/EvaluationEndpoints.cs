@@ -18,7 +18,7 @@ internal static class EvaluationEndpoints
         Get("answer_file", "/api/tenders/{tender}/lots/{lot}/answer-files/{digest}", Access.Of(Role.Bidder, Role.Expert, Role.Tenderee, Role.Supervisor), "澄清答复附件",
             "A file that a bidder submitted with its answer, for itself, the lot's committee and the supervisor; access is logged.", AnswerFiles.Download)
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
-        Get("objection_file", "/api/tenders/{tender}/objection-files/{digest}", Access.Of(Role.Bidder, Role.Tenderee, Role.Agency, Role.Supervisor), "异议附件",
+        Get("objection_file", "/api/tenders/{tender}/objection-files/{digest}", Access.LoggedIn, "异议附件",
             "Downloads an attachment of an objection, for the objector, the tenderee, its agency and the supervisor; access is logged.", ObjectionApi.Download)
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
         Get("credit_page", "/api/tenders/{tender}/lots/{lot}/credit-pages/{digest}", Access.Of(Role.Expert, Role.Tenderee, Role.Agency), "信用查询留存页面",

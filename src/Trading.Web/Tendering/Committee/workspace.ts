@@ -198,7 +198,7 @@ export class Workspace implements WorksheetListener {
     }
 
     const data = JSON.parse(json) as WorksheetData;
-    if (this.sheet?.data.command === data.command && this.sheet.data.scope === data.scope) {
+    if (this.sheet?.data.command === data.command && this.sheet.data.scope === data.scope && this.sheet.data.bidders === data.bidders) {
       this.sheet.data = data;
     } else {
       this.sheet = data.command === 'review_bids' ? new ReviewSheet(data, this.drafts) : new ScoreSheet(data, this.drafts);

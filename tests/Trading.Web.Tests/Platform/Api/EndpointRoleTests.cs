@@ -86,7 +86,7 @@ public sealed partial class EndpointRoleTests
         ["own_file"] = "Bidder",
         ["bid_content"] = "Expert Tenderee Agency",
         ["bid_paper"] = "Expert Tenderee Agency",
-        ["objection_file"] = "Bidder Tenderee Agency Supervisor",
+        ["objection_file"] = LoggedIn,
         ["answer_file"] = "Bidder Expert Tenderee Supervisor",
         ["release_kit"] = "Bidder",
         ["custody_kit"] = "Custodian",

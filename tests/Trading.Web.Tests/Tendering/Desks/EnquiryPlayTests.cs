@@ -109,6 +109,10 @@ public sealed class EnquiryPlayTests
         await tenderee.Picture("answers-objection");
         await tenderee.Press("#answers button[type=submit]");
         await Desk.Either(tenderee.Page.GetByText("现在没有待答复的提问或异议"), tenderee.Page.Locator("#answers [data-error]"));
+        await objecting.Enter(Desk.SigningKeyOf(bidders[0]), "/desk");
+        await objecting.Page.ClickAsync("[data-item=read_reply] a.act");
+        await objecting.Page.GetByText("下载答复函").ClickAsync();
+        await objecting.Page.Locator("main").Says("YYDF-1");
 
         await play.Organiser.Client.BeginOpening(
             TenderPlay.Id, TenderPlay.Lot, play.Officer.Encryption, play.Supervisor.Encryption);

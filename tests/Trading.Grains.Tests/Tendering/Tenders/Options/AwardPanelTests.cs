@@ -6,6 +6,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.AwardModel;
 using Trading.Grains.Tests.Evaluations;
+using Trading.Grains.Tests.Issuing;
 using Trading.Grains.Tests.Tenders.Support;
 using static Trading.Grains.Tests.Tenders.Support.Options;
 
@@ -130,6 +131,19 @@ public sealed class AwardPanelTests
 
         Assert.Throws<CheckFailedException>(() => PanelChecks.Recount(
             lot with { Panels = lot.Panels with { Decisions = [lot.Award.Decided! with { Winner = Party('D') }] } }));
+    }
+
+    [Fact]
+    public void The_result_and_the_report_name_a_candidate_that_won_an_earlier_lot()
+    {
+        var opened = Opened(
+            Works with { Decision = Voting.Terms }, new LotLimit(1, EvaluatedTenders.Lots, AfterDropOut.OthersStand),
+            lot => Enumerable.Range(0, 3).Select(n => List(lot, 5_500_000 - (n * 100_000))));
+        var published = AfterPublicity(EvaluatedTenders.EachLot(EvaluatedTenders.EachLot(opened, EvaluatedTenders.Evaluate), Publish));
+        var decided = EvaluatedTenders.EachLot(published, play => Vote(Step(Form(play), "BBBBB"), play.Lot == Terms.Lot ? "BBBBB" : "CCCCC"));
+
+        Assert.Equal(["", "B"], TenderViews.Of(decided.State)!.Lots.Select(lot => Letters(lot.Result!.Skipped)));
+        Issued.Says(decided.Plan().Documents[^1].Text(), $"因兼投不兼中不能中标的投标人|{Party('B')}", "5,300,000.00");
     }
 
     private static Actor Member(int index) => Voting.Staff[index].As(Role.Tenderee);
