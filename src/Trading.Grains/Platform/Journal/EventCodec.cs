@@ -17,6 +17,9 @@ public sealed class EventCodec<TEvent> where TEvent : class
 {
     private readonly FrozenDictionary<Type, Member> _members;
 
+    private readonly DecodedEventCache<TEvent> _decoded = new(json =>
+        JsonSerializer.Deserialize<TEvent>(json, GrainJson.Options) ?? throw new JsonException("its body is null"));
+
     private EventCodec() =>
         _members = GrainJson.FamilyOf(typeof(TEvent)).ToFrozenDictionary(m => m.Type, m => new Member(m.Type, m.Name));
 
@@ -55,8 +58,7 @@ public sealed class EventCodec<TEvent> where TEvent : class
         try
         {
             var json = recorded.Private is null ? Encoding.UTF8.GetBytes(recorded.Body) : PrivatePart.Join(recorded.Body, recorded.Private);
-            var @event = JsonSerializer.Deserialize<TEvent>(json, GrainJson.Options)
-                ?? throw new JsonException("its body is null");
+            var @event = _decoded.Decode(json);
             return _members[@event.GetType()].Type == recorded.Type
                 ? @event
                 : throw new JsonException($"its body says it is a {_members[@event.GetType()].Type}");

@@ -1,0 +1,24 @@
+using System.Text;
+using Trading.Grains.Journal;
+
+namespace Trading.Grains.Tests.Journal;
+
+public sealed class DecodedEventCacheTests
+{
+    private readonly DecodedEventCache<string> _cache = new(Encoding.UTF8.GetString);
+
+    [Fact]
+    public void Readers_of_one_event_share_its_instance() => Assert.Same(Decode(Body(1)), Decode(Body(1)));
+
+    [Fact]
+    public void Events_that_fall_into_one_slot_stay_distinct()
+    {
+        var bodies = Enumerable.Range(0, 2_000).Select(Body).ToArray();
+
+        Assert.Equal(bodies, Array.ConvertAll(bodies, Decode));
+    }
+
+    private static string Body(int number) => $"{number,2000}";
+
+    private string Decode(string body) => _cache.Decode(Encoding.UTF8.GetBytes(body));
+}
