@@ -25,7 +25,13 @@ internal static class BiddingSteps
             ("lot-001-estimate", "8000000"), ("lot-001-ceiling", "8000000"), ("lot-001-bond", "100000"),
             ("fair_by", "测试法规股"), ("fair_day", "2027-01-04"),
         ];
-        await agency.Fill([.. fields.Select(one => ($"#f-{one.Field}", one.Value))]);
+        foreach (var (field, value) in fields)
+        {
+            // Leaving a field saves it. At a script's speed, the saves would look like a request loop.
+            await agency.Fill(($"#f-{field}", value));
+            await Task.Delay(250);
+        }
+
         await agency.Select("#f-fair_result", "passed");
         await agency.Click("[data-propose]");
         await agency.Page.Locator("[data-check=preparation].passed").WaitForAsync();
