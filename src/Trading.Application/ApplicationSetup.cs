@@ -1,7 +1,19 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Trading.Application.Auctions;
+using Trading.Application.Complaints;
 using Trading.Application.Deposits;
 using Trading.Application.Experts;
+using Trading.Application.Notifications;
+using Trading.Application.Onsite.Guests;
+using Trading.Application.Onsite.Recordings;
+using Trading.Application.Onsite.Seats;
+using Trading.Application.Parties;
 using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Application.Tendering.Drafts;
+using Trading.Application.Tendering.Evaluations;
+using Trading.Application.Tendering.Notices;
 
 namespace Trading.Application;
 
@@ -10,16 +22,45 @@ public static class ApplicationSetup
     /// <summary>Registers the pipeline and every handler. The host supplies the interfaces that they depend on.</summary>
     public static IServiceCollection AddTradingApplication(this IServiceCollection services)
     {
-        var handlers =
-            from type in typeof(ApplicationSetup).Assembly.GetTypes()
-            from contract in type.GetInterfaces()
-            where !type.IsGenericType && contract.IsGenericType && contract.GetGenericTypeDefinition() == typeof(ICommandHandler<,>)
-            select (contract, type);
-        foreach (var (contract, type) in handlers)
-        {
-            services.AddSingleton(contract, type);
-        }
-
-        return services.AddSingleton<CommandPipeline>().AddSingleton<SecretReuseCheck>().AddSingleton<ManualRefundQuery>();
+        services.Add(UseCases.Implementing<ICommandHandler>().Select(type => ServiceDescriptor.Singleton(typeof(ICommandHandler), type)));
+        services.Add(UseCases.Implementing<ICommandBehavior>().Select(type => ServiceDescriptor.Singleton(typeof(ICommandBehavior), type)));
+        return services
+            .AddSingleton<Attendance>()
+            .AddSingleton<AuctionFirms>()
+            .AddSingleton<AuctionRegister>()
+            .AddSingleton<CallerUploads>()
+            .AddSingleton<CommandPipeline>()
+            .AddSingleton<CommandSender>()
+            .AddSingleton<CommitteeFacts>()
+            .AddSingleton<ComplaintFacts>()
+            .AddSingleton<ContactAddresses>()
+            .AddSingleton<ExpectedPeople>()
+            .AddSingleton<FormCommands>()
+            .AddSingleton<GuestDesk>()
+            .AddSingleton<KeeperCandidates>()
+            .AddSingleton<LedgerFacts>()
+            .AddSingleton<LedgerSynchronizer>()
+            .AddSingleton<LotMoney>()
+            .AddSingleton<ManualRefundQuery>()
+            .AddSingleton<NoticeSigner>()
+            .AddSingleton<OfferPace>()
+            .AddSingleton<OfferSteps>()
+            .AddSingleton<PendingCommands>()
+            .AddSingleton<People>()
+            .AddSingleton<PresentedCertificates>()
+            .AddSingleton<ReceiptSigner>()
+            .AddSingleton<RecordingAccess>()
+            .AddSingleton<RefusedOffers>()
+            .AddSingleton<RegisteredCustodians>()
+            .AddSingleton<RenewedCertificates>()
+            .AddSingleton<SeatedNow>()
+            .AddSingleton<SecretReuseCheck>()
+            .AddSingleton<StatementFiles>()
+            .AddSingleton<StatementRouter>()
+            .AddSingleton<TenderRefunds>()
+            .AddSingleton<UseCases>()
+            .AddSingleton<IKeyHolderCertificates, KeyHolderCertificates>()
+            .AddSingleton(provider => new OfferReceipts(provider.GetRequiredService<ICentreKeys>().Signer))
+            .AddHostedService<PendingCommandRecovery>();
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Acts;
 using Trading.Grains.Calendars;
@@ -8,8 +9,8 @@ using Trading.Grains.Parties;
 using Trading.Grains.Revocations;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
-using Trading.Grains.TimeStamps;
 using Trading.Grains.Tenders;
+using Trading.Grains.TimeStamps;
 using Trading.Web.Administration;
 using Trading.Web.Api;
 using Trading.Web.Auctions;
@@ -35,7 +36,6 @@ using Trading.Web.Papers;
 using Trading.Web.Parties;
 using Trading.Web.Portal;
 using Trading.Web.Records;
-using Trading.Web.Refusals;
 using Trading.Web.Report;
 using Trading.Web.Sealing;
 using Trading.Web.Selections;
@@ -222,8 +222,8 @@ internal static class Acts
         Get("bid_paper", "/api/tenders/{tender}/lots/{lot}/contents/{digest}/papers/{number}", BidReaders,
             "查阅投标文件", "Returns one file of an opened bid by its zero-based index.", DocumentApi.BidPaper)
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
-        Get("contract_file", "/api/tenders/{tender}/lots/{lot}/contract-files/{digest}", ContractActs.Readers, "合同文本",
-            "A file of the contract's whole text, for its parties, supervisor and auditor; access is logged.", ContractActs.Download)
+        Get("contract_file", "/api/tenders/{tender}/lots/{lot}/contract-files/{digest}", ContractFileApi.Readers, "合同文本",
+            "A file of the contract's whole text, for its parties, supervisor and auditor; access is logged.", ContractFileApi.Download)
             with { MediaType = "application/octet-stream" },
         Get("release_kit", "/api/tenders/{tender}/lots/{lot}/release-kit", Access.Of(Role.Bidder), "解密所需数据",
             "Returns the caller's file headers, its paths in the frozen bid list and the session; available after "
@@ -258,8 +258,8 @@ internal static class Acts
             "Returns the supervision dashboard: openings, warnings and running tenders, from public data.",
             SupervisionApi.Desk) with { Answer = typeof(SupervisionView) },
 
-        Get("stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", StopActs.Readers, "暂停通知书", "Returns a written suspension notice to its addressees.",
-            StopActs.Notice) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
+        Get("stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", SuspensionNoticeApi.Readers, "暂停通知书", "Returns a written suspension notice to its addressees.",
+            SuspensionNoticeApi.Notice) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
 
         .. TenderEndpoints.All,
         .. EvaluationEndpoints.All,
@@ -317,17 +317,11 @@ internal static class Acts
             with { Answer = typeof(Health), AnswersUnavailable = true },
     ];
 
-    private static ApiEndpoint CalendarAct<TCommand>(Role role, string chinese, string english) where TCommand : CalendarCommand
-    {
-        var name = GrainJson.NameOf(typeof(TCommand));
-        return Post(name, "/api/calendars/acts/" + name, Access.Of(role), chinese, english, CalendarsApi.Serve<TCommand>)
-            with { IsFinal = true, Content = typeof(ActRequest<TCommand>), Answer = typeof(ActAnswer) };
-    }
+    private static ApiEndpoint CalendarAct<TCommand>(Role role, string chinese, string english) =>
+        new CommandRoute("/api/calendars/acts/", _ => ICalendarsGrain.Key).For<TCommand>(Access.Of(role), chinese, english)
+            with { IsFinal = true };
 
-    private static ApiEndpoint SettingsAct<TCommand>(string chinese, string english) where TCommand : SettingsCommand
-    {
-        var name = GrainJson.NameOf(typeof(TCommand));
-        return Post(name, "/api/settings/acts/" + name, Access.Of(Role.SystemAdministrator), chinese, english, SettingsApi.Serve<TCommand>)
-            with { IsFinal = true, Content = typeof(ActRequest<TCommand>), Answer = typeof(ActAnswer) };
-    }
+    private static ApiEndpoint SettingsAct<TCommand>(string chinese, string english) =>
+        new CommandRoute("/api/settings/acts/", _ => ISettingsGrain.Key).For<TCommand>(Access.Of(Role.SystemAdministrator), chinese, english)
+            with { IsFinal = true };
 }

@@ -1,11 +1,9 @@
 using Trading.Application;
-using Trading.Application.Parties;
-using Trading.Application.Pipeline;
+using Trading.Application.Feeds;
+using Trading.Application.Platform;
 using Trading.Web.Api;
 using Trading.Web.Auctions;
-using Trading.Web.Draws;
-using Trading.Web.Identity;
-using Trading.Web.Refusals;
+using Trading.Web.Feeds;
 
 namespace Trading.Web;
 
@@ -18,17 +16,11 @@ public static class ApiSetup
     public static IServiceCollection AddTradingApi(this IServiceCollection services, ApiLimits limits)
     {
         services.AddSingleton(limits);
-        services.AddSingleton<StampedCalls>();
-        services.AddHostedService(provider => provider.GetRequiredService<StampedCalls>());
         services.AddTradingApplication();
-        services.AddSingleton<IReceiptSigner>(provider => provider.GetRequiredService<ReceiptSigner>());
-        services.AddSingleton<IKeyHolderCertificates, KeyHolderCertificates>();
-        services.AddSingleton<OfferPace>();
-        services.AddSingleton(node => new OfferReceipts(node.GetRequiredService<CentreKeys>().Signer));
-        services.AddSingleton<RefusedOffers>();
+        services.AddSingleton<ISearchSyntax, PortalSearchSyntax>();
         services.AddSingleton<ITurnedAway, OffersTurnedAway>();
-        services.AddSingleton<SeatedNow>();
         services.AddSingleton<StepUpCheck>();
+        services.AddSingleton<HttpCommands>();
         services.AddSingleton<RateLimits>();
         services.AddSingleton(new Backlog());
         return services;

@@ -66,7 +66,6 @@ public static class PagesSetup
         services.AddScoped<OwnTenders>();
         services.AddScoped<OwnReceipts>();
         services.AddScoped<AuctionCards>();
-        services.AddScoped<AuctionFirms>();
         services.AddScoped<DeskTasks>();
         services.AddInbox();
         services.AddScoped<CommitteePeople>();
@@ -90,9 +89,6 @@ public static class PagesSetup
         services.AddSupervision();
         services.AddSingleton<CentreNotices>();
         services.AddScoped<HolidayCards>();
-        services.AddScoped<LotMoney>();
-        services.AddScoped<AuctionRegister>();
-        services.AddScoped<TenderRefunds>();
         services.AddScoped<LotLedgers>();
         services.AddSingleton<SpecialtyNames>();
         services.AddSingleton<AuditedActs>();

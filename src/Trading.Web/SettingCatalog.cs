@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
+using Trading.Application.Platform;
 using Trading.Silo.Calendars;
 using Trading.Silo.Clocks;
 using Trading.Silo.Documents;
@@ -16,7 +17,6 @@ using Trading.Silo.Schedules;
 using Trading.Silo.TimeStamps;
 using Trading.Web.Components;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 using Trading.Web.Telemetry;
 
 namespace Trading.Web;

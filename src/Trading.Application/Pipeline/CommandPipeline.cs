@@ -1,49 +1,78 @@
-using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 
 namespace Trading.Application.Pipeline;
 
-/// <summary>Runs a client's command: authorize, assign the receive time, detect duplicates, load facts, decide, sign the receipt.</summary>
-public sealed class CommandPipeline(IJournal journal, IReceiptSigner receipts)
+/// <summary>
+/// Runs a user's command: authorize, assign the receive time, detect duplicates, load facts, decide, sign the receipt.
+/// </summary>
+public sealed class CommandPipeline(
+    IGrainFactory grains, IJournal journal, IStampDesk stamps, UseCases useCases, PendingCommands pending,
+    ReceiptSigner receipts)
 {
-    /// <exception cref="ReadModelBehindException">The facts are not available yet, and nothing was decided.</exception>
-    public async Task<CommandResult> Execute<TRequest, TCommand, TFamily>(
-        ICommandSource<TRequest> source, StreamId stream, IDecidingGrain<TFamily> grain,
-        ICommandHandler<TRequest, TCommand> handler, CancellationToken cancellation)
-        where TCommand : TFamily
-        where TFamily : class
+    /// <param name="key">The key of the addressed resource.</param>
+    /// <param name="target">The key of the deciding grain, if that is not the addressed resource.</param>
+    /// <exception cref="RefusedException">The request did not reach the grain.</exception>
+    /// <exception cref="ReadModelBehindException">The facts are not available yet.</exception>
+    public async Task<CommandResult> Execute<TRequest, TCommand>(
+        string key, ICommandSource<TRequest> source, CancellationToken cancellation, string? target = null)
     {
-        var (id, actor, request) = await source.Authorize(stream);
-
-        // The time comes before any lookup, so that a slow server cannot make a request late (decision 0002).
-        using var ticket = await source.AssignReceiveTime(stream, id);
-        var context = new CommandContext(grain.GetPrimaryKeyString(), actor, ticket.ReceivedAt);
-        var fingerprint = RequestFingerprint.Of(id, actor, typeof(TCommand), request);
-        var stored = await journal.FindCommand(stream, id, cancellation);
-        if (stored is not null && fingerprint?.Replay(stored) is { } original)
+        var family = CommandFamily.Of(typeof(TCommand));
+        var (handler, behavior) = (useCases.HandlerOf<TRequest, TCommand>(), useCases.BehaviorOf(family));
+        var stream = StreamId.Of(family.Kind, target ??= key);
+        if (behavior is not null && source.Caller is { } caller)
         {
-            return await Complete(original);
+            await behavior.Authorize(key, caller, typeof(TCommand));
+        }
+
+        var request = await source.Read(stream);
+        var actor = handler.SenderOf(key, request.Body) ?? source.Caller ?? throw new RefusedException(Problems.LoginNeeded);
+        await (behavior?.BeforeReceive(key, typeof(TCommand), cancellation) ?? Task.CompletedTask);
+
+        // The time comes before the facts, so that a slow server cannot make a request late (decision 0002).
+        if (family.HasDeadlines && !handler.UsesSessionKey && request.Json is { } json)
+        {
+            var name = UseCases.NameOf(typeof(TRequest), typeof(TCommand));
+            return await pending.Run(new PendingCommand(name, actor, stream, request.Id, json, OriginScope.Of(actor)), Run, cancellation);
+        }
+
+        using var received = stamps.Take(stream.Value);
+        return await Run(received, cancellation);
+
+        Task<CommandResult> Run(IStampTicket ticket, CancellationToken token) =>
+            Process<TRequest, TCommand>(new(key, request.Id, actor, ticket.ReceivedAt), target, request.Body, ticket, token);
+    }
+
+    /// <summary>Runs the steps after the receive time. A command that is recovered after a crash starts here.</summary>
+    internal async Task<CommandResult> Process<TRequest, TCommand>(
+        CommandContext context, string target, TRequest request, IStampTicket ticket, CancellationToken cancellation)
+    {
+        var (family, handler) = (CommandFamily.Of(typeof(TCommand)), useCases.HandlerOf<TRequest, TCommand>());
+        var stream = StreamId.Of(family.Kind, target);
+        var fingerprint = handler.HasFingerprint ? RequestFingerprint.Of(context.Id, context.Actor, typeof(TCommand), request) : null;
+        var stored = fingerprint is null ? null : await journal.FindCommand(stream, context.Id, cancellation);
+        if (stored is not null && fingerprint!.Replay(stored) is { } original)
+        {
+            // The ticket gives up its turn, so that later commands do not wait for the steps below.
+            return await Complete(await ticket.InTurn(() => Task.FromResult(original)));
         }
 
         var command = await handler.Prepare(context, request, cancellation);
-        var act = new Act<TFamily>(id, actor, ticket.ReceivedAt, command) { Request = stored is null ? fingerprint : null };
-        var decided = await ticket.InTurn(() => grain.Send(act));
-        if (!decided.IsAccepted)
-        {
-            await handler.Compensate(context, command);
-        }
-
+        var act = new Act<object>(context.Id, context.Actor, context.ReceivedAt, command!) { Request = stored is null ? fingerprint : null };
+        var decided = await handler.Decide(context, command, () => family.Send(grains, target, ticket, act));
         return await Complete(decided) with { Command = command };
 
-        async Task<CommandResult> Complete(Answer answer) =>
-            new(answer, answer.IsAccepted ? await handler.Complete(context, request, answer) ?? receipts.Issue(stream, answer) : []);
-    }
-}
+        async Task<CommandResult> Complete(Answer answer)
+        {
+            if (answer.IsAccepted)
+            {
+                await handler.Complete(context, request, answer);
+            }
 
-/// <summary>The grain's decision, with the signed receipts if it accepted the command.</summary>
-public sealed record CommandResult(Answer Answer, ImmutableArray<string> Receipts)
-{
-    /// <summary>The command that the grain decided; null if the result comes from the journal.</summary>
-    public object? Command { get; init; }
+            await (useCases.BehaviorOf(family)?.AfterDecision(context) ?? Task.CompletedTask);
+            var own = await handler.SignReceipt(context, request, answer);
+            return new(context.Id, answer, own is not null ? [own] : handler.HasReceipt ? receipts.Issue(stream, answer) : []);
+        }
+    }
 }

@@ -1,31 +1,49 @@
-using System.Collections.Immutable;
 using Trading.Grains.Shell;
 
 namespace Trading.Application.Pipeline;
 
-/// <summary>One use case. It loads facts into the command; the grain's rules decide, so that replay can check the decision.</summary>
-public interface ICommandHandler<TRequest, TCommand>
+/// <summary>The options of a use case.</summary>
+public interface ICommandHandler
 {
+    /// <summary>
+    /// Whether retries are detected by the request. Turn it off only if a retry builds the same command: the grain then
+    /// compares the commands, which saves a journal lookup.
+    /// </summary>
+    bool HasFingerprint => true;
+
+    /// <summary>Whether the command needs a session key that exists only in memory. Such a request is never persisted.</summary>
+    bool UsesSessionKey => false;
+
+    /// <summary>Whether an accepted command gets the standard receipt, if its stream has a public archive.</summary>
+    bool HasReceipt => true;
+}
+
+/// <summary>One use case. It loads facts into the command; the grain's rules decide, so that replay can check the decision.</summary>
+public interface ICommandHandler<TRequest, TCommand> : ICommandHandler
+{
+    /// <summary>Returns the signer of a request that needs no login, or null for the logged-in caller.</summary>
+    Actor? SenderOf(string key, TRequest request) => null;
+
     /// <summary>Builds the command from the request and current facts. It does not run for a retry of a recorded command.</summary>
     /// <exception cref="RefusedException">The request refers to something that the caller cannot use.</exception>
     Task<TCommand> Prepare(CommandContext context, TRequest request, CancellationToken cancellation);
 
-    /// <summary>Undoes the effects of <see cref="Prepare"/> after the grain has refused the command.</summary>
-    Task Compensate(CommandContext context, TCommand command) => Task.CompletedTask;
+    /// <summary>Wraps the call to the grain, to throttle it or to react to a refusal.</summary>
+    Task<Answer> Decide(CommandContext context, TCommand command, Func<Task<Answer>> send) => send();
 
     /// <summary>Runs after the commit and after each retry, so it must be idempotent.</summary>
-    /// <returns>The receipts, or null for the standard receipt.</returns>
-    Task<ImmutableArray<string>?> Complete(CommandContext context, TRequest request, Answer answer) =>
-        Task.FromResult<ImmutableArray<string>?>(null);
+    Task Complete(CommandContext context, TRequest request, Answer answer) => Task.CompletedTask;
+
+    /// <summary>Signs the use case's own receipt for an acceptance or refusal. Returns null if it has none.</summary>
+    Task<string?> SignReceipt(CommandContext context, TRequest request, Answer answer) => Task.FromResult<string?>(null);
 }
 
-/// <param name="Key">The key of the target grain, such as a draw's number.</param>
+/// <param name="Key">The key of the addressed resource, such as a draw's number.</param>
+/// <param name="Id">The idempotency key.</param>
 /// <param name="Actor">The authorized caller.</param>
 /// <param name="ReceivedAt">The legal receive time.</param>
-public sealed record CommandContext(string Key, Actor Actor, DateTimeOffset ReceivedAt);
-
-/// <summary>Handles a command that needs no facts from outside its grain.</summary>
-public sealed class ForwardingHandler<TCommand> : ICommandHandler<TCommand, TCommand>
+public sealed record CommandContext(string Key, CommandId Id, Actor Actor, DateTimeOffset ReceivedAt)
 {
-    public Task<TCommand> Prepare(CommandContext context, TCommand request, CancellationToken cancellation) => Task.FromResult(request);
+    /// <summary>The key of a command that is addressed to a tender.</summary>
+    public TenderId Tender => new(Key);
 }

@@ -1,15 +1,27 @@
+using System.Collections.Immutable;
+using Trading.Client.Messages;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 
 namespace Trading.Application.Pipeline;
 
-/// <summary>The transport's part of one command: an HTTP request, or a pending command that is replayed after a crash.</summary>
+/// <summary>The transport's part of one command.</summary>
 public interface ICommandSource<TRequest>
 {
-    /// <summary>Reads the whole request and checks the fresh signature that a final command needs.</summary>
-    /// <exception cref="RefusedException">The request is malformed or not authorized.</exception>
-    Task<(CommandId Id, Actor Actor, TRequest Request)> Authorize(StreamId stream);
+    /// <summary>The authenticated caller in a role that may send the command; null without a login.</summary>
+    Actor? Caller { get; }
 
-    /// <summary>Assigns the legal receive time. A deadline cannot close the stream until the ticket is disposed.</summary>
-    Task<IStampTicket> AssignReceiveTime(StreamId stream, CommandId id);
+    /// <summary>Reads the whole request and checks the fresh signature that a final command needs.</summary>
+    /// <exception cref="RefusedException">The request is malformed or not signed.</exception>
+    Task<CommandRequest<TRequest>> Read(StreamId stream);
+}
+
+/// <param name="Json">The <see cref="ActRequest{T}"/> as received, which is persisted if a deadline applies; null for a form.</param>
+public sealed record CommandRequest<TRequest>(CommandId Id, TRequest Body, byte[]? Json = null);
+
+/// <summary>The grain's decision and the signed receipts.</summary>
+public sealed record CommandResult(CommandId Id, Answer Answer, ImmutableArray<string> Receipts)
+{
+    /// <summary>The command that the grain decided; null if the result comes from the journal.</summary>
+    public object? Command { get; init; }
 }

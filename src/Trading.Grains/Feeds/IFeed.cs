@@ -39,7 +39,4 @@ public interface IFeedReaders
 }
 
 /// <summary>Leaves a call of the feed or of a webhook with its refusal.</summary>
-public sealed class FeedRefusedException(Refusal refusal) : Exception(refusal.English)
-{
-    public Refusal Refusal => refusal;
-}
+public sealed class FeedRefusedException(Refusal refusal) : RefusedException(refusal);

@@ -9,8 +9,8 @@ public interface IWebhooks
     /// <summary>Whether this centre calls any.</summary>
     bool IsOn { get; }
 
-    /// <summary>Adds one with a secret of its own; the same command again gives the same webhook.</summary>
-    Task<Webhook> Add(Actor owner, CommandId command, string url);
+    /// <summary>Validates the URL and derives the id and secret. The same command id gives the same webhook.</summary>
+    AddWebhook Prepare(Actor owner, CommandId command, string url);
 
     /// <summary>What was sent to it and what waits, the newest first.</summary>
     Task<ImmutableArray<WebhookDelivery>> Deliveries(Actor owner, WebhookId webhook, CancellationToken cancellation);

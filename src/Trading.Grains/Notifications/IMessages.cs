@@ -11,17 +11,6 @@ public interface IMessages
 
     Task<Contacts> ContactsOf(Actor person);
 
-    /// <summary>Takes an address as it was typed, and sends it a code.</summary>
-    /// <returns>Null where it was done, as of those below.</returns>
-    Task<Refusal?> Enter(Actor person, MessageChannel channel, string typed, CancellationToken cancellation);
-
-    Task<Refusal?> Confirm(Actor person, MessageChannel channel, string code);
-
-    /// <summary>Erases it from the disk too.</summary>
-    Task<Refusal?> Remove(Actor person, MessageChannel channel);
-
-    Task<Refusal?> Choose(Actor person, MessageChoice choice);
-
     /// <summary>The last ones, the newest first.</summary>
     Task<ImmutableArray<MessageDelivery>> Deliveries(Actor person, CancellationToken cancellation);
 

@@ -19,6 +19,7 @@ public static class MessageSetup
         services.AddSingleton<MessageLines>();
         services.AddSingleton<IChannelTester, ChannelTester>();
         services.AddSingleton<MessageDesk>();
+        services.AddSingleton<IAddressCodes>(provider => provider.GetRequiredService<MessageDesk>());
         services.AddSingleton<IMessages>(provider => provider.GetRequiredService<MessageDesk>());
         services.AddSingleton<IMessenger>(provider => provider.GetRequiredService<MessageDesk>());
         services.AddOutbox<MessageOutbox>();

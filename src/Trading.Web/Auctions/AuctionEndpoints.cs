@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using Trading.Application.Auctions;
 using Trading.Client.Messages;
-using Trading.Grains.Acts;
 using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
 using Trading.Grains.Pools;
@@ -14,7 +14,7 @@ namespace Trading.Web.Auctions;
 /// <summary>The rows of <see cref="Acts"/> for auctions and their deposits.</summary>
 internal static class AuctionEndpoints
 {
-    public const string ActPath = "/api/auctions/{auction}/acts/";
+    private static readonly CommandRoute Commands = new("/api/auctions/{auction}/acts/", call => call.Route("auction", AuctionId.Create).Value);
 
     private static readonly Access Sides = Access.Of(Role.Bidder, Role.Tenderee, Role.Agency);
 
@@ -52,23 +52,12 @@ internal static class AuctionEndpoints
             "Downloads a finished auction's public archive, from which anyone can replay it.",
             AuctionApi.Record) with { MediaType = "application/zip" },
 
-        .. ActsOf(ActDefinition.AllOf(typeof(AuctionCommand)), AsSent<AuctionCommand>, AuctionApi.Endpoints),
+        .. Commands.ForAll<AuctionCommand>(
+            Commands.For<MakeOffer>() with { Rate = RateClass.Offer, YieldsToLoad = true },
+            Commands.For<SealFinalOffer>() with { Rate = RateClass.Offer }),
 
         Get("deposits", "/api/auctions/{auction}/deposits", Access.Of(Role.Finance), "保证金登记", "The deposits for an auction; access is logged.",
             AuctionApi.Deposits) with { Answer = typeof(ImmutableArray<Deposit>) },
-        .. ActsOf(ActDefinition.AllOf(typeof(DepositCommand)), DepositAct<DepositCommand>, []),
+        .. (Commands with { Path = "/api/auctions/{auction}/deposits/" }).ForAll<DepositCommand>(),
     ];
-
-    /// <summary>An act of which the platform completes the command.</summary>
-    public static ApiEndpoint Of<TContent, TCommand>(Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : AuctionCommand =>
-        Act<TContent, TCommand>(ActPath, call => AuctionApi.Serve(call, prepare));
-
-    /// <summary>A company can send a command that it shares with supervisors only as the auctioneer.</summary>
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : AuctionCommand =>
-        ActDefinition.Of(typeof(TCommand)).By.Roles is var roles && roles.Contains(Role.Bidder) && roles.Contains(Role.Supervisor)
-            ? Of<TCommand, TCommand>(AuctionApi.RequireHost)
-            : Of<TCommand, TCommand>((_, command) => Task.FromResult(command));
-
-    private static ApiEndpoint DepositAct<TCommand>() where TCommand : DepositCommand =>
-        Act<TCommand, TCommand>("/api/auctions/{auction}/deposits/", AuctionApi.ServeDeposit<TCommand>);
 }

@@ -1,7 +1,8 @@
+using Trading.Application.Auctions;
+using Trading.Application.Parties;
 using Trading.Grains.Auctions;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Auctions;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Auctions;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Codes;

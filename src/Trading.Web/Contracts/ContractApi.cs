@@ -1,13 +1,10 @@
 using System.Collections.Immutable;
-using Trading.Grains.Acts;
+using Trading.Application.Platform;
 using Trading.Grains.Contracts;
 using Trading.Grains.Documents;
-using Trading.Grains.Journal;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Contracts;
@@ -39,11 +36,7 @@ internal static class ContractApi
             "Downloads a contract's restricted archive with all documents and signatures, for its parties and "
             + "supervisors; access is logged.",
             RestrictedRecord) with { MediaType = "application/zip" },
-        .. ActsOf(ActDefinition.AllOf(typeof(ContractCommand)), AsSent<ContractCommand>,
-        [
-            Completed<DraftPaper>(command => command.Paper?.Files), Completed<NoteSecurity>(command => command.Files),
-            Completed<NoteDelivery>(command => command.Files), Completed<PublishSupplement>(command => command.Files),
-        ]),
+        .. new CommandRoute(ActPath, call => IdOf(call).Value).ForAll<ContractCommand>(),
     ];
 
     private static Task<IResult> List(ApiCall call) =>
@@ -85,39 +78,6 @@ internal static class ContractApi
 
         await call.Viewed(null, null, digest);
         return Answers.File(call.Http, content, "application/octet-stream", file!.Name);
-    }
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : ContractCommand => Completed<TCommand>(_ => null);
-
-    /// <summary>An act whose files are kept as long as the contract names them.</summary>
-    private static ApiEndpoint Completed<TCommand>(Func<TCommand, ImmutableArray<ContractFile>?> files) where TCommand : ContractCommand =>
-        Act<TCommand, TCommand>(ActPath, async call =>
-        {
-            // A replayed request keeps its original receive time, which precedes any hold noted now.
-            if (!call.IsAgain)
-            {
-                await call.Get<IStoppedWithTender<ContractId>>().NoteStops(IdOf(call), call.Aborted);
-            }
-
-            return await HttpCommands.Serve<TCommand, TCommand, ContractCommand>(
-                call, StreamId.Of(ContractGrain.Kind, IdOf(call).Value), Grain(call), async (_, command) =>
-                {
-                    await Hold(call, files(command), isPublic: command is PublishSupplement);
-                    return command;
-                });
-        });
-
-    private static async Task Hold(ApiCall call, ImmutableArray<ContractFile>? files, bool isPublic)
-    {
-        // The rules refuse more files than the limit.
-        foreach (var file in files is { IsDefault: false } named ? named.Take(ContractFile.Limit) : [])
-        {
-            await OwnFiles.Hold(call, "file", file?.Digest ?? default);
-            if (isPublic && (await OwnFiles.Find(call, file!.Digest) is not { Class: DocumentClass.Public } stored || stored.Size != file.Size))
-            {
-                throw new RefusedException(Problems.NotFound.With("file", file.Name));
-            }
-        }
     }
 
     private static ContractId IdOf(ApiCall call) => call.Route("contract", ContractId.Create);

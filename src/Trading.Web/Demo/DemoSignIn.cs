@@ -1,3 +1,4 @@
+using Trading.Application.Parties;
 using Trading.Web.Components;
 using Trading.Web.Demo.Practice;
 using Trading.Web.Identity;

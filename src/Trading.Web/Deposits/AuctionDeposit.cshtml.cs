@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Deposits;
 using Trading.Client.Messages;
 using Trading.Grains.Auctions;
 using Trading.Web.Identity;

@@ -1,15 +1,14 @@
 using System.Collections.Immutable;
+using Trading.Application.Deposits;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Evaluation.Statements;
-using Trading.Grains.Acts;
 using Trading.Grains.BankLayouts;
-using Trading.Grains.Journal;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Packages;
 using Trading.Grains.Shell;
 using Trading.Parsing;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Deposits;
@@ -22,16 +21,12 @@ internal static class BankLayoutApi
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("bank_layouts", "/api/bank-layouts", Access.Of(Role.Finance), "流水格式", "The statement layouts saved for the caller's centre.",
-            async call => Answers.Json(await For(call, call.Actor.Centre))) with { Answer = typeof(ImmutableArray<StatementMapping>) },
+            async call => Answers.Json(await call.Get<StatementFiles>().Layouts(call.Actor.Centre))) with { Answer = typeof(ImmutableArray<StatementMapping>) },
         Post("preview_statement", "/api/bank-layouts/previews", Access.Of(Role.Finance), "试读银行流水",
             "Shows how an uploaded statement would be read, without booking it.", Preview)
             with { Content = typeof(StatementPreviewRequest), Answer = typeof(StatementPreview) },
-        .. ActsOf(ActDefinition.AllOf(typeof(BankLayoutCommand)), AsSent<BankLayoutCommand>, []),
+        .. new CommandRoute("/api/bank-layouts/acts/", call => IBankLayoutGrain.KeyOf(call.Actor.Centre)).ForAll<BankLayoutCommand>(),
     ];
-
-    /// <summary>Returns a centre's own mappings, then those saved by staff who serve all centres.</summary>
-    public static async Task<ImmutableArray<StatementMapping>> For(ApiCall call, CentreId? centre) =>
-        [.. await Grain(call, centre).All(), .. centre == CentreId.All ? [] : await Grain(call, CentreId.All).All()];
 
     private static async Task<IResult> Preview(ApiCall call)
     {
@@ -41,23 +36,16 @@ internal static class BankLayoutApi
             throw new RefusedException(LedgerRefusal.BankLayoutInvalid);
         }
 
-        if (await OwnFiles.Find(call, request.File) is not { } file || !await DocumentAccessPolicy.MayRead(call, file))
+        if (await call.Get<CallerUploads>().Find(call.Actor, request.File, call.Aborted) is not { } file || !await DocumentAccessPolicy.MayRead(call, file))
         {
             throw new RefusedException(Problems.NotFound.With("file", request.File));
         }
 
         await call.Viewed(tender: null, lot: null, request.File);
-        var mappings = request.Mapping is { } trial ? [trial] : await For(call, call.Actor.Centre);
-        var read = await ParserQueue.Requests.ReadStatement(await LedgerApi.Whole(call, request.File), mappings, call.Aborted);
+        var mappings = request.Mapping is { } trial ? [trial] : await call.Get<StatementFiles>().Layouts(call.Actor.Centre);
+        var read = await ParserQueue.Requests.ReadStatement(await call.Get<StatementFiles>().Load(request.File, call.Aborted), mappings, call.Aborted);
         var lines = read.Statement?.Lines ?? [];
         return Answers.Json(new StatementPreview(
             read.Columns, [.. lines.Take(PreviewLines)], lines.Length, read.Fault is null ? null : LedgerRefusal.Of(read)));
     }
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : BankLayoutCommand => Act<TCommand, TCommand>(
-        "/api/bank-layouts/acts/", call => HttpCommands.Serve<TCommand, TCommand, BankLayoutCommand>(
-            call, StreamId.Of(IBankLayoutGrain.Kind, IBankLayoutGrain.KeyOf(call.Actor.Centre)), Grain(call, call.Actor.Centre)));
-
-    private static IBankLayoutGrain Grain(ApiCall call, CentreId? centre) =>
-        call.Get<IGrainFactory>().GetGrain<IBankLayoutGrain>(IBankLayoutGrain.KeyOf(centre));
 }

@@ -1,3 +1,4 @@
+using Trading.Application.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;

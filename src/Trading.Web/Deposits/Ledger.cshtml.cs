@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Deposits;
 using Trading.Evaluation.Statements;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;

@@ -1,6 +1,5 @@
 using Trading.Client.Messages;
 using Trading.Evaluation.Tables;
-using Trading.Grains.Acts;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
@@ -40,15 +39,10 @@ internal static class LedgerEndpoints
             LedgerApi.PaymentFile) with { MediaType = TableFile.WorkbookMedia, Query = [("format",
                 "the bank's file format: icbc or transfer")] },
         Get("ledger_paper", "/api/ledgers/{ledger}/papers/{digest}", Access.Of(Role.Finance, Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "保函索赔材料",
-            "Downloads a document of a forfeiture, a claim, its answer or a revocation; access is logged.", GuaranteeActs.Paper) with { MediaType = "application/octet-stream" },
-        .. ActsOf(ActDefinition.AllOf(typeof(LedgerCommand)), AsSent<LedgerCommand>, LedgerApi.Completed),
-        Act<ClaimLine, ClaimLine>(ActPath, StatementApi.Claim),
+            "Downloads a document of a forfeiture, a claim, its answer or a revocation; access is logged.", LedgerApi.Paper) with { MediaType = "application/octet-stream" },
+        .. new CommandRoute(ActPath, LedgerApi.KeyOf).ForAll<LedgerCommand>(
+            Act<ImportStatementRequest, ImportStatement>(ActPath, LedgerApi.Import)),
+        Act<ClaimLine, ClaimLine>(ActPath, LedgerApi.Claim),
         .. BankLayoutApi.All,
     ];
-
-    /// <summary>An act of which the platform completes the command.</summary>
-    public static ApiEndpoint Of<TContent, TCommand>(Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : LedgerCommand =>
-        Act<TContent, TCommand>(ActPath, call => LedgerApi.Serve(call, prepare));
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : LedgerCommand => Of<TCommand, TCommand>((_, command) => Task.FromResult(command));
 }

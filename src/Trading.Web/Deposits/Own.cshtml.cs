@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Deposits;
 using Trading.Client.Messages;
 using Trading.Evaluation.Statements;
 using Trading.Grains.Law;

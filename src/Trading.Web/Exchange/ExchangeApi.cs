@@ -1,16 +1,13 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Grains.Auctions;
 using Trading.Grains.Codes;
-using Trading.Grains.Journal;
 using Trading.Grains.National;
 using Trading.Grains.Outbox;
-using Trading.Grains.Particulars;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Grains.Trades;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Exchange;
 
@@ -35,28 +32,6 @@ internal static class ExchangeApi
         call.Query("destination") ?? National,
         call.Query("delivery") is { } text ? call.Parse("query/delivery", text, DeliveryOf) : null,
         Page: int.TryParse(call.Query("page"), NumberStyles.None, CultureInfo.InvariantCulture, out var page) ? page : 1))));
-
-    public static async Task<IResult> State(ApiCall call)
-    {
-        // The particulars know no more of their tender than its number.
-        call.CheckCentre((await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View())?.Centre);
-        return await HttpCommands.Serve<StateParticulars, StateParticulars, ParticularsCommand>(
-            call, StreamId.Of(IParticularsGrain.Kind, call.Tender.Value), call.Get<IGrainFactory>().GetGrain<IParticularsGrain>(call.Tender.Value));
-    }
-
-    public static Task<IResult> StateFields(ApiCall call)
-    {
-        var key = AuctionKey.For(call.Route("auction", AuctionId.Create));
-        return HttpCommands.Serve<StateFields, StateFields, ParticularsCommand>(
-            call, StreamId.Of(IParticularsGrain.Kind, key), call.Get<IGrainFactory>().GetGrain<IParticularsGrain>(key));
-    }
-
-    public static Task<IResult> SendAgain(ApiCall call)
-    {
-        var outbox = call.Route("outbox", OutboxKey.Of).ToString();
-        return HttpCommands.Serve<SendAgain, SendAgain, OutboxCommand>(
-            call, StreamId.Of(IOutboxGrain.Kind, outbox), call.Get<IGrainFactory>().GetGrain<IOutboxGrain>(outbox));
-    }
 
     public static async Task<IResult> Message(ApiCall call)
     {

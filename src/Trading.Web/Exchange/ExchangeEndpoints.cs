@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using Trading.Client.Messages;
-using Trading.Grains.Acts;
+using Trading.Grains.Auctions;
 using Trading.Grains.Codes;
 using Trading.Grains.Figures;
 using Trading.Grains.National;
@@ -25,9 +24,10 @@ internal static class ExchangeEndpoints
         Get("sent_messages", "/api/exchange/messages", Staff, "已报送的报文", "Lists a destination's responses to sent messages, newest first.", ExchangeApi.Sent)
             with { Answer = typeof(SentPage), Query = [("destination", "defaults to national"), ("delivery", "taken or refused"), ("page", "one-based; a value past the end returns the last page")] },
         Post("try_exchange", "/api/exchange/tries", Staff, "立即报送", "Sends all pending messages now and retries unavailable receivers.", ExchangeApi.TryNow) with { Answer = typeof(ExchangeView) },
-        Act<StateParticulars>("/api/tenders/{tender}/particulars/acts/", ExchangeApi.State),
-        Act<StateFields>("/api/auctions/{auction}/particulars/acts/", ExchangeApi.StateFields),
-        Act<SendAgain>("/api/exchange/outboxes/{outbox}/acts/", ExchangeApi.SendAgain),
+        new CommandRoute("/api/tenders/{tender}/particulars/acts/", call => call.Tender.Value).For<StateParticulars>(),
+        new CommandRoute("/api/auctions/{auction}/particulars/acts/", call => AuctionKey.For(call.Route("auction", AuctionId.Create)))
+            .For<StateFields>(),
+        new CommandRoute("/api/exchange/outboxes/{outbox}/acts/", call => call.Route("outbox", OutboxKey.Of).ToString()).For<SendAgain>(),
         Get("tender_message", "/api/tenders/{tender}/messages/{key}/{version}", Access.Anybody, "国家数据规范报文", "A message on the tender by the national data standard, as it is sent.", ExchangeApi.Message)
             with { MediaType = DataMessage.Xml, OtherMediaTypes = [DataMessage.Json], Query = [("form", "xml (default) or json")] },
         Get("auction_message", "/api/auctions/{auction}/messages/{key}/{version}", Access.Anybody, "竞价的国家数据规范报文",
@@ -49,10 +49,4 @@ internal static class ExchangeEndpoints
             "Returns the monthly statistics as a workbook.", FiguresApi.Workbook)
             with { MediaType = Evaluation.Tables.TableFile.WorkbookMedia, Query = FiguresApi.Asked },
     ];
-
-    private static ApiEndpoint Act<TCommand>(string path, Func<ApiCall, Task<IResult>> handle)
-    {
-        var act = ActDefinition.Of(typeof(TCommand));
-        return Post(act.Name, path + act.Name, Access.Of([.. act.By.Roles]), act.Words.Chinese, act.Words.English, handle) with { Content = typeof(ActRequest<TCommand>), Answer = typeof(ActAnswer) };
-    }
 }

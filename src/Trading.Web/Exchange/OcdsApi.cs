@@ -3,12 +3,12 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Trading.Application.Platform;
 using Trading.Grains.Codes;
 using Trading.Grains.Ocds;
 using Trading.Grains.Shell;
 using Trading.Grains.Trades;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Exchange;
 

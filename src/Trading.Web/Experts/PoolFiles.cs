@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Evaluation.Tables;
 using Trading.Grains.Experts;
 using Trading.Grains.Parties;
@@ -8,7 +9,6 @@ using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Draws;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Experts;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Application.Pipeline;
 using Trading.Client.Messages;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
@@ -11,12 +12,12 @@ namespace Trading.Web.Feeds;
 /// <summary>The caller's feed, the tenders that its party follows, and its webhooks (docs/integration/feed.md).</summary>
 internal static class FeedApi
 {
-    private const string FollowActs = "/api/follows/acts/";
-    private const string WebhookActs = "/api/webhooks/acts/";
+    private static readonly CommandRoute FollowCommands = new("/api/follows/acts/", call => call.Actor.Party.Value);
+    private static readonly CommandRoute WebhookCommands = FollowCommands with { Path = "/api/webhooks/acts/" };
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("feed", "/api/feed", Access.LoggedIn, "我的动态", "Returns the caller's feed across all tenders and roles, oldest first.", Refusing(Read)) with
+        Get("feed", "/api/feed", Access.LoggedIn, "我的动态", "Returns the caller's feed across all tenders and roles, oldest first.", Read) with
         {
             Answer = typeof(FeedPage),
             Query =
@@ -28,14 +29,14 @@ internal static class FeedApi
         },
         Get("follows", "/api/follows", Access.LoggedIn, "我的关注", "The tenders that the caller's party follows, the last one first.", Followed)
             with { Answer = typeof(ImmutableArray<FollowedTender>) },
-        Act<FollowTender, FollowTender>(FollowActs, Send<FollowTender>),
-        Act<UnfollowTender, UnfollowTender>(FollowActs, Send<UnfollowTender>),
+        FollowCommands.For<FollowTender>(),
+        FollowCommands.For<UnfollowTender>(),
         Get("webhooks", "/api/webhooks", Access.LoggedIn, "我的推送地址", "The caller's own webhooks, with their secrets.", Webhooks) with { Answer = typeof(ImmutableArray<Webhook>) },
-        Act<AddWebhookRequest, AddWebhook>(WebhookActs, Refusing(Add)) with { Answer = typeof(Webhook) },
-        Act<RemoveWebhook, RemoveWebhook>(WebhookActs, Send<RemoveWebhook>),
-        Post("test_webhook", "/api/webhooks/{webhook}/tests", Access.LoggedIn, "测试推送地址", "Sends one test call to the caller's webhook and returns the result.", Refusing(Test))
+        Act<AddWebhookRequest, AddWebhook>(WebhookCommands.Path, Add) with { Answer = typeof(Webhook) },
+        WebhookCommands.For<RemoveWebhook>(),
+        Post("test_webhook", "/api/webhooks/{webhook}/tests", Access.LoggedIn, "测试推送地址", "Sends one test call to the caller's webhook and returns the result.", Test)
             with { Answer = typeof(WebhookDelivery) },
-        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", Access.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.", Refusing(Deliveries))
+        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", Access.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.", Deliveries)
             with { Answer = typeof(ImmutableArray<WebhookDelivery>) },
     ];
 
@@ -51,17 +52,12 @@ internal static class FeedApi
 
     private static async Task<IResult> Webhooks(ApiCall call) => Answers.Json(await call.Get<OwnSubscriptions>().Webhooks(call.Actor));
 
-    public static async Task<IResult> Send<TCommand>(ApiCall call) where TCommand : SubscriptionCommand
-    {
-        var request = await call.Act<TCommand>();
-        var answer = await call.Get<OwnSubscriptions>().Send(call.Actor, request.CommandId, request.Command);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    }
-
     private static async Task<IResult> Add(ApiCall call)
     {
-        var request = await call.Act<AddWebhookRequest>();
-        return Answers.Json(await call.Get<IWebhooks>().Add(call.Actor, request.CommandId, request.Command.Url));
+        var result = await call.Get<CommandPipeline>().Execute<AddWebhookRequest, AddWebhook>(
+            call.Actor.Party.Value, call.Get<HttpCommands>().Source<AddWebhookRequest>(call), call.Aborted);
+        var added = (AddWebhook)result.Command!;
+        return HttpCommands.Respond(result, () => new Webhook(added.Webhook, added.Url, added.Secret, result.Answer.Events[0].RecordedAt));
     }
 
     private static async Task<IResult> Test(ApiCall call) => Answers.Json(await call.Get<IWebhooks>().Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
@@ -76,16 +72,4 @@ internal static class FeedApi
     private static int Number(string text, int least, int most) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most ? number
             : throw new FormatException($"expected a whole number from {least} to {most}");
-
-    public static Func<ApiCall, Task<IResult>> Refusing(Func<ApiCall, Task<IResult>> handle) => async call =>
-    {
-        try
-        {
-            return await handle(call);
-        }
-        catch (FeedRefusedException e)
-        {
-            return Answers.Refused(e.Refusal);
-        }
-    };
 }

@@ -1,7 +1,7 @@
+using Trading.Application.Parties;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Feeds;
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Feeds;
+using Trading.Application.Pipeline;
 using Trading.Client.Messages;
 using Trading.Grains.Feeds;
 using Trading.Grains.Notifications;
@@ -15,7 +16,8 @@ namespace Trading.Web.Feeds;
 
 /// <summary>关注与推送: the tenders that the own party follows, and the person's own saved searches, addresses and webhooks. It works without script.</summary>
 internal sealed class SubscriptionsModel(
-    Visitors visitors, OwnSubscriptions own, IWebhooks webhooks, IGrainFactory grains, CentreOrigin origin, IMessenger messenger) : PageModel
+    Visitors visitors, OwnSubscriptions own, IWebhooks webhooks, IGrainFactory grains, CentreOrigin origin, IMessenger messenger,
+    FormCommands commands) : PageModel
 {
     /// <summary>Followed tenders on one page.</summary>
     private const int Rows = 20;
@@ -90,14 +92,14 @@ internal sealed class SubscriptionsModel(
     public Task<IActionResult> OnPostForgetAsync(string? query, CancellationToken cancellation) => Do(() => Send(new RemoveSearch(query ?? "")), Address + "#searches", cancellation);
 
     public Task<IActionResult> OnPostRenewAsync(CancellationToken cancellation) =>
-        Do(async () => Refusal = (await own.Renew(await Actor(), NewCommand())).Refusal, Address + "#addresses", cancellation);
+        Do(() => Send<NewFeedToken, RenewFeedToken>(new()), Address + "#addresses", cancellation);
 
     public Task<IActionResult> OnPostRevokeAsync(CancellationToken cancellation) => Do(() => Send(new RevokeFeedToken()), Address + "#addresses", cancellation);
 
     public Task<IActionResult> OnPostAddAsync(string? url, CancellationToken cancellation)
     {
         Typed = url?.Trim() ?? "";
-        return Do(async () => await webhooks.Add(await Actor(), NewCommand(), Typed), Address + "#webhooks", cancellation, done: FeedRefusal.WebhookTwice);
+        return Do(() => Send<AddWebhookRequest, AddWebhook>(new(Typed)), Address + "#webhooks", cancellation, done: FeedRefusal.WebhookTwice);
     }
 
     public Task<IActionResult> OnPostRemoveAsync(string? webhook, CancellationToken cancellation) =>
@@ -106,11 +108,15 @@ internal sealed class SubscriptionsModel(
     public Task<IActionResult> OnPostTestAsync(string? webhook, CancellationToken cancellation) =>
         Do(async () => await webhooks.Test(await Actor(), WebhookId.Create(webhook ?? ""), cancellation), $"{Address}#webhook-{webhook}", cancellation);
 
-    private static CommandId NewCommand() => new(RandomNumberGenerator.GetHexString(32, lowercase: true));
-
     private async Task<Actor> Actor() => (await visitors.Find())!.Itself;
 
-    private async Task Send(SubscriptionCommand command) => Refusal = (await own.Send(await Actor(), NewCommand(), command)).Refusal;
+    private Task Send<TCommand>(TCommand command) => Send<TCommand, TCommand>(command);
+
+    private async Task Send<TRequest, TCommand>(TRequest request)
+    {
+        var actor = await Actor();
+        Refusal = await commands.Send<TRequest, TCommand>(actor.Party.Value, actor, request);
+    }
 
     /// <param name="done">The refusal that says that it is so already, as after a double click.</param>
     private async Task<IActionResult> Do(Func<Task> act, string next, CancellationToken cancellation, Refusal? done = null)

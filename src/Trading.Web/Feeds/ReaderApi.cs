@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Options;
-using Trading.Client.Messages;
+using Trading.Application.Platform;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
 using Trading.Web.Components;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 using Trading.Web.Resources;
 using static Trading.Web.Api.ApiEndpoint;
 
@@ -19,7 +18,7 @@ namespace Trading.Web.Feeds;
 /// </summary>
 internal static class ReaderApi
 {
-    private const string Acts = "/api/feed/acts/";
+    private static readonly CommandRoute Commands = new("/api/feed/acts/", call => call.Actor.Party.Value);
 
     private static readonly (string, string) LanguageQuery = ("lang", "en for English words; Chinese where nothing is said");
 
@@ -27,14 +26,14 @@ internal static class ReaderApi
     [
         Get("saved_searches", "/api/feed/searches", Access.LoggedIn, "保存的搜索与订阅地址", "The caller's saved searches, and its addresses for a feed reader and a calendar.", Own)
             with { Answer = typeof(OwnSearches) },
-        Act<SaveSearch, SaveSearch>(Acts, FeedApi.Send<SaveSearch>),
-        Act<RemoveSearch, RemoveSearch>(Acts, FeedApi.Send<RemoveSearch>),
-        Act<NewFeedToken, RenewFeedToken>(Acts, Renew),
-        Act<RevokeFeedToken, RevokeFeedToken>(Acts, FeedApi.Send<RevokeFeedToken>),
+        Commands.For<SaveSearch>(),
+        Commands.For<RemoveSearch>(),
+        Commands.For<RenewFeedToken>(),
+        Commands.For<RevokeFeedToken>(),
         Get("own_notice_feed", "/api/feed/{token}/notices.atom", Access.Anybody, "我的公告订阅",
-            "As Atom, the newest notices of the tenders that the token's holder follows or its saved searches find.", FeedApi.Refusing(Notices)) with { MediaType = NoticeFeed.MediaType },
+            "As Atom, the newest notices of the tenders that the token's holder follows or its saved searches find.", Notices) with { MediaType = NoticeFeed.MediaType },
         Get("own_calendar", "/api/feed/{token}/dates.ics", Access.Anybody, "我的项目日历",
-            "As iCalendar, the dates of the tenders that the token's holder follows or its saved searches find.", FeedApi.Refusing(Dates))
+            "As iCalendar, the dates of the tenders that the token's holder follows or its saved searches find.", Dates)
             with { MediaType = DatesCalendar.MediaType, Query = [LanguageQuery] },
         Get("tender_calendar", "/api/tenders/{tender}/dates.ics", Access.Anybody, "项目日历", "A tender's dates as iCalendar.", DatesOfTender)
             with { MediaType = DatesCalendar.MediaType, Query = [LanguageQuery] },
@@ -42,12 +41,6 @@ internal static class ReaderApi
 
     private static async Task<IResult> Own(ApiCall call) =>
         Answers.Json(await call.Get<OwnSubscriptions>().Searches(call.Actor, call.Get<CentreOrigin>().Of(call.Http.Request)));
-
-    private static async Task<IResult> Renew(ApiCall call)
-    {
-        var answer = await call.Get<OwnSubscriptions>().Renew(call.Actor, (await call.Act<NewFeedToken>()).CommandId);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    }
 
     private static async Task<IResult> Notices(ApiCall call)
     {
@@ -97,9 +90,6 @@ internal static class ReaderApi
 
     private static string CentreName(ApiCall call) => call.Get<IOptions<PagesOptions>>().Value.Name;
 }
-
-/// <summary>Says nothing: the centre gives the token.</summary>
-internal sealed record NewFeedToken;
 
 /// <summary>A person's saved searches, the first one first, and where programs that cannot log in read for it.</summary>
 /// <param name="Atom">For a feed reader; absent while the person has no token.</param>

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Frameworks;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;

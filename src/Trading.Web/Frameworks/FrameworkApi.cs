@@ -1,22 +1,17 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Trading.Client.Messages;
-using Trading.Grains.Acts;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Frameworks;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
-using Trading.Proofs.Primitives;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Frameworks;
 
-/// <summary>Framework agreements: what anybody may see, what their parties need, and what the platform adds to their acts.</summary>
+/// <summary>Endpoints of framework agreements.</summary>
 internal static class FrameworkApi
 {
     /// <summary>Call-offs of one page.</summary>
@@ -49,13 +44,7 @@ internal static class FrameworkApi
             "Downloads an agreement's restricted archive with applications and refusals, for the organiser and "
             + "supervisors; access is logged.",
             RestrictedRecord) with { MediaType = "application/zip" },
-        .. ActsOf(ActDefinition.AllOf(typeof(FrameworkCommand)), AsSent<FrameworkCommand>,
-        [
-            Completed<FrameworkNotice, BeginFramework>(Begin),
-            Completed<FrameworkSupplement, SupplementFramework>(async (call, asked) => new SupplementFramework(asked.Item, asked.Reason, Admissions.Of(await Tender(call, asked.Tender), asked.Lot))),
-            Completed<ApplyToFramework, ApplyToFramework>((call, command) => Keep(call, "papers", command.Papers, command)),
-            Completed<BuyOutside, BuyOutside>((call, command) => Keep(call, "proof", command.Proof, command)),
-        ]),
+        .. new CommandRoute(ActPath, call => IdOf(call).Value).ForAll<FrameworkCommand>(),
     ];
 
     /// <summary>So many call-offs below a number, the last first; each is found by its number, whatever their count.</summary>
@@ -104,41 +93,6 @@ internal static class FrameworkApi
 
     private static IResult Zip(ApiCall call, Stream? record, string form) =>
         Answers.File(call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
-
-    /// <summary>Of a closed agreement the tender says who enters, at which prices, and what its items are called.</summary>
-    private static async Task<BeginFramework> Begin(ApiCall call, FrameworkNotice notice)
-    {
-        var tender = notice.Tender is { } id ? await Tender(call, id) : null;
-        if (tender is not null && (await call.Query<IFrameworks>()).AdmittedBy(tender.Id).Any(one => one.Id != FrameworkId.Of(tender.Id)))
-        {
-            throw new RefusedException(FrameworkRefusal.FrameworkBegunAlready);
-        }
-
-        var command = tender is null ? new BeginFramework(notice.Terms, FrameworkPack.Current.Version, null, call.Begin(notice.Centre))
-            : new BeginFramework(Admissions.WithItemsOf(tender, notice.Terms), FrameworkPack.Current.Version, Admissions.Of(tender), tender.Centre);
-
-        // Anybody reads the text during the whole term (第110号令 30, 40), so a restricted upload does not do.
-        return await OwnFiles.Find(call, notice.Terms.Document) is { Class: DocumentClass.Public }
-            ? await Keep(call, "document", notice.Terms.Document, command) : throw new RefusedException(Problems.NotFound.With("document", notice.Terms.Document));
-    }
-
-    private static async Task<TenderView> Tender(ApiCall call, TenderId id) =>
-        await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(id.Value).View() is not { } tender ? throw new RefusedException(FrameworkRefusal.FrameworkNotShortlisted)
-        : Admissions.IsStopped(tender) ? throw new RefusedException(FrameworkRefusal.FrameworkHeld)
-        : tender;
-
-    /// <summary>A file is kept as long as the agreement names it.</summary>
-    private static async Task<TCommand> Keep<TCommand>(ApiCall call, string field, Digest? file, TCommand command)
-    {
-        await (file is { } digest ? OwnFiles.Hold(call, field, digest) : Task.CompletedTask);
-        return command;
-    }
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : FrameworkCommand => Completed<TCommand, TCommand>((_, command) => Task.FromResult(command));
-
-    private static ApiEndpoint Completed<TContent, TCommand>(Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : FrameworkCommand =>
-        Act<TContent, TCommand>(ActPath, call => HttpCommands.Serve(
-            call, StreamId.Of(FrameworkGrain.Kind, IdOf(call).Value), call.Get<IGrainFactory>().GetGrain<IFrameworkGrain>(IdOf(call).Value), prepare));
 
     private static async Task<FrameworkBook> Book(ApiCall call) => await call.Get<IFrameworks>().Find(IdOf(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Documents;
 using Trading.Grains.Auctions;
@@ -9,7 +10,6 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Issuing;
 

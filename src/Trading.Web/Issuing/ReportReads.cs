@@ -1,3 +1,4 @@
+using Trading.Application.Parties;
 using Trading.Grains.Issuing;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
 using Trading.Grains.Feeds;
 using Trading.Grains.Notifications;
 using Trading.Web.Identity;

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Notifications;
+using Trading.Application.Pipeline;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;
@@ -8,7 +10,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Notifications;
 
 /// <summary>消息通知: a person's own addresses, what it is told by which, and its last messages. It works without script.</summary>
-internal sealed class MessagesModel(Visitors visitors, IMessages messages) : PageModel
+internal sealed class MessagesModel(Visitors visitors, IMessages messages, FormCommands commands) : PageModel
 {
     private const string Address = "/me/messages";
 
@@ -36,12 +38,12 @@ internal sealed class MessagesModel(Visitors visitors, IMessages messages) : Pag
     }
 
     public Task<IActionResult> OnPostEnterAsync(MessageChannel? channel, string? address, CancellationToken cancellation) =>
-        Do(channel, address, (person, known) => messages.Enter(person, known, address ?? "", cancellation), cancellation);
+        Do(channel, address, (person, known) => Send<EnterAddress>(person, known, address), cancellation);
 
     public Task<IActionResult> OnPostConfirmAsync(MessageChannel? channel, string? code, CancellationToken cancellation) =>
-        Do(channel, null, (person, known) => messages.Confirm(person, known, code ?? ""), cancellation);
+        Do(channel, null, (person, known) => Send<ConfirmAddress>(person, known, code), cancellation);
 
-    public Task<IActionResult> OnPostRemoveAsync(MessageChannel? channel, CancellationToken cancellation) => Do(channel, null, messages.Remove, cancellation);
+    public Task<IActionResult> OnPostRemoveAsync(MessageChannel? channel, CancellationToken cancellation) => Do(channel, null, (person, known) => commands.Send(KeyOf(person), person, new RemoveAddress(known)), cancellation);
 
     /// <param name="take">The ticked ones, each as <c>Topic-Channel</c>.</param>
     public async Task<IActionResult> OnPostChooseAsync(string[] take, int? from, int? until, string? language, CancellationToken cancellation)
@@ -50,7 +52,8 @@ internal sealed class MessagesModel(Visitors visitors, IMessages messages) : Pag
         var (shown, before) = (TopicsOf(visitor), (await messages.ContactsOf(visitor.Itself)).Choice);
         var muted = MessageChoice.Topics.SelectMany(_ => Enum.GetValues<MessageChannel>(), (topic, channel) => new MessageRoute(topic, channel))
             .Where(route => shown.Contains(route.Topic) ? !take.Contains($"{route.Topic}-{route.Channel}") : before.Muted.Contains(route));
-        return await messages.Choose(visitor.Itself, new MessageChoice(language == "en", from ?? -1, until ?? -1, [.. muted])) is { } refusal
+        var choice = new MessageChoice(language == "en", from ?? -1, until ?? -1, [.. muted]);
+        return await commands.Send(KeyOf(visitor.Itself), visitor.Itself, new ChooseMessages(choice)) is { } refusal
             ? await Refuse(refusal, null, null, cancellation) : LocalRedirect($"{Address}?saved=true#choice");
     }
 
@@ -60,6 +63,11 @@ internal sealed class MessagesModel(Visitors visitors, IMessages messages) : Pag
         MessageTopic.Tasks => visitor.Roles.All(role => role is Role.Bidder or Role.Expert),
         _ => false,
     });
+
+    private static string KeyOf(Actor person) => Contacts.KeyOf(Recipient.Of(person));
+
+    private Task<Refusal?> Send<TCommand>(Actor person, MessageChannel channel, string? text) =>
+        commands.Send<AddressRequest, TCommand>(KeyOf(person), person, new AddressRequest(channel, text ?? ""));
 
     private async Task<IActionResult> Do(MessageChannel? channel, string? typed, Func<Actor, MessageChannel, Task<Refusal?>> act, CancellationToken cancellation) =>
         channel is not { } known || !Enum.IsDefined(known) ? BadRequest()

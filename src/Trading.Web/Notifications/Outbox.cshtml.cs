@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Parties;
 

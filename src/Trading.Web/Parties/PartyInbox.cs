@@ -1,3 +1,4 @@
+using Trading.Application.Parties;
 using Trading.Grains.Credit;
 using Trading.Grains.Law;
 using Trading.Grains.Papers;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Pipeline;
 using Trading.Evaluation.Tables;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
@@ -116,7 +116,7 @@ internal sealed class DeskModel(
     /// <summary>我要投标: the party follows the tender, and is shown what it has to do there.</summary>
     /// <param name="lot">Continues to this lot's bid page instead.</param>
     public async Task<IActionResult> OnPostTakeUpAsync(
-        [FromForm] string? tender, [FromForm] string? lot, [FromServices] OwnSubscriptions subscriptions, CancellationToken cancellation)
+        [FromForm] string? tender, [FromForm] string? lot, [FromServices] OwnSubscriptions subscriptions, FormCommands commands, CancellationToken cancellation)
     {
         TenderId id;
         try
@@ -128,15 +128,15 @@ internal sealed class DeskModel(
             return BadRequest();
         }
 
-        var command = new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true));
-        var answer = await subscriptions.Send((await visitors.Find())!.Itself, command, new FollowTender(id));
+        var actor = (await visitors.Find())!.Itself;
+        var refused = await commands.Send(actor.Party.Value, actor, new FollowTender(id));
         if (lot is not null)
         {
             // Reaching the limit of followed tenders must not prevent a bid.
             return LocalRedirect($"/tenders/{id}/lots/{Uri.EscapeDataString(lot)}/bid");
         }
 
-        if (answer.Refusal is not { } refusal)
+        if (refused is not { } refusal)
         {
             return LocalRedirect($"/desk#matter-{id}");
         }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Extensions.Options;
+using Trading.Application.Platform;
 using Trading.Grains.Parties;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
@@ -10,7 +11,6 @@ using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Components;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Portal;
 

@@ -1,8 +1,8 @@
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Records;
 

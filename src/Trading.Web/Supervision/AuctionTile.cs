@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using Trading.Application.Auctions;
 using Trading.Grains.Auctions;
 using Trading.Grains.Supervision;
-using Trading.Web.Auctions;
 
 namespace Trading.Web.Supervision;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Auctions;
 using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
 using Trading.Grains.Draws;
@@ -8,7 +9,6 @@ using Trading.Grains.Law;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
-using Trading.Web.Auctions;
 using Trading.Web.Identity;
 using Trading.Web.Inboxes;
 using Trading.Web.Resources;

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Following;

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Application.Auctions;
 using Trading.Client;
 using Trading.Client.Messages;
 using Trading.Evaluation;
@@ -6,7 +7,6 @@ using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Auctions;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tool;
 

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Authentication.BearerToken;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Trading.Application.Parties;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text;
+using Trading.Application.Platform;
 using Trading.Evaluation;
 using Trading.Grains.Shell;
 using Trading.Proofs.Sealing;
@@ -21,10 +22,10 @@ public sealed class LimitsPageTests
     /// <summary>What is limited, the member that says so (below <c>Trading.</c>), and what is answered beyond; bytes and minutes are said behind a colon.</summary>
     private const string Limits = """
         ## Requests and login
-        JSON request size | Web.Refusals.ApiLimits.JsonBytes:B | 413
+        JSON request size | Application.Platform.ApiLimits.JsonBytes:B | 413
         JSON nesting depth | Proofs.Records.CanonicalJson.MaxDepth | 400
-        a request with a custodian's shares or a score sheet | Web.Refusals.ApiLimits.AllBidsBytes:B | 413
-        upload chunk size | Web.Refusals.ApiLimits.ChunkBytes:B | `ChunkTooLarge`
+        a request with a custodian's shares or a score sheet | Application.Platform.ApiLimits.AllBidsBytes:B | 413
+        upload chunk size | Application.Platform.ApiLimits.ChunkBytes:B | `ChunkTooLarge`
         characters in a typed amount or phone number | Grains.Typing.Typed.MaximumLength | the value is rejected
         retention of unsent form text until the next login | Web.Identity.TypingKey.Lifetime | the text cannot be restored
         lifetime of a login challenge | Web.Identity.LoginChallenges.Lifetime |
@@ -37,7 +38,7 @@ public sealed class LimitsPageTests
         ## Uploads and acts
         document size | Silo.Documents.DocumentOptions.MaximumDocument:B | `DocumentTooLarge`
         unfinished uploads per party | Silo.Documents.DocumentOptions.MaximumUploads | `TooManyUploads`
-        size of a single-request upload | Web.Refusals.ApiLimits.WholeBytes:B | `TooLarge`; upload larger files in chunks
+        size of a single-request upload | Application.Platform.ApiLimits.WholeBytes:B | `TooLarge`; upload larger files in chunks
         in-flight write requests | Web.Api.Backlog.Most | 503 for new uploads and offers; retry later
         concurrent upload chunks per party | Silo.Documents.ArrivingChunks.OfParty | the next chunk waits
         concurrent upload chunks in total | Silo.Documents.DocumentOptions.MaximumArriving | 503; retry later
@@ -333,7 +334,7 @@ public sealed class LimitsPageTests
 
     private static readonly Assembly[] Ours =
     [
-        typeof(Parsing.ParserBudget).Assembly,
+        typeof(Parsing.ParserBudget).Assembly, typeof(ApiLimits).Assembly,
         typeof(SealLimits).Assembly, typeof(Money).Assembly, typeof(Act<>).Assembly, typeof(SiloOptions).Assembly, typeof(Centre).Assembly,
         typeof(Web.Demo.DemoClock).Assembly, typeof(Trading.Documents.OfficialDocument).Assembly,
     ];

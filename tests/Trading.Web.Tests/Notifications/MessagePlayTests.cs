@@ -5,6 +5,7 @@ using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Microsoft.Extensions.DependencyInjection;
 using MimeKit;
+using Trading.Application.Parties;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Notifications;

@@ -12,8 +12,16 @@ namespace Trading.Grains.Auctions;
 [By(Role.Organisation)]
 public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null) : AuctionCommand
 {
+    /// <summary>Set by the server: true if no agency pool lists the named firm and auctioneer.</summary>
+    public bool? IsHostUnlisted { get; init; }
+
     internal override Decision<AuctionEvent> Decide(Auction auction, Act<AuctionCommand> act)
     {
+        if (IsHostUnlisted == true)
+        {
+            return AuctionRefusal.AuctionFirmUnavailable;
+        }
+
         if (CentreRefusal.Check(Centre, act.Actor) is { } elsewhere)
         {
             return elsewhere;

@@ -1,3 +1,4 @@
+using Trading.Evaluation;
 using Trading.Evaluation.Statements;
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
@@ -17,8 +18,16 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
 {
     internal override bool NeedsAccount => false;
 
+    /// <summary>Set by the server: the deposit that the lot requires; null for an auction.</summary>
+    public Money? Needed { get; init; }
+
+    /// <summary>Set by the server: true if a statement of the current, shared account has been imported.</summary>
+    public bool? HasSharedStatement { get; init; }
+
     internal override Decision<LedgerEvent> Decide(Ledger ledger, Act<LedgerCommand> act) =>
         CentreRefusal.Check(Centre, act.Actor) is { } elsewhere ? elsewhere
+        : Needed == Money.Zero ? LedgerRefusal.LotAsksNoDeposit
+        : HasSharedStatement == true && ledger.Account?.Number != Account.Number ? LedgerRefusal.LedgerInUse
         : !Account.IsWhole ? LedgerRefusal.AccountMalformed
         : ledger.Terms is not null ? LedgerRefusal.LedgerInUse
         : new LedgerOpened(Tender, Lot, Auction, Account, ledger.Codes ?? Codes, Centre) { At = act.ReceivedAt, By = act.Actor };

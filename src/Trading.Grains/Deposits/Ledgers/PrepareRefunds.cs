@@ -40,8 +40,16 @@ public sealed record PrepareRefunds(ImmutableArray<RefundRequest> Refunds, DateO
     /// <summary>Set by the server: the ids of the payments that were refunded outside this ledger.</summary>
     public ImmutableArray<string>? RefundedManually { get; init; }
 
+    /// <summary>Set by the server: the payments that another ledger has booked too.</summary>
+    public ImmutableArray<ContestedPayment>? Contested { get; init; }
+
     internal override Decision<LedgerEvent> Decide(Ledger ledger, Act<LedgerCommand> act)
     {
+        if (ContestedPayment.Check(Contested, Refunds.Select(one => one.Payment)) is { } contested)
+        {
+            return contested;
+        }
+
         var today = BeijingDay.Of(act.ReceivedAt);
         if (Refunds.Length is 0 or > Limit || Refunds.DistinctBy(one => one.Payment).Count() != Refunds.Length)
         {

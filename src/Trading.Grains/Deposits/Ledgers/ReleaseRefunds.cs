@@ -13,12 +13,24 @@ public sealed record ReleaseRefunds(int Number) : LedgerCommand
     /// <summary>Set by the server: the ids of the payments that were refunded outside this ledger.</summary>
     public ImmutableArray<string>? RefundedManually { get; init; }
 
+    /// <summary>Set by the server: the payments that another ledger has booked too.</summary>
+    public ImmutableArray<ContestedPayment>? Contested { get; init; }
+
+    /// <summary>Set by the server: which deposits are needed now.</summary>
+    public ImmutableArray<BidderDuty>? Bidders { get; init; }
+
     internal override Decision<LedgerEvent> Decide(Ledger ledger, Act<LedgerCommand> act) =>
         ledger.Batches.FirstOrDefault(batch => batch.Number == Number && batch.Stage == BatchStage.Prepared) is not { } batch ? LedgerRefusal.BatchUnknown
+        : ContestedPayment.Check(Contested, batch.Refunds.Select(refund => refund.Payment)) is { } contested ? contested
+        : batch.Refunds.FirstOrDefault(refund => IsNeeded(ledger.Payments[refund.Payment])) is { } needed
+            ? LedgerRefusal.DepositIsNeeded.With("payment", needed.Payment)
         : batch.Refunds.FirstOrDefault(refund => RefundedManually?.Contains(refund.Payment) == true) is { } repeated
             ? LedgerRefusal.PaymentRefundedManually.With("payment", repeated.Payment)
         : act.Actor.Is(batch.By.Certificate) || batch.By.Is(act.Actor.Certificate) ? LedgerRefusal.BatchOfOwn
         : new RefundsReleased(Number) { At = act.ReceivedAt, By = act.Actor };
+
+    private bool IsNeeded(Payment payment) =>
+        payment is { IsSpent: false, IsInterest: false } && Bidders?.Any(duty => duty.IsNeeded && duty.Party == payment.Party) == true;
 }
 
 /// <summary>放行退款批次: sent is not refunded; only a later statement shows that.</summary>

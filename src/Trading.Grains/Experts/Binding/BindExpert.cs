@@ -12,9 +12,17 @@ namespace Trading.Grains.Experts;
 [By(IsForItself = true)]
 public sealed record BindExpert(Digest Code, string Name) : ExpertCommand
 {
+    /// <summary>Set by the server: true if the caller is not registered as a natural person.</summary>
+    public bool? IsCompany { get; init; }
+
     /// <summary>An invitation serves once. Whoever used it and asks again, such as after a lost answer, is told that it is done.</summary>
     internal override Decision<ExpertEvent> Decide(ExpertPool pool, Act<ExpertCommand> act)
     {
+        if (IsCompany == true)
+        {
+            return ExpertRefusal.PersonNeeded;
+        }
+
         var (person, certificate) = (act.Actor.Party, act.Actor.Certificate);
         if (!pool.Codes.TryGetValue(Code, out var number) || !pool.Members.TryGetValue(number, out var member))
         {

@@ -28,8 +28,24 @@ public sealed record ShortlistPlace(PartyId Party, Money? Price);
 [By(Role.Tenderee, Role.Agency)]
 public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission? Admission = null, CentreId? Centre = null) : FrameworkCommand
 {
+    /// <summary>Set by the server: true if another agreement was made from the same tender.</summary>
+    public bool? IsTenderUsed { get; init; }
+
+    /// <summary>Set by the server: true while the admitting tender is suspended.</summary>
+    public bool? IsTenderSuspended { get; init; }
+
     internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
     {
+        if (IsTenderSuspended == true)
+        {
+            return FrameworkRefusal.FrameworkHeld;
+        }
+
+        if (IsTenderUsed == true)
+        {
+            return FrameworkRefusal.FrameworkBegunAlready;
+        }
+
         var begun = new FrameworkBegun(Admission?.Organiser ?? act.Actor.Party, Terms, Pack, Admission, Centre) { At = act.ReceivedAt, By = act.Actor };
         var refusal = !(framework with { Begun = begun }).IsOrganiser(act.Actor) ? FrameworkRefusal.FrameworkPartyOther
             : Admission is { Lots.IsDefaultOrEmpty: true } ? FrameworkRefusal.FrameworkNotShortlisted

@@ -13,8 +13,16 @@ public sealed record SupplementFramework(LotId Item, string Reason, Admission Ad
 {
     internal override bool IsOfOrganiser => true;
 
+    /// <summary>Set by the server: true while the admitting tender is suspended.</summary>
+    public bool? IsTenderSuspended { get; init; }
+
     internal override Decision<FrameworkEvent> Decide(Framework framework, Act<FrameworkCommand> act)
     {
+        if (IsTenderSuspended == true)
+        {
+            return FrameworkRefusal.FrameworkHeld;
+        }
+
         if (Admission.Organiser != framework.Begun!.Organiser)
         {
             return FrameworkRefusal.FrameworkPartyOther;

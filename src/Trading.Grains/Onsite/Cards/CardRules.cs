@@ -10,9 +10,15 @@ public interface ICardGrain : IDecidingGrain<CardCommand>
 {
     /// <summary>The kind of its streams.</summary>
     const string Kind = "card";
+
+    [AlwaysInterleave]
+    Task<Card> Read();
 }
 
-public sealed class CardGrain(GrainServices services) : DecidingGrain<Card, CardCommand, CardEvent, CardRules>(services, ICardGrain.Kind), ICardGrain;
+public sealed class CardGrain(GrainServices services) : DecidingGrain<Card, CardCommand, CardEvent, CardRules>(services, ICardGrain.Kind), ICardGrain
+{
+    public Task<Card> Read() => Task.FromResult(State);
+}
 
 /// <summary>What is asked of every act on a card, and what several commands do alike.</summary>
 public sealed class CardRules : IDecider<Card, CardCommand, CardEvent>

@@ -27,15 +27,6 @@ public interface ICards
     /// <summary>Records that somebody is given a card to read.</summary>
     Task NoteLook(CardId card, Actor viewer, CancellationToken cancellation);
 
-    /// <summary>What staff saw; the card is <see cref="CardId.Of(Proofs.Primitives.Digest, CommandId)"/>.</summary>
-    Task<Answer> Note(Actor staff, CommandId id, ConductNote note, CancellationToken cancellation);
-
-    /// <summary>What a member tells the authority; the card is <see cref="CardId.Of(Proofs.Primitives.Digest, CommandId)"/>.</summary>
-    Task<Answer> Write(Actor member, CommandId id, MemberLetter letter, CancellationToken cancellation);
-
-    /// <summary>A person's step on a card.</summary>
-    Task<Answer> Send(CardId card, Actor actor, CommandId id, CardCommand command, CancellationToken cancellation);
-
     /// <summary>Null where there is none.</summary>
     Task<Card?> Find(CardId card, CancellationToken cancellation);
 

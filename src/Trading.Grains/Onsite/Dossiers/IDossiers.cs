@@ -24,8 +24,11 @@ public interface IDossiers
     /// <summary>The task list of a lot that has ended, as it stands now.</summary>
     Task<DossierTasks> Tasks(TenderId tender, LotDossier lot, CancellationToken cancellation = default);
 
-    /// <summary>Gathers a lot's papers, and makes its next part of those that no earlier one holds.</summary>
-    Task<Answer> Make(TenderId tender, LotId lot, Actor actor, CommandId id, CancellationToken cancellation = default);
+    /// <summary>Starts the dossier of each lot that has ended and has none.</summary>
+    Task Begin(TenderId tender, CancellationToken cancellation);
+
+    /// <summary>Compiles a lot's unfiled documents into its next part, and returns the command that records it.</summary>
+    Task<MakeVolume> Compile(TenderId tender, LotId lot, CancellationToken cancellation);
 
     /// <summary>Opens a part for reading.</summary>
     Task<IOpenVolume> Open(DossierVolume volume, CancellationToken cancellation = default);

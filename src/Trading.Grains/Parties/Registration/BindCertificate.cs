@@ -20,8 +20,16 @@ public sealed record BindCertificate(string Certificate, string Basis, Trust Tru
     /// <summary>A binding lapses unless the organisation registers the certificate within this time.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromDays(7);
 
+    /// <summary>Set by the server: true if the certificate already logs in for another party.</summary>
+    public bool? IsHeldElsewhere { get; init; }
+
     internal override Decision<PartyEvent> Decide(Party party, Act<PartyCommand> act)
     {
+        if (IsHeldElsewhere == true)
+        {
+            return PartyRefusal.BindingConflict;
+        }
+
         if (!CreditCode.IsValid(party.Id.Value))
         {
             return PartyRefusal.CreditCodeInvalid.With("code", party.Id);

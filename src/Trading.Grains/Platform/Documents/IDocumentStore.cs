@@ -95,7 +95,4 @@ public sealed record Upload(string Id, Digest Digest, long Size, long Received, 
 }
 
 /// <summary>The store refuses an upload: a cause by name and the limit, for the client to read.</summary>
-public sealed class DocumentRefusedException(Refusal refusal) : Exception(refusal.English)
-{
-    public Refusal Refusal { get; } = refusal;
-}
+public sealed class DocumentRefusedException(Refusal refusal) : RefusedException(refusal);

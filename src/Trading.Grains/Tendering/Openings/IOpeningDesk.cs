@@ -60,7 +60,4 @@ public interface IOpeningDesk
 }
 
 /// <summary>The opening machine cannot do what is asked: a named cause for the one who asked.</summary>
-public sealed class OpeningRefusedException(Refusal refusal) : Exception(refusal.English)
-{
-    public Refusal Refusal { get; } = refusal;
-}
+public sealed class OpeningRefusedException(Refusal refusal) : RefusedException(refusal);

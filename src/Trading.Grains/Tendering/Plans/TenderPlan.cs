@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
-using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Plans;
@@ -21,14 +20,7 @@ public enum PlanKind
 public sealed record PlanContent(PlanKind Kind, string Name, string Needs, Money Budget, DateOnly Expected);
 
 /// <summary>The state of one plan. It is corrected by withdrawing it and publishing another.</summary>
-public sealed record TenderPlan(PlanId Id, PlanPublished? Published = null, PlanWithdrawn? Withdrawn = null)
-{
-    /// <summary>Whether a tender of this tenderee and kind may carry the link.</summary>
-    /// <remarks>A withdrawal does not count, because a registered draft can no longer change its link.</remarks>
-    public bool Supports(PlanLink link, PartyId tenderee, bool isProcurement) =>
-        this is { Published: { } published } && published.By.Party == tenderee
-        && BeijingDay.Of(published.At) == link.PublishedOn && (published.Plan.Kind == PlanKind.Procurement) == isProcurement;
-}
+public sealed record TenderPlan(PlanId Id, PlanPublished? Published = null, PlanWithdrawn? Withdrawn = null);
 
 /// <summary>A plan in the public list.</summary>
 /// <param name="Tenders">The published tenders that link to it.</param>

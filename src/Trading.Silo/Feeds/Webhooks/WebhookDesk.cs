@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Trading.Grains.Feeds;
-using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
@@ -11,7 +10,7 @@ namespace Trading.Silo.Feeds;
 
 /// <summary>What its owner does with a webhook. To everybody else it does not exist.</summary>
 internal sealed class WebhookDesk(
-    FeedProjection keeper, IGrainFactory grains, IStampDesk stamps, IAtRestKey key, WebhookAddresses addresses, WebhookCaller caller, WebhookOptions options, SiloOptions silo) : IWebhooks
+    FeedProjection keeper, IGrainFactory grains, IAtRestKey key, WebhookAddresses addresses, WebhookCaller caller, WebhookOptions options, SiloOptions silo) : IWebhooks
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -22,7 +21,7 @@ internal sealed class WebhookDesk(
 
     public bool IsOn => options.Enabled;
 
-    public async Task<Webhook> Add(Actor owner, CommandId command, string url)
+    public AddWebhook Prepare(Actor owner, CommandId command, string url)
     {
         if ((!IsOn ? FeedRefusal.WebhooksOff : !addresses.Takes(url) ? FeedRefusal.WebhookAddressWrong : null) is { } refusal)
         {
@@ -33,9 +32,7 @@ internal sealed class WebhookDesk(
         Digest Derive(string what) => key.Blind(Encoding.UTF8.GetBytes($"webhook {what}\n{owner.Party}\n{owner.Certificate}\n{command}"));
         var add = new AddWebhook(new WebhookId(Derive("id").ToString()[..24]), url, WebhookCaller.SecretPrefix + Derive("secret").ToBase64());
         keeper.Wake();
-        using var ticket = stamps.Take(StreamId.Of(ISubscriptionsGrain.Kind, owner.Party.Value).Value);
-        var answer = await Grain(owner).Send<SubscriptionCommand>(ticket, command, owner, add);
-        return answer.Refusal is { } refused ? throw new FeedRefusedException(refused) : new Webhook(add.Webhook, url, add.Secret, answer.Events[0].RecordedAt);
+        return add;
     }
 
     public async Task<ImmutableArray<WebhookDelivery>> Deliveries(Actor owner, WebhookId webhook, CancellationToken cancellation)

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Trading.Grains.Cards;
-using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 
 namespace Trading.Silo.Cards;
 
@@ -59,49 +57,6 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
 
     public Task NoteLook(CardId card, Actor viewer, CancellationToken cancellation) => Do(card, new LookAtCard(viewer), cancellation);
 
-    public async Task<Answer> Note(Actor staff, CommandId id, ConductNote note, CancellationToken cancellation)
-    {
-        await book.Ready.WaitAsync(cancellation);
-        var (row, tender) = (pack.Row(note.Row), await matters.Find(note.Tender, note.Lot, cancellation));
-        if (tender is null || row is null)
-        {
-            return Answer.Of(tender is null ? CardRefusal.CardTenderUnknown : CardRefusal.CardRowUnknown);
-        }
-
-        var (card, seated) = (CardId.Of(staff.Certificate, id), Seated(tender, note.Lot, note.Member));
-        var matter = book.Find(card)?.Matter ?? await matters.Of(tender, note.Lot, row, seated is null ? [] : [seated.Party]);
-        return await Execute(card, staff, id, new NoteConduct(note, row, matter, seated), cancellation);
-    }
-
-    public async Task<Answer> Write(Actor member, CommandId id, MemberLetter letter, CancellationToken cancellation)
-    {
-        if (await matters.Find(letter.Tender, letter.Lot, cancellation) is not { } tender)
-        {
-            return Answer.Of(CardRefusal.CardTenderUnknown);
-        }
-
-        var row = pack.Row(WriteToAuthority.RowId)!;
-        var command = new WriteToAuthority(
-            letter, row, await matters.Of(tender, letter.Lot, row, []), MemberAct.SeatOf(tender.Lots[letter.Lot], member) is not null, Seated(tender, letter.Lot, letter.Member));
-        return await Execute(CardId.Of(member.Certificate, id), member, id, command, cancellation);
-    }
-
-    public async Task<Answer> Send(CardId card, Actor actor, CommandId id, CardCommand command, CancellationToken cancellation)
-    {
-        if (await Find(card, cancellation) is not { } found || !found.IsOpenTo(actor, clock.GetUtcNow()))
-        {
-            return Answer.Of(CardRefusal.CardUnknown);
-        }
-
-        if (command is RespondToCard { Word: { Response: CardResponse.Stop } word } response)
-        {
-            var tender = (await matters.Find(found.Finding.Tender, null, cancellation))!;
-            command = response with { IsOrdered = tender.Stops.Any(stop => stop.Ordered.Notice == word.Text) };
-        }
-
-        return await Execute(card, actor, id, command, cancellation);
-    }
-
     public async Task<Card?> Find(CardId card, CancellationToken cancellation)
     {
         await book.Ready.WaitAsync(cancellation);
@@ -152,10 +107,6 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
     public Task<Answer> Do(CardId card, CardCommand command, CancellationToken cancellation) => Execute(card, Actor.Platform, NewId(), command, cancellation);
 
     private static CommandId NewId() => new(RandomNumberGenerator.GetHexString(32, lowercase: true));
-
-    private static SeatedMember? Seated(Tender tender, LotId? lot, int? number) =>
-        lot is { } one && tender.Lots[one].Evaluation?.Seats.FirstOrDefault(seat => seat.Number == number) is { Member: var member }
-            ? new SeatedMember(member.Party, member.Kind == MemberKind.Expert ? null : member.Certificate) : null;
 
     private async Task<Answer> Execute(CardId card, Actor actor, CommandId id, CardCommand command, CancellationToken cancellation)
     {

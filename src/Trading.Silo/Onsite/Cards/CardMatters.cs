@@ -11,6 +11,7 @@ namespace Trading.Silo.Cards;
 
 /// <summary>Finds what a card keeps of its tender. It reads the journal, which a grain's view may lag: whoever has heard of an opening finds the lot open.</summary>
 internal sealed class CardMatters(IJournal journal, IGrainFactory grains, CardProjection book, InstalledCentres centres, CardOptions options, ImmutableArray<CardReceiver> receivers)
+    : ICardMatters
 {
     /// <summary>Cards come in runs, each of one tender.</summary>
     private Folded? _last;

@@ -17,6 +17,7 @@ public static class CardSetup
         var (pack, receivers) = (options.ReadPack(), CardReceiver.ReadAll(options.Receivers));
         services.AddSubscriber<CardProjection>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CardMatters>(provider, options, receivers));
+        services.AddSingleton<ICardMatters>(provider => provider.GetRequiredService<CardMatters>());
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CardDesk>(provider, pack));
         services.AddSingleton<ICards>(provider => provider.GetRequiredService<CardDesk>());
         services.AddHostedService<CardClerk>();

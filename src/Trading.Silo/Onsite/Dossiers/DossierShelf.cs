@@ -40,28 +40,16 @@ internal sealed class DossierShelf(
         return new DossierTasks(pile.Missing, unfiled.Count);
     }
 
-    public async Task<Answer> Make(TenderId tender, LotId lot, Actor actor, CommandId id, CancellationToken cancellation = default)
+    public async Task<MakeVolume> Compile(TenderId tender, LotId lot, CancellationToken cancellation)
     {
         await _making.WaitAsync(cancellation);
         try
         {
-            // Gathered again it would be another command under the same id.
-            if (await journal.FindCommand(StreamOf(tender), id, cancellation) is { } answered)
-            {
-                return new Answer(null, StoredAnswer.Read(answered).Events);
-            }
-
             var dossier = await GrainOf(tender).Whole();
-            if (dossier.Of(lot) is null)
-            {
-                await Begin(tender, cancellation);
-                dossier = await GrainOf(tender).Whole();
-            }
-
             var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
-            return await Send(tender, id, actor, dossier.Of(lot) is { Volumes.Length: < DossierRecord.MostParts } ended && actor.Serves(dossier.Matter!.Centre)
+            return dossier.Of(lot) is { Volumes.Length: < DossierRecord.MostParts } ended
                 ? await Bind(tender, ended, now, cancellation)
-                : new MakeVolume(lot, 0, new DossierStock(now, [])));
+                : new MakeVolume(lot, 0, new DossierStock(now, []));
         }
         finally
         {

@@ -74,7 +74,7 @@ internal sealed class DossierWorkflow(
             }
             else
             {
-                await shelf.Make(tender, lot.Lot, Actor.Platform, DossierShelf.NewId(), cancellation);
+                await shelf.Send(tender, DossierShelf.NewId(), Actor.Platform, await shelf.Compile(tender, lot.Lot, cancellation));
             }
         }
     }

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Trading.Client.Messages;
-using Trading.Grains.Acts;
 using Trading.Grains.Agencies;
 using Trading.Grains.Rounds;
 using Trading.Grains.Selections;
@@ -22,11 +20,13 @@ internal static class SelectionEndpoints
 
     private static readonly Access Drawers = Access.Of(Role.Organisation, Role.Tenderee, Role.Supervisor);
 
+    private static readonly CommandRoute Commands = new("/api/selections/{selection}/acts/", call => call.Route("selection", SelectionId.Create).Value);
+
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("agencies", "/api/agencies/{pool}", Access.Anybody, "中介机构库", "All agencies of a region, with credit, ratings and services.", SelectionApi.Agencies)
             with { Answer = typeof(ImmutableArray<AgencyMember>) },
-        .. ActsOf(ActDefinition.AllOf(typeof(AgencyCommand)), PoolAct<AgencyCommand>, []),
+        .. new CommandRoute("/api/agencies/{pool}/acts/", call => call.Pool).ForAll<AgencyCommand>(),
 
         Get("selections", "/api/selections", Access.Anybody, "选取项目列表", "The last 500 selections, failed ones too.", SelectionApi.List)
             with { Answer = typeof(ImmutableArray<SelectionRoom>) },
@@ -37,46 +37,32 @@ internal static class SelectionEndpoints
         Get("selection_record", "/api/selections/{selection}/record", Access.Anybody, "选取档案",
             "Downloads the selection's archive (selection-record/1), from which anyone can replay it.",
             SelectionApi.Record) with { MediaType = "application/zip" },
-        SelectionAct<PublishSelection, PublishSelection>(Owner, "发布选取公告", "The owner publishes what it needs and how an agency is selected.", SelectionApi.Publish) with { IsFinal = true },
-        SelectionAct<ApproveSelection>(Keepers, "审核选取公告",
+        Commands.For<PublishSelection>(Owner, "发布选取公告", "The owner publishes what it needs and how an agency is selected.") with { IsFinal = true },
+        Commands.For<ApproveSelection>(Keepers, "审核选取公告",
             "Approves the terms as the centre or the supervisor, who hold the key shares for the quotes."),
-        SelectionAct<ReturnSelection>(Keepers, "退回选取公告", "Rejects the terms, which ends the selection.") with { IsFinal = true },
-        SelectionAct<EnterSelectionRequest, EnterSelection>(Agencies, "报名", "An agency applies, with its sealed quote where quotes are asked for.", SelectionApi.Enter)
+        Commands.For<ReturnSelection>(Keepers, "退回选取公告", "Rejects the terms, which ends the selection.") with { IsFinal = true },
+        Commands.For<EnterSelection>(Agencies, "报名", "An agency applies, with its sealed quote where quotes are asked for.")
             with { BodyLimit = 256 * 1024 },
-        SelectionAct<LeaveSelection>(Agencies, "撤回报名", "Withdraws an application before the deadline."),
+        Commands.For<LeaveSelection>(Agencies, "撤回报名", "Withdraws an application before the deadline."),
         Round<CommitSecret>("选取抽取承诺", "Round 1: commits to a secret."),
         Round<HandInEnvelope>("选取抽取信封", "Round 2: submits the envelope that was committed to."),
         Round<RevealSecret>("选取抽取揭示", "Round 3: reveals the secret."),
         Round<RecoverSecret>("恢复选取抽取揭示", "Opens a share of a secret that another party withholds."),
-        SelectionAct<ReleaseQuotes>(Keepers, "启封报价",
+        Commands.For<ReleaseQuotes>(Keepers, "启封报价",
             "Releases the caller's key share for all quotes.") with { BodyLimit = 256 * 1024 },
-        SelectionAct<ChooseAgency>(Owner, "择优选定", "The owner chooses from the short list and says why.") with { IsFinal = true },
-        SelectionAct<RecordContract, RecordContract>(Owner, "登记服务合同", "Records the contract with the selected agency.", SelectionApi.Contract),
-        SelectionAct<ConfirmContract>(Agencies, "确认服务合同", "The agency confirms the contract.") with { IsFinal = true },
-        SelectionAct<DeclineSelection>(Agencies, "放弃中选", "The agency declines the award; the next one takes its place.") with { IsFinal = true },
-        SelectionAct<PassOverAgency>(Owner, "视为放弃中选", "The owner passes over an agency that did not confirm the contract in time; the next one takes its place.") with { IsFinal = true },
-        SelectionAct<ReportService>(Access.Of(Role.Bidder, Role.Agency, Role.Tenderee), "报告服务完成", "The agency or the owner says that the service is done."),
-        SelectionAct<RateService>(Owner, "服务评价", "The owner rates the service."),
-        SelectionAct<MakeComplaint>(Agencies, "投诉选取结果", "An agency that applied complains about the result."),
-        SelectionAct<DecideComplaint>(Access.Of(Role.Supervisor), "处理选取投诉", "Decides on a complaint.") with { IsFinal = true },
+        Commands.For<ChooseAgency>(Owner, "择优选定", "The owner chooses from the short list and says why.") with { IsFinal = true },
+        Commands.For<RecordContract>(Owner, "登记服务合同", "Records the contract with the selected agency."),
+        Commands.For<ConfirmContract>(Agencies, "确认服务合同", "The agency confirms the contract.") with { IsFinal = true },
+        Commands.For<DeclineSelection>(Agencies, "放弃中选", "The agency declines the award; the next one takes its place.") with { IsFinal = true },
+        Commands.For<PassOverAgency>(Owner, "视为放弃中选", "The owner passes over an agency that did not confirm the contract in time; the next one takes its place.") with { IsFinal = true },
+        Commands.For<ReportService>(Access.Of(Role.Bidder, Role.Agency, Role.Tenderee), "报告服务完成", "The agency or the owner says that the service is done."),
+        Commands.For<RateService>(Owner, "服务评价", "The owner rates the service."),
+        Commands.For<MakeComplaint>(Agencies, "投诉选取结果", "An agency that applied complains about the result."),
+        Commands.For<DecideComplaint>(Access.Of(Role.Supervisor), "处理选取投诉", "Decides on a complaint.") with { IsFinal = true },
     ];
-
-    private static ApiEndpoint PoolAct<TCommand>() where TCommand : AgencyCommand =>
-        Act<TCommand, TCommand>("/api/agencies/{pool}/acts/", SelectionApi.ServePool<TCommand>);
-
-    private static ApiEndpoint SelectionAct<TCommand>(Access access, string chinese, string english) where TCommand : SelectionCommand =>
-        SelectionAct<TCommand, TCommand>(access, chinese, english, (_, command) => Task.FromResult(command));
-
-    private static ApiEndpoint SelectionAct<TContent, TCommand>(
-        Access access, string chinese, string english, Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : SelectionCommand =>
-        SelectionPost<TContent>(GrainJson.NameOf(typeof(TCommand)), "", access, chinese, english, call => SelectionApi.Serve(call, prepare));
 
     /// <summary>The acts of the rounds have the names that they have in a draw of experts.</summary>
     private static ApiEndpoint Round<TStep>(string chinese, string english) where TStep : DrawCommand =>
-        SelectionPost<TStep>(GrainJson.NameOf(typeof(TStep)), "selection_", Drawers, chinese, english, call => SelectionApi.Serve<TStep, TakeRound>(call, SelectionApi.Take));
-
-    private static ApiEndpoint SelectionPost<TContent>(
-        string act, string prefix, Access access, string chinese, string english, Func<ApiCall, Task<IResult>> serve) =>
-        Post(prefix + act, "/api/selections/{selection}/acts/" + act, access, chinese, english, serve)
-            with { Content = typeof(ActRequest<TContent>), Answer = typeof(ActAnswer) };
+        Commands.For(typeof(TStep), typeof(TakeRound), Drawers, chinese, english)
+            with { Path = Commands.Path + GrainJson.NameOf(typeof(TStep)) };
 }

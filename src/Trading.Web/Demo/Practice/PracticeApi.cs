@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Demo.Practice;
 

@@ -1,38 +1,21 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
-using Trading.Grains.Journal;
 using Trading.Grains.Records;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Draws;
 
 /// <summary>Expert pools and draws: what anybody may see, what the parties need, and the names once they are open.</summary>
 internal static class DrawApi
 {
-    public static async Task<IResult> Serve<TContent, TCommand>(ApiCall call)
-        where TCommand : DrawCommand
-    {
-        // What is served again has its stamp from before.
-        if (!call.IsAgain)
-        {
-            await call.Get<IStoppedWithTender<DrawId>>().NoteStops(IdOf(call), call.Aborted);
-        }
-
-        return await HttpCommands.Serve<TContent, TCommand, DrawCommand>(call, StreamId.Of(DrawGrain.Kind, IdOf(call).Value), Grain(call));
-    }
-
-    public static Task<IResult> ServePool<TCommand>(ApiCall call) where TCommand : ExpertCommand =>
-        HttpCommands.Serve<TCommand, TCommand, ExpertCommand>(
-            call, StreamId.Of(ExpertPoolGrain.Kind, call.Pool), Pool(call), KeepEvidence);
-
     public static async Task<IResult> Disqualified(ApiCall call) => Answers.Json(await Pool(call).Disqualified(withUnits: false));
 
     /// <summary>Evidence for points, for whom they concern; the look is recorded.</summary>
@@ -106,16 +89,6 @@ internal static class DrawApi
         call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
 
     private static DrawId IdOf(ApiCall call) => call.Route("draw", DrawId.Create);
-
-    private static async Task<TCommand> KeepEvidence<TCommand>(ApiCall call, TCommand command) where TCommand : ExpertCommand
-    {
-        if (((command as AssessExpert)?.Evidence ?? (command as ApproveExperts)?.Credit ?? (command as ApproveList)?.Credit) is { } evidence)
-        {
-            await OwnFiles.Hold(call, "evidence", evidence);
-        }
-
-        return command;
-    }
 
     private static IDrawGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IDrawGrain>(IdOf(call).Value);
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Client.Messages;
 using Trading.Evaluation.Tables;
-using Trading.Grains.Acts;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Rounds;
@@ -26,6 +25,8 @@ internal static class DrawEndpoints
 
     private static readonly Access ListKeepers = Access.Of(Role.Reception, Role.SystemAdministrator);
 
+    private static readonly CommandRoute Commands = new("/api/draws/{draw}/acts/", call => call.Route("draw", DrawId.Create).Value);
+
     public static IEnumerable<ApiEndpoint> All =>
     [
         Post("search_experts", "/api/experts/{pool}/searches", PoolKeepers, "专家检索", "One page of an expert pool; access is logged.", DrawApi.Search)
@@ -47,7 +48,7 @@ internal static class DrawEndpoints
             with { MediaType = TableFile.WorkbookMedia, OtherMediaTypes = ["application/json"], BodyLimit = PoolFiles.Limit, Answer = typeof(ReadExperts) },
         Post("invitation", "/api/experts/invitations", Access.Anybody, "查看邀请", "Returns the invitation for an invitation code.", InvitationApi.View)
             with { Content = typeof(InvitationCodeRequest), Answer = typeof(InvitedExpert), Rate = RateClass.Door },
-        .. ActsOf(ActDefinition.AllOf(typeof(ExpertCommand)), PoolAct<ExpertCommand>, [Act<InvitationCodeRequest, BindExpert>(PoolActs, InvitationApi.Bind)]),
+        .. new CommandRoute(PoolActs, call => call.Pool).ForAll<ExpertCommand>(),
 
         Get("specialties", "/api/specialties", Access.Anybody, "专业分类", "Names of the specialties by which experts are drawn.", SpecialtiesApi.View)
             with { Answer = typeof(SpecialtiesView) },
@@ -57,7 +58,7 @@ internal static class DrawEndpoints
         Post("read_specialties", "/api/specialties/workbook", ListKeepers, "读取专业分类表", "Previews a workbook of specialties; nothing is imported.",
             SpecialtiesApi.Read)
             with { MediaType = TableFile.WorkbookMedia, BodyLimit = SpecialtiesApi.Limit, Answer = typeof(ReadSpecialties) },
-        Act<EnterSpecialties, EnterSpecialties>("/api/specialties/acts/", SpecialtiesApi.Serve<EnterSpecialties>),
+        new CommandRoute("/api/specialties/acts/", _ => ISpecialtiesGrain.Key).For<EnterSpecialties>(),
 
         Get("draws", "/api/draws", Access.Anybody, "抽取列表", "The last 500 draws, void ones too.", DrawApi.List)
             with { Answer = typeof(ImmutableArray<DrawRoom>) },
@@ -68,19 +69,19 @@ internal static class DrawEndpoints
         Get("draw_calls", "/api/draws/{draw}/calls", Access.Of(Role.Notifier), "通知名单",
             "Returns the contacts to call now, encrypted to the notifier's key, and the call script.", DrawApi.Calls)
             with { Answer = typeof(DrawCalls) },
-        DrawAct<NoteTold>(Access.Of(Role.Notifier), "记录已通知", "Records that a drawn expert was notified, which starts the reply period."),
-        DrawAct<NoteTry>(Access.Of(Role.Notifier), "记录无人接听", "Records an unanswered call; after two, the next reserve is called."),
-        DrawAct<UndoAnswer>(Access.Of(Role.Notifier), "撤销应答记录", "Undoes a reply recorded by mistake, within one minute."),
-        DrawAct<NoteReminded>(Access.Of(Role.Notifier), "记录已提醒", "Notes that an expert who will come was reminded within the last hour."),
+        Commands.For<NoteTold>(Access.Of(Role.Notifier), "记录已通知", "Records that a drawn expert was notified, which starts the reply period."),
+        Commands.For<NoteTry>(Access.Of(Role.Notifier), "记录无人接听", "Records an unanswered call; after two, the next reserve is called."),
+        Commands.For<UndoAnswer>(Access.Of(Role.Notifier), "撤销应答记录", "Undoes a reply recorded by mistake, within one minute."),
+        Commands.For<NoteReminded>(Access.Of(Role.Notifier), "记录已提醒", "Notes that an expert who will come was reminded within the last hour."),
         Get("draw_letter", "/api/draws/{draw}/letter", Access.Of(Role.Attestation), "待打印的密封函",
             "Returns the pending letter to the printing computer, with both key shares encrypted to its key.",
             DrawApi.Letter) with { Answer = typeof(LetterJob) },
-        DrawAct<SendToPrinter>(Access.Of([.. NamesKeepers.Roles]), "密封打印：交出一半", "Sends the caller's key share for the letter to the printing computer."),
-        DrawAct<NoteLetter>(Access.Of(Role.Attestation), "记录密封函打印", "Records the outcome of printing a copy."),
-        DrawAct<HandOverLetter>(Access.Of(Role.Attestation), "交出密封函", "Notes to whom a printed letter was handed over."),
-        DrawAct<OpenLetter>(Access.Of(Role.Attestation), "当场开启密封函", "Notes that a letter was opened at the door."),
-        DrawAct<CheckIn>(Access.Of(Role.Attestation), "专家签到", "Checks an expert in after an identity check."),
-        DrawAct<NoteAnswer>(Access.Of(Role.Notifier), "记录应答", "Records a drawn expert's reply."),
+        Commands.For<SendToPrinter>(Access.Of([.. NamesKeepers.Roles]), "密封打印：交出一半", "Sends the caller's key share for the letter to the printing computer."),
+        Commands.For<NoteLetter>(Access.Of(Role.Attestation), "记录密封函打印", "Records the outcome of printing a copy."),
+        Commands.For<HandOverLetter>(Access.Of(Role.Attestation), "交出密封函", "Notes to whom a printed letter was handed over."),
+        Commands.For<OpenLetter>(Access.Of(Role.Attestation), "当场开启密封函", "Notes that a letter was opened at the door."),
+        Commands.For<CheckIn>(Access.Of(Role.Attestation), "专家签到", "Checks an expert in after an identity check."),
+        Commands.For<NoteAnswer>(Access.Of(Role.Notifier), "记录应答", "Records a drawn expert's reply."),
         Get("draw_record", "/api/draws/{draw}/record", Access.Anybody, "抽取档案",
             "Downloads the draw's public archive (record/1), from which anyone can replay it.",
             DrawApi.Record) with { MediaType = "application/zip" },
@@ -91,40 +92,27 @@ internal static class DrawEndpoints
         Post("drawn_names", "/api/draws/{draw}/names", Access.Of([.. DrawnNamesAccess.Roles]), "查看已启封名单",
             "The names of an opened list, with a reason that is recorded.", DrawApi.Names)
             with { Content = typeof(ViewNamesRequest), Answer = typeof(DrawnNames) },
-        DrawAct<OpenDrawRequest, OpenDraw>(Access.Of(Role.Organisation), "录入抽取条件", "Enters the conditions of a draw.")
+        Commands.For<OpenDraw>(Access.Of(Role.Organisation), "录入抽取条件", "Enters the conditions of a draw.")
             with { IsFinal = true },
-        DrawAct<CountersignDraw>(Access.Of(Role.Supervisor), "会签抽取条件", "The supervisor agrees to the conditions.") with { IsFinal = true },
-        DrawAct<RefuseTerms>(Access.Of([.. NamesKeepers.Roles]), "退回抽取条件", "Rejects the conditions, which ends the draw.") with { IsFinal = true },
-        DrawAct<JoinDraw>(Parties, "参加抽取", "Joins the draw with the encryption certificate to which the other parties encrypt their envelopes."),
-        DrawAct<CommitSecret>(Parties, "抽取承诺", "Round 1: commits to a secret."),
-        DrawAct<HandInEnvelope>(Parties, "递交抽取信封", "Round 2: submits the envelope that was committed to."),
-        DrawAct<RevealSecret>(Parties, "抽取揭示", "Round 3: reveals the secret."),
-        DrawAct<RecoverSecret>(Parties, "恢复抽取揭示", "Opens a share of a secret that another party withholds."),
-        DrawAct<PrintSheet>(Access.Of([.. NamesKeepers.Roles]), "密封打印", "Prints the numbered sheet of a sealed list, or a further copy.")
+        Commands.For<CountersignDraw>(Access.Of(Role.Supervisor), "会签抽取条件", "The supervisor agrees to the conditions.") with { IsFinal = true },
+        Commands.For<RefuseTerms>(Access.Of([.. NamesKeepers.Roles]), "退回抽取条件", "Rejects the conditions, which ends the draw.") with { IsFinal = true },
+        Commands.For<JoinDraw>(Parties, "参加抽取", "Joins the draw with the encryption certificate to which the other parties encrypt their envelopes."),
+        Commands.For<CommitSecret>(Parties, "抽取承诺", "Round 1: commits to a secret."),
+        Commands.For<HandInEnvelope>(Parties, "递交抽取信封", "Round 2: submits the envelope that was committed to."),
+        Commands.For<RevealSecret>(Parties, "抽取揭示", "Round 3: reveals the secret."),
+        Commands.For<RecoverSecret>(Parties, "恢复抽取揭示", "Opens a share of a secret that another party withholds."),
+        Commands.For<PrintSheet>(Access.Of([.. NamesKeepers.Roles]), "密封打印", "Prints the numbered sheet of a sealed list, or a further copy.")
             with { IsFinal = true },
-        DrawAct<AskAppointment>(Access.Of(Role.Organisation), "提出直接确定专家",
+        Commands.For<AskAppointment>(Access.Of(Role.Organisation), "提出直接确定专家",
             "Asks the supervisor to allow direct appointment instead of the drawn experts, on a statutory ground.") with { IsFinal = true },
-        DrawAct<AgreeToAppointment>(Access.Of(Role.Supervisor), "会签直接确定专家", "Approves direct appointment, which ends the draw.") with { IsFinal = true },
-        DrawAct<RefuseAppointment>(Access.Of(Role.Supervisor), "不同意直接确定专家", "Rejects direct appointment; the drawn experts remain."),
-        DrawAct<CancelMeeting>(Access.Of([.. NamesKeepers.Roles]), "取消评审",
+        Commands.For<AgreeToAppointment>(Access.Of(Role.Supervisor), "会签直接确定专家", "Approves direct appointment, which ends the draw.") with { IsFinal = true },
+        Commands.For<RefuseAppointment>(Access.Of(Role.Supervisor), "不同意直接确定专家", "Rejects direct appointment; the drawn experts remain."),
+        Commands.For<CancelMeeting>(Access.Of([.. NamesKeepers.Roles]), "取消评审",
             "Cancels the evaluation before the names are unsealed; the other key-share holder must confirm.")
             with { IsFinal = true },
-        DrawAct<MoveMeeting>(Access.Of(Role.Organisation), "另定评审时间", "Reschedules an evaluation whose time passed during a suspension."),
-        DrawAct<NoteDismissed>(Access.Of(Role.Notifier), "记录已告知取消", "Notes that an expert who knew of the meeting was told not to come."),
-        DrawAct<ReleaseHalf>(Access.Of([.. NamesKeepers.Roles]), "启封名单",
+        Commands.For<MoveMeeting>(Access.Of(Role.Organisation), "另定评审时间", "Reschedules an evaluation whose time passed during a suspension."),
+        Commands.For<NoteDismissed>(Access.Of(Role.Notifier), "记录已告知取消", "Notes that an expert who knew of the meeting was told not to come."),
+        Commands.For<ReleaseHalf>(Access.Of([.. NamesKeepers.Roles]), "启封名单",
             "Releases the caller's key share for the sealed list."),
     ];
-
-    private static ApiEndpoint PoolAct<TCommand>() where TCommand : ExpertCommand => Act<TCommand, TCommand>(PoolActs, DrawApi.ServePool<TCommand>);
-
-    private static ApiEndpoint DrawAct<TCommand>(Access access, string chinese, string english) where TCommand : DrawCommand =>
-        DrawAct<TCommand, TCommand>(access, chinese, english);
-
-    private static ApiEndpoint DrawAct<TContent, TCommand>(Access access, string chinese, string english)
-        where TCommand : DrawCommand
-    {
-        var name = GrainJson.NameOf(typeof(TCommand));
-        return Post(name, "/api/draws/{draw}/acts/" + name, access, chinese, english, DrawApi.Serve<TContent, TCommand>)
-            with { Content = typeof(ActRequest<TContent>), Answer = typeof(ActAnswer) };
-    }
 }

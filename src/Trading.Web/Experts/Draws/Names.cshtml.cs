@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Experts;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Shell;

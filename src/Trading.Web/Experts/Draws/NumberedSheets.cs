@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Trading.Application.Parties;
 using Trading.Grains.Draws;
 using Trading.Grains.Rounds;
 
@@ -15,7 +16,7 @@ internal sealed class NumberedSheets(TimeProvider clock)
     private readonly ConcurrentDictionary<(DrawId, int), byte> _shown = new();
 
     /// <summary>The number that the visitor's sheet bears; null for a copy.</summary>
-    public int? NumberFor(Draw draw, Identity.Person? person) =>
+    public int? NumberFor(Draw draw, Person? person) =>
         draw.Sheet is { } sheet && person is not null && sheet.By.Certificate == person.Certificate && clock.GetUtcNow() < sheet.At + Patience
             && _shown.TryAdd((draw.Id, sheet.Number), 0)
                 ? sheet.Number

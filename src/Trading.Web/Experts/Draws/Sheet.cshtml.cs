@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Parties;
 using Trading.Grains.Draws;
 using Trading.Grains.Log;
 using Trading.Proofs.Log;

@@ -1,5 +1,4 @@
 using Trading.Evaluation.Tables;
-using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Specialties;
 using Trading.Parsing;
@@ -13,10 +12,6 @@ internal static class SpecialtiesApi
 {
     /// <summary>Most bytes of a workbook: five thousand lines are a twentieth of it.</summary>
     public const int Limit = 4 * 1024 * 1024;
-
-    public static Task<IResult> Serve<TCommand>(ApiCall call) where TCommand : SpecialtyCommand =>
-        HttpCommands.Serve<TCommand, TCommand, SpecialtyCommand>(
-            call, StreamId.Of(ISpecialtiesGrain.Kind, ISpecialtiesGrain.Key), Grain(call));
 
     public static async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
 

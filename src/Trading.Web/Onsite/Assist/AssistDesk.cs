@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
+using Trading.Application.Pipeline;
 using Trading.Grains.Assist;
-using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Web.Report;
@@ -12,7 +11,7 @@ namespace Trading.Web.Assist;
 internal sealed record Asked(KeptAnswer? Answer, Refusal? Refusal = null);
 
 /// <summary>The one way to the model: a question is asked once, its answer checked and kept, and shown again to whoever asks the same.</summary>
-internal sealed class AssistDesk(AssistOptions options, ModelLine line, IGrainFactory grains, IStampDesk stamps) : IMachineHelp
+internal sealed class AssistDesk(AssistOptions options, ModelLine line, IGrainFactory grains, CommandSender sender) : IMachineHelp
 {
     /// <summary>Questions of one use that are under way: the public's never take a committee's turn.</summary>
     public const int MostUnderWay = 4;
@@ -76,8 +75,7 @@ internal sealed class AssistDesk(AssistOptions options, ModelLine line, IGrainFa
         }
 
         var answer = new KeptAnswer(input.Use, AssistTemplate.Of(input.Use).Name, options.Model, options.Version, Digest.Of(request), Digest.Of(reply), found, matter.Tender, matter.Lot);
-        using var ticket = stamps.Take(StreamId.Of(IAssistGrain.Kind, matter.Key).Value);
-        var kept = await grain.Send(ticket, new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)), Actor.Platform, new KeepAnswer(answer));
+        var kept = await sender.Send(matter.Key, Actor.Platform, new KeepAnswer(answer));
         return kept.IsAccepted ? new Asked((await grain.Book()).Answers.GetValueOrDefault(key)?.Answer ?? answer) : new Asked(null, kept.Refusal);
     }
 

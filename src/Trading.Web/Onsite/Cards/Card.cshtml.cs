@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
 using Trading.Grains.Cards;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
@@ -10,7 +12,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Cards;
 
 /// <summary>One card with its history and the steps that are this person's; to everybody else there is no such page. It works without script.</summary>
-internal sealed class CardModel(Visitors visitors, OwnCards own, ICards cards, People people) : PageModel
+internal sealed class CardModel(Visitors visitors, OwnCards own, FormCommands commands, People people) : PageModel
 {
     private readonly Dictionary<PartyId, Grains.Parties.PartyView?> _parties = [];
 
@@ -87,7 +89,11 @@ internal sealed class CardModel(Visitors visitors, OwnCards own, ICards cards, P
         }
 
         var choice = form.Choices.FirstOrDefault(one => $"{one}" == Choice);
-        Refusal = choice is null && !form.Choices.IsEmpty ? CardRefusal.CardChoiceWrong : (await cards.Send(id, viewer.By, once, form.Read(choice, Clean(Text)), cancellation)).Refusal;
+        Refusal = choice is null && !form.Choices.IsEmpty ? CardRefusal.CardChoiceWrong : form.Read(choice, Clean(Text)) switch
+        {
+            RespondToCard response => await commands.Send<AuthorityWord, RespondToCard>(id.Value, viewer.By, response.Word, once),
+            var step => await commands.Send(id.Value, viewer.By, step, once),
+        };
         if (Refusal is null)
         {
             return LocalRedirect($"/cards/{id}");

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Cards;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Cards;
 
@@ -14,7 +15,8 @@ internal static class CardApi
 {
     private const string Beginnings = "/api/cards/acts/";
 
-    private const string Steps = "/api/cards/{card}/acts/";
+
+    private static readonly CommandRoute Commands = new("/api/cards/{card}/acts/", call => call.Route("card", CardId.Create).Value);
 
     /// <summary>Who can have a card. A bidder has none: the committee alone asks it.</summary>
     public static Access Readers { get; } =
@@ -39,27 +41,30 @@ internal static class CardApi
         ApiEndpoint.Get(
             "card_rows_to_revise", "/api/cards/revision", Revisers, "需要修订的规则", "Lists rules with at least 30 closed alerts of which fewer than 10% were upheld.",
             async call => Answers.Json(RowToRevise.Of(await call.Get<ICards>().All(call.Aborted)))) with { Answer = typeof(ImmutableArray<RowToRevise>) },
-        Begin<ConductNote, NoteConduct>((cards, call, request) => cards.Note(call.Actor, request.CommandId, request.Command, call.Aborted)),
-        Begin<MemberLetter, WriteToAuthority>((cards, call, request) => cards.Write(call.Actor, request.CommandId, request.Command, call.Aborted)),
-        Step<ConfirmCard>(), Step<AnswerCard>(), Step<ReportClue>(), Step<ProposeStop>(), Step<DismissCard>(), Step<AuthorityWord, RespondToCard>(word => new RespondToCard(word)),
-        Step<DecideCard>(), Step<ContestCard>(), Step<ReviewCard>(), Step<TakeCardToPool>(),
+        ApiEndpoint.Act<ConductNote, NoteConduct>(Beginnings, Begin<ConductNote, NoteConduct>)
+            with { Answer = typeof(CardWritten) },
+        ApiEndpoint.Act<MemberLetter, WriteToAuthority>(Beginnings, Begin<MemberLetter, WriteToAuthority>)
+            with { Answer = typeof(CardWritten) },
+        Commands.For<ConfirmCard>(),
+        Commands.For<AnswerCard>(),
+        Commands.For<ReportClue>(),
+        Commands.For<ProposeStop>(),
+        Commands.For<DismissCard>(),
+        Commands.For<RespondToCard>(),
+        Commands.For<DecideCard>(),
+        Commands.For<ContestCard>(),
+        Commands.For<ReviewCard>(),
+        Commands.For<TakeCardToPool>(),
     ];
 
-    private static ApiEndpoint Begin<TContent, TCommand>(Func<ICards, ApiCall, ActRequest<TContent>, Task<Answer>> send) => ApiEndpoint.Act<TContent, TCommand>(Beginnings, async call =>
+    /// <summary>A new alert's id derives from the command id.</summary>
+    private static async Task<IResult> Begin<TRequest, TCommand>(ApiCall call)
     {
-        var request = await call.Act<TContent>();
-        var answer = await send(call.Get<ICards>(), call, request);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new CardWritten(CardId.Of(call.Actor.Certificate, request.CommandId), answer.Events, []));
-    }) with { Answer = typeof(CardWritten) };
-
-    private static ApiEndpoint Step<TCommand>() where TCommand : CardCommand => Step<TCommand, TCommand>(command => command);
-
-    private static ApiEndpoint Step<TContent, TCommand>(Func<TContent, TCommand> complete) where TCommand : CardCommand => ApiEndpoint.Act<TContent, TCommand>(Steps, async call =>
-    {
-        var (card, request) = (call.Route("card", CardId.Create), await call.Act<TContent>());
-        var answer = await call.Get<ICards>().Send(card, call.Actor, request.CommandId, complete(request.Command), call.Aborted);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    });
+        var source = call.Get<HttpCommands>().Source<TRequest>(call);
+        var card = CardId.Of(call.Actor.Certificate, (await source.Parse()).Id);
+        var result = await call.Get<CommandPipeline>().Execute<TRequest, TCommand>(card.Value, source, call.Aborted);
+        return HttpCommands.Respond(result, () => new CardWritten(card, result.Answer.Events, []));
+    }
 
     private static async Task<IResult> List(ApiCall call)
     {

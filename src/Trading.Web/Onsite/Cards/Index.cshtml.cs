@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Pipeline;
 using Trading.Grains.Cards;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -11,7 +12,8 @@ using Trading.Web.Identity;
 namespace Trading.Web.Cards;
 
 /// <summary>提醒与线索: a person's cards, and the forms by which staff note conduct and a member writes to the authority. It works without script.</summary>
-internal sealed class CardsModel(Visitors visitors, OwnCards own, ICards cards, ISupervisedTenders running, IGrainFactory grains, TimeProvider clock) : PageModel
+internal sealed class CardsModel(
+    FormCommands commands, Visitors visitors, OwnCards own, ICards cards, ISupervisedTenders running, IGrainFactory grains, TimeProvider clock) : PageModel
 {
     /// <summary>Which cards the list shows, by the word in its address.</summary>
     public static ImmutableArray<(string Name, string Words, Func<Card, bool> Shows)> Filters { get; } =
@@ -80,14 +82,14 @@ internal sealed class CardsModel(Visitors visitors, OwnCards own, ICards cards, 
     public async Task<IActionResult> OnPostNoteAsync(string? command, CancellationToken cancellation)
     {
         var (note, refusal) = Form.ToNote();
-        return await Do(command, role => Grains.Tenders.Tender.IsDepartment(role), (staff, id) => note is null ? Task.FromResult(Answer.Of(refusal!)) : cards.Note(staff, id, note, cancellation), cancellation);
+        return await Do<ConductNote, NoteConduct>(command, Grains.Tenders.Tender.IsDepartment, note, refusal, cancellation);
     }
 
-    public Task<IActionResult> OnPostWriteAsync(string? command, CancellationToken cancellation) => Do(
-        command, role => role is Role.Expert or Role.Tenderee,
-        (member, id) => Form.ToLetter() is { } letter ? cards.Write(member, id, letter, cancellation) : Task.FromResult(Answer.Of(CardRefusal.CardTenderUnknown)), cancellation);
+    public Task<IActionResult> OnPostWriteAsync(string? command, CancellationToken cancellation) => Do<MemberLetter, WriteToAuthority>(
+        command, role => role is Role.Expert or Role.Tenderee, Form.ToLetter(), CardRefusal.CardTenderUnknown, cancellation);
 
-    private async Task<IActionResult> Do(string? command, Func<Role, bool> may, Func<Actor, CommandId, Task<Answer>> send, CancellationToken cancellation)
+    private async Task<IActionResult> Do<TRequest, TCommand>(
+        string? command, Func<Role, bool> may, TRequest? request, Refusal? malformed, CancellationToken cancellation)
     {
         if (CardModel.ActorsOf((await visitors.Find())!).FirstOrDefault(actor => may(actor.Role)) is not { } writer)
         {
@@ -99,7 +101,7 @@ internal sealed class CardsModel(Visitors visitors, OwnCards own, ICards cards, 
             return BadRequest();
         }
 
-        Refusal = (await send(writer, id)).Refusal;
+        Refusal = request is null ? malformed : await commands.Send<TRequest, TCommand>(CardId.Of(writer.Certificate, id).Value, writer, request, id);
         if (Refusal is null)
         {
             return LocalRedirect(await cards.Find(CardId.Of(writer.Certificate, id), cancellation) is { } card ? $"/cards/{card.Id}" : "/cards?kept=true");

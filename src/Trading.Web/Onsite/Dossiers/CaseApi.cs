@@ -1,15 +1,14 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Dossiers;
-using Trading.Grains.Evaluations;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Dossiers;
 
@@ -18,7 +17,7 @@ internal static class CaseApi
 {
     private const string Place = "/api/cases/{case}";
 
-    private const string Acts = Place + "/acts/";
+    private static readonly CommandRoute Commands = new(Place + "/acts/", call => IdOf(call).Value);
 
     public static IEnumerable<ApiEndpoint> All =>
     [
@@ -35,8 +34,8 @@ internal static class CaseApi
             with { MediaType = VolumeAnswers.Zip },
         ApiEndpoint.Get("copy_receipt", Place + "/looks/{look}/receipt", Access.LoggedIn, "卷宗复制回执", "The dossier-copy/1 of a copy, signed by the centre.", Receipt)
             with { MediaType = "text/plain" },
-        ApiEndpoint.Act<CaseTerms, OpenCase>(Acts, call => Serve<CaseTerms, OpenCase>(call, Open)),
-        ApiEndpoint.Act<CloseCase, CloseCase>(Acts, call => Serve<CloseCase, CloseCase>(call, (_, close) => Task.FromResult(close))),
+        Commands.For<OpenCase>(),
+        Commands.For<CloseCase>(),
     ];
 
     /// <summary>The cases that a person may know of in any of its roles, the newest first.</summary>
@@ -52,30 +51,11 @@ internal static class CaseApi
 
     private static ICaseGrain GrainOf(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ICaseGrain>(IdOf(call).Value);
 
-    private static StreamId StreamOf(ApiCall call) => StreamId.Of(ICaseGrain.Kind, IdOf(call).Value);
-
     private static Actor[] PersonOf(ApiCall call) => [.. call.Roles.Select(call.As), call.Actor];
 
     private static DateTimeOffset Now(ApiCall call) => call.Get<TimeProvider>().GetUtcNow();
 
     private static Task<Dossier> DossierOf(ApiCall call, AuthorityCase found) => call.Get<IGrainFactory>().GetGrain<IDossierGrain>(found.Opened!.Terms.Tender.Value).Whole();
-
-    private static Task<IResult> Serve<TContent, TCommand>(ApiCall call, Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : CaseCommand =>
-        HttpCommands.Serve<TContent, TCommand, CaseCommand>(call, StreamOf(call), GrainOf(call), prepare);
-
-    private static async Task<OpenCase> Open(ApiCall call, CaseTerms terms)
-    {
-        var matter = (await DossierApi.Find(call.Get<IGrainFactory>(), terms.Tender))?.Matter ?? throw new RefusedException(Problems.NotFound.With("tender", terms.Tender));
-        AnswerFile? scan = null;
-        if (terms.Scan is { } digest && await OwnFiles.Find(call, digest) is { Class: DocumentClass.Restricted } document)
-        {
-            // It stays while the act is decided; the recorded act claims it.
-            await call.Get<IDocumentStore>().Hold(digest, call.Aborted);
-            scan = new AnswerFile(digest, document.Size, document.Size > AnswerFile.MaximumBytes ? "bin" : await call.Get<BidPapers>().KindOf(digest, call.Aborted));
-        }
-
-        return new OpenCase(terms, matter.Name, matter.Centre, scan, terms.Reader is { } reader ? (await call.Get<People>().View(reader, call.Aborted))?.Kind : null);
-    }
 
     private static async Task<AuthorityCase> Known(ApiCall call) =>
         await GrainOf(call).Whole() is var found && PersonOf(call).Any(found.IsKnownTo) ? found : throw new RefusedException(DossierRefusal.CaseUnknown);
@@ -91,9 +71,8 @@ internal static class CaseApi
     /// <summary>In the case, and in the person's own history.</summary>
     private static async Task Record(ApiCall call, Actor looker, IOpenVolume volume, string? path, Digest sm3)
     {
-        using var ticket = call.Get<IStampDesk>().Take(StreamOf(call).Value);
-        var id = new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true));
-        if ((await GrainOf(call).Send(ticket, id, looker, new LookAtDossier(call.Lot, volume.Manifest.Number, path, sm3))).Refusal is { } refusal)
+        var look = new LookAtDossier(call.Lot, volume.Manifest.Number, path, sm3);
+        if ((await call.Get<CommandSender>().Send(IdOf(call).Value, looker, look)).Refusal is { } refusal)
         {
             throw new RefusedException(refusal);
         }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;

@@ -1,13 +1,9 @@
 using System.Globalization;
-using Trading.Client.Messages;
+using Trading.Application.Onsite.Dossiers;
 using Trading.Grains.Dossiers;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
-using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Dossiers;
 
@@ -16,7 +12,7 @@ internal static class DossierApi
 {
     private const string Place = "/api/dossiers/{tender}";
 
-    private const string Acts = Place + "/acts/";
+    private static readonly CommandRoute Commands = new(Place + "/acts/", call => call.Tender.Value);
 
     /// <summary>Who sees which dossiers there are, and their catalogues.</summary>
     public static Access Readers { get; } = Access.Of(Role.Attestation, Role.Supervisor, Role.Auditor);
@@ -36,29 +32,16 @@ internal static class DossierApi
         ApiEndpoint.Get("volume", Place + VolumeAnswers.Part, FileReaders, "下载卷宗", "A volume or a supplement as a zip.", Whole) with { MediaType = VolumeAnswers.Zip },
         VolumeAnswers.OfFile(ApiEndpoint.Get("volume_file", Place + VolumeAnswers.File, FileReaders, "查阅卷内文件",
             "Downloads one file of a volume or supplement by its number.", OneFile)),
-        ApiEndpoint.Act<VolumeRequest, MakeVolume>(Acts, Make),
-        ApiEndpoint.Act<CountersignatureRequest, CountersignVolume>(Acts, Countersign),
+        Commands.For<MakeVolume>(),
+        Commands.For<CountersignVolume>(),
         .. CaseApi.All,
     ];
-
-    /// <summary>A tender's dossier, also before a lot has ended; null where there is no such tender.</summary>
-    public static async Task<Dossier?> Find(IGrainFactory grains, TenderId tender)
-    {
-        var dossier = await grains.GetGrain<IDossierGrain>(tender.Value).Whole();
-        return dossier.Matter is not null ? dossier
-            : await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view ? dossier with { Matter = new DossierMatter(view.Name, view.Centre, view.Lots.Length) } : null;
-    }
 
     /// <summary>A number that stands in a path.</summary>
     public static int Number(ApiCall call, string name) => call.Route(
         name, text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected a whole number."));
 
-    private static async Task<Dossier> Of(ApiCall call)
-    {
-        var dossier = await Find(call.Get<IGrainFactory>(), call.Tender) ?? throw new RefusedException(Problems.NotFound);
-        call.CheckCentre(dossier.Matter!.Centre);
-        return dossier;
-    }
+    private static Task<Dossier> Of(ApiCall call) => DossierLookup.Require(call.Get<IGrainFactory>(), call.Tender, call.Actor);
 
     private static async Task<IResult> View(ApiCall call) => Answers.Json(DossierView.Of(await Of(call), call.Get<ILawBook>().InForce.Calendar));
 
@@ -81,20 +64,4 @@ internal static class DossierApi
         await call.Viewed(call.Tender, call.Lot, file.Sm3);
         return VolumeAnswers.Give(call, await volume.Read(file.Sm3, call.Aborted), file.Path);
     }
-
-    private static async Task<IResult> Make(ApiCall call)
-    {
-        var request = await call.Act<VolumeRequest>();
-        await Of(call);
-        var answer = await call.Get<IDossiers>().Make(call.Tender, request.Command.Lot, call.Actor, request.CommandId, call.Aborted);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    }
-
-    private static Task<IResult> Countersign(ApiCall call) => HttpCommands.Serve<CountersignatureRequest, CountersignVolume, DossierCommand>(
-        call, StreamId.Of(IDossierGrain.Kind, call.Tender.Value), call.Get<IGrainFactory>().GetGrain<IDossierGrain>(call.Tender.Value), async (_, sent) =>
-        {
-            var volume = (await Of(call)).Of(sent.Lot)?.Volume(sent.Number) ?? throw new RefusedException(DossierRefusal.VolumeUnknown);
-            var text = (await call.Get<IDossiers>().Open(volume, call.Aborted)).Manifest.ToText();
-            return new CountersignVolume(sent.Lot, sent.Number, new SignedText(text, [sent.Signature]), sent.Certificate);
-        });
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Onsite.Dossiers;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -49,7 +50,7 @@ internal sealed class DossiersModel(Visitors visitors, IDossiers dossiers, IRete
             return Page();
         }
 
-        if (CasesModel.Read(tender, TenderId.Create) is not { } id || await DossierApi.Find(grains, id) is not { } dossier
+        if (CasesModel.Read(tender, TenderId.Create) is not { } id || await DossierLookup.Find(grains, id) is not { } dossier
             || (actors = [.. actors.Where(actor => actor.Serves(dossier.Matter!.Centre))]).Length == 0)
         {
             return NotFound();

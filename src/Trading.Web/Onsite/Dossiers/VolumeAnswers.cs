@@ -1,9 +1,9 @@
 using Microsoft.Net.Http.Headers;
+using Trading.Application.Platform;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Dossiers;
 

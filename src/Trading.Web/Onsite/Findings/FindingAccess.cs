@@ -1,19 +1,17 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Cards;
-using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Findings;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Findings;
 
 /// <summary>The way to a tender's findings, from pages and interface alike.</summary>
-internal sealed class FindingAccess(IGrainFactory grains, IStampDesk stamps, IDocumentStore store, ICards cards, TimeProvider clock)
+internal sealed class FindingAccess(IGrainFactory grains, ICards cards, TimeProvider clock)
 {
     /// <summary>For staff who serve the tender's centre.</summary>
     public async Task<TenderFindings> Of(TenderView tender, Actor actor)
@@ -29,21 +27,6 @@ internal sealed class FindingAccess(IGrainFactory grains, IStampDesk stamps, IDo
     {
         var grain = grains.GetGrain<ITenderGrain>(id.Value);
         return (await grain.View())?.With((await grain.ViewFor(actor))?.Openings ?? []);
-    }
-
-    /// <summary>The page is in the store, and the caller's own.</summary>
-    public async Task<Answer> Keep(TenderView tender, Actor actor, CommandId id, RegistryComparison comparison, CancellationToken cancellation)
-    {
-        if (await store.Describe(comparison.Page, cancellation) is not { Size: > 0 and <= RegistryComparison.PageBytes })
-        {
-            return Answer.Of(FindingRefusal.ComparisonPageWrong);
-        }
-
-        var isNamed = tender.Lots.FirstOrDefault(lot => lot.Id == comparison.Lot)?.Opening?.Rows.Any(row => row.Bidder == comparison.Bidder) == true;
-        var stream = StreamId.Of(IFindingsGrain.Kind, tender.Id.Value);
-        await store.Hold(comparison.Page, cancellation);
-        using var ticket = stamps.Take(stream.Value);
-        return await Grain(tender.Id).Send(ticket, id, actor, new KeepComparison(comparison, tender.Centre, isNamed ? tender.Schedule!.Opening : null));
     }
 
     /// <summary>An open room asks every few seconds: without a hint no grain is asked.</summary>

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Trading.Client.Messages;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Findings;
@@ -8,7 +8,6 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Api;
 using Trading.Web.Committee;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Findings;
 
@@ -21,7 +20,7 @@ internal static class FindingApi
     [
         ApiEndpoint.Get("findings", "/api/tenders/{tender}/findings", Staff, "自动核查", "Which rules could be computed for a tender, and what was compared with registries.", Findings)
             with { Answer = typeof(TenderFindings) },
-        ApiEndpoint.Act<RegistryComparison, KeepComparison>("/api/tenders/{tender}/findings/acts/", Keep),
+        new CommandRoute("/api/tenders/{tender}/findings/acts/", call => call.Tender.Value).For<KeepComparison>(),
         ApiEndpoint.Get("hints", "/api/tenders/{tender}/lots/{lot}/hints", Access.Of(Role.Expert, Role.Tenderee, Role.Supervisor), "交易中心的提示", "Lists the hints presented to a committee.", Hints)
             with { Answer = typeof(LotHints) },
         ApiEndpoint.Get(
@@ -36,15 +35,6 @@ internal static class FindingApi
     private static async Task<IResult> Findings(ApiCall call) => Answers.Json(await call.Get<FindingAccess>().Of(await Own(call), call.Actor));
 
     private static async Task<IResult> Hints(ApiCall call) => Answers.Json(new LotHints(await call.Get<FindingAccess>().Hints(call)));
-
-    private static async Task<IResult> Keep(ApiCall call)
-    {
-        var request = await call.Act<RegistryComparison>();
-        var tender = await Own(call);
-        var answer = await OwnFiles.Find(call, request.Command.Page) is null ? Answer.Of(FindingRefusal.ComparisonPageWrong)
-            : await call.Get<FindingAccess>().Keep(tender, call.Actor, request.CommandId, request.Command, call.Aborted);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    }
 
     private static async Task<IResult> Page(ApiCall call)
     {
@@ -66,7 +56,7 @@ internal static class FindingApi
     private static async Task<TenderView> Own(ApiCall call)
     {
         var tender = await call.Get<FindingAccess>().View(call.Tender, call.Actor) ?? throw new RefusedException(Problems.NotFound);
-        call.CheckCentre(tender.Centre);
+        call.Actor.RequireCentre(tender.Centre);
         return tender;
     }
 }

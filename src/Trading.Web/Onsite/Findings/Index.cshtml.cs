@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Pipeline;
 using Trading.Grains.Cards;
 using Trading.Grains.Documents;
 using Trading.Grains.Findings;
@@ -16,7 +16,8 @@ namespace Trading.Web.Findings;
 /// <summary>自动核查: which rules could be computed for a tender, and the form that keeps a comparison with a registry. It works without script.</summary>
 [RequestSizeLimit(RequestBytes)]
 [RequestFormLimits(MemoryBufferThreshold = RequestBytes)]
-internal sealed class FindingsModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors, FindingAccess access, ICards cards, IDocumentStore store)
+internal sealed class FindingsModel(
+    FormCommands commands, IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors, FindingAccess access, ICards cards, IDocumentStore store)
     : TenderPage(grains, names, clock)
 {
     /// <summary>More than a page may have, so that one that is somewhat too large is answered in words.</summary>
@@ -65,7 +66,7 @@ internal sealed class FindingsModel(IGrainFactory grains, IPartyNames names, Tim
         {
             await using var content = file.OpenReadStream();
             var page = await store.Put(DocumentClass.Restricted, _actor.Party, content, cancellation);
-            return (await access.Keep(Tender, _actor, new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)), comparison with { Page = page.Digest }, cancellation)).Refusal;
+            return await commands.Send<RegistryComparison, KeepComparison>(Tender.Id.Value, _actor, comparison with { Page = page.Digest });
         }
         catch (DocumentRefusedException e)
         {

@@ -1,10 +1,11 @@
 using System.Globalization;
+using Trading.Application.Onsite.Guests;
+using Trading.Application.Platform;
 using Trading.Grains.Guests;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Guests;
 

@@ -1,3 +1,4 @@
+using Trading.Application.Onsite.Guests;
 using Trading.Grains.Guests;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;

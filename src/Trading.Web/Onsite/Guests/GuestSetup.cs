@@ -9,7 +9,6 @@ internal static class GuestSetup
     public static IServiceCollection AddGuests(this IServiceCollection services) => services
         .AddSingleton<GuestDirectory>()
         .AddSingleton<IGuestStays>(provider => provider.GetRequiredService<GuestDirectory>())
-        .AddSingleton<GuestDesk>()
         .AddSingleton<IGuestSteps, GuestSteps>()
         .AddScoped<IInboxSource, GuestInbox>();
 }

@@ -1,3 +1,4 @@
+using Trading.Application.Onsite.Guests;
 using Trading.Grains.Guests;
 using Trading.Grains.Recordings;
 using Trading.Grains.Shell;

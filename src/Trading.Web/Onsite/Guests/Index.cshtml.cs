@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Onsite.Guests;
 using Trading.Grains.Guests;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;

@@ -1,14 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
-using Trading.Grains.Evaluations;
-using Trading.Grains.Journal;
 using Trading.Grains.KeptPapers;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.KeptPapers;
 
@@ -17,34 +14,17 @@ internal static class KeptPaperApi
 {
     private const string Folder = "/api/tender-papers/{tender}";
 
+    private static readonly CommandRoute Commands = new(Folder + "/acts/", call => call.Tender.Value);
+
     public static IEnumerable<ApiEndpoint> All =>
     [
         ApiEndpoint.Get("tender_papers", Folder, Access.Anybody, "招标计划与保存的资料", "Lists a tender's filed documents that the caller may see; the plan and advance documents are public.", List)
             with { Answer = typeof(ImmutableArray<KeptPaperView>) },
         ApiEndpoint.Get("tender_paper_file", Folder + "/files/{number}", Access.Anybody, "资料的文件", "Downloads a filed document; access to a non-public one is logged.", File)
             with { MediaType = "application/octet-stream" },
-        ApiEndpoint.Act<PaperToKeep, KeepPaper>(Folder + "/acts/", call => Serve<PaperToKeep, KeepPaper>(call, Complete)),
-        ApiEndpoint.Act<StrikePaper, StrikePaper>(Folder + "/acts/", call => Serve<StrikePaper, StrikePaper>(call, (_, command) => Task.FromResult(command))),
+        Commands.For<KeepPaper>(),
+        Commands.For<StrikePaper>(),
     ];
-
-    private static Task<IResult> Serve<TContent, TCommand>(ApiCall call, Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : KeptPaperCommand =>
-        HttpCommands.Serve<TContent, TCommand, KeptPaperCommand>(call, StreamId.Of(IKeptPapersGrain.Kind, call.Tender.Value), Grain(call), prepare);
-
-    private static async Task<KeepPaper> Complete(ApiCall call, PaperToKeep asked)
-    {
-        var file = asked.Paper.File;
-        _ = await OwnFiles.Find(call, file) ?? throw new RefusedException(Problems.NotFound.With("file", file));
-
-        // It stays while the act is decided; the recorded act claims it.
-        await call.Get<IDocumentStore>().Hold(file, call.Aborted);
-        var extension = await call.Get<BidPapers>().KindOf(file, call.Aborted);
-        return await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View() is not { } tender
-            ? new KeepPaper(asked.Paper, asked.Project, extension, call.Begin(asked.Centre), Lots: null)
-            : new KeepPaper(asked.Paper, tender.Name, extension, tender.Centre, [.. tender.Lots.Select(lot => new PaperLot(lot.Id, IsOpened(lot)))]);
-    }
-
-    /// <summary>By what is public: where nothing is opened in public, a result says that there was an opening.</summary>
-    private static bool IsOpened(LotView lot) => lot.Opening is not null || (lot.Failure is null && lot.Stage >= LotStage.CandidatesPublished);
 
     private static async Task<IResult> List(ApiCall call) => Answers.Json(KeptPaperView.AllOf(await Grain(call).Folder(), ActorsOf(call)));
 

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Trading.Client.Messages;
-using Trading.Grains.Acts;
-using Trading.Grains.Journal;
-using Trading.Grains.Law;
 using Trading.Grains.OfficeScores;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -24,34 +20,10 @@ internal static class OfficeScoreApi
             Answer = typeof(ImmutableArray<OfficeScoreView>),
             Query = [("centre", "a division code; by default the caller's or the first centre")],
         },
-        .. ActsOf(
-            ActDefinition.AllOf(typeof(OfficeScoreCommand)), AsSent<OfficeScoreCommand>,
-            [Of<DraftOfficeScoresRequest, DraftOfficeScores>(Draft)]),
+        .. new CommandRoute(ActPath, KeyOf).ForAll<OfficeScoreCommand>(),
     ];
 
     private static async Task<IResult> View(ApiCall call) => Answers.Json(OfficeScoreView.Of(await Grain(call).View(), call.InEachRole));
-
-    private static async Task<DraftOfficeScores> Draft(ApiCall call, DraftOfficeScoresRequest request)
-    {
-        var (register, month) = (await Grain(call).View(), request.Month);
-        call.CheckCentre(register.Centre);
-        if (register.Sheets.FirstOrDefault(one => one.Month == month) is { } sheet)
-        {
-            // A retry must repeat the recorded facts to get the stored answer.
-            return new(month, new OfficeFacts(sheet.Loads, [.. register.Cases.Where(one => one.Month == month).Select(one => one.Deduction)]));
-        }
-
-        return register.CheckDraft(month, call.Get<TimeProvider>().GetUtcNow(), call.Get<ILawBook>().InForce.Calendar) is { } refusal
-            ? throw new RefusedException(refusal)
-            : new DraftOfficeScores(month, await call.Get<IOfficeFacts>().Of(register, month, call.Aborted));
-    }
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : OfficeScoreCommand =>
-        Of<TCommand, TCommand>((_, command) => Task.FromResult(command));
-
-    private static ApiEndpoint Of<TContent, TCommand>(Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : OfficeScoreCommand =>
-        Act<TContent, TCommand>(ActPath, call => HttpCommands.Serve<TContent, TCommand, OfficeScoreCommand>(
-            call, StreamId.Of(IOfficeScoreGrain.Kind, KeyOf(call)), Grain(call), prepare));
 
     private static string KeyOf(ApiCall call) =>
         call.Get<InstalledCentres>().Chosen(call.Http.Request.RouteValues["centre"] as string ?? call.Query("centre"), call.InEachRole)?.Word

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Origins;
 using Trading.Grains.Shell;
@@ -6,7 +8,6 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Origins;
 
@@ -42,7 +43,7 @@ internal static class OriginApi
     private static async Task<IResult> Table(ApiCall call)
     {
         var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound);
-        call.CheckCentre(tender.Centre);
+        call.Actor.RequireCentre(tender.Centre);
         return Answers.Json(await Look(call.Http, call.Actor, tender.Id));
     }
 }

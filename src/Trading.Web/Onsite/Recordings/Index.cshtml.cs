@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Onsite.Recordings;
+using Trading.Grains.Parties;
 using Trading.Grains.Recordings;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -11,7 +13,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Recordings;
 
 /// <summary>录音录像: a centre's keepers, its store, the cameras' files that wait, and the tenders that were recorded last.</summary>
-internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, KeeperCandidates candidates, InstalledCentres centres, IGrainFactory grains) : PageModel
+internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, KeeperCandidates candidates, ICredit parties, InstalledCentres centres, IGrainFactory grains) : PageModel
 {
     /// <summary>Rows of each list.</summary>
     public const int Rows = 50;
@@ -98,7 +100,7 @@ internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, Ke
             Ends.Add(Keepers is null ? null : await candidates.EndOf(Keepers, number, cancellation));
             if (visitor.Is(Role.SecurityAdministrator))
             {
-                Candidates.Add(await candidates.For(Shown.Id, number, cancellation));
+                Candidates.Add(await candidates.For(parties, Shown.Id, number, cancellation));
             }
         }
 

@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
+using Trading.Application.Onsite.Recordings;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
-using Trading.Grains.Journal;
-using Trading.Grains.Parties;
 using Trading.Grains.Recordings;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -10,7 +10,6 @@ using Trading.Grains.Venues;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Recordings;
 
@@ -23,12 +22,14 @@ internal static class RecordingApi
     private static readonly Access Keepers = Access.Of(RecordingKeepers.Roles);
     private static readonly (string, string) SeatQuery = ("seat", "the seat's code");
 
+    private static readonly CommandRoute Commands = new(OfTender + "/acts/", call => call.Tender.Value);
+
     /// <summary>Who sees pieces and gaps; to see into a piece takes two keepers.</summary>
     public static Access Readers { get; } = Access.Of(Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor, Role.Auditor);
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Act<KeeperChoice, AppointKeepers>("/api/recordings/acts/", Appoint),
+        new CommandRoute("/api/recordings/acts/", _ => IKeepersGrain.Key).For<AppointKeepers>(),
         ApiEndpoint.Get("recording_terms", "/api/recordings/terms", Access.LoggedIn, "录音录像的密封资料",
             "Returns the sealing terms for a seat's recording segments to the person checked in there.",
             Terms)
@@ -48,11 +49,11 @@ internal static class RecordingApi
         ApiEndpoint.Get("sealed_piece", OfTender + "/pieces/{digest}", Keepers, "取得密封的片段",
             "Downloads a sealed segment as stored, for a key-share holder.",
             Piece) with { MediaType = Sealed },
-        Act<PlaybackReason, RequestPlayback>((sent, keepers) => new(sent.Reason) { Keepers = keepers }),
-        Act<PlaybackShares, AllowPlayback>((sent, keepers) => new(sent.Number, sent.Shares) { Keepers = keepers }),
+        Commands.For<RequestPlayback>(),
+        Commands.For<AllowPlayback>(),
         ApiEndpoint.Act<PlaybackPiece, PlayPiece>(OfTender + "/acts/", Play) with { Answer = typeof(KeptPiece) },
-        Act<RenewalShares, OfferShares>((sent, keepers) => new(sent.Shares) { Keepers = keepers }),
-        Act<RenewalEnvelopes, RenewEnvelopes>((sent, keepers) => new(sent.Envelopes) { Keepers = keepers }),
+        Commands.For<OfferShares>(),
+        Commands.For<RenewEnvelopes>(),
     ];
 
     public static bool Reads(Visitor visitor, CentreId? centre) => Readers.Roles.Any(role => visitor.Is(role) && visitor.As(role).Serves(centre));
@@ -60,24 +61,6 @@ internal static class RecordingApi
     /// <summary>Which keeper a visitor is; 0 for none.</summary>
     public static int KeeperOf(Visitor visitor, RecordingKeepers? keepers) =>
         keepers is null ? 0 : RecordingKeepers.Roles.Where(visitor.Is).Select(role => keepers.NumberOf(visitor.As(role))).FirstOrDefault(number => number > 0);
-
-    private static async Task<IResult> Appoint(ApiCall call)
-    {
-        var request = await call.Act<KeeperChoice>(StreamId.Of(IKeepersGrain.Kind, IKeepersGrain.Key));
-        var (chosen, people) = (request.Command, ImmutableArray.CreateBuilder<RecordingKeeper>());
-        var centre = CentreOf(call, chosen.Centre?.Value);
-
-        // The candidates include the staff of every registered authority.
-        await call.Query<ICredit>();
-        foreach (var (index, key) in new[] { chosen.Attestation, chosen.Authority, chosen.Archive }.Index())
-        {
-            people.Add((await call.Get<KeeperCandidates>().For(centre, index + 1, call.Aborted)).FirstOrDefault(one => one.Keeper.Key == key)?.Keeper
-                ?? throw new RefusedException(RecordingRefusal.RecordingKeeperUnfit.With("role", RecordingKeepers.Roles[index])));
-        }
-
-        using var ticket = call.Get<IStampDesk>().Take(StreamId.Of(IKeepersGrain.Kind, IKeepersGrain.Key).Value);
-        return Done(await Office(call).Send(ticket, request.CommandId, call.Actor, new AppointKeepers(new RecordingKeepers(centre, people.ToImmutable()))));
-    }
 
     private static async Task<IResult> Terms(ApiCall call)
     {
@@ -87,7 +70,7 @@ internal static class RecordingApi
 
     private static async Task<IResult> Take(ApiCall call)
     {
-        var (centre, seat, from, until) = (CentreOf(call, call.Query("centre")), SeatOf(call), TimeOf(call, "from"), TimeOf(call, "until"));
+        var (centre, seat, from, until) = (call.Get<InstalledCentres>().ByDivision(call.Query("centre")), SeatOf(call), TimeOf(call, "from"), TimeOf(call, "until"));
         Answers.LimitBody(call.Http, PieceTerms.SeatBytes);
         using var file = new MemoryStream();
         await call.Http.Request.Body.CopyToAsync(file, call.Aborted);
@@ -98,7 +81,7 @@ internal static class RecordingApi
     private static async Task<IResult> List(ApiCall call)
     {
         var state = await Grain(call).Whole();
-        call.CheckCentre(!state.Takes.IsEmpty ? state.Centre
+        call.Actor.RequireCentre(!state.Takes.IsEmpty ? state.Centre
             : (await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound)).Centre);
         return Answers.Json(await call.Get<IRecordings>().Of(call.Tender));
     }
@@ -109,13 +92,13 @@ internal static class RecordingApi
 
     private static async Task<IResult> Kit(ApiCall call)
     {
-        var (state, keepers, keeper) = await AsKeeper(call);
+        var (state, keepers, keeper) = await call.Get<RecordingAccess>().Require(call.Tender, call.Actor);
         return Answers.Json(RecordingKit.Of(state, keepers, keeper, call.Get<TimeProvider>().GetUtcNow()));
     }
 
     private static async Task<IResult> Piece(ApiCall call)
     {
-        var (digest, (state, _, _)) = (call.RouteDigest("digest"), await AsKeeper(call));
+        var (digest, (state, _, _)) = (call.RouteDigest("digest"), await call.Get<RecordingAccess>().Require(call.Tender, call.Actor));
         return state.Find(digest) is null ? Answers.Refused(RecordingRefusal.PieceUnknown)
             : call.Get<IRecordings>().Sealed(digest) is { } file ? Answers.File(call.Http, file, Sealed, $"{digest}.bidseal")
             : Answers.Refused(RecordingRefusal.PieceNotStored);
@@ -123,51 +106,21 @@ internal static class RecordingApi
 
     private static async Task<IResult> Play(ApiCall call)
     {
-        var request = await call.Act<PlaybackPiece>();
-        var (state, keepers, _) = await AsKeeper(call);
-        if ((await Send(call, request.CommandId, new PlayPiece(request.Command.Number, request.Command.Piece) { Keepers = keepers })).Refusal is { } refusal)
+        var source = call.Get<HttpCommands>().Source<PlaybackPiece>(call);
+        var result = await call.Get<CommandPipeline>().Execute<PlaybackPiece, PlayPiece>(call.Tender.Value, source, call.Aborted);
+        if (!result.Answer.IsAccepted)
         {
-            return Answers.Refused(refusal);
+            return HttpCommands.Respond(result);
         }
 
-        await call.Viewed(state.Tender, null, request.Command.Piece);
-        return Answers.Json((await Grain(call).Whole()).Find(request.Command.Piece));
+        // A retry skips the handler, and its sender may have been replaced since.
+        var (state, _, _) = await call.Get<RecordingAccess>().Require(call.Tender, call.Actor);
+        var piece = (await source.Parse()).Body.Piece;
+        await call.Viewed(state.Tender, null, piece);
+        return Answers.Json(state.Find(piece));
     }
-
-    private static ApiEndpoint Act<TContent, TCommand>(Func<TContent, RecordingKeepers, TCommand> complete) where TCommand : RecordingKeeperCommand =>
-        ApiEndpoint.Act<TContent, TCommand>(OfTender + "/acts/", async call =>
-        {
-            var request = await call.Act<TContent>(StreamId.Of(IRecordingsGrain.Kind, call.Tender.Value));
-            return Done(await Send(call, request.CommandId, complete(request.Command, (await AsKeeper(call)).Keepers)));
-        });
-
-    private static async Task<(TenderRecordings State, RecordingKeepers Keepers, int Keeper)> AsKeeper(ApiCall call)
-    {
-        var state = await Grain(call).Whole();
-        if (state.Takes.IsEmpty)
-        {
-            throw new RefusedException(RecordingRefusal.NothingRecorded);
-        }
-
-        call.CheckCentre(state.Centre);
-        return (await Office(call).Book()).Of(state.Centre) is { } keepers && keepers.NumberOf(call.Actor) is > 0 and var keeper
-            ? (state, keepers, keeper) : throw new RefusedException(RecordingRefusal.NotRecordingKeeper);
-    }
-
-    private static async Task<Answer> Send(ApiCall call, CommandId id, RecordingCommand command)
-    {
-        using var ticket = call.Get<IStampDesk>().Take(StreamId.Of(IRecordingsGrain.Kind, call.Tender.Value).Value);
-        return await Grain(call).Send(ticket, id, call.Actor, command);
-    }
-
-    private static IResult Done(Answer answer) => answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
 
     private static IRecordingsGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IRecordingsGrain>(call.Tender.Value);
-
-    private static IKeepersGrain Office(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IKeepersGrain>(IKeepersGrain.Key);
-
-    private static CentreId? CentreOf(ApiCall call, string? named) =>
-        named is null ? null : call.Get<InstalledCentres>().TryFind(named, out var centre) ? centre.Id : throw new RefusedException(CentreRefusal.CentreUnknown);
 
     private static string SeatOf(ApiCall call) => call.Query("seat") is { } code && Workstation.IsCode(code) ? code
         : throw new RefusedException(Problems.Malformed("query/seat", "expected the code of a seat"));

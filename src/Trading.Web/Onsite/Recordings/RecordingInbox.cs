@@ -1,3 +1,4 @@
+using Trading.Application.Onsite.Recordings;
 using Trading.Grains.Parties;
 using Trading.Grains.Recordings;
 using Trading.Grains.Settings;

@@ -13,7 +13,6 @@ namespace Trading.Web.Recordings;
 internal static class RecordingPages
 {
     public static IServiceCollection AddRecordingPages(this IServiceCollection services) => services
-        .AddScoped<KeeperCandidates>()
         .AddScoped<IInboxSource, RecordingInbox>()
         .AddSingleton<IRecordedTenders, RecordedTenders>();
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using Trading.Application.Onsite.Seats;
+using Trading.Application.Parties;
 using Trading.Grains.Draws;
 using Trading.Grains.Law;
-using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Venues;
@@ -14,7 +15,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Workstations;
 
 /// <summary>Who belongs to which booking of seats. A drawn expert is known here once its list is open, as everywhere, and no sooner.</summary>
-internal sealed class DoorLists(ISeats seats, IGrainFactory grains, IDraws draws, SeatedNow seated, People people, AccessLog accessLog)
+internal sealed class DoorLists(ISeats seats, IGrainFactory grains, IDraws draws, ExpectedPeople expectedPeople, People people, AccessLog accessLog)
 {
     /// <summary>What a look at a door list is called in the history of access.</summary>
     public const string Look = "door_list";
@@ -49,30 +50,7 @@ internal sealed class DoorLists(ISeats seats, IGrainFactory grains, IDraws draws
         return new DoorList(id.Day, groups.ToImmutable());
     }
 
-    /// <summary>Its lot's committee, and whom the opened lists of that day seat: they come before they are named to it.</summary>
-    public async Task<ImmutableArray<ExpectedPerson>> Expected(SeatBooking booking)
-    {
-        if (booking is not { Tender: { } tender, Lot: { } lot })
-        {
-            return [];
-        }
-
-        var (committee, day) = (await grains.GetGrain<ITenderGrain>(tender.Value).EvaluationDossier(lot), BeijingDay.Of(booking.From));
-        var drawn = new List<ExpectedPerson>();
-        foreach (var room in DrawsOf(booking).Where(room => room.Stage == DrawStage.Unsealed && (committee is null || BeijingDay.Of(room.Terms.Meeting) == day)))
-        {
-            drawn.AddRange(await DrawnBy((await grains.GetGrain<IDrawGrain>(room.Id.Value).Dossier())!));
-        }
-
-        var members = (committee?.Members ?? []).Select(member => drawn.Find(one => one.Party == member.Party) is { } same
-            ? same with { Certificate = member.Certificate } : new ExpectedPerson(member.Party, member.Certificate)).ToArray();
-        return [.. members, .. drawn.DistinctBy(one => one.Party).Where(one => members.All(member => member.Party != one.Party))];
-    }
-
-    /// <summary>Whom a draw seats; nobody while its list is sealed.</summary>
-    private async Task<IEnumerable<ExpectedPerson>> DrawnBy(Draw draw) => (await seated.Of(draw))
-        .Zip((draw.Unsealed?.Names?.Names ?? []).Select(name => name.Index).Where(draw.Seated.Contains))
-        .Select(one => new ExpectedPerson(one.First.Party, one.First.Certificate) { Name = one.First.Name, Drawn = (draw.Id, one.Second) });
+    public Task<ImmutableArray<ExpectedPerson>> Expected(SeatBooking booking) => expectedPeople.Of(booking, draws);
 
     /// <summary>
     /// The booking by which a person may open a seat now: it has checked in there, or it is expected, has no other seat yet, and finds this one empty. Null where none.
@@ -108,19 +86,7 @@ internal sealed class DoorLists(ISeats seats, IGrainFactory grains, IDraws draws
         }
 
         return new DoorGroup(
-            booking, tender?.Name ?? booking.Note ?? "", tender?.Agency, DrawsOf(booking).Any(room => room.Stage is not (DrawStage.Unsealed or DrawStage.Void)), listed.ToImmutable(),
+            booking, tender?.Name ?? booking.Note ?? "", tender?.Agency, ExpectedPeople.DrawsOf(booking, draws).Any(room => room.Stage is not (DrawStage.Unsealed or DrawStage.Void)), listed.ToImmutable(),
             [.. door.Entries.Where(one => one.Entry.Booking == booking.Number).Select(one => new OtherEntry(one.At, one.Entry.Note, one.Entry.Party, one.IsAgency, one.Entry.IsPermitted == true))]);
     }
-
-    private IEnumerable<DrawRoom> DrawsOf(SeatBooking booking) => booking.Tender is not { } tender ? []
-        : draws.OfTender(tender).Where(room => room.Terms.Lot == booking.Lot && BeijingDay.Of(room.Terms.Meeting) <= BeijingDay.Of(booking.From));
-}
-
-/// <summary>Somebody who may be let in for a booking.</summary>
-internal sealed record ExpectedPerson(PartyId Party, Digest Certificate)
-{
-    /// <summary>As the pool has it; null of who was not drawn.</summary>
-    public string? Name { get; init; }
-
-    public (DrawId Draw, int Place)? Drawn { get; init; }
 }

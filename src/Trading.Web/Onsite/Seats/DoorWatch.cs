@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using Trading.Application.Pipeline;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Schedules;
@@ -55,8 +55,7 @@ internal sealed class DoorWatch(IServiceProvider services, TimeProvider clock) :
             var due = presence.DueFor(person);
             if (due <= now)
             {
-                using var ticket = services.GetRequiredService<IStampDesk>().Take(stream.Value);
-                await grain.Send(ticket, CommandId.Create($"presence-{RandomNumberGenerator.GetHexString(32, lowercase: true)}"), Actor.Platform, presence);
+                await services.GetRequiredService<CommandSender>().Send(key, Actor.Platform, presence);
             }
             else if (due is not null && !(next < due))
             {

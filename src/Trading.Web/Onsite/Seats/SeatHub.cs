@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Options;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Grains.Law;
 using Trading.Grains.Schedules;
 using Trading.Grains.Settings;
@@ -8,7 +10,6 @@ using Trading.Grains.Shell;
 using Trading.Grains.Workstations;
 using Trading.Proofs.Primitives;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Workstations;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Onsite.Seats;
 using Trading.Grains.Shell;
 using Trading.Grains.Venues;
 using Trading.Grains.Workstations;
@@ -11,7 +12,7 @@ namespace Trading.Web.Workstations;
 /// Which seats have their page open, what each says of itself, and who watches it. In memory alone: after a start every page is taken to be closed since then,
 /// and comes back by itself within seconds.
 /// </summary>
-internal sealed class SeatLines(TimeProvider clock)
+internal sealed class SeatLines(TimeProvider clock) : ISeatConnections
 {
     /// <summary>Who watch one seat at once: its computer encodes the picture anew for each.</summary>
     public const int MostWatchers = 4;
@@ -36,7 +37,7 @@ internal sealed class SeatLines(TimeProvider clock)
         }
     }
 
-    public bool IsOpenedBy(SeatKey seat, Digest certificate) => Find(seat)?.Person.Is(certificate) == true;
+    public bool IsOpenedBy(CentreId? centre, string seat, Digest certificate) => Find(new SeatKey(centre, seat))?.Person.Is(certificate) == true;
 
     public (SeatSign Sign, DateTimeOffset Since) Shows(SeatKey seat)
     {

@@ -1,3 +1,4 @@
+using Trading.Application.Onsite.Seats;
 using Trading.Grains.Schedules;
 using Trading.Grains.Workstations;
 using Trading.Web.Inboxes;
@@ -12,6 +13,7 @@ internal static class WorkstationSetup
         services.AddSingleton<ISeats, SeatDirectory>();
         services.AddSingleton<DoorLists>();
         services.AddSingleton<SeatLines>();
+        services.AddSingleton<ISeatConnections>(provider => provider.GetRequiredService<SeatLines>());
         services.AddScoped<IInboxSource, DoorInbox>();
         services.AddWatch<DoorWatch>();
         services.AddSignalR().AddHubOptions<SeatHub>(options => options.MaximumReceiveMessageSize = SeatHub.MostMessageBytes);

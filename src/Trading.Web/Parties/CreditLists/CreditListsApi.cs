@@ -1,15 +1,12 @@
 using System.IO.Compression;
 using Microsoft.Net.Http.Headers;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Evaluation.Tables;
-using Trading.Grains.Acts;
 using Trading.Grains.Credit;
-using Trading.Grains.Documents;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.CreditLists;
@@ -27,7 +24,7 @@ internal static class CreditListsApi
             "Downloads all entries as one text, identical for every caller, so that a company can be looked up privately.", Entries) with { MediaType = "text/plain", HasETag = true },
         Get("credit_list_template", "/api/credit/templates/{list}", Access.Anybody, "信用名单模板", "The columns that a list is read from, as a workbook.", Template)
             with { MediaType = TableFile.WorkbookMedia },
-        .. ActsOf(ActDefinition.AllOf(typeof(CreditCommand)), AsSent<CreditCommand>, [Act<LoadCreditListRequest, LoadCreditList>(Acts, call => Serve<LoadCreditListRequest, LoadCreditList>(call, Load))]),
+        .. new CommandRoute(Acts, _ => ICreditBookGrain.Key).ForAll<CreditCommand>(),
     ];
 
     /// <summary>What is public of the book on a day: credit that was repaired is not shown.</summary>
@@ -61,58 +58,6 @@ internal static class CreditListsApi
     private static Task<IResult> Template(ApiCall call) => CreditPack.Current.List(call.Http.Request.RouteValues["list"] as string ?? "") is { } list
         ? Task.FromResult(Results.Bytes(CreditListTable.Template(list).ToWorkbook(), TableFile.WorkbookMedia, $"{list.Id}.xlsx"))
         : throw new RefusedException(Problems.NotFound);
-
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : CreditCommand => Act<TCommand, TCommand>(Acts, call => Serve<TCommand, TCommand>(call, Keep));
-
-    private static Task<IResult> Serve<TContent, TCommand>(ApiCall call, Func<ApiCall, TContent, Task<TCommand>> prepare) where TCommand : CreditCommand =>
-        HttpCommands.Serve<TContent, TCommand, CreditCommand>(call, StreamId.Of(ICreditBookGrain.Kind, ICreditBookGrain.Key), Grain(call), prepare);
-
-    /// <summary>The decision is there for everybody before the penalty names it.</summary>
-    private static async Task<TCommand> Keep<TCommand>(ApiCall call, TCommand command) where TCommand : CreditCommand
-    {
-        if (command is GivePenalty { Penalty: { Document: var document } } && document != default)
-        {
-            await OwnFiles.Hold(call, "document", document);
-        }
-
-        return command;
-    }
-
-    /// <summary>Reads the list before the act: what is wrong with it is said at once, and what was read is kept for everybody.</summary>
-    private static async Task<LoadCreditList> Load(ApiCall call, LoadCreditListRequest asked)
-    {
-        if (LoadCreditList.Check(await Grain(call).View(), asked.List, asked.Taken, Today(call)) is { } refusal)
-        {
-            throw new RefusedException(refusal);
-        }
-
-        var documents = call.Get<IDocumentStore>();
-        var stored = await OwnFiles.Find(call, asked.File) ?? throw new RefusedException(Problems.NotFound.With("file", asked.File));
-        if (stored.Size > CreditListTable.ByteLimit)
-        {
-            throw new RefusedException(Problems.TooLarge("file", CreditListTable.ByteLimit));
-        }
-
-        using var file = new MemoryStream((int)stored.Size);
-        await using (var content = await documents.Open(asked.File, call.Aborted) ?? throw new RefusedException(Problems.NotFound.With("file", asked.File)))
-        {
-            await content.CopyToAsync(file, call.Aborted);
-        }
-
-        file.Position = 0;
-        var (list, wrong) = await CreditListTable.ReadInWorker(file, CreditPack.Current.List(asked.List)!, asked.Taken, call.Aborted);
-        if (list is null)
-        {
-            throw new RefusedException(wrong!.With("file", asked.File));
-        }
-
-        // The event publishes the digest of the original file, which can name natural persons.
-        await documents.Restrict(asked.File, call.Aborted);
-        using var rows = new MemoryStream(CreditRows.Write(list.Rows), writable: false);
-        var kept = await documents.Put(DocumentClass.Public, call.Actor.Party, rows, call.Aborted);
-        await documents.Hold(asked.File, call.Aborted);
-        return new LoadCreditList(asked.List, asked.Taken, asked.File, kept.Digest, list.Rows.Length, list.Skipped, asked.Total) { Screened = true };
-    }
 
     private static DateOnly Today(ApiCall call) => BeijingDay.Of(call.Get<TimeProvider>().GetUtcNow());
 

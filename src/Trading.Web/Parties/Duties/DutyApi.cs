@@ -1,5 +1,4 @@
 using Trading.Grains.Duties;
-using Trading.Grains.Journal;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
@@ -14,9 +13,7 @@ internal static class DutyApi
     [
         Get("duties", "/api/duties", Access.Anybody, "权利义务告知清单", "Returns a centre's current rights-and-duties notices.", View)
             with { Answer = typeof(DutyNotices), Query = [("centre", "a division code; by default the caller's or the first centre")] },
-        Act<ReviseDuties, ReviseDuties>("/api/duties/acts/", call => HttpCommands.Serve<ReviseDuties, ReviseDuties, DutyCommand>(
-            call, StreamId.Of(IDutyGrain.Kind, IDutyGrain.Key), Grain(call.Get<IGrainFactory>()),
-            (_, command) => Task.FromResult(command with { Centre = call.Begin(command.Centre) }))),
+        new CommandRoute("/api/duties/acts/", _ => IDutyGrain.Key).For<ReviseDuties>(),
     ];
 
     public static IDutyGrain Grain(IGrainFactory grains) => grains.GetGrain<IDutyGrain>(IDutyGrain.Key);

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Authentication;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Duties;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Login;
 

@@ -1,8 +1,8 @@
+using Trading.Application.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Records;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Login;
 

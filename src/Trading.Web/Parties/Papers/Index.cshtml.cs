@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
 using Trading.Grains.Law;
 using Trading.Grains.Papers;
 using Trading.Grains.Shell;

@@ -1,3 +1,4 @@
+using Trading.Application.Parties;
 using Trading.Grains.Parties;
 using Trading.Grains.Revocations;
 using Trading.Grains.Shell;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
 using Trading.Client.Messages;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
@@ -36,7 +37,7 @@ internal sealed class SuccessionsModel(
             var role = Visitor.Is(Role.Tenderee) && tender.Tenderee == Visitor.Id ? Role.Tenderee : Role.Custodian;
             if (Visitor.Is(role))
             {
-                found.AddRange((await SuccessionApi.CustodiansOf(grains, people, tender.Id, cancellation)).Select(one => (tender, role, one)));
+                found.AddRange((await CustodianSuccessions.Of(grains, people, tender.Id, cancellation)).Select(one => (tender, role, one)));
             }
         }
 

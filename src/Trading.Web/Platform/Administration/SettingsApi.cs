@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Trading.Grains.House;
-using Trading.Grains.Journal;
 using Trading.Grains.Settings;
 using Trading.Web.Api;
 
@@ -9,10 +8,6 @@ namespace Trading.Web.Administration;
 /// <summary>What the centre says on every page, and how its house is.</summary>
 internal static class SettingsApi
 {
-    public static Task<IResult> Serve<TCommand>(ApiCall call) where TCommand : SettingsCommand =>
-        HttpCommands.Serve<TCommand, TCommand, SettingsCommand>(
-            call, StreamId.Of(ISettingsGrain.Kind, ISettingsGrain.Key), Grain(call));
-
     public static async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
 
     public static Task<IResult> Centres(ApiCall call) =>

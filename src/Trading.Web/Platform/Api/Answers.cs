@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http.Features;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

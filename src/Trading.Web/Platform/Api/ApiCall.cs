@@ -1,33 +1,23 @@
 using System.Collections.Immutable;
-using System.Text.Json;
-using Trading.Client.Messages;
-using Trading.Grains.Issuing;
-using Trading.Grains.Journal;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Grains.Parties;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 
 /// <summary>One call of an endpoint whose access was checked already.</summary>
 internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? actor, ImmutableArray<Role> roles)
 {
-    private byte[] _body = [];
-
     public HttpContext Http => http;
 
-    /// <summary>The act of this call once it has its stamp; null before, and where none is kept.</summary>
-    public StampedCall? Stamped { get; set; }
+    public ApiEndpoint Endpoint => endpoint;
 
     /// <summary>Its place among what the centre has to do; null where it takes none.</summary>
     public Backlog.Place? Place { get; set; }
-
-    /// <summary>Whether the act was sent earlier, and comes from the disk now.</summary>
-    public bool IsAgain { get; init; }
 
     /// <summary>The caller in the one role in which this is done; null for a caller who is not logged in.</summary>
     public Actor? Caller => actor;
@@ -46,20 +36,6 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
 
     /// <summary>The caller in each role that it holds; empty for an anonymous caller.</summary>
     public IEnumerable<Actor> InEachRole => roles.Select(As);
-
-    /// <summary>The centre in which something begins that the caller asks for.</summary>
-    /// <param name="named">As the command names it; null where it names none.</param>
-    public CentreId? Begin(CentreId? named) => Get<InstalledCentres>().TryBegin(named, Actor, out var centre) ? centre
-        : throw new RefusedException(CentreRefusal.CentreUnknown.With("centre", named));
-
-    /// <summary>Refuses what belongs to a centre to staff of another one.</summary>
-    public void CheckCentre(CentreId? centre)
-    {
-        if (CentreRefusal.Check(centre, Actor) is { } refusal)
-        {
-            throw new RefusedException(refusal);
-        }
-    }
 
     /// <summary>Returns 404 unless the route's tender exists and the caller belongs to its <see cref="TenderAudience"/>.</summary>
     public async Task<TenderView> RequireTenderAudience() =>
@@ -82,36 +58,7 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     /// <inheritdoc cref="IConsistentQuery{TModel}.Read"/>
     public Task<TModel> Query<TModel>() where TModel : IReadModel => Get<IConsistentQuery<TModel>>().Read(Aborted);
 
-    public async Task<T> Body<T>() => JsonBody.Parse<T>(await ReadWhole());
-
-    /// <summary>An act as it was sent; a final one only with the person's fresh signature under it.</summary>
-    /// <param name="stream">The command's stream. A retry of a command recorded there needs no new signature.</param>
-    public async Task<ActRequest<TContent>> Act<TContent>(StreamId? stream = null)
-    {
-        var bytes = _body = await ReadWhole();
-        var request = JsonBody.ParseAct<TContent>(bytes);
-        if (endpoint.IsFinal && !IsAgain)
-        {
-            await Get<StepUpCheck>().Check(this, endpoint.Name, stream, JsonBody.Parse<ActRequest<JsonElement>>(bytes));
-        }
-
-        return request;
-    }
-
-    /// <summary>
-    /// Stamps an act on a stream that closes at a moment: it is here as a whole, and this is its legal time (decision 0002). It is on the disk before
-    /// it is decided. The stamp is outstanding until the call is answered.
-    /// </summary>
-    public async Task<IStampTicket> Stamp(StreamId stream, CommandId command)
-    {
-        if (http.Request.Headers[SealDocumentsRequest.Header] == "true" && SealDocumentsRequest.Commands.Contains(endpoint.Name))
-        {
-            Get<IDocumentIssuer>().ExpectSeals(stream, Actor);
-        }
-
-        return !endpoint.IsWrittenDown ? Get<IStampDesk>().Take(stream.Value)
-            : (Stamped ??= await Get<StampedCalls>().Stamp(this, endpoint.Name, stream, command, _body)).Act.Ticket;
-    }
+    public async Task<T> Body<T>() => JsonBody.Parse<T>(await JsonBytes());
 
     /// <summary>Records, before it is given, that restricted content goes to the caller.</summary>
     public ValueTask Viewed(TenderId? tender, LotId? lot, Digest content) => Get<AccessLog>().Record(
@@ -152,5 +99,5 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
         return bytes;
     }
 
-    private Task<byte[]> ReadWhole() => http.Request.HasJsonContentType() ? Bytes() : throw new RefusedException(Problems.MediaType("application/json"));
+    public Task<byte[]> JsonBytes() => http.Request.HasJsonContentType() ? Bytes() : throw new RefusedException(Problems.MediaType("application/json"));
 }

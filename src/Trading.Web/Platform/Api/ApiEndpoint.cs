@@ -1,7 +1,7 @@
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 
@@ -16,13 +16,6 @@ namespace Trading.Web.Api;
 internal sealed record ApiEndpoint(
     string Name, string Method, string Path, Access Access, string Chinese, string English, Func<ApiCall, Task<IResult>> Handle)
 {
-    /// <summary>What people do in a tender; the act's name follows.</summary>
-    public const string TenderActs = "/api/tenders/{tender}/acts/";
-
-    public const string PartyActs = "/api/parties/{party}/acts/";
-
-    public const string ComplaintActs = "/api/complaints/{complaint}/acts/";
-
     /// <summary>The JSON body it reads; null where it reads none.</summary>
     public Type? Content { get; init; }
 
@@ -68,12 +61,6 @@ internal sealed record ApiEndpoint(
     /// </summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>
-    /// Whether an act on a stream that closes at a moment is written down while it is decided. Not where it rests on a key in memory, which dies with
-    /// the node and of which nothing may lie on a disk.
-    /// </summary>
-    public bool IsWrittenDown { get; init; } = true;
-
     /// <summary>The role of a caller who holds several permitted ones and names none; null to refuse such a call.</summary>
     public Role? DefaultRole { get; init; }
 
@@ -97,7 +84,7 @@ internal sealed record ApiEndpoint(
         string name, string path, Access access, string chinese, string english, Func<ApiCall, Task<IResult>> handle) =>
         new(name, "POST", path, access, chinese, english, handle);
 
-    /// <summary>An act: name, words, roles and finality are the command's own (<see cref="ActDefinition"/>).</summary>
+    /// <summary>Declares a command whose endpoint chooses its target or builds its own response. Others use <see cref="CommandRoute"/>.</summary>
     /// <param name="place">The path before its name.</param>
     public static ApiEndpoint Act<TContent, TCommand>(string place, Func<ApiCall, Task<IResult>> handle)
     {
@@ -106,19 +93,9 @@ internal sealed record ApiEndpoint(
             with { Content = typeof(ActRequest<TContent>), Answer = typeof(ActAnswer), IsFinal = act.Words.IsFinal };
     }
 
-    /// <summary>
-    /// The acts that people send to a family. Where the platform completes one, or something follows from it, its endpoint stands beside the code that does
-    /// so; all others send on what came.
-    /// </summary>
-    /// <param name="acts">All of the family, in the order of the table.</param>
-    /// <param name="asSent">Makes the endpoint of such a one: a generic method, here of the family itself.</param>
-    public static IEnumerable<ApiEndpoint> ActsOf(IEnumerable<ActDefinition> acts, Func<ApiEndpoint> asSent, IEnumerable<ApiEndpoint> completed)
-    {
-        var byName = completed.ToDictionary(endpoint => endpoint.Name, StringComparer.Ordinal);
-        var make = asSent.Method.GetGenericMethodDefinition();
-        return acts.Where(act => !act.Words.IsAutomatic)
-            .Select(act => byName.GetValueOrDefault(act.Name) ?? (ApiEndpoint)make.MakeGenericMethod(act.Command).Invoke(null, null)!);
-    }
+    /// <summary>Serves an endpoint with a method of a class whose dependencies are injected.</summary>
+    public static Func<ApiCall, Task<IResult>> Use<TApi>(Func<TApi, Func<ApiCall, Task<IResult>>> method) where TApi : notnull =>
+        call => method(call.Http.RequestServices.GetRequiredService<TApi>())(call);
 }
 
 internal enum RateClass

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 
@@ -45,7 +46,7 @@ internal static class ApiMap
                 place?.Dispose();
             }
 
-            var answer = await call.Get<StampedCalls>().Serve(call, endpoint);
+            var answer = await endpoint.Handle(call);
             if (endpoint is { IsCommand: true, IsTimeCritical: false }
                 && answer is not IStatusCodeHttpResult { StatusCode: >= StatusCodes.Status400BadRequest })
             {
@@ -56,14 +57,6 @@ internal static class ApiMap
             return FirstReleaseTool.Asks(http.Request) ? FirstReleaseTool.For(endpoint, answer) : answer;
         }
         catch (RefusedException e)
-        {
-            return Answers.Refused(e.Refusal);
-        }
-        catch (Trading.Grains.Documents.DocumentRefusedException e)
-        {
-            return Answers.Refused(e.Refusal);
-        }
-        catch (Trading.Grains.Openings.OpeningRefusedException e)
         {
             return Answers.Refused(e.Refusal);
         }

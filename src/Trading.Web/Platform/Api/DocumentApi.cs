@@ -1,11 +1,11 @@
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

@@ -1,11 +1,11 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Diagnostics;
+using Trading.Application.Platform;
 using Trading.Connectors.Devices;
 using Trading.Grains.House;
 using Trading.Grains.Shell;
 using Trading.Parsing;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

@@ -1,60 +1,29 @@
 using Trading.Application.Pipeline;
 using Trading.Client.Messages;
-using Trading.Grains.Auctions;
-using Trading.Grains.Frameworks;
-using Trading.Grains.Journal;
-using Trading.Grains.Rounds;
-using Trading.Grains.Selections;
-using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Issuing;
+using Trading.Web.Identity;
 
 namespace Trading.Web.Api;
 
 /// <summary>Connects HTTP requests to the <see cref="CommandPipeline"/>.</summary>
-internal static class HttpCommands
+internal sealed class HttpCommands(CommandPipeline pipeline, StepUpCheck stepUp, IDocumentIssuer issuer, SeatWatch seats)
 {
-    /// <summary>These commands are subject to deadlines, so they are persisted with their receive time and survive a crash.</summary>
-    private static readonly Type[] TimedFamilies =
-        [typeof(TenderCommand), typeof(AuctionCommand), typeof(SelectionCommand), typeof(DrawCommand), typeof(FrameworkCommand)];
+    /// <param name="body">Builds the response to an accepted command, if that is not the standard one.</param>
+    public static IResult Respond(CommandResult result, Func<object>? body = null) => result.Answer.Refusal is { } refusal
+        ? Answers.Refused(refusal, result.Receipts.FirstOrDefault())
+        : body is null ? Answers.Json(new ActAnswer(result.Answer.Events, result.Receipts)) : Answers.Json(body());
 
-    /// <summary>Serves a command with its handler from Trading.Application. A command without one is forwarded unchanged.</summary>
-    public static async Task<IResult> Serve<TRequest, TCommand, TFamily>(ApiCall call, StreamId stream, IDecidingGrain<TFamily> grain)
-        where TCommand : TFamily
-        where TFamily : class => Respond(await Execute(call, stream, grain, HandlerOf<TRequest, TCommand>(call)));
+    public HttpCommandSource<TRequest> Source<TRequest>(ApiCall call) => new(call, stepUp, issuer);
 
-    /// <summary>Serves a command whose facts a method of Trading.Web loads.</summary>
-    /// <param name="undo">Undoes the effects of <paramref name="prepare"/> after a refusal.</param>
-    public static async Task<IResult> Serve<TRequest, TCommand, TFamily>(
-        ApiCall call, StreamId stream, IDecidingGrain<TFamily> grain, Func<ApiCall, TRequest, Task<TCommand>> prepare,
-        Func<ApiCall, TCommand, Task>? undo = null)
-        where TCommand : TFamily
-        where TFamily : class =>
-        Respond(await Execute(call, stream, grain, new DelegateHandler<TRequest, TCommand>(call, prepare) { Undo = undo }));
-
-    public static Task<CommandResult> Execute<TRequest, TCommand, TFamily>(
-        ApiCall call, StreamId stream, IDecidingGrain<TFamily> grain, ICommandHandler<TRequest, TCommand> handler)
-        where TCommand : TFamily
-        where TFamily : class => call.Get<CommandPipeline>()
-        .Execute(new Source<TRequest>(call, TimedFamilies.Contains(typeof(TFamily))), stream, grain, handler, call.Aborted);
-
-    public static ICommandHandler<TRequest, TCommand> HandlerOf<TRequest, TCommand>(ApiCall call) =>
-        call.Http.RequestServices.GetService<ICommandHandler<TRequest, TCommand>>()
-        ?? new ForwardingHandler<TCommand>() as ICommandHandler<TRequest, TCommand>
-        ?? throw new InvalidOperationException($"No handler turns {typeof(TRequest).Name} into {typeof(TCommand).Name}.");
-
-    public static IResult Respond(CommandResult result) => result.Answer.Refusal is { } refusal
-        ? Answers.Refused(refusal)
-        : Answers.Json(new ActAnswer(result.Answer.Events, result.Receipts));
-
-    private sealed class Source<TRequest>(ApiCall call, bool isTimed) : ICommandSource<TRequest>
+    public async Task<IResult> Serve<TRequest, TCommand>(ApiCall call, string key)
     {
-        public async Task<(CommandId Id, Actor Actor, TRequest Request)> Authorize(StreamId stream)
+        var result = await pipeline.Execute<TRequest, TCommand>(key, Source<TRequest>(call), call.Aborted);
+        if (result.Command is CommitteeCommand { Lot: var lot })
         {
-            var request = await call.Act<TRequest>(stream);
-            return (request.CommandId, call.Actor, request.Command);
+            await seats.Note(call.Http, call.Actor, call.Tender, lot);
         }
 
-        public async Task<IStampTicket> AssignReceiveTime(StreamId stream, CommandId id) =>
-            isTimed ? await call.Stamp(stream, id) : call.Get<IStampDesk>().Take(stream.Value);
+        return Respond(result);
     }
 }

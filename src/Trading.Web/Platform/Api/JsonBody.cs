@@ -1,10 +1,10 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text.Json;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

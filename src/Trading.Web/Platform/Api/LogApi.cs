@@ -1,10 +1,10 @@
+using Trading.Application.Platform;
 using Trading.Grains.Log;
 using Trading.Grains.Revocations;
 using Trading.Grains.Shell;
 using Trading.Grains.TimeStamps;
 using Trading.Proofs.Log;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

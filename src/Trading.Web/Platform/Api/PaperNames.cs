@@ -1,7 +1,7 @@
 using Microsoft.Net.Http.Headers;
+using Trading.Application.Parties;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Tenders;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Api;
 

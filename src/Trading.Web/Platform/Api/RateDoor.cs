@@ -1,5 +1,5 @@
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Diagnostics;
-using Trading.Web.Identity;
-using Trading.Web.Refusals;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 
 namespace Trading.Web.Api;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
+using Trading.Application.Platform;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

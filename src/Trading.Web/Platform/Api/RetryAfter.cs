@@ -1,8 +1,8 @@
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

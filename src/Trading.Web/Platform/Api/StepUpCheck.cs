@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
@@ -6,7 +7,6 @@ using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 
@@ -18,10 +18,10 @@ namespace Trading.Web.Api;
 internal sealed class StepUpCheck(
     StepUpChallenges challenges, CentreOrigin origins, CentreKeys keys, IAccessHistory history, IJournal journal, TimeProvider time)
 {
-    public async Task Check(ApiCall call, string act, StreamId? stream, ActRequest<JsonElement> request)
+    public async Task Check(ApiCall call, string act, StreamId stream, ActRequest<JsonElement> request)
     {
         // Nothing is decided a second time: the grain answers what it stored, or says that the content differs.
-        if (stream is { } target && await journal.FindCommand(target, request.CommandId, call.Aborted) is not null)
+        if (await journal.FindCommand(stream, request.CommandId, call.Aborted) is not null)
         {
             return;
         }

@@ -1,8 +1,8 @@
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Api;
 

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.Abstractions;
 using Microsoft.AspNetCore.Mvc.Filters;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Components;
 

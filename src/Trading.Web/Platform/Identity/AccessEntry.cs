@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
+using Trading.Application.Platform;
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Identity;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using Trading.Application.Platform;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
@@ -14,7 +15,7 @@ namespace Trading.Web.Identity;
 /// that CA and key files of the three separated administrators (三员分立). Made at first start; TEST ONLY unless replaced
 /// by files of a real CA under the same names.
 /// </summary>
-internal sealed class CentreKeys
+internal sealed class CentreKeys : ICentreKeys
 {
     /// <summary>The three offices, and the names of their holders' files.</summary>
     public static readonly ImmutableArray<(Role Role, string File, string Name)> Administrators =
@@ -44,6 +45,10 @@ internal sealed class CentreKeys
     public TestCa? TestCa { get; }
 
     public CentrePair Centre { get; }
+
+    public Certificate SigningCertificate => Centre.Signing;
+
+    public Certificate EncryptionCertificate => Centre.Encryption;
 
     /// <summary>Signs for the centre while its certificate holds, and refuses afterwards.</summary>
     public ISm2PrivateKey Signer { get; }

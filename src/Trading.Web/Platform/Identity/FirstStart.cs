@@ -1,3 +1,4 @@
+using Trading.Application.Pipeline;
 using Trading.Grains.Journal;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
@@ -12,7 +13,7 @@ namespace Trading.Web.Identity;
 /// their keys; else the operator names their certificates, and each office is given once in this way. Every start asks again with the same command ids, so a start that was cut off is finished by the next.
 /// </summary>
 internal sealed partial class FirstStart(
-    CentreKeys keys, CentreOptions options, IGrainFactory grains, IStampDesk stamps, Entropy entropy, TimeProvider time, ILogger<FirstStart> logger) : IHostedService
+    CentreKeys keys, CentreOptions options, IGrainFactory grains, IStampDesk stamps, CommandSender sender, Entropy entropy, TimeProvider time, ILogger<FirstStart> logger) : IHostedService
 {
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -20,11 +21,11 @@ internal sealed partial class FirstStart(
         var view = await FirstView(grain);
         if (view is null)
         {
-            await Send(grain, "first-start-register", Registration());
+            await Send("first-start-register", Registration());
             view = await grain.View();
         }
 
-        await GoOn(grain, view!);
+        await GoOn(view!);
         foreach (var (role, pair) in keys.AdministratorPairs)
         {
             // A key whose certificate was revoked since lies here still: it stays nobody's.
@@ -36,16 +37,16 @@ internal sealed partial class FirstStart(
 
             if (known is not null)
             {
-                await Renew(grain, known, pair.Signing);
+                await Renew(known, pair.Signing);
             }
             else
             {
-                await Send(grain, $"first-start-{role}-sign", new AddCertificate(pair.Signing.ToPem(), keys.Trust));
+                await Send($"first-start-{role}-sign", new AddCertificate(pair.Signing.ToPem(), keys.Trust));
             }
 
             if (known?.Holds(role) != true)
             {
-                await Send(grain, $"first-start-{role}-grant", new GrantRole(pair.Signing.Id, role));
+                await Send($"first-start-{role}-grant", new GrantRole(pair.Signing.Id, role));
             }
         }
 
@@ -78,10 +79,10 @@ internal sealed partial class FirstStart(
             var name = $"first-{role}-{certificate.Fingerprint.ToString()[..16]}";
             if (view.Certificates.All(c => c.Id != certificate.Id))
             {
-                await Send(grain, $"{name}-add", new AddCertificate(certificate.ToPem(), keys.Trust));
+                await Send($"{name}-add", new AddCertificate(certificate.ToPem(), keys.Trust));
             }
 
-            await Send(grain, $"{name}-grant", new GrantRole(certificate.Id, role));
+            await Send($"{name}-grant", new GrantRole(certificate.Id, role));
             view = (await grain.View())!;
         }
 
@@ -92,29 +93,29 @@ internal sealed partial class FirstStart(
     }
 
     /// <summary>The centre's own certificates: renewed, or of a key that the one before signed for. All of them are published with the party.</summary>
-    private async Task GoOn(IPartyGrain grain, PartyView view)
+    private async Task GoOn(PartyView view)
     {
         foreach (var own in new[] { keys.Centre.Signing, keys.Centre.Encryption })
         {
             if (view.Certificates.FirstOrDefault(c => c.Id == own.Id) is { } known)
             {
-                await Renew(grain, known, own);
+                await Renew(known, own);
             }
             else if (Holds(own))
             {
                 var succession = keys.Successors.FirstOrDefault(one => one.Succession.Successor == own.Id)?.Succession;
                 var isKnown = succession is not null && view.Live(succession.Former) is { } former && former.IsGoodAt(time.GetUtcNow());
-                await Send(grain, Named("key", own), isKnown
+                await Send(Named("key", own), isKnown
                     ? new SucceedKey(succession!.Statement, own.ToPem(), keys.Trust) : new AddCertificate(own.ToPem(), keys.Trust));
             }
         }
     }
 
-    private async Task Renew(IPartyGrain grain, CertificateView known, Certificate own)
+    private async Task Renew(CertificateView known, Certificate own)
     {
         if (known.RevokedAt is null && !known.Pems.Contains(own.ToPem()) && Holds(own))
         {
-            await Send(grain, Named("renewed", own), new AddCertificate(own.ToPem(), keys.Trust));
+            await Send(Named("renewed", own), new AddCertificate(own.ToPem(), keys.Trust));
         }
     }
 
@@ -137,10 +138,9 @@ internal sealed partial class FirstStart(
             [keys.Centre.Encryption.ToPem()], contact, contactSalt, keys.Trust);
     }
 
-    private async Task Send(IPartyGrain grain, string id, PartyCommand command)
+    private async Task Send(string id, PartyCommand command)
     {
-        using var ticket = stamps.Take(StreamId.Of("party", keys.Party.Value).Value);
-        var answer = await grain.Send(ticket, CommandId.Create(id), Actor.Platform, command);
+        var answer = await sender.Send(keys.Party.Value, Actor.Platform, command, CommandId.Create(id));
         if (answer.Refusal is { } refusal)
         {
             throw new InvalidDataException($"The first start was refused at {id}: {refusal.Code}, {refusal.English}");

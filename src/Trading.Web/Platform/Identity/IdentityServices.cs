@@ -1,5 +1,5 @@
+using Trading.Application.Platform;
 using Trading.Proofs.Primitives;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Identity;
 
@@ -11,10 +11,9 @@ internal static class IdentityServices
     {
         services.AddSingleton(options);
         services.AddSingleton(keys);
+        services.AddSingleton<ICentreKeys>(keys);
+        services.AddSingleton<CertificateHolders>();
         services.AddSingleton(new CentreOrigin(options.Origin));
-        services.AddSingleton<People>();
-        services.AddSingleton<RenewedCertificates>();
-        services.AddSingleton<ReceiptSigner>();
         services.AddSingleton<LoginCheck>();
         services.AddSingleton(provider => new LoginChallenges(
             provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<Entropy>(), limits.OpenChallenges));
@@ -22,7 +21,6 @@ internal static class IdentityServices
             provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<Entropy>(), limits.OpenChallenges));
         services.AddSingleton<AccessLog>();
         services.AddSingleton<SeatWatch>();
-        services.AddSingleton<Attendance>();
         services.AddSingleton(sessions);
         services.AddSingleton<Sessions>();
         services.AddSingleton(provider => new FailedLogins(

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;

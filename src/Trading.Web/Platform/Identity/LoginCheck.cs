@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Revocations;
 using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Identity;
 
@@ -14,7 +15,7 @@ namespace Trading.Web.Identity;
 /// attempt, whatever comes of it. The order of the checks is that of <see cref="LoginRefusal"/>.
 /// </summary>
 internal sealed class LoginCheck(
-    LoginChallenges challenges, CentreKeys keys, People people, FailedLogins failures, RenewedCertificates renewed, IRevocations revocations, TimeProvider time)
+    LoginChallenges challenges, CentreKeys keys, CertificateHolders holders, FailedLogins failures, RenewedCertificates renewed, IRevocations revocations, TimeProvider time)
 {
     public async Task<(Person Person, DateTimeOffset NotAfter)> Check(LoginRequest request, string origin, CancellationToken cancellation)
     {
@@ -34,8 +35,8 @@ internal sealed class LoginCheck(
             throw new RefusedException(isOver ? LoginRefusal.TooManyFailedLogins : LoginRefusal.LoginSignatureInvalid);
         }
 
-        var person = await people.Find(certificate, request.Party, cancellation) ?? throw new RefusedException(
-            await people.IsRevoked(certificate, request.Party, cancellation)
+        var person = await holders.Find(certificate, request.Party, cancellation) ?? throw new RefusedException(
+            await holders.IsRevoked(certificate, request.Party, cancellation)
                 ? LoginRefusal.LoginCertificateRevoked
                 : LoginRefusal.NotRegisteredHere);
         await renewed.Take(person, certificate, cancellation);
@@ -50,8 +51,8 @@ internal sealed class LoginCheck(
         {
             var certificate = CheckCertificate(request.Certificate);
             return certificate.CreditCode is not null
-                ? new Person(people.PartyOf(certificate, request.Party)!.Value, certificate.Id)
-                : await people.Find(certificate, request.Party, cancellation);
+                ? new Person(holders.PartyOf(certificate, request.Party)!.Value, certificate.Id)
+                : await holders.Find(certificate, request.Party, cancellation);
         }
         catch (RefusedException)
         {

@@ -1,9 +1,8 @@
 using System.Net;
+using Trading.Application.Pipeline;
 using Trading.Grains.Evaluations;
-using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Primitives;
 
 namespace Trading.Web.Identity;
 
@@ -11,7 +10,7 @@ namespace Trading.Web.Identity;
 /// Notes from where a committee's members work, each time that it is another place than before: what a web server can know of whether an
 /// expert sits where it should (电子监察). It refuses nobody, for networks change by themselves; the supervisor looks.
 /// </summary>
-internal sealed class SeatWatch(ISeatMask mask, IGrainFactory grains, IStampDesk stamps, Entropy entropy)
+internal sealed class SeatWatch(ISeatMask mask, IGrainFactory grains, CommandSender sender)
 {
     /// <summary>Notes it after an act or a look; does nothing for who has no seat.</summary>
     public async Task Note(HttpContext http, Actor member, TenderId tender, LotId lot)
@@ -32,10 +31,7 @@ internal sealed class SeatWatch(ISeatMask mask, IGrainFactory grains, IStampDesk
         }
 
         // The member may come back to this place and be noted here again: that is another act.
-        var id = new byte[16];
-        entropy(id);
-        using var ticket = stamps.Take(StreamId.Of(TenderGrain.Kind, tender.Value).Value);
-        await grain.Send(ticket, CommandId.Create($"place-{Convert.ToHexStringLower(id)}"), member, new NotePlace(lot, place));
+        await sender.Send(tender.Value, member, new NotePlace(lot, place));
     }
 
     /// <summary>The part of an address that stays while a provider gives the same line new addresses: 24 bits, of IPv6 48.</summary>

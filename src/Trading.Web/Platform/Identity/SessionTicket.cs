@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using Trading.Application.Parties;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Web.Identity;

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.DataProtection;
+using Trading.Application.Parties;
 
 namespace Trading.Web.Identity;
 

@@ -1,9 +1,9 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.OpenApi;
 
@@ -24,7 +24,7 @@ internal static class RefusalCodes
 
     /// <summary>A refusal is a field; one that always has facts is a method of that name in <see cref="Problems"/> or of the store of documents.</summary>
     private static IEnumerable<string> All() =>
-        new[] { typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(Problems).Assembly }
+        new[] { typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(Problems).Assembly, typeof(RefusalCodes).Assembly }
             .SelectMany(assembly => assembly.GetTypes()).Where(type => !type.ContainsGenericParameters)
             .SelectMany(type => type.GetFields(Static).Where(field => field.FieldType == typeof(Refusal)).Select(field => (field.GetValue(null) as Refusal)?.Code)
                 .Concat(type == typeof(Problems) || type.Name == "DocumentRefusals" ? Made(type) : []))

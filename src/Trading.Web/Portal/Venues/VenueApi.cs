@@ -1,17 +1,16 @@
-using Trading.Client.Messages;
+using Trading.Application.Platform;
 using Trading.Grains.Law;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Venues;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Venues;
 
 /// <summary>A centre's rooms and their bookings (docs/concepts/venues.md).</summary>
 internal static class VenueApi
 {
-    private const string Acts = "/api/venues/acts/";
+    private static readonly CommandRoute Commands = new("/api/venues/acts/", call => InstalledCentre.WordOf(CentreOf(call)));
 
     private static readonly (string, string) CentreQuery = ("centre", "of several centres one, by its division; the caller's own where nothing is said");
 
@@ -28,12 +27,7 @@ internal static class VenueApi
         Act<AddSeat>(), Act<RemoveSeat>(), Act<BookSeats>(), Act<ReleaseSeats>(),
     ];
 
-    private static ApiEndpoint Act<TCommand>() where TCommand : VenueCommand => ApiEndpoint.Act<TCommand, TCommand>(Acts, async call =>
-    {
-        var request = await call.Act<TCommand>();
-        var answer = await call.Get<VenueDesk>().Send(CentreOf(call), call.Actor, request.CommandId, request.Command);
-        return answer.Refusal is { } refusal ? Answers.Refused(refusal) : Answers.Json(new ActAnswer(answer.Events, []));
-    }) with { Query = [CentreQuery] };
+    private static ApiEndpoint Act<TCommand>() => Commands.For<TCommand>() with { Query = [CentreQuery] };
 
     private static async Task<IResult> Week(ApiCall call) => Answers.Json(await call.Get<VenueDesk>().Week(CentreOf(call), DayOf(call)));
 
@@ -44,9 +38,8 @@ internal static class VenueApi
 
     private static CentreId? CentreOf(ApiCall call)
     {
-        var centre = call.Query("centre") is not { } text ? call.Begin(null)
-            : call.Get<InstalledCentres>().TryFind(text, out var named) ? named.Id : throw new RefusedException(CentreRefusal.CentreUnknown);
-        call.CheckCentre(centre);
+        var centre = call.Query("centre") is { } text ? call.Get<InstalledCentres>().ByDivision(text) : call.Get<InstalledCentres>().Resolve(null, call.Actor);
+        call.Actor.RequireCentre(centre);
         return centre;
     }
 }

@@ -1,46 +1,19 @@
 using System.Collections.Immutable;
 using Trading.Grains.Draws;
-using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Venues;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Venues;
 
 /// <summary>The way to a centre's rooms, from page and interface alike. Of tenders and draws it reads what is public, and so nothing of bids or experts.</summary>
-internal sealed class VenueDesk(IGrainFactory grains, IStampDesk stamps, ISupervisedTenders running, INotices notices, IDraws draws)
+internal sealed class VenueDesk(IGrainFactory grains, ISupervisedTenders running, INotices notices, IDraws draws)
 {
     public Task<VenueWeekView> Week(CentreId? centre, DateOnly day) => GrainOf(centre).Week(day);
 
     public Task<SeatDayView> Day(CentreId? centre, DateOnly day) => GrainOf(centre).Day(day);
-
-    public async Task<Answer> Send(CentreId? centre, Actor actor, CommandId id, VenueCommand command)
-    {
-        if (command is BookVenue { Tender: { } tender } && await View(tender) is null)
-        {
-            return Answer.Of(Problems.NotFound);
-        }
-
-        if (command is BookSeats { Tender: { } own, Lot: { } lot })
-        {
-            if (await View(own) is not { } view || view.Lots.All(one => one.Id != lot))
-            {
-                return Answer.Of(Problems.NotFound);
-            }
-
-            // Its door list names the committee, which is for the tender's own centre.
-            if (view.Centre != centre)
-            {
-                return Answer.Of(CentreRefusal.CentreElsewhere);
-            }
-        }
-
-        using var ticket = stamps.Take(StreamId.Of(IVenuesGrain.Kind, InstalledCentre.WordOf(centre)).Value);
-        return await GrainOf(centre).Send(ticket, id, actor, command);
-    }
 
     /// <summary>The tenders for which a room may still be needed, by number.</summary>
     public ImmutableArray<(TenderId Id, string Name)> Running(CentreId? centre) =>

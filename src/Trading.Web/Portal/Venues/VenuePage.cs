@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Pipeline;
 using Trading.Grains.Law;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -12,7 +12,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Venues;
 
 /// <summary>What the pages of rooms and of seats share: whose centre and which day is shown, and forms that send an act without script.</summary>
-internal abstract class VenuePage(Visitors visitors, VenueDesk desk, InstalledCentres centres, TimeProvider clock) : PageModel
+internal abstract class VenuePage(Visitors visitors, VenueDesk desk, FormCommands commands, InstalledCentres centres, TimeProvider clock) : PageModel
 {
     /// <summary>Its day also says which day or week is shown.</summary>
     [BindProperty(SupportsGet = true, Name = "")]
@@ -59,7 +59,7 @@ internal abstract class VenuePage(Visitors visitors, VenueDesk desk, InstalledCe
         try
         {
             Refusal = read() is not { } command ? VenueRefusal.BookingTimeWrong
-                : (await desk.Send(Shown.Id, Keeper, new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)), command)).Refusal;
+                : await commands.Send(InstalledCentre.WordOf(Shown.Id), Keeper, command);
         }
         catch (FormatException)
         {

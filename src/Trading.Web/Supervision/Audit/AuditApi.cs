@@ -1,7 +1,7 @@
+using Trading.Application.Platform;
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Audit;
 

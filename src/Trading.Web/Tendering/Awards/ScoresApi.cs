@@ -1,8 +1,8 @@
+using Trading.Application.Platform;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Awards;

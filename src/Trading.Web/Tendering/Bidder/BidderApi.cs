@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
@@ -6,7 +7,6 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Bidder;

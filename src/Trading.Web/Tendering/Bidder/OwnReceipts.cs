@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Pipeline;
 using Trading.Grains.Acts;
 using Trading.Grains.Auctions;
 using Trading.Grains.Draws;

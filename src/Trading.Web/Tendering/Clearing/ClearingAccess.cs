@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
 using Trading.Evaluation.Clearing;
 using Trading.Grains.Clearings;
 using Trading.Grains.Shell;

@@ -1,8 +1,9 @@
+using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Evaluation.Clearing;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Clearing;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Tendering.Evaluations;
 using Trading.Evaluation;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Clearings;

@@ -1,9 +1,9 @@
 using System.Buffers.Text;
 using System.Globalization;
+using Trading.Application.Platform;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Committee;

@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
+using Trading.Application.Tendering.Drafts;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
 using Trading.Grains.Drafts;
@@ -7,21 +10,12 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Identity;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Drafting;
 
 /// <summary>Drafts: whoever may not open one learns nothing, not even that it exists.</summary>
 internal static class DraftApi
 {
-    public static Task<IResult> Serve<TContent, TCommand>(ApiCall call, Func<ApiCall, TContent, Task<TCommand>> prepare)
-        where TCommand : DraftCommand
-    {
-        var draft = IdOf(call).Value;
-        return HttpCommands.Serve<TContent, TCommand, DraftCommand>(
-            call, StreamId.Of("draft", draft), call.Get<IGrainFactory>().GetGrain<IDraftGrain>(draft), prepare);
-    }
-
     public static Task<IResult> List(ApiCall call)
     {
         var drafts = call.Get<IDrafts>();
@@ -63,6 +57,22 @@ internal static class DraftApi
         var content = await call.Get<IDocumentStore>().Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         await call.Viewed(draft.Tender, lot: null, digest);
         return Answers.File(call.Http, content, "application/octet-stream", file.Name);
+    }
+
+    /// <summary>Who of a party may keep a share: a person with the role, and each key of the party to seal to.</summary>
+    public static async Task<IResult> Candidates(ApiCall call)
+    {
+        var party = call.Route("party", PartyId.Create);
+        var view = await call.Get<People>().View(party, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+
+        // The centre's own pair keeps nothing: its key is on the server (People.IsKeeper).
+        var own = call.Get<CentreKeys>().Centre.Encryption.Id;
+        var now = call.Get<TimeProvider>().GetUtcNow();
+        var people = from person in view.Holders(Role.Custodian, now)
+                     from key in view.EncryptionKeysOf(person, now).OrderBy(c => c.AddedAt)
+                     where key.Id != own
+                     select new CustodianCandidate(person.Name, person.Id, key.Id);
+        return Answers.Json(new CustodianCandidates(view.Id, view.Name, view.Kind, [.. people]));
     }
 
     private static DraftId IdOf(ApiCall call) => call.Route("draft", DraftId.Create);

@@ -1,3 +1,4 @@
+using Trading.Application.Platform;
 using Trading.Evaluation.Bills;
 using Trading.Grains.Clearings;
 using Trading.Grains.Drafts;
@@ -5,7 +6,6 @@ using Trading.Grains.Packages;
 using Trading.Grains.Shell;
 using Trading.Parsing;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Drafting;
 

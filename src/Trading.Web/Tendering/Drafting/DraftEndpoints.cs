@@ -13,7 +13,7 @@ namespace Trading.Web.Drafting;
 /// <summary>The rows of <see cref="Acts"/> for what is written before a notice.</summary>
 internal static class DraftEndpoints
 {
-    private const string ActPath = "/api/drafts/{draft}/acts/";
+    private static readonly CommandRoute Commands = new("/api/drafts/{draft}/acts/", call => call.Route("draft", DraftId.Create).Value);
 
     private static readonly Access DraftWriters = Access.Of(Role.Tenderee, Role.Agency);
 
@@ -36,37 +36,20 @@ internal static class DraftEndpoints
         .. DraftIssuing.Endpoints(DraftReaders),
         Get("custodian_candidates", "/api/custodians/{party}", DraftWriters, "可选保管人",
             "Lists a party's people who can be custodians.",
-            DraftActs.Candidates) with { Answer = typeof(CustodianCandidates) },
-        DraftAct<StartDraft, StartDraft>(DraftWriters, "新建草稿", "Starts a draft of a notice from a template, a published tender or a lot that failed.", DraftActs.StartDraft),
-        DraftAct<StartAmendmentRequest, StartAmendment>(DraftWriters, "新建澄清修改", "Starts a change of a published tender.",
-            DraftActs.StartAmendment),
-        DraftAct<ChangeFields>(DraftWriters, "填写草稿", "Updates fields and reports any that another user changed concurrently."),
-        DraftAct<NameCustodiansRequest, NameCustodians>(DraftWriters, "选定保管人", "Names the custodians of a draft.",
-            DraftActs.NameCustodians),
-        DraftAct<PutFileRequest, PutFile>(DraftWriters, "上传草稿文件", "Adds an uploaded file as the next version under its name.",
-            DraftActs.PutFile),
-        DraftAct<DropFile>(DraftWriters, "撤下草稿文件", "Removes a file; its versions stay in the history."),
-        DraftAct<HandInDraft>(DraftWriters, "提交受理", "Submits a draft to reception."),
-        DraftAct<ReturnDraft>(Access.Of(Role.Reception, Role.Organisation), "退回草稿", "Returns a draft with remarks."),
-        DraftAct<AcceptDraftRequest, AcceptDraft>(Access.Of(Role.Reception), "按草稿受理登记",
-            "Records which tender was registered from a draft.", DraftActs.Accept),
-        DraftAct<SignDraft, SignDraft>(DraftWriters, "招标人签名", "The tenderee or its mandated agency signs policy and schedule of a draft.",
-            DraftActs.Sign),
-        DraftAct<OfferTemplate, OfferTemplate>(Access.Of(Role.Organisation), "列为中心范本", "Offers the terms of a published notice as a template of the centre.",
-            DraftActs.OfferTemplate),
-        DraftAct<WithdrawTemplate>(Access.Of(Role.Organisation), "撤下中心范本", "Withdraws a template of the centre."),
-        DraftAct<DiscardDraft>(DraftWriters, "作废草稿", "Discards a draft that was not registered."),
+            DraftApi.Candidates) with { Answer = typeof(CustodianCandidates) },
+        Commands.For<StartDraft>(DraftWriters, "新建草稿", "Starts a draft of a notice from a template, a published tender or a lot that failed."),
+        Commands.For<StartAmendment>(DraftWriters, "新建澄清修改", "Starts a change of a published tender."),
+        Commands.For<ChangeFields>(DraftWriters, "填写草稿", "Updates fields and reports any that another user changed concurrently."),
+        Commands.For<NameCustodians>(DraftWriters, "选定保管人", "Names the custodians of a draft."),
+        Commands.For<PutFile>(DraftWriters, "上传草稿文件", "Adds an uploaded file as the next version under its name."),
+        Commands.For<DropFile>(DraftWriters, "撤下草稿文件", "Removes a file; its versions stay in the history."),
+        Commands.For<HandInDraft>(DraftWriters, "提交受理", "Submits a draft to reception."),
+        Commands.For<ReturnDraft>(Access.Of(Role.Reception, Role.Organisation), "退回草稿", "Returns a draft with remarks."),
+        Commands.For<AcceptDraft>(Access.Of(Role.Reception), "按草稿受理登记",
+            "Records which tender was registered from a draft."),
+        Commands.For<SignDraft>(DraftWriters, "招标人签名", "The tenderee or its mandated agency signs policy and schedule of a draft."),
+        Commands.For<OfferTemplate>(Access.Of(Role.Organisation), "列为中心范本", "Offers the terms of a published notice as a template of the centre."),
+        Commands.For<WithdrawTemplate>(Access.Of(Role.Organisation), "撤下中心范本", "Withdraws a template of the centre."),
+        Commands.For<DiscardDraft>(DraftWriters, "作废草稿", "Discards a draft that was not registered."),
     ];
-
-    private static ApiEndpoint DraftAct<TCommand>(Access access, string chinese, string english) where TCommand : DraftCommand =>
-        DraftAct<TCommand, TCommand>(access, chinese, english, (_, command) => Task.FromResult(command));
-
-    private static ApiEndpoint DraftAct<TContent, TCommand>(
-        Access access, string chinese, string english, Func<ApiCall, TContent, Task<TCommand>> prepare)
-        where TCommand : DraftCommand
-    {
-        var name = GrainJson.NameOf(typeof(TCommand));
-        return Post(name, ActPath + name, access, chinese, english, call => DraftApi.Serve(call, prepare))
-            with { Content = typeof(ActRequest<TContent>), Answer = typeof(ActAnswer) };
-    }
 }

@@ -1,3 +1,4 @@
+using Trading.Application.Platform;
 using Trading.Grains.Drafts;
 using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
@@ -7,7 +8,6 @@ using Trading.Grains.Tenders;
 using Trading.Web.Api;
 using Trading.Web.Identity;
 using Trading.Web.Issuing;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Drafting;
 

@@ -1,3 +1,4 @@
+using Trading.Application.Tendering.Drafts;
 using Trading.Grains.Drafts;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;

@@ -1,3 +1,5 @@
+using Trading.Application.Platform;
+using Trading.Application.Tendering.Openings;
 using Trading.Client.Messages;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Openings;
@@ -6,7 +8,6 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Opening;
 
@@ -47,7 +48,7 @@ internal static class OpeningApi
     {
         await call.RequireTenderAudience();
         var desk = call.Get<IOpeningDesk>();
-        var evaluation = await OpeningActs.Committee(call, call.Lot);
+        var evaluation = await SessionOwner.Committee(call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value), call.Lot);
         var session = evaluation?.Session
             ?? (await Dossier(call, LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease)).Session!;
         if (evaluation is null ? desk.HasKey(call.Tender, call.Lot) : call.Get<IEvaluationDesk>().HasKey(call.Tender, call.Lot))

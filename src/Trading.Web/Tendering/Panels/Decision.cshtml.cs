@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Tendering.Awards;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
@@ -28,7 +29,7 @@ internal sealed class DecisionModel(IGrainFactory grains, IPartyNames names, Tim
     public ImmutableArray<string> Commands => !IsTenderee || Panel is not { Wait: null, Candidates.IsEmpty: false } ? []
         : Panel.Next is { } next ? [next, "form_award_panel"] : ["form_award_panel"];
 
-    public ImmutableArray<PanelMember> Staff => [.. PanelActs.StaffOf(Visitor!.Party, Now).ExceptBy(Panel!.Barred, one => one.Certificate)];
+    public ImmutableArray<PanelMember> Staff => [.. FormAwardPanelHandler.StaffOf(Visitor!.Party, Now).ExceptBy(Panel!.Barred, one => one.Certificate)];
 
     public static string StateOf(PanelSeatView seat) => seat switch
     {

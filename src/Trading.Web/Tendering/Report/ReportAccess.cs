@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using Trading.Application.Parties;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;

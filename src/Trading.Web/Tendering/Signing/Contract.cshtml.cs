@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Tendering.Drafts;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Drafting;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
 using Trading.Web.Tendering;
@@ -49,7 +49,7 @@ internal sealed class ContractModel(IGrainFactory grains, IPartyNames names, Tim
         await Learn([winner], cancellation);
         if (await visitors.Find() is { } visitor)
         {
-            MayRead = ContractActs.MayRead(Tender, Lot, visitor.InEachRole);
+            MayRead = ContractFileApi.MayRead(Tender, Lot, visitor.InEachRole);
             Drafter = Lot.Stage != LotStage.Awarded || (Contract?.Day is not null && Contract.Signed.Length > 1) ? null
                 : visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee ? Role.Tenderee
                 : visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;

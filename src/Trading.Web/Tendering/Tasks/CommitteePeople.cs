@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Trading.Application.Experts;
+using Trading.Application.Parties;
 using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Experts;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Tendering.Drafts;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;

@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Tenders;
 
@@ -15,37 +13,6 @@ namespace Trading.Web.Tenders;
 /// </summary>
 internal static class AnswerFiles
 {
-    public static ApiEndpoint Endpoint => TenderEndpoints.Of<AnswerClarification, AnswerClarification>(Find);
-
-    /// <summary>Adds what the platform finds of the files that an answer names; whether they can go with it the rules decide.</summary>
-    public static async Task<AnswerClarification> Find(ApiCall call, AnswerClarification answer)
-    {
-        return answer with { Files = await FilesOf(call, AnswerFile.NamedIn(answer.Statement)) };
-    }
-
-    /// <summary>The same for a response in a round of talks.</summary>
-    public static async Task<AnswerRound> Find(ApiCall call, AnswerRound response) => response with
-    {
-        Files = await FilesOf(call, AnswerFile.NamedIn(response.Statement)),
-    };
-
-    /// <summary>Describes the caller's uploads that a statement names.</summary>
-    public static async Task<ImmutableArray<AnswerFile>?> FilesOf(ApiCall call, ImmutableArray<AttachedFile> named)
-    {
-        var found = ImmutableArray.CreateBuilder<AnswerFile>(named.Length);
-        foreach (var file in named)
-        {
-            var document = await OwnFiles.Find(call, file.Sm3) ?? throw new RefusedException(Problems.NotFound.With("file", file.Name));
-
-            // It stays while the act is decided. The recorded act claims it (DocumentRetentionService); after a refusal it expires.
-            await call.Get<IDocumentStore>().Hold(file.Sm3, call.Aborted);
-            found.Add(new AnswerFile(
-                file.Sm3, document.Size, document.Size > AnswerFile.MaximumBytes ? "bin" : await call.Get<BidPapers>().KindOf(file.Sm3, call.Aborted)));
-        }
-
-        return found.Count == 0 ? null : found.ToImmutable();
-    }
-
     /// <summary>For whom the answer itself is open in the evaluation room, and for whose it is.</summary>
     public static async Task<IResult> Download(ApiCall call)
     {

@@ -4,14 +4,9 @@ using Trading.Web.Api;
 
 namespace Trading.Web.Tenders;
 
-/// <summary>Accepts and serves the attachments of objections to a result.</summary>
+/// <summary>Serves the attachments of objections to a result.</summary>
 internal static class ObjectionApi
 {
-    public static ApiEndpoint Endpoint => TenderEndpoints.Of<ObjectToResult, ObjectToResult>(async (call, command) => command with
-    {
-        Files = await AnswerFiles.FilesOf(call, ObjectionFiles.NamedIn(command.Statement)),
-    });
-
     public static async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");

@@ -1,7 +1,7 @@
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Tenders;
 

@@ -38,11 +38,11 @@ public sealed class PlanRulesTests
     [Fact]
     public void Only_a_plan_of_the_same_tenderee_kind_and_day_can_be_linked()
     {
-        Assert.True(_published.Supports(_link, Cast.TendereeCode, isProcurement: true));
-        Assert.False(_published.Supports(_link, Cast.AgencyCode, isProcurement: true));
-        Assert.False(_published.Supports(_link, Cast.TendereeCode, isProcurement: false));
-        Assert.False(_published.Supports(_link with { PublishedOn = new DateOnly(2027, 1, 1) }, Cast.TendereeCode, isProcurement: true));
-        Assert.True(Done(_published, new WithdrawPlan("项目取消")).Supports(_link, Cast.TendereeCode, isProcurement: true));
+        Assert.True(PlanFacts.Of(_published).Supports(_link, Cast.TendereeCode, isProcurement: true));
+        Assert.False(PlanFacts.Of(_published).Supports(_link, Cast.AgencyCode, isProcurement: true));
+        Assert.False(PlanFacts.Of(_published).Supports(_link, Cast.TendereeCode, isProcurement: false));
+        Assert.False(PlanFacts.Of(_published).Supports(_link with { PublishedOn = new DateOnly(2027, 1, 1) }, Cast.TendereeCode, isProcurement: true));
+        Assert.True(PlanFacts.Of(Done(_published, new WithdrawPlan("项目取消"))).Supports(_link, Cast.TendereeCode, isProcurement: true));
     }
 
     [Fact]

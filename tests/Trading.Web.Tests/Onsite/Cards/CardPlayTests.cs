@@ -3,6 +3,9 @@ using System.Net;
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Dom;
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Application.Notifications;
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
 using Trading.Client;
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Scoring;
@@ -83,13 +86,15 @@ public sealed partial class CardPlayTests
 
     private static async Task A_reminder_is_pushed_until_its_receipt_is_signed(TenderPlay play, AuthorityServer system, MailServer mail)
     {
-        var (host, messages) = (play.Host, play.Host.App.Services.GetRequiredService<IMessages>());
+        var (host, messages) = (play.Host, play.Host.App.Services.GetRequiredService<FormCommands>());
         var reader = new Actor(play.Tenderee.Party, play.Tenderee.Identity.Certificate.Id, Role.Public);
         async Task<string> Mail(string subject) => (await Eventually.Is(
             subject, () => Task.FromResult(mail.To("tenderee@example.com").FirstOrDefault(one => one.Subject!.StartsWith(subject, StringComparison.Ordinal))))).TextBody!;
 
-        Assert.Null(await messages.Enter(reader, MessageChannel.Email, "tenderee@example.com", CancellationToken.None));
-        Assert.Null(await messages.Confirm(reader, MessageChannel.Email, Code().Match(await Mail("验证码")).Value));
+        var contacts = Contacts.KeyOf(Recipient.Of(reader));
+        Assert.Null(await messages.Send<AddressRequest, EnterAddress>(contacts, reader, new(MessageChannel.Email, "tenderee@example.com")));
+        Assert.Null(await messages.Send<AddressRequest, ConfirmAddress>(
+            contacts, reader, new(MessageChannel.Email, Code().Match(await Mail("验证码")).Value)));
 
         system.SignsWrongly = true;
         var finding = Finding("notice_gaps", host.Clock.GetUtcNow());

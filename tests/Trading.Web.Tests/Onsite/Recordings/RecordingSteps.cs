@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Application.Parties;
 using Trading.Client;
 using Trading.Grains.Recordings;
 using Trading.Grains.Shell;

@@ -6,6 +6,7 @@ using System.Text.RegularExpressions;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
+using Trading.Web.Tenders;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Api;
@@ -668,7 +669,7 @@ public sealed partial class EndpointRoleTests
     public void Every_command_of_a_tender_is_an_endpoint_or_the_platforms_own() =>
         Assert.Equal(
             GrainJson.MembersOf(typeof(TenderCommand)).Select(GrainJson.NameOf).Order(StringComparer.Ordinal),
-            Acts.All.Where(e => e.Path.StartsWith(ApiEndpoint.TenderActs, StringComparison.Ordinal)).Select(e => e.Name)
+            Acts.All.Where(e => e.Path.StartsWith(TenderEndpoints.Commands.Path, StringComparison.Ordinal)).Select(e => e.Name)
                 .Concat(PlatformOnly).Order(StringComparer.Ordinal));
 
     [Fact]

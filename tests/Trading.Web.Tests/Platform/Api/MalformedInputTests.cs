@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
+using Trading.Application.Platform;
 using Trading.Grains.Shell;
-using Trading.Web.Refusals;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Api;

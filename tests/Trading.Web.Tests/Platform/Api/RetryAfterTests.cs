@@ -1,9 +1,9 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Application.Platform;
 using Trading.Web.Api;
 using Trading.Web.Demo;
 using Trading.Web.Demo.Practice;
-using Trading.Web.Refusals;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Api;

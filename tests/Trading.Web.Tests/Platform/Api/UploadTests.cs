@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Application.Platform;
 using Trading.Client;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
@@ -11,7 +12,6 @@ using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Silo.Documents;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Api;

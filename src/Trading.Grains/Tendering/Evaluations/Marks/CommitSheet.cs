@@ -13,8 +13,16 @@ namespace Trading.Grains.Evaluations;
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record CommitSheet(LotId Lot, SignedText Statement, string Certificate, string Envelope, SheetCheck? Check) : CommitteeCommand(Lot)
 {
+    /// <summary>Set by the server: a file of a blind bid that cannot be shown. The committee must rule on it first.</summary>
+    public UnreadBlindFile? Unread { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
+        if (Unread is not null)
+        {
+            return Unread.ToRefusal();
+        }
+
         var member = MemberAct.Of(act, Statement, Certificate, SheetRecord.Parse, EvaluationStage.Scoring);
         var refusal = member.Refusal
             ?? Statements.Differs(("session", member.Record.Session == act.Lot.Evaluation!.SessionKey))

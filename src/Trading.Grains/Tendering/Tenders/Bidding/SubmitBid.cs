@@ -22,8 +22,16 @@ public sealed record SubmitBid(
     LotId Lot, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
     ImmutableArray<string> EncryptionCertificates) : LotCommand(Lot)
 {
+    /// <summary>Set by the server: whether the sender bid validly in the failed tender to whose bidders the lot is limited.</summary>
+    public bool? HadValidBid { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
+        if (HadValidBid == false)
+        {
+            return TenderRefusal.NotInvited with { Article = TalkArticles.AfterTender };
+        }
+
         if ((act.Actor.Successors ?? []).Prepend(act.Actor.Party).Any(party => BiddingRules.IsBarred(act.Tender, party)))
         {
             return TenderRefusal.BidderBarred;
@@ -61,13 +69,11 @@ public sealed record SubmitBid(
         return isLive
             ? new BidReplaced(act.Id, act.Actor.Party, version, Statement, Parts, Certificate, EncryptionCertificates)
             {
-                At = act.At,
-                By = act.Actor,
+                At = act.At, By = act.Actor, HadValidBid = HadValidBid,
             }
             : new BidSubmitted(act.Id, act.Actor.Party, version, Statement, Parts, Certificate, EncryptionCertificates)
             {
-                At = act.At,
-                By = act.Actor,
+                At = act.At, By = act.Actor, HadValidBid = HadValidBid,
             };
     }
 
@@ -128,11 +134,15 @@ public sealed record BidSubmitted(
     LotId Lot, PartyId Bidder, long Version, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
     ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments
 {
+    /// <inheritdoc cref="SubmitBid.HadValidBid"/>
+    public bool? HadValidBid { get; init; }
+
     public IEnumerable<Digest> ReferencedDocuments() => Parts.Select(part => part.File);
 
     internal override Lot Evolve(Lot lot) => lot.Take(Bid.Of(this));
 
-    internal override TenderCommand Behind(IGrounds grounds) => new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates);
+    internal override TenderCommand Behind(IGrounds grounds) =>
+        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid };
 }
 
 [Title("替换投标文件", "Bid replaced")]
@@ -141,9 +151,13 @@ public sealed record BidReplaced(
     LotId Lot, PartyId Bidder, long Version, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
     ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments
 {
+    /// <inheritdoc cref="SubmitBid.HadValidBid"/>
+    public bool? HadValidBid { get; init; }
+
     public IEnumerable<Digest> ReferencedDocuments() => Parts.Select(part => part.File);
 
     internal override Lot Evolve(Lot lot) => lot.Take(Bid.Of(this));
 
-    internal override TenderCommand Behind(IGrounds grounds) => new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates);
+    internal override TenderCommand Behind(IGrounds grounds) =>
+        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid };
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Acts;
 using Trading.Grains.Documents;
+using Trading.Grains.Plans;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Proofs.Primitives;
@@ -19,11 +20,20 @@ public sealed record PublishTender(
     /// <summary>Put in by the platform. Codes under which the tenderee goes on; null where there is none.</summary>
     public ImmutableArray<PartyId>? Successors { get; init; }
 
+    /// <summary>Set by the server: the plan that the documents link to.</summary>
+    public PlanFacts? LinkedPlan { get; init; }
+
     internal override Decision<TenderEvent> Decide(Tender tender, Act<TenderCommand> act)
     {
         if (tender.Notice is not null)
         {
             return TenderRefusal.AlreadyPublished;
+        }
+
+        if (Documents.Plan is { } link
+            && LinkedPlan?.Supports(link, tender.Registration!.Tenderee, TenderLaw.Pack(tender).IsProcurement) == false)
+        {
+            return TermsRefusal.PlanUnknown;
         }
 
         var policy = Statements.TryParse(Policy?.Text, PolicyRecord.Parse);
@@ -45,7 +55,7 @@ public sealed record PublishTender(
         {
             At = act.ReceivedAt,
             By = act.Actor,
-            Successors = Successors,
+            Successors = Successors, LinkedPlan = LinkedPlan,
         };
     }
 }
@@ -61,10 +71,13 @@ public sealed record TenderPublished(
     /// <summary>Codes under which the tenderee goes on; null where there is none.</summary>
     public ImmutableArray<PartyId>? Successors { get; init; }
 
+    /// <inheritdoc cref="PublishTender.LinkedPlan"/>
+    public PlanFacts? LinkedPlan { get; init; }
+
     internal override Tender Evolve(Tender tender) =>
         tender.Publish(Notice.Of(this) is { } notice ? notice with { LawParameters = (Law ?? tender.NotedLaw)?.Parameters } : null);
 
-    internal override TenderCommand Behind(IGrounds grounds) => new PublishTender(Documents, Policy, Schedule, Certificates, AsRead) { Successors = Successors };
+    internal override TenderCommand Behind(IGrounds grounds) => new PublishTender(Documents, Policy, Schedule, Certificates, AsRead) { Successors = Successors, LinkedPlan = LinkedPlan };
 }
 
 /// <summary>

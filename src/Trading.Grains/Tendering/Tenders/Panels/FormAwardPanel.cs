@@ -15,11 +15,20 @@ public sealed record FormAwardPanel(LotId Lot, ImmutableArray<PanelMember> Membe
     /// <summary>The number of votes in a lot after which no panel can be formed.</summary>
     public const int Limit = 50;
 
+    /// <summary>Set by the server: the tenderee's registered staff, whose names replace those that were sent.</summary>
+    public ImmutableArray<PanelMember>? Staff { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         if (AwardLifecycle.Check(act, AwardStep.Decide) is { } held)
         {
             return held;
+        }
+
+        if (Staff is { } staff && !Members.IsDefault)
+        {
+            ImmutableArray<PanelMember> known = [.. Members.SelectMany(one => staff.Where(person => person.Certificate == one.Certificate))];
+            return known.Length == Members.Length ? (this with { Members = known, Staff = null }).Decide(act) : TermsRefusal.PanelMalformed;
         }
 
         var sitting = act.Lot.Award.Panel;

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Selections;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Agencies;
+
+/// <summary>Records a suspension of the selection's tender first. Applications are accepted during a suspension.</summary>
+internal sealed class SelectionBehavior(IStoppedWithTender<SelectionId> suspensions) : ICommandBehavior
+{
+    public Type Family => typeof(SelectionCommand);
+
+    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+        command == typeof(SelectionCommand.EnterSelection) ? Task.CompletedTask : suspensions.NoteStops(SelectionId.Create(key), cancellation);
+}

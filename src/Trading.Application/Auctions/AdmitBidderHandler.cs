@@ -1,0 +1,36 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Auctions;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Auctions;
+
+/// <summary>Freezes the applicant's deposit before the admission, and frees it if the auction refuses.</summary>
+internal sealed class AdmitBidderHandler(IGrainFactory grains, IDepositRegister register)
+    : ICommandHandler<AdmitBidderRequest, AdmitBidder>
+{
+    public async Task<AdmitBidder> Prepare(CommandContext context, AdmitBidderRequest request, CancellationToken cancellation)
+    {
+        var auction = await grains.GetGrain<IAuctionGrain>(context.Key).Dossier();
+        return new AdmitBidder(
+            request.Number,
+            auction?.Bidders.GetValueOrDefault(request.Number) is not { } bidder ? null
+            : bidder.Deposit is { } frozen ? frozen
+            : !AuctionRules.Open.Contains(auction.StageAt(context.ReceivedAt)) ? null
+            : await register.Freeze(auction.Id, bidder.By.Party, auction.Terms!.Deposit, cancellation));
+    }
+
+    public async Task<Answer> Decide(CommandContext context, AdmitBidder command, Func<Task<Answer>> send)
+    {
+        var answer = await send();
+
+        // Another officer may have admitted the bidder in the meantime.
+        if (!answer.IsAccepted && command.Deposit is not null
+            && (await grains.GetGrain<IAuctionGrain>(context.Key).Dossier())?.Bidders[command.Number] is { IsAdmitted: false } bidder)
+        {
+            await register.Free(AuctionId.Create(context.Key), bidder.By.Party, CancellationToken.None);
+        }
+
+        return answer;
+    }
+}

@@ -1,0 +1,20 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Auctions;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Auctions;
+
+/// <summary>Handles an open offer.</summary>
+internal sealed class MakeOfferHandler(OfferSteps offers) : ICommandHandler<MakeOffer, MakeOffer>
+{
+    public bool HasFingerprint => false;
+
+    public Task<MakeOffer> Prepare(CommandContext context, MakeOffer request, CancellationToken cancellation) =>
+        Task.FromResult(request);
+
+    public Task<Answer> Decide(CommandContext context, MakeOffer command, Func<Task<Answer>> send) =>
+        offers.Decide(context, command, send);
+
+    public Task<string?> SignReceipt(CommandContext context, MakeOffer request, Answer answer) =>
+        offers.SignReceipt(context, request.Statement.Sm3(), answer);
+}

@@ -1,0 +1,60 @@
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Auctions;
+
+/// <summary>
+/// Signs receipts of offers in groups: whatever is answered while one signature is being made shares the next. An offer that comes alone
+/// is signed at once.
+/// </summary>
+public sealed class OfferReceipts(ISm2PrivateKey centre)
+{
+    private readonly Lock _gate = new();
+    private Batch _open = new();
+    private Task _signing = Task.CompletedTask;
+
+    /// <summary>The receipt as text, once its batch is signed.</summary>
+    public async Task<string> Issue(OfferReceiptRecord record)
+    {
+        Batch batch;
+        int place;
+        lock (_gate)
+        {
+            (batch, place) = (_open, _open.Records.Count);
+            batch.Records.Add(record);
+            if (place == 0)
+            {
+                _signing = Sign(batch, _signing);
+            }
+        }
+
+        return (await batch.Signed.Task)[place].ToText();
+    }
+
+    private async Task Sign(Batch batch, Task before)
+    {
+        // Never on the caller's turn, which holds the gate, and after the signature before: meanwhile others join.
+        await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        lock (_gate)
+        {
+            _open = new Batch();
+        }
+
+        try
+        {
+            batch.Signed.SetResult(OfferReceipt.Sign(batch.Records, centre));
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            // Whoever waits hears of it, and the next batch is signed all the same.
+            batch.Signed.SetException(e);
+        }
+    }
+
+    private sealed class Batch
+    {
+        public List<OfferReceiptRecord> Records { get; } = [];
+
+        public TaskCompletionSource<IReadOnlyList<OfferReceipt>> Signed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+}

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Complaints;
+
+namespace Trading.Application.Complaints;
+
+/// <summary>Resolves the attachments of a corrected complaint.</summary>
+internal sealed class CorrectComplaintHandler(ComplaintFacts facts)
+    : ICommandHandler<CasePaperRequest, CorrectComplaint>
+{
+    public async Task<CorrectComplaint> Prepare(
+        CommandContext context, CasePaperRequest request, CancellationToken cancellation) =>
+        new(request.Statement, request.Certificate, await facts.FilesOf(context.Actor, request, cancellation));
+}

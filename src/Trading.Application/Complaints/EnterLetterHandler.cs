@@ -1,0 +1,15 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Complaints;
+
+namespace Trading.Application.Complaints;
+
+/// <summary>Adds the subject and the scan to a complaint that arrived on paper.</summary>
+internal sealed class EnterLetterHandler(ComplaintFacts facts) : ICommandHandler<EnterLetterRequest, EnterLetter>
+{
+    public async Task<EnterLetter> Prepare(CommandContext context, EnterLetterRequest request, CancellationToken cancellation) =>
+        new(
+            request.ReceivedOn, request.Summary, (await facts.FileOf(context.Actor, request.Scan, "来函", cancellation))!,
+            request.Sender, request.SenderName, request.PostedOn,
+            await facts.MatterOf(request.Tender.Value, request.Lot?.Value, request.Subject, request.Objection, request.Sender));
+}

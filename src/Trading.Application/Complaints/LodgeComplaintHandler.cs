@@ -1,0 +1,22 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Complaints;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Complaints;
+
+/// <summary>Adds the subject and the attachments to a complaint.</summary>
+internal sealed class LodgeComplaintHandler(CallerUploads uploads, ComplaintFacts facts)
+    : ICommandHandler<CasePaperRequest, LodgeComplaint>
+{
+    public async Task<LodgeComplaint> Prepare(
+        CommandContext context, CasePaperRequest request, CancellationToken cancellation)
+    {
+        var letter = LenientParsing.Statement(request.Statement, ComplaintRecord.Parse);
+        return new LodgeComplaint(
+            request.Statement, request.Certificate,
+            letter is null ? null : await facts.MatterOf(letter.Tender, letter.Lot, letter.Subject, letter.Objection, context.Actor.Party),
+            await uploads.Attach(context.Actor, letter?.Files ?? [], cancellation));
+    }
+}

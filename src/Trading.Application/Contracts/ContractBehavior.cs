@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Contracts;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Contracts;
+
+/// <summary>Records a suspension of the contract's tender first.</summary>
+internal sealed class ContractBehavior(IStoppedWithTender<ContractId> suspensions) : ICommandBehavior
+{
+    public Type Family => typeof(ContractCommand);
+
+    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+        suspensions.NoteStops(ContractId.Create(key), cancellation);
+}

@@ -1,0 +1,42 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Credit;
+using Trading.Grains.Documents;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Credit;
+
+/// <summary>Reads an uploaded credit list and publishes its rows.</summary>
+internal sealed class LoadCreditListHandler(IGrainFactory grains, CallerUploads uploads, IDocumentStore documents)
+    : ICommandHandler<LoadCreditListRequest, LoadCreditList>
+{
+    public async Task<LoadCreditList> Prepare(
+        CommandContext context, LoadCreditListRequest request, CancellationToken cancellation)
+    {
+        var book = await grains.GetGrain<ICreditBookGrain>(context.Key).View();
+        if (LoadCreditList.Check(book, request.List, request.Taken, BeijingDay.Of(context.ReceivedAt)) is { } refusal)
+        {
+            throw new RefusedException(refusal);
+        }
+
+        if (await uploads.Hold(context.Actor, "file", request.File, cancellation) is { Size: > CreditListTable.ByteLimit })
+        {
+            throw new RefusedException(Problems.TooLarge("file", CreditListTable.ByteLimit));
+        }
+
+        using var file = new MemoryStream(await uploads.ReadAll(request.File, cancellation));
+        var (list, error) = await CreditListTable.ReadInWorker(file, CreditPack.Current.List(request.List)!, request.Taken, cancellation);
+        if (list is null)
+        {
+            throw new RefusedException(error!.With("file", request.File));
+        }
+
+        // The event publishes the digest of the original file, which can name natural persons.
+        await documents.Restrict(request.File, cancellation);
+        using var rows = new MemoryStream(CreditRows.Write(list.Rows), writable: false);
+        var stored = await documents.Put(DocumentClass.Public, context.Actor.Party, rows, cancellation);
+        return new(request.List, request.Taken, request.File, stored.Digest, list.Rows.Length, list.Skipped, request.Total) { Screened = true };
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Ledgers;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Checks a new letter of guarantee like the first, from the day on which that ends.</summary>
+internal sealed class ExtendGuaranteeHandler(
+    CallerUploads uploads, LotMoney money, LedgerFacts ledgerFacts, LetterCheck letters)
+    : ICommandHandler<ExtendGuarantee, ExtendGuarantee>
+{
+    public async Task<ExtendGuarantee> Prepare(
+        CommandContext context, ExtendGuarantee request, CancellationToken cancellation)
+    {
+        var ledger = await ledgerFacts.View(context.Key);
+        var bidder = context.Actor.Party;
+        if (ledger is not { Tender: { } tender, Lot: { } lot } || await money.BondsOf(tender, lot) is not { } bonds
+            || (ledger.Guarantees ?? []).Where(one => one.Bidder == bidder && one.Fault is null).Max(one => one.Until) is not { } ends)
+        {
+            return request with { Letter = null };
+        }
+
+        var fits = await uploads.Hold(context.Actor, "file", request.File, cancellation) is { Size: <= GuaranteeLetter.MaxBytes };
+        using var reader = new StreamReader(new MemoryStream(fits ? await uploads.ReadAll(request.File, cancellation) : []), Encoding.UTF8);
+        var own = await money.OwnBond(tender, lot, bidder);
+        var terms = new GuaranteeTerms(tender, lot, bonds.Sides, bonds.Needed, bonds.Deadline, own?.ValidUntil ?? bonds.Valid)
+        {
+            Partners = own?.Partners ?? [],
+        };
+        return request with { Letter = letters.Of(bidder, request.File, await reader.ReadToEndAsync(cancellation), terms, ends) };
+    }
+}

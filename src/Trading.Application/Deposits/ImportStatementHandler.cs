@@ -1,0 +1,20 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Ledgers;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Reads the statement of an account that one ledger uses, and identifies the payers.</summary>
+internal sealed class ImportStatementHandler(LedgerFacts ledgerFacts, IDepositAccounts accounts, StatementFiles files)
+    : ICommandHandler<ImportStatementRequest, ImportStatement>
+{
+    public async Task<ImportStatement> Prepare(
+        CommandContext context, ImportStatementRequest request, CancellationToken cancellation)
+    {
+        var ledger = await ledgerFacts.View(context.Key);
+        var terms = await ledgerFacts.TermsAfterDeadline(ledger);
+        var read = await files.Read(ledger, context.Actor, request, cancellation);
+        var owners = await accounts.OwnersOf(ledger.Key, terms, read.Statement);
+        return new ImportStatement(request.File, read.Statement, terms, owners) { UnreadColumns = read.UnreadColumns };
+    }
+}

@@ -1,0 +1,18 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Updates an auction's deposit register, or a tender's record of refunds, from its ledger.</summary>
+public sealed class LedgerSynchronizer(LotMoney money, AuctionRegister register, TenderRefunds refunds)
+{
+    public async Task Run(string key, Actor caller)
+    {
+        var ledger = await money.Ledger(key).View();
+        if (caller.Role == Role.Finance && ledger is { Auction: not null, Terms: not null })
+        {
+            await register.Follow(ledger, caller);
+        }
+
+        await refunds.Follow(ledger);
+    }
+}

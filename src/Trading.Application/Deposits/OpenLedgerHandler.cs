@@ -1,0 +1,42 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Auctions;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Adds the centre, the secret of the payment codes and the state of the ledger's previous account.</summary>
+internal sealed class OpenLedgerHandler(IGrainFactory grains, LotMoney money, LedgerFacts ledgerFacts)
+    : ICommandHandler<OpenLedgerRequest, OpenLedger>
+{
+    public async Task<OpenLedger> Prepare(CommandContext context, OpenLedgerRequest request, CancellationToken cancellation)
+    {
+        var key = request switch
+        {
+            { Tender: { } tender, Lot: { } lot, Auction: null } => ILedgerGrain.KeyOf(tender, lot),
+            { Tender: null, Lot: null, Auction: { } auction } => ILedgerGrain.KeyOf(auction),
+            _ => null,
+        };
+        if (key != context.Key)
+        {
+            throw new RefusedException(Problems.Malformed("path/ledger", "Expected the key that the API returns for this lot's ledger."));
+        }
+
+        var centre = request.Tender is { } id
+            ? (await grains.GetGrain<ITenderGrain>(id.Value).View())?.Centre
+            : (await grains.GetGrain<IAuctionGrain>(request.Auction!).View() ?? throw new RefusedException(Problems.NotFound)).Centre;
+        return new OpenLedger(request.Tender, request.Lot, request.Auction, request.Account, await money.CodesOf(key), centre)
+        {
+            Needed = request.Tender is { } of ? (await ledgerFacts.Bonds(of, request.Lot!.Value)).Needed : null,
+            HasSharedStatement = await HasSharedStatement(key) ? true : null,
+        };
+    }
+
+    /// <summary>Ignores whether the statement had lines for this lot, which a refusal would reveal.</summary>
+    private async Task<bool> HasSharedStatement(string key) =>
+        await money.Ledger(key).Read() is { Sharing: { } shared, Account: { } account }
+        && (await grains.GetGrain<IDepositAccountGrain>(IDepositAccountGrain.KeyOf(account)).Read()).Files.Any(file => file.At >= shared.At);
+}

@@ -1,0 +1,20 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Ledgers;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Loads the facts of a refund batch again, because a bidder may have become the winner since.</summary>
+internal sealed class ReleaseRefundsHandler(LedgerFacts ledgerFacts, ManualRefundQuery manualRefunds)
+    : ICommandHandler<ReleaseRefunds, ReleaseRefunds>
+{
+    public async Task<ReleaseRefunds> Prepare(CommandContext context, ReleaseRefunds request, CancellationToken cancellation)
+    {
+        var ledger = await ledgerFacts.View(context.Key);
+        return request with
+        {
+            Bidders = await ledgerFacts.Duties(ledger),
+            Contested = await ledgerFacts.Contested(ledger, context.Actor, cancellation),
+            RefundedManually = await manualRefunds.PaymentsOf(ledger),
+        };
+    }
+}

@@ -1,0 +1,16 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Ledgers;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Holds the guarantor's revocation.</summary>
+internal sealed class RevokeGuaranteeHandler(LedgerFacts ledgerFacts)
+    : ICommandHandler<RevokeGuarantee, RevokeGuarantee>
+{
+    public async Task<RevokeGuarantee> Prepare(
+        CommandContext context, RevokeGuarantee request, CancellationToken cancellation)
+    {
+        await ledgerFacts.HoldEvidence(context.Actor, request.Papers, cancellation);
+        return request;
+    }
+}

@@ -1,0 +1,53 @@
+using System.Globalization;
+using Trading.Application.Pipeline;
+using Trading.Grains.Law;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Deposits;
+
+/// <summary>Tells a tender whose deposits its ledger gave back, once the bank has shown the last of them: nobody records them by hand again.</summary>
+public sealed class TenderRefunds(IGrainFactory grains, CommandSender sender)
+{
+    /// <summary>Done again it changes nothing.</summary>
+    public async Task Follow(LedgerView ledger)
+    {
+        if (ledger is not { Tender: { } tender, Lot: { } lot } || await grains.GetGrain<ITenderGrain>(tender.Value).BondsOf(lot) is not { } bonds)
+        {
+            return;
+        }
+
+        foreach (var (to, day) in Done(bonds, ledger))
+        {
+            var id = CommandId.Create(string.Create(CultureInfo.InvariantCulture, $"refund-{ledger.Key}-{to}-{day:yyyyMMdd}"));
+            await sender.Send(tender.Value, Actor.Platform, new NoteRefund(lot, to, day), id);
+        }
+    }
+
+    /// <summary>Whose deposits are all back or used for the contract, with the day of the last one; who has a guarantee or lost its deposit is not waited for.</summary>
+    public static IEnumerable<(BondOwners To, DateOnly Day)> Done(LotBonds bonds, LedgerView ledger)
+    {
+        foreach (var to in bonds.Awaited)
+        {
+            var owners = (LotDeposits.ByPayer(bonds, ledger) ?? []).Where(bond => bond.Owners == to && bond is { IsWithdrawn: false, AwaitsForfeiture: false })
+                .Select(bond => (PartyId?)bond.Bidder).ToHashSet();
+            var payments = ledger.Payments.Where(payment => owners.Contains(payment.Party) && payment.Stage != PaymentStage.Reversed).ToList();
+            var days = payments.Select(payment => DayOf(ledger, payment)).OfType<DateOnly>().ToList();
+            if (days.Count > 0 && payments.All(payment => payment.Stage == PaymentStage.Refunded || payment.IsSpent))
+            {
+                yield return (to, days.Max());
+            }
+        }
+    }
+
+    /// <summary>When a payment was used, or went out as the statement shows; null where neither is so.</summary>
+    private static DateOnly? DayOf(LedgerView ledger, Payment payment) => payment.Used is { } used ? BeijingDay.Of(used.At)
+        : (from batch in ledger.Batches
+           from refund in batch.Refunds.Index()
+           where refund.Item.Payment == payment.Id
+           let reference = new RefundReference(batch.Number, refund.Index + 1).ToString()
+           from line in ledger.Others
+           where line.Explained == reference && line.Amount < Evaluation.Money.Zero
+           select (DateOnly?)line.At.Day).Max();
+}

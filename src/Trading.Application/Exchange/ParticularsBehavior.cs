@@ -1,0 +1,21 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Particulars;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Exchange;
+
+/// <summary>Limits a tender's reported particulars to the staff of its centre.</summary>
+internal sealed class ParticularsBehavior(IGrainFactory grains) : ICommandBehavior
+{
+    public Type Family => typeof(ParticularsCommand);
+
+    public async Task Authorize(string key, Actor caller, Type command)
+    {
+        if (command == typeof(StateParticulars))
+        {
+            caller.RequireCentre((await grains.GetGrain<ITenderGrain>(key).View())?.Centre);
+        }
+    }
+}

@@ -1,0 +1,15 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Experts;
+
+namespace Trading.Application.Experts;
+
+/// <summary>Holds the evidence for a deduction.</summary>
+internal sealed class AssessExpertHandler(CallerUploads uploads) : ICommandHandler<AssessExpert, AssessExpert>
+{
+    public async Task<AssessExpert> Prepare(CommandContext context, AssessExpert request, CancellationToken cancellation)
+    {
+        await uploads.Hold(context.Actor, "evidence", request.Evidence, cancellation);
+        return request;
+    }
+}

@@ -1,0 +1,39 @@
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Experts;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Experts;
+
+/// <summary>
+/// Links the caller's certificate to an invited expert and grants the role. Only the code's digest is recorded.
+/// </summary>
+internal sealed class BindExpertHandler(People people, CommandSender sender)
+    : ICommandHandler<InvitationCodeRequest, BindExpert>
+{
+    public async Task<BindExpert> Prepare(
+        CommandContext context, InvitationCodeRequest request, CancellationToken cancellation)
+    {
+        var party = (await people.View(context.Actor.Party, cancellation))!;
+        var code = InvitationCode.DigestOf(request.Code) ?? throw new RefusedException(ExpertRefusal.InvitationOver);
+        return new BindExpert(code, party.Certificates.First(one => one.Id == context.Actor.Certificate).Name)
+        {
+            IsCompany = party.Kind == PartyKind.Expert ? null : true,
+        };
+    }
+
+    public async Task Complete(CommandContext context, InvitationCodeRequest request, Answer answer)
+    {
+        var (party, certificate) = (context.Actor.Party, context.Actor.Certificate);
+        if (!answer.Events.IsEmpty && !(await people.View(party, CancellationToken.None))!.RolesOf(certificate).Contains(Role.Expert))
+        {
+            // The id derives from the binding, so a retry does not restore a role that was revoked since.
+            var id = CommandId.Create(Digest.OfUtf8($"expert {context.Id}").ToString());
+            await sender.Send(party.Value, Actor.Platform, new GrantRole(certificate, Role.Expert), id);
+        }
+    }
+}

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Rounds;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Experts;
+
+/// <summary>Records a suspension of the draw's tender first.</summary>
+internal sealed class DrawBehavior(IStoppedWithTender<DrawId> suspensions) : ICommandBehavior
+{
+    public Type Family => typeof(DrawCommand);
+
+    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+        suspensions.NoteStops(DrawId.Create(key), cancellation);
+}

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Feeds;
+
+namespace Trading.Application.Feeds;
+
+/// <summary>Derives a webhook's id and secret from the command id.</summary>
+internal sealed class AddWebhookHandler(IWebhooks webhooks) : ICommandHandler<AddWebhookRequest, AddWebhook>
+{
+    public bool HasFingerprint => false;
+
+    public Task<AddWebhook> Prepare(CommandContext context, AddWebhookRequest request, CancellationToken cancellation) =>
+        Task.FromResult(webhooks.Prepare(context.Actor, context.Id, request.Url));
+}

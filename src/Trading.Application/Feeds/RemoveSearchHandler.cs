@@ -1,0 +1,11 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Feeds;
+
+namespace Trading.Application.Feeds;
+
+/// <summary>Normalizes the search to remove.</summary>
+internal sealed class RemoveSearchHandler(ISearchSyntax syntax) : ICommandHandler<RemoveSearch, RemoveSearch>
+{
+    public Task<RemoveSearch> Prepare(CommandContext context, RemoveSearch request, CancellationToken cancellation) =>
+        Task.FromResult(new RemoveSearch(syntax.Normalize(request.Query)));
+}

@@ -1,0 +1,15 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Feeds;
+
+namespace Trading.Application.Feeds;
+
+/// <summary>Normalizes a search and starts the subscription that serves it.</summary>
+internal sealed class SaveSearchHandler(ISubscribers subscribers, ISearchSyntax syntax)
+    : ICommandHandler<SaveSearch, SaveSearch>
+{
+    public Task<SaveSearch> Prepare(CommandContext context, SaveSearch request, CancellationToken cancellation)
+    {
+        subscribers.Expect();
+        return Task.FromResult(request with { Query = syntax.Normalize(request.Query) });
+    }
+}

@@ -1,0 +1,39 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Documents;
+using Trading.Grains.Frameworks;
+using Trading.Grains.Law;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Frameworks;
+
+/// <summary>Loads a closed agreement's suppliers, prices and items from its tender.</summary>
+internal sealed class BeginFrameworkHandler(
+    IGrainFactory grains, CallerUploads uploads, InstalledCentres centres, IConsistentQuery<IFrameworks> frameworks)
+    : ICommandHandler<FrameworkNotice, BeginFramework>
+{
+    public async Task<BeginFramework> Prepare(CommandContext context, FrameworkNotice request, CancellationToken cancellation)
+    {
+        var (terms, pack) = (request.Terms, FrameworkPack.Current.Version);
+
+        // Anybody can read the text during the whole term (第110号令 30, 40), so a restricted upload is not enough.
+        if (await uploads.Hold(context.Actor, "document", terms.Document, cancellation) is not { Class: DocumentClass.Public })
+        {
+            throw new RefusedException(Problems.NotFound.With("document", terms.Document));
+        }
+
+        if (request.Tender is not { } id)
+        {
+            return new BeginFramework(terms, pack, null, centres.Resolve(request.Centre, context.Actor));
+        }
+
+        var tender = await Admissions.RequireTender(grains, id);
+        return new BeginFramework(Admissions.WithItemsOf(tender, terms), pack, Admissions.Of(tender), tender.Centre)
+        {
+            IsTenderSuspended = Admissions.IsStopped(tender) ? true : null,
+            IsTenderUsed = (await frameworks.Read(cancellation)).AdmittedBy(id).Any(one => one.Id != FrameworkId.Of(id)) ? true : null,
+        };
+    }
+}

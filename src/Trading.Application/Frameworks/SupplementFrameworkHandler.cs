@@ -1,0 +1,20 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Frameworks;
+
+namespace Trading.Application.Frameworks;
+
+/// <summary>Loads the shortlist of a supplementary tender.</summary>
+internal sealed class SupplementFrameworkHandler(IGrainFactory grains)
+    : ICommandHandler<FrameworkSupplement, SupplementFramework>
+{
+    public async Task<SupplementFramework> Prepare(
+        CommandContext context, FrameworkSupplement request, CancellationToken cancellation)
+    {
+        var tender = await Admissions.RequireTender(grains, request.Tender);
+        return new SupplementFramework(request.Item, request.Reason, Admissions.Of(tender, request.Lot))
+        {
+            IsTenderSuspended = Admissions.IsStopped(tender) ? true : null,
+        };
+    }
+}

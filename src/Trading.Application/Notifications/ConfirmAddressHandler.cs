@@ -1,0 +1,24 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Notifications;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Notifications;
+
+/// <summary>Compares a confirmation code.</summary>
+internal sealed class ConfirmAddressHandler(IGrainFactory grains, IAddressCodes codes)
+    : ICommandHandler<AddressRequest, ConfirmAddress>
+{
+    public async Task<ConfirmAddress> Prepare(CommandContext context, AddressRequest request, CancellationToken cancellation)
+    {
+        var contacts = await grains.GetGrain<IContactsGrain>(context.Key).View();
+        var address = contacts.Of(request.Channel) ?? throw new RefusedException(ContactRefusal.AddressCodeEnded);
+        return new ConfirmAddress(request.Channel, address.Number, codes.Matches(contacts, address, request.Text));
+    }
+
+    /// <summary>The grain records a wrong code to limit the attempts, but the user gets a refusal.</summary>
+    public async Task<Answer> Decide(CommandContext context, ConfirmAddress command, Func<Task<Answer>> send)
+    {
+        var answer = await send();
+        return command.IsRight || answer.Events.IsEmpty ? answer : Answer.Of(ContactRefusal.AddressCodeWrong);
+    }
+}

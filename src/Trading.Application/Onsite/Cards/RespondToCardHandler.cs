@@ -1,0 +1,21 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Cards;
+
+namespace Trading.Application.Onsite.Cards;
+
+/// <summary>Looks up whether a suspension that the authority reports has been ordered.</summary>
+internal sealed class RespondToCardHandler(IGrainFactory grains, ICardMatters matters)
+    : ICommandHandler<AuthorityWord, RespondToCard>
+{
+    public async Task<RespondToCard> Prepare(CommandContext context, AuthorityWord request, CancellationToken cancellation)
+    {
+        if (request.Response != CardResponse.Stop)
+        {
+            return new RespondToCard(request);
+        }
+
+        var card = await grains.GetGrain<ICardGrain>(context.Key).Read();
+        var tender = (await matters.Find(card.Finding.Tender, null, cancellation))!;
+        return new RespondToCard(request) { IsOrdered = tender.Stops.Any(stop => stop.Ordered.Notice == request.Text) };
+    }
+}

@@ -1,0 +1,21 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Dossiers;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Onsite.Dossiers;
+
+/// <summary>Adds the volume's manifest, over which the rules check the signature.</summary>
+internal sealed class CountersignVolumeHandler(IGrainFactory grains, IDossiers dossiers)
+    : ICommandHandler<CountersignatureRequest, CountersignVolume>
+{
+    public async Task<CountersignVolume> Prepare(
+        CommandContext context, CountersignatureRequest request, CancellationToken cancellation)
+    {
+        var dossier = await DossierLookup.Require(grains, context.Tender, context.Actor);
+        var volume = dossier.Of(request.Lot)?.Volume(request.Number) ?? throw new RefusedException(DossierRefusal.VolumeUnknown);
+        var text = (await dossiers.Open(volume, cancellation)).Manifest.ToText();
+        return new CountersignVolume(request.Lot, request.Number, new SignedText(text, [request.Signature]), request.Certificate);
+    }
+}

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Dossiers;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Onsite.Dossiers;
+
+/// <summary>Starts the dossiers of ended lots that the background job has not reached yet.</summary>
+internal sealed class DossierBehavior(IDossiers dossiers) : ICommandBehavior
+{
+    public Type Family => typeof(DossierCommand);
+
+    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+        command == typeof(MakeVolume) ? dossiers.Begin(new TenderId(key), cancellation) : Task.CompletedTask;
+}

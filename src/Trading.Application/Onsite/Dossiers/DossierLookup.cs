@@ -1,0 +1,25 @@
+using Trading.Application.Platform;
+using Trading.Grains.Dossiers;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Onsite.Dossiers;
+
+public static class DossierLookup
+{
+    /// <summary>A tender's dossier, also before a lot has ended; null where there is no such tender.</summary>
+    public static async Task<Dossier?> Find(IGrainFactory grains, TenderId tender)
+    {
+        var dossier = await grains.GetGrain<IDossierGrain>(tender.Value).Whole();
+        return dossier.Matter is not null ? dossier
+            : await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view ? dossier with { Matter = new DossierMatter(view.Name, view.Centre, view.Lots.Length) } : null;
+    }
+
+    /// <summary>Returns the dossier if the caller serves its centre.</summary>
+    public static async Task<Dossier> Require(IGrainFactory grains, TenderId tender, Actor caller)
+    {
+        var dossier = await Find(grains, tender) ?? throw new RefusedException(Problems.NotFound);
+        caller.RequireCentre(dossier.Matter!.Centre);
+        return dossier;
+    }
+}

@@ -1,0 +1,16 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Dossiers;
+
+namespace Trading.Application.Onsite.Dossiers;
+
+/// <summary>Compiles a lot's volume or supplement.</summary>
+internal sealed class MakeVolumeHandler(IGrainFactory grains, IDossiers dossiers)
+    : ICommandHandler<VolumeRequest, MakeVolume>
+{
+    public async Task<MakeVolume> Prepare(CommandContext context, VolumeRequest request, CancellationToken cancellation)
+    {
+        await DossierLookup.Require(grains, context.Tender, context.Actor);
+        return await dossiers.Compile(context.Tender, request.Lot, cancellation);
+    }
+}

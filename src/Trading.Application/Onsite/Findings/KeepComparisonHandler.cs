@@ -1,0 +1,30 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Documents;
+using Trading.Grains.Findings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Onsite.Findings;
+
+/// <summary>Holds a registry's page and adds whether the opening named the bidder.</summary>
+internal sealed class KeepComparisonHandler(IGrainFactory grains, CallerUploads uploads, IDocumentStore documents)
+    : ICommandHandler<RegistryComparison, KeepComparison>
+{
+    public async Task<KeepComparison> Prepare(
+        CommandContext context, RegistryComparison request, CancellationToken cancellation)
+    {
+        var grain = grains.GetGrain<ITenderGrain>(context.Key);
+        var tender = (await grain.View())?.With((await grain.ViewFor(context.Actor))?.Openings ?? [])
+            ?? throw new RefusedException(Problems.NotFound);
+        context.Actor.RequireCentre(tender.Centre);
+        if (await uploads.Find(context.Actor, request.Page, cancellation) is not { Size: > 0 and <= RegistryComparison.PageBytes })
+        {
+            throw new RefusedException(FindingRefusal.ComparisonPageWrong);
+        }
+
+        await documents.Hold(request.Page, cancellation);
+        var isNamed = tender.Lots.FirstOrDefault(lot => lot.Id == request.Lot)?.Opening?.Rows.Any(row => row.Bidder == request.Bidder);
+        return new KeepComparison(request, tender.Centre, isNamed == true ? tender.Schedule!.Opening : null);
+    }
+}

@@ -1,0 +1,94 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Guests;
+using Trading.Grains.Law;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+using Trading.Grains.Venues;
+using Trading.Grains.Workstations;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+
+namespace Trading.Application.Onsite.Guests;
+
+/// <summary>What people and other centres do about shared seats. Each method gives the refusal, or null where it is done.</summary>
+public sealed class GuestDesk(Partners partners, GuestDirectory directory, ISeats seats, FormCommands commands, ICentreKeys keys, TimeProvider clock)
+{
+    public DateTimeOffset Now => GuestRecord.Floor(clock.GetUtcNow());
+
+    /// <summary>What the guest's own booking of seats says, by which it is found again.</summary>
+    public static string NoteOf(Stay stay) => $"远程异地评标 {stay.Id.Number} {Digest.OfUtf8(stay.Id.Host).ToString()[..8]}";
+
+    /// <summary>The seats that this centre booked for a host; null where it booked none.</summary>
+    public async Task<SeatBooking?> SeatsOf(Stay stay) =>
+        stay.IsHost() ? null : (await seats.Day(null, stay.Id.Day())).Bookings.Where(one => one.Note == NoteOf(stay)).MaxBy(one => one.Number);
+
+    public Task<Refusal?> Offer(Actor actor, OfferSeats offer) => commands.Send(IGuestIndexGrain.Key, actor, offer);
+
+    public async Task<SignedText> Catalogue(DateOnly day) => SeatsRecord.Of(partners.Own, await directory.Index(), await seats.Day(null, day), Now).SignWith(keys.Signer);
+
+    /// <param name="chance">Twelve hexadecimal digits; with the same ones a form that is sent twice asks once.</param>
+    public async Task<Refusal?> Ask(Actor actor, string? guest, StayPurpose purpose, DateTimeOffset from, DateTimeOffset until, int count, string chance)
+    {
+        var id = new StayId(partners.Own, guest ?? "", StayId.NumberOf(from, chance));
+        var refusal = partners.Find(guest) is not { } partner ? GuestRefusal.GuestCentreUnknown
+            : partner.CheckTime(Now) ?? (StayId.DayOf(id.Number) is null ? VenueRefusal.BookingTimeWrong : count is < 1 or > SeatBooking.MostSeats ? VenueRefusal.SeatsNotChosen : null);
+        return refusal is not null || (await directory.Day(id.Day())).Find(id) is { } same && (same.Purpose, same.From, same.Until, same.Seats) == (purpose, from, until, count) ? refusal
+            : await Say(actor, new BookingRecord(id, IsCancelled: false, from.ToUniversalTime(), until.ToUniversalTime(), count, Now), purpose);
+    }
+
+    public Task<Refusal?> Cancel(Actor actor, Stay stay) => Say(actor, new BookingRecord(stay.Id, IsCancelled: true, stay.From, stay.Until, stay.Seats, Now));
+
+    /// <summary>Books the first offered seats that are free, and says so. Seats that an earlier try booked are used.</summary>
+    public async Task<Refusal?> Accept(Actor actor, Stay stay)
+    {
+        if (stay.Answer is not null || stay.IsCancelled)
+        {
+            return stay.IsCancelled ? GuestRefusal.GuestBookingCancelled : GuestRefusal.GuestAnsweredAlready;
+        }
+
+        var (offer, day) = (await directory.Index(), await seats.Day(null, stay.Id.Day()));
+        string[] codes = day.Bookings.LastOrDefault(one => !one.IsReleased && one.Note == NoteOf(stay)) is { } booked ? [.. booked.Seats.Select(seat => seat.Code)]
+            : [.. day.Free(stay.From, stay.Until).Select(seat => seat.Code).Where(offer.Seats.Contains).Take(stay.Seats)];
+        return codes.Length < stay.Seats ? GuestRefusal.GuestSeatsTaken
+            : await AtVenues(actor, new BookSeats([.. codes], stay.From, stay.Until, Note: NoteOf(stay)))
+            ?? await Say(actor, new BookedRecord(stay.Id, stay.Records[0].Sm3, GuestAnswer.Accepted, [.. codes], offer.FeeFen, Now));
+    }
+
+    public Task<Refusal?> Say(Actor actor, Stay stay, GuestAnswer without) => Say(actor, new BookedRecord(stay.Id, stay.Records[0].Sm3, without, [], 0, Now));
+
+    /// <summary>Gives the seats up. Where the host still counts on them, the outbox tells it that this centre has dropped out.</summary>
+    public async Task<Refusal?> Release(Actor actor, Stay stay) =>
+        await SeatsOf(stay) is { } booked ? await AtVenues(actor, new ReleaseSeats(stay.Id.Day(), booked.Number)) : GuestRefusal.GuestSeatsNotGiven;
+
+    /// <summary>Signs a record and keeps it; the outbox sends it.</summary>
+    public Task<Refusal?> Say(Actor actor, GuestRecord record, StayPurpose? purpose = null) => Keep(actor, record, new KeepGuestRecord(record.SignWith(keys.Signer), IsOurs: true, purpose));
+
+    /// <summary>A record of another centre: it is for this one, and signed by the side whose record it is.</summary>
+    public async Task<Refusal?> Take(SignedText signed)
+    {
+        if (GuestRecord.TryParse(signed.Text) is not { } record)
+        {
+            return GuestRefusal.GuestRecordWrong;
+        }
+
+        var (from, to) = record is BookingRecord ? (record.Stay.Host, record.Stay.Guest) : (record.Stay.Guest, record.Stay.Host);
+        return (to == partners.Own && partners.Find(from) is { } partner ? partner.Check(signed, Now) : GuestRefusal.GuestCentreUnknown)
+            ?? await Keep(Actor.Platform, record, new KeepGuestRecord(signed, IsOurs: false));
+    }
+
+    public Task<Refusal?> Note(DoorId door, NoteGuestArrival arrival) => commands.Send(door.ToString(), Actor.Platform, arrival);
+
+    private async Task<Refusal?> Keep(Actor actor, GuestRecord record, KeepGuestRecord command)
+    {
+        var (day, today) = (record.Stay.Day(), BeijingDay.Of(Now));
+        if (record is BookingRecord { IsCancelled: false } && day >= today && day <= today.AddDays(VenueBook.DaysAhead))
+        {
+            await commands.Send(IGuestIndexGrain.Key, Actor.Platform, new NoteGuestDay(day, command.Purpose?.Tender));
+        }
+
+        return await commands.Send(IGuestsGrain.KeyOf(day), actor, command);
+    }
+
+    private Task<Refusal?> AtVenues(Actor actor, VenueCommand command) => commands.Send(InstalledCentre.FirstWord, actor, command);
+}

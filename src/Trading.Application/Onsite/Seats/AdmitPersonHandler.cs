@@ -1,0 +1,38 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Draws;
+using Trading.Grains.Shell;
+using Trading.Grains.Venues;
+using Trading.Grains.Workstations;
+
+namespace Trading.Application.Onsite.Seats;
+
+/// <summary>Looks up an arriving person in the booking's list, and checks a drawn expert in with the draw.</summary>
+internal sealed class AdmitPersonHandler(
+    CommandSender sender, IConsistentQuery<IDraws> drawQuery, ISeats seats, ExpectedPeople expected,
+    ISeatConnections connections)
+    : ICommandHandler<Arrival, AdmitPerson>
+{
+    public async Task<AdmitPerson> Prepare(CommandContext context, Arrival request, CancellationToken cancellation)
+    {
+        var door = DoorId.Parse(context.Key);
+        var (booking, person) = await Find(door, request, cancellation);
+        var seat = booking?.Seats.FirstOrDefault(one => connections.IsOpenedBy(door.Centre, one.Code, request.Certificate));
+        return new AdmitPerson(request, booking, person?.Party, seat?.Code);
+    }
+
+    public async Task Complete(CommandContext context, Arrival request, Answer answer)
+    {
+        // Fees are paid by the draw's attendance sheet. The draw refuses a second check-in, which is harmless.
+        if ((await Find(DoorId.Parse(context.Key), request, CancellationToken.None)).Person?.Drawn is var (draw, place))
+        {
+            await sender.Send(draw.Value, context.Actor, new CheckIn(place, request.Kind), context.Id);
+        }
+    }
+
+    private async Task<(SeatBooking? Booking, ExpectedPerson? Person)> Find(DoorId door, Arrival arrival, CancellationToken cancellation)
+    {
+        var booking = (await seats.Day(door.Centre, door.Day)).Bookings.FirstOrDefault(one => one.Number == arrival.Booking);
+        var listed = booking is null ? [] : await expected.Of(booking, await drawQuery.Read(cancellation));
+        return (booking, listed.FirstOrDefault(one => one.Certificate == arrival.Certificate));
+    }
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using Trading.Application.Experts;
+using Trading.Grains.Draws;
+using Trading.Grains.Law;
+using Trading.Grains.Rounds;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Venues;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Application.Onsite.Seats;
+
+/// <summary>Finds the people who may enter for a booking. A drawn expert is known only once the list is unsealed.</summary>
+public sealed class ExpectedPeople(IGrainFactory grains, SeatedNow seated)
+{
+    /// <summary>Its lot's committee, and whom the opened lists of that day seat: they come before they are named to it.</summary>
+    public async Task<ImmutableArray<ExpectedPerson>> Of(SeatBooking booking, IDraws draws)
+    {
+        if (booking is not { Tender: { } tender, Lot: { } lot })
+        {
+            return [];
+        }
+
+        var (committee, day) = (await grains.GetGrain<ITenderGrain>(tender.Value).EvaluationDossier(lot), BeijingDay.Of(booking.From));
+        var drawn = new List<ExpectedPerson>();
+        foreach (var room in DrawsOf(booking, draws).Where(room => room.Stage == DrawStage.Unsealed && (committee is null || BeijingDay.Of(room.Terms.Meeting) == day)))
+        {
+            drawn.AddRange(await DrawnBy((await grains.GetGrain<IDrawGrain>(room.Id.Value).Dossier())!));
+        }
+
+        var members = (committee?.Members ?? []).Select(member => drawn.Find(one => one.Party == member.Party) is { } same
+            ? same with { Certificate = member.Certificate } : new ExpectedPerson(member.Party, member.Certificate)).ToArray();
+        return [.. members, .. drawn.DistinctBy(one => one.Party).Where(one => members.All(member => member.Party != one.Party))];
+    }
+
+    /// <summary>Whom a draw seats; nobody while its list is sealed.</summary>
+    private async Task<IEnumerable<ExpectedPerson>> DrawnBy(Draw draw) => (await seated.Of(draw))
+        .Zip((draw.Unsealed?.Names?.Names ?? []).Select(name => name.Index).Where(draw.Seated.Contains))
+        .Select(one => new ExpectedPerson(one.First.Party, one.First.Certificate) { Name = one.First.Name, Drawn = (draw.Id, one.Second) });
+
+    public static IEnumerable<DrawRoom> DrawsOf(SeatBooking booking, IDraws draws) => booking.Tender is not { } tender ? []
+        : draws.OfTender(tender).Where(room => room.Terms.Lot == booking.Lot && BeijingDay.Of(room.Terms.Meeting) <= BeijingDay.Of(booking.From));
+}
+
+/// <summary>Somebody who may be let in for a booking.</summary>
+public sealed record ExpectedPerson(PartyId Party, Digest Certificate)
+{
+    /// <summary>As the pool has it; null of who was not drawn.</summary>
+    public string? Name { get; init; }
+
+    public (DrawId Draw, int Place)? Drawn { get; init; }
+}

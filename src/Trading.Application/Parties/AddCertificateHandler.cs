@@ -1,0 +1,13 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Parties;
+
+namespace Trading.Application.Parties;
+
+/// <summary>Adds the trusted CAs to a new certificate.</summary>
+internal sealed class AddCertificateHandler(PresentedCertificates presented)
+    : ICommandHandler<AddCertificateRequest, AddCertificate>
+{
+    public Task<AddCertificate> Prepare(CommandContext context, AddCertificateRequest request, CancellationToken cancellation) =>
+        Task.FromResult(new AddCertificate(request.Certificate, presented.TrustFor(request.Certificate)));
+}

@@ -1,0 +1,43 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Application.Parties;
+
+/// <summary>Requests a new key for a lost one, and adds whether its holder sits on a committee.</summary>
+internal sealed class AskSuccessionHandler(
+    IGrainFactory grains, PresentedCertificates presented, IConsistentQuery<IRunningTenders> running)
+    : ICommandHandler<SucceedKeyRequest, AskSuccession>
+{
+    public Actor SenderOf(string key, SucceedKeyRequest request) => PresentedCertificates.Signer(key, request.Certificate);
+
+    public async Task<AskSuccession> Prepare(
+        CommandContext context, SucceedKeyRequest request, CancellationToken cancellation)
+    {
+        var trust = presented.TrustFor(request.Certificate);
+        var sits = Succession.Read(request.Statement) is { } statement && await Sits(statement.Former, cancellation);
+        return new AskSuccession(request.Statement, request.Certificate, trust, sits ? true : null);
+    }
+
+    /// <summary>Whether the holder of a key sits on a committee that is still at work.</summary>
+    private async Task<bool> Sits(Digest key, CancellationToken cancellation)
+    {
+        foreach (var tender in (await running.Read(cancellation)).All)
+        {
+            foreach (var lot in tender.Lots)
+            {
+                if (await grains.GetGrain<ITenderGrain>(tender.Id.Value).EvaluationDossier(lot) is { } dossier
+                    && dossier.Stage != EvaluationStage.Completed && dossier.Members.Any(member => member.Certificate == key))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
+    }
+}

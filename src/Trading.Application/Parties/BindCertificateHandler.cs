@@ -1,0 +1,35 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Parties;
+
+/// <summary>Finds out whether a certificate without a credit code already logs in for another party.</summary>
+internal sealed class BindCertificateHandler(
+    People people, PresentedCertificates presented, IConsistentQuery<IBoundCertificates> bindings,
+    IConsistentQuery<IRegisteredExperts> experts)
+    : ICommandHandler<BindCertificateRequest, BindCertificate>
+{
+    public async Task<BindCertificate> Prepare(
+        CommandContext context, BindCertificateRequest request, CancellationToken cancellation)
+    {
+        var command = new BindCertificate(request.Certificate, request.Basis, presented.TrustFor(request.Certificate));
+        if (LenientParsing.Pem(request.Certificate) is not { CreditCode: null } certificate)
+        {
+            return command;
+        }
+
+        var bound = (await bindings.Read(cancellation)).PartiesOf(certificate.Id);
+        foreach (var party in (await experts.Read(cancellation)).Owner(certificate.Id) is { } expert ? bound.Append(expert) : bound)
+        {
+            if (party.Value != context.Key && (await people.View(party, cancellation, certificate))?.IsPerson(certificate.Id) == true)
+            {
+                return command with { IsHeldElsewhere = true };
+            }
+        }
+
+        return command;
+    }
+}

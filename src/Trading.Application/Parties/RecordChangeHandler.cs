@@ -1,0 +1,20 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Parties;
+
+namespace Trading.Application.Parties;
+
+/// <summary>Holds the evidence of a company's change and adds its successor's registered name.</summary>
+internal sealed class RecordChangeHandler(CallerUploads uploads, People people)
+    : ICommandHandler<RecordChange, RecordChange>
+{
+    public async Task<RecordChange> Prepare(CommandContext context, RecordChange request, CancellationToken cancellation)
+    {
+        if (request.Document != default)
+        {
+            await uploads.Hold(context.Actor, "document", request.Document, cancellation);
+        }
+
+        return request.Successor is { } successor ? request with { Name = (await people.View(successor, cancellation))?.Name } : request;
+    }
+}

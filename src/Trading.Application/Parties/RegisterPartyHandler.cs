@@ -1,0 +1,40 @@
+using Trading.Application.Notifications;
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Notifications;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Parties;
+
+/// <summary>Registers a party under its own signature and sets up its notifications.</summary>
+internal sealed class RegisterPartyHandler(
+    CommandSender sender, PresentedCertificates presented, ContactAddresses addresses, IMessages messages)
+    : ICommandHandler<RegisterPartyRequest, RegisterParty>
+{
+    public Actor SenderOf(string key, RegisterPartyRequest request) => PresentedCertificates.Signer(key, request.SigningCertificate);
+
+    public Task<RegisterParty> Prepare(CommandContext context, RegisterPartyRequest request, CancellationToken cancellation) =>
+        Task.FromResult(new RegisterParty(
+            request.Statement, request.SigningCertificate, request.EncryptionCertificates, request.Contact, request.ContactSalt,
+            presented.TrustFor(request.EncryptionCertificates.Prepend(request.SigningCertificate))));
+
+    public async Task Complete(CommandContext context, RegisterPartyRequest request, Answer answer)
+    {
+        // A retry must not restore an address that the user has changed since.
+        if (request.Notify == true && (await messages.ContactsOf(context.Actor)).Entered == 0)
+        {
+            await Enter(context.Actor, new AddressRequest(MessageChannel.Email, request.Contact.Mail ?? ""));
+            await Enter(context.Actor, new AddressRequest(MessageChannel.Sms, request.Contact.Phone));
+        }
+    }
+
+    /// <summary>A refused address, such as a landline, does not fail the registration. The bidder's pages ask for another.</summary>
+    private async Task Enter(Actor user, AddressRequest address)
+    {
+        if (addresses.Parse(address) is { } command)
+        {
+            await addresses.Enter(user, command, () => sender.Send(Contacts.KeyOf(Recipient.Of(user)), user, command));
+        }
+    }
+}

@@ -1,0 +1,20 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Pipeline;
+
+/// <summary>Steps that all commands of one grain type share.</summary>
+public interface ICommandBehavior
+{
+    /// <summary>The base type of the commands.</summary>
+    Type Family { get; }
+
+    /// <summary>Checks the caller's access to the resource before the request is read.</summary>
+    /// <exception cref="RefusedException">The caller has no access.</exception>
+    Task Authorize(string key, Actor caller, Type command) => Task.CompletedTask;
+
+    /// <summary>Records what must precede the command in its stream, such as a suspension of the tender.</summary>
+    Task BeforeReceive(string key, Type command, CancellationToken cancellation) => Task.CompletedTask;
+
+    /// <summary>Runs after every decision and retry, so it must be idempotent.</summary>
+    Task AfterDecision(CommandContext context) => Task.CompletedTask;
+}

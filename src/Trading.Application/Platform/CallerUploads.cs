@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using System.Text;
+using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
+
+namespace Trading.Application.Platform;
+
+/// <summary>
+/// Resolves the files that a request names by digest. A held file is kept until the command's event claims it, and
+/// expires after a refusal.
+/// </summary>
+public sealed class CallerUploads(IDocumentStore documents, BidPapers bidFiles)
+{
+    /// <summary>Returns a document that is public or that the caller has uploaded, but never a sealed bid.</summary>
+    /// <remarks>Knowing a digest is not enough, because a command could then disclose another party's file.</remarks>
+    public async Task<StoredDocument?> Find(Actor caller, Digest digest, CancellationToken cancellation)
+    {
+        var isOwn = await documents.Describe(digest, cancellation) is { } stored
+            && (stored.Owner == caller.Party || stored.Class == DocumentClass.Public
+                || (await documents.Begin(caller.Party, DocumentClass.Restricted, digest, stored.Size, cancellation)).IsWhole);
+        return isOwn && await documents.Describe(digest, cancellation) is { Class: not DocumentClass.Sealed } document ? document : null;
+    }
+
+    /// <summary>Holds the caller's upload, if the request names one.</summary>
+    /// <param name="field">The request's field, for the refusal.</param>
+    internal async Task<StoredDocument?> Hold(Actor caller, string field, Digest? file, CancellationToken cancellation)
+    {
+        if (file is not { } digest)
+        {
+            return null;
+        }
+
+        var document = await Find(caller, digest, cancellation) ?? throw new RefusedException(Problems.NotFound.With(field, digest));
+        await documents.Hold(digest, cancellation);
+        return document;
+    }
+
+    internal async Task HoldAll(Actor caller, string field, IEnumerable<Digest> files, CancellationToken cancellation)
+    {
+        foreach (var file in files)
+        {
+            await Hold(caller, field, file, cancellation);
+        }
+    }
+
+    /// <summary>Holds a file that anybody can already download.</summary>
+    internal async Task HoldPublic(string field, Digest file, CancellationToken cancellation)
+    {
+        if (await documents.Describe(file, cancellation) is not { Class: DocumentClass.Public })
+        {
+            throw new RefusedException(Problems.Malformed(field, $"{file} is no public document that was uploaded."));
+        }
+
+        await documents.Hold(file, cancellation);
+    }
+
+    /// <summary>Holds a statement's attachments and returns their sizes and types; null if there are none.</summary>
+    internal async Task<ImmutableArray<AnswerFile>?> Attach(Actor caller, ImmutableArray<AttachedFile> files, CancellationToken cancellation)
+    {
+        var found = ImmutableArray.CreateBuilder<AnswerFile>(files.Length);
+        foreach (var file in files)
+        {
+            var document = await Find(caller, file.Sm3, cancellation) ?? throw new RefusedException(Problems.NotFound.With("file", file.Name));
+            found.Add(await Attach(document, cancellation));
+        }
+
+        return found.Count == 0 ? null : found.ToImmutable();
+    }
+
+    internal async Task<AnswerFile> Attach(StoredDocument file, CancellationToken cancellation)
+    {
+        await documents.Hold(file.Digest, cancellation);
+        var kind = file.Size > AnswerFile.MaximumBytes ? "bin" : await bidFiles.KindOf(file.Digest, cancellation);
+        return new AnswerFile(file.Digest, file.Size, kind);
+    }
+
+    /// <summary>Stores a sealed price that the request contains.</summary>
+    internal async Task<(Digest File, string Header)> StoreSealed(Actor caller, string base64, Refusal malformed, CancellationToken cancellation)
+    {
+        using var file = new MemoryStream(StrictBase64.TryDecode(base64, out var bytes) ? bytes : []);
+        if (await SealedHeader.ReadAsync(file, cancellation) is not ({ } header, _))
+        {
+            throw new RefusedException(malformed);
+        }
+
+        file.Position = 0;
+        var stored = await documents.Put(DocumentClass.Restricted, caller.Party, file, cancellation);
+        return (stored.Digest, Encoding.ASCII.GetString(header.Bytes));
+    }
+
+    /// <summary>Reads a file whose size and owner have been checked.</summary>
+    internal async Task<byte[]> ReadAll(Digest file, CancellationToken cancellation)
+    {
+        await using var content = await documents.Open(file, cancellation) ?? throw new RefusedException(Problems.NotFound.With("file", file));
+        using var copy = new MemoryStream();
+        await content.CopyToAsync(copy, cancellation);
+        return copy.ToArray();
+    }
+}

@@ -1,0 +1,14 @@
+using Trading.Application.Pipeline;
+using static Trading.Grains.Calendars.CalendarCommand;
+
+namespace Trading.Application.Platform;
+
+/// <summary>Holds the original of a holiday notice, which must be public.</summary>
+internal sealed class EnterHolidaysHandler(CallerUploads uploads) : ICommandHandler<EnterHolidays, EnterHolidays>
+{
+    public async Task<EnterHolidays> Prepare(CommandContext context, EnterHolidays request, CancellationToken cancellation)
+    {
+        await uploads.HoldPublic("command/notice/file", request.Notice.File, cancellation);
+        return request;
+    }
+}

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Application.Platform;
+
+/// <summary>The centre's identity and the CAs that it trusts. The host loads them from files or an HSM.</summary>
+public interface ICentreKeys
+{
+    PartyId Party { get; }
+
+    ISm2PrivateKey Signer { get; }
+
+    Certificate SigningCertificate { get; }
+
+    Certificate EncryptionCertificate { get; }
+
+    ImmutableArray<Certificate> Issuers { get; }
+
+    bool AllowTestOnly { get; }
+
+    Trust Trust { get; }
+}

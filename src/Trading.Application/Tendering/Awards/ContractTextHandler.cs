@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Awards;
+
+/// <summary>Holds the files of a lot's contract and adds their sizes.</summary>
+internal sealed class ContractTextHandler(IGrainFactory grains, CallerUploads uploads, IDocumentStore documents)
+    : ICommandHandler<DraftContract, DraftContract>, ICommandHandler<PublishContract, PublishContract>
+{
+    /// <summary>Tenderee and agency can reuse each other's files from the previous draft.</summary>
+    public async Task<DraftContract> Prepare(CommandContext context, DraftContract request, CancellationToken cancellation)
+    {
+        if (request.Terms is null)
+        {
+            return request;
+        }
+
+        var previous = await grains.GetGrain<ITenderGrain>(context.Key).View() is { } tender && TenderAudience.Includes(tender, context.Actor)
+            ? tender.Lots.FirstOrDefault(one => one.Id == request.Lot)?.Result?.Contract?.Files ?? []
+            : [];
+        var files = await Hold(context.Actor, request.Terms.Files, isPublic: false, previous, cancellation);
+        return request with { Terms = request.Terms with { Files = files } };
+    }
+
+    public async Task<PublishContract> Prepare(CommandContext context, PublishContract request, CancellationToken cancellation) =>
+        request with { Files = await Hold(context.Actor, request.Files, isPublic: true, [], cancellation) };
+
+    private async Task<ImmutableArray<PublishedFile>> Hold(
+        Actor caller, ImmutableArray<PublishedFile> files, bool isPublic, ImmutableArray<PublishedFile> previous, CancellationToken cancellation)
+    {
+        // The rules refuse more files than the limit.
+        if (files.IsDefault || files.Length > ContractTerms.FileLimit)
+        {
+            return files;
+        }
+
+        var found = ImmutableArray.CreateBuilder<PublishedFile>(files.Length);
+        foreach (var file in files)
+        {
+            var document = previous.Any(one => one.Digest == file.Digest)
+                ? await documents.Describe(file.Digest, cancellation)
+                : await uploads.Find(caller, file.Digest, cancellation);
+            if (document is null || (isPublic && document.Class != DocumentClass.Public))
+            {
+                throw new RefusedException(Problems.NotFound.With("file", file.Name));
+            }
+
+            await documents.Hold(document.Digest, cancellation);
+            found.Add(file with { Size = document.Size });
+        }
+
+        return found.MoveToImmutable();
+    }
+}

@@ -1,0 +1,19 @@
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Awards;
+
+/// <summary>Adds the tenderee's registered staff, from whom an award panel (定标委员会) is formed.</summary>
+public sealed class FormAwardPanelHandler(People people) : ICommandHandler<FormAwardPanel, FormAwardPanel>
+{
+    public static IEnumerable<PanelMember> StaffOf(PartyView tenderee, DateTimeOffset now) =>
+        from person in tenderee.Certificates
+        where person.RevokedAt is null && person.NotAfter > now && person.Roles.Contains(Role.Tenderee)
+        select new PanelMember(person.Id, person.Name);
+
+    public async Task<FormAwardPanel> Prepare(CommandContext context, FormAwardPanel request, CancellationToken cancellation) =>
+        request with { Staff = [.. StaffOf((await people.View(context.Actor.Party, cancellation))!, context.ReceivedAt)] };
+}

@@ -1,0 +1,114 @@
+using System.Collections.Immutable;
+using System.Text;
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
+
+namespace Trading.Application.Tendering.Bidding;
+
+/// <summary>Reads a bid's headers from the stored files, never from the request, and signs its receipt.</summary>
+internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts)
+    : ICommandHandler<SubmitBidRequest, SubmitBid>
+{
+    private static readonly Refusal StatementUnreadable = new(
+        nameof(StatementUnreadable), "The statement is not a submit/1 or replace/1 record.", "声明不是 submit/1 或 replace/1 记录。",
+        "docs/sealing.md submit/1");
+
+    private static readonly Refusal FileNotUploaded = new(
+        nameof(FileNotUploaded), "You have not completely uploaded a file listed in the statement.", "声明所列文件未由您完整上传。",
+        "电子招标投标办法 第二十七条");
+
+    /// <summary>The first length fits a header with ten keys, so most files are read once.</summary>
+    private static readonly int[] HeaderLengths = [8 * 1024, SealLimits.Header];
+
+    public async Task<SubmitBid> Prepare(CommandContext context, SubmitBidRequest request, CancellationToken cancellation)
+    {
+        var parts = ImmutableArray.CreateBuilder<SealedPart>();
+        foreach (var part in Parse(request.Statement).Parts)
+        {
+            var document = await documents.Describe(part.FileSm3, cancellation);
+            if (document is not { Class: DocumentClass.Sealed } || document.Owner != context.Actor.Party)
+            {
+                throw new RefusedException(FileNotUploaded.With("part", part.Part).With("file_sm3", part.FileSm3));
+            }
+
+            await documents.Hold(part.FileSm3, cancellation);
+            parts.Add(new SealedPart(part.Part, part.FileSm3, document.Size, (await ReadHeader(part.FileSm3, cancellation)).Text));
+        }
+
+        return new SubmitBid(request.Lot, request.Statement, parts.ToImmutable(), request.Certificate, request.EncryptionCertificates)
+        {
+            HadValidBid = await HadValidBid(context, request.Lot),
+        };
+    }
+
+    /// <summary>The rules see an unreadable header as an empty one. This adds the cause to their refusal.</summary>
+    public async Task<Answer> Decide(CommandContext context, SubmitBid command, Func<Task<Answer>> send)
+    {
+        var answer = await send();
+        return answer.Refusal?.Code is nameof(TenderRefusal.StatementDiffers) or nameof(TenderRefusal.HeaderMalformed)
+            && command.Parts.FirstOrDefault(one => one.Header.Length == 0) is { } part
+            && (await ReadHeader(part.File, CancellationToken.None)).Fault is { } fault
+            ? Answer.Of(NameLimit(TenderRefusal.HeaderMalformed.With("part", part.Part).With("cause", fault), fault.Cause))
+            : answer;
+    }
+
+    public Task<string?> SignReceipt(CommandContext context, SubmitBidRequest request, Answer answer) =>
+        Task.FromResult(answer.IsAccepted ? receipts.Issue(Parse(request.Statement), request.Statement, answer.Events.Single()) : null);
+
+    /// <summary>Asks the failed tender about the sender only, because its list of bidders is confidential.</summary>
+    private async Task<bool?> HadValidBid(CommandContext context, LotId lot)
+    {
+        if (await grains.GetGrain<ITenderGrain>(context.Key).HeldTo(lot) is not { } former)
+        {
+            return null;
+        }
+
+        var view = await grains.GetGrain<ITenderGrain>(former.Tender.Value).ViewFor(context.Actor);
+        return view?.OwnBids.Any(bid => bid.Lot == former.Lot && !bid.IsWithdrawn && bid.Faults.IsEmpty) == true;
+    }
+
+    private async Task<(string Text, HeaderFault? Fault)> ReadHeader(Digest file, CancellationToken cancellation)
+    {
+        HeaderFault? fault = null;
+        foreach (var length in HeaderLengths)
+        {
+            var start = await documents.Head(file, length, cancellation) ?? throw new RefusedException(FileNotUploaded);
+            if (SealedHeader.TryParse(start, out var header, out fault))
+            {
+                return (Encoding.ASCII.GetString(header.Bytes), null);
+            }
+        }
+
+        return ("", fault);
+    }
+
+    private static Refusal NameLimit(Refusal refusal, HeaderCause cause) => cause switch
+    {
+        HeaderCause.HeaderTooLong => refusal.With("limit_bytes", SealLimits.Header),
+        HeaderCause.LineTooLong => refusal.With("limit_bytes", SealLimits.Line),
+        HeaderCause.BadTender => refusal.With("limit_characters", SealLimits.Tender),
+        HeaderCause.BadLot => refusal.With("limit_characters", SealLimits.Lot),
+        HeaderCause.BadVersion => refusal.With("limit", SealLimits.Version),
+        HeaderCause.BadThreshold => refusal.With("limit", SealLimits.Custodians),
+        HeaderCause.TooManyBidders => refusal.With("limit", SealLimits.Bidders),
+        _ => refusal,
+    };
+
+    private static SubmitRecord Parse(SignedText signed)
+    {
+        try
+        {
+            return SubmitRecord.Parse(signed.Text);
+        }
+        catch (RecordException e)
+        {
+            throw new RefusedException(StatementUnreadable.With("cause", e.Message));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using Trading.Grains.Drafts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Drafts;
+
+/// <summary>A tender folded from what anybody may see of it: enough for its registration, its notices and what follows the award, and nothing of its bids.</summary>
+public static class PublishedTenders
+{
+    public static async Task<Tender> Read(IMaskedTail tail, TenderId id, CancellationToken cancellation)
+    {
+        var tender = Tender.Initial(id.Value);
+        await foreach (var recorded in tail.Read(StreamId.Of("tender", id.Value), cancellation: cancellation))
+        {
+            if (EventCodec<TenderEvent>.Instance.Decode(recorded) is (TenderRegistered or TenderPublished or DocumentsAmended
+                or LotFailed or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver or WrittenReportNoted or ContractNoted or RefundNoted or RecordClosed
+                or ContractDrafted or ContractSigned or ContractPublished or ContractFilingNoted or ContractEndNoted or ShortlistNotified) and var happened)
+            {
+                tender = Tender.Evolve(tender, happened);
+            }
+        }
+
+        return tender;
+    }
+
+    /// <summary>What a change starts from; null where nothing is published yet.</summary>
+    public static DraftBasis? BasisOf(Tender tender) =>
+        tender is { Registration: { } registered, Notice: { } notice }
+            ? new DraftBasis(CommandOf(registered), notice.Documents, notice.Schedules[^1])
+            : null;
+
+    /// <summary>The registration as it was asked for.</summary>
+    public static RegisterTender CommandOf(TenderRegistered e) =>
+        new(e.Name, e.Tenderee, e.Agency, e.RulePack, e.StateControlled, e.Approval, e.Lots);
+}

@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Evaluation.Bills;
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Papers;
+using Trading.Grains.Clearings;
+using Trading.Grains.Documents;
+using Trading.Grains.Drafts;
+using Trading.Grains.Findings;
+using Trading.Grains.Packages;
+using Trading.Grains.Shell;
+using Trading.Parsing;
+using static Trading.Grains.Drafts.DraftCommand;
+
+namespace Trading.Application.Tendering.Drafts;
+
+/// <summary>Holds a draft's file, and checks its text or bill while the tenderee can still correct it.</summary>
+internal sealed class PutFileHandler(
+    IGrainFactory grains, CallerUploads uploads, IDocumentStore documents, IClearingFiles files)
+    : ICommandHandler<PutFileRequest, PutFile>
+{
+    /// <summary>The largest file whose text is checked. Larger files are drawings.</summary>
+    private const long MaximumRead = 32L * 1024 * 1024;
+
+    private static readonly Refusal FileNotUploaded = new(
+        nameof(FileNotUploaded), "You have not completely uploaded this file.", "该文件未由您完整上传。");
+
+    public async Task<PutFile> Prepare(CommandContext context, PutFileRequest request, CancellationToken cancellation)
+    {
+        // Tenderee and agency may confirm the columns of a file that the other one uploaded.
+        var draft = await grains.GetGrain<IDraftGrain>(context.Key).ViewFor(context.Actor);
+        var size = draft?.Files.FirstOrDefault(file => file.Name == request.Name && file.Digest == request.Digest)?.Size
+            ?? (await uploads.Find(context.Actor, request.Digest, cancellation))?.Size
+            ?? throw new RefusedException(FileNotUploaded.With("name", request.Name));
+        await documents.Hold(request.Digest, cancellation);
+        var reading = await Read(request, size, cancellation);
+        var unread = await UnreadIn(request, request.Columns ?? draft?.BillColumns(), cancellation);
+        return new PutFile(
+            request.Name, request.Version, request.Digest, size, request.MediaType, unread,
+            reading is { Excluding.IsEmpty: false } ? reading.Excluding : null)
+        {
+            Columns = request.Columns,
+            LacksTechnicalDemands = reading is { HasTechnicalDemands: false } && !DocumentReading.Of(request.Name).HasTechnicalDemands ? true : null,
+        };
+    }
+
+    /// <summary>Reads a document as the check after publication will; null if it may have a text that cannot be read.</summary>
+    private async Task<DocumentReading?> Read(PutFileRequest request, long size, CancellationToken cancellation)
+    {
+        if (!PaperReader.Reads(request.Name) || size > MaximumRead)
+        {
+            return DocumentReading.MayHoldText(request.Name) ? null : DocumentReading.Of("");
+        }
+
+        await using var paper = await files.Open(request.Digest, cancellation);
+        var text = await ParserQueue.Public.ReadText(paper, request.Name, cancellation);
+        return string.IsNullOrWhiteSpace(text) ? null : DocumentReading.Of(text);
+    }
+
+    /// <summary>Reads the tender's bill with the reader that will read the bids.</summary>
+    private async Task<ImmutableArray<string>?> UnreadIn(PutFileRequest request, BillColumns? columns, CancellationToken cancellation)
+    {
+        if (!TenderBillCheck.Concerns(request.Name))
+        {
+            return null;
+        }
+
+        await using var workbook = await files.Open(request.Digest, cancellation);
+        var preview = await ParserQueue.Public.PreviewBill(workbook, "", columns, cancellation);
+        return TenderBillCheck.FaultsIn(preview, request.Name) is { IsEmpty: false } faults ? faults : null;
+    }
+}

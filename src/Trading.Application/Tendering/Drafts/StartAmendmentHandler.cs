@@ -1,0 +1,22 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using static Trading.Grains.Drafts.DraftCommand;
+
+namespace Trading.Application.Tendering.Drafts;
+
+/// <summary>Loads the published terms from which an amendment starts.</summary>
+internal sealed class StartAmendmentHandler(IMaskedTail tail) : ICommandHandler<StartAmendmentRequest, StartAmendment>
+{
+    public async Task<StartAmendment> Prepare(
+        CommandContext context, StartAmendmentRequest request, CancellationToken cancellation)
+    {
+        var tender = await PublishedTenders.Read(tail, request.Tender, cancellation);
+        return PublishedTenders.BasisOf(tender) is { } basis
+            ? new StartAmendment(request.Tender, basis)
+            : throw new RefusedException(tender.Registration is null ? Problems.NotFound : TenderRefusal.NotPublished);
+    }
+}

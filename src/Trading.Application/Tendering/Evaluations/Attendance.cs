@@ -1,0 +1,41 @@
+using System.Collections.Concurrent;
+using Trading.Application.Pipeline;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Tendering.Evaluations;
+
+/// <summary>
+/// Who sits before its open evaluation room. A page that is open asks for the room again and again; when a member's does so no more for ten minutes, whoever
+/// else looks has that noted, so that the host can act and the supervisor knows.
+/// </summary>
+public sealed class Attendance(CommandSender sender, TimeProvider clock)
+{
+    private readonly ConcurrentDictionary<(TenderId Tender, LotId Lot, int Member, DateTimeOffset Named), DateTimeOffset> _seen = new();
+
+    /// <summary>Somebody's page has asked for the room.</summary>
+    public async Task See(TenderId tender, EvaluationView room)
+    {
+        var now = clock.GetUtcNow();
+        foreach (var seat in room.Seats)
+        {
+            var key = (tender, room.Lot, seat.Number, seat.Since);
+            if (room.Stage == EvaluationStage.Completed)
+            {
+                _seen.TryRemove(key, out _);
+            }
+            else if (seat.Number == room.Own)
+            {
+                _seen[key] = now;
+                if (seat is { AwaySince: not null, HasDeclared: true })
+                {
+                    await sender.Send(tender.Value, Actor.Platform, new NoteAbsence(room.Lot, seat.Number, null));
+                }
+            }
+            else if (seat.AwaySince is null && _seen.TryGetValue(key, out var last) && now - last >= SeatView.AwayAfter)
+            {
+                await sender.Send(tender.Value, Actor.Platform, new NoteAbsence(room.Lot, seat.Number, last));
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Evaluations;
+
+/// <summary>Checks a sealed score sheet, and opens all sheets after the last one.</summary>
+internal sealed class CommitSheetHandler(IGrainFactory grains, IEvaluationDesk evaluations, BidPapers bidFiles)
+    : ICommandHandler<CommitSheetRequest, CommitSheet>
+{
+    public bool HasReceipt => false;
+
+    public async Task<CommitSheet> Prepare(CommandContext context, CommitSheetRequest request, CancellationToken cancellation)
+    {
+        var check = await evaluations.Check(context.Tender, request.Lot, context.Actor, request.Envelope, cancellation);
+        return new CommitSheet(request.Lot, request.Statement, request.Certificate, request.Envelope, check)
+        {
+            Unread = await FindUnread(context, request.Lot, cancellation),
+        };
+    }
+
+    public Task Complete(CommandContext context, CommitSheetRequest request, Answer answer)
+    {
+        evaluations.Look(context.Tender, request.Lot);
+        return Task.CompletedTask;
+    }
+
+    private async Task<UnreadBlindFile?> FindUnread(CommandContext context, LotId lot, CancellationToken cancellation)
+    {
+        var room = await grains.GetGrain<ITenderGrain>(context.Key).EvaluationFor(lot, context.Actor);
+        foreach (var (at, bid) in room is { IsBlind: true, Edition: >= 8 } ? room.Readable().Index() : [])
+        {
+            foreach (var part in bid.Parts)
+            {
+                if (await bidFiles.FindUnread(part, cancellation) is { } file)
+                {
+                    return new UnreadBlindFile((at % room!.Bids.Length) + 1, file + 1, part.Source?.Item);
+                }
+            }
+        }
+
+        return null;
+    }
+}

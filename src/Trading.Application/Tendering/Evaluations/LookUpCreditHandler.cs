@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Evaluations;
+
+/// <summary>Holds the pages of manual credit checks and queries the credit source for the other bidders.</summary>
+internal sealed class LookUpCreditHandler(IGrainFactory grains, CallerUploads uploads, CreditDesk credit)
+    : ICommandHandler<LookUpCreditRequest, LookUpCredit>
+{
+    public async Task<LookUpCredit> Prepare(
+        CommandContext context, LookUpCreditRequest request, CancellationToken cancellation)
+    {
+        var partners = (request.Consortia ?? []).Where(one => one is { Partners.IsDefaultOrEmpty: false })
+            .DistinctBy(one => one.Bidder).ToDictionary(one => one.Bidder, one => one.Partners);
+        var answers = ImmutableArray.CreateBuilder<CreditAnswer>();
+        foreach (var seen in request.Seen ?? [])
+        {
+            await uploads.Hold(context.Actor, "page", seen.Page, cancellation);
+            answers.Add(new CreditAnswer(seen.Bidder, credit.Now, null, seen.Page, seen.Entries ?? [], seen.Missing)
+            {
+                Partners = partners.TryGetValue(seen.Bidder, out var theirs) ? theirs : null,
+            });
+        }
+
+        if (request.Ask is { IsEmpty: false } asked && await Opened(context, request.Lot, asked, partners) is { IsEmpty: false } bidders)
+        {
+            var kind = (await grains.GetGrain<ITenderGrain>(context.Key).View())!.Rules.Kind;
+            answers.AddRange(await credit.Ask(context.Actor.Party, bidders, kind, cancellation));
+            if (answers.Count == 0)
+            {
+                throw new RefusedException(Problems.CreditSourceSilent);
+            }
+        }
+
+        return new LookUpCredit(request.Lot, answers.ToImmutable());
+    }
+
+    /// <summary>Returns those of the named companies whose bids are open, with their partners. No others are looked up.</summary>
+    private async Task<ImmutableArray<Consortium>> Opened(
+        CommandContext context, LotId lot, ImmutableArray<PartyId> named, Dictionary<PartyId, ImmutableArray<PartyId>> partners)
+    {
+        var view = await grains.GetGrain<ITenderGrain>(context.Key).ViewFor(context.Actor);
+        var found = ImmutableArray.CreateBuilder<Consortium>();
+        foreach (var bid in (view?.Credit.FirstOrDefault(one => one.Lot == lot)?.Bidders ?? []).IntersectBy(named, one => one.Bidder))
+        {
+            var entered = partners.GetValueOrDefault(bid.Bidder, []);
+            var all = bid.Agreed.IsEmpty ? entered : [.. bid.Agreed.Union(entered)];
+            found.Add(all.IsEmpty || Consortium.IsWhole(bid.Bidder, all)
+                ? new Consortium(bid.Bidder, all)
+                : throw new RefusedException(EvaluationRefusal.CreditMalformed.With("bidder", bid.Bidder).With("field", "partners")));
+        }
+
+        return found.ToImmutable();
+    }
+}

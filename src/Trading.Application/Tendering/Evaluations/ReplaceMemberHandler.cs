@@ -1,0 +1,26 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Application.Tendering.Evaluations;
+
+/// <summary>Adds the drawn experts and the new member's employer.</summary>
+internal sealed class ReplaceMemberHandler(IGrainFactory grains, Entropy entropy, CommitteeFacts committee)
+    : ICommandHandler<ReplaceMember, ReplaceMember>
+{
+    public async Task<ReplaceMember> Prepare(CommandContext context, ReplaceMember request, CancellationToken cancellation)
+    {
+        var (_, drawn) = await committee.Drawn(context.Tender, request.Lot, cancellation);
+        var evaluation = await grains.GetGrain<ITenderGrain>(context.Key).EvaluationDossier(request.Lot);
+        return request with
+        {
+            Member = (await committee.Resolve([request.Member], drawn, cancellation))[0],
+            Drawn = [.. drawn.Select(one => one.Certificate)],
+
+            // A member who joins after the names are known scores under codes that nobody has seen.
+            Blinding = evaluation?.NeedsCodes == true ? entropy.NewDigest() : null,
+        };
+    }
+}

@@ -1,0 +1,58 @@
+using Trading.Application.Parties;
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Client.Messages;
+using Trading.Grains.Journal;
+using Trading.Grains.Log;
+using Trading.Grains.Openings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Application.Tendering.Openings;
+
+/// <summary>Creates the opening's session key once the public log contains every bid.</summary>
+internal sealed class BeginOpeningHandler(
+    IGrainFactory grains, TimeProvider clock, Entropy entropy, IJournal journal, IOpeningDesk openings,
+    IKeyHolderCertificates certificates, IPublicLog log)
+    : ICommandHandler<BeginOpeningRequest, BeginOpening>
+{
+    private static readonly TimeSpan LogTimeout = TimeSpan.FromSeconds(90);
+
+    public bool UsesSessionKey => true;
+
+    public async Task<BeginOpening> Prepare(
+        CommandContext context, BeginOpeningRequest request, CancellationToken cancellation)
+    {
+        var attestation = await certificates.Read(request.AttestationCertificate, Role.Attestation, cancellation);
+        var supervisor = await certificates.Read(request.SupervisorCertificate, Role.Supervisor, cancellation);
+        await AwaitLog(context.Key, cancellation);
+        var session = await openings.Begin(context.Tender, request.Lot, attestation, supervisor, clock.GetUtcNow(), cancellation);
+        return new BeginOpening(request.Lot, session, await NewBlindKeys(context, request.Lot));
+    }
+
+    /// <summary>Returns keys only at the first opening of a lot that is scored blind, item by item.</summary>
+    private async Task<BlindKeys?> NewBlindKeys(CommandContext context, LotId lot)
+    {
+        var tender = await grains.GetGrain<ITenderGrain>(context.Key).View();
+        return tender?.Documents?.Lots.FirstOrDefault(terms => terms.Lot == lot)?.IsBlindByItem == true
+            && !tender.Lots.Any(one => one.Id == lot && one.Opening is not null)
+            ? BlindKeys.Of(entropy.NewDigest(), context.Tender, lot)
+            : null;
+    }
+
+    /// <summary>Every earlier event must be in the published log before anything is opened (sealing.md E).</summary>
+    private async Task AwaitLog(string tender, CancellationToken cancellation)
+    {
+        log.PrepareForOpening();
+        var last = await journal.Read(StreamId.Of(TenderGrain.Kind, tender), cancellation: cancellation).LastOrDefaultAsync(cancellation);
+        try
+        {
+            await log.PendingPublished(last?.Position ?? 0, cancellation).WaitAsync(LogTimeout, cancellation);
+        }
+        catch (TimeoutException)
+        {
+            throw new RefusedException(OpeningRefusal.LogBehind);
+        }
+    }
+}

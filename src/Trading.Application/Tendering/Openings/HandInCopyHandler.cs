@@ -1,0 +1,25 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Documents;
+using Trading.Grains.Openings;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Openings;
+
+/// <summary>Checks a bidder's copies against the digests that it sealed before the deadline.</summary>
+internal sealed class HandInCopyHandler(IDocumentStore documents, IOpeningDesk openings)
+    : ICommandHandler<HandInCopyRequest, HandInCopy>
+{
+    public bool UsesSessionKey => true;
+
+    public async Task<HandInCopy> Prepare(CommandContext context, HandInCopyRequest request, CancellationToken cancellation)
+    {
+        var checks = await openings.CheckCopies(context.Tender, request.Lot, context.Actor.Party, request.Copies, cancellation);
+        foreach (var copy in request.Copies)
+        {
+            await documents.Hold(copy.Document, cancellation);
+        }
+
+        return new HandInCopy(request.Lot, request.Copies, checks);
+    }
+}

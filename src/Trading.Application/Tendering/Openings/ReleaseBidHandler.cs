@@ -1,0 +1,18 @@
+using Trading.Application.Pipeline;
+using Trading.Client.Messages;
+using Trading.Grains.Openings;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Openings;
+
+/// <summary>Checks a bidder's released secret against its sealed files.</summary>
+internal sealed class ReleaseBidHandler(IOpeningDesk openings) : ICommandHandler<ReleaseBidRequest, ReleaseBid>
+{
+    public bool UsesSessionKey => true;
+
+    public async Task<ReleaseBid> Prepare(CommandContext context, ReleaseBidRequest request, CancellationToken cancellation)
+    {
+        var checks = await openings.CheckRelease(context.Tender, request.Lot, context.Actor.Party, request.Statement, cancellation);
+        return new ReleaseBid(request.Lot, request.Statement, request.Certificate, checks);
+    }
+}

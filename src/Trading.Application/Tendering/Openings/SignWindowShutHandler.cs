@@ -1,0 +1,23 @@
+using Trading.Application.Pipeline;
+using Trading.Grains.Openings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Openings;
+
+/// <summary>Finishes the opening at once if no bid was released.</summary>
+internal sealed class SignWindowShutHandler(IOpeningDesk openings) : ICommandHandler<SignWindowShut, SignWindowShut>
+{
+    public bool UsesSessionKey => true;
+
+    public bool HasReceipt => false;
+
+    public Task<SignWindowShut> Prepare(CommandContext context, SignWindowShut request, CancellationToken cancellation) =>
+        Task.FromResult(request);
+
+    public Task Complete(CommandContext context, SignWindowShut request, Answer answer)
+    {
+        openings.OpenWhenReady(context.Tender, request.Lot);
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,27 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Venues;
+
+namespace Trading.Application.Tendering.Venues;
+
+/// <summary>Checks that a booking's lot belongs to this centre, because the entry list names the lot's committee.</summary>
+internal sealed class BookSeatsHandler(IGrainFactory grains) : ICommandHandler<BookSeats, BookSeats>
+{
+    public async Task<BookSeats> Prepare(CommandContext context, BookSeats request, CancellationToken cancellation)
+    {
+        if (request is not { Tender: { } id, Lot: { } lot })
+        {
+            return request;
+        }
+
+        if (await grains.GetGrain<ITenderGrain>(id.Value).View() is not { } tender || tender.Lots.All(one => one.Id != lot))
+        {
+            throw new RefusedException(Problems.NotFound);
+        }
+
+        return InstalledCentre.WordOf(tender.Centre) == context.Key ? request : throw new RefusedException(CentreRefusal.CentreElsewhere);
+    }
+}

@@ -1,0 +1,9 @@
+using Trading.Application.Feeds;
+
+namespace Trading.Web.Feeds;
+
+/// <inheritdoc />
+internal sealed class PortalSearchSyntax : ISearchSyntax
+{
+    public string Normalize(string query) => Searches.Written(query);
+}

@@ -1,0 +1,63 @@
+using Trading.Application.Parties;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
+
+namespace Trading.Web.Identity;
+
+/// <summary>Finds the person behind a certificate at login. A match in an incomplete index is confirmed by the party's grain.</summary>
+internal sealed class CertificateHolders(
+    People people, IRegisteredExperts experts, IBoundCertificates bound,
+    IConsistentQuery<IRegisteredExperts> currentExperts, IConsistentQuery<IBoundCertificates> currentBindings)
+{
+    /// <summary>
+    /// The person who holds a signing certificate. A legal person's party is the certificate's credit code, or the company that it names and
+    /// goes on for; a natural person's certificate has none: its party is the one it names, else the expert's who registered this very certificate.
+    /// </summary>
+    public async Task<Person?> Find(Certificate certificate, PartyId? named, CancellationToken cancellation)
+    {
+        var person = await FindAmongKnown(certificate, named, cancellation);
+        if (person is not null || named is not null || certificate.CreditCode is not null)
+        {
+            return person;
+        }
+
+        // Only a complete index proves that nobody has registered the certificate.
+        await Task.WhenAll(currentExperts.Read(cancellation), currentBindings.Read(cancellation));
+        return await FindAmongKnown(certificate, named, cancellation);
+    }
+
+    /// <summary>Whether a certificate was a person's here, and was revoked.</summary>
+    public async Task<bool> IsRevoked(Certificate certificate, PartyId? named, CancellationToken cancellation) =>
+        (await Task.WhenAll(Candidates(certificate, named).Select(party => people.View(party, cancellation))))
+        .Any(view => view?.Certificates.Any(one => one.Id == certificate.Id && one.RevokedAt is not null) == true);
+
+    /// <summary>Whose certificate it is said to be: a company is named beside the certificate's own only to act for it.</summary>
+    public PartyId? PartyOf(Certificate certificate, PartyId? named) =>
+        certificate.CreditCode is not { } code ? named ?? experts.Owner(certificate.Id)
+        : named is { } other && CreditCode.IsValid(other.Value) ? other
+        : PartyId.Create(code);
+
+    private async Task<Person?> FindAmongKnown(Certificate certificate, PartyId? named, CancellationToken cancellation)
+    {
+        foreach (var id in Candidates(certificate, named))
+        {
+            if (await people.View(id, cancellation, certificate) is { } view && view.IsPerson(certificate.Id))
+            {
+                return new Person(id, certificate.Id);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// The parties that may have registered a certificate. An expert keeps a certificate in which a rule added later finds a credit code.
+    /// </summary>
+    private IEnumerable<PartyId> Candidates(Certificate certificate, PartyId? named)
+    {
+        var expert = experts.Owner(certificate.Id);
+        PartyId?[] others = [PartyOf(certificate, named), named is null || named == expert ? expert : null];
+        return (named is null && certificate.CreditCode is null ? bound.PartiesOf(certificate.Id) : []).Union(others.OfType<PartyId>());
+    }
+}

@@ -1,0 +1,19 @@
+using Trading.Application.Platform;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Api;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Committee;
+
+/// <summary>Serves a lot's evaluation room.</summary>
+internal static class EvaluationApi
+{
+    public static async Task<IResult> Room(ApiCall call)
+    {
+        await call.Get<SeatWatch>().Note(call.Http, call.Actor, call.Tender, call.Lot);
+        return await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
+            ? Answers.Json(room.WithoutSources())
+            : throw new RefusedException(Problems.NotFound);
+    }
+}

@@ -1,0 +1,35 @@
+using Trading.Application.Platform;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Api;
+
+namespace Trading.Web.Signing;
+
+/// <summary>Serves a contract's full text to its parties and supervisors.</summary>
+internal static class ContractFileApi
+{
+    public static readonly Access Readers = Access.Of(Role.Tenderee, Role.Agency, Role.Bidder, Role.Supervisor, Role.Auditor);
+
+    /// <summary>Whose contract it is, and who watches it.</summary>
+    public static bool MayRead(TenderView tender, LotView lot, IEnumerable<Actor> reader) => reader.Any(actor =>
+        actor.Role == Role.Bidder ? actor.Party == lot.Result?.Winner : Readers.Roles.Contains(actor.Role) && TenderAudience.Includes(tender, actor));
+
+    /// <summary>One file of a contract's whole text; the look is recorded.</summary>
+    public static async Task<IResult> Download(ApiCall call)
+    {
+        var digest = call.RouteDigest("digest");
+        var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View();
+        var lot = tender?.Lots.FirstOrDefault(one => one.Id == call.Lot);
+        var file = lot is not null && MayRead(tender!, lot, call.InEachRole)
+            ? lot.Result?.Contract?.Files.FirstOrDefault(one => one.Digest == digest) : null;
+        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        if (content is null)
+        {
+            throw new RefusedException(Problems.NotFound);
+        }
+
+        await call.Viewed(call.Tender, call.Lot, digest);
+        return Answers.File(call.Http, content, "application/octet-stream", file!.Name);
+    }
+}
