@@ -61,48 +61,54 @@ internal static class Acts
         .. PartyEndpoints.All,
         Get("successions", "/api/successions", Access.Of([.. SuccessionRules.Offices]), "待确认的密钥接替",
             "Lists key succession requests awaiting the caller's confirmation.",
-            SuccessionApi.Waiting) with { Answer = typeof(ImmutableArray<WaitingSuccession>) },
+            Use<SuccessionApi>(api => api.Waiting)) with { Answer = typeof(ImmutableArray<WaitingSuccession>) },
         Get("custodian_keys", "/api/tenders/{tender}/custodian-keys", Access.Of(Role.Tenderee, Role.Custodian), "待确认的保管人新密钥",
             "Lists custodians' new keys awaiting confirmation by the tenderee and the other custodians.",
-            SuccessionApi.CustodianKeys)
+            Use<SuccessionApi>(api => api.CustodianKeys))
             with { Answer = typeof(ImmutableArray<CustodianKeyToConfirm>) },
-        Get("party", "/api/parties/{party}", Access.Anybody, "主体信息", "Returns a party's public details.", PartyApi.View)
+        Get("party", "/api/parties/{party}", Access.Anybody, "主体信息", "Returns a party's public details.",
+            Use<PartyApi>(api => api.View))
             with { Answer = typeof(PublicParty) },
-        Get("parties", "/api/parties", Access.Anybody, "主体列表", "Lists legal persons, most recently registered first.", PortalApi.Parties)
+        Get("parties", "/api/parties", Access.Anybody, "主体列表", "Lists legal persons, most recently registered first.",
+            Use<PortalApi>(api => api.Parties))
             with
             {
                 Answer = typeof(CreditPage),
                 Query = [("q", "words of a name, or the beginning of a code"), ("kind", "such as bidder"), .. PortalApi.Paged],
             },
         Get("credit", "/api/parties/{party}/credit", Access.Anybody, "主体公开记录", "The public facts of a legal person, each with its event.",
-            PortalApi.Credit) with { Answer = typeof(CreditView), Query = PortalApi.Paged },
+            Use<PortalApi>(api => api.Credit)) with { Answer = typeof(CreditView), Query = PortalApi.Paged },
         Get("registration", "/api/parties/{party}/registration", Access.LoggedIn, "登记信息",
-            "Certificates and roles, for the party itself and the security administrator.", PartyApi.Registration)
+            "Certificates and roles, for the party itself and the security administrator.",
+            Use<PartyApi>(api => api.Registration))
             with { Answer = typeof(PartyView) },
 
         Post("search_registrations", "/api/registrations/searches", Access.Of(Role.SecurityAdministrator), "登记主体检索",
-            "Registered parties by name, code or kind.", PartySearchApi.Search)
+            "Registered parties by name, code or kind.", Use<PartySearchApi>(api => api.Search))
             with { Content = typeof(PartyQuery), Answer = typeof(PartyPage) },
         Get("ending_certificates", "/api/certificates/ending", Access.Of(Role.SecurityAdministrator), "将到期的证书",
-            "Lists certificates in use that have expired or expire within a given number of days.", PartySearchApi.Ending) with
+            "Lists certificates in use that have expired or expire within a given number of days.",
+            Use<PartySearchApi>(api => api.Ending)) with
             {
                 Answer = typeof(ImmutableArray<EndingCertificate>), Query = [("days", "days ahead, 30 where nothing is said")],
             },
 
         // ---- 系统
         Get("settings", "/api/settings", Access.Anybody, "系统公告与联系方式",
-            "Returns the system notices and contact details shown on every page.", SettingsApi.View)
+            "Returns the system notices and contact details shown on every page.",
+            Use<SettingsApi>(api => api.View))
             with { Answer = typeof(SettingsView) },
         SettingsAct<SettingsCommand.PutUpNotice>("发布系统公告", "Publishes a notice on every page for a given period."),
         SettingsAct<SettingsCommand.TakeDownNotice>("撤下系统公告", "Removes a system notice early."),
         SettingsAct<SettingsCommand.ChangeContact>("更改联系方式", "Changes telephone, business hours and address on every page."),
         Get("calendars", "/api/calendars", Access.Anybody, "放假安排与工作日历", "Every year whose notice of holidays is known, and notices that wait to be confirmed.",
-            CalendarsApi.View) with { Answer = typeof(CalendarsView) },
+            Use<CalendarsApi>(api => api.View)) with { Answer = typeof(CalendarsView) },
         Get("law", "/api/law", Access.Anybody, "时限与限额",
             "Lists all revisions of the rule packs of statutory time limits and thresholds, with the centre's settings applied.",
-            LawApi.Packs)
+            Use<LawApi>(api => api.Packs))
             with { Answer = typeof(ImmutableArray<LawPack>) },
-        Get("clock", "/api/law/clock", Access.Anybody, "推算时限", "Calculates a statutory time limit, with its legal basis and the days excluded.", LawApi.Clock)
+        Get("clock", "/api/law/clock", Access.Anybody, "推算时限", "Calculates a statutory time limit, with its legal basis and the days excluded.",
+            Use<LawApi>(api => api.Clock))
             with { Answer = typeof(ClockAnswer), Query = LawApi.Asked },
         CalendarAct<CalendarCommand.EnterHolidays>(CalendarRules.Enters, "录入放假安排", "Enters a notice of holidays with its original."),
         CalendarAct<CalendarCommand.ConfirmHolidays>(CalendarRules.Confirms, "复核放假安排", "Confirms a notice of holidays: it is in force from then on."),
@@ -110,7 +116,7 @@ internal static class Acts
             "Returns a holiday notice for correction because it differs from the original."),
         Get("house", "/api/house", Access.Of(Role.SystemAdministrator), "运行状态详情",
             "Returns the node's status, excluding values that change with submissions.",
-            SettingsApi.House) with { Answer = typeof(NodeStatus) },
+            Use<SettingsApi>(api => api.House)) with { Answer = typeof(NodeStatus) },
         .. JobsApi.All,
 
         // ---- 信用
@@ -124,28 +130,31 @@ internal static class Acts
 
         // ---- 审计
         Post("search_acts", "/api/acts/searches", Access.Of(Role.AuditAdministrator, Role.Auditor, Role.Supervisor), "操作历史",
-            "Returns the event history visible to a supervisor.", AuditApi.Search)
+            "Returns the event history visible to a supervisor.", Use<AuditApi>(api => api.Search))
             with { Content = typeof(AuditForm), Answer = typeof(ActPage) },
         Post("search_restricted_acts", "/api/acts/restricted-searches", Access.Of(Role.AuditAdministrator), "连同登录与角色检索",
-            "Searches the full history, including logins, access and roles; needs a reason and is logged first.", AuditApi.SearchRestricted)
+            "Searches the full history, including logins, access and roles; needs a reason and is logged first.",
+            Use<AuditApi>(api => api.SearchRestricted))
             with { Content = typeof(AuditForm), Answer = typeof(ActPage) },
         Post("check_journal", "/api/journal/checks", Access.Of(Role.AuditAdministrator), "核验日志链",
-            "Begins a check of the whole chain of the journal.", AuditApi.Check) with { Answer = typeof(JournalCheckAnswer) },
+            "Begins a check of the whole chain of the journal.", Use<AuditApi>(api => api.Check)) with { Answer = typeof(JournalCheckAnswer) },
         Get("journal_check", "/api/journal/checks", Access.Of(Role.AuditAdministrator), "日志链核验结果",
             "Returns the status of the latest journal chain check.",
-            AuditApi.LastCheck) with { Answer = typeof(JournalCheckAnswer) },
+            Use<AuditApi>(api => api.LastCheck)) with { Answer = typeof(JournalCheckAnswer) },
 
         // ---- 测试 CA
         Get("issuers", "/api/issuers", Access.Anybody, "受信任的证书颁发机构", "The CA certificates that are trusted here, PEM.",
-            TestCaApi.Issuers) with { MediaType = "application/x-pem-file" },
+            Use<TestCaApi>(api => api.Issuers)) with { MediaType = "application/x-pem-file" },
         Get("centres", "/api/centres", Access.Anybody, "本系统的交易中心", "The centres of this installation, the first one first.", SettingsApi.Centres)
             with { Answer = typeof(ImmutableArray<CentreLine>) },
         Get("centre_certificates", "/api/centre/certificates", Access.Anybody, "交易中心历任证书",
-            "All certificates with which the centre and its log ever signed.", TestCaApi.Former) with { MediaType = "application/x-pem-file" },
+            "All certificates with which the centre and its log ever signed.",
+            Use<TestCaApi>(api => api.Former)) with { MediaType = "application/x-pem-file" },
         Get("centre_certificate", "/api/centre", Access.Anybody, "交易中心证书",
-            "The centre's signing and encryption certificates, PEM.", TestCaApi.Centre) with { MediaType = "application/x-pem-file" },
+            "The centre's signing and encryption certificates, PEM.", Use<TestCaApi>(api => api.Centre)) with { MediaType = "application/x-pem-file" },
         Post("issue_test_certificate", "/api/test-ca/certificates", Access.Anybody, "签发测试证书（仅供测试）",
-            "Issues a TEST ONLY certificate for a key whose holder signed certify/1; only where the test CA is on.", TestCaApi.Issue)
+            "Issues a TEST ONLY certificate for a key whose holder signed certify/1; only where the test CA is on.",
+            Use<TestCaApi>(api => api.Issue))
             with { Content = typeof(CertifyRequest), Answer = typeof(CertifyAnswer), Rate = RateClass.Door },
 
         // ---- 演示
@@ -153,34 +162,39 @@ internal static class Acts
 
         // ---- 文件
         Post("begin_upload", "/api/uploads", Access.LoggedIn, "开始上传", "Begins an upload, or finds the unfinished one of the same file.",
-            UploadApi.Begin) with { Content = typeof(BeginUpload), Answer = typeof(UploadState), YieldsToLoad = true },
+            Use<UploadApi>(api => api.Begin)) with { Content = typeof(BeginUpload), Answer = typeof(UploadState), YieldsToLoad = true },
         Get("upload", "/api/uploads/{upload}", Access.LoggedIn, "上传进度",
-            "Returns how many bytes of the caller's upload are durably stored.", UploadApi.State)
-            with { Answer = typeof(UploadState), AnswerHeaders = [ApiHeader.UploadOffset] },
+            "Returns how many bytes of the caller's upload are durably stored.",
+            Use<UploadApi>(api => api.State))
+            with { IsTimeCritical = true, Answer = typeof(UploadState), AnswerHeaders = [ApiHeader.UploadOffset] },
         new("upload_offset", "HEAD", "/api/uploads/{upload}", Access.LoggedIn, "上传进度",
             "Returns the upload's progress in the Upload-Offset header.",
-            UploadApi.State) { AnswerHeaders = [ApiHeader.UploadOffset] },
+            Use<UploadApi>(api => api.State)) { IsTimeCritical = true, AnswerHeaders = [ApiHeader.UploadOffset] },
         new("append_upload", "PATCH", "/api/uploads/{upload}", Access.LoggedIn, "上传分块",
-            "Appends a chunk at the offset named in the header Upload-Offset.", UploadApi.Append)
+            "Appends a chunk at the offset named in the header Upload-Offset.",
+            Use<UploadApi>(api => api.Append))
             {
                 Answer = typeof(UploadState), MediaType = "application/octet-stream", BodyLimit = ApiLimits.ChunkBytes,
                 RequestHeaders = [ApiHeader.UploadOffset], AnswerHeaders = [ApiHeader.UploadOffset],
             },
         Post("complete_upload", "/api/uploads/{upload}/complete", Access.LoggedIn, "完成上传",
-            "Verifies the upload against its digest and stores it.", UploadApi.Complete) with { Answer = typeof(DocumentState) },
+            "Verifies the upload against its digest and stores it.", Use<UploadApi>(api => api.Complete)) with { Answer = typeof(DocumentState) },
         Post("upload_whole", "/api/uploads/{digest}/whole", Access.LoggedIn, "上传小文件",
-            "Uploads a small file in one request; a retry returns the stored file.", UploadApi.Whole)
+            "Uploads a small file in one request; a retry returns the stored file.",
+            Use<UploadApi>(api => api.Whole))
             with
             {
                 Answer = typeof(DocumentState), MediaType = "application/octet-stream", BodyLimit = ApiLimits.WholeBytes, YieldsToLoad = true,
                 Query = [(UploadApi.ClassQuery, "public, sealed or restricted")],
             },
         Get("document", "/api/documents/{digest}", Access.Anybody, "下载文件",
-            "Downloads a document by its digest; an unpublished document requires access to it.", DocumentApi.Download)
+            "Downloads a document by its digest; an unpublished document requires access to it.",
+            Use<DocumentApi>(api => api.Download))
             with { MediaType = "application/octet-stream", HasRanges = true },
 
         // ---- 项目
-        Get("notices", "/api/notices", Access.Anybody, "公告公示列表", "Notices of all lots, newest first.", PortalApi.Notices)
+        Get("notices", "/api/notices", Access.Anybody, "公告公示列表", "Notices of all lots, newest first.",
+            Use<PortalApi>(api => api.Notices))
             with
             {
                 Answer = typeof(NoticePage),
@@ -191,49 +205,57 @@ internal static class Acts
                 ],
             },
         Get("notice_feed", "/api/notices/feed", Access.Anybody, "公告订阅", "The newest notices as an Atom feed, with the portal's filters.",
-            PortalApi.Feed) with { MediaType = Components.NoticeFeed.MediaType, Query = PortalApi.Filters },
-        Get("awards", "/api/awards", Access.Anybody, "中标结果", "Lists awards with savings and totals.", PortalApi.Awards)
+            Use<PortalApi>(api => api.Feed)) with { MediaType = Components.NoticeFeed.MediaType, Query = PortalApi.Filters },
+        Get("awards", "/api/awards", Access.Anybody, "中标结果", "Lists awards with savings and totals.",
+            Use<PortalApi>(api => api.Awards))
             with { Answer = typeof(AwardPage), Query = PortalApi.AwardFilters },
         Get("awards_csv", "/api/awards.csv", Access.Anybody, "中标结果（CSV）", "The matching awards as a table, at most 10,000.",
-            PortalApi.AwardsAsCsv) with { MediaType = "text/csv", Query = PortalApi.AwardFilters },
+            Use<PortalApi>(api => api.AwardsAsCsv)) with { MediaType = "text/csv", Query = PortalApi.AwardFilters },
         Get("awards_workbook", "/api/awards.xlsx", Access.Anybody, "中标结果（Excel）", "The matching awards as a workbook, at most 10,000.",
-            PortalApi.AwardsAsWorkbook) with
+            Use<PortalApi>(api => api.AwardsAsWorkbook)) with
             {
                 MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", Query = PortalApi.AwardFilters,
             },
         Get("bill_template", "/api/bill-template.xlsx", Access.Anybody, "工程量清单模板", "The workbook that a tender's own bill is made from.",
             DocumentApi.BillTemplate) with { MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" },
-        Get("tender", "/api/tenders/{tender}", Access.Anybody, "招标项目", "Returns a tender's public details.", TenderApi.View)
-            with { Answer = typeof(TenderView) },
+        Get("tender", "/api/tenders/{tender}", Access.Anybody, "招标项目", "Returns a tender's public details.",
+            Use<TenderApi>(api => api.View))
+            with { IsTimeCritical = true, Answer = typeof(TenderView) },
         Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "加密资料",
             "Returns the sealing terms for the offline page: the signed policy and schedule, terms and certificates.", SealingTermsApi.Download)
-            with { Answer = typeof(SealingTerms) },
+            with { IsTimeCritical = true, Answer = typeof(SealingTerms) },
         Get("opening", "/api/tenders/{tender}/lots/{lot}/opening", Access.Anybody, "开标室", "The opening room, once the opening began.",
-            TenderApi.Opening) with { Answer = typeof(OpeningView) },
+            Use<TenderApi>(api => api.Opening)) with { IsTimeCritical = true, Answer = typeof(OpeningView) },
         Get("mine", "/api/tenders/{tender}/mine", Access.LoggedIn, "我的投标与待办",
-            "The caller's own bids, and what it can do next with the text to sign.", TenderApi.Mine)
-            with { Answer = typeof(TenderViewForActor) },
+            "The caller's own bids, and what it can do next with the text to sign.",
+            Use<TenderApi>(api => api.Mine))
+            with { IsTimeCritical = true, Answer = typeof(TenderViewForActor) },
         Get("own_file", "/api/tenders/{tender}/lots/{lot}/own-files/{part}", Access.Of(Role.Bidder), "取回本人密封文件",
-            "The sealed file of the caller's own current bid, as it is stored.", DocumentApi.OwnSealed)
-            with { MediaType = "application/vnd.bidseal" },
+            "The sealed file of the caller's own current bid, as it is stored.",
+            Use<DocumentApi>(api => api.OwnSealed))
+            with { IsTimeCritical = true, MediaType = "application/vnd.bidseal" },
         Get("bid_content", "/api/tenders/{tender}/lots/{lot}/contents/{digest}", BidReaders, "查阅投标内容",
-            "The opened content of a bid, for a member of the lot's committee, and for the purchaser that checks qualifications.", DocumentApi.BidContent)
+            "The opened content of a bid, for a member of the lot's committee, and for the purchaser that checks qualifications.",
+            Use<DocumentApi>(api => api.BidContent))
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/zip"] },
         Get("bid_paper", "/api/tenders/{tender}/lots/{lot}/contents/{digest}/papers/{number}", BidReaders,
-            "查阅投标文件", "Returns one file of an opened bid by its zero-based index.", DocumentApi.BidPaper)
+            "查阅投标文件", "Returns one file of an opened bid by its zero-based index.",
+            Use<DocumentApi>(api => api.BidPaper))
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
         Get("contract_file", "/api/tenders/{tender}/lots/{lot}/contract-files/{digest}", ContractFileApi.Readers, "合同文本",
-            "A file of the contract's whole text, for its parties, supervisor and auditor; access is logged.", ContractFileApi.Download)
+            "A file of the contract's whole text, for its parties, supervisor and auditor; access is logged.",
+            Use<ContractFileApi>(api => api.Download))
             with { MediaType = "application/octet-stream" },
         Get("release_kit", "/api/tenders/{tender}/lots/{lot}/release-kit", Access.Of(Role.Bidder), "解密所需数据",
             "Returns the caller's file headers, its paths in the frozen bid list and the session; available after "
             + "fetch_for_release and while key shares are awaited.",
-            OpeningApi.ReleaseKit)
-            with { Answer = typeof(ReleaseKit) },
+            Use<OpeningApi>(api => api.ReleaseKit))
+            with { IsTimeCritical = true, Answer = typeof(ReleaseKit) },
         Get("custody_kit", "/api/tenders/{tender}/lots/{lot}/custody-kit", Access.Of(Role.Custodian), "解封所需数据",
-            "The headers of the released live bids, and the session.", OpeningApi.CustodyKit) with { Answer = typeof(CustodyKit) },
+            "The headers of the released live bids, and the session.", Use<OpeningApi>(api => api.CustodyKit)) with { Answer = typeof(CustodyKit) },
         Get("keeper_kit", "/api/tenders/{tender}/lots/{lot}/keeper-kit", Access.Of(Role.Attestation, Role.Supervisor), "会话密钥保管份",
-            "Returns the caller's share of the session key and the key to encrypt it to, after a restart.", OpeningApi.KeeperKit)
+            "Returns the caller's share of the session key and the key to encrypt it to, after a restart.",
+            Use<OpeningApi>(api => api.KeeperKit))
             with { Answer = typeof(KeeperKit) },
         .. BidderApi.All,
 
@@ -256,10 +278,10 @@ internal static class Acts
         // ---- 监督
         Get("supervision", "/api/supervision", Access.Of(Role.Supervisor), "监督台",
             "Returns the supervision dashboard: openings, warnings and running tenders, from public data.",
-            SupervisionApi.Desk) with { Answer = typeof(SupervisionView) },
+            Use<SupervisionApi>(api => api.Desk)) with { Answer = typeof(SupervisionView) },
 
         Get("stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", SuspensionNoticeApi.Readers, "暂停通知书", "Returns a written suspension notice to its addressees.",
-            SuspensionNoticeApi.Notice) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
+            Use<SuspensionNoticeApi>(api => api.Notice)) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
 
         .. TenderEndpoints.All,
         .. EvaluationEndpoints.All,
@@ -286,34 +308,41 @@ internal static class Acts
         .. LedgerEndpoints.All,
 
         // ---- 公开日志
-        Get("log_key", "/api/log/key", Access.Anybody, "日志公钥", "The log's public key.", LogApi.Key) with { MediaType = "text/plain" },
+        Get("log_key", "/api/log/key", Access.Anybody, "日志公钥", "The log's public key.",
+            Use<LogApi>(api => api.Key)) with { IsTimeCritical = true, MediaType = "text/plain" },
         Get("log_keys", "/api/log/keys", Access.Anybody, "日志历任公钥", "Lists all log keys, current first; verify each checkpoint with the key of its time.",
-            LogApi.Keys) with { MediaType = "text/plain" },
+            Use<LogApi>(api => api.Keys)) with { IsTimeCritical = true, MediaType = "text/plain" },
         Get("log_stamps", "/api/log/stamps", Access.Anybody, "日志时间戳", "Lists timestamped checkpoints and whether a timestamp authority is responding.",
-            LogApi.Stamps) with { Answer = typeof(StampBook) },
+            Use<LogApi>(api => api.Stamps)) with { Answer = typeof(StampBook) },
         Get("revocations", "/api/revocations", Access.Anybody, "证书吊销列表", "Lists every certificate revocation list used here, and the URLs that are failing.",
-            LogApi.Revocations) with { Answer = typeof(RevocationBook) },
-        Get("checkpoint", "/api/log/checkpoint", Access.Anybody, "日志检查点", "The newest signed checkpoint.", LogApi.Checkpoint)
-            with { MediaType = "text/plain" },
-        Get("tile", "/api/log/tile/{**path}", Access.Anybody, "日志分片", "A tile of the log (c2sp.org/tlog-tiles).", LogApi.Tile)
+            Use<LogApi>(api => api.Revocations)) with { Answer = typeof(RevocationBook) },
+        Get("checkpoint", "/api/log/checkpoint", Access.Anybody, "日志检查点", "The newest signed checkpoint.",
+            Use<LogApi>(api => api.Checkpoint))
+            with { IsTimeCritical = true, MediaType = "text/plain" },
+        Get("tile", "/api/log/tile/{**path}", Access.Anybody, "日志分片", "A tile of the log (c2sp.org/tlog-tiles).",
+            Use<LogApi>(api => api.Tile))
             with { MediaType = "application/octet-stream" },
         Get("log_proof", "/api/log/proofs/{leaf}", Access.Anybody, "存在性证明",
-            "The tlog-proof of a blinded leaf; anyone with a receipt can compute the leaf.", LogApi.Proof)
-            with { MediaType = "text/plain" },
+            "The tlog-proof of a blinded leaf; anyone with a receipt can compute the leaf.",
+            Use<LogApi>(api => api.Proof))
+            with { IsTimeCritical = true, MediaType = "text/plain" },
 
         // ---- 档案
         Get("record", "/api/tenders/{tender}/record", Access.Anybody, "公开档案",
-            "Downloads a closed tender's public archive (record/1).", RecordApi.Public)
+            "Downloads a closed tender's public archive (record/1).", Use<RecordApi>(api => api.Public))
             with { MediaType = "application/zip" },
-        Get("records", "/api/records", Access.Anybody, "公开档案列表", "Lists the public archives with their digests.", PortalApi.Records)
+        Get("records", "/api/records", Access.Anybody, "公开档案列表", "Lists the public archives with their digests.",
+            Use<PortalApi>(api => api.Records))
             with { Answer = typeof(RecordList), Query = PortalApi.Paged },
-        Get("record_of", "/api/records/{digest}", Access.Anybody, "按校验码查档案", "Finds the public archive with this digest.", PortalApi.RecordOf)
+        Get("record_of", "/api/records/{digest}", Access.Anybody, "按校验码查档案", "Finds the public archive with this digest.",
+            Use<PortalApi>(api => api.RecordOf))
             with { Answer = typeof(FoundRecord) },
         Get("restricted_record", "/api/tenders/{tender}/restricted-record", Readers, "受限档案",
-            "The restricted archive, for supervisor and auditor.", RecordApi.Restricted) with { MediaType = "application/zip" },
+            "The restricted archive, for supervisor and auditor.", Use<RecordApi>(api => api.Restricted)) with { MediaType = "application/zip" },
 
         // ---- 运行
-        Get("health", "/api/health", Access.Anybody, "运行状态", "Returns the health of the disk, stores, log, clock and read models; 503 if the centre is unavailable.", HealthApi.Health)
+        Get("health", "/api/health", Access.Anybody, "运行状态", "Returns the health of the disk, stores, log, clock and read models; 503 if the centre is unavailable.",
+            Use<HealthApi>(api => api.Health))
             with { Answer = typeof(Health), AnswersUnavailable = true },
     ];
 

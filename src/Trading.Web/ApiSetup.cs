@@ -20,9 +20,15 @@ public static class ApiSetup
         services.AddSingleton<ISearchSyntax, PortalSearchSyntax>();
         services.AddSingleton<ITurnedAway, OffersTurnedAway>();
         services.AddSingleton<StepUpCheck>();
-        services.AddSingleton<HttpCommands>();
+        services.AddSingleton<ApiMap>();
+        services.AddSingleton<ReadYourWritesMiddleware>();
         services.AddSingleton<RateLimits>();
         services.AddSingleton(new Backlog());
+        foreach (var type in typeof(ApiSetup).Assembly.GetTypes().Where(type => type.IsClass && type.IsAssignableTo(typeof(IApiService))))
+        {
+            services.AddScoped(type);
+        }
+
         return services;
     }
 

@@ -233,6 +233,7 @@ public static class Centre
         app.UseMiddleware<OriginDoor>();
         app.UseMiddleware<RateDoor>();
         app.UseAuthorization();
+        app.UseMiddleware<ReadYourWritesMiddleware>();
         app.MapTradingApi();
         app.MapTradingPages();
         app.MapTradingRooms();

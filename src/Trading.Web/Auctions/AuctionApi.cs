@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Application.Auctions;
 using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Auctions;
@@ -13,18 +14,21 @@ using Trading.Web.Api;
 namespace Trading.Web.Auctions;
 
 /// <summary>Read endpoints of auctions.</summary>
-internal static class AuctionApi
+internal sealed class AuctionApi(
+    IAuctions auctions, IDocumentStore documents, BidPapers bidFiles, IAuctionRecords auctionRecords,
+    AuctionFirms auctionFirms, IGrainFactory grains)
+    : IApiService
 {
     /// <summary>Offers of one page.</summary>
     private const int PageLength = 100;
 
-    public static Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(call.Get<IAuctions>().All.Take(500).ToImmutableArray()));
+    public Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(auctions.All.Take(500).ToImmutableArray()));
 
     /// <summary>Asked of the grain, so that who just acted sees it.</summary>
-    public static async Task<IResult> Room(ApiCall call) =>
+    public async Task<IResult> Room(ApiCall call) =>
         await Grain(call).View() is { } room ? Answers.Json(room) : throw new RefusedException(Problems.NotFound);
 
-    public static async Task<IResult> Offers(ApiCall call)
+    public async Task<IResult> Offers(ApiCall call)
     {
         long? below = call.Query("below") is { } text ? call.Parse("query/below", text, one => long.Parse(one, NumberStyles.None, CultureInfo.InvariantCulture)) : null;
         return await Grain(call).Offers(PageLength, below) is { } offers
@@ -32,13 +36,13 @@ internal static class AuctionApi
             : throw new RefusedException(Problems.NotFound);
     }
 
-    public static async Task<IResult> Actions(ApiCall call) =>
+    public async Task<IResult> Actions(ApiCall call) =>
         await Grain(call).ActionsOf(call.Actor) is { } actions ? Answers.Json(actions) : throw new RefusedException(Problems.NotFound);
 
-    public static async Task<IResult> Lottery(ApiCall call) =>
+    public async Task<IResult> Lottery(ApiCall call) =>
         await Grain(call).LotteryActionsOf(call.Actor) is { } actions ? Answers.Json(actions) : throw new RefusedException(Problems.NotFound);
 
-    public static async Task<IResult> Applicants(ApiCall call)
+    public async Task<IResult> Applicants(ApiCall call)
     {
         var auction = await Grain(call).Dossier() ?? throw new RefusedException(Problems.NotFound);
         call.Actor.RequireCentre(auction.Announced?.Centre);
@@ -51,13 +55,13 @@ internal static class AuctionApi
     }
 
     /// <summary>For reception; the look is recorded.</summary>
-    public static async Task<IResult> Paper(ApiCall call)
+    public async Task<IResult> Paper(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var auction = await Grain(call).Dossier();
         call.Actor.RequireCentre(auction?.Announced?.Centre);
         var isOfBidder = auction?.Bidders.Values.Any(bidder => bidder.Papers.Contains(digest)) == true;
-        var content = isOfBidder ? await call.Get<IDocumentStore>().Open(digest, call.Aborted) : null;
+        var content = isOfBidder ? await documents.Open(digest, call.Aborted) : null;
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
@@ -68,7 +72,7 @@ internal static class AuctionApi
     }
 
     /// <summary>It may name who complained: for authority, centre and seller, and the look is recorded.</summary>
-    public static async Task<IResult> StopNotice(ApiCall call)
+    public async Task<IResult> StopNotice(ApiCall call)
     {
         var number = call.Route("stop", text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read) ? read : throw new FormatException("A stop has a whole number."));
         if (await Grain(call).View() is not { } room || !MayReadNotices(room, call.Actor) || room.Stops?.FirstOrDefault(one => one.Number == number)?.File is not { } file)
@@ -77,27 +81,30 @@ internal static class AuctionApi
         }
 
         await call.Viewed(null, null, file);
-        var kind = await call.Get<BidPapers>().KindOf(file, call.Aborted);
-        var content = await call.Get<IDocumentStore>().Open(file, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var kind = await bidFiles.KindOf(file, call.Aborted);
+        var content = await documents.Open(file, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         return Answers.File(call.Http, content, "application/octet-stream", $"暂停通知书.{kind}");
     }
 
     public static bool MayReadNotices(AuctionRoom room, Actor actor) =>
         actor.Role is Role.Tenderee or Role.Agency ? actor.Party == room.Terms.Seller : AuctionEndpoints.Addressed.Roles.Contains(actor.Role) && actor.Serves(room.Centre);
 
-    public static async Task<IResult> Deposits(ApiCall call)
+    public async Task<IResult> Deposits(ApiCall call)
     {
         call.Actor.RequireCentre((await Grain(call).Dossier())?.Announced?.Centre);
         await call.Viewed(null, null, default);
         return Answers.Json(await Book(call).All());
     }
 
-    public static Task<IResult> Record(ApiCall call) => Task.FromResult(Answers.File(
-        call.Http, call.Get<IAuctionRecords>().Open(IdOf(call)) ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}.record.zip"));
+    public Task<IResult> Record(ApiCall call) => Task.FromResult(Answers.File(
+        call.Http, auctionRecords.Open(IdOf(call)) ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}.record.zip"));
+
+    public async Task<IResult> Hosts(ApiCall call) =>
+        Answers.Json(await auctionFirms.Available(call.Aborted));
 
     private static AuctionId IdOf(ApiCall call) => call.Route("auction", AuctionId.Create);
 
-    private static IAuctionGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IAuctionGrain>(IdOf(call).Value);
+    private IAuctionGrain Grain(ApiCall call) => grains.GetGrain<IAuctionGrain>(IdOf(call).Value);
 
-    private static IDepositGrain Book(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IDepositGrain>(IdOf(call).Value);
+    private IDepositGrain Book(ApiCall call) => grains.GetGrain<IDepositGrain>(IdOf(call).Value);
 }

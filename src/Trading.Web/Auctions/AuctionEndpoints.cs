@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Trading.Application.Auctions;
 using Trading.Client.Messages;
 using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
@@ -28,36 +27,40 @@ internal static class AuctionEndpoints
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("auctions", "/api/auctions", Access.Anybody, "竞价列表", "The last 500 auctions.", AuctionApi.List)
+        Get("auctions", "/api/auctions", Access.Anybody, "竞价列表", "The last 500 auctions.",
+            Use<AuctionApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<AuctionRoom>) },
         Get("auction_hosts", "/api/auction-hosts", Access.Anybody, "拍卖机构和拍卖师", "Lists the firms and auctioneers that an auction can name.",
-            async call => Answers.Json(await call.Get<AuctionFirms>().Available(call.Aborted))) with { Answer = typeof(ImmutableArray<AuctionHost>) },
+            Use<AuctionApi>(api => api.Hosts)) with { Answer = typeof(ImmutableArray<AuctionHost>) },
         Get("auction", "/api/auctions/{auction}", Access.Anybody, "竞价大厅", "Returns an auction's current public state; bidders are anonymous until it ends.",
-            AuctionApi.Room) with { Answer = typeof(AuctionRoom) },
-        Get("auction_offers", "/api/auctions/{auction}/offers", Access.Anybody, "报价记录", "100 offers, the newest first.", AuctionApi.Offers)
-            with { Answer = typeof(ImmutableArray<OfferView>), Query = [("below",
+            Use<AuctionApi>(api => api.Room)) with { IsTimeCritical = true, Answer = typeof(AuctionRoom) },
+        Get("auction_offers", "/api/auctions/{auction}/offers", Access.Anybody, "报价记录", "100 offers, the newest first.",
+            Use<AuctionApi>(api => api.Offers))
+            with { IsTimeCritical = true, Answer = typeof(ImmutableArray<OfferView>), Query = [("below",
                 "only offers before this position in the offer history")] },
-        Get("auction_hand", "/api/auctions/{auction}/hand", Parts, "我在本次竞价", "The caller's own part in an auction.", AuctionApi.Actions)
-            with { Answer = typeof(AuctionActions) },
+        Get("auction_hand", "/api/auctions/{auction}/hand", Parts, "我在本次竞价", "The caller's own part in an auction.",
+            Use<AuctionApi>(api => api.Actions))
+            with { IsTimeCritical = true, Answer = typeof(AuctionActions) },
         Get("lottery_hand", "/api/auctions/{auction}/lottery", Drawers, "摇号待办",
             "Returns a lottery party's available actions and the data they need.",
-            AuctionApi.Lottery) with { Answer = typeof(DrawActions) },
+            Use<AuctionApi>(api => api.Lottery)) with { Answer = typeof(DrawActions) },
         Get("auction_applicants", "/api/auctions/{auction}/applicants", Access.Of(Role.Reception), "报名单位", "Lists the applicants; access is logged.",
-            AuctionApi.Applicants) with { Answer = typeof(ImmutableArray<AuctionApplicant>) },
+            Use<AuctionApi>(api => api.Applicants)) with { Answer = typeof(ImmutableArray<AuctionApplicant>) },
         Get("auction_paper", "/api/auctions/{auction}/papers/{digest}", Access.Of(Role.Reception), "报名材料", "Downloads an application document; access is logged.",
-            AuctionApi.Paper) with { MediaType = "application/pdf" },
+            Use<AuctionApi>(api => api.Paper)) with { MediaType = "application/pdf" },
         Get("auction_stop_notice", "/api/auctions/{auction}/stops/{stop}/notice", Addressed, "竞价暂停通知书",
-            "Returns a written suspension notice to its addressees; access is logged.", AuctionApi.StopNotice) with { MediaType = "application/octet-stream" },
+            "Returns a written suspension notice to its addressees; access is logged.",
+            Use<AuctionApi>(api => api.StopNotice)) with { MediaType = "application/octet-stream" },
         Get("auction_record", "/api/auctions/{auction}/record", Access.Anybody, "竞价档案",
             "Downloads a finished auction's public archive, from which anyone can replay it.",
-            AuctionApi.Record) with { MediaType = "application/zip" },
+            Use<AuctionApi>(api => api.Record)) with { MediaType = "application/zip" },
 
         .. Commands.ForAll<AuctionCommand>(
             Commands.For<MakeOffer>() with { Rate = RateClass.Offer, YieldsToLoad = true },
             Commands.For<SealFinalOffer>() with { Rate = RateClass.Offer }),
 
         Get("deposits", "/api/auctions/{auction}/deposits", Access.Of(Role.Finance), "保证金登记", "The deposits for an auction; access is logged.",
-            AuctionApi.Deposits) with { Answer = typeof(ImmutableArray<Deposit>) },
+            Use<AuctionApi>(api => api.Deposits)) with { Answer = typeof(ImmutableArray<Deposit>) },
         .. (Commands with { Path = "/api/auctions/{auction}/deposits/" }).ForAll<DepositCommand>(),
     ];
 }

@@ -8,19 +8,21 @@ using Trading.Web.Api;
 namespace Trading.Web.Complaints;
 
 /// <summary>Endpoints of complaints. A case that the caller may not see returns 404.</summary>
-internal static class ComplaintApi
+internal sealed class ComplaintApi(IComplaints complaints, IDocumentStore documents, IGrainFactory grains) : IApiService
 {
     /// <summary>Published decisions in one answer.</summary>
     private const int Listed = 500;
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("rulings", "/api/complaints", Access.Anybody, "投诉处理决定", "The last 500 published decisions on complaints.", List)
+        ApiEndpoint.Get("rulings", "/api/complaints", Access.Anybody, "投诉处理决定", "The last 500 published decisions on complaints.",
+            ApiEndpoint.Use<ComplaintApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<PublishedRuling>) },
-        ApiEndpoint.Get("complaint", "/api/complaints/{complaint}", Access.LoggedIn, "投诉案件", "Returns the parts of a complaint that the caller may see.", View)
+        ApiEndpoint.Get("complaint", "/api/complaints/{complaint}", Access.LoggedIn, "投诉案件", "Returns the parts of a complaint that the caller may see.",
+            ApiEndpoint.Use<ComplaintApi>(api => api.View))
             with { Answer = typeof(ComplaintView) },
         ApiEndpoint.Get("complaint_file", "/api/complaints/{complaint}/files/{digest}", Access.LoggedIn, "投诉案件附件",
-            "Downloads a case attachment that the caller may see.", File)
+            "Downloads a case attachment that the caller may see.", ApiEndpoint.Use<ComplaintApi>(api => api.File))
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
         .. new CommandRoute("/api/complaints/{complaint}/acts/", call => IdOf(call).Value).ForAll<ComplaintCommand>(),
     ];
@@ -39,16 +41,16 @@ internal static class ComplaintApi
         return null;
     }
 
-    private static Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(call.Get<IComplaints>().Published(Listed)));
+    private Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(complaints.Published(Listed)));
 
-    private static async Task<IResult> View(ApiCall call) => Answers.Json((await Seen(call)).View);
+    private async Task<IResult> View(ApiCall call) => Answers.Json((await Seen(call)).View);
 
-    private static async Task<IResult> File(ApiCall call)
+    private async Task<IResult> File(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var (_, view) = await Seen(call);
         var file = view.Papers.SelectMany(paper => paper.Files).Append(view.Ruling?.File).FirstOrDefault(one => one?.Sm3 == digest);
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        var content = file is null ? null : await documents.Open(digest, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
@@ -59,10 +61,10 @@ internal static class ComplaintApi
             : Answers.File(call.Http, content, "application/octet-stream", $"{Path.GetFileNameWithoutExtension(file.Name)}.{file.Kind}");
     }
 
-    private static async Task<(Actor Actor, ComplaintView View)> Seen(ApiCall call) =>
+    private async Task<(Actor Actor, ComplaintView View)> Seen(ApiCall call) =>
         await Find(Grain(call), call.Roles.Select(call.As)) ?? throw new RefusedException(Problems.NotFound);
 
     private static ComplaintId IdOf(ApiCall call) => call.Route("complaint", ComplaintId.Create);
 
-    private static IComplaintGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IComplaintGrain>(IdOf(call).Value);
+    private IComplaintGrain Grain(ApiCall call) => grains.GetGrain<IComplaintGrain>(IdOf(call).Value);
 }

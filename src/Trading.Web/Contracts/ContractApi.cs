@@ -10,7 +10,9 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Contracts;
 
 /// <summary>Contracts that are performed: what anybody may see, what their parties need, and the files that go with acts.</summary>
-internal static class ContractApi
+internal sealed class ContractApi(
+    IContracts contracts, IContractRecords contractRecords, IDocumentStore documents, IGrainFactory grains)
+    : IApiService
 {
     private const string ActPath = "/api/contracts/{contract}/acts/";
 
@@ -22,37 +24,41 @@ internal static class ContractApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("contracts", "/api/contracts", Access.Anybody, "合同履行列表", "The last 500 contracts that are performed here.", List)
+        Get("contracts", "/api/contracts", Access.Anybody, "合同履行列表", "The last 500 contracts that are performed here.",
+            Use<ContractApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<PublicContract>) },
-        Get("contract", "/api/contracts/{contract}", Access.Anybody, "合同履行", "Returns a contract's public details.", View) with { Answer = typeof(PublicContract) },
+        Get("contract", "/api/contracts/{contract}", Access.Anybody, "合同履行", "Returns a contract's public details.",
+            Use<ContractApi>(api => api.View)) with { Answer = typeof(PublicContract) },
         Get("own_contract", "/api/contracts/{contract}/mine", Access.Of([.. Readers]), "我的合同",
-            "Returns the full contract to its parties, signatories and supervisors.", Own) with { Answer = typeof(ContractView) },
-        Get("contract_paper", "/api/contracts/{contract}/files/{digest}", Access.Of([.. Readers]), "合同文书附件", "Downloads a contract attachment; access is logged.", Download)
+            "Returns the full contract to its parties, signatories and supervisors.",
+            Use<ContractApi>(api => api.Own)) with { Answer = typeof(ContractView) },
+        Get("contract_paper", "/api/contracts/{contract}/files/{digest}", Access.Of([.. Readers]), "合同文书附件", "Downloads a contract attachment; access is logged.",
+            Use<ContractApi>(api => api.Download))
             with { MediaType = "application/octet-stream" },
         Get("contract_record", "/api/contracts/{contract}/record", Access.Anybody, "合同公开档案",
             "Downloads a contract's latest public archive: proof that its events were recorded, and the required disclosures.",
-            Record) with { MediaType = "application/zip" },
+            Use<ContractApi>(api => api.Record)) with { MediaType = "application/zip" },
         Get("restricted_contract_record", "/api/contracts/{contract}/restricted-record", Access.Of([.. Readers]), "合同受限档案",
             "Downloads a contract's restricted archive with all documents and signatures, for its parties and "
             + "supervisors; access is logged.",
-            RestrictedRecord) with { MediaType = "application/zip" },
+            Use<ContractApi>(api => api.RestrictedRecord)) with { MediaType = "application/zip" },
         .. new CommandRoute(ActPath, call => IdOf(call).Value).ForAll<ContractCommand>(),
     ];
 
-    private static Task<IResult> List(ApiCall call) =>
-        Task.FromResult(Answers.Json(call.Get<IContracts>().Page(1, ListLimit).Rows.Select(PublicContract.Of).ToImmutableArray()));
+    private Task<IResult> List(ApiCall call) =>
+        Task.FromResult(Answers.Json(contracts.Page(1, ListLimit).Rows.Select(PublicContract.Of).ToImmutableArray()));
 
-    private static async Task<IResult> View(ApiCall call) => await Grain(call).View() is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
+    private async Task<IResult> View(ApiCall call) => await Grain(call).View() is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
 
-    private static async Task<IResult> Own(ApiCall call) =>
+    private async Task<IResult> Own(ApiCall call) =>
         await Grain(call).ViewFor(call.Actor) is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
 
-    private static Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, call.Get<IContractRecords>().Open(IdOf(call)), ""));
+    private Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, contractRecords.Open(IdOf(call)), ""));
 
     /// <summary>Who may read the contract; of whom another paper asks a signature alone sees it on its page.</summary>
-    private static async Task<IResult> RestrictedRecord(ApiCall call)
+    private async Task<IResult> RestrictedRecord(ApiCall call)
     {
-        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert ? null : await call.Get<IContractRecords>().OpenRestricted(IdOf(call), call.Aborted);
+        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert ? null : await contractRecords.OpenRestricted(IdOf(call), call.Aborted);
         if (record is not null)
         {
             await call.Viewed(null, null, default);
@@ -64,13 +70,13 @@ internal static class ContractApi
     private static IResult Zip(ApiCall call, Stream? record, string form) => Answers.File(
         call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
 
-    private static async Task<IResult> Download(ApiCall call)
+    private async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var file = await Grain(call).ViewFor(call.Actor) is { } contract
             ? contract.Papers.SelectMany(one => one.Paper.Files).Concat(contract.Securities.SelectMany(one => one.Files))
                 .Concat(contract.Deliveries.SelectMany(one => one.Noted.Files ?? [])).FirstOrDefault(one => one.Digest == digest) : null;
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        var content = file is null ? null : await documents.Open(digest, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
@@ -82,5 +88,5 @@ internal static class ContractApi
 
     private static ContractId IdOf(ApiCall call) => call.Route("contract", ContractId.Create);
 
-    private static IContractGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IContractGrain>(IdOf(call).Value);
+    private IContractGrain Grain(ApiCall call) => grains.GetGrain<IContractGrain>(IdOf(call).Value);
 }

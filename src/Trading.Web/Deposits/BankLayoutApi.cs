@@ -14,21 +14,24 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Deposits;
 
 /// <summary>Endpoints with which finance previews a statement and saves the meaning of its columns.</summary>
-internal static class BankLayoutApi
+internal sealed class BankLayoutApi(
+    CallerUploads uploads, StatementFiles statementFiles, DocumentAccessPolicy documentAccessPolicy)
+    : IApiService
 {
     private const int PreviewLines = 10;
 
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("bank_layouts", "/api/bank-layouts", Access.Of(Role.Finance), "流水格式", "The statement layouts saved for the caller's centre.",
-            async call => Answers.Json(await call.Get<StatementFiles>().Layouts(call.Actor.Centre))) with { Answer = typeof(ImmutableArray<StatementMapping>) },
+            Use<BankLayoutApi>(api => api.List)) with { Answer = typeof(ImmutableArray<StatementMapping>) },
         Post("preview_statement", "/api/bank-layouts/previews", Access.Of(Role.Finance), "试读银行流水",
-            "Shows how an uploaded statement would be read, without booking it.", Preview)
+            "Shows how an uploaded statement would be read, without booking it.",
+            Use<BankLayoutApi>(api => api.Preview))
             with { Content = typeof(StatementPreviewRequest), Answer = typeof(StatementPreview) },
         .. new CommandRoute("/api/bank-layouts/acts/", call => IBankLayoutGrain.KeyOf(call.Actor.Centre)).ForAll<BankLayoutCommand>(),
     ];
 
-    private static async Task<IResult> Preview(ApiCall call)
+    private async Task<IResult> Preview(ApiCall call)
     {
         var request = await call.Body<StatementPreviewRequest>();
         if (request.Mapping?.IsValid() == false)
@@ -36,16 +39,19 @@ internal static class BankLayoutApi
             throw new RefusedException(LedgerRefusal.BankLayoutInvalid);
         }
 
-        if (await call.Get<CallerUploads>().Find(call.Actor, request.File, call.Aborted) is not { } file || !await DocumentAccessPolicy.MayRead(call, file))
+        if (await uploads.Find(call.Actor, request.File, call.Aborted) is not { } file || !await documentAccessPolicy.MayRead(call, file))
         {
             throw new RefusedException(Problems.NotFound.With("file", request.File));
         }
 
         await call.Viewed(tender: null, lot: null, request.File);
-        var mappings = request.Mapping is { } trial ? [trial] : await call.Get<StatementFiles>().Layouts(call.Actor.Centre);
-        var read = await ParserQueue.Requests.ReadStatement(await call.Get<StatementFiles>().Load(request.File, call.Aborted), mappings, call.Aborted);
+        var mappings = request.Mapping is { } trial ? [trial] : await statementFiles.Layouts(call.Actor.Centre);
+        var read = await ParserQueue.Requests.ReadStatement(await statementFiles.Load(request.File, call.Aborted), mappings, call.Aborted);
         var lines = read.Statement?.Lines ?? [];
         return Answers.Json(new StatementPreview(
             read.Columns, [.. lines.Take(PreviewLines)], lines.Length, read.Fault is null ? null : LedgerRefusal.Of(read)));
     }
+
+    private async Task<IResult> List(ApiCall call) =>
+        Answers.Json(await statementFiles.Layouts(call.Actor.Centre));
 }

@@ -13,39 +13,42 @@ using Trading.Web.Api;
 namespace Trading.Web.Deposits;
 
 /// <summary>Endpoints of deposit ledgers.</summary>
-internal static class LedgerApi
+internal sealed class LedgerApi(
+    LedgerFacts ledgerFacts, LotMoney money, AuctionRegister auctionRegister, IGrainFactory grains,
+    IDocumentStore documents, StatementRouter statementRouter, HttpCommands commands)
+    : IApiService
 {
-    public static Task<IResult> View(ApiCall call) => Shown(call, KeyOf(call));
+    public Task<IResult> View(ApiCall call) => Shown(call, KeyOf(call));
 
-    public static Task<IResult> OfLot(ApiCall call) => Shown(call, ILedgerGrain.KeyOf(call.Tender, call.Lot));
+    public Task<IResult> OfLot(ApiCall call) => Shown(call, ILedgerGrain.KeyOf(call.Tender, call.Lot));
 
     /// <summary>Nothing is recorded of who asks, or the record would tell who is going to bid.</summary>
-    public static async Task<IResult> Slip(ApiCall call)
+    public async Task<IResult> Slip(ApiCall call)
     {
-        _ = await call.Get<LedgerFacts>().Bonds(call.Tender, call.Lot);
-        return Answers.Json(await call.Get<LotMoney>().SlipOf(ILedgerGrain.KeyOf(call.Tender, call.Lot), call.Actor.Party));
+        _ = await ledgerFacts.Bonds(call.Tender, call.Lot);
+        return Answers.Json(await money.SlipOf(ILedgerGrain.KeyOf(call.Tender, call.Lot), call.Actor.Party));
     }
 
-    public static async Task<IResult> AuctionSlip(ApiCall call)
+    public async Task<IResult> AuctionSlip(ApiCall call)
     {
         var auction = call.Route("auction", text => TextId.Check(text, 64, "auction"));
-        return await call.Get<AuctionRegister>().NeededFor(auction) is null
-            ? throw new RefusedException(Problems.NotFound) : Answers.Json(await call.Get<LotMoney>().SlipOf(ILedgerGrain.KeyOf(auction), call.Actor.Party));
+        return await auctionRegister.NeededFor(auction) is null
+            ? throw new RefusedException(Problems.NotFound) : Answers.Json(await money.SlipOf(ILedgerGrain.KeyOf(auction), call.Actor.Party));
     }
 
-    public static async Task<IResult> Report(ApiCall call)
+    public async Task<IResult> Report(ApiCall call)
     {
-        var bonds = await DepositReportPolicy.Read(call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value), call.Lot, [call.Actor]);
-        return bonds?.Bonds is { } known && await call.Get<LotMoney>().Ledger(call.Tender, call.Lot).Report([.. known.Where(bond => !bond.IsWithdrawn).Select(bond => bond.Bidder)]) is { } report
+        var bonds = await DepositReportPolicy.Read(grains.GetGrain<ITenderGrain>(call.Tender.Value), call.Lot, [call.Actor]);
+        return bonds?.Bonds is { } known && await money.Ledger(call.Tender, call.Lot).Report([.. known.Where(bond => !bond.IsWithdrawn).Select(bond => bond.Bidder)]) is { } report
             ? Answers.Json(report) : throw new RefusedException(Problems.NotFound);
     }
 
-    public static async Task<IResult> PaymentFile(ApiCall call)
+    public async Task<IResult> PaymentFile(ApiCall call)
     {
         var number = call.Route("batch", text => int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture));
         var format = Evaluation.Statements.PaymentFile.Find(call.Query("format") ?? "icbc")
             ?? throw new RefusedException(Problems.Malformed("query/format", $"Known are {string.Join(", ", Evaluation.Statements.PaymentFile.All.Select(one => one.Id))}."));
-        var ledger = await call.Get<LotMoney>().Ledger(KeyOf(call)).View();
+        var ledger = await money.Ledger(KeyOf(call)).View();
         call.Actor.RequireCentre(ledger.Centre);
         if (ledger.Batches.FirstOrDefault(batch => batch.Number == number && batch.Stage == BatchStage.Released) is not { } batch)
         {
@@ -58,18 +61,18 @@ internal static class LedgerApi
     }
 
     /// <summary>A paper of a claim, an answer or a revocation: for the finance desk, supervision and the tenderee's side.</summary>
-    public static async Task<IResult> Paper(ApiCall call)
+    public async Task<IResult> Paper(ApiCall call)
     {
-        var (digest, ledger) = (call.RouteDigest("digest"), await call.Get<LedgerFacts>().View(KeyOf(call)));
+        var (digest, ledger) = (call.RouteDigest("digest"), await ledgerFacts.View(KeyOf(call)));
         call.Actor.RequireCentre(ledger.Centre);
         if (call.Actor.Role is Role.Tenderee or Role.Agency)
         {
-            _ = await call.Get<LedgerFacts>().RequireTenderee(KeyOf(call), call.Actor);
+            _ = await ledgerFacts.RequireTenderee(KeyOf(call), call.Actor);
         }
 
         var papers = ledger.Claims.SelectMany(claim => claim.Papers.Concat(claim.Answer?.Papers ?? [])).Concat((ledger.Guarantees ?? []).SelectMany(letter => letter.RevokedBy ?? []))
             .Concat(ledger.Decisions.SelectMany(decision => decision.Papers));
-        if (papers.FirstOrDefault(paper => paper.File == digest) is not { } found || await call.Get<IDocumentStore>().Open(digest, call.Aborted) is not { } content)
+        if (papers.FirstOrDefault(paper => paper.File == digest) is not { } found || await documents.Open(digest, call.Aborted) is not { } content)
         {
             throw new RefusedException(Problems.NotFound);
         }
@@ -78,15 +81,15 @@ internal static class LedgerApi
         return Answers.File(call.Http, content, "application/octet-stream", found.Name);
     }
 
-    public static async Task<IResult> Import(ApiCall call) =>
-        HttpCommands.Respond(await call.Get<StatementRouter>().Import(KeyOf(call), call.Get<HttpCommands>().Source<ImportStatementRequest>(call), call.Aborted));
+    public async Task<IResult> Import(ApiCall call) =>
+        HttpCommands.Respond(await statementRouter.Import(KeyOf(call), commands.Source<ImportStatementRequest>(call), call.Aborted));
 
-    public static async Task<IResult> Claim(ApiCall call) =>
-        HttpCommands.Respond(await call.Get<StatementRouter>().Claim(KeyOf(call), call.Get<HttpCommands>().Source<ClaimLine>(call), call.Aborted));
+    public async Task<IResult> Claim(ApiCall call) =>
+        HttpCommands.Respond(await statementRouter.Claim(KeyOf(call), commands.Source<ClaimLine>(call), call.Aborted));
 
-    private static async Task<IResult> Shown(ApiCall call, string key)
+    private async Task<IResult> Shown(ApiCall call, string key)
     {
-        var ledger = await call.Get<LotMoney>().Ledger(key).View();
+        var ledger = await money.Ledger(key).View();
         call.Actor.RequireCentre(ledger.Centre);
         await call.Viewed(ledger.Tender, ledger.Lot, default);
         return Answers.Json(ledger);

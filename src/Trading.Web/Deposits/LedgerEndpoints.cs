@@ -18,31 +18,33 @@ internal static class LedgerEndpoints
     [
         Get("ledger", "/api/ledgers/{ledger}", Readers, "保证金台账",
             "Returns the deposit ledger of a lot or auction with every entry; access is logged.",
-            LedgerApi.View)
+            Use<LedgerApi>(api => api.View))
             with { Answer = typeof(LedgerView) },
         Get("lot_ledger", "/api/tenders/{tender}/lots/{lot}/ledger", Readers, "标段保证金台账",
             "Returns a deposit ledger by tender and lot, with the key used to address its commands.",
-            LedgerApi.OfLot)
+            Use<LedgerApi>(api => api.OfLot))
             with { Answer = typeof(LedgerView) },
         Get("deposit_slip", "/api/tenders/{tender}/lots/{lot}/deposit", Access.Of(Role.Bidder), "我的投标保证金",
-            "Returns the caller's deposit account, payment code and payment status. The request is disclosed to nobody.", LedgerApi.Slip)
+            "Returns the caller's deposit account, payment code and payment status. The request is disclosed to nobody.",
+            Use<LedgerApi>(api => api.Slip))
             with { Answer = typeof(DepositSlip) },
         Get("auction_deposit_slip", "/api/auctions/{auction}/deposit", Access.Of(Role.Bidder), "我的竞买保证金",
             "Returns the caller's deposit account, payment code and payment status for an auction.",
-            LedgerApi.AuctionSlip)
+            Use<LedgerApi>(api => api.AuctionSlip))
             with { Answer = typeof(DepositSlip) },
         Get("deposit_report", "/api/tenders/{tender}/lots/{lot}/deposits", DepositReportPolicy.Readers,
             "保证金缴纳情况",
             "Reports which deposits are valid and which came from the same account; available from the opening.",
-            LedgerApi.Report) with { Answer = typeof(DepositReport) },
+            Use<LedgerApi>(api => api.Report)) with { Answer = typeof(DepositReport) },
         Get("payment_file", "/api/ledgers/{ledger}/batches/{batch}/file", Access.Of(Role.Finance), "批量支付文件", "The bank's file of a released batch of refunds; access is logged.",
-            LedgerApi.PaymentFile) with { MediaType = TableFile.WorkbookMedia, Query = [("format",
+            Use<LedgerApi>(api => api.PaymentFile)) with { MediaType = TableFile.WorkbookMedia, Query = [("format",
                 "the bank's file format: icbc or transfer")] },
         Get("ledger_paper", "/api/ledgers/{ledger}/papers/{digest}", Access.Of(Role.Finance, Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "保函索赔材料",
-            "Downloads a document of a forfeiture, a claim, its answer or a revocation; access is logged.", LedgerApi.Paper) with { MediaType = "application/octet-stream" },
+            "Downloads a document of a forfeiture, a claim, its answer or a revocation; access is logged.",
+            Use<LedgerApi>(api => api.Paper)) with { MediaType = "application/octet-stream" },
         .. new CommandRoute(ActPath, LedgerApi.KeyOf).ForAll<LedgerCommand>(
-            Act<ImportStatementRequest, ImportStatement>(ActPath, LedgerApi.Import)),
-        Act<ClaimLine, ClaimLine>(ActPath, LedgerApi.Claim),
+            Act<ImportStatementRequest, ImportStatement>(ActPath, Use<LedgerApi>(api => api.Import))),
+        Act<ClaimLine, ClaimLine>(ActPath, Use<LedgerApi>(api => api.Claim)),
         .. BankLayoutApi.All,
     ];
 }

@@ -12,37 +12,40 @@ using Trading.Web.Api;
 namespace Trading.Web.Exchange;
 
 /// <summary>Codes, particulars and reports.</summary>
-internal static class ExchangeApi
+internal sealed class ExchangeApi(
+    IDealCodes dealCodes, IExchangeOutbox exchangeOutbox, ISentMessages sentMessages, ITrades trades,
+    ReportingCentre reportingCentre)
+    : IApiService
 {
     public const string National = "national";
 
-    public static Task<IResult> Find(ApiCall call) => Task.FromResult(Answers.Json(
-        call.Get<IDealCodes>().Find(call.Route("code", text => DealCode.TryParse(text, out var code) ? code : throw new FormatException("Expected a unified deal code.")))
+    public Task<IResult> Find(ApiCall call) => Task.FromResult(Answers.Json(
+        dealCodes.Find(call.Route("code", text => DealCode.TryParse(text, out var code) ? code : throw new FormatException("Expected a unified deal code.")))
             ?? throw new RefusedException(Problems.NotFound)));
 
     public static Task<IResult> View(ApiCall call) => Task.FromResult(Answers.Json(Look(call.Http.RequestServices)));
 
-    public static Task<IResult> TryNow(ApiCall call)
+    public Task<IResult> TryNow(ApiCall call)
     {
-        call.Get<IExchangeOutbox>().TryNow();
+        exchangeOutbox.TryNow();
         return View(call);
     }
 
-    public static Task<IResult> Sent(ApiCall call) => Task.FromResult(Answers.Json(call.Get<ISentMessages>().Find(new SentQuery(
+    public Task<IResult> Sent(ApiCall call) => Task.FromResult(Answers.Json(sentMessages.Find(new SentQuery(
         call.Query("destination") ?? National,
         call.Query("delivery") is { } text ? call.Parse("query/delivery", text, DeliveryOf) : null,
         Page: int.TryParse(call.Query("page"), NumberStyles.None, CultureInfo.InvariantCulture, out var page) ? page : 1))));
 
-    public static async Task<IResult> Message(ApiCall call)
+    public async Task<IResult> Message(ApiCall call)
     {
-        var tender = await call.Get<ITrades>().Find(call.Tender, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
-        return Answer(call, TenderMessages.Of(tender, call.Get<ReportingCentre>()));
+        var tender = await trades.Find(call.Tender, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        return Answer(call, TenderMessages.Of(tender, reportingCentre));
     }
 
-    public static async Task<IResult> AuctionMessage(ApiCall call)
+    public async Task<IResult> AuctionMessage(ApiCall call)
     {
-        var auction = await call.Get<ITrades>().Find(call.Route("auction", AuctionId.Create), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
-        return Answer(call, AuctionMessages.Of(auction, call.Get<ReportingCentre>()));
+        var auction = await trades.Find(call.Route("auction", AuctionId.Create), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        return Answer(call, AuctionMessages.Of(auction, reportingCentre));
     }
 
     private static IResult Answer(ApiCall call, ImmutableArray<DataMessage> messages)

@@ -2,14 +2,13 @@ using System.Globalization;
 using Trading.Evaluation.Tables;
 using Trading.Grains.Figures;
 using Trading.Grains.Law;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 
 namespace Trading.Web.Exchange;
 
 /// <summary>The monthly figures as data and as tables to take away.</summary>
-internal static class FiguresApi
+internal sealed class FiguresApi(IMonthlyFigures monthlyFigures, TimeProvider clock) : IApiService
 {
     public static readonly IReadOnlyList<(string Name, string Meaning)> Asked = 
     [
@@ -18,11 +17,11 @@ internal static class FiguresApi
 
     private const string Format = "yyyy-MM";
 
-    public static Task<IResult> View(ApiCall call) => Task.FromResult(Answers.Json(Of(call)));
+    public Task<IResult> View(ApiCall call) => Task.FromResult(Answers.Json(Of(call)));
 
-    public static Task<IResult> Csv(ApiCall call) => Task.FromResult(File(call, "text/csv; charset=utf-8", "csv", FigureTable.Of(Of(call)).ToCsv()));
+    public Task<IResult> Csv(ApiCall call) => Task.FromResult(File(call, "text/csv; charset=utf-8", "csv", FigureTable.Of(Of(call)).ToCsv()));
 
-    public static Task<IResult> Workbook(ApiCall call) => Task.FromResult(File(call, TableFile.WorkbookMedia, "xlsx", FigureTable.Of(Of(call)).ToWorkbook()));
+    public Task<IResult> Workbook(ApiCall call) => Task.FromResult(File(call, TableFile.WorkbookMedia, "xlsx", FigureTable.Of(Of(call)).ToWorkbook()));
 
     /// <summary>A month as people and addresses write it; null where it is none.</summary>
     internal static DateOnly? MonthOf(string? text) =>
@@ -30,12 +29,12 @@ internal static class FiguresApi
 
     internal static string TextOf(DateOnly month) => month.ToString(Format, CultureInfo.InvariantCulture);
 
-    private static MonthlyFigures Of(ApiCall call) => call.Get<IMonthlyFigures>().Of(call.Query("month") is { } text
-        ? call.Parse("query/month", text, t => MonthOf(t) ?? throw new FormatException("Expected a month such as 2026-03.")) : BeijingDay.Of(call.Get<TimeProvider>().GetUtcNow()), CentreOf(call));
+    private MonthlyFigures Of(ApiCall call) => monthlyFigures.Of(call.Query("month") is { } text
+        ? call.Parse("query/month", text, t => MonthOf(t) ?? throw new FormatException("Expected a month such as 2026-03.")) : BeijingDay.Of(clock.GetUtcNow()), CentreOf(call));
 
     private static string? CentreOf(ApiCall call) => call.Query("centre") is not { } text ? null
-        : call.Get<InstalledCentres>().TryFind(text, out var centre) ? centre.Word : throw new RefusedException(CentreRefusal.CentreUnknown.With("centre", text));
+        : call.Centres.TryFind(text, out var centre) ? centre.Word : throw new RefusedException(CentreRefusal.CentreUnknown.With("centre", text));
 
-    private static IResult File(ApiCall call, string media, string ending, byte[] bytes) =>
+    private IResult File(ApiCall call, string media, string ending, byte[] bytes) =>
         Answers.File(call.Http, new MemoryStream(bytes), media, $"figures-{TextOf(Of(call).Month)}.{ending}");
 }

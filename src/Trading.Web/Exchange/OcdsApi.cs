@@ -13,7 +13,9 @@ using Trading.Web.Api;
 namespace Trading.Web.Exchange;
 
 /// <summary>The centre's releases by the Open Contracting Data Standard 1.1.</summary>
-internal static class OcdsApi
+internal sealed class OcdsApi(
+    ITrades trades, TimeProvider clock, IDealCodes dealCodes, OcdsPublisher ocdsPublisher)
+    : IApiService
 {
     public const string Media = "application/json";
 
@@ -23,12 +25,12 @@ internal static class OcdsApi
     private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>A full page stays as it is for ever; only the last one grows.</summary>
-    public static async Task<IResult> Releases(ApiCall call)
+    public async Task<IResult> Releases(ApiCall call)
     {
         var after = call.Query("after") is { } text
             ? call.Parse("query/after", text, t => long.TryParse(t, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected a number."))
             : 0;
-        var (publisher, trades) = (PublisherOf(call), call.Get<ITrades>());
+        var publisher = PublisherOf(call);
         var steps = trades.Steps(after, PageSize);
         var found = new Dictionary<(TenderId, LotId), Dictionary<string, OcdsRelease>>();
         var releases = new List<OcdsRelease>();
@@ -48,15 +50,15 @@ internal static class OcdsApi
 
         var path = $"{publisher.Site.TrimEnd('/')}/api/ocds/releases";
         return Text(OcdsRecord.Package(
-            publisher, after == 0 ? path : $"{path}?after={after}", releases, call.Get<TimeProvider>().GetUtcNow(), steps.Length == PageSize ? $"{path}?after={steps[^1].Number}" : null));
+            publisher, after == 0 ? path : $"{path}?after={after}", releases, clock.GetUtcNow(), steps.Length == PageSize ? $"{path}?after={steps[^1].Number}" : null));
     }
 
-    public static async Task<IResult> Record(ApiCall call)
+    public async Task<IResult> Record(ApiCall call)
     {
         var publisher = PublisherOf(call);
         var ocid = call.Route("ocid", text => text);
         if (!ocid.StartsWith(publisher.Prefix + "-", StringComparison.Ordinal) || !DealCode.TryParse(ocid[(publisher.Prefix.Length + 1)..], out var code)
-            || call.Get<IDealCodes>().Find(code) is not { Tender: { } tender, Lot: { } lot } || await call.Get<ITrades>().Find(tender, call.Aborted) is not { } traded)
+            || dealCodes.Find(code) is not { Tender: { } tender, Lot: { } lot } || await trades.Find(tender, call.Aborted) is not { } traded)
         {
             throw new RefusedException(Problems.NotFound);
         }
@@ -65,7 +67,7 @@ internal static class OcdsApi
     }
 
     /// <summary>A centre without a registered prefix publishes nothing.</summary>
-    private static OcdsPublisher PublisherOf(ApiCall call) => call.Get<OcdsPublisher>() is { IsRegistered: true } publisher ? publisher : throw new RefusedException(Problems.NotFound);
+    private OcdsPublisher PublisherOf(ApiCall call) => ocdsPublisher is { IsRegistered: true } publisher ? publisher : throw new RefusedException(Problems.NotFound);
 
     private static IResult Text(JsonObject package) => Results.Text(package.ToJsonString(Plain), Media, Encoding.UTF8);
 }

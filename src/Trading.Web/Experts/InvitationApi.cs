@@ -9,18 +9,20 @@ using Trading.Web.Api;
 namespace Trading.Web.Experts;
 
 /// <summary>Shows an expert's invitation. The code is sent in the body, so that no access log contains it.</summary>
-internal static class InvitationApi
+internal sealed class InvitationApi(
+    IConsistentQuery<IDraws> drawQuery, IGrainFactory grains, People people, Entropy entropy)
+    : IApiService
 {
-    public static async Task<IResult> View(ApiCall call)
+    public async Task<IResult> View(ApiCall call)
     {
         var code = DigestOf(await call.Body<InvitationCodeRequest>());
-        foreach (var pool in (await call.Query<IDraws>()).Pools)
+        foreach (var pool in (await drawQuery.Read(call.Aborted)).Pools)
         {
-            if (await call.Get<IGrainFactory>().GetGrain<IExpertPoolGrain>(pool).Invited(code) is { } invited)
+            if (await grains.GetGrain<IExpertPoolGrain>(pool).Invited(code) is { } invited)
             {
                 // A number that was typed into a table may be another person's by now.
-                return Answers.Json(invited.IsBound || await call.Get<People>().View(invited.Party, call.Aborted) is null
-                    ? invited : invited with { Party = PersonNumber.Fresh(call.Get<Entropy>()) });
+                return Answers.Json(invited.IsBound || await people.View(invited.Party, call.Aborted) is null
+                    ? invited : invited with { Party = PersonNumber.Fresh(entropy) });
             }
         }
 

@@ -13,24 +13,26 @@ using Trading.Web.Draws;
 namespace Trading.Web.Experts;
 
 /// <summary>An expert pool as a table: taken away whole, and read before anybody enters what is in it.</summary>
-internal static class PoolFiles
+internal sealed class PoolFiles(
+    Entropy entropy, IConsistentQuery<IParties> partyQuery, IGrainFactory grains, DrawApi drawApi)
+    : IApiService
 {
     /// <summary>Most bytes of a table: a hundred thousand experts are a quarter of it as a workbook, and half as JSON.</summary>
     public const int Limit = 64 * 1024 * 1024;
 
-    public static async Task<IResult> Write(ApiCall call) =>
+    public async Task<IResult> Write(ApiCall call) =>
         Results.Bytes((IsTemplate(call) ? ExpertTable.Template : ExpertTable.Write(await Experts(call))).ToWorkbook(), TableFile.WorkbookMedia, $"experts-{call.Pool}.xlsx");
 
-    public static async Task<IResult> WriteJson(ApiCall call) =>
+    public async Task<IResult> WriteJson(ApiCall call) =>
         Results.Bytes(ExpertTable.WriteJson(await Experts(call)), "application/json", $"experts-{call.Pool}.json");
 
-    public static async Task<IResult> Read(ApiCall call)
+    public async Task<IResult> Read(ApiCall call)
     {
         using var table = await Workbook(call, Limit);
         var parsed = await ParserQueue.Requests.Run(table, 0, static (file, _) => ExpertTable.Read(file), call.Aborted);
-        var read = parsed.Value?.Numbered(call.Get<Entropy>()) ?? throw new RefusedException(ExpertRefusal.WorkbookMalformed);
+        var read = parsed.Value?.Numbered(entropy) ?? throw new RefusedException(ExpertRefusal.WorkbookMalformed);
 
-        read = read.Workplaces.IsEmpty ? read : read.Employed(Companies(await call.Query<IParties>()));
+        read = read.Workplaces.IsEmpty ? read : read.Employed(Companies(await partyQuery.Read(call.Aborted)));
 
         // Entering an expert again sets all that is known of it: a column that the table has not erases nothing.
         return Answers.Json(read.IsWhole || read.Experts.IsEmpty ? read : read.Keeping(await Experts(call)));
@@ -63,15 +65,15 @@ internal static class PoolFiles
     private static bool IsTemplate(ApiCall call) => call.Query("template") == "true";
 
     /// <summary>A look at persons is recorded before it is answered; nobody is in a template.</summary>
-    private static async Task<ImmutableArray<Expert>> Experts(ApiCall call)
+    private async Task<ImmutableArray<Expert>> Experts(ApiCall call)
     {
         if (IsTemplate(call))
         {
             return [];
         }
 
-        await DrawApi.LookedAtPool(call);
-        return await call.Get<IGrainFactory>().GetGrain<IExpertPoolGrain>(call.Pool).AllFor(call.Actor)
+        await drawApi.LookedAtPool(call);
+        return await grains.GetGrain<IExpertPoolGrain>(call.Pool).AllFor(call.Actor)
             ?? throw new RefusedException(Problems.NotFound);
     }
 }

@@ -10,14 +10,17 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Feeds;
 
 /// <summary>The caller's feed, the tenders that its party follows, and its webhooks (docs/integration/feed.md).</summary>
-internal static class FeedApi
+internal sealed class FeedApi(
+    IFeed feed, OwnSubscriptions subscriptions, CommandPipeline pipeline, HttpCommands commands, IWebhooks webhooks)
+    : IApiService
 {
     private static readonly CommandRoute FollowCommands = new("/api/follows/acts/", call => call.Actor.Party.Value);
     private static readonly CommandRoute WebhookCommands = FollowCommands with { Path = "/api/webhooks/acts/" };
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("feed", "/api/feed", Access.LoggedIn, "我的动态", "Returns the caller's feed across all tenders and roles, oldest first.", Read) with
+        Get("feed", "/api/feed", Access.LoggedIn, "我的动态", "Returns the caller's feed across all tenders and roles, oldest first.",
+            Use<FeedApi>(api => api.Read)) with
         {
             Answer = typeof(FeedPage),
             Query =
@@ -27,43 +30,47 @@ internal static class FeedApi
                 ("wait", $"seconds to wait for an item where there is none, 0 to {FeedLimits.MostWaitSeconds}"),
             ],
         },
-        Get("follows", "/api/follows", Access.LoggedIn, "我的关注", "The tenders that the caller's party follows, the last one first.", Followed)
+        Get("follows", "/api/follows", Access.LoggedIn, "我的关注", "The tenders that the caller's party follows, the last one first.",
+            Use<FeedApi>(api => api.Followed))
             with { Answer = typeof(ImmutableArray<FollowedTender>) },
         FollowCommands.For<FollowTender>(),
         FollowCommands.For<UnfollowTender>(),
-        Get("webhooks", "/api/webhooks", Access.LoggedIn, "我的推送地址", "The caller's own webhooks, with their secrets.", Webhooks) with { Answer = typeof(ImmutableArray<Webhook>) },
-        Act<AddWebhookRequest, AddWebhook>(WebhookCommands.Path, Add) with { Answer = typeof(Webhook) },
+        Get("webhooks", "/api/webhooks", Access.LoggedIn, "我的推送地址", "The caller's own webhooks, with their secrets.",
+            Use<FeedApi>(api => api.Webhooks)) with { Answer = typeof(ImmutableArray<Webhook>) },
+        Act<AddWebhookRequest, AddWebhook>(WebhookCommands.Path, Use<FeedApi>(api => api.Add)) with { Answer = typeof(Webhook) },
         WebhookCommands.For<RemoveWebhook>(),
-        Post("test_webhook", "/api/webhooks/{webhook}/tests", Access.LoggedIn, "测试推送地址", "Sends one test call to the caller's webhook and returns the result.", Test)
+        Post("test_webhook", "/api/webhooks/{webhook}/tests", Access.LoggedIn, "测试推送地址", "Sends one test call to the caller's webhook and returns the result.",
+            Use<FeedApi>(api => api.Test))
             with { Answer = typeof(WebhookDelivery) },
-        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", Access.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.", Deliveries)
+        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", Access.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.",
+            Use<FeedApi>(api => api.Deliveries))
             with { Answer = typeof(ImmutableArray<WebhookDelivery>) },
     ];
 
     /// <summary>In all roles, whichever the call names: a cursor goes through one feed.</summary>
-    private static async Task<IResult> Read(ApiCall call) => Answers.Json(await call.Get<IFeed>().Read(
+    private async Task<IResult> Read(ApiCall call) => Answers.Json(await feed.Read(
         new FeedReader(call.As(Role.Public), [.. call.Roles.Select(call.As)]),
         Asked(call, "after", FeedCursor.Parse, default),
         Asked(call, "limit", text => Number(text, 1, FeedLimits.MostItems), FeedLimits.UsualItems),
         TimeSpan.FromSeconds(Asked(call, "wait", text => Number(text, 0, FeedLimits.MostWaitSeconds), 0)),
         call.Aborted));
 
-    private static async Task<IResult> Followed(ApiCall call) => Answers.Json(await call.Get<OwnSubscriptions>().Followed(call.Actor));
+    private async Task<IResult> Followed(ApiCall call) => Answers.Json(await subscriptions.Followed(call.Actor));
 
-    private static async Task<IResult> Webhooks(ApiCall call) => Answers.Json(await call.Get<OwnSubscriptions>().Webhooks(call.Actor));
+    private async Task<IResult> Webhooks(ApiCall call) => Answers.Json(await subscriptions.Webhooks(call.Actor));
 
-    private static async Task<IResult> Add(ApiCall call)
+    private async Task<IResult> Add(ApiCall call)
     {
-        var result = await call.Get<CommandPipeline>().Execute<AddWebhookRequest, AddWebhook>(
-            call.Actor.Party.Value, call.Get<HttpCommands>().Source<AddWebhookRequest>(call), call.Aborted);
+        var result = await pipeline.Execute<AddWebhookRequest, AddWebhook>(
+            call.Actor.Party.Value, commands.Source<AddWebhookRequest>(call), call.Aborted);
         var added = (AddWebhook)result.Command!;
         return HttpCommands.Respond(result, () => new Webhook(added.Webhook, added.Url, added.Secret, result.Answer.Events[0].RecordedAt));
     }
 
-    private static async Task<IResult> Test(ApiCall call) => Answers.Json(await call.Get<IWebhooks>().Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
+    private async Task<IResult> Test(ApiCall call) => Answers.Json(await webhooks.Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
 
-    private static async Task<IResult> Deliveries(ApiCall call) =>
-        Answers.Json(await call.Get<IWebhooks>().Deliveries(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
+    private async Task<IResult> Deliveries(ApiCall call) =>
+        Answers.Json(await webhooks.Deliveries(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
 
     /// <summary>One that stands twice is malformed, and not taken for one that is missing: the whole feed would come again.</summary>
     private static T Asked<T>(ApiCall call, string name, Func<string, T> read, T unsaid) =>

@@ -16,7 +16,10 @@ namespace Trading.Web.Feeds;
 /// Saved searches, and what feed readers and calendars fetch by a person's token (docs/concepts/subscribing.md). That is made of what the person searches and its
 /// party follows, and of public notices: nothing here asks who bids, and nothing names the person.
 /// </summary>
-internal static class ReaderApi
+internal sealed class ReaderApi(
+    OwnSubscriptions subscriptions, CentreOrigin origins, TimeProvider clock, INotices notices, Texts texts,
+    ISubscribers subscribers, IGrainFactory grains, IOptions<PagesOptions> pageOptions)
+    : IApiService
 {
     private static readonly CommandRoute Commands = new("/api/feed/acts/", call => call.Actor.Party.Value);
 
@@ -24,46 +27,50 @@ internal static class ReaderApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("saved_searches", "/api/feed/searches", Access.LoggedIn, "保存的搜索与订阅地址", "The caller's saved searches, and its addresses for a feed reader and a calendar.", Own)
+        Get("saved_searches", "/api/feed/searches", Access.LoggedIn, "保存的搜索与订阅地址", "The caller's saved searches, and its addresses for a feed reader and a calendar.",
+            Use<ReaderApi>(api => api.Own))
             with { Answer = typeof(OwnSearches) },
         Commands.For<SaveSearch>(),
         Commands.For<RemoveSearch>(),
         Commands.For<RenewFeedToken>(),
         Commands.For<RevokeFeedToken>(),
         Get("own_notice_feed", "/api/feed/{token}/notices.atom", Access.Anybody, "我的公告订阅",
-            "As Atom, the newest notices of the tenders that the token's holder follows or its saved searches find.", Notices) with { MediaType = NoticeFeed.MediaType },
+            "As Atom, the newest notices of the tenders that the token's holder follows or its saved searches find.",
+            Use<ReaderApi>(api => api.Notices)) with { MediaType = NoticeFeed.MediaType },
         Get("own_calendar", "/api/feed/{token}/dates.ics", Access.Anybody, "我的项目日历",
-            "As iCalendar, the dates of the tenders that the token's holder follows or its saved searches find.", Dates)
+            "As iCalendar, the dates of the tenders that the token's holder follows or its saved searches find.",
+            Use<ReaderApi>(api => api.Dates))
             with { MediaType = DatesCalendar.MediaType, Query = [LanguageQuery] },
-        Get("tender_calendar", "/api/tenders/{tender}/dates.ics", Access.Anybody, "项目日历", "A tender's dates as iCalendar.", DatesOfTender)
+        Get("tender_calendar", "/api/tenders/{tender}/dates.ics", Access.Anybody, "项目日历", "A tender's dates as iCalendar.",
+            Use<ReaderApi>(api => api.DatesOfTender))
             with { MediaType = DatesCalendar.MediaType, Query = [LanguageQuery] },
     ];
 
-    private static async Task<IResult> Own(ApiCall call) =>
-        Answers.Json(await call.Get<OwnSubscriptions>().Searches(call.Actor, call.Get<CentreOrigin>().Of(call.Http.Request)));
+    private async Task<IResult> Own(ApiCall call) =>
+        Answers.Json(await subscriptions.Searches(call.Actor, origins.Of(call.Http.Request)));
 
-    private static async Task<IResult> Notices(ApiCall call)
+    private async Task<IResult> Notices(ApiCall call)
     {
         var (searches, followed) = await Holder(call);
-        var (now, request) = (call.Get<TimeProvider>().GetUtcNow(), call.Http.Request);
+        var (now, request) = (clock.GetUtcNow(), call.Http.Request);
         ImmutableArray<NoticeRow> rows =
         [
             .. searches.Select(search => Searches.Read(search.Query).Notices(now)).Append(new NoticeQuery(Count: NoticeQuery.MaximumCount) { Tenders = followed })
-                .SelectMany(query => call.Get<INotices>().Find(query).Rows).DistinctBy(row => row.Number).OrderByDescending(row => row.Number).Take(NoticeQuery.MaximumCount),
+                .SelectMany(query => notices.Find(query).Rows).DistinctBy(row => row.Number).OrderByDescending(row => row.Number).Take(NoticeQuery.MaximumCount),
         ];
-        var text = NoticeFeed.Write(new NoticePage(rows, rows.Length), CentreName(call), call.Get<CentreOrigin>().Of(request), request.Path);
+        var text = NoticeFeed.Write(new NoticePage(rows, rows.Length), CentreName(call), origins.Of(request), request.Path);
         return Results.Text(text, NoticeFeed.MediaType + "; charset=utf-8");
     }
 
-    private static async Task<IResult> Dates(ApiCall call)
+    private async Task<IResult> Dates(ApiCall call)
     {
         var (searches, followed) = await Holder(call);
-        var now = call.Get<TimeProvider>().GetUtcNow();
+        var now = clock.GetUtcNow();
 
         // A tender that was found stays through the day of its opening.
         var found = searches.Where(search => search.InCalendar)
             .SelectMany(search => new[] { NoticeState.Bidding, NoticeState.Opening }
-                .SelectMany(state => call.Get<INotices>().FindLots(Searches.Read(search.Query).Lots(now, NoticeQuery.MaximumCount) with { State = state }).Rows))
+                .SelectMany(state => notices.FindLots(Searches.Read(search.Query).Lots(now, NoticeQuery.MaximumCount) with { State = state }).Rows))
             .OrderBy(row => row.Deadline).Select(row => row.Tender).Distinct();
         var tenders = new List<TenderView?>();
         foreach (var id in followed.Take(FeedLimits.CalendarTenders).Union(found.Take(FeedLimits.CalendarTenders)))
@@ -74,21 +81,21 @@ internal static class ReaderApi
         return Calendar(call, tenders.OfType<TenderView>(), CentreName(call));
     }
 
-    private static async Task<IResult> DatesOfTender(ApiCall call) =>
+    private async Task<IResult> DatesOfTender(ApiCall call) =>
         await View(call, call.Tender) is { } tender ? Calendar(call, [tender], tender.Name) : throw new RefusedException(Problems.NotFound);
 
-    private static IResult Calendar(ApiCall call, IEnumerable<TenderView> tenders, string title) => Results.Text(
-        DatesCalendar.Write(tenders, title, call.Get<CentreOrigin>().Of(call.Http.Request), call.Get<Texts>()), DatesCalendar.MediaType + "; charset=utf-8");
+    private IResult Calendar(ApiCall call, IEnumerable<TenderView> tenders, string title) => Results.Text(
+        DatesCalendar.Write(tenders, title, origins.Of(call.Http.Request), texts), DatesCalendar.MediaType + "; charset=utf-8");
 
     /// <summary>A token that never was, one that was renewed and one of a person who is nobody any more are answered alike.</summary>
-    private static async Task<(ImmutableArray<SavedSearch> Searches, ImmutableArray<TenderId> Followed)> Holder(ApiCall call) =>
-        await call.Get<ISubscribers>().HolderOf(call.Route("token", text => text), call.Aborted) is var (reader, own)
+    private async Task<(ImmutableArray<SavedSearch> Searches, ImmutableArray<TenderId> Followed)> Holder(ApiCall call) =>
+        await subscribers.HolderOf(call.Route("token", text => text), call.Aborted) is var (reader, own)
             ? (own.SearchesOf(reader.Person), [.. OwnSubscriptions.FollowedOf(own).Select(one => one.Tender)])
             : throw new RefusedException(Problems.NotFound);
 
-    private static Task<TenderView?> View(ApiCall call, TenderId tender) => call.Get<IGrainFactory>().GetGrain<ITenderGrain>(tender.Value).View();
+    private Task<TenderView?> View(ApiCall call, TenderId tender) => grains.GetGrain<ITenderGrain>(tender.Value).View();
 
-    private static string CentreName(ApiCall call) => call.Get<IOptions<PagesOptions>>().Value.Name;
+    private string CentreName(ApiCall call) => pageOptions.Value.Name;
 }
 
 /// <summary>A person's saved searches, the first one first, and where programs that cannot log in read for it.</summary>

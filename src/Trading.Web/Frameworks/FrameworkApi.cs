@@ -12,7 +12,10 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Frameworks;
 
 /// <summary>Endpoints of framework agreements.</summary>
-internal static class FrameworkApi
+internal sealed class FrameworkApi(
+    IFrameworks frameworks, ILawBook law, IDocumentStore documents, IFrameworkRecords frameworkRecords,
+    TimeProvider clock)
+    : IApiService
 {
     /// <summary>Call-offs of one page.</summary>
     public const int PageLength = 50;
@@ -26,24 +29,30 @@ internal static class FrameworkApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("frameworks", "/api/frameworks", Access.Anybody, "框架协议列表", "The last 100 framework agreements.", List) with { Answer = typeof(ImmutableArray<FrameworkView>) },
-        Get("framework", Place, Access.Anybody, "框架协议", "Terms, entrants and catalogue of an agreement.", View) with { Answer = typeof(FrameworkView) },
+        Get("frameworks", "/api/frameworks", Access.Anybody, "框架协议列表", "The last 100 framework agreements.",
+            Use<FrameworkApi>(api => api.List)) with { Answer = typeof(ImmutableArray<FrameworkView>) },
+        Get("framework", Place, Access.Anybody, "框架协议", "Terms, entrants and catalogue of an agreement.",
+            Use<FrameworkApi>(api => api.View)) with { Answer = typeof(FrameworkView) },
         Get("own_framework", Place + "/mine", Access.Of([.. Roles]), "我的框架协议事项",
             "Returns the caller's available actions under an agreement and the applications it may read.",
-            Own)
+            Use<FrameworkApi>(api => api.Own))
             with { Answer = typeof(OwnFrameworkView) },
-        Get("call_offs", Place + "/call-offs", Access.Anybody, "第二阶段成交结果", "Fifty call-offs of an agreement, the last first.", CallOffs)
+        Get("call_offs", Place + "/call-offs", Access.Anybody, "第二阶段成交结果", "Fifty call-offs of an agreement, the last first.",
+            Use<FrameworkApi>(api => api.CallOffs))
             with { Answer = typeof(ImmutableArray<CallOffView>), Query = [("before", "the last number of the page before")] },
-        Get("call_off", Place + "/call-offs/{number}", Access.Anybody, "第二阶段采购", "One call-off; while its second round runs, offers are anonymous.", CallOff)
+        Get("call_off", Place + "/call-offs/{number}", Access.Anybody, "第二阶段采购", "One call-off; while its second round runs, offers are anonymous.",
+            Use<FrameworkApi>(api => api.CallOff))
             with { Answer = typeof(CallOffView) },
         Get("framework_paper", Place + "/papers/{digest}", Access.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议证明材料",
-            "Downloads a pending application's documents or the evidence for an outside purchase, for the organiser and supervisors; access is logged.", Paper)
+            "Downloads a pending application's documents or the evidence for an outside purchase, for the organiser and supervisors; access is logged.",
+            Use<FrameworkApi>(api => api.Paper))
             with { MediaType = "application/octet-stream" },
-        Get("framework_record", Place + "/record", Access.Anybody, "框架协议公开档案", "The newest public archive of an agreement.", Record) with { MediaType = "application/zip" },
+        Get("framework_record", Place + "/record", Access.Anybody, "框架协议公开档案", "The newest public archive of an agreement.",
+            Use<FrameworkApi>(api => api.Record)) with { MediaType = "application/zip" },
         Get("restricted_framework_record", Place + "/restricted-record", Access.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议受限档案",
             "Downloads an agreement's restricted archive with applications and refusals, for the organiser and "
             + "supervisors; access is logged.",
-            RestrictedRecord) with { MediaType = "application/zip" },
+            Use<FrameworkApi>(api => api.RestrictedRecord)) with { MediaType = "application/zip" },
         .. new CommandRoute(ActPath, call => IdOf(call).Value).ForAll<FrameworkCommand>(),
     ];
 
@@ -54,35 +63,35 @@ internal static class FrameworkApi
         return [.. Enumerable.Range(0, Math.Min(PageLength, top)).Select(down => CallOffView.Of(book.Framework, book.Find(top - down)!))];
     }
 
-    private static Task<IResult> List(ApiCall call) =>
-        Task.FromResult(Answers.Json(call.Get<IFrameworks>().Page(1, ListLimit).Rows.Select(one => FrameworkView.Of(one, Now(call))).ToImmutableArray()));
+    private Task<IResult> List(ApiCall call) =>
+        Task.FromResult(Answers.Json(frameworks.Page(1, ListLimit).Rows.Select(one => FrameworkView.Of(one, Now(call))).ToImmutableArray()));
 
-    private static async Task<IResult> View(ApiCall call) => Answers.Json(FrameworkView.Of((await Book(call)).Framework, Now(call)));
+    private async Task<IResult> View(ApiCall call) => Answers.Json(FrameworkView.Of((await Book(call)).Framework, Now(call)));
 
-    private static async Task<IResult> Own(ApiCall call) =>
-        Answers.Json(OwnFrameworkView.Of((await Book(call)).Framework, call.Actor, call.Get<ILawBook>().InForce.Calendar, Now(call)));
+    private async Task<IResult> Own(ApiCall call) =>
+        Answers.Json(OwnFrameworkView.Of((await Book(call)).Framework, call.Actor, law.InForce.Calendar, Now(call)));
 
-    private static async Task<IResult> CallOffs(ApiCall call) =>
+    private async Task<IResult> CallOffs(ApiCall call) =>
         Answers.Json(Page(await Book(call), call.Query("before") is { } before ? call.Parse("query/before", before, Number) : int.MaxValue));
 
-    private static async Task<IResult> CallOff(ApiCall call) => await Book(call) is var book && book.Find(call.Route("number", Number)) is { } found
+    private async Task<IResult> CallOff(ApiCall call) => await Book(call) is var book && book.Find(call.Route("number", Number)) is { } found
         ? Answers.Json(CallOffView.Of(book.Framework, found)) : throw new RefusedException(Problems.NotFound);
 
-    private static async Task<IResult> Paper(ApiCall call)
+    private async Task<IResult> Paper(ApiCall call)
     {
         var (digest, book) = (call.RouteDigest("digest"), await Book(call));
         var isNamed = OwnFrameworkView.SeesAll(book.Framework, call.Actor)
             && (book.Framework.Suppliers.Values.Any(one => one.Applied?.Papers == digest) || book.CallOffs.Any(one => one.Outside?.Proof == digest));
-        var content = (isNamed ? await call.Get<IDocumentStore>().Open(digest, call.Aborted) : null) ?? throw new RefusedException(Problems.NotFound);
+        var content = (isNamed ? await documents.Open(digest, call.Aborted) : null) ?? throw new RefusedException(Problems.NotFound);
         await call.Viewed(null, null, digest);
         return Answers.File(call.Http, content, "application/octet-stream", digest.ToString());
     }
 
-    private static Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, call.Get<IFrameworkRecords>().Open(IdOf(call)), ""));
+    private Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, frameworkRecords.Open(IdOf(call)), ""));
 
-    private static async Task<IResult> RestrictedRecord(ApiCall call)
+    private async Task<IResult> RestrictedRecord(ApiCall call)
     {
-        var record = OwnFrameworkView.SeesAll((await Book(call)).Framework, call.Actor) ? await call.Get<IFrameworkRecords>().OpenRestricted(IdOf(call), call.Aborted) : null;
+        var record = OwnFrameworkView.SeesAll((await Book(call)).Framework, call.Actor) ? await frameworkRecords.OpenRestricted(IdOf(call), call.Aborted) : null;
         if (record is not null)
         {
             await call.Viewed(null, null, default);
@@ -94,11 +103,11 @@ internal static class FrameworkApi
     private static IResult Zip(ApiCall call, Stream? record, string form) =>
         Answers.File(call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
 
-    private static async Task<FrameworkBook> Book(ApiCall call) => await call.Get<IFrameworks>().Find(IdOf(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+    private async Task<FrameworkBook> Book(ApiCall call) => await frameworks.Find(IdOf(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
 
     private static FrameworkId IdOf(ApiCall call) => call.Route("framework", FrameworkId.Create);
 
-    private static DateTimeOffset Now(ApiCall call) => call.Get<TimeProvider>().GetUtcNow();
+    private DateTimeOffset Now(ApiCall call) => clock.GetUtcNow();
 
     private static int Number(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected the number of a call-off.");

@@ -14,7 +14,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Issuing;
 
 /// <summary>Lists, downloads and seals official documents (docs/concepts/issued-documents.md).</summary>
-internal static class IssuedApi
+internal sealed class IssuedApi(IDocumentIssuer issuer, IDocumentStore documents, TimeProvider clock) : IApiService
 {
     public static IEnumerable<ApiEndpoint> All =>
     [
@@ -27,9 +27,10 @@ internal static class IssuedApi
         ApiEndpoint.Post(
             $"{kind}_seal_offers", $"{PathOf(kind)}/seal-offers", signers, "待签章的文书",
             "Returns a statement to sign for each document that the caller has just confirmed.",
-            async call => Answers.Json(await call.Get<IDocumentIssuer>().Prepare(await plan(call), call.Actor, call.Aborted)))
+            ApiEndpoint.Use<IssuedApi>(api => async call => await api.Offer(call, await plan(call))))
             with { Answer = typeof(ImmutableArray<SealOffer>) },
-        ApiEndpoint.Post($"{kind}_seals", $"{PathOf(kind)}/seals", signers, "加盖电子签章", "Records the caller's seals. Safe to repeat.", call => Seal(call, plan))
+        ApiEndpoint.Post($"{kind}_seals", $"{PathOf(kind)}/seals", signers, "加盖电子签章", "Records the caller's seals. Safe to repeat.",
+            ApiEndpoint.Use<IssuedApi>(api => call => api.Seal(call, plan)))
             with { Content = typeof(SealDocumentsRequest), Answer = typeof(SealDocumentsAnswer) },
     ];
 
@@ -49,39 +50,43 @@ internal static class IssuedApi
             ? found : throw new RefusedException(Problems.NotFound);
     }
 
-    public static async Task<IResult> Copy(ApiCall call, DocumentPlan plan, PlannedDocument document, DocumentFileFormat format) => Answers.File(
-        call.Http, new MemoryStream(await call.Get<IDocumentIssuer>().Copy(plan, document, format, call.Aborted)), format.MediaType(),
+    public async Task<IResult> Copy(ApiCall call, DocumentPlan plan, PlannedDocument document, DocumentFileFormat format) => Answers.File(
+        call.Http, new MemoryStream(await issuer.Copy(plan, document, format, call.Aborted)), format.MediaType(),
         $"{document.Number} {document.Title}（未签章）{format.Extension()}");
 
     private static string PathOf(string kind) => $"/api/{kind}s/{{{kind}}}";
 
     private static IEnumerable<ApiEndpoint> Of(string kind, Func<ApiCall, string> key)
     {
+        var plan = ApiEndpoint.Use<IssuedApi, DocumentPlan>(api => call => api.Plan(call, StreamId.Of(kind, key(call))));
         return
         [
             ApiEndpoint.Get(
                 $"{kind}_issued", $"{PathOf(kind)}/issued", Access.Anybody, "签章文书", "Lists the official documents that the caller may read.",
-                async call => await List(call, await Plan(call))) with { Answer = typeof(ImmutableArray<IssuedDocument>) },
+                ApiEndpoint.Use<IssuedApi>(api => async call => await api.List(call, await plan(call))))
+                with { Answer = typeof(ImmutableArray<IssuedDocument>) },
             Download(
                 kind, Access.Anybody, "Downloads ID.pdf or ID.ofd as issued, or ID.docx as an unsealed copy.",
-                async call => await File(call, await Plan(call))),
-            .. Sealing(kind, Access.LoggedIn, Plan),
+                ApiEndpoint.Use<IssuedApi>(api => async call => await api.File(call, await plan(call)))),
+            .. Sealing(kind, Access.LoggedIn, plan),
         ];
-
-        async Task<DocumentPlan> Plan(ApiCall call) =>
-            await call.Get<IDocumentIssuer>().Plan(StreamId.Of(kind, key(call)), call.Aborted) is { Name: not null } plan
-                ? plan : throw new RefusedException(Problems.NotFound);
     }
 
-    private static async Task<IResult> List(ApiCall call, DocumentPlan plan)
+    private async Task<DocumentPlan> Plan(ApiCall call, StreamId stream) =>
+        await issuer.Plan(stream, call.Aborted) is { Name: not null } plan ? plan : throw new RefusedException(Problems.NotFound);
+
+    private async Task<IResult> Offer(ApiCall call, DocumentPlan plan) =>
+        Answers.Json(await issuer.Prepare(plan, call.Actor, call.Aborted));
+
+    private async Task<IResult> List(ApiCall call, DocumentPlan plan)
     {
-        var register = await call.Get<IDocumentIssuer>().Register(plan.Stream);
+        var register = await issuer.Register(plan.Stream);
         return Answers.Json(plan.ReadableBy([.. call.InEachRole]).Select(one => new IssuedDocument(
             one.Id, one.Kind, one.Number, one.Title, one.At, one.IsPending, one.Withdrawal is not null, one.Lot, one.Addressee, one.ReplacedBy,
             register.Find(one)?.FileOf(DocumentFileFormat.Pdf)?.File, register.Find(one)?.FileOf(DocumentFileFormat.Ofd)?.File)).ToImmutableArray());
     }
 
-    private static async Task<IResult> File(ApiCall call, DocumentPlan plan)
+    private async Task<IResult> File(ApiCall call, DocumentPlan plan)
     {
         var (document, format) = Requested(call, plan.ReadableBy([.. call.InEachRole]));
         await ReportReads.Record(call.Http, plan, document, call.InEachRole);
@@ -90,12 +95,12 @@ internal static class IssuedApi
             return await Copy(call, plan, document, format);
         }
 
-        var file = await call.Get<IDocumentIssuer>().Issue(plan, document, format, call.Aborted);
-        var content = await call.Get<IDocumentStore>().Open(file, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var file = await issuer.Issue(plan, document, format, call.Aborted);
+        var content = await documents.Open(file, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         return Answers.File(call.Http, content, format.MediaType(), $"{document.Number} {document.Title}{format.Extension()}");
     }
 
-    private static async Task<IResult> Seal(ApiCall call, Func<ApiCall, Task<DocumentPlan>> plan)
+    private async Task<IResult> Seal(ApiCall call, Func<ApiCall, Task<DocumentPlan>> plan)
     {
         var seals = (await call.Body<SealDocumentsRequest>()).Seals;
         if (seals.IsDefault || seals.Length > IDocumentIssuer.MaximumSeals || seals.Any(seal => seal is null))
@@ -104,9 +109,9 @@ internal static class IssuedApi
         }
 
         // A renewed key has several registered certificates.
-        var now = call.Get<TimeProvider>().GetUtcNow();
+        var now = clock.GetUtcNow();
         var certificate = call.Held!.Pems.Select(Certificate.FromPem).MaxBy(one => (one.NotBefore <= now, one.NotAfter))!;
-        await call.Get<IDocumentIssuer>().Seal(await plan(call), call.Actor, certificate, seals, call.Aborted);
+        await issuer.Seal(await plan(call), call.Actor, certificate, seals, call.Aborted);
         return Answers.Json(new SealDocumentsAnswer(seals.Length));
     }
 }

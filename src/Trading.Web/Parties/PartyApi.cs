@@ -8,9 +8,9 @@ using Trading.Web.Api;
 namespace Trading.Web.Parties;
 
 /// <summary>Parties: registration, certificates, roles.</summary>
-internal static class PartyApi
+internal sealed class PartyApi(People people) : IApiService
 {
-    public static async Task<IResult> View(ApiCall call)
+    public async Task<IResult> View(ApiCall call)
     {
         var view = await Find(call);
         var mayKnowExpert = call.Caller is not null && (call.Actor.Party == view.Id || call.Roles.Contains(Role.SecurityAdministrator));
@@ -19,7 +19,7 @@ internal static class PartyApi
             : throw new RefusedException(Problems.NotFound);
     }
 
-    public static async Task<IResult> Registration(ApiCall call)
+    public async Task<IResult> Registration(ApiCall call)
     {
         var isOwn = call.Actor.Party == Party(call);
         return isOwn || call.Roles.Contains(Role.SecurityAdministrator)
@@ -29,6 +29,6 @@ internal static class PartyApi
 
     private static PartyId Party(ApiCall call) => call.Route("party", PartyId.Create);
 
-    private static async Task<PartyView> Find(ApiCall call) =>
-        await call.Get<People>().View(Party(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+    private async Task<PartyView> Find(ApiCall call) =>
+        await people.View(Party(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
 }

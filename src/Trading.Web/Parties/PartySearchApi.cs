@@ -5,7 +5,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Parties;
 
 /// <summary>The security administrator's lists: parties, and certificates that end soon.</summary>
-internal static class PartySearchApi
+internal sealed class PartySearchApi(IParties parties, TimeProvider clock) : IApiService
 {
     /// <summary>How far ahead ends of certificates are looked for.</summary>
     public const int EndingDays = 30;
@@ -13,13 +13,13 @@ internal static class PartySearchApi
     private const int MaximumDays = 366;
 
     /// <summary>Names are sent and not addressed, here as on the page: no history or log of addresses holds one.</summary>
-    public static async Task<IResult> Search(ApiCall call) => Answers.Json(call.Get<IParties>().Find(await call.Body<PartyQuery>()));
+    public async Task<IResult> Search(ApiCall call) => Answers.Json(parties.Find(await call.Body<PartyQuery>()));
 
-    public static Task<IResult> Ending(ApiCall call)
+    public Task<IResult> Ending(ApiCall call)
     {
         var days = call.Query("days") is { } text ? call.Parse("query/days", text, value => NumberOf(value, MaximumDays)) : EndingDays;
-        var before = call.Get<TimeProvider>().GetUtcNow().AddDays(days);
-        return Task.FromResult(Answers.Json(call.Get<IParties>().Ending(before, PartyQuery.MaximumCount)));
+        var before = clock.GetUtcNow().AddDays(days);
+        return Task.FromResult(Answers.Json(parties.Ending(before, PartyQuery.MaximumCount)));
     }
 
     private static int NumberOf(string text, int most) =>

@@ -8,11 +8,13 @@ using Trading.Web.Api;
 namespace Trading.Web.Parties;
 
 /// <summary>Lists the key successions (密钥接替) that await confirmation.</summary>
-internal static class SuccessionApi
+internal sealed class SuccessionApi(
+    IWaitingSuccessions waitingSuccessions, People people, TimeProvider clock, IGrainFactory grains)
+    : IApiService
 {
     /// <summary>Requests that wait for one of the caller's offices.</summary>
-    public static async Task<IResult> Waiting(ApiCall call) => Answers.Json(await Waiting(
-        call.Get<IWaitingSuccessions>(), call.Get<People>(), call.Roles, call.Get<TimeProvider>().GetUtcNow(), call.Aborted));
+    public async Task<IResult> Waiting(ApiCall call) => Answers.Json(await Waiting(
+        waitingSuccessions, people, call.Roles, clock.GetUtcNow(), call.Aborted));
 
     public static async Task<ImmutableArray<WaitingSuccession>> Waiting(
         IWaitingSuccessions waiting, People people, ImmutableArray<Role> roles, DateTimeOffset now, CancellationToken cancellation)
@@ -36,7 +38,7 @@ internal static class SuccessionApi
         return found.ToImmutable();
     }
 
-    public static async Task<IResult> CustodianKeys(ApiCall call) => Answers.Json(
-        (await CustodianSuccessions.Of(call.Get<IGrainFactory>(), call.Get<People>(), call.Tender, call.Aborted))
+    public async Task<IResult> CustodianKeys(ApiCall call) => Answers.Json(
+        (await CustodianSuccessions.Of(grains, people, call.Tender, call.Aborted))
             .Select(one => new CustodianKeyToConfirm(one.Number, one.Name, one.Succession.Statement.Text)).ToImmutableArray());
 }

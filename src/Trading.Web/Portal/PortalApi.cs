@@ -15,7 +15,10 @@ using Trading.Web.Identity;
 namespace Trading.Web.Portal;
 
 /// <summary>What anybody may look through: notices, awards, closed records and the public facts of legal persons.</summary>
-internal static class PortalApi
+internal sealed class PortalApi(
+    INotices notices, IOptions<PagesOptions> pageOptions, CentreOrigin origins, IAwards awards, ICredit publicFacts,
+    IRecords records, IGrainFactory grains, TimeProvider clock)
+    : IApiService
 {
     private static readonly (string Name, string Meaning) CentreFilter = ("centre", "of several centres one, by its division; first for the first one");
 
@@ -40,55 +43,55 @@ internal static class PortalApi
 
     public static readonly IReadOnlyList<(string Name, string Meaning)> Paged = [("page", "counted from 1; one beyond the last is the last")];
 
-    public static Task<IResult> Notices(ApiCall call)
+    public Task<IResult> Notices(ApiCall call)
     {
         var before = call.Query("before") is { } text
             ? call.Parse("query/before", text, t => long.TryParse(t, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 ? number : throw new FormatException("Expected a number of a notice."))
             : (long?)null;
         var query = Filter(call).Notices(Now(call), before);
-        return Task.FromResult(Answers.Json(call.Get<INotices>().Find(call.Query("words") is { } words ? query with { Words = words } : query)));
+        return Task.FromResult(Answers.Json(notices.Find(call.Query("words") is { } words ? query with { Words = words } : query)));
     }
 
-    public static Task<IResult> Feed(ApiCall call)
+    public Task<IResult> Feed(ApiCall call)
     {
         var request = call.Http.Request;
-        var page = call.Get<INotices>().Find(Filter(call).Notices(Now(call)));
+        var page = notices.Find(Filter(call).Notices(Now(call)));
         var text = NoticeFeed.Write(
-            page, call.Get<IOptions<PagesOptions>>().Value.Name, call.Get<CentreOrigin>().Of(request), request.Path + request.QueryString);
+            page, pageOptions.Value.Name, origins.Of(request), request.Path + request.QueryString);
         return Task.FromResult(Results.Text(text, NoticeFeed.MediaType + "; charset=utf-8"));
     }
 
-    public static Task<IResult> Awards(ApiCall call) =>
-        Task.FromResult(Answers.Json(call.Get<IAwards>().Find(Filter(call).Awards(NoticeQuery.MaximumCount))));
+    public Task<IResult> Awards(ApiCall call) =>
+        Task.FromResult(Answers.Json(awards.Find(Filter(call).Awards(NoticeQuery.MaximumCount))));
 
-    public static Task<IResult> AwardsAsCsv(ApiCall call) => Task.FromResult(Answers.File(
+    public Task<IResult> AwardsAsCsv(ApiCall call) => Task.FromResult(Answers.File(
         call.Http, new MemoryStream(AwardTable.Of(AllAwards(call)).ToCsv()), "text/csv; charset=utf-8", "awards.csv"));
 
-    public static Task<IResult> AwardsAsWorkbook(ApiCall call) => Task.FromResult(Answers.File(
+    public Task<IResult> AwardsAsWorkbook(ApiCall call) => Task.FromResult(Answers.File(
         call.Http, new MemoryStream(AwardTable.Of(AllAwards(call)).ToWorkbook()),
         "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "awards.xlsx"));
 
-    public static Task<IResult> Parties(ApiCall call)
+    public Task<IResult> Parties(ApiCall call)
     {
         var kind = call.Query("kind") is { } text
             ? call.Parse("query/kind", text, t => t.All(char.IsAsciiLetter) && Enum.TryParse<PartyKind>(t, ignoreCase: true, out var one)
                 ? one : throw new FormatException("Expected a kind of party, such as bidder."))
             : (PartyKind?)null;
-        return Task.FromResult(Answers.Json(call.Get<ICredit>().Find(call.Query("q"), kind, Page(call), NoticeQuery.MaximumCount)));
+        return Task.FromResult(Answers.Json(publicFacts.Find(call.Query("q"), kind, Page(call), NoticeQuery.MaximumCount)));
     }
 
-    public static Task<IResult> Credit(ApiCall call) => Task.FromResult(Answers.Json(
-        call.Get<ICredit>().Of(call.Route("party", PartyId.Create), page: Page(call), count: NoticeQuery.MaximumCount)
+    public Task<IResult> Credit(ApiCall call) => Task.FromResult(Answers.Json(
+        publicFacts.Of(call.Route("party", PartyId.Create), page: Page(call), count: NoticeQuery.MaximumCount)
             ?? throw new RefusedException(Problems.NotFound)));
 
-    public static async Task<IResult> Records(ApiCall call)
+    public async Task<IResult> Records(ApiCall call)
     {
-        var page = call.Get<INotices>().FindClosed(Page(call), NoticeQuery.MaximumCount);
+        var page = notices.FindClosed(Page(call), NoticeQuery.MaximumCount);
         var rows = ImmutableArray.CreateBuilder<PublishedRecord>();
         foreach (var row in page.Rows)
         {
-            var record = await call.Get<IRecords>().Find(row.Tender, restricted: false, call.Aborted);
+            var record = await records.Find(row.Tender, restricted: false, call.Aborted);
             rows.Add(new PublishedRecord(row.Tender, row.Name, row.Closed, record?.Digest, record?.Size));
         }
 
@@ -96,17 +99,17 @@ internal static class PortalApi
     }
 
     /// <summary>Whose record has this digest, for whoever has a file and does not know what it is.</summary>
-    public static async Task<IResult> RecordOf(ApiCall call)
+    public async Task<IResult> RecordOf(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var tender = await call.Get<IRecords>().OwnerOf(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
-        var view = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(tender.Value).View()
+        var tender = await records.OwnerOf(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var view = await grains.GetGrain<ITenderGrain>(tender.Value).View()
             ?? throw new RefusedException(Problems.NotFound);
-        var record = await call.Get<IRecords>().Find(tender, restricted: false, call.Aborted);
+        var record = await records.Find(tender, restricted: false, call.Aborted);
         return Answers.Json(new FoundRecord(tender, view.Name, digest, record!.Size));
     }
 
-    private static AwardPage AllAwards(ApiCall call) => call.Get<IAwards>().Find(Filter(call).Awards(AwardQuery.MaximumCount));
+    private AwardPage AllAwards(ApiCall call) => awards.Find(Filter(call).Awards(AwardQuery.MaximumCount));
 
     /// <summary>A page leaves out what it cannot read and says so; a program is told and gets nothing.</summary>
     private static PortalFilter Filter(ApiCall call)
@@ -120,7 +123,7 @@ internal static class PortalApi
     private static int Page(ApiCall call) =>
         int.TryParse(call.Query("page"), NumberStyles.None, CultureInfo.InvariantCulture, out var page) ? page : 1;
 
-    private static DateTimeOffset Now(ApiCall call) => call.Get<TimeProvider>().GetUtcNow();
+    private DateTimeOffset Now(ApiCall call) => clock.GetUtcNow();
 }
 
 /// <summary>The closed records, the last closed first.</summary>

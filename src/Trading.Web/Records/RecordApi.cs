@@ -7,21 +7,21 @@ using Trading.Web.Api;
 namespace Trading.Web.Records;
 
 /// <summary>The closed record, record/1: the public form for anybody, the restricted one for supervisor and auditor.</summary>
-internal static class RecordApi
+internal sealed class RecordApi(IGrainFactory grains, IRecords records, IDocumentStore documents) : IApiService
 {
-    public static Task<IResult> Public(ApiCall call) => Send(call, isRestricted: false);
+    public Task<IResult> Public(ApiCall call) => Send(call, isRestricted: false);
 
-    public static async Task<IResult> Restricted(ApiCall call)
+    public async Task<IResult> Restricted(ApiCall call)
     {
-        await call.RequireTenderAudience();
+        await call.RequireTenderAudience(grains);
         return await Send(call, isRestricted: true);
     }
 
-    private static async Task<IResult> Send(ApiCall call, bool isRestricted)
+    private async Task<IResult> Send(ApiCall call, bool isRestricted)
     {
-        var record = await call.Get<IRecords>().Find(call.Tender, isRestricted, call.Aborted)
+        var record = await records.Find(call.Tender, isRestricted, call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
-        var content = await call.Get<IDocumentStore>().Open(record.Digest, call.Aborted)
+        var content = await documents.Open(record.Digest, call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
         if (isRestricted)
         {

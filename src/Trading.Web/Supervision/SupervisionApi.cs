@@ -4,8 +4,10 @@ using Trading.Web.Identity;
 namespace Trading.Web.Supervision;
 
 /// <summary>The supervisor's desk for tools.</summary>
-internal static class SupervisionApi
+internal sealed class SupervisionApi(
+    SupervisionBoard supervisionBoard, EvaluationWatch evaluationWatch, ForbiddenActs forbiddenActs, Visitors visitors)
+    : IApiService
 {
-    public static async Task<IResult> Desk(ApiCall call) =>
-        Answers.Json(call.Get<SupervisionBoard>().Now(await call.Get<EvaluationWatch>().Signs(), call.Get<ForbiddenActs>().Now(), await call.Get<EvaluationWatch>().Money(), await call.Get<Visitors>().Find()));
+    public async Task<IResult> Desk(ApiCall call) =>
+        Answers.Json(supervisionBoard.Now(await evaluationWatch.Signs(), forbiddenActs.Now(), await evaluationWatch.Money(), await visitors.Find()));
 }

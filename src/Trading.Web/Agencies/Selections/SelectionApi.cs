@@ -9,26 +9,28 @@ using Trading.Web.Api;
 namespace Trading.Web.Selections;
 
 /// <summary>Read endpoints of the agency pools and selections (网上中介超市).</summary>
-internal static class SelectionApi
+internal sealed class SelectionApi(
+    ISelections selections, ISelectionRecords selectionRecords, IGrainFactory grains)
+    : IApiService
 {
-    public static async Task<IResult> Agencies(ApiCall call) =>
+    public async Task<IResult> Agencies(ApiCall call) =>
         Answers.Json((await Pool(call, call.Pool).View()).Members.Values.ToImmutableArray());
 
-    public static Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(call.Get<ISelections>().Page(0, 500).ToImmutableArray()));
+    public Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(selections.Page(0, 500).ToImmutableArray()));
 
-    public static async Task<IResult> Room(ApiCall call) => Answers.Json(await RoomOf(call));
+    public async Task<IResult> Room(ApiCall call) => Answers.Json(await RoomOf(call));
 
-    public static async Task<IResult> Actions(ApiCall call) =>
+    public async Task<IResult> Actions(ApiCall call) =>
         await Grain(call).ActionsOf(call.Actor) is { } actions ? Answers.Json(actions) : throw new RefusedException(Problems.NotFound);
 
-    public static Task<IResult> Record(ApiCall call) => Task.FromResult(Answers.File(
-        call.Http, call.Get<ISelectionRecords>().Open(IdOf(call)) ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}.record.zip"));
+    public Task<IResult> Record(ApiCall call) => Task.FromResult(Answers.File(
+        call.Http, selectionRecords.Open(IdOf(call)) ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}.record.zip"));
 
-    private static async Task<SelectionRoom> RoomOf(ApiCall call) => await Grain(call).View() ?? throw new RefusedException(SelectionRefusal.SelectionUnknown);
+    private async Task<SelectionRoom> RoomOf(ApiCall call) => await Grain(call).View() ?? throw new RefusedException(SelectionRefusal.SelectionUnknown);
 
     private static SelectionId IdOf(ApiCall call) => call.Route("selection", SelectionId.Create);
 
-    private static ISelectionGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ISelectionGrain>(IdOf(call).Value);
+    private ISelectionGrain Grain(ApiCall call) => grains.GetGrain<ISelectionGrain>(IdOf(call).Value);
 
-    private static IAgencyPoolGrain Pool(ApiCall call, string region) => call.Get<IGrainFactory>().GetGrain<IAgencyPoolGrain>(region);
+    private IAgencyPoolGrain Pool(ApiCall call, string region) => grains.GetGrain<IAgencyPoolGrain>(region);
 }

@@ -24,19 +24,23 @@ internal static class SelectionEndpoints
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("agencies", "/api/agencies/{pool}", Access.Anybody, "中介机构库", "All agencies of a region, with credit, ratings and services.", SelectionApi.Agencies)
+        Get("agencies", "/api/agencies/{pool}", Access.Anybody, "中介机构库", "All agencies of a region, with credit, ratings and services.",
+            Use<SelectionApi>(api => api.Agencies))
             with { Answer = typeof(ImmutableArray<AgencyMember>) },
         .. new CommandRoute("/api/agencies/{pool}/acts/", call => call.Pool).ForAll<AgencyCommand>(),
 
-        Get("selections", "/api/selections", Access.Anybody, "选取项目列表", "The last 500 selections, failed ones too.", SelectionApi.List)
+        Get("selections", "/api/selections", Access.Anybody, "选取项目列表", "The last 500 selections, failed ones too.",
+            Use<SelectionApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<SelectionRoom>) },
-        Get("selection", "/api/selections/{selection}", Access.Anybody, "选取项目", "Returns a selection's public details.", SelectionApi.Room)
+        Get("selection", "/api/selections/{selection}", Access.Anybody, "选取项目", "Returns a selection's public details.",
+            Use<SelectionApi>(api => api.Room))
             with { Answer = typeof(SelectionRoom) },
-        Get("selection_hand", "/api/selections/{selection}/hand", Access.LoggedIn, "选取待办", "Returns the caller's available actions in a selection and the data they need.", SelectionApi.Actions)
+        Get("selection_hand", "/api/selections/{selection}/hand", Access.LoggedIn, "选取待办", "Returns the caller's available actions in a selection and the data they need.",
+            Use<SelectionApi>(api => api.Actions))
             with { Answer = typeof(SelectionActions) },
         Get("selection_record", "/api/selections/{selection}/record", Access.Anybody, "选取档案",
             "Downloads the selection's archive (selection-record/1), from which anyone can replay it.",
-            SelectionApi.Record) with { MediaType = "application/zip" },
+            Use<SelectionApi>(api => api.Record)) with { MediaType = "application/zip" },
         Commands.For<PublishSelection>(Owner, "发布选取公告", "The owner publishes what it needs and how an agency is selected.") with { IsFinal = true },
         Commands.For<ApproveSelection>(Keepers, "审核选取公告",
             "Approves the terms as the centre or the supervisor, who hold the key shares for the quotes."),

@@ -6,20 +6,21 @@ using Trading.Web.Api;
 namespace Trading.Web.Demo.Practice;
 
 /// <summary>The buttons of the page /demo, for a program. In any other centre than a demo the endpoint finds nothing.</summary>
-internal static class PracticeApi
+internal sealed class PracticeApi(TimeProvider clock) : IApiService
 {
     public static ImmutableArray<ApiEndpoint> All { get; } =
     [
         ApiEndpoint.Post("play_practice", "/api/demo/practice", Access.Anybody, "让演示继续",
-            "Advances the practice tender and the demo clock until the caller has to act; demo mode only.", Play)
+            "Advances the practice tender and the demo clock until the caller has to act; demo mode only.",
+            ApiEndpoint.Use<PracticeApi>(api => api.Play))
             with { Content = typeof(PlayPractice), Answer = typeof(PracticeView) },
     ];
 
-    private static async Task<IResult> Play(ApiCall call)
+    private async Task<IResult> Play(ApiCall call)
     {
         var guide = call.Http.RequestServices.GetService<DemoGuide>() ?? throw new RefusedException(Problems.NotFound);
         var until = (await call.Body<PlayPractice>()).Until;
-        var now = call.Get<TimeProvider>().GetUtcNow;
+        var now = clock.GetUtcNow;
         return Answers.Json(await guide.PlayUntil(until) && guide.Tender is { } tender
             ? new PracticeView(IsBusy: false, now(), tender, DemoTender.Lot, guide.Next is { } step ? step.Gate : PracticeGate.End, guide.Failure)
             : new PracticeView(IsBusy: true, now()));

@@ -29,45 +29,57 @@ internal static class DrawEndpoints
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Post("search_experts", "/api/experts/{pool}/searches", PoolKeepers, "专家检索", "One page of an expert pool; access is logged.", DrawApi.Search)
+        Post("search_experts", "/api/experts/{pool}/searches", PoolKeepers, "专家检索", "One page of an expert pool; access is logged.",
+            Use<DrawApi>(api => api.Search))
             with { Content = typeof(PoolSearch), Answer = typeof(ExpertPage) },
         Get("expert_shares", "/api/experts/{pool}/shares", Access.Of(Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor), "专家共享",
-            "Lists the regions with which a pool shares experts; contains no personal data.", DrawApi.Shares)
+            "Lists the regions with which a pool shares experts; contains no personal data.",
+            Use<DrawApi>(api => api.Shares))
             with { Answer = typeof(ImmutableArray<PoolShare>) },
-        Get("expert_workbook", "/api/experts/{pool}/workbook", PoolKeepers, "导出专家库", "The whole pool as a workbook; access is logged.", PoolFiles.Write)
+        Get("expert_workbook", "/api/experts/{pool}/workbook", PoolKeepers, "导出专家库", "The whole pool as a workbook; access is logged.",
+            Use<PoolFiles>(api => api.Write))
             with { MediaType = TableFile.WorkbookMedia, Query = [("template", "true for a sheet without experts")] },
-        Get("expert_json", "/api/experts/{pool}/json", PoolKeepers, "导出专家库", "Exports the pool as a JSON array of Expert in the import format; access is logged.", PoolFiles.WriteJson)
+        Get("expert_json", "/api/experts/{pool}/json", PoolKeepers, "导出专家库", "Exports the pool as a JSON array of Expert in the import format; access is logged.",
+            Use<PoolFiles>(api => api.WriteJson))
             with { MediaType = "application/json", Query = [("template", "true for one element in which every member is an empty text")] },
         Get("expert_evidence", "/api/experts/{pool}/evidence/{digest}", Access.Of(Role.Expert, Role.Attestation, Role.Supervisor), "考评依据",
             "Downloads the evidence for a deduction, for the expert and the deciding officers; access is logged.",
-            DrawApi.Evidence) with { MediaType = "application/octet-stream" },
-        Get("disqualified_experts", "/api/experts/{pool}/disqualified", Access.Anybody, "专家出库公告", "Lists disqualified experts and the reasons.", DrawApi.Disqualified)
+            Use<DrawApi>(api => api.Evidence)) with { MediaType = "application/octet-stream" },
+        Get("disqualified_experts", "/api/experts/{pool}/disqualified", Access.Anybody, "专家出库公告", "Lists disqualified experts and the reasons.",
+            Use<DrawApi>(api => api.Disqualified))
             with { Answer = typeof(ImmutableArray<Disqualification>) },
         Post("read_experts", "/api/experts/{pool}/workbook", Access.Of(Role.Reception), "读取专家表",
-            "Previews a workbook or JSON array of experts and reports invalid rows; nothing is imported.", PoolFiles.Read)
+            "Previews a workbook or JSON array of experts and reports invalid rows; nothing is imported.",
+            Use<PoolFiles>(api => api.Read))
             with { MediaType = TableFile.WorkbookMedia, OtherMediaTypes = ["application/json"], BodyLimit = PoolFiles.Limit, Answer = typeof(ReadExperts) },
-        Post("invitation", "/api/experts/invitations", Access.Anybody, "查看邀请", "Returns the invitation for an invitation code.", InvitationApi.View)
+        Post("invitation", "/api/experts/invitations", Access.Anybody, "查看邀请", "Returns the invitation for an invitation code.",
+            Use<InvitationApi>(api => api.View))
             with { Content = typeof(InvitationCodeRequest), Answer = typeof(InvitedExpert), Rate = RateClass.Door },
         .. new CommandRoute(PoolActs, call => call.Pool).ForAll<ExpertCommand>(),
 
-        Get("specialties", "/api/specialties", Access.Anybody, "专业分类", "Names of the specialties by which experts are drawn.", SpecialtiesApi.View)
+        Get("specialties", "/api/specialties", Access.Anybody, "专业分类", "Names of the specialties by which experts are drawn.",
+            Use<SpecialtiesApi>(api => api.View))
             with { Answer = typeof(SpecialtiesView) },
         Get("specialty_workbook", "/api/specialties/workbook", Access.Anybody, "导出专业分类",
-            "Exports the specialty classification as a workbook.", SpecialtiesApi.Write)
+            "Exports the specialty classification as a workbook.", Use<SpecialtiesApi>(api => api.Write))
             with { MediaType = TableFile.WorkbookMedia },
         Post("read_specialties", "/api/specialties/workbook", ListKeepers, "读取专业分类表", "Previews a workbook of specialties; nothing is imported.",
             SpecialtiesApi.Read)
             with { MediaType = TableFile.WorkbookMedia, BodyLimit = SpecialtiesApi.Limit, Answer = typeof(ReadSpecialties) },
         new CommandRoute("/api/specialties/acts/", _ => ISpecialtiesGrain.Key).For<EnterSpecialties>(),
 
-        Get("draws", "/api/draws", Access.Anybody, "抽取列表", "The last 500 draws, void ones too.", DrawApi.List)
+        Get("draws", "/api/draws", Access.Anybody, "抽取列表", "The last 500 draws, void ones too.",
+            Use<DrawApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<DrawRoom>) },
-        Get("draw", "/api/draws/{draw}", Access.Anybody, "抽取室", "Returns a draw's public details, without names.", DrawApi.Room)
+        Get("draw", "/api/draws/{draw}", Access.Anybody, "抽取室", "Returns a draw's public details, without names.",
+            Use<DrawApi>(api => api.Room))
             with { Answer = typeof(DrawRoom) },
-        Get("draw_hand", "/api/draws/{draw}/hand", Parties, "抽取待办", "Returns the caller's available actions in a draw and the data they need.", DrawApi.Actions)
+        Get("draw_hand", "/api/draws/{draw}/hand", Parties, "抽取待办", "Returns the caller's available actions in a draw and the data they need.",
+            Use<DrawApi>(api => api.Actions))
             with { Answer = typeof(DrawActions) },
         Get("draw_calls", "/api/draws/{draw}/calls", Access.Of(Role.Notifier), "通知名单",
-            "Returns the contacts to call now, encrypted to the notifier's key, and the call script.", DrawApi.Calls)
+            "Returns the contacts to call now, encrypted to the notifier's key, and the call script.",
+            Use<DrawApi>(api => api.Calls))
             with { Answer = typeof(DrawCalls) },
         Commands.For<NoteTold>(Access.Of(Role.Notifier), "记录已通知", "Records that a drawn expert was notified, which starts the reply period."),
         Commands.For<NoteTry>(Access.Of(Role.Notifier), "记录无人接听", "Records an unanswered call; after two, the next reserve is called."),
@@ -75,7 +87,7 @@ internal static class DrawEndpoints
         Commands.For<NoteReminded>(Access.Of(Role.Notifier), "记录已提醒", "Notes that an expert who will come was reminded within the last hour."),
         Get("draw_letter", "/api/draws/{draw}/letter", Access.Of(Role.Attestation), "待打印的密封函",
             "Returns the pending letter to the printing computer, with both key shares encrypted to its key.",
-            DrawApi.Letter) with { Answer = typeof(LetterJob) },
+            Use<DrawApi>(api => api.Letter)) with { Answer = typeof(LetterJob) },
         Commands.For<SendToPrinter>(Access.Of([.. NamesKeepers.Roles]), "密封打印：交出一半", "Sends the caller's key share for the letter to the printing computer."),
         Commands.For<NoteLetter>(Access.Of(Role.Attestation), "记录密封函打印", "Records the outcome of printing a copy."),
         Commands.For<HandOverLetter>(Access.Of(Role.Attestation), "交出密封函", "Notes to whom a printed letter was handed over."),
@@ -84,13 +96,14 @@ internal static class DrawEndpoints
         Commands.For<NoteAnswer>(Access.Of(Role.Notifier), "记录应答", "Records a drawn expert's reply."),
         Get("draw_record", "/api/draws/{draw}/record", Access.Anybody, "抽取档案",
             "Downloads the draw's public archive (record/1), from which anyone can replay it.",
-            DrawApi.Record) with { MediaType = "application/zip" },
+            Use<DrawApi>(api => api.Record)) with { MediaType = "application/zip" },
         Post("restricted_draw_record", "/api/draws/{draw}/restricted-record", Access.Of(Role.Supervisor, Role.Auditor), "受限抽取档案",
             "Downloads the restricted archive with the unsealed names; needs a reason, which is logged.",
-            DrawApi.RestrictedRecord)
+            Use<DrawApi>(api => api.RestrictedRecord))
             with { Content = typeof(ViewNamesRequest), MediaType = "application/zip" },
         Post("drawn_names", "/api/draws/{draw}/names", Access.Of([.. DrawnNamesAccess.Roles]), "查看已启封名单",
-            "The names of an opened list, with a reason that is recorded.", DrawApi.Names)
+            "The names of an opened list, with a reason that is recorded.",
+            Use<DrawApi>(api => api.Names))
             with { Content = typeof(ViewNamesRequest), Answer = typeof(DrawnNames) },
         Commands.For<OpenDraw>(Access.Of(Role.Organisation), "录入抽取条件", "Enters the conditions of a draw.")
             with { IsFinal = true },

@@ -8,14 +8,14 @@ using Trading.Web.Experts;
 namespace Trading.Web.Specialties;
 
 /// <summary>The classification of specialties: read by anybody, entered whole.</summary>
-internal static class SpecialtiesApi
+internal sealed class SpecialtiesApi(IGrainFactory grains) : IApiService
 {
     /// <summary>Most bytes of a workbook: five thousand lines are a twentieth of it.</summary>
     public const int Limit = 4 * 1024 * 1024;
 
-    public static async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
+    public async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
 
-    public static async Task<IResult> Write(ApiCall call) => Results.Bytes(
+    public async Task<IResult> Write(ApiCall call) => Results.Bytes(
         SpecialtyTable.Write((await Grain(call).View()).Specialties).ToWorkbook(), TableFile.WorkbookMedia, "specialties.xlsx");
 
     public static async Task<IResult> Read(ApiCall call)
@@ -25,5 +25,5 @@ internal static class SpecialtiesApi
         return Answers.Json(parsed.Value ?? throw new RefusedException(SpecialtyRefusal.ListMalformed));
     }
 
-    private static ISpecialtiesGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ISpecialtiesGrain>(ISpecialtiesGrain.Key);
+    private ISpecialtiesGrain Grain(ApiCall call) => grains.GetGrain<ISpecialtiesGrain>(ISpecialtiesGrain.Key);
 }

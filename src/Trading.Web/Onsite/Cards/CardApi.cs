@@ -11,7 +11,9 @@ using Trading.Web.Api;
 namespace Trading.Web.Cards;
 
 /// <summary>Reminders, hints and clues (docs/concepts/cards.md).</summary>
-internal static class CardApi
+internal sealed class CardApi(
+    HttpCommands commands, CommandPipeline pipeline, OwnCards ownCards, ICards cards)
+    : IApiService
 {
     private const string Beginnings = "/api/cards/acts/";
 
@@ -27,23 +29,25 @@ internal static class CardApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("cards", "/api/cards", Readers, "提醒与线索", "Lists the supervision alerts that the caller may see, without their facts.", List)
+        ApiEndpoint.Get("cards", "/api/cards", Readers, "提醒与线索", "Lists the supervision alerts that the caller may see, without their facts.",
+            ApiEndpoint.Use<CardApi>(api => api.List))
             with { Answer = typeof(CardList), Query = [("tender", "only those of this tender"), ("page", "from 1; each has 50 cards")] },
-        ApiEndpoint.Get("card", "/api/cards/{card}", Readers, "一条提醒或线索", "Returns one alert with its history; access is logged.", One) with { Answer = typeof(CardView) },
+        ApiEndpoint.Get("card", "/api/cards/{card}", Readers, "一条提醒或线索", "Returns one alert with its history; access is logged.",
+            ApiEndpoint.Use<CardApi>(api => api.One)) with { Answer = typeof(CardView) },
         ApiEndpoint.Get(
             "card_rows", "/api/cards/rows", Access.Anybody, "提醒与线索的情形",
             "Lists the situations in which this centre issues a reminder, hint or report.",
-            call => Task.FromResult(Answers.Json(call.Get<ICards>().Pack.Rows))) with { Answer = typeof(ImmutableArray<CardRow>) },
+            ApiEndpoint.Use<CardApi>(api => api.Rows)) with { Answer = typeof(ImmutableArray<CardRow>) },
         ApiEndpoint.Get(
             "card_totals", "/api/cards/totals", Access.Anybody, "提醒与线索季度统计",
             "Returns totals by alert type and outcome for each past quarter, where there are at least 5 alerts.",
-            async call => Answers.Json(await call.Get<ICards>().Totals(call.Aborted))) with { Answer = typeof(ImmutableArray<CardTotal>) },
+            ApiEndpoint.Use<CardApi>(api => api.Totals)) with { Answer = typeof(ImmutableArray<CardTotal>) },
         ApiEndpoint.Get(
             "card_rows_to_revise", "/api/cards/revision", Revisers, "需要修订的规则", "Lists rules with at least 30 closed alerts of which fewer than 10% were upheld.",
-            async call => Answers.Json(RowToRevise.Of(await call.Get<ICards>().All(call.Aborted)))) with { Answer = typeof(ImmutableArray<RowToRevise>) },
-        ApiEndpoint.Act<ConductNote, NoteConduct>(Beginnings, Begin<ConductNote, NoteConduct>)
+            ApiEndpoint.Use<CardApi>(api => api.RowsToRevise)) with { Answer = typeof(ImmutableArray<RowToRevise>) },
+        ApiEndpoint.Act<ConductNote, NoteConduct>(Beginnings, ApiEndpoint.Use<CardApi>(api => api.Begin<ConductNote, NoteConduct>))
             with { Answer = typeof(CardWritten) },
-        ApiEndpoint.Act<MemberLetter, WriteToAuthority>(Beginnings, Begin<MemberLetter, WriteToAuthority>)
+        ApiEndpoint.Act<MemberLetter, WriteToAuthority>(Beginnings, ApiEndpoint.Use<CardApi>(api => api.Begin<MemberLetter, WriteToAuthority>))
             with { Answer = typeof(CardWritten) },
         Commands.For<ConfirmCard>(),
         Commands.For<AnswerCard>(),
@@ -58,22 +62,31 @@ internal static class CardApi
     ];
 
     /// <summary>A new alert's id derives from the command id.</summary>
-    private static async Task<IResult> Begin<TRequest, TCommand>(ApiCall call)
+    private async Task<IResult> Begin<TRequest, TCommand>(ApiCall call)
     {
-        var source = call.Get<HttpCommands>().Source<TRequest>(call);
+        var source = commands.Source<TRequest>(call);
         var card = CardId.Of(call.Actor.Certificate, (await source.Parse()).Id);
-        var result = await call.Get<CommandPipeline>().Execute<TRequest, TCommand>(card.Value, source, call.Aborted);
+        var result = await pipeline.Execute<TRequest, TCommand>(card.Value, source, call.Aborted);
         return HttpCommands.Respond(result, () => new CardWritten(card, result.Answer.Events, []));
     }
 
-    private static async Task<IResult> List(ApiCall call)
+    private async Task<IResult> List(ApiCall call)
     {
         TenderId? tender = call.Query("tender") is { } named ? call.Parse("query/tender", named, TenderId.Create) : null;
         var page = call.Query("page") is not { } text ? 1
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new RefusedException(Problems.Malformed("query/page", "expected a whole number"));
-        return Answers.Json(await call.Get<OwnCards>().List([call.Actor], tender, _ => true, page, call.Aborted));
+        return Answers.Json(await ownCards.List([call.Actor], tender, _ => true, page, call.Aborted));
     }
 
-    private static async Task<IResult> One(ApiCall call) =>
-        await call.Get<OwnCards>().Look(call.Route("card", CardId.Create), [call.Actor], call.Aborted) is { } view ? Answers.Json(view) : Answers.Refused(CardRefusal.CardUnknown);
+    private async Task<IResult> One(ApiCall call) =>
+        await ownCards.Look(call.Route("card", CardId.Create), [call.Actor], call.Aborted) is { } view ? Answers.Json(view) : Answers.Refused(CardRefusal.CardUnknown);
+
+    private Task<IResult> Rows(ApiCall call) =>
+        Task.FromResult(Answers.Json(cards.Pack.Rows));
+
+    private async Task<IResult> Totals(ApiCall call) =>
+        Answers.Json(await cards.Totals(call.Aborted));
+
+    private async Task<IResult> RowsToRevise(ApiCall call) =>
+        Answers.Json(RowToRevise.Of(await cards.All(call.Aborted)));
 }

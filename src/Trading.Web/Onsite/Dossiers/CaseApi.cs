@@ -13,7 +13,10 @@ using Trading.Web.Identity;
 namespace Trading.Web.Dossiers;
 
 /// <summary>调阅: the cases of authorities. To whom a case is not known it does not exist, and nothing is given in one before it is recorded.</summary>
-internal static class CaseApi
+internal sealed class CaseApi(
+    IGrainFactory grains, TimeProvider clock, VolumeAnswers volumeAnswers, CommandSender sender, AccessLog accessLog,
+    IDossiers dossiers, ILawBook law, IDocumentStore documents)
+    : IApiService
 {
     private const string Place = "/api/cases/{case}";
 
@@ -21,18 +24,23 @@ internal static class CaseApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("cases", "/api/cases", Access.LoggedIn, "调阅列表", "Lists the dossier access cases that the caller may see, newest first.", List)
+        ApiEndpoint.Get("cases", "/api/cases", Access.LoggedIn, "调阅列表", "Lists the dossier access cases that the caller may see, newest first.",
+            ApiEndpoint.Use<CaseApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<CaseRow>) },
         ApiEndpoint.Get("case", Place, Access.LoggedIn, "调阅",
-            "Returns an access case with its access log.", View) with { Answer = typeof(CaseView) },
+            "Returns an access case with its access log.", ApiEndpoint.Use<CaseApi>(api => api.View)) with { Answer = typeof(CaseView) },
         VolumeAnswers.OfFile(ApiEndpoint.Get("case_paper", Place + "/paper", Access.LoggedIn, "调阅文书",
-            "The scan of the authority's written request.", Paper)),
-        ApiEndpoint.Get("case_files", Place + VolumeAnswers.Part + "/files", Access.LoggedIn, "可查阅的文件", "The files of a part that an open case covers.", Files)
+            "The scan of the authority's written request.", ApiEndpoint.Use<CaseApi>(api => api.Paper))),
+        ApiEndpoint.Get("case_files", Place + VolumeAnswers.Part + "/files", Access.LoggedIn, "可查阅的文件", "The files of a part that an open case covers.",
+            ApiEndpoint.Use<CaseApi>(api => api.Files))
             with { Answer = typeof(VolumeFiles) },
-        VolumeAnswers.OfFile(ApiEndpoint.Get("case_file", Place + VolumeAnswers.File, Access.LoggedIn, "凭调阅查看文件", "Downloads one file; access is logged in the case.", OneFile)),
-        ApiEndpoint.Get("case_copy", Place + VolumeAnswers.Part, Access.LoggedIn, "凭调阅复制卷宗", "A whole part as a zip; the copy is recorded with the case.", Copy)
+        VolumeAnswers.OfFile(ApiEndpoint.Get("case_file", Place + VolumeAnswers.File, Access.LoggedIn, "凭调阅查看文件", "Downloads one file; access is logged in the case.",
+            ApiEndpoint.Use<CaseApi>(api => api.OneFile))),
+        ApiEndpoint.Get("case_copy", Place + VolumeAnswers.Part, Access.LoggedIn, "凭调阅复制卷宗", "A whole part as a zip; the copy is recorded with the case.",
+            ApiEndpoint.Use<CaseApi>(api => api.Copy))
             with { MediaType = VolumeAnswers.Zip },
-        ApiEndpoint.Get("copy_receipt", Place + "/looks/{look}/receipt", Access.LoggedIn, "卷宗复制回执", "The dossier-copy/1 of a copy, signed by the centre.", Receipt)
+        ApiEndpoint.Get("copy_receipt", Place + "/looks/{look}/receipt", Access.LoggedIn, "卷宗复制回执", "The dossier-copy/1 of a copy, signed by the centre.",
+            ApiEndpoint.Use<CaseApi>(api => api.Receipt))
             with { MediaType = "text/plain" },
         Commands.For<OpenCase>(),
         Commands.For<CloseCase>(),
@@ -49,62 +57,62 @@ internal static class CaseApi
 
     private static CaseId IdOf(ApiCall call) => call.Route("case", CaseId.Create);
 
-    private static ICaseGrain GrainOf(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ICaseGrain>(IdOf(call).Value);
+    private ICaseGrain GrainOf(ApiCall call) => grains.GetGrain<ICaseGrain>(IdOf(call).Value);
 
     private static Actor[] PersonOf(ApiCall call) => [.. call.Roles.Select(call.As), call.Actor];
 
-    private static DateTimeOffset Now(ApiCall call) => call.Get<TimeProvider>().GetUtcNow();
+    private DateTimeOffset Now(ApiCall call) => clock.GetUtcNow();
 
-    private static Task<Dossier> DossierOf(ApiCall call, AuthorityCase found) => call.Get<IGrainFactory>().GetGrain<IDossierGrain>(found.Opened!.Terms.Tender.Value).Whole();
+    private Task<Dossier> DossierOf(ApiCall call, AuthorityCase found) => grains.GetGrain<IDossierGrain>(found.Opened!.Terms.Tender.Value).Whole();
 
-    private static async Task<AuthorityCase> Known(ApiCall call) =>
+    private async Task<AuthorityCase> Known(ApiCall call) =>
         await GrainOf(call).Whole() is var found && PersonOf(call).Any(found.IsKnownTo) ? found : throw new RefusedException(DossierRefusal.CaseUnknown);
 
     /// <summary>The part that the path names, for who may look now.</summary>
-    private static async Task<(AuthorityCase Case, Actor Looker, IOpenVolume Volume)> Lookable(ApiCall call)
+    private async Task<(AuthorityCase Case, Actor Looker, IOpenVolume Volume)> Lookable(ApiCall call)
     {
         var found = await Known(call);
         var looker = PersonOf(call).FirstOrDefault(found.IsLookedAtBy) ?? throw new RefusedException(DossierRefusal.DossierRoleOther);
-        return found.IsOpenAt(Now(call)) ? (found, looker, await VolumeAnswers.Open(call, await DossierOf(call, found))) : throw new RefusedException(DossierRefusal.CaseEnded);
+        return found.IsOpenAt(Now(call)) ? (found, looker, await volumeAnswers.Open(call, await DossierOf(call, found))) : throw new RefusedException(DossierRefusal.CaseEnded);
     }
 
     /// <summary>In the case, and in the person's own history.</summary>
-    private static async Task Record(ApiCall call, Actor looker, IOpenVolume volume, string? path, Digest sm3)
+    private async Task Record(ApiCall call, Actor looker, IOpenVolume volume, string? path, Digest sm3)
     {
         var look = new LookAtDossier(call.Lot, volume.Manifest.Number, path, sm3);
-        if ((await call.Get<CommandSender>().Send(IdOf(call).Value, looker, look)).Refusal is { } refusal)
+        if ((await sender.Send(IdOf(call).Value, looker, look)).Refusal is { } refusal)
         {
             throw new RefusedException(refusal);
         }
 
-        await call.Get<AccessLog>().Record(
+        await accessLog.Record(
             call.Http, new Person(looker.Party, looker.Certificate),
             new AccessEvent.ContentViewed(looker.Role, path is null ? "case_copy" : "case_file", volume.Manifest.Tender, volume.Manifest.Lot, sm3, IdOf(call).Value) { At = default });
     }
 
-    private static Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(RowsFor(call.Get<IDossiers>(), PersonOf(call), Now(call))));
+    private Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(RowsFor(dossiers, PersonOf(call), Now(call))));
 
-    private static async Task<IResult> View(ApiCall call)
+    private async Task<IResult> View(ApiCall call)
     {
         var found = await Known(call);
-        return Answers.Json(CaseView.Of(found, await DossierOf(call, found), Now(call), call.Get<ILawBook>().InForce.Calendar));
+        return Answers.Json(CaseView.Of(found, await DossierOf(call, found), Now(call), law.InForce.Calendar));
     }
 
-    private static async Task<IResult> Paper(ApiCall call)
+    private async Task<IResult> Paper(ApiCall call)
     {
         var opened = (await Known(call)).Opened!;
         await call.Viewed(tender: null, lot: null, opened.Terms.Scan!.Value);
         return VolumeAnswers.Give(
-            call, await call.Get<IDocumentStore>().Open(opened.Terms.Scan.Value, call.Aborted) ?? throw new RefusedException(Problems.NotFound), $"调阅文书.{opened.ScanKind}");
+            call, await documents.Open(opened.Terms.Scan.Value, call.Aborted) ?? throw new RefusedException(Problems.NotFound), $"调阅文书.{opened.ScanKind}");
     }
 
-    private static async Task<IResult> Files(ApiCall call)
+    private async Task<IResult> Files(ApiCall call)
     {
         var (found, _, volume) = await Lookable(call);
         return Answers.Json(VolumeFiles.Of(volume.Manifest, found.Opened!.Terms));
     }
 
-    private static async Task<IResult> OneFile(ApiCall call)
+    private async Task<IResult> OneFile(ApiCall call)
     {
         var (_, looker, volume) = await Lookable(call);
         var file = VolumeAnswers.FileOf(call, volume);
@@ -112,18 +120,18 @@ internal static class CaseApi
         return VolumeAnswers.Give(call, await volume.Read(file.Sm3, call.Aborted), file.Path);
     }
 
-    private static async Task<IResult> Copy(ApiCall call)
+    private async Task<IResult> Copy(ApiCall call)
     {
         var (_, looker, volume) = await Lookable(call);
         await Record(call, looker, volume, path: null, volume.Manifest.Sm3());
         return VolumeAnswers.Whole(call, volume);
     }
 
-    private static async Task<IResult> Receipt(ApiCall call)
+    private async Task<IResult> Receipt(ApiCall call)
     {
         var found = await Known(call);
         return found.Looks.ElementAtOrDefault(DossierApi.Number(call, "look") - 1) is { Path: null } copy
-            ? Answers.Text(call.Get<IDossiers>().Receipt(found, copy).ToFile())
+            ? Answers.Text(dossiers.Receipt(found, copy).ToFile())
             : throw new RefusedException(Problems.NotFound);
     }
 }

@@ -8,7 +8,9 @@ using Trading.Web.Api;
 namespace Trading.Web.Dossiers;
 
 /// <summary>A tender's dossier (docs/concepts/dossier.md). Attestation makes and signs it and reads its catalogue; its files are for supervisor and auditor, and for cases.</summary>
-internal static class DossierApi
+internal sealed class DossierApi(
+    IGrainFactory grains, ILawBook law, IDossiers dossiers, VolumeAnswers volumeAnswers)
+    : IApiService
 {
     private const string Place = "/api/dossiers/{tender}";
 
@@ -22,16 +24,21 @@ internal static class DossierApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("dossier", Place, Readers, "现场记录卷宗", "A tender's dossier: for each lot that has ended its dates, its volume and its supplements.", View)
+        ApiEndpoint.Get("dossier", Place, Readers, "现场记录卷宗", "A tender's dossier: for each lot that has ended its dates, its volume and its supplements.",
+            ApiEndpoint.Use<DossierApi>(api => api.View))
             with { Answer = typeof(DossierView) },
         ApiEndpoint.Get("dossier_tasks", Place + "/lots/{lot}/tasks", Readers, "立卷清单",
-            "Lists the items missing from a lot's dossier and counts the unfiled documents.", Tasks)
+            "Lists the items missing from a lot's dossier and counts the unfiled documents.",
+            ApiEndpoint.Use<DossierApi>(api => api.Tasks))
             with { Answer = typeof(DossierTasks) },
-        ApiEndpoint.Get("volume_files", Place + VolumeAnswers.Part + "/files", Readers, "卷内文件", "The files of a volume or a supplement, and its dossier/1.", Files)
+        ApiEndpoint.Get("volume_files", Place + VolumeAnswers.Part + "/files", Readers, "卷内文件", "The files of a volume or a supplement, and its dossier/1.",
+            ApiEndpoint.Use<DossierApi>(api => api.Files))
             with { Answer = typeof(VolumeFiles) },
-        ApiEndpoint.Get("volume", Place + VolumeAnswers.Part, FileReaders, "下载卷宗", "A volume or a supplement as a zip.", Whole) with { MediaType = VolumeAnswers.Zip },
+        ApiEndpoint.Get("volume", Place + VolumeAnswers.Part, FileReaders, "下载卷宗", "A volume or a supplement as a zip.",
+            ApiEndpoint.Use<DossierApi>(api => api.Whole)) with { MediaType = VolumeAnswers.Zip },
         VolumeAnswers.OfFile(ApiEndpoint.Get("volume_file", Place + VolumeAnswers.File, FileReaders, "查阅卷内文件",
-            "Downloads one file of a volume or supplement by its number.", OneFile)),
+            "Downloads one file of a volume or supplement by its number.",
+            ApiEndpoint.Use<DossierApi>(api => api.OneFile))),
         Commands.For<MakeVolume>(),
         Commands.For<CountersignVolume>(),
         .. CaseApi.All,
@@ -41,25 +48,25 @@ internal static class DossierApi
     public static int Number(ApiCall call, string name) => call.Route(
         name, text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected a whole number."));
 
-    private static Task<Dossier> Of(ApiCall call) => DossierLookup.Require(call.Get<IGrainFactory>(), call.Tender, call.Actor);
+    private Task<Dossier> Of(ApiCall call) => DossierLookup.Require(grains, call.Tender, call.Actor);
 
-    private static async Task<IResult> View(ApiCall call) => Answers.Json(DossierView.Of(await Of(call), call.Get<ILawBook>().InForce.Calendar));
+    private async Task<IResult> View(ApiCall call) => Answers.Json(DossierView.Of(await Of(call), law.InForce.Calendar));
 
-    private static async Task<IResult> Tasks(ApiCall call) => Answers.Json(
-        await call.Get<IDossiers>().Tasks(call.Tender, (await Of(call)).Of(call.Lot) ?? throw new RefusedException(DossierRefusal.LotStillRuns), call.Aborted));
+    private async Task<IResult> Tasks(ApiCall call) => Answers.Json(
+        await dossiers.Tasks(call.Tender, (await Of(call)).Of(call.Lot) ?? throw new RefusedException(DossierRefusal.LotStillRuns), call.Aborted));
 
-    private static async Task<IResult> Files(ApiCall call) => Answers.Json(VolumeFiles.Of((await VolumeAnswers.Open(call, await Of(call))).Manifest));
+    private async Task<IResult> Files(ApiCall call) => Answers.Json(VolumeFiles.Of((await volumeAnswers.Open(call, await Of(call))).Manifest));
 
-    private static async Task<IResult> Whole(ApiCall call)
+    private async Task<IResult> Whole(ApiCall call)
     {
-        var volume = await VolumeAnswers.Open(call, await Of(call));
+        var volume = await volumeAnswers.Open(call, await Of(call));
         await call.Viewed(call.Tender, call.Lot, volume.Manifest.Sm3());
         return VolumeAnswers.Whole(call, volume);
     }
 
-    private static async Task<IResult> OneFile(ApiCall call)
+    private async Task<IResult> OneFile(ApiCall call)
     {
-        var volume = await VolumeAnswers.Open(call, await Of(call));
+        var volume = await volumeAnswers.Open(call, await Of(call));
         var file = VolumeAnswers.FileOf(call, volume);
         await call.Viewed(call.Tender, call.Lot, file.Sm3);
         return VolumeAnswers.Give(call, await volume.Read(file.Sm3, call.Aborted), file.Path);

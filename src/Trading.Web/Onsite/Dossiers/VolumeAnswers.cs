@@ -8,7 +8,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Dossiers;
 
 /// <summary>How a part of a dossier and its files are found and given, to a reader and in a case alike.</summary>
-internal static class VolumeAnswers
+internal sealed class VolumeAnswers(IDossiers dossiers) : IApiService
 {
     public const string Part = "/lots/{lot}/volumes/{number}";
 
@@ -22,8 +22,8 @@ internal static class VolumeAnswers
     public static ApiEndpoint OfFile(ApiEndpoint endpoint) => endpoint with { MediaType = Bytes, OtherMediaTypes = ["application/pdf"] };
 
     /// <summary>The part that the path names.</summary>
-    public static Task<IOpenVolume> Open(ApiCall call, Dossier dossier) =>
-        call.Get<IDossiers>().Open(dossier.Of(call.Lot)?.Volume(DossierApi.Number(call, "number")) ?? throw new RefusedException(DossierRefusal.VolumeUnknown), call.Aborted);
+    public Task<IOpenVolume> Open(ApiCall call, Dossier dossier) =>
+        dossiers.Open(dossier.Of(call.Lot)?.Volume(DossierApi.Number(call, "number")) ?? throw new RefusedException(DossierRefusal.VolumeUnknown), call.Aborted);
 
     /// <summary>The file that the path names.</summary>
     public static ManifestFile FileOf(ApiCall call, IOpenVolume volume) =>

@@ -12,33 +12,36 @@ using Trading.Web.Committee;
 namespace Trading.Web.Findings;
 
 /// <summary>What the rules found in a tender, comparisons with registries, and a committee's hints (docs/concepts/findings.md).</summary>
-internal static class FindingApi
+internal sealed class FindingApi(FindingAccess access, BidPapers bidFiles, IDocumentStore documents) : IApiService
 {
     public static Access Staff { get; } = Access.Of(FindingBookRules.Staff);
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("findings", "/api/tenders/{tender}/findings", Staff, "自动核查", "Which rules could be computed for a tender, and what was compared with registries.", Findings)
+        ApiEndpoint.Get("findings", "/api/tenders/{tender}/findings", Staff, "自动核查", "Which rules could be computed for a tender, and what was compared with registries.",
+            ApiEndpoint.Use<FindingApi>(api => api.Findings))
             with { Answer = typeof(TenderFindings) },
         new CommandRoute("/api/tenders/{tender}/findings/acts/", call => call.Tender.Value).For<KeepComparison>(),
-        ApiEndpoint.Get("hints", "/api/tenders/{tender}/lots/{lot}/hints", Access.Of(Role.Expert, Role.Tenderee, Role.Supervisor), "交易中心的提示", "Lists the hints presented to a committee.", Hints)
+        ApiEndpoint.Get("hints", "/api/tenders/{tender}/lots/{lot}/hints", Access.Of(Role.Expert, Role.Tenderee, Role.Supervisor), "交易中心的提示", "Lists the hints presented to a committee.",
+            ApiEndpoint.Use<FindingApi>(api => api.Hints))
             with { Answer = typeof(LotHints) },
         ApiEndpoint.Get(
             "registry_page", "/api/tenders/{tender}/lots/{lot}/registry-pages/{digest}", Access.Of([.. FindingBookRules.Staff, Role.Expert, Role.Tenderee]), "留存的查询页面",
-            "A registry's page that was kept; for members, one that a hint rests on.", Page) with { MediaType = "application/octet-stream" },
+            "A registry's page that was kept; for members, one that a hint rests on.",
+            ApiEndpoint.Use<FindingApi>(api => api.Page)) with { MediaType = "application/octet-stream" },
     ];
 
-    public static IServiceCollection AddFindingPages(this IServiceCollection services) => services.AddScoped<FindingAccess>().AddScoped<IRoomHints, RoomHints>();
+    public static IServiceCollection AddFindingPages(IServiceCollection services) => services.AddScoped<FindingAccess>().AddScoped<IRoomHints, RoomHints>();
 
     public static string AddressOf(TenderId tender, LotId lot, Digest page) => $"/api/tenders/{tender}/lots/{lot}/registry-pages/{page}";
 
-    private static async Task<IResult> Findings(ApiCall call) => Answers.Json(await call.Get<FindingAccess>().Of(await Own(call), call.Actor));
+    private async Task<IResult> Findings(ApiCall call) => Answers.Json(await access.Of(await Own(call), call.Actor));
 
-    private static async Task<IResult> Hints(ApiCall call) => Answers.Json(new LotHints(await call.Get<FindingAccess>().Hints(call)));
+    private async Task<IResult> Hints(ApiCall call) => Answers.Json(new LotHints(await access.Hints(call)));
 
-    private static async Task<IResult> Page(ApiCall call)
+    private async Task<IResult> Page(ApiCall call)
     {
-        var (access, page) = (call.Get<FindingAccess>(), call.RouteDigest("digest"));
+        var page = call.RouteDigest("digest");
         var isKept = FindingBookRules.Staff.Contains(call.Actor.Role)
             ? (await access.Of(await Own(call), call.Actor)).Comparisons.Any(kept => kept.Comparison.Lot == call.Lot && kept.Comparison.Page == page)
             : (await access.Hints(call)).Any(hint => hint.Page == page);
@@ -48,14 +51,14 @@ internal static class FindingApi
         }
 
         await call.Viewed(call.Tender, call.Lot, page);
-        var kind = await call.Get<BidPapers>().KindOf(page, call.Aborted);
-        var content = await call.Get<IDocumentStore>().Open(page, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var kind = await bidFiles.KindOf(page, call.Aborted);
+        var content = await documents.Open(page, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         return Answers.File(call.Http, content, "application/octet-stream", $"{page.ToString()[..12]}.{kind}");
     }
 
-    private static async Task<TenderView> Own(ApiCall call)
+    private async Task<TenderView> Own(ApiCall call)
     {
-        var tender = await call.Get<FindingAccess>().View(call.Tender, call.Actor) ?? throw new RefusedException(Problems.NotFound);
+        var tender = await access.View(call.Tender, call.Actor) ?? throw new RefusedException(Problems.NotFound);
         call.Actor.RequireCentre(tender.Centre);
         return tender;
     }

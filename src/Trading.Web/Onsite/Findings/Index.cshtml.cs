@@ -6,6 +6,7 @@ using Trading.Grains.Documents;
 using Trading.Grains.Findings;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
 using Trading.Web.Api;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
@@ -64,8 +65,10 @@ internal sealed class FindingsModel(
     {
         try
         {
-            await using var content = file.OpenReadStream();
-            var page = await store.Put(DocumentClass.Restricted, _actor.Party, content, cancellation);
+            using var content = new MemoryStream();
+            await file.CopyToAsync(content, cancellation);
+            var bytes = content.ToArray();
+            var page = await store.Take(_actor.Party, DocumentClass.Restricted, Digest.Of(bytes), bytes, cancellation);
             return await commands.Send<RegistryComparison, KeepComparison>(Tender.Id.Value, _actor, comparison with { Page = page.Digest });
         }
         catch (DocumentRefusedException e)

@@ -10,13 +10,15 @@ using Trading.Web.Api;
 namespace Trading.Web.Guests;
 
 /// <summary>What other centres ask of this one (docs/concepts/guest-seats.md). Nobody logs in: a record counts by its signature.</summary>
-internal static class GuestApi
+internal sealed class GuestApi(GuestDesk guests, Partners partners) : IApiService
 {
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("shared_seats", GuestProtocol.Seats, Access.Anybody, "共享工位目录", "The signed seats/1 of one day; not found where the centre shares seats with nobody.", Catalogue)
+        ApiEndpoint.Get("shared_seats", GuestProtocol.Seats, Access.Anybody, "共享工位目录", "The signed seats/1 of one day; not found where the centre shares seats with nobody.",
+            ApiEndpoint.Use<GuestApi>(api => api.Catalogue))
             with { Answer = typeof(SignedText), Query = [("day", "yyyy-MM-dd in Beijing; today where nothing is said")] },
-        ApiEndpoint.Post("guest_record", GuestProtocol.Records, Access.Anybody, "异地评标的往来记录", "Accepts booking/1, booked/1, arrival/1 or held/1 from a registered centre; idempotent.", Take)
+        ApiEndpoint.Post("guest_record", GuestProtocol.Records, Access.Anybody, "异地评标的往来记录", "Accepts booking/1, booked/1, arrival/1 or held/1 from a registered centre; idempotent.",
+            ApiEndpoint.Use<GuestApi>(api => api.Take))
             with { Content = typeof(SignedText), Answer = typeof(GuestReceipt) },
     ];
 
@@ -24,17 +26,16 @@ internal static class GuestApi
     public static DateOnly? DayOf(string? text) =>
         DateOnly.TryParseExact(text, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and <= 2100 ? day : null;
 
-    private static async Task<IResult> Catalogue(ApiCall call)
+    private async Task<IResult> Catalogue(ApiCall call)
     {
-        var desk = call.Get<GuestDesk>();
-        var day = call.Query("day") is not { } text ? BeijingDay.Of(desk.Now)
+        var day = call.Query("day") is not { } text ? BeijingDay.Of(guests.Now)
             : DayOf(text) ?? throw new RefusedException(Problems.Malformed("query/day", "expected a day from 2000 to 2100 as yyyy-MM-dd"));
-        return call.Get<Partners>().All.IsEmpty ? Answers.Refused(Problems.NotFound) : Answers.Json(await desk.Catalogue(day));
+        return partners.All.IsEmpty ? Answers.Refused(Problems.NotFound) : Answers.Json(await guests.Catalogue(day));
     }
 
-    private static async Task<IResult> Take(ApiCall call)
+    private async Task<IResult> Take(ApiCall call)
     {
         var signed = await call.Body<SignedText>();
-        return await call.Get<GuestDesk>().Take(signed) is { } refusal ? Answers.Refused(refusal) : Answers.Json(new GuestReceipt(signed.Sm3()));
+        return await guests.Take(signed) is { } refusal ? Answers.Refused(refusal) : Answers.Json(new GuestReceipt(signed.Sm3()));
     }
 }

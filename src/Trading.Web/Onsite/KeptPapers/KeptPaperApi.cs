@@ -10,7 +10,7 @@ using Trading.Web.Api;
 namespace Trading.Web.KeptPapers;
 
 /// <summary>Papers of a tender that are kept by hand (docs/concepts/sources.md).</summary>
-internal static class KeptPaperApi
+internal sealed class KeptPaperApi(IDocumentStore documents, IGrainFactory grains) : IApiService
 {
     private const string Folder = "/api/tender-papers/{tender}";
 
@@ -18,17 +18,19 @@ internal static class KeptPaperApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("tender_papers", Folder, Access.Anybody, "招标计划与保存的资料", "Lists a tender's filed documents that the caller may see; the plan and advance documents are public.", List)
+        ApiEndpoint.Get("tender_papers", Folder, Access.Anybody, "招标计划与保存的资料", "Lists a tender's filed documents that the caller may see; the plan and advance documents are public.",
+            ApiEndpoint.Use<KeptPaperApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<KeptPaperView>) },
-        ApiEndpoint.Get("tender_paper_file", Folder + "/files/{number}", Access.Anybody, "资料的文件", "Downloads a filed document; access to a non-public one is logged.", File)
+        ApiEndpoint.Get("tender_paper_file", Folder + "/files/{number}", Access.Anybody, "资料的文件", "Downloads a filed document; access to a non-public one is logged.",
+            ApiEndpoint.Use<KeptPaperApi>(api => api.File))
             with { MediaType = "application/octet-stream" },
         Commands.For<KeepPaper>(),
         Commands.For<StrikePaper>(),
     ];
 
-    private static async Task<IResult> List(ApiCall call) => Answers.Json(KeptPaperView.AllOf(await Grain(call).Folder(), ActorsOf(call)));
+    private async Task<IResult> List(ApiCall call) => Answers.Json(KeptPaperView.AllOf(await Grain(call).Folder(), ActorsOf(call)));
 
-    private static async Task<IResult> File(ApiCall call)
+    private async Task<IResult> File(ApiCall call)
     {
         var number = call.Route("number", text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read) ? read : throw new FormatException("A paper has a whole number."));
         var paper = (await Grain(call).Folder()).ShownTo(ActorsOf(call)).FirstOrDefault(one => one.Number == number) ?? throw new RefusedException(Problems.NotFound);
@@ -37,11 +39,11 @@ internal static class KeptPaperApi
             await call.Viewed(call.Tender, paper.Paper.Lot, paper.Paper.File);
         }
 
-        var content = await call.Get<IDocumentStore>().Open(paper.Paper.File, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var content = await documents.Open(paper.Paper.File, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         return Answers.File(call.Http, content, "application/octet-stream", string.Create(CultureInfo.InvariantCulture, $"{call.Tender}-{number}.{paper.Extension}"));
     }
 
     private static Actor[] ActorsOf(ApiCall call) => [.. call.Roles.Select(call.As)];
 
-    private static IKeptPapersGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IKeptPapersGrain>(call.Tender.Value);
+    private IKeptPapersGrain Grain(ApiCall call) => grains.GetGrain<IKeptPapersGrain>(call.Tender.Value);
 }

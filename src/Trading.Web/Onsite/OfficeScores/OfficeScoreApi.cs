@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Trading.Grains.OfficeScores;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using static Trading.Web.Api.ApiEndpoint;
@@ -8,14 +7,15 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.OfficeScores;
 
 /// <summary>Endpoints of the monthly office scores.</summary>
-internal static class OfficeScoreApi
+internal sealed class OfficeScoreApi(IGrainFactory grains) : IApiService
 {
     private const string ActPath = "/api/office-scores/{centre}/acts/";
 
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("office_scores", "/api/office-scores", Access.Anybody, "百分制考核",
-            "Returns a centre's published office scores; its staff and supervisors also get the draft and deductions.", View) with
+            "Returns a centre's published office scores; its staff and supervisors also get the draft and deductions.",
+            Use<OfficeScoreApi>(api => api.View)) with
         {
             Answer = typeof(ImmutableArray<OfficeScoreView>),
             Query = [("centre", "a division code; by default the caller's or the first centre")],
@@ -23,11 +23,11 @@ internal static class OfficeScoreApi
         .. new CommandRoute(ActPath, KeyOf).ForAll<OfficeScoreCommand>(),
     ];
 
-    private static async Task<IResult> View(ApiCall call) => Answers.Json(OfficeScoreView.Of(await Grain(call).View(), call.InEachRole));
+    private async Task<IResult> View(ApiCall call) => Answers.Json(OfficeScoreView.Of(await Grain(call).View(), call.InEachRole));
 
     private static string KeyOf(ApiCall call) =>
-        call.Get<InstalledCentres>().Chosen(call.Http.Request.RouteValues["centre"] as string ?? call.Query("centre"), call.InEachRole)?.Word
+        call.Centres.Chosen(call.Http.Request.RouteValues["centre"] as string ?? call.Query("centre"), call.InEachRole)?.Word
         ?? throw new RefusedException(CentreRefusal.CentreUnknown);
 
-    private static IOfficeScoreGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IOfficeScoreGrain>(KeyOf(call));
+    private IOfficeScoreGrain Grain(ApiCall call) => grains.GetGrain<IOfficeScoreGrain>(KeyOf(call));
 }

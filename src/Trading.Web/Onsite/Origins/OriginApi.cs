@@ -12,7 +12,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Origins;
 
 /// <summary>数据来源 of a tender, for its authority and for attestation (docs/concepts/sources.md).</summary>
-internal static class OriginApi
+internal sealed class OriginApi(IGrainFactory grains) : IApiService
 {
     private const string Door = "tender_sources";
 
@@ -22,7 +22,7 @@ internal static class OriginApi
     [
         ApiEndpoint.Get(Door, "/api/tenders/{tender}/sources", Readers, "数据来源",
             "Lists the user, time and source of each action on a tender; available from the opening, and access is logged.",
-            Table)
+            ApiEndpoint.Use<OriginApi>(api => api.Table))
             with { Answer = typeof(TenderOrigins) },
     ];
 
@@ -40,9 +40,9 @@ internal static class OriginApi
         return new TenderOrigins(IsSealed: false, rows);
     }
 
-    private static async Task<IResult> Table(ApiCall call)
+    private async Task<IResult> Table(ApiCall call)
     {
-        var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound);
+        var tender = await grains.GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound);
         call.Actor.RequireCentre(tender.Centre);
         return Answers.Json(await Look(call.Http, call.Actor, tender.Id));
     }

@@ -3,7 +3,6 @@ using Trading.Application.Pipeline;
 using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Recordings;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Venues;
@@ -14,7 +13,10 @@ using Trading.Web.Identity;
 namespace Trading.Web.Recordings;
 
 /// <summary>Sound and picture (docs/concepts/recordings.md).</summary>
-internal static class RecordingApi
+internal sealed class RecordingApi(
+    IRecordingDesk recorder, IGrainFactory grains, IRecordings recordings, RecordingAccess recordingAccess,
+    TimeProvider clock, HttpCommands commands, CommandPipeline pipeline)
+    : IApiService
 {
     private const string OfTender = "/api/tenders/{tender}/recordings";
     private const string Sealed = "application/vnd.bidseal";
@@ -32,26 +34,29 @@ internal static class RecordingApi
         new CommandRoute("/api/recordings/acts/", _ => IKeepersGrain.Key).For<AppointKeepers>(),
         ApiEndpoint.Get("recording_terms", "/api/recordings/terms", Access.LoggedIn, "录音录像的密封资料",
             "Returns the sealing terms for a seat's recording segments to the person checked in there.",
-            Terms)
+            ApiEndpoint.Use<RecordingApi>(api => api.Terms))
             with { Answer = typeof(PieceTerms), Query = [SeatQuery] },
-        ApiEndpoint.Post("send_piece", "/api/recordings/pieces", Access.LoggedIn, "上传录音录像片段", "Uploads a seat's sealed recording segment; idempotent.", Take) with
+        ApiEndpoint.Post("send_piece", "/api/recordings/pieces", Access.LoggedIn, "上传录音录像片段", "Uploads a seat's sealed recording segment; idempotent.",
+            ApiEndpoint.Use<RecordingApi>(api => api.Take)) with
         {
             Answer = typeof(RecordedPiece), MediaType = Sealed, BodyLimit = PieceTerms.SeatBytes,
             Query = [SeatQuery, ("from", "when it begins, as 2027-01-21T02:00:00.000Z"), ("until", "when it ends"), ("centre", "as the terms name it; the first one where nothing is said")],
         },
         ApiEndpoint.Get("recordings", OfTender, Readers, "录音录像清单",
             "A tender's recording segments with their digests, and the gaps between them.",
-            List) with { Answer = typeof(RecordingList) },
-        ApiEndpoint.Get("recording_root", OfTender + "/root", Access.Anybody, "录音录像校验码", "After the result: the root digest of all segments, and the seconds recorded and missing.", Root)
+            ApiEndpoint.Use<RecordingApi>(api => api.List)) with { Answer = typeof(RecordingList) },
+        ApiEndpoint.Get("recording_root", OfTender + "/root", Access.Anybody, "录音录像校验码", "After the result: the root digest of all segments, and the seconds recorded and missing.",
+            ApiEndpoint.Use<RecordingApi>(api => api.Root))
             with { Answer = typeof(PublishedRoot) },
-        ApiEndpoint.Get("recording_kit", OfTender + "/kit", Keepers, "调阅与换封所需数据", "Returns a key-share holder's envelopes, active playbacks and next re-encryption step.", Kit)
+        ApiEndpoint.Get("recording_kit", OfTender + "/kit", Keepers, "调阅与换封所需数据", "Returns a key-share holder's envelopes, active playbacks and next re-encryption step.",
+            ApiEndpoint.Use<RecordingApi>(api => api.Kit))
             with { Answer = typeof(RecordingKit) },
         ApiEndpoint.Get("sealed_piece", OfTender + "/pieces/{digest}", Keepers, "取得密封的片段",
             "Downloads a sealed segment as stored, for a key-share holder.",
-            Piece) with { MediaType = Sealed },
+            ApiEndpoint.Use<RecordingApi>(api => api.Piece)) with { MediaType = Sealed },
         Commands.For<RequestPlayback>(),
         Commands.For<AllowPlayback>(),
-        ApiEndpoint.Act<PlaybackPiece, PlayPiece>(OfTender + "/acts/", Play) with { Answer = typeof(KeptPiece) },
+        ApiEndpoint.Act<PlaybackPiece, PlayPiece>(OfTender + "/acts/", ApiEndpoint.Use<RecordingApi>(api => api.Play)) with { Answer = typeof(KeptPiece) },
         Commands.For<OfferShares>(),
         Commands.For<RenewEnvelopes>(),
     ];
@@ -62,65 +67,65 @@ internal static class RecordingApi
     public static int KeeperOf(Visitor visitor, RecordingKeepers? keepers) =>
         keepers is null ? 0 : RecordingKeepers.Roles.Where(visitor.Is).Select(role => keepers.NumberOf(visitor.As(role))).FirstOrDefault(number => number > 0);
 
-    private static async Task<IResult> Terms(ApiCall call)
+    private async Task<IResult> Terms(ApiCall call)
     {
-        var (terms, refusal) = await call.Get<IRecordingDesk>().Terms(call.Actor, SeatOf(call));
+        var (terms, refusal) = await recorder.Terms(call.Actor, SeatOf(call));
         return refusal is null ? Answers.Json(terms) : Answers.Refused(refusal);
     }
 
-    private static async Task<IResult> Take(ApiCall call)
+    private async Task<IResult> Take(ApiCall call)
     {
-        var (centre, seat, from, until) = (call.Get<InstalledCentres>().ByDivision(call.Query("centre")), SeatOf(call), TimeOf(call, "from"), TimeOf(call, "until"));
+        var (centre, seat, from, until) = (call.Centres.ByDivision(call.Query("centre")), SeatOf(call), TimeOf(call, "from"), TimeOf(call, "until"));
         Answers.LimitBody(call.Http, PieceTerms.SeatBytes);
         using var file = new MemoryStream();
         await call.Http.Request.Body.CopyToAsync(file, call.Aborted);
-        var (piece, refusal) = await call.Get<IRecordingDesk>().Take(call.Actor, new SeatPiece(centre, seat, from, until, file.GetBuffer().AsMemory(0, (int)file.Length)), call.Aborted);
+        var (piece, refusal) = await recorder.Take(call.Actor, new SeatPiece(centre, seat, from, until, file.GetBuffer().AsMemory(0, (int)file.Length)), call.Aborted);
         return refusal is null ? Answers.Json(piece) : Answers.Refused(refusal);
     }
 
-    private static async Task<IResult> List(ApiCall call)
+    private async Task<IResult> List(ApiCall call)
     {
         var state = await Grain(call).Whole();
         call.Actor.RequireCentre(!state.Takes.IsEmpty ? state.Centre
-            : (await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound)).Centre);
-        return Answers.Json(await call.Get<IRecordings>().Of(call.Tender));
+            : (await grains.GetGrain<ITenderGrain>(call.Tender.Value).View() ?? throw new RefusedException(Problems.NotFound)).Centre);
+        return Answers.Json(await recordings.Of(call.Tender));
     }
 
     /// <summary>Before the result the answer is the same whether or not there is a piece.</summary>
-    private static Task<IResult> Root(ApiCall call) =>
-        Task.FromResult(call.Get<IRecordingDesk>().Find(call.Tender)?.Published is { } root ? Answers.Json(root) : Answers.Refused(Problems.NotFound));
+    private Task<IResult> Root(ApiCall call) =>
+        Task.FromResult(recorder.Find(call.Tender)?.Published is { } root ? Answers.Json(root) : Answers.Refused(Problems.NotFound));
 
-    private static async Task<IResult> Kit(ApiCall call)
+    private async Task<IResult> Kit(ApiCall call)
     {
-        var (state, keepers, keeper) = await call.Get<RecordingAccess>().Require(call.Tender, call.Actor);
-        return Answers.Json(RecordingKit.Of(state, keepers, keeper, call.Get<TimeProvider>().GetUtcNow()));
+        var (state, keepers, keeper) = await recordingAccess.Require(call.Tender, call.Actor);
+        return Answers.Json(RecordingKit.Of(state, keepers, keeper, clock.GetUtcNow()));
     }
 
-    private static async Task<IResult> Piece(ApiCall call)
+    private async Task<IResult> Piece(ApiCall call)
     {
-        var (digest, (state, _, _)) = (call.RouteDigest("digest"), await call.Get<RecordingAccess>().Require(call.Tender, call.Actor));
+        var (digest, (state, _, _)) = (call.RouteDigest("digest"), await recordingAccess.Require(call.Tender, call.Actor));
         return state.Find(digest) is null ? Answers.Refused(RecordingRefusal.PieceUnknown)
-            : call.Get<IRecordings>().Sealed(digest) is { } file ? Answers.File(call.Http, file, Sealed, $"{digest}.bidseal")
+            : recordings.Sealed(digest) is { } file ? Answers.File(call.Http, file, Sealed, $"{digest}.bidseal")
             : Answers.Refused(RecordingRefusal.PieceNotStored);
     }
 
-    private static async Task<IResult> Play(ApiCall call)
+    private async Task<IResult> Play(ApiCall call)
     {
-        var source = call.Get<HttpCommands>().Source<PlaybackPiece>(call);
-        var result = await call.Get<CommandPipeline>().Execute<PlaybackPiece, PlayPiece>(call.Tender.Value, source, call.Aborted);
+        var source = commands.Source<PlaybackPiece>(call);
+        var result = await pipeline.Execute<PlaybackPiece, PlayPiece>(call.Tender.Value, source, call.Aborted);
         if (!result.Answer.IsAccepted)
         {
             return HttpCommands.Respond(result);
         }
 
         // A retry skips the handler, and its sender may have been replaced since.
-        var (state, _, _) = await call.Get<RecordingAccess>().Require(call.Tender, call.Actor);
+        var (state, _, _) = await recordingAccess.Require(call.Tender, call.Actor);
         var piece = (await source.Parse()).Body.Piece;
         await call.Viewed(state.Tender, null, piece);
         return Answers.Json(state.Find(piece));
     }
 
-    private static IRecordingsGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IRecordingsGrain>(call.Tender.Value);
+    private IRecordingsGrain Grain(ApiCall call) => grains.GetGrain<IRecordingsGrain>(call.Tender.Value);
 
     private static string SeatOf(ApiCall call) => call.Query("seat") is { } code && Workstation.IsCode(code) ? code
         : throw new RefusedException(Problems.Malformed("query/seat", "expected the code of a seat"));

@@ -1,5 +1,4 @@
 using Trading.Application.Platform;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Workstations;
 using Trading.Web.Api;
@@ -7,7 +6,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Workstations;
 
 /// <summary>The doors of a centre's evaluation area, for attestation's page and for a gate alike (docs/concepts/seats.md).</summary>
-internal static class DoorApi
+internal sealed class DoorApi(DoorLists doorLists) : IApiService
 {
     private static readonly CommandRoute Commands = new("/api/doors/{door}/acts/", call => DoorOf(call).ToString());
 
@@ -16,7 +15,7 @@ internal static class DoorApi
         ApiEndpoint.Get(
             DoorLists.Look, "/api/doors/{door}", DoorLists.Readers, "入场名单",
             "Returns the entry list and check-ins of a centre's evaluation area for one day, such as first.2027-03-23; access is logged.",
-            async call => Answers.Json(await call.Get<DoorLists>().Read(call.Http, call.Actor, DoorOf(call)))) with { Answer = typeof(DoorList) },
+            ApiEndpoint.Use<DoorApi>(api => api.List)) with { Answer = typeof(DoorList) },
         Commands.For<AdmitPerson>(),
         Commands.For<NoteEntry>(),
         Commands.For<LockDevice>(),
@@ -27,7 +26,7 @@ internal static class DoorApi
     private static DoorId DoorOf(ApiCall call)
     {
         var door = call.Route("door", DoorId.Parse);
-        if (call.Get<InstalledCentres>().All.All(one => one.Id != door.Centre))
+        if (call.Centres.All.All(one => one.Id != door.Centre))
         {
             throw new RefusedException(CentreRefusal.CentreUnknown);
         }
@@ -35,4 +34,7 @@ internal static class DoorApi
         call.Actor.RequireCentre(door.Centre);
         return door;
     }
+
+    private async Task<IResult> List(ApiCall call) =>
+        Answers.Json(await doorLists.Read(call.Http, call.Actor, DoorOf(call)));
 }

@@ -12,16 +12,18 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.CreditLists;
 
 /// <summary>信用名单和处罚: loaded by reception, given by supervisors, read by anybody; and the text in which a company looks itself up on its own machine.</summary>
-internal static class CreditListsApi
+internal sealed class CreditListsApi(ICreditLists creditLists, TimeProvider clock, IGrainFactory grains) : IApiService
 {
     private const string Acts = "/api/credit/acts/";
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("credit_lists", "/api/credit", Access.Anybody, "信用名单与处罚", "The lists of public credit that the centre loaded, with their days, and penalties that are shown.", View)
+        Get("credit_lists", "/api/credit", Access.Anybody, "信用名单与处罚", "The lists of public credit that the centre loaded, with their days, and penalties that are shown.",
+            Use<CreditListsApi>(api => api.View))
             with { Answer = typeof(PublicCredit) },
         Get("credit_entries", "/api/credit/entries", Access.Anybody, "信用名单全文",
-            "Downloads all entries as one text, identical for every caller, so that a company can be looked up privately.", Entries) with { MediaType = "text/plain", HasETag = true },
+            "Downloads all entries as one text, identical for every caller, so that a company can be looked up privately.",
+            Use<CreditListsApi>(api => api.Entries)) with { MediaType = "text/plain", HasETag = true },
         Get("credit_list_template", "/api/credit/templates/{list}", Access.Anybody, "信用名单模板", "The columns that a list is read from, as a workbook.", Template)
             with { MediaType = TableFile.WorkbookMedia },
         .. new CommandRoute(Acts, _ => ICreditBookGrain.Key).ForAll<CreditCommand>(),
@@ -30,11 +32,11 @@ internal static class CreditListsApi
     /// <summary>What is public of the book on a day: credit that was repaired is not shown.</summary>
     public static PublicCredit Shown(CreditBook book, DateOnly day) => new([.. book.Lists.Values], [.. book.Running(day).Reverse()]);
 
-    private static async Task<IResult> View(ApiCall call) => Answers.Json(Shown(await Grain(call).View(), Today(call)));
+    private async Task<IResult> View(ApiCall call) => Answers.Json(Shown(await Grain(call).View(), Today(call)));
 
-    private static Task<IResult> Entries(ApiCall call)
+    private Task<IResult> Entries(ApiCall call)
     {
-        var (text, http) = (call.Get<ICreditLists>().Text, call.Http);
+        var (text, http) = (creditLists.Text, call.Http);
         var tag = new EntityTagHeaderValue($"\"{text.Digest}\"");
         var headers = http.Response.GetTypedHeaders();
         headers.CacheControl = new CacheControlHeaderValue { Public = true, MaxAge = TimeSpan.FromMinutes(10) };
@@ -59,7 +61,7 @@ internal static class CreditListsApi
         ? Task.FromResult(Results.Bytes(CreditListTable.Template(list).ToWorkbook(), TableFile.WorkbookMedia, $"{list.Id}.xlsx"))
         : throw new RefusedException(Problems.NotFound);
 
-    private static DateOnly Today(ApiCall call) => BeijingDay.Of(call.Get<TimeProvider>().GetUtcNow());
+    private DateOnly Today(ApiCall call) => BeijingDay.Of(clock.GetUtcNow());
 
-    private static ICreditBookGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ICreditBookGrain>(ICreditBookGrain.Key);
+    private ICreditBookGrain Grain(ApiCall call) => grains.GetGrain<ICreditBookGrain>(ICreditBookGrain.Key);
 }

@@ -10,33 +10,36 @@ using Trading.Web.Identity;
 namespace Trading.Web.Login;
 
 /// <summary>Challenge, login, logout.</summary>
-internal static class LoginApi
+internal sealed class LoginApi(
+    CentreOrigin origins, LoginChallenges loginChallenges, IGrainFactory grains, People people, Sessions sessions,
+    LoginCheck loginCheck, AccessLog accessLog)
+    : IApiService
 {
-    public static Task<IResult> Challenge(ApiCall call)
+    public Task<IResult> Challenge(ApiCall call)
     {
-        var origin = call.Get<CentreOrigin>().Of(call.Http.Request);
-        var challenge = call.Get<LoginChallenges>().Issue(origin)
+        var origin = origins.Of(call.Http.Request);
+        var challenge = loginChallenges.Issue(origin)
             ?? throw new RefusedException(LoginRefusal.TooManyChallenges);
         return Task.FromResult(Answers.Json(
             new ChallengeAnswer(challenge.Origin, challenge.Nonce, challenge.IssuedAt, challenge.ExpiresAt)));
     }
 
-    public static async Task<IResult> Login(ApiCall call)
+    public async Task<IResult> Login(ApiCall call)
     {
         var request = await call.Body<LoginRequest>();
-        if (request.DutiesVersion is { } version && !(await DutyApi.Grain(call.Get<IGrainFactory>()).View()).Has(version))
+        if (request.DutiesVersion is { } version && !(await DutyApi.Grain(grains).View()).Has(version))
         {
             throw new RefusedException(Problems.Malformed("duties_version", "There is no such version of the notices."));
         }
 
-        var origin = call.Get<CentreOrigin>().Of(call.Http.Request);
+        var origin = origins.Of(call.Http.Request);
         var (person, notAfter) = await Admit(call, request, origin);
-        var roles = await call.Get<People>().Roles(person, call.Aborted) ?? [];
+        var roles = await people.Roles(person, call.Aborted) ?? [];
         var way = request.Cookie ? IdentitySetup.CookieScheme : IdentitySetup.TokenScheme;
-        var session = await call.Get<Sessions>().Begin(call.Http, person, way, notAfter, request.DutiesVersion);
+        var session = await sessions.Begin(call.Http, person, way, notAfter, request.DutiesVersion);
         if (request.Cookie)
         {
-            await call.Get<Sessions>().SetCookie(call.Http, session);
+            await sessions.SetCookie(call.Http, session);
         }
 
         var token = request.Cookie ? null : IdentitySetup.TokenOf(call.Http, session);
@@ -44,33 +47,33 @@ internal static class LoginApi
     }
 
     /// <summary>A refused login is recorded under the certificate that was shown, where that one counts here at all.</summary>
-    private static async Task<(Person Person, DateTimeOffset NotAfter)> Admit(ApiCall call, LoginRequest request, string origin)
+    private async Task<(Person Person, DateTimeOffset NotAfter)> Admit(ApiCall call, LoginRequest request, string origin)
     {
         try
         {
-            return await call.Get<LoginCheck>().Check(request, origin, call.Aborted);
+            return await loginCheck.Check(request, origin, call.Aborted);
         }
         catch (RefusedException e)
         {
-            var shown = await call.Get<LoginCheck>().Shown(request, call.Aborted);
-            await call.Get<AccessLog>().Record(call.Http, shown, new AccessEvent.LoginRefused(e.Refusal.Code) { At = default });
+            var shown = await loginCheck.Shown(request, call.Aborted);
+            await accessLog.Record(call.Http, shown, new AccessEvent.LoginRefused(e.Refusal.Code) { At = default });
             throw;
         }
     }
 
-    public static async Task<IResult> Logout(ApiCall call)
+    public async Task<IResult> Logout(ApiCall call)
     {
         if (SessionTicket.Of(call.Http.User) is { } session)
         {
-            await call.Get<Sessions>().LogOut(call.Http, session);
+            await sessions.LogOut(call.Http, session);
         }
 
         await call.Http.SignOutAsync(IdentitySetup.CookieScheme);
         return Results.NoContent();
     }
 
-    public static async Task<IResult> History(ApiCall call) => Answers.Json(
-        await call.Get<AccessLog>().HistoryOf(new Person(call.Actor.Party, call.Actor.Certificate), call.Aborted));
+    public async Task<IResult> History(ApiCall call) => Answers.Json(
+        await accessLog.HistoryOf(new Person(call.Actor.Party, call.Actor.Certificate), call.Aborted));
 
     public static Task<IResult> Me(ApiCall call) =>
         Task.FromResult(Answers.Json(new WhoAmI(call.Actor.Party, call.Actor.Certificate, call.Roles)));

@@ -6,23 +6,23 @@ using Trading.Web.Identity;
 namespace Trading.Web.Login;
 
 /// <summary>A person's own sessions: which are open, how long this one lasts, and the end of the others.</summary>
-internal static class SessionApi
+internal sealed class SessionApi(Sessions sessions) : IApiService
 {
-    public static async Task<IResult> List(ApiCall call) =>
-        Answers.Json(await call.Get<Sessions>().Of(Ticket(call), call.Aborted));
+    public async Task<IResult> List(ApiCall call) =>
+        Answers.Json(await sessions.Of(Ticket(call), call.Aborted));
 
     /// <summary>How this session stands; asked by a page's script it is no act, and keeps nobody logged in.</summary>
-    public static Task<IResult> State(ApiCall call) => Task.FromResult(Answers.Json(
-        call.Get<Sessions>().StateOf(call.Http.Features.Get<Session>() ?? throw new RefusedException(Problems.LoginNeeded))));
+    public Task<IResult> State(ApiCall call) => Task.FromResult(Answers.Json(
+        sessions.StateOf(call.Http.Features.Get<Session>() ?? throw new RefusedException(Problems.LoginNeeded))));
 
-    public static async Task<IResult> End(ApiCall call) =>
-        await call.Get<Sessions>().EndOthers(call.Http, Ticket(call), call.RouteDigest("session")) == 1
+    public async Task<IResult> End(ApiCall call) =>
+        await sessions.EndOthers(call.Http, Ticket(call), call.RouteDigest("session")) == 1
             ? Results.NoContent()
             : throw new RefusedException(Problems.NotFound);
 
-    public static async Task<IResult> EndOthers(ApiCall call)
+    public async Task<IResult> EndOthers(ApiCall call)
     {
-        await call.Get<Sessions>().EndOthers(call.Http, Ticket(call), only: null);
+        await sessions.EndOthers(call.Http, Ticket(call), only: null);
         return Results.NoContent();
     }
 

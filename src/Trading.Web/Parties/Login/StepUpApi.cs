@@ -6,12 +6,12 @@ using Trading.Web.Identity;
 namespace Trading.Web.Login;
 
 /// <summary>Challenges for final acts.</summary>
-internal static class StepUpApi
+internal sealed class StepUpApi(CentreOrigin origins, StepUpChallenges stepUpChallenges) : IApiService
 {
-    public static Task<IResult> Challenge(ApiCall call)
+    public Task<IResult> Challenge(ApiCall call)
     {
-        var origin = call.Get<CentreOrigin>().Of(call.Http.Request);
-        var challenge = call.Get<StepUpChallenges>().Issue(call.Actor.Certificate, origin)
+        var origin = origins.Of(call.Http.Request);
+        var challenge = stepUpChallenges.Issue(call.Actor.Certificate, origin)
             ?? throw new RefusedException(LoginRefusal.TooManyChallenges);
         return Task.FromResult(Answers.Json(new ChallengeAnswer(
             challenge.Origin, challenge.Nonce, challenge.IssuedAt, challenge.IssuedAt + StepUpChallenges.Lifetime)));

@@ -10,7 +10,7 @@ using Trading.Web.Identity;
 namespace Trading.Web.Login;
 
 /// <summary>Certificates of this centre, and the test CA behind it where that is on.</summary>
-internal static class TestCaApi
+internal sealed class TestCaApi(CentreKeys keys, TimeProvider clock) : IApiService
 {
     private static readonly Refusal TestCaOff = new(
         nameof(TestCaOff), "This centre has no test CA.", "本平台未启用测试 CA。");
@@ -25,9 +25,8 @@ internal static class TestCaApi
     private static readonly Refusal CodeNotYours = new(
         nameof(CodeNotYours), "The code is not valid, or is the centre's own.", "统一社会信用代码无效，或为交易中心自身代码。");
 
-    public static async Task<IResult> Issue(ApiCall call)
+    public async Task<IResult> Issue(ApiCall call)
     {
-        var keys = call.Get<CentreKeys>();
         var ca = keys.TestCa ?? throw new RefusedException(TestCaOff);
         var request = await call.Body<CertifyRequest>();
         var (record, signing, encryption) = Read(request.Statement);
@@ -47,21 +46,21 @@ internal static class TestCaApi
 
         var code = isNatural ? null : record.Code;
 
-        var now = call.Get<TimeProvider>().GetUtcNow();
+        var now = clock.GetUtcNow();
         return Answers.Json(new CertifyAnswer(
             ca.Issue(record.Subject, code, signing, CertificateUsage.Sign, now).ToPem(),
             ca.Issue(record.Subject, code, encryption, CertificateUsage.Encrypt, now).ToPem()));
     }
 
-    public static Task<IResult> Issuers(ApiCall call) => Pem(call.Get<CentreKeys>().Issuers);
+    public Task<IResult> Issuers(ApiCall call) => Pem(keys.Issuers);
 
-    public static Task<IResult> Centre(ApiCall call)
+    public Task<IResult> Centre(ApiCall call)
     {
-        var centre = call.Get<CentreKeys>().Centre;
+        var centre = keys.Centre;
         return Pem([centre.Signing, centre.Encryption]);
     }
 
-    public static Task<IResult> Former(ApiCall call) => Pem(call.Get<CentreKeys>().Former);
+    public Task<IResult> Former(ApiCall call) => Pem(keys.Former);
 
     private static Task<IResult> Pem(IEnumerable<Certificate> certificates) =>
         Task.FromResult(Results.Text(string.Concat(certificates.Select(c => c.ToPem())), "application/x-pem-file"));

@@ -7,15 +7,18 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Traders;
 
 /// <summary>Endpoints with which a company maintains its own traders.</summary>
-internal static class TraderApi
+internal sealed class TraderApi(IGrainFactory grains, TimeProvider clock) : IApiService
 {
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("traders", "/api/traders", Access.Of(Role.Bidder), "交易员", "Lists the current and former traders of the caller's company.",
-            async call => Answers.Json((await Grain(call).View()).ViewAt(call.Get<TimeProvider>().GetUtcNow())))
+            Use<TraderApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<TraderView>) },
         .. new CommandRoute("/api/traders/acts/", call => call.Actor.Party.Value).ForAll<TraderCommand>(),
     ];
 
-    private static ITraderGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ITraderGrain>(call.Actor.Party.Value);
+    private ITraderGrain Grain(ApiCall call) => grains.GetGrain<ITraderGrain>(call.Actor.Party.Value);
+
+    private async Task<IResult> List(ApiCall call) =>
+        Answers.Json((await Grain(call).View()).ViewAt(clock.GetUtcNow()));
 }

@@ -6,14 +6,14 @@ using Trading.Web.Api;
 namespace Trading.Web.Administration;
 
 /// <summary>What the centre says on every page, and how its house is.</summary>
-internal static class SettingsApi
+internal sealed class SettingsApi(INodeStatus nodeStatus, IGrainFactory grains) : IApiService
 {
-    public static async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
+    public async Task<IResult> View(ApiCall call) => Answers.Json(await Grain(call).View());
 
     public static Task<IResult> Centres(ApiCall call) =>
-        Task.FromResult(Answers.Json(call.Get<InstalledCentres>().All.Select(one => one.Line).ToImmutableArray()));
+        Task.FromResult(Answers.Json(call.Centres.All.Select(one => one.Line).ToImmutableArray()));
 
-    public static Task<IResult> House(ApiCall call) => Task.FromResult(Answers.Json(call.Get<INodeStatus>().Look()));
+    public Task<IResult> House(ApiCall call) => Task.FromResult(Answers.Json(nodeStatus.Look()));
 
-    private static ISettingsGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ISettingsGrain>(ISettingsGrain.Key);
+    private ISettingsGrain Grain(ApiCall call) => grains.GetGrain<ISettingsGrain>(ISettingsGrain.Key);
 }

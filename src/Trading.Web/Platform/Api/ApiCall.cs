@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Grains.Parties;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
@@ -10,11 +11,15 @@ using Trading.Web.Identity;
 namespace Trading.Web.Api;
 
 /// <summary>One call of an endpoint whose access was checked already.</summary>
-internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? actor, ImmutableArray<Role> roles)
+internal sealed class ApiCall(
+    HttpContext http, ApiEndpoint endpoint, Actor? actor, ImmutableArray<Role> roles, InstalledCentres centres, AccessLog accessLog)
 {
     public HttpContext Http => http;
 
     public ApiEndpoint Endpoint => endpoint;
+
+    /// <summary>The centres that a route or query can name.</summary>
+    public InstalledCentres Centres => centres;
 
     /// <summary>Its place among what the centre has to do; null where it takes none.</summary>
     public Backlog.Place? Place { get; set; }
@@ -38,8 +43,8 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     public IEnumerable<Actor> InEachRole => roles.Select(As);
 
     /// <summary>Returns 404 unless the route's tender exists and the caller belongs to its <see cref="TenderAudience"/>.</summary>
-    public async Task<TenderView> RequireTenderAudience() =>
-        await Get<IGrainFactory>().GetGrain<ITenderGrain>(Tender.Value).View() is { } tender && TenderAudience.Includes(tender, Actor)
+    public async Task<TenderView> RequireTenderAudience(IGrainFactory grains) =>
+        await grains.GetGrain<ITenderGrain>(Tender.Value).View() is { } tender && TenderAudience.Includes(tender, Actor)
             ? tender : throw new RefusedException(Problems.NotFound);
 
     public CancellationToken Aborted => http.RequestAborted;
@@ -51,17 +56,10 @@ internal sealed class ApiCall(HttpContext http, ApiEndpoint endpoint, Actor? act
     /// <summary>The region whose pool of experts or agencies is meant.</summary>
     public string Pool => Route("pool", text => TextId.Check(text, 64, "pool"));
 
-    public T Get<T>() where T : notnull => typeof(T).IsAssignableTo(typeof(IReadModel)) && endpoint.IsCommand
-        ? throw new InvalidOperationException($"{endpoint.Name} must read {typeof(T).Name} through Query, because it may be incomplete.")
-        : http.RequestServices.GetRequiredService<T>();
-
-    /// <inheritdoc cref="IConsistentQuery{TModel}.Read"/>
-    public Task<TModel> Query<TModel>() where TModel : IReadModel => Get<IConsistentQuery<TModel>>().Read(Aborted);
-
     public async Task<T> Body<T>() => JsonBody.Parse<T>(await JsonBytes());
 
     /// <summary>Records, before it is given, that restricted content goes to the caller.</summary>
-    public ValueTask Viewed(TenderId? tender, LotId? lot, Digest content) => Get<AccessLog>().Record(
+    public ValueTask Viewed(TenderId? tender, LotId? lot, Digest content) => accessLog.Record(
         http, new Person(Actor.Party, Actor.Certificate),
         new AccessEvent.ContentViewed(Actor.Role, endpoint.Name, tender?.Value, lot?.Value, content) { At = default });
 

@@ -70,7 +70,7 @@ internal sealed record ApiEndpoint(
     /// <summary>Whether the request is a command with an idempotency key.</summary>
     public bool IsCommand => Content is { IsGenericType: true } body && body.GetGenericTypeDefinition() == typeof(ActRequest<>);
 
-    /// <summary>Whether the response is sent without waiting for the read models, as those of auction offers are.</summary>
+    /// <summary>Whether bids, decryption or offers depend on the endpoint, so that it never waits for read models.</summary>
     public bool IsTimeCritical { get => field || Rate == RateClass.Offer; init; }
 
     /// <summary>Which rate limit applies.</summary>
@@ -94,8 +94,11 @@ internal sealed record ApiEndpoint(
     }
 
     /// <summary>Serves an endpoint with a method of a class whose dependencies are injected.</summary>
-    public static Func<ApiCall, Task<IResult>> Use<TApi>(Func<TApi, Func<ApiCall, Task<IResult>>> method) where TApi : notnull =>
-        call => method(call.Http.RequestServices.GetRequiredService<TApi>())(call);
+    public static Func<ApiCall, Task<IResult>> Use<TApi>(Func<TApi, Func<ApiCall, Task<IResult>>> method)
+        where TApi : IApiService => Use<TApi, IResult>(method);
+
+    public static Func<ApiCall, Task<T>> Use<TApi, T>(Func<TApi, Func<ApiCall, Task<T>>> method)
+        where TApi : IApiService => call => method(call.Http.RequestServices.GetRequiredService<TApi>())(call);
 }
 
 internal enum RateClass

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Application.Parties;
 using Trading.Application.Platform;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Identity;
 
@@ -10,7 +11,8 @@ namespace Trading.Web.Api;
 /// Turns the rows of the table into routes: access first, then the handler, and every refusal into one kind of answer. What fails is
 /// answered by <see cref="FaultDoor"/>.
 /// </summary>
-internal static class ApiMap
+internal sealed class ApiMap(
+    People people, Backlog backlog, AccessLog accessLog, CentreOrigin origins, InstalledCentres centres, IReadModelBarrier barrier)
 {
     /// <summary>The header in which a person with several roles names the one it acts in.</summary>
     public const string RoleHeader = "Trading-Role";
@@ -18,7 +20,8 @@ internal static class ApiMap
     public static void Map(IEndpointRouteBuilder routes, ApiEndpoint endpoint)
     {
         // As a route handler it would be compiled at each start, three hundred of them in a second of the processor's time.
-        routes.MapMethods(endpoint.Path, [endpoint.Method], async http => await (await Serve(http, endpoint)).ExecuteAsync(http))
+        routes.MapMethods(endpoint.Path, [endpoint.Method], async http =>
+                await (await http.RequestServices.GetRequiredService<ApiMap>().Serve(http, endpoint)).ExecuteAsync(http))
             .WithName(endpoint.Name)
             .WithMetadata(endpoint)
             .WithMetadata(new CountedRequests(endpoint.Rate))
@@ -27,10 +30,10 @@ internal static class ApiMap
             .DisableAntiforgery();
     }
 
-    private static async Task<IResult> Serve(HttpContext http, ApiEndpoint endpoint)
+    private async Task<IResult> Serve(HttpContext http, ApiEndpoint endpoint)
     {
         http.Response.Headers.CacheControl = "no-store";
-        if (endpoint.YieldsToLoad && Person.Of(http.User) is { } person && http.RequestServices.GetRequiredService<Backlog>().IsFullFor(person.Party))
+        if (endpoint.YieldsToLoad && Person.Of(http.User) is { } person && backlog.IsFullFor(person.Party))
         {
             RateDoor.Tell(http, Problems.TryAgain);
             return Answers.Refused(Problems.TryAgain);
@@ -51,7 +54,7 @@ internal static class ApiMap
                 && answer is not IStatusCodeHttpResult { StatusCode: >= StatusCodes.Status400BadRequest })
             {
                 place?.Dispose();
-                await call.Get<IReadModelBarrier>().Wait(call.Aborted);
+                await barrier.Wait(call.Aborted);
             }
 
             return FirstReleaseTool.Asks(http.Request) ? FirstReleaseTool.For(endpoint, answer) : answer;
@@ -68,21 +71,21 @@ internal static class ApiMap
         }
     }
 
-    private static Backlog.Place? Enter(HttpContext http, ApiEndpoint endpoint) =>
-        Changes(endpoint) && Person.Of(http.User) is { } person ? http.RequestServices.GetRequiredService<Backlog>().Enter(person.Party) : null;
+    private Backlog.Place? Enter(HttpContext http, ApiEndpoint endpoint) =>
+        Changes(endpoint) && Person.Of(http.User) is { } person ? backlog.Enter(person.Party) : null;
 
     private static bool Changes(ApiEndpoint endpoint) => !HttpMethods.IsGet(endpoint.Method) && !HttpMethods.IsHead(endpoint.Method);
 
-    private static async Task<ApiCall> Admit(HttpContext http, ApiEndpoint endpoint)
+    private async Task<ApiCall> Admit(HttpContext http, ApiEndpoint endpoint)
     {
         var person = Person.Of(http.User);
         var party = person is null
             ? null
-            : await http.RequestServices.GetRequiredService<People>().View(person.Party, http.RequestAborted);
+            : await people.View(person.Party, http.RequestAborted);
         if (person is null || party?.IsPerson(person.Certificate) != true)
         {
             return endpoint.Access == Access.Anybody
-                ? new ApiCall(http, endpoint, actor: null, [])
+                ? new ApiCall(http, endpoint, actor: null, [], centres, accessLog)
                 : throw new RefusedException(Problems.LoginNeeded);
         }
 
@@ -95,19 +98,22 @@ internal static class ApiMap
         }
         catch (RefusedException e) when (e.Refusal.Code is nameof(Problems.ForeignOrigin) or nameof(Problems.RoleNotYours))
         {
-            await http.RequestServices.GetRequiredService<AccessLog>()
+            await accessLog
                 .Record(http, person, new AccessEvent.AccessDenied(endpoint.Name, e.Refusal.Code) { At = default });
             throw;
         }
 
-        return new ApiCall(http, endpoint, party.ActorOf(person.Certificate, role), roles) { Held = party.Live(person.Certificate) };
+        return new ApiCall(http, endpoint, party.ActorOf(person.Certificate, role), roles, centres, accessLog)
+        {
+            Held = party.Live(person.Certificate),
+        };
     }
 
     /// <summary>
     /// A cookie travels by itself, so what it changes must prove that a page of ours asked for it: browsers say so in Origin, or
     /// where they leave it out in Sec-Fetch-Site, and pages cannot set either. A token is sent on purpose.
     /// </summary>
-    private static void CheckOrigin(HttpContext http, ApiEndpoint endpoint)
+    private void CheckOrigin(HttpContext http, ApiEndpoint endpoint)
     {
         if (Changes(endpoint) && http.User.Identity?.AuthenticationType == IdentitySetup.CookieScheme && !IsOurs(http))
         {
@@ -115,8 +121,8 @@ internal static class ApiMap
         }
     }
 
-    private static bool IsOurs(HttpContext http) => http.Request.Headers.Origin is { Count: > 0 } origin
-        ? origin == http.RequestServices.GetRequiredService<CentreOrigin>().Of(http.Request)
+    private bool IsOurs(HttpContext http) => http.Request.Headers.Origin is { Count: > 0 } origin
+        ? origin == origins.Of(http.Request)
         : http.Request.Headers["Sec-Fetch-Site"] == "same-origin";
 
     private static Role ChooseRole(HttpContext http, ApiEndpoint endpoint, ImmutableArray<Role> held)

@@ -6,7 +6,6 @@ using Trading.Grains.Documents;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Selections;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
@@ -17,9 +16,11 @@ namespace Trading.Web.Api;
 /// Decides who may download a document by its digest. A restricted document belongs to the resource that claimed it,
 /// and so to that resource's centre.
 /// </summary>
-internal static class DocumentAccessPolicy
+internal sealed class DocumentAccessPolicy(
+    IDocumentStore documents, IGrainFactory grains, IDepositAccounts accounts, CentreKeys keys, IFrameworks frameworks)
+    : IApiService
 {
-    public static async Task<bool> MayRead(ApiCall call, StoredDocument document) => document.Class switch
+    public async Task<bool> MayRead(ApiCall call, StoredDocument document) => document.Class switch
     {
         DocumentClass.Public => true,
         DocumentClass.Restricted =>
@@ -30,25 +31,25 @@ internal static class DocumentAccessPolicy
     };
 
     /// <summary>Reception reviews the licences of an agency's application. They are public once it is approved.</summary>
-    private static async Task<bool> MayReadAsLicence(ApiCall call, StoredDocument document)
+    private async Task<bool> MayReadAsLicence(ApiCall call, StoredDocument document)
     {
-        var claimant = await call.Get<IDocumentStore>().ClaimantOf(document.Digest, call.Aborted);
+        var claimant = await documents.ClaimantOf(document.Digest, call.Aborted);
         if (claimant?.Split(['-', '/'], 2) is not [AgencyPoolGrain.Kind, var region])
         {
             return false;
         }
 
-        var pool = await call.Get<IGrainFactory>().GetGrain<IAgencyPoolGrain>(region).View();
+        var pool = await grains.GetGrain<IAgencyPoolGrain>(region).View();
         var member = pool.Members.GetValueOrDefault(document.Owner.Value);
         return Lists(member?.Agency) || (Lists(member?.Applied) && call.Caller is not null && call.Roles.Contains(Role.Reception));
 
         bool Lists(Agency? agency) => agency?.Offers.Any(offer => offer.Document == document.Digest) == true;
     }
 
-    private static async Task<bool> MayReadRestricted(ApiCall call, StoredDocument document)
+    private async Task<bool> MayReadRestricted(ApiCall call, StoredDocument document)
     {
-        var claimant = await call.Get<IDocumentStore>().ClaimantOf(document.Digest, call.Aborted);
-        if (claimant is not null && await call.Get<IDepositAccounts>().IsSealed(claimant, document.Digest))
+        var claimant = await documents.ClaimantOf(document.Digest, call.Aborted);
+        if (claimant is not null && await accounts.IsSealed(claimant, document.Digest))
         {
             return false;
         }
@@ -57,13 +58,13 @@ internal static class DocumentAccessPolicy
         var (kind, key) = (parts[0], parts.Length == 2 ? parts[1].Split('/')[0] : "");
         var isOwner = call.Actor.Party == document.Owner;
         if (!isOwner && kind == TenderGrain.Kind
-            && await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(key).IsBlindContent(document.Digest))
+            && await grains.GetGrain<ITenderGrain>(key).IsBlindContent(document.Digest))
         {
             return false;
         }
 
         // The staff of all departments and centres share one party, so ownership alone is not enough for them.
-        if (call.Roles.Contains(Role.Auditor) || (isOwner && document.Owner != call.Get<CentreKeys>().Party))
+        if (call.Roles.Contains(Role.Auditor) || (isOwner && document.Owner != keys.Party))
         {
             return true;
         }
@@ -87,14 +88,13 @@ internal static class DocumentAccessPolicy
         return false;
     }
 
-    private static async Task<bool> Serves(ApiCall call, Actor reader, string kind, string key)
+    private async Task<bool> Serves(ApiCall call, Actor reader, string kind, string key)
     {
-        if (call.Get<InstalledCentres>().All.All(centre => reader.Serves(centre.Id)))
+        if (call.Centres.All.All(centre => reader.Serves(centre.Id)))
         {
             return true;
         }
 
-        var grains = call.Get<IGrainFactory>();
         return (kind, key) switch
         {
             // All centres share the companies, the pools and the credit lists.
@@ -108,7 +108,7 @@ internal static class DocumentAccessPolicy
             (SelectionGrain.Kind, _) =>
                 await grains.GetGrain<ISelectionGrain>(key).View() is { } selection && reader.Serves(selection.Centre),
             (FrameworkGrain.Kind, _) =>
-                await call.Get<IFrameworks>().Find(FrameworkId.Create(key), call.Aborted) is { } book
+                await frameworks.Find(FrameworkId.Create(key), call.Aborted) is { } book
                 && reader.Serves(book.Framework.Begun?.Centre),
             (ContractGrain.Kind, _) => await grains.GetGrain<IContractGrain>(key).ViewFor(reader) is not null,
             (ComplaintGrain.Kind, _) => await grains.GetGrain<IComplaintGrain>(key).ViewFor(reader) is not null,

@@ -13,7 +13,10 @@ namespace Trading.Web.Api;
 /// Documents by digest. A restricted one is given as <see cref="DocumentAccessPolicy"/> decides and,
 /// through the lot they evaluate, to its committee. Whoever has no right learns nothing: not even that the document exists.
 /// </summary>
-internal static class DocumentApi
+internal sealed class DocumentApi(
+    IDocumentStore documents, DocumentAccessPolicy documentAccessPolicy, IGrainFactory grains, BidPapers bidFiles,
+    PaperNames paperNames, CentreOptions options)
+    : IApiService
 {
     /// <summary>The same for everybody, and anybody may ask for it.</summary>
     private static readonly Lazy<byte[]> Template = new(() =>
@@ -23,11 +26,11 @@ internal static class DocumentApi
         return workbook.ToArray();
     });
 
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var document = await call.Get<IDocumentStore>().Describe(digest, call.Aborted);
-        if (document is null || !await DocumentAccessPolicy.MayRead(call, document))
+        var document = await documents.Describe(digest, call.Aborted);
+        if (document is null || !await documentAccessPolicy.MayRead(call, document))
         {
             throw new RefusedException(Problems.NotFound);
         }
@@ -38,17 +41,17 @@ internal static class DocumentApi
         }
 
         // A document has no name of its own, and one that is said here would take the place of the name that a page's link gives.
-        var content = await call.Get<IDocumentStore>().Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var content = await documents.Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         call.Http.Response.Headers.ContentDisposition = "attachment";
         return Answers.File(call.Http, content, "application/octet-stream", name: null, allowRanges: content.CanSeek);
     }
 
     /// <summary>The bidder's own sealed file, for its re-seal check and for a lost copy.</summary>
-    public static async Task<IResult> OwnSealed(ApiCall call)
+    public async Task<IResult> OwnSealed(ApiCall call)
     {
         var lot = call.Lot;
         var part = call.Http.Request.RouteValues["part"] as string;
-        var view = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).ViewFor(call.Actor);
+        var view = await grains.GetGrain<ITenderGrain>(call.Tender.Value).ViewFor(call.Actor);
         var file = view?.OwnBids
             .Where(bid => bid.Lot == lot && !bid.IsWithdrawn)
             .SelectMany(bid => bid.Parts)
@@ -61,28 +64,27 @@ internal static class DocumentApi
     /// Opened contents of the bids before a committee, for its members once all have declared their interests (评标 in a secret place,
     /// 招标投标法 第三十八条); before there is one in government procurement, for the purchaser that checks qualifications.
     /// </summary>
-    public static async Task<IResult> BidContent(ApiCall call)
+    public async Task<IResult> BidContent(ApiCall call)
     {
         var part = await OpenTo(call);
         return part.IsBlind == true
-            ? Answers.File(call.Http, await call.Get<BidPapers>().Pack(part, call.Aborted), "application/zip", await PaperNames.Of(call, part))
+            ? Answers.File(call.Http, await bidFiles.Pack(part, call.Aborted), "application/zip", await paperNames.Of(call, part))
             : Answers.File(
-                call.Http, await call.Get<IDocumentStore>().Open(part.Content, call.Aborted) ?? throw new RefusedException(Problems.NotFound),
-                "application/octet-stream", await PaperNames.Of(call, part));
+                call.Http, await documents.Open(part.Content, call.Aborted) ?? throw new RefusedException(Problems.NotFound),
+                "application/octet-stream", await paperNames.Of(call, part));
     }
 
     /// <summary>One file of such a content, with support for range requests.</summary>
-    public static async Task<IResult> BidPaper(ApiCall call)
+    public async Task<IResult> BidPaper(ApiCall call)
     {
         var part = await OpenTo(call);
-        var papers = call.Get<BidPapers>();
         var isNumber = int.TryParse(
             call.Http.Request.RouteValues["number"] as string, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
-        var paper = (await papers.List(part, call.Aborted)).FirstOrDefault(one => isNumber && one.Number == number);
-        var content = paper is null ? null : await papers.OpenRanges(part, paper.Number, call.Aborted);
+        var paper = (await bidFiles.List(part, call.Aborted)).FirstOrDefault(one => isNumber && one.Number == number);
+        var content = paper is null ? null : await bidFiles.OpenRanges(part, paper.Number, call.Aborted);
         return content is null ? throw new RefusedException(Problems.NotFound)
-            : paper!.Extension == "pdf" ? PaperNames.Framed(call.Http, content, await PaperNames.Of(call, part, paper))
-            : Answers.File(call.Http, content, "application/octet-stream", await PaperNames.Of(call, part, paper), allowRanges: true);
+            : paper!.Extension == "pdf" ? PaperNames.Framed(call.Http, content, await paperNames.Of(call, part, paper))
+            : Answers.File(call.Http, content, "application/octet-stream", await paperNames.Of(call, part, paper), allowRanges: true);
     }
 
     public static Task<IResult> BillTemplate(ApiCall call) => Task.FromResult(Answers.File(
@@ -95,14 +97,14 @@ internal static class DocumentApi
                 ?? mine.CandidateBids?.FirstOrDefault(one => one.Lot == lot)?.Bids
                 ?? mine.Shortlists.FirstOrDefault(one => one.Lot == lot)?.Proposals ?? [];
 
-    private static async Task<OpenedPart> OpenTo(ApiCall call)
+    private async Task<OpenedPart> OpenTo(ApiCall call)
     {
         var (lot, digest) = (call.Lot, call.RouteDigest("digest"));
-        var tender = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
+        var tender = grains.GetGrain<ITenderGrain>(call.Tender.Value);
         var bids = (await tender.EvaluationFor(lot, call.Actor))?.Readable() ?? await PurchasersBids(tender, lot, call.Actor);
         var part = bids.SelectMany(bid => bid.Parts).FirstOrDefault(part => part.Content == digest)
             ?? throw new RefusedException(Problems.NotFound);
-        if (!call.Get<CentreOptions>().BidDownloads)
+        if (!options.BidDownloads)
         {
             throw new RefusedException(Problems.BidDownloadsDisabled);
         }
@@ -111,9 +113,9 @@ internal static class DocumentApi
         return part;
     }
 
-    private static async Task<IResult> Send(ApiCall call, Digest digest, string mediaType)
+    private async Task<IResult> Send(ApiCall call, Digest digest, string mediaType)
     {
-        var content = await call.Get<IDocumentStore>().Open(digest, call.Aborted)
+        var content = await documents.Open(digest, call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
         return Answers.File(call.Http, content, mediaType, $"{digest}.bin");
     }

@@ -5,11 +5,11 @@ using Trading.Grains.House;
 namespace Trading.Web.Api;
 
 /// <summary>Tells a load balancer whether the centre serves, and an operator what fails.</summary>
-internal static class HealthApi
+internal sealed class HealthApi(IHealth monitor) : IApiService
 {
-    public static Task<IResult> Health(ApiCall call)
+    public Task<IResult> Health(ApiCall call)
     {
-        var health = call.Get<IHealth>().Look();
+        var health = monitor.Look();
         var parts = health.Parts.ToImmutableSortedDictionary(
             part => HouseSignals.NameOf(part.Part), part => $"{part.State}".ToLowerInvariant(), StringComparer.Ordinal);
         return Task.FromResult(Answers.Json(

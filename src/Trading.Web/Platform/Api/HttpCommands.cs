@@ -8,6 +8,7 @@ namespace Trading.Web.Api;
 
 /// <summary>Connects HTTP requests to the <see cref="CommandPipeline"/>.</summary>
 internal sealed class HttpCommands(CommandPipeline pipeline, StepUpCheck stepUp, IDocumentIssuer issuer, SeatWatch seats)
+    : IApiService
 {
     /// <param name="body">Builds the response to an accepted command, if that is not the standard one.</param>
     public static IResult Respond(CommandResult result, Func<object>? body = null) => result.Answer.Refusal is { } refusal

@@ -9,36 +9,38 @@ using Trading.Web.Identity;
 namespace Trading.Web.Api;
 
 /// <summary>The published log as static files, and proofs by blinded leaf: asking by leaf tells nobody which act it stands for.</summary>
-internal static class LogApi
+internal sealed class LogApi(
+    IPublicLog publicLog, CentreKeys keys, IGrainFactory grains, IRevocations revocations)
+    : IApiService
 {
-    public static Task<IResult> Key(ApiCall call) => Task.FromResult(Answers.Text($"{call.Get<IPublicLog>().Key}\n"));
+    public Task<IResult> Key(ApiCall call) => Task.FromResult(Answers.Text($"{publicLog.Key}\n"));
 
-    public static Task<IResult> Keys(ApiCall call)
+    public Task<IResult> Keys(ApiCall call)
     {
-        var now = call.Get<IPublicLog>().Key;
+        var now = publicLog.Key;
         return Task.FromResult(Answers.Text(string.Concat(
-            call.Get<CentreKeys>().FormerLogKeys.Reverse().Select(key => new NoteKey(now.Name, key)).Prepend(now).Select(key => $"{key}\n"))));
+            keys.FormerLogKeys.Reverse().Select(key => new NoteKey(now.Name, key)).Prepend(now).Select(key => $"{key}\n"))));
     }
 
-    public static async Task<IResult> Stamps(ApiCall call) =>
-        Answers.Json(await call.Get<IGrainFactory>().GetGrain<IStampGrain>(IStampGrain.Key).View());
+    public async Task<IResult> Stamps(ApiCall call) =>
+        Answers.Json(await grains.GetGrain<IStampGrain>(IStampGrain.Key).View());
 
-    public static async Task<IResult> Revocations(ApiCall call) => Answers.Json(await call.Get<IRevocations>().Book());
+    public async Task<IResult> Revocations(ApiCall call) => Answers.Json(await revocations.Book());
 
-    public static async Task<IResult> Checkpoint(ApiCall call) =>
-        Answers.Text((await call.Get<IPublicLog>().Checkpoint(call.Aborted)).ToString());
+    public async Task<IResult> Checkpoint(ApiCall call) =>
+        Answers.Text((await publicLog.Checkpoint(call.Aborted)).ToString());
 
-    public static async Task<IResult> Tile(ApiCall call)
+    public async Task<IResult> Tile(ApiCall call)
     {
         var path = call.Http.Request.RouteValues["path"] as string ?? "";
-        var tile = await call.Get<IPublicLog>().Tile($"tile/{path}", call.Aborted)
+        var tile = await publicLog.Tile($"tile/{path}", call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
         return Results.Bytes(tile, "application/octet-stream");
     }
 
-    public static async Task<IResult> Proof(ApiCall call)
+    public async Task<IResult> Proof(ApiCall call)
     {
-        var proof = await call.Get<IPublicLog>().ProofOf(call.RouteDigest("leaf"), call.Aborted)
+        var proof = await publicLog.ProofOf(call.RouteDigest("leaf"), call.Aborted)
             ?? throw new RefusedException(Problems.NotYetPublished);
         return Answers.Text(proof.ToText());
     }

@@ -6,12 +6,12 @@ using Trading.Grains.Tenders;
 namespace Trading.Web.Api;
 
 /// <summary>What a file of a bid is called when it is saved: whose it is first, since every bidder has a 投标函.pdf.</summary>
-internal static class PaperNames
+internal sealed class PaperNames(BidPapers bidFiles, IGrainFactory grains, People people) : IApiService
 {
     /// <summary>Of one paper; null stands for the whole part.</summary>
-    public static async Task<string> Of(ApiCall call, OpenedPart part, BidPaper? paper = null)
+    public async Task<string> Of(ApiCall call, OpenedPart part, BidPaper? paper = null)
     {
-        var ending = paper?.Extension ?? (part.IsBlind == true ? "zip" : await call.Get<BidPapers>().KindOf(part.Content, call.Aborted));
+        var ending = paper?.Extension ?? (part.IsBlind == true ? "zip" : await bidFiles.KindOf(part.Content, call.Aborted));
         var what = paper is { IsWhole: false } ? Path.GetFileName(paper.Name) : part.Part == "all" ? $"投标文件.{ending}" : $"投标文件-{part.Part}.{ending}";
         return await Whose(call, part) is { } whose ? $"{whose} {what}" : what;
     }
@@ -26,14 +26,14 @@ internal static class PaperNames
     }
 
     /// <summary>By its number in the room, or under its item, while bids are marked blind; null where the caller sits on no committee, or two bids have these very bytes.</summary>
-    private static async Task<string?> Whose(ApiCall call, OpenedPart part)
+    private async Task<string?> Whose(ApiCall call, OpenedPart part)
     {
-        if (await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is not { } room
+        if (await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is not { } room
             || room.OfItem(part.Source?.Item).Bids.Index().Where(one => one.Item.Parts.Any(other => other.Content == part.Content)).ToArray() is not [var (at, bid)])
         {
             return null;
         }
 
-        return room.IsBlind ? $"{part.Source?.Item} 暗标 {at + 1}".TrimStart() : (await call.Get<People>().View(bid.Bidder, call.Aborted))?.Name ?? bid.Bidder.Value;
+        return room.IsBlind ? $"{part.Source?.Item} 暗标 {at + 1}".TrimStart() : (await people.View(bid.Bidder, call.Aborted))?.Name ?? bid.Bidder.Value;
     }
 }

@@ -10,7 +10,7 @@ namespace Trading.Web.Api;
 /// Uploads in chunks, resumable: the state says how many bytes are durable, the next chunk begins there.
 /// An upload belongs to the party that began it; to anybody else it does not exist.
 /// </summary>
-internal static class UploadApi
+internal sealed class UploadApi(IDocumentStore documents) : IApiService
 {
     public const string OffsetHeader = "Upload-Offset";
     public const string ClassQuery = "class";
@@ -20,7 +20,7 @@ internal static class UploadApi
     private static readonly Role[] Publishers =
         [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor, Role.SystemAdministrator];
 
-    public static async Task<IResult> Begin(ApiCall call)
+    public async Task<IResult> Begin(ApiCall call)
     {
         var begin = await call.Body<BeginUpload>();
         if (begin.Size <= 0)
@@ -28,13 +28,13 @@ internal static class UploadApi
             throw new RefusedException(Problems.Malformed("$.size", "expected a number of bytes above zero"));
         }
 
-        var upload = await call.Get<IDocumentStore>()
+        var upload = await documents
             .Begin(call.Actor.Party, AllowedClass(call, begin.Class), begin.Digest, begin.Size, call.Aborted);
         return Answers.Json(StateOf(upload));
     }
 
     /// <summary>A small document in one request.</summary>
-    public static async Task<IResult> Whole(ApiCall call)
+    public async Task<IResult> Whole(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var kind = call.Query(ClassQuery) switch
@@ -46,19 +46,19 @@ internal static class UploadApi
         };
         var content = call.Http.Request.ContentType == Octets ? await call.Bytes() : throw new RefusedException(Problems.MediaType(Octets));
         var stored = content.Length > 0
-            ? await call.Get<IDocumentStore>().Take(call.Actor.Party, AllowedClass(call, kind), digest, content, call.Aborted)
+            ? await documents.Take(call.Actor.Party, AllowedClass(call, kind), digest, content, call.Aborted)
             : throw new RefusedException(Problems.Malformed("$", "expected a number of bytes above zero"));
         return Answers.Json(new DocumentState(stored.Digest, stored.Size));
     }
 
-    public static async Task<IResult> State(ApiCall call)
+    public async Task<IResult> State(ApiCall call)
     {
         var upload = await Own(call);
         call.Http.Response.Headers[OffsetHeader] = upload.Received.ToString(CultureInfo.InvariantCulture);
         return HttpMethods.IsHead(call.Http.Request.Method) ? Results.Ok() : Answers.Json(StateOf(upload));
     }
 
-    public static async Task<IResult> Append(ApiCall call)
+    public async Task<IResult> Append(ApiCall call)
     {
         var request = call.Http.Request;
         if (request.ContentType != Octets)
@@ -74,15 +74,15 @@ internal static class UploadApi
 
         var upload = await Own(call);
         Answers.LimitBody(call.Http, ApiLimits.ChunkBytes);
-        upload = await call.Get<IDocumentStore>().Append(call.Actor.Party, upload.Id, offset, request.Body, call.Aborted);
+        upload = await documents.Append(call.Actor.Party, upload.Id, offset, request.Body, call.Aborted);
         call.Http.Response.Headers[OffsetHeader] = upload.Received.ToString(CultureInfo.InvariantCulture);
         return Answers.Json(StateOf(upload));
     }
 
-    public static async Task<IResult> Complete(ApiCall call)
+    public async Task<IResult> Complete(ApiCall call)
     {
         var upload = await Own(call);
-        var stored = await call.Get<IDocumentStore>().Complete(call.Actor.Party, upload.Id, call.Aborted);
+        var stored = await documents.Complete(call.Actor.Party, upload.Id, call.Aborted);
         return Answers.Json(new DocumentState(stored.Digest, stored.Size));
     }
 
@@ -93,10 +93,10 @@ internal static class UploadApi
     private static UploadState StateOf(Upload upload) =>
         new(upload.Id, upload.Digest, upload.Size, upload.Received, upload.IsWhole, upload.ExpiresAt);
 
-    private static async Task<Upload> Own(ApiCall call)
+    private async Task<Upload> Own(ApiCall call)
     {
         var id = call.Http.Request.RouteValues["upload"] as string ?? "";
-        return await call.Get<IDocumentStore>().Find(call.Actor.Party, id, call.Aborted)
+        return await documents.Find(call.Actor.Party, id, call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
     }
 }

@@ -5,7 +5,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Calendars;
 
 /// <summary>The law's clocks for anybody: all packs, and the answer of one clock for a day.</summary>
-internal static class LawApi
+internal sealed class LawApi(ILawBook law) : IApiService
 {
     /// <summary>What a question is made of; the page has the same in its address.</summary>
     public static readonly IReadOnlyList<(string Name, string Meaning)> Asked =
@@ -16,9 +16,9 @@ internal static class LawApi
         ("pause", "days on which the procedure stood still, such as 2027-03-05..2027-03-09; repeatable"),
     ];
 
-    public static Task<IResult> Packs(ApiCall call) => Task.FromResult(Answers.Json(LawShelf.Of(call.Get<ILawBook>().InForce.Parameters).Packs));
+    public Task<IResult> Packs(ApiCall call) => Task.FromResult(Answers.Json(LawShelf.Of(law.InForce.Parameters).Packs));
 
-    public static Task<IResult> Clock(ApiCall call) => Read(call.Http.Request.Query).Ask(call.Get<ILawBook>().InForce) switch
+    public Task<IResult> Clock(ApiCall call) => Read(call.Http.Request.Query).Ask(law.InForce) switch
     {
         { Answer: { } answer } => Task.FromResult(Answers.Json(answer)),
         { Refusal: var refusal } => throw new RefusedException(refusal!),

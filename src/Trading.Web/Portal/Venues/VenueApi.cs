@@ -8,7 +8,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Venues;
 
 /// <summary>A centre's rooms and their bookings (docs/concepts/venues.md).</summary>
-internal static class VenueApi
+internal sealed class VenueApi(VenueDesk venues, TimeProvider clock) : IApiService
 {
     private static readonly CommandRoute Commands = new("/api/venues/acts/", call => InstalledCentre.WordOf(CentreOf(call)));
 
@@ -19,9 +19,11 @@ internal static class VenueApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("venues", "/api/venues", Readers, "场地与预约", "A centre's rooms, and their bookings of one week.", Week)
+        ApiEndpoint.Get("venues", "/api/venues", Readers, "场地与预约", "A centre's rooms, and their bookings of one week.",
+            ApiEndpoint.Use<VenueApi>(api => api.Week))
             with { Answer = typeof(VenueWeekView), Query = [("day", "a day of the week, yyyy-MM-dd in Beijing; today where nothing is said"), CentreQuery] },
-        ApiEndpoint.Get("venue_seats", "/api/venues/seats", Readers, "工位与预约", "A centre's seats, and their bookings of one day.", Seats)
+        ApiEndpoint.Get("venue_seats", "/api/venues/seats", Readers, "工位与预约", "A centre's seats, and their bookings of one day.",
+            ApiEndpoint.Use<VenueApi>(api => api.Seats))
             with { Answer = typeof(SeatDayView), Query = [("day", "yyyy-MM-dd in Beijing; today where nothing is said"), CentreQuery] },
         Act<AddVenue>(), Act<RemoveVenue>(), Act<BookVenue>(), Act<CancelBooking>(),
         Act<AddSeat>(), Act<RemoveSeat>(), Act<BookSeats>(), Act<ReleaseSeats>(),
@@ -29,16 +31,16 @@ internal static class VenueApi
 
     private static ApiEndpoint Act<TCommand>() => Commands.For<TCommand>() with { Query = [CentreQuery] };
 
-    private static async Task<IResult> Week(ApiCall call) => Answers.Json(await call.Get<VenueDesk>().Week(CentreOf(call), DayOf(call)));
+    private async Task<IResult> Week(ApiCall call) => Answers.Json(await venues.Week(CentreOf(call), DayOf(call)));
 
-    private static async Task<IResult> Seats(ApiCall call) => Answers.Json(await call.Get<VenueDesk>().Day(CentreOf(call), DayOf(call)));
+    private async Task<IResult> Seats(ApiCall call) => Answers.Json(await venues.Day(CentreOf(call), DayOf(call)));
 
-    private static DateOnly DayOf(ApiCall call) => call.Query("day") is not { } text ? BeijingDay.Of(call.Get<TimeProvider>().GetUtcNow())
+    private DateOnly DayOf(ApiCall call) => call.Query("day") is not { } text ? BeijingDay.Of(clock.GetUtcNow())
         : BookingForm.DayOf(text) ?? throw new RefusedException(Problems.Malformed("query/day", "expected a day from 2000 to 2100 as yyyy-MM-dd"));
 
     private static CentreId? CentreOf(ApiCall call)
     {
-        var centre = call.Query("centre") is { } text ? call.Get<InstalledCentres>().ByDivision(text) : call.Get<InstalledCentres>().Resolve(null, call.Actor);
+        var centre = call.Query("centre") is { } text ? call.Centres.ByDivision(text) : call.Centres.Resolve(null, call.Actor);
         call.Actor.RequireCentre(centre);
         return centre;
     }

@@ -6,16 +6,18 @@ using Trading.Web.Api;
 namespace Trading.Web.Audit;
 
 /// <summary>The history of acts for those who audit; what is restricted of it is given only with a reason, and that is recorded.</summary>
-internal static class AuditApi
+internal sealed class AuditApi(
+    IActHistory actHistory, AuditedActs auditedActs, IJournalChecks journalChecks, TimeProvider clock)
+    : IApiService
 {
     private static readonly Refusal CheckRuns = new(nameof(CheckRuns), "A check of the journal is under way.", "日志链核验正在进行。");
 
     /// <summary>What the supervisor may see too.</summary>
-    public static async Task<IResult> Search(ApiCall call) =>
-        Answers.Json(call.Get<IActHistory>().Find(AuditedActs.LimitTo(call.InEachRole, Read(await call.Body<AuditForm>(), ActScope.Supervision))));
+    public async Task<IResult> Search(ApiCall call) =>
+        Answers.Json(actHistory.Find(AuditedActs.LimitTo(call.InEachRole, Read(await call.Body<AuditForm>(), ActScope.Supervision))));
 
     /// <summary>All of it, doors and roles included.</summary>
-    public static async Task<IResult> SearchRestricted(ApiCall call)
+    public async Task<IResult> SearchRestricted(ApiCall call)
     {
         var form = await call.Body<AuditForm>();
         var query = Read(form, ActScope.Audit);
@@ -24,15 +26,15 @@ internal static class AuditApi
             throw new RefusedException(AuditForm.LookNeedsReason);
         }
 
-        return Answers.Json(await call.Get<AuditedActs>().Look(query, call.Actor, form.Reason!, call.Http, call.Aborted));
+        return Answers.Json(await auditedActs.Look(query, call.Actor, form.Reason!, call.Http, call.Aborted));
     }
 
-    public static Task<IResult> Check(ApiCall call) => call.Get<IJournalChecks>().Begin(call.Actor, call.Get<TimeProvider>().GetUtcNow())
-        ? Task.FromResult(Answers.Json(new JournalCheckAnswer(call.Get<IJournalChecks>().Last)))
+    public Task<IResult> Check(ApiCall call) => journalChecks.Begin(call.Actor, clock.GetUtcNow())
+        ? Task.FromResult(Answers.Json(new JournalCheckAnswer(journalChecks.Last)))
         : throw new RefusedException(CheckRuns);
 
-    public static Task<IResult> LastCheck(ApiCall call) =>
-        Task.FromResult(Answers.Json(new JournalCheckAnswer(call.Get<IJournalChecks>().Last)));
+    public Task<IResult> LastCheck(ApiCall call) =>
+        Task.FromResult(Answers.Json(new JournalCheckAnswer(journalChecks.Last)));
 
     private static ActQuery Read(AuditForm form, ActScope scope)
     {

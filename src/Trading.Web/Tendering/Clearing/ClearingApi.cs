@@ -1,6 +1,7 @@
 using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Tables;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Identity;
@@ -9,7 +10,7 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Clearing;
 
 /// <summary>The reports of a lot's clearing (清标) as JSON and as a workbook.</summary>
-internal static class ClearingApi
+internal sealed class ClearingApi(CentreOptions options, ClearingAccess clearingAccess) : IApiService
 {
     private const string Path = "/api/tenders/{tender}/lots/{lot}/clearing";
 
@@ -18,20 +19,21 @@ internal static class ClearingApi
     public static IEnumerable<ApiEndpoint> All =>
     [
         Get("clearing", Path, Readers, "清标报告", "Returns a lot's bid checking reports: per bid, across bids, and the spread of prices.",
-            Json) with { Answer = typeof(ClearedLot) },
+            Use<ClearingApi>(api => api.Json)) with { Answer = typeof(ClearedLot) },
         Get("clearing_workbook", Path + ".xlsx", Readers, "清标报告（Excel）", "Returns the bid checking reports as one workbook.",
-            async call => Results.Bytes(
-                ClearingTables.Workbook(await Find(call), ClearingPack.Works2026),
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", $"clearing-{call.Tender}-{call.Lot}.xlsx"))
+            Use<ClearingApi>(api => api.Workbook))
             with { MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" },
     ];
 
-    private static async Task<IResult> Json(ApiCall call) => Results.Bytes(
-        ReleasedClearing.ToJson(await Find(call), call.Http.Request, call.Get<CentreOptions>().SecondReleaseClients), "application/json");
+    private async Task<IResult> Json(ApiCall call) => Results.Bytes(
+        ReleasedClearing.ToJson(await Find(call), call.Http.Request, options.SecondReleaseClients), "application/json");
 
-    private static async Task<ClearedLot> Find(ApiCall call)
+    private async Task<IResult> Workbook(ApiCall call) => Results.Bytes(
+        ClearingTables.Workbook(await Find(call), ClearingPack.Works2026), TableFile.WorkbookMedia, $"clearing-{call.Tender}-{call.Lot}.xlsx");
+
+    private async Task<ClearedLot> Find(ApiCall call)
     {
-        var (door, person) = (call.Get<ClearingAccess>(), new Person(call.Actor.Party, call.Actor.Certificate));
+        var (door, person) = (clearingAccess, new Person(call.Actor.Party, call.Actor.Certificate));
         return await door.RoleOf(person, call.Roles, call.Tender, call.Lot) is { } role
             && await door.Read(call.Http, person, role, call.Tender, call.Lot) is { } found
                 ? found.Lot

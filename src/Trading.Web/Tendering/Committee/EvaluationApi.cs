@@ -7,12 +7,12 @@ using Trading.Web.Identity;
 namespace Trading.Web.Committee;
 
 /// <summary>Serves a lot's evaluation room.</summary>
-internal static class EvaluationApi
+internal sealed class EvaluationApi(SeatWatch seatWatch, IGrainFactory grains) : IApiService
 {
-    public static async Task<IResult> Room(ApiCall call)
+    public async Task<IResult> Room(ApiCall call)
     {
-        await call.Get<SeatWatch>().Note(call.Http, call.Actor, call.Tender, call.Lot);
-        return await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
+        await seatWatch.Note(call.Http, call.Actor, call.Tender, call.Lot);
+        return await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
             ? Answers.Json(room.WithoutSources())
             : throw new RefusedException(Problems.NotFound);
     }

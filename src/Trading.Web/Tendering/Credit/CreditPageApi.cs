@@ -8,25 +8,25 @@ using Trading.Web.Api;
 namespace Trading.Web.Credit;
 
 /// <summary>Serves the saved pages of credit checks.</summary>
-internal static class CreditPageApi
+internal sealed class CreditPageApi(IDocumentStore documents, BidPapers bidFiles, IGrainFactory grains) : IApiService
 {
     /// <summary>A page that was kept, for the side that looked it up.</summary>
-    public static async Task<IResult> Page(ApiCall call)
+    public async Task<IResult> Page(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var answer = (await View(call, call.Actor, call.Lot))?.Bidders.Select(one => one.Answer).FirstOrDefault(one => one?.Page == digest);
-        var content = answer is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        var content = answer is null ? null : await documents.Open(digest, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
         }
 
         await call.Viewed(call.Tender, call.Lot, digest);
-        var kind = answer!.Source is null ? await call.Get<BidPapers>().KindOf(digest, call.Aborted) : "json";
+        var kind = answer!.Source is null ? await bidFiles.KindOf(digest, call.Aborted) : "json";
         return kind == "pdf" ? Answers.Framed(call.Http, content, "application/pdf")
             : Answers.File(call.Http, content, "application/octet-stream", $"{answer.Bidder}.{kind}");
     }
 
-    private static async Task<CreditLookUpView?> View(ApiCall call, Actor actor, LotId lot) =>
-        (await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).ViewFor(actor))?.Credit.FirstOrDefault(one => one.Lot == lot);
+    private async Task<CreditLookUpView?> View(ApiCall call, Actor actor, LotId lot) =>
+        (await grains.GetGrain<ITenderGrain>(call.Tender.Value).ViewFor(actor))?.Credit.FirstOrDefault(one => one.Lot == lot);
 }

@@ -14,11 +14,13 @@ using Trading.Web.Identity;
 namespace Trading.Web.Drafting;
 
 /// <summary>Drafts: whoever may not open one learns nothing, not even that it exists.</summary>
-internal static class DraftApi
+internal sealed class DraftApi(
+    IDrafts drafts, TimeProvider clock, IMaskedTail tail, CentreKeys keys, ILawBook law, IDocumentStore documents,
+    People people, IGrainFactory grains)
+    : IApiService
 {
-    public static Task<IResult> List(ApiCall call)
+    public Task<IResult> List(ApiCall call)
     {
-        var drafts = call.Get<IDrafts>();
         return Task.FromResult(Answers.Json<ImmutableArray<DraftRow>>(
         [
             .. drafts.ActiveFor(call.Actor).UnionBy(drafts.FinishedFor(call.Actor, 1, int.MaxValue).Rows, row => row.Id)
@@ -26,11 +28,11 @@ internal static class DraftApi
         ]));
     }
 
-    public static async Task<IResult> View(ApiCall call) =>
-        Answers.Json(DraftView.Of(await Find(call), call.Get<TimeProvider>().GetUtcNow())!);
+    public async Task<IResult> View(ApiCall call) =>
+        Answers.Json(DraftView.Of(await Find(call), clock.GetUtcNow())!);
 
     /// <summary>What the rules say of the fields on somebody's screen; nothing is kept.</summary>
-    public static async Task<IResult> Check(ApiCall call)
+    public async Task<IResult> Check(ApiCall call)
     {
         var request = await call.Body<DraftCheckRequest>();
         var draft = await Find(call);
@@ -40,44 +42,44 @@ internal static class DraftApi
             throw new RefusedException(DraftRefusal.FieldMalformed);
         }
 
-        var now = call.Get<TimeProvider>().GetUtcNow();
+        var now = clock.GetUtcNow();
         var fields = draft.Fields.SetItems(request.Fields);
-        var tender = draft.Kind == DraftKind.Amendment ? await PublishedTenders.Read(call.Get<IMaskedTail>(), draft.Tender!.Value, call.Aborted) : null;
-        var checks = DraftChecks.Of(draft, fields, tender, call.Get<CentreKeys>().Party, now, call.Get<ILawBook>().InForce);
+        var tender = draft.Kind == DraftKind.Amendment ? await PublishedTenders.Read(tail, draft.Tender!.Value, call.Aborted) : null;
+        var checks = DraftChecks.Of(draft, fields, tender, keys.Party, now, law.InForce);
         return Answers.Json(new DraftCheckAnswer(now, draft.Revision, draft.State, DraftChecks.IsComplete(checks), checks));
     }
 
     /// <summary>A file of the draft, in any of its versions.</summary>
-    public static async Task<IResult> File(ApiCall call)
+    public async Task<IResult> File(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var draft = await Find(call);
         var file = draft.Versions.FirstOrDefault(one => !one.IsRemoval && one.Digest == digest)
             ?? throw new RefusedException(Problems.NotFound);
-        var content = await call.Get<IDocumentStore>().Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var content = await documents.Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
         await call.Viewed(draft.Tender, lot: null, digest);
         return Answers.File(call.Http, content, "application/octet-stream", file.Name);
     }
 
     /// <summary>Who of a party may keep a share: a person with the role, and each key of the party to seal to.</summary>
-    public static async Task<IResult> Candidates(ApiCall call)
+    public async Task<IResult> Candidates(ApiCall call)
     {
         var party = call.Route("party", PartyId.Create);
-        var view = await call.Get<People>().View(party, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        var view = await people.View(party, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
 
         // The centre's own pair keeps nothing: its key is on the server (People.IsKeeper).
-        var own = call.Get<CentreKeys>().Centre.Encryption.Id;
-        var now = call.Get<TimeProvider>().GetUtcNow();
-        var people = from person in view.Holders(Role.Custodian, now)
+        var own = keys.Centre.Encryption.Id;
+        var now = clock.GetUtcNow();
+        var candidates = from person in view.Holders(Role.Custodian, now)
                      from key in view.EncryptionKeysOf(person, now).OrderBy(c => c.AddedAt)
                      where key.Id != own
                      select new CustodianCandidate(person.Name, person.Id, key.Id);
-        return Answers.Json(new CustodianCandidates(view.Id, view.Name, view.Kind, [.. people]));
+        return Answers.Json(new CustodianCandidates(view.Id, view.Name, view.Kind, [.. candidates]));
     }
 
     private static DraftId IdOf(ApiCall call) => call.Route("draft", DraftId.Create);
 
-    public static async Task<Draft> Find(ApiCall call) => await TryFind(call) ?? throw new RefusedException(Problems.NotFound);
+    public async Task<Draft> Find(ApiCall call) => await TryFind(call) ?? throw new RefusedException(Problems.NotFound);
 
-    public static Task<Draft?> TryFind(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IDraftGrain>(IdOf(call).Value).ViewFor(call.Actor);
+    public Task<Draft?> TryFind(ApiCall call) => grains.GetGrain<IDraftGrain>(IdOf(call).Value).ViewFor(call.Actor);
 }

@@ -10,12 +10,12 @@ using Trading.Web.Api;
 namespace Trading.Web.Drafting;
 
 /// <summary>The API's preview of a draft's bill under a column mapping.</summary>
-internal static class DraftBills
+internal sealed class DraftBills(IClearingFiles clearingFiles, DraftApi draftApi) : IApiService
 {
-    public static async Task<IResult> Preview(ApiCall call)
+    public async Task<IResult> Preview(ApiCall call)
     {
         var (digest, columns) = (call.RouteDigest("digest"), await call.Body<BillColumns>());
-        var draft = await DraftApi.Find(call);
+        var draft = await draftApi.Find(call);
         var file = draft.Files.FirstOrDefault(one => one.Digest == digest) ?? throw new RefusedException(Problems.NotFound);
         if (DraftRules.Check(columns) is { } refusal)
         {
@@ -23,7 +23,7 @@ internal static class DraftBills
         }
 
         await call.Viewed(draft.Tender, lot: null, digest);
-        await using var workbook = await call.Get<IClearingFiles>().Open(digest, call.Aborted);
+        await using var workbook = await clearingFiles.Open(digest, call.Aborted);
         return Answers.Json(await ParserQueue.Public.PreviewBill(workbook, file.Name, columns, call.Aborted));
     }
 }

@@ -21,22 +21,26 @@ internal static class DraftEndpoints
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("drafts", "/api/drafts", DraftReaders, "草稿列表", "The drafts that are open to the caller.", DraftApi.List)
+        Get("drafts", "/api/drafts", DraftReaders, "草稿列表", "The drafts that are open to the caller.",
+            Use<DraftApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<DraftRow>) },
-        Get("draft", "/api/drafts/{draft}", DraftReaders, "草稿", "A draft with what it would publish.", DraftApi.View)
+        Get("draft", "/api/drafts/{draft}", DraftReaders, "草稿", "A draft with what it would publish.",
+            Use<DraftApi>(api => api.View))
             with { Answer = typeof(DraftView) },
         Post("check_draft", "/api/drafts/{draft}/checks", DraftReaders, "逐项检查草稿",
-            "Validates a draft with the given field values; nothing is stored.", DraftApi.Check)
+            "Validates a draft with the given field values; nothing is stored.",
+            Use<DraftApi>(api => api.Check))
             with { Content = typeof(DraftCheckRequest), Answer = typeof(DraftCheckAnswer) },
         Get("draft_file", "/api/drafts/{draft}/files/{digest}", DraftReaders, "草稿文件", "A file of a draft, in any of its versions.",
-            DraftApi.File) with { MediaType = "application/octet-stream" },
+            Use<DraftApi>(api => api.File)) with { MediaType = "application/octet-stream" },
         Post("draft_bill", "/api/drafts/{draft}/files/{digest}/bill", DraftReaders, "清单读取预览",
-            "Previews a bill under a column mapping and stores nothing; put_file with columns confirms the mapping.", DraftBills.Preview)
+            "Previews a bill under a column mapping and stores nothing; put_file with columns confirms the mapping.",
+            Use<DraftBills>(api => api.Preview))
             with { Content = typeof(BillColumns), Answer = typeof(BillPreview) },
         .. DraftIssuing.Endpoints(DraftReaders),
         Get("custodian_candidates", "/api/custodians/{party}", DraftWriters, "可选保管人",
             "Lists a party's people who can be custodians.",
-            DraftApi.Candidates) with { Answer = typeof(CustodianCandidates) },
+            Use<DraftApi>(api => api.Candidates)) with { Answer = typeof(CustodianCandidates) },
         Commands.For<StartDraft>(DraftWriters, "新建草稿", "Starts a draft of a notice from a template, a published tender or a lot that failed."),
         Commands.For<StartAmendment>(DraftWriters, "新建澄清修改", "Starts a change of a published tender."),
         Commands.For<ChangeFields>(DraftWriters, "填写草稿", "Updates fields and reports any that another user changed concurrently."),

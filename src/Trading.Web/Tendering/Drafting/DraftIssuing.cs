@@ -12,31 +12,30 @@ using Trading.Web.Issuing;
 namespace Trading.Web.Drafting;
 
 /// <summary>Previews the documents of a draft, and takes the tenderee's seals on them before the publication.</summary>
-internal static class DraftIssuing
+internal sealed class DraftIssuing(
+    IDocumentIssuer issuer, CentreKeys keys, TimeProvider clock, ILawBook law, DraftApi draftApi, IssuedApi issuedApi) : IApiService
 {
     public static IEnumerable<ApiEndpoint> Endpoints(Access readers) =>
     [
-        IssuedApi.Download("draft", readers, "Returns an unsealed preview of a document that the draft would issue.", Preview),
-        .. IssuedApi.Sealing("draft", Access.Of(Role.Tenderee, Role.Agency), async call => (await Require(call)).Plan),
+        IssuedApi.Download("draft", readers, "Returns an unsealed preview of a document that the draft would issue.",
+            ApiEndpoint.Use<DraftIssuing>(api => api.Preview)),
+        .. IssuedApi.Sealing("draft", Access.Of(Role.Tenderee, Role.Agency),
+            ApiEndpoint.Use<DraftIssuing, DocumentPlan>(api => async call => (await api.Require(call)).Plan)),
     ];
 
-    public static async Task<(TenderDocumentPlan Plan, PlannedDocument[] Added)?> Of(Draft draft, HttpContext http)
+    public async Task<(TenderDocumentPlan Plan, PlannedDocument[] Added)?> Of(Draft draft, CancellationToken cancellation)
     {
-        var services = http.RequestServices;
-        var current = draft.Tender is { } tender
-            ? await services.GetRequiredService<IDocumentIssuer>().Plan(StreamId.Of(TenderGrain.Kind, tender.Value), http.RequestAborted) : null;
-        return DraftDocuments.Of(
-            draft, (TenderDocumentPlan?)current, services.GetRequiredService<CentreKeys>().Party,
-            services.GetRequiredService<TimeProvider>().GetUtcNow(), services.GetRequiredService<ILawBook>().InForce);
+        var current = draft.Tender is { } tender ? await issuer.Plan(StreamId.Of(TenderGrain.Kind, tender.Value), cancellation) : null;
+        return DraftDocuments.Of(draft, (TenderDocumentPlan?)current, keys.Party, clock.GetUtcNow(), law.InForce);
     }
 
-    private static async Task<(TenderDocumentPlan Plan, PlannedDocument[] Added)> Require(ApiCall call) =>
-        await Of(await DraftApi.Find(call), call.Http) ?? throw new RefusedException(Problems.NotFound);
+    private async Task<(TenderDocumentPlan Plan, PlannedDocument[] Added)> Require(ApiCall call) =>
+        await Of(await draftApi.Find(call), call.Aborted) ?? throw new RefusedException(Problems.NotFound);
 
-    private static async Task<IResult> Preview(ApiCall call)
+    private async Task<IResult> Preview(ApiCall call)
     {
         var (plan, added) = await Require(call);
         var (document, format) = IssuedApi.Requested(call, added);
-        return await IssuedApi.Copy(call, plan, document, format);
+        return await issuedApi.Copy(call, plan, document, format);
     }
 }

@@ -6,7 +6,7 @@ using Trading.Web.Issuing;
 namespace Trading.Web.Drafting;
 
 /// <summary>Previews the notice and the tender document that a draft would issue.</summary>
-internal sealed class DraftIssuedModel(DraftPreviews previews, IDocumentIssuer issuer) : PageModel
+internal sealed class DraftIssuedModel(DraftIssuing issuing, DraftPreviews previews, IDocumentIssuer issuer) : PageModel
 {
     public List<DocumentSheet> Sheets { get; } = [];
 
@@ -17,7 +17,7 @@ internal sealed class DraftIssuedModel(DraftPreviews previews, IDocumentIssuer i
             return NotFound();
         }
 
-        if (await DraftIssuing.Of(found, HttpContext) is var (plan, added))
+        if (await issuing.Of(found, HttpContext.RequestAborted) is var (plan, added))
         {
             foreach (var document in added)
             {

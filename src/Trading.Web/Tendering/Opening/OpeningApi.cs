@@ -12,9 +12,9 @@ using Trading.Web.Api;
 namespace Trading.Web.Opening;
 
 /// <summary>The kits of those who release.</summary>
-internal static class OpeningApi
+internal sealed class OpeningApi(IOpeningDesk openings, IGrainFactory grains, IEvaluationDesk evaluations) : IApiService
 {
-    public static async Task<IResult> ReleaseKit(ApiCall call)
+    public async Task<IResult> ReleaseKit(ApiCall call)
     {
         var dossier = InStage(
             await Grain(call).BidderDossier(call.Lot, call.Actor.Party), LotStage.BidderRelease, LotStage.CustodianRelease);
@@ -29,7 +29,7 @@ internal static class OpeningApi
         });
     }
 
-    public static async Task<IResult> CustodyKit(ApiCall call)
+    public async Task<IResult> CustodyKit(ApiCall call)
     {
         var dossier = await Dossier(call, LotStage.CustodianRelease);
         var released = WindowShutRecord.Parse(dossier.WindowShut!).Bids
@@ -44,14 +44,13 @@ internal static class OpeningApi
         return Answers.Json(kit);
     }
 
-    public static async Task<IResult> KeeperKit(ApiCall call)
+    public async Task<IResult> KeeperKit(ApiCall call)
     {
-        await call.RequireTenderAudience();
-        var desk = call.Get<IOpeningDesk>();
-        var evaluation = await SessionOwner.Committee(call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value), call.Lot);
+        await call.RequireTenderAudience(grains);
+        var evaluation = await SessionOwner.Committee(grains.GetGrain<ITenderGrain>(call.Tender.Value), call.Lot);
         var session = evaluation?.Session
             ?? (await Dossier(call, LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease)).Session!;
-        if (evaluation is null ? desk.HasKey(call.Tender, call.Lot) : call.Get<IEvaluationDesk>().HasKey(call.Tender, call.Lot))
+        if (evaluation is null ? openings.HasKey(call.Tender, call.Lot) : evaluations.HasKey(call.Tender, call.Lot))
         {
             throw new RefusedException(OpeningRefusal.SessionOpen);
         }
@@ -59,14 +58,14 @@ internal static class OpeningApi
         var half = session.Kept.FirstOrDefault(kept => kept.Role == call.Actor.Role)
             ?? throw new RefusedException(Problems.NotFound);
         await call.Viewed(call.Tender, call.Lot, Digest.OfUtf8(half.Envelope));
-        return Answers.Json(new KeeperKit(half.Envelope, desk.ReopeningCertificate));
+        return Answers.Json(new KeeperKit(half.Envelope, openings.ReopeningCertificate));
     }
 
-    private static async Task<OpeningDossier> Dossier(ApiCall call, params LotStage[] stages) =>
+    private async Task<OpeningDossier> Dossier(ApiCall call, params LotStage[] stages) =>
         InStage(await Grain(call).Dossier(call.Lot), stages);
 
     private static OpeningDossier InStage(OpeningDossier? dossier, params LotStage[] stages) =>
         dossier is { Session: not null } && stages.Contains(dossier.Stage) ? dossier : throw new RefusedException(Problems.NotFound);
 
-    private static ITenderGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
+    private ITenderGrain Grain(ApiCall call) => grains.GetGrain<ITenderGrain>(call.Tender.Value);
 }

@@ -7,7 +7,7 @@ using Trading.Web.Api;
 namespace Trading.Web.Signing;
 
 /// <summary>Serves a contract's full text to its parties and supervisors.</summary>
-internal static class ContractFileApi
+internal sealed class ContractFileApi(IGrainFactory grains, IDocumentStore documents) : IApiService
 {
     public static readonly Access Readers = Access.Of(Role.Tenderee, Role.Agency, Role.Bidder, Role.Supervisor, Role.Auditor);
 
@@ -16,14 +16,14 @@ internal static class ContractFileApi
         actor.Role == Role.Bidder ? actor.Party == lot.Result?.Winner : Readers.Roles.Contains(actor.Role) && TenderAudience.Includes(tender, actor));
 
     /// <summary>One file of a contract's whole text; the look is recorded.</summary>
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var tender = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View();
+        var tender = await grains.GetGrain<ITenderGrain>(call.Tender.Value).View();
         var lot = tender?.Lots.FirstOrDefault(one => one.Id == call.Lot);
         var file = lot is not null && MayRead(tender!, lot, call.InEachRole)
             ? lot.Result?.Contract?.Files.FirstOrDefault(one => one.Digest == digest) : null;
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        var content = file is null ? null : await documents.Open(digest, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);

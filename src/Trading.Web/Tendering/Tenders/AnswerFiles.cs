@@ -11,13 +11,13 @@ namespace Trading.Web.Tenders;
 /// Files that go with a bidder's answer to the committee, such as evidence of its costs: restricted documents, which are given to the lot's
 /// committee, the supervisor and the bidder itself, and never published.
 /// </summary>
-internal static class AnswerFiles
+internal sealed class AnswerFiles(IGrainFactory grains, IDocumentStore documents) : IApiService
 {
     /// <summary>For whom the answer itself is open in the evaluation room, and for whose it is.</summary>
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var tender = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
+        var tender = grains.GetGrain<ITenderGrain>(call.Tender.Value);
         var room = await tender.EvaluationFor(call.Lot, call.Actor);
         var own = call.Roles.Contains(Role.Bidder) ? await tender.ViewFor(call.Actor with { Role = Role.Bidder }) : null;
         var talking = (room?.Talks?.Suppliers ?? []).Concat(own?.Talks.Where(one => one.Lot == call.Lot).Select(one => one.Own) ?? []);
@@ -27,9 +27,9 @@ internal static class AnswerFiles
     }
 
     /// <summary>Logs the access and returns a file that the caller may read; refuses if it is null.</summary>
-    public static async Task<IResult> Send(ApiCall call, LotId? lot, AnsweredFile? file)
+    public async Task<IResult> Send(ApiCall call, LotId? lot, AnsweredFile? file)
     {
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(file.Sm3, call.Aborted);
+        var content = file is null ? null : await documents.Open(file.Sm3, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);

@@ -5,13 +5,13 @@ using Trading.Web.Api;
 namespace Trading.Web.Tenders;
 
 /// <summary>Serves the attachments of objections to a result.</summary>
-internal static class ObjectionApi
+internal sealed class ObjectionApi(IGrainFactory grains, AnswerFiles answerFiles) : IApiService
 {
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var files = await Readable(call.Get<IGrainFactory>(), call.Tender, call.InEachRole);
-        return await AnswerFiles.Send(call, null, files.FirstOrDefault(one => one.File.Sm3 == digest)?.File);
+        var files = await Readable(grains, call.Tender, call.InEachRole);
+        return await answerFiles.Send(call, null, files.FirstOrDefault(one => one.File.Sm3 == digest)?.File);
     }
 
     public static async Task<IEnumerable<ObjectionFile>> Readable(IGrainFactory grains, TenderId tender, IEnumerable<Actor> roles) =>

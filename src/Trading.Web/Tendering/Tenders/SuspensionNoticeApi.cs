@@ -9,25 +9,27 @@ using Trading.Web.Api;
 namespace Trading.Web.Tenders;
 
 /// <summary>暂停: the written notice may name who complained, so it is a restricted document, read by those to whom it is addressed.</summary>
-internal static class SuspensionNoticeApi
+internal sealed class SuspensionNoticeApi(
+    IGrainFactory grains, IDocumentStore documents, BidPapers bidFiles)
+    : IApiService
 {
     public static Access Readers { get; } = Access.Of(
         Role.Supervisor, Role.Auditor, Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation, Role.Attestation);
 
-    public static async Task<IResult> Notice(ApiCall call)
+    public async Task<IResult> Notice(ApiCall call)
     {
         var number = call.Route("stop", text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read) ? read : throw new FormatException("A stop has a whole number."));
-        var view = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View();
+        var view = await grains.GetGrain<ITenderGrain>(call.Tender.Value).View();
         var stop = view?.Stops.FirstOrDefault(one => one.Number == number);
         var isOpen = view is not null && call.InEachRole.Any(actor => TenderAudience.Includes(view, actor));
-        var content = isOpen && stop?.File is { } file ? await call.Get<IDocumentStore>().Open(file, call.Aborted) : null;
+        var content = isOpen && stop?.File is { } file ? await documents.Open(file, call.Aborted) : null;
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
         }
 
         await call.Viewed(call.Tender, lot: null, stop!.File!.Value);
-        var kind = await call.Get<BidPapers>().KindOf(stop.File.Value, call.Aborted);
+        var kind = await bidFiles.KindOf(stop.File.Value, call.Aborted);
         return kind == "pdf" ? Answers.Framed(call.Http, content, "application/pdf")
             : Answers.File(call.Http, content, "application/octet-stream", $"暂停通知书.{kind}");
     }

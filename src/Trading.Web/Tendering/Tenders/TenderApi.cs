@@ -6,11 +6,11 @@ using Trading.Web.Api;
 namespace Trading.Web.Tenders;
 
 /// <summary>Tenders as anybody may see them, and as the caller may see them.</summary>
-internal static class TenderApi
+internal sealed class TenderApi(IGrainFactory grains) : IApiService
 {
-    public static async Task<IResult> View(ApiCall call) => Answers.Json(await Find(call));
+    public async Task<IResult> View(ApiCall call) => Answers.Json(await Find(call));
 
-    public static async Task<IResult> Opening(ApiCall call)
+    public async Task<IResult> Opening(ApiCall call)
     {
         var view = await Find(call);
         var lot = view.Lots.FirstOrDefault(l => l.Id == call.Lot);
@@ -18,9 +18,9 @@ internal static class TenderApi
     }
 
     /// <summary>In every role the caller holds, or in the one it names.</summary>
-    public static async Task<IResult> Mine(ApiCall call)
+    public async Task<IResult> Mine(ApiCall call)
     {
-        var grain = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
+        var grain = grains.GetGrain<ITenderGrain>(call.Tender.Value);
         var roles = call.Actor.Role == Role.Public ? call.Roles : [call.Actor.Role];
         var all = new TenderViewForActor([], []);
         foreach (var role in roles)
@@ -31,7 +31,7 @@ internal static class TenderApi
         return Answers.Json(all);
     }
 
-    private static async Task<TenderView> Find(ApiCall call) =>
-        await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View()
+    private async Task<TenderView> Find(ApiCall call) =>
+        await grains.GetGrain<ITenderGrain>(call.Tender.Value).View()
             ?? throw new RefusedException(Problems.NotFound);
 }

@@ -1,0 +1,4 @@
+namespace Trading.Web.Api;
+
+/// <summary>Marks a class that serves API requests. It is registered automatically and created once per request.</summary>
+internal interface IApiService;

@@ -1,0 +1,44 @@
+using Microsoft.Extensions.Caching.Memory;
+using Trading.Application.Parties;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.Api;
+
+/// <summary>
+/// Delays a user's first reads after a write until the read models show it. The server remembers who wrote, because a
+/// position token for the client would reveal other parties' sealed bids.
+/// </summary>
+internal sealed class ReadYourWritesMiddleware(IReadModelBarrier barrier) : IMiddleware, IDisposable
+{
+    /// <summary>Far longer than the lag up to which the barrier waits.</summary>
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
+
+    private readonly MemoryCache _writers = new(new MemoryCacheOptions());
+
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        if (Person.Of(context.User) is { } user)
+        {
+            if (!HttpMethods.IsGet(context.Request.Method) && !HttpMethods.IsHead(context.Request.Method))
+            {
+                context.Response.OnStarting(() => Remember(user));
+            }
+            else if (context.GetEndpoint()?.Metadata.GetMetadata<ApiEndpoint>() is not { IsTimeCritical: true }
+                && _writers.Get<Lazy<Task>>(user) is { } caughtUp)
+            {
+                await caughtUp.Value.WaitAsync(context.RequestAborted);
+            }
+        }
+
+        await next(context);
+    }
+
+    public void Dispose() => _writers.Dispose();
+
+    /// <summary>The first read starts the wait, and concurrent reads share it.</summary>
+    private Task Remember(Person user)
+    {
+        _writers.Set(user, new Lazy<Task>(() => barrier.Wait(CancellationToken.None)), Lifetime);
+        return Task.CompletedTask;
+    }
+}
