@@ -40,7 +40,7 @@ internal sealed class RulingWorkflow : JournalSubscriber
     private async Task Bind(string key, CancellationToken cancellation)
     {
         var complaint = await Read(key, cancellation);
-        if (complaint is { Matter: { } matter, Ruling: { } ruling })
+        if (complaint is { Matter: { } matter, Ruling: { } ruling } && await IsOpen(matter.Tender, cancellation))
         {
             var id = CommandId.Create($"bind-{Digest.OfUtf8(StreamId.Of(ComplaintGrain.Kind, key).Value).ToString()[..32]}");
             using var ticket = _stamps.Take(StreamId.Of(TenderGrain.Kind, matter.Tender.Value).Value);
@@ -48,6 +48,10 @@ internal sealed class RulingWorkflow : JournalSubscriber
                 .Send(ticket, id, Actor.Platform, new BindRuling(ruling.Number, matter.Lot, RemediesOf(ruling)));
         }
     }
+
+    /// <summary>Reads the journal, so that a rebuild does not activate the grain of every closed tender.</summary>
+    private async Task<bool> IsOpen(TenderId tender, CancellationToken cancellation) =>
+        (await Journal.ReplayTender(tender.Value, cancellation)).LotsInOrder.Any(lot => lot.Stage != LotStage.RecordClosed);
 
     internal static ImmutableArray<RulingRemedy> RemediesOf(RulingIssued ruling) =>
     [

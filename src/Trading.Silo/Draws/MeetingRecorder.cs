@@ -92,8 +92,9 @@ internal sealed class MeetingRecorder : JournalSubscriber
             return;
         }
 
-        var tender = await _grains.GetGrain<ITenderGrain>(sitting.Tender.Value).View()
-            ?? throw new InvalidDataException($"The committee of {sitting.Tender} sits, and the tender is not known.");
+        // The tender's grain would stay in memory, and a rebuild can come here for every past tender.
+        var tender = (TenderRegistered)EventCodec<TenderEvent>.Instance.Decode(
+            await Journal.Read(StreamId.Of(TenderGrain.Kind, sitting.Tender.Value)).FirstAsync());
         using var ticket = _stamps.Take(stream.Value);
 
         // The id is made of the committee and the person, so that a second node or a restart in between notes nothing twice.

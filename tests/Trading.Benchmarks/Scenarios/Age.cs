@@ -32,6 +32,32 @@ internal static class Age
         Name = "age-failover", About = "the same on PostgreSQL, and then a standby takes over", Run = RunFailover,
     };
 
+    public static readonly Scenario Rebuild = Scenario with
+    {
+        Name = "rebuild",
+        About = "rebuilding all read models as history grows",
+        Run = RunRebuild,
+    };
+
+    private static async Task RunRebuild(Bench bench, CancellationToken cancellation)
+    {
+        var centre = new AgedCentre(bench.NewFolder("data"));
+        await centre.Seed();
+        foreach (var size in Sizes)
+        {
+            await Grow(bench, centre, size);
+            foreach (var store in (string[])["views", "history", "subscriptions"])
+            {
+                Array.ForEach(Directory.GetFiles(centre.Data, $"{store}.db*"), File.Delete);
+            }
+
+            using var server = await Start(centre);
+            bench.Report.Add($"rebuild, {size} tenders", "CPU s", server.Process.ProcessorTime.TotalSeconds);
+            bench.Report.Add($"peak memory, {size} tenders", "MB", server.Process.PeakMegabytes);
+            await server.Process.Stop(StopTimeout);
+        }
+    }
+
     private static Task Run(Bench bench, CancellationToken cancellation) => MeasureGrowth(bench, new AgedCentre(bench.NewFolder("data")));
 
     private static async Task MeasureGrowth(Bench bench, AgedCentre centre)

@@ -33,6 +33,7 @@ internal static class Catalogue
         Recovery.Scenario,
         Age.Scenario,
         Age.Failover,
+        Age.Rebuild,
         AuctionRush.Scenario,
         CallOffs.Scenario,
     ];
