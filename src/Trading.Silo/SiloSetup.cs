@@ -119,7 +119,8 @@ public static class SiloSetup
             provider.GetRequiredService<SubscriptionRuntime>(), provider.GetRequiredService<IPublicLog>(), provider.GetRequiredService<IGrainFactory>,
             provider.GetRequiredService<IStampDesk>(), provider.GetRequiredService<IStampServices>(), options.Stamps, provider.GetRequiredService<Entropy>(),
             provider.GetRequiredService<TimeProvider>(), options.MachineTime,
-            provider.GetKeyedService<QuartzJobs>(StampTimer) ?? provider.GetRequiredService<QuartzJobs>(),
+            ActivatorUtilities.CreateInstance<JobScheduler>(
+                provider, provider.GetKeyedService<QuartzJobs>(StampTimer) ?? provider.GetRequiredService<QuartzJobs>()),
             provider.GetRequiredService<IHttpClientFactory>(), provider.GetRequiredService<ILogger<TimestampingService>>()));
         services.AddSingleton<ILogStamps>(provider => provider.GetRequiredService<TimestampingService>());
         services.AddHostedService(provider => provider.GetRequiredService<TimestampingService>());
@@ -142,7 +143,6 @@ public static class SiloSetup
         services.AddSingleton(provider => new Signals(
             provider.GetRequiredService<IMeterFactory>(), provider.GetRequiredService<IHealth>(), provider.GetRequiredService<INodeStatus>(),
             provider.GetRequiredService<IClockWatch>(), provider.GetRequiredService<LogPublisher>()));
-        services.AddSingleton(_ => new QuartzJobs(options.MachineTime, options.Nudges));
         services.AddSubscriber<TimerScheduler>();
         services.AddSingleton<ITimerScheduler>(provider => provider.GetRequiredService<TimerScheduler>());
         return services;
@@ -167,7 +167,7 @@ public static class SiloSetup
         {
             services.AddReadModels(options);
             services.AddSingleton<RecordShelf>();
-            services.AddHostedService(provider => ActivatorUtilities.CreateInstance<RecordFolder>(provider, options.MachineTime));
+            services.AddHostedService<RecordFolder>();
         }
 
         return services;
@@ -190,6 +190,9 @@ public static class SiloSetup
             options.Journal,
             provider.GetRequiredService<FaultPoints>()));
         services.AddSingleton<SubscriptionRuntime>();
+        services.AddSingleton(_ => new QuartzJobs(new MonotonicTime(options.MachineTime), options.Nudges));
+        services.AddSingleton<JobScheduler>();
+        services.AddSingleton(typeof(DisplayQuery<>));
         services.AddSingleton(typeof(IConsistentQuery<>), typeof(ConsistentQuery<>));
         services.AddSingleton<IReadModelBarrier, ReadModelBarrier>();
         services.AddSingleton<IFailingJobs>(provider => provider.GetRequiredService<SubscriptionRuntime>().Jobs);
@@ -238,7 +241,7 @@ public static class SiloSetup
                 provider.GetRequiredService<ILogger<FileDocumentStore>>());
         });
         services.AddSingleton<IDocumentStore>(provider => provider.GetRequiredService<FileDocumentStore>());
-        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<DocumentEncryptionService>(provider, options.MachineTime));
+        services.AddHostedService<DocumentEncryptionService>();
         services.AddHostedService<DocumentSweep>();
         return services;
     }

@@ -47,6 +47,14 @@ internal sealed class AuctionIndex : JournalSubscriber, IAuctions
 
     public LiveAuction? Find(AuctionId auction) => _rooms.Find(auction);
 
+    internal override async Task Reflects(long position, CancellationToken cancellation)
+    {
+        await CaughtUp(position, cancellation);
+        await Loaded.WaitAsync(cancellation);
+        await _rooms.Reflects(position, cancellation);
+        await _views.Attempted(cancellation);
+    }
+
     protected override async ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {
         if (recorded.Stream.KeyOf(AuctionGrain.Kind) is not { } key)

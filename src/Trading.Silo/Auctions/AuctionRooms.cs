@@ -4,6 +4,9 @@ using Microsoft.Extensions.Logging;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
+using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Auctions;
@@ -12,8 +15,8 @@ namespace Trading.Silo.Auctions;
 /// The live views of the auctions in use on this node. An auction is loaded from its stream on demand, updated by events
 /// and by the clock, and unloaded once it is over and unused.
 /// </summary>
-internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProvider time, ILawBook law)
-    : JournalSubscriber(runtime, "auction-rooms", 1, EventFilter.Kind(AuctionGrain.Kind)), IAuctionRooms
+internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProvider time, ILawBook law, JobScheduler jobs)
+    : JournalSubscriber(runtime, "auction-rooms", 1, EventFilter.Kind(AuctionGrain.Kind)), IAuctionRooms, IReadModel
 {
     /// <summary>The interval between checks of running auctions, in real time: a demonstration's clock may jump.</summary>
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
@@ -24,6 +27,9 @@ internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProv
 
     /// <summary>A reloaded view starts above this version, so that clients never see a version repeat.</summary>
     private long _unloadedVersion;
+
+    /// <summary>Signals that an auction was loaded or announced, or has a result. Offers do not signal.</summary>
+    public Pulse Changed { get; } = new();
 
     /// <summary>The loaded auctions that have no result. <see cref="AuctionIndex"/> loads all of them on the leader.</summary>
     public IEnumerable<Auction> Running =>
@@ -64,7 +70,12 @@ internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProv
         var id = AuctionId.Create(recorded.Stream.KeyOf(AuctionGrain.Kind)!);
         if (_entries.GetValueOrDefault(id) is { IsLoaded: true } entry && recorded.Version <= entry.Version + 1)
         {
+            var wasRunning = entry.Auction is { Announced: not null, Result: null };
             Apply(entry, recorded);
+            if (!wasRunning || entry.Auction.Result is not null)
+            {
+                Changed.Beat();
+            }
         }
         else
         {
@@ -72,28 +83,31 @@ internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProv
         }
     }
 
-    protected override async Task RunAfterCatchUp(CancellationToken cancellation)
-    {
-        while (true)
-        {
-            foreach (var (id, entry) in _entries.Where(one => one.Value.IsLoaded))
-            {
-                if (entry.Live?.Shown.Room.Stage != entry.Auction.StageAt(time.GetUtcNow()))
-                {
-                    Guard(entry, () => Show(entry));
-                }
-                else if (entry is { Auction.Result: not null, Live.Watchers: 0 } && Stopwatch.GetElapsedTime(entry.UsedAt) > IdleTime)
-                {
-                    _unloadedVersion = Math.Max(_unloadedVersion, entry.Live.Shown.Version);
-                    _entries.TryRemove(id, out _);
-                }
-            }
-
-            await Task.Delay(Tick, cancellation);
-        }
-    }
+    protected override Task RunAfterCatchUp(CancellationToken cancellation) =>
+        jobs.Run(Name, RefreshStages, cancellation);
 
     private static StreamId StreamOf(AuctionId id) => StreamId.Of(AuctionGrain.Kind, id.Value);
+
+    private Task RefreshStages(JobRun run)
+    {
+        run.AgainOn(Changed.Next);
+        foreach (var (id, entry) in _entries.Where(one => one.Value.IsLoaded))
+        {
+            if (entry.Live?.Shown.Room.Stage != entry.Auction.StageAt(time.GetUtcNow()))
+            {
+                Guard(entry, () => Show(entry));
+            }
+            else if (entry is { Auction.Result: not null, Live.Watchers: 0 } && Stopwatch.GetElapsedTime(entry.UsedAt) > IdleTime)
+            {
+                _unloadedVersion = Math.Max(_unloadedVersion, entry.Live.Shown.Version);
+                _entries.TryRemove(id, out _);
+            }
+
+            run.AgainAfter(entry.Auction.Result is null || entry.HasFailed ? Tick : IdleTime);
+        }
+
+        return Task.CompletedTask;
+    }
 
     private async Task<Entry?> Load(AuctionId id)
     {
@@ -107,6 +121,7 @@ internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProv
         try
         {
             await ReadToEnd(entry);
+            Changed.Beat();
             return entry;
         }
         finally

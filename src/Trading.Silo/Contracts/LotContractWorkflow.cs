@@ -42,7 +42,7 @@ internal sealed class LotContractWorkflow : JournalSubscriber, IStoppedWithTende
     {
         if (await _grains.GetGrain<IContractGrain>(id.Value).View() is { Basis.Tender.Value: { } tender })
         {
-            await CatchUp(cancellation);
+            await RequireCurrent(cancellation);
             if (_changed.Contains(tender))
             {
                 await Reconcile(tender, cancellation);

@@ -11,20 +11,28 @@ namespace Trading.Silo.Deposits;
 
 /// <inheritdoc />
 internal sealed class DepositAccounts(
-    IGrainFactory grains, IStampDesk stamps, LedgerProjection ledgers, PayerDirectory payers, IAuctions auctions, TimeProvider clock)
+    IGrainFactory grains, IStampDesk stamps, IConsistentQuery<LedgerProjection> ledgerQuery, PayerDirectory payers,
+    IConsistentQuery<IAuctions> auctionQuery, TimeProvider clock)
     : IDepositAccounts
 {
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = [];
 
-    /// <summary>An auction's ledger counts as settled while it is empty, so the running auctions are added.</summary>
-    public IEnumerable<string> LedgersOf(string account) => auctions.Recent.Where(room => room.Outcome is null)
-        .Select(room => ledgers.Find(ILedgerGrain.KeyOf(room.Id.Value))).OfType<ListedLedger>()
-        .Union(ledgers.Active).Where(one => one.Account == account).Select(one => one.Key);
+    /// <summary>Available once <see cref="Settle"/> has waited for them.</summary>
+    private volatile Models? _models;
+
+    public IEnumerable<string> LedgersOf(string account)
+    {
+        var (ledgers, auctions) = _models ?? throw new InvalidOperationException("Settle the shared account first.");
+
+        // An auction's ledger counts as settled while it is empty, so the running auctions are added.
+        return auctions.Recent.Where(room => room.Outcome is null)
+            .Select(room => ledgers.Find(ILedgerGrain.KeyOf(room.Id.Value))).OfType<ListedLedger>()
+            .Union(ledgers.Active).Where(one => one.Account == account).Select(one => one.Key);
+    }
 
     public async Task<bool> Settle(string account, CancellationToken cancellation)
     {
-        await ledgers.CatchUp(cancellation);
-        if (!ledgers.IsShared(account))
+        if (!(await ledgerQuery.Read(cancellation)).IsShared(account))
         {
             return false;
         }
@@ -34,8 +42,9 @@ internal sealed class DepositAccounts(
         await turn.WaitAsync(cancellation);
         try
         {
-            await ledgers.CatchUp(cancellation);
-            await Booking(account).Run(ledgers.Joining(account));
+            var ledgers = await ledgerQuery.Read(cancellation);
+            _models = new Models(ledgers, await auctionQuery.Read(cancellation));
+            await Booking(account, ledgers).Run(ledgers.Joining(account));
             return true;
         }
         finally
@@ -47,8 +56,8 @@ internal sealed class DepositAccounts(
     public async Task Import(string account, string ledger, DepositTerms terms, CancellationToken cancellation)
     {
         await Settle(account, cancellation);
-        await Booking(account).Import(ledger, terms);
-        await ledgers.CatchUp(cancellation);
+        await Booking(account, await ledgerQuery.Read(cancellation)).Import(ledger, terms);
+        await ledgerQuery.Read(cancellation);
     }
 
     public async Task<ImmutableArray<LineOwner>> OwnersOf(string ledger, DepositTerms terms, BankStatement statement)
@@ -72,7 +81,7 @@ internal sealed class DepositAccounts(
     /// <summary>Returns when the oldest lot that is still open for bids named the account, or null.</summary>
     private async Task<DateTimeOffset?> BiddingSince(string account)
     {
-        await ledgers.CatchUp();
+        var ledgers = await ledgerQuery.Read();
         foreach (var listed in ledgers.Active.Where(one => one.Account == account).OrderBy(one => one.OpenedAt))
         {
             if (listed is { Tender: { } tender, Lot: { } lot }
@@ -87,5 +96,8 @@ internal sealed class DepositAccounts(
 
     private Task<DepositAccount> Read(string account) => grains.GetGrain<IDepositAccountGrain>(account).Read();
 
-    private GrainAccountBooking Booking(string account) => new(account, grains, stamps, ledgers, payers, this);
+    private GrainAccountBooking Booking(string account, LedgerProjection ledgers) =>
+        new(account, grains, stamps, ledgers.Tagged, payers, this);
+
+    private sealed record Models(LedgerProjection Ledgers, IAuctions Auctions);
 }

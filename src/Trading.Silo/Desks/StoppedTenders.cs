@@ -7,7 +7,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Desks;
 
 /// <summary>暂停: which tenders their authorities have stopped, for what is done for a tender in streams of its own.</summary>
-internal sealed class StoppedTenders : JournalSubscriber
+internal sealed class StoppedTenders : JournalSubscriber, IReadModel
 {
     public static readonly EventFilter Events = EventFilter.Kind(TenderGrain.Kind, typeof(StopOrdered), typeof(StopLifted));
 

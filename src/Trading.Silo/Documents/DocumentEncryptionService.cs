@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Trading.Silo.Faults;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Documents;
 
@@ -9,7 +9,7 @@ namespace Trading.Silo.Documents;
 /// because a file's length shows whether it is encrypted. That also covers files copied back from an old backup.
 /// </summary>
 internal sealed partial class DocumentEncryptionService(
-    FileDocumentStore store, DocumentOptions options, TimeProvider machineTime, ILogger<DocumentEncryptionService> log)
+    FileDocumentStore store, JobScheduler jobs, ILogger<DocumentEncryptionService> log)
     : BackgroundService
 {
     /// <summary>Makes one pass over all restricted documents, and returns how many it encrypted.</summary>
@@ -32,25 +32,14 @@ internal sealed partial class DocumentEncryptionService(
         return count;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Run("document-encryption", Encrypt, stoppingToken);
+
+    private async Task Encrypt(JobRun run)
     {
-        while (true)
+        if (await Run(run.Cancellation).ConfigureAwait(false) is > 0 and var count)
         {
-            try
-            {
-                if (await Run(stoppingToken).ConfigureAwait(false) is > 0 and var count)
-                {
-                    Finished(log, count);
-                }
-
-                return;
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                Failed(log, options.SweepInterval, e.Message, Defect.Of(e));
-            }
-
-            await Task.Delay(options.SweepInterval, machineTime, stoppingToken).ConfigureAwait(false);
+            Finished(log, count);
         }
     }
 
@@ -60,8 +49,4 @@ internal sealed partial class DocumentEncryptionService(
     [LoggerMessage(Level = LogLevel.Error,
         Message = "A damaged document was left unencrypted; restore it from a backup. {Cause}")]
     private static partial void Skipped(ILogger log, string cause);
-
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Encryption of stored documents failed and will resume in {Delay}: {Cause}")]
-    private static partial void Failed(ILogger log, TimeSpan delay, string cause, Exception? defect);
 }

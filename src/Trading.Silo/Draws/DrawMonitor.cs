@@ -7,7 +7,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Draws;
 
 /// <summary>Indexes early requests for experts' names, and how often an expert sits for the same tenderee.</summary>
-internal sealed class DrawMonitor : JournalSubscriber
+internal sealed class DrawMonitor : JournalSubscriber, IReadModel
 {
     private static readonly EventFilter Meetings = EventFilter.Kind(ExpertPoolGrain.Kind, typeof(MeetingNoted));
 

@@ -19,8 +19,9 @@ namespace Trading.Silo.Draws;
 /// The machine's part of a draw: freezes the pool, seals the names behind the places, opens the list with both halves. The salts of a
 /// pool and the names of those drawn are in this object's memory and nowhere else; who restarts the node voids the draws that run.
 /// </summary>
-internal sealed class DrawRun(IJournal journal, IConsistentQuery<IParties> parties, IGrainFactory grains, IStampDesk stamps, Entropy entropy, NamesSafe safe, FailedLots failed,
-    StoppedTenders stopped) : IStoppedWithTender<DrawId>
+internal sealed class DrawRun(
+    IJournal journal, IConsistentQuery<IParties> parties, IGrainFactory grains, IStampDesk stamps, Entropy entropy, NamesSafe safe,
+    IConsistentQuery<FailedLots> failedLots, IConsistentQuery<StoppedTenders> suspensions) : IStoppedWithTender<DrawId>
 {
     private readonly Dictionary<DrawId, FrozenPool> _pools = [];
     private readonly Dictionary<DrawId, DrawnBefore> _drawn = [];
@@ -32,6 +33,7 @@ internal sealed class DrawRun(IJournal journal, IConsistentQuery<IParties> parti
     /// <returns>The draw as it was found.</returns>
     public async Task<Draw> Look(DrawId id, CancellationToken cancellation)
     {
+        var (failed, stopped) = (await failedLots.Read(cancellation), await suspensions.Read(cancellation));
         var draw = await Read(id, cancellation);
         if (draw is { Ended: null, Terms: { } terms } && failed.Has(terms.Tender, terms.Lot) && Now(id) < terms.Meeting)
         {
@@ -40,7 +42,7 @@ internal sealed class DrawRun(IJournal journal, IConsistentQuery<IParties> parti
             return draw;
         }
 
-        if (await Hold(draw) || !draw.Holds.IsEmpty)
+        if (await Hold(draw, failed, stopped) || !draw.Holds.IsEmpty)
         {
             return draw;
         }
@@ -80,14 +82,14 @@ internal sealed class DrawRun(IJournal journal, IConsistentQuery<IParties> parti
     {
         if (await grains.GetGrain<IDrawGrain>(id.Value).Dossier() is { Ended: null, Terms: { } terms } draw)
         {
-            await Task.WhenAll(stopped.CatchUp(cancellation), failed.CatchUp(cancellation));
-            await NoteHold(draw, stopped.Holding(terms.Tender, terms.Lot));
+            var (failed, stopped) = (await failedLots.Read(cancellation), await suspensions.Read(cancellation));
+            await NoteHold(draw, failed, stopped.Holding(terms.Tender, terms.Lot));
         }
     }
 
     /// <summary>暂停、恢复: a draw stands still as long as its tender does. What is noted wakes the machine again.</summary>
     /// <returns>Whether there was something to note.</returns>
-    private async Task<bool> Hold(Draw draw)
+    private async Task<bool> Hold(Draw draw, FailedLots failed, StoppedTenders stopped)
     {
         if (draw is not { Ended: null, Terms: { } terms })
         {
@@ -101,10 +103,10 @@ internal sealed class DrawRun(IJournal journal, IConsistentQuery<IParties> parti
             return true;
         }
 
-        return await NoteHold(draw, holding);
+        return await NoteHold(draw, failed, holding);
     }
 
-    private async Task<bool> NoteHold(Draw draw, IEnumerable<StopOrdered> holding)
+    private async Task<bool> NoteHold(Draw draw, FailedLots failed, IEnumerable<StopOrdered> holding)
     {
         if (!failed.IsSettled(draw.Terms!.Tender, draw.Terms.Lot) && holding.FirstOrDefault(stop => !draw.Holds.ContainsKey(stop.Number)) is { } stop)
         {

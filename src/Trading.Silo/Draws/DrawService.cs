@@ -14,7 +14,7 @@ namespace Trading.Silo.Draws;
 
 /// <summary>Runs and lists the draws of experts.</summary>
 internal sealed class DrawService(
-    SubscriptionRuntime runtime, DrawRun run, FailedLots failed, StoppedTenders stopped, DrawMonitor monitor, TimeProvider time)
+    SubscriptionRuntime runtime, DrawRun run, DisplayQuery<DrawMonitor> monitor, TimeProvider time)
     : RoomService<DrawId, DrawRoom>(runtime, DrawGrain.Kind, ExpertPoolGrain.Kind, 1, TenderEvents), IDraws, ITimerPlan
 {
     /// <summary>An opening reveals which of the drawn experts work for a bidder.</summary>
@@ -29,7 +29,7 @@ internal sealed class DrawService(
 
     public IEnumerable<DrawRoom> MeetingOn(DateOnly day) => With($"day {day:O}");
 
-    public DrawSigns SignsOf(TenderId tender, LotId lot) => monitor.SignsOf(tender, lot);
+    public DrawSigns SignsOf(TenderId tender, LotId lot) => monitor.PossiblyStale.SignsOf(tender, lot);
 
     public Task<ImmutableArray<int>?> Count(DrawTerms terms, DateTimeOffset now, CancellationToken cancellation) => run.Count(terms, now, cancellation);
 
@@ -43,11 +43,8 @@ internal sealed class DrawService(
             _ => [],
         };
 
-    protected override async Task<DrawRoom?> Advance(DrawId id, CancellationToken cancellation)
-    {
-        await Task.WhenAll(failed.CatchUp(cancellation), stopped.CatchUp(cancellation));
-        return DrawRoom.Of(await run.Look(id, cancellation));
-    }
+    protected override async Task<DrawRoom?> Advance(DrawId id, CancellationToken cancellation) =>
+        DrawRoom.Of(await run.Look(id, cancellation));
 
     protected internal override ValueTask<TenderId?> TenderOfJob(string key, CancellationToken cancellation) =>
         new(Find(DrawId.Create(key))?.Room.Terms.Tender);

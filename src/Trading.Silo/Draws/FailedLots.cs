@@ -7,7 +7,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Draws;
 
 /// <summary>流标: lots that failed before they had a committee, so that nobody is needed who was drawn for one.</summary>
-internal sealed class FailedLots : JournalSubscriber
+internal sealed class FailedLots : JournalSubscriber, IReadModel
 {
     private readonly ReadTable<Outcome> _lots;
 

@@ -12,14 +12,13 @@ using Trading.Grains.Particulars;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Trades;
-using Trading.Silo.Projections;
 using Delivery = Trading.Grains.Outbox.Delivery;
 
 namespace Trading.Silo.Exchange;
 
 /// <summary>The public service platform that takes the national standard's data sets, by the protocol trading-exchange/1 (docs/integration/exchange.md).</summary>
 internal sealed class NationalHub(
-    ITrades trades, ProjectionRunner views, ReportingCentre centre, ExchangeOptions options, IHttpClientFactory clients) : IDestination
+    IConsistentQuery<ITrades> tradeQuery, ReportingCentre centre, ExchangeOptions options, IHttpClientFactory clients) : IDestination
 {
     public const string Client = "exchange";
 
@@ -38,7 +37,7 @@ internal sealed class NationalHub(
     public async ValueTask<ImmutableArray<OutboxMessage>> MessagesOf(StreamId subject, long position, CancellationToken cancellation)
     {
         // Codes and names are read from tables, which must have heard of the event that led here.
-        await views.CaughtUp(position, cancellation);
+        var trades = await tradeQuery.Read(cancellation);
         IEnumerable<DataMessage> messages = subject.KeyOf(AuctionGrain.Kind) is { } auction
             ? await trades.Find(new AuctionId(auction), cancellation) is { } sale ? AuctionMessages.Of(sale, centre) : []
             : await trades.Find(new TenderId(subject.KeyOf(TenderGrain.Kind)!), cancellation) is { } tender ? TenderMessages.Of(tender, centre) : [];

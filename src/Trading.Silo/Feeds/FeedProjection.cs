@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Trading.Grains.Feeds;
 using Trading.Grains.Journal;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
@@ -13,7 +14,7 @@ namespace Trading.Silo.Feeds;
 /// Keeps the index up with the journal, and queues public news for the webhooks of all followers in one batch. It sleeps until somebody follows a tender
 /// or reads a feed, then continues from its checkpoint.
 /// </summary>
-internal sealed class FeedProjection : JournalSubscriber
+internal sealed class FeedProjection : JournalSubscriber, IReadModel
 {
     private const string BeginningNote = "beginning";
     private const string ReachedNote = "reached";
@@ -111,6 +112,12 @@ internal sealed class FeedProjection : JournalSubscriber
         {
             Store.Dispose();
         }
+    }
+
+    internal override Task Reflects(long position, CancellationToken cancellation)
+    {
+        Wake();
+        return base.Reflects(position, cancellation);
     }
 
     protected override async Task Prepare(CancellationToken cancellation)

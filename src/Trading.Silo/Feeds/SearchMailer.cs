@@ -1,10 +1,11 @@
 using System.Globalization;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.Notifications;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Schedules;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Feeds;
 
@@ -12,8 +13,9 @@ namespace Trading.Silo.Feeds;
 /// Sends each morning what saved searches found among the notices of the day before. It keeps nothing: after a start it goes through the last days
 /// again, and the messenger sends no key twice.
 /// </summary>
-public sealed partial class SearchMailer(
-    ISubscribers subscribers, IFeedReaders readers, ISearchSummaries summaries, TimeProvider clock, ILogger<SearchMailer> log, IMessenger messenger) : BackgroundService
+public sealed class SearchMailer(
+    ISubscribers subscribers, IFeedReaders readers, ISearchSummaries summaries, TimeProvider clock,
+    SubscriptionRuntime runtime, JobScheduler jobs, IMessenger messenger) : BackgroundService
 {
     /// <summary>Days that are made up for after the centre was down.</summary>
     public const int DaysBack = 7;
@@ -30,11 +32,14 @@ public sealed partial class SearchMailer(
     {
         var now = clock.GetUtcNow();
         var last = BeijingDay.Of(now - Morning).AddDays(-1);
-        if (last <= _told || subscribers.Mailed is not { } all)
+        if (last <= _told || subscribers.Mailed is null or [])
         {
             return;
         }
 
+        // A day is mailed once, so a notice that is missing now would never be sent.
+        await runtime.RequireReadModels(cancellation);
+        var all = subscribers.Mailed.GetValueOrDefault([]);
         DateOnly[] days = [.. Enumerable.Range(1 - DaysBack, DaysBack).Select(last.AddDays).Where(day => day > _told)];
         foreach (var (party, (owner, search)) in all.SelectMany(own => own.Searches.Where(one => one.Search.ByMail).Select(one => (own.Party, one))))
         {
@@ -50,25 +55,8 @@ public sealed partial class SearchMailer(
         _told = last;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Pace, clock);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await Tell(stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                Waits(log, e);
-            }
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Could not queue the emails for saved searches; will retry in a minute.")]
-    private static partial void Waits(ILogger log, Exception cause);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Every("saved-searches", Pace, Tell, stoppingToken);
 
     private async Task Tell(Recipient person, SavedSearch search, DateOnly day, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using Trading.Grains.Issuing;
 using Trading.Grains.Journal;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Issuing;
 
@@ -15,6 +16,7 @@ internal sealed class ExpectedSeals
     public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     private readonly ConcurrentDictionary<(StreamId Stream, Digest Certificate), long> _since = new();
+    private readonly Pulse _removed = new();
 
     public void Add(StreamId stream, Digest certificate)
     {
@@ -26,23 +28,31 @@ internal sealed class ExpectedSeals
         _since[(stream, certificate)] = Stopwatch.GetTimestamp();
     }
 
-    public void Remove(StreamId stream, Digest certificate) => _since.TryRemove((stream, certificate), out _);
+    public void Remove(StreamId stream, Digest certificate)
+    {
+        _since.TryRemove((stream, certificate), out _);
+        _removed.Beat();
+    }
 
     /// <summary>Returns false if a seal on the document is still expected after the given time.</summary>
     public async Task<bool> Wait(StreamId stream, PlannedDocument document, TimeSpan limit, CancellationToken cancellation)
     {
         var began = Stopwatch.GetTimestamp();
-        while (document.Confirmations.Any(one =>
-            _since.TryGetValue((stream, one.Certificate), out var since) && Stopwatch.GetElapsedTime(since) < Timeout))
+        for (var removed = _removed.Next; ExpectedFor() is { Ticks: > 0 } expected; removed = _removed.Next)
         {
-            if (Stopwatch.GetElapsedTime(began) > limit)
+            var left = limit - Stopwatch.GetElapsedTime(began);
+            if (left <= TimeSpan.Zero)
             {
                 return false;
             }
 
-            await Task.Delay(50, cancellation);
+            await removed.WaitAsync(left < expected ? left : expected, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellation.ThrowIfCancellationRequested();
         }
 
         return true;
+
+        TimeSpan? ExpectedFor() => document.Confirmations.Max(one =>
+            _since.TryGetValue((stream, one.Certificate), out var since) ? Timeout - Stopwatch.GetElapsedTime(since) : (TimeSpan?)null);
     }
 }

@@ -4,6 +4,7 @@ using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Tenders;
+using Trading.Silo.Schedules;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Issuing;
@@ -22,13 +23,15 @@ internal sealed class IssuingWorkflow : JournalSubscriber
     private readonly DocumentIssuer _issuer;
     private readonly IssuingOptions _options;
     private readonly TimeProvider _time;
+    private readonly JobScheduler _jobs;
     private readonly ReadTable<Change> _changed;
     private readonly WorkQueue _due;
 
-    public IssuingWorkflow(SubscriptionRuntime runtime, DocumentIssuer issuer, IssuingOptions options, TimeProvider time)
+    public IssuingWorkflow(
+        SubscriptionRuntime runtime, DocumentIssuer issuer, IssuingOptions options, TimeProvider time, JobScheduler jobs)
         : base(runtime, "issuing", version: 1, Events)
     {
-        (_issuer, _options, _time) = (issuer, options, time);
+        (_issuer, _options, _time, _jobs) = (issuer, options, time, jobs);
         _changed = Table<Change>("changed", isOpen: _ => true);
         _due = Queue("due", IssueAll);
     }
@@ -43,14 +46,8 @@ internal sealed class IssuingWorkflow : JournalSubscriber
         return ValueTask.CompletedTask;
     }
 
-    protected override async Task RunAfterCatchUp(CancellationToken cancellation)
-    {
-        while (true)
-        {
-            await Task.Delay(_options.Interval, cancellation);
-            await RetryUntilSuccess(() => Update(QueueDue), cancellation);
-        }
-    }
+    protected override Task RunAfterCatchUp(CancellationToken cancellation) =>
+        _jobs.Every(Name, _options.Interval, _ => Update(QueueDue), cancellation);
 
     private bool IsSettled(DateTimeOffset at) => _time.GetUtcNow() >= at + DocumentIssuer.SealWindow;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Trading.Silo.Faults;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Log;
 
@@ -9,9 +9,11 @@ namespace Trading.Silo.Log;
 /// must not follow what happens (招标投标法 第二十二条).
 /// </summary>
 public sealed partial class LogPublisher(
-    SqlPublicLog log, LogOptions options, TimeProvider machineTime, ILogger<LogPublisher> logger, long leaves = 0) : BackgroundService
+    SqlPublicLog log, LogOptions options, TimeProvider machineTime, JobScheduler jobs, ILogger<LogPublisher> logger,
+    long leaves = 0) : BackgroundService
 {
     private long _last = machineTime.GetTimestamp();
+    private bool _isGrown;
 
     /// <summary>How long ago the last batch was published; since the start, where none was yet.</summary>
     public TimeSpan SinceLast => machineTime.GetElapsedTime(Volatile.Read(ref _last));
@@ -20,43 +22,38 @@ public sealed partial class LogPublisher(
     public static TimeSpan UntilNext(DateTimeOffset now, TimeSpan interval) =>
         TimeSpan.FromTicks(interval.Ticks - (now.UtcTicks % interval.Ticks));
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    internal async Task Execute(JobRun run)
     {
-        var isGrown = false;
-        while (!stoppingToken.IsCancellationRequested)
+        if (_isGrown)
         {
-            try
-            {
-                if (!isGrown)
-                {
-                    await log.Grow(leaves, stoppingToken).ConfigureAwait(false);
-                    isGrown = true;
-                }
-
-                var wait = UntilNext(machineTime.GetUtcNow(), options.Interval);
-                await Task.Delay(wait, machineTime, stoppingToken).ConfigureAwait(false);
-                var mended = log.Mended;
-                await log.Publish(stoppingToken).ConfigureAwait(false);
-                if (log.Mended > mended)
-                {
-                    WasDamaged(logger);
-                }
-
-                Volatile.Write(ref _last, machineTime.GetTimestamp());
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Nothing of the batch was kept; the next one takes the same events.
-                Failed(logger, e.Message, Defect.Of(e));
-            }
+            // A failure does not change the schedule: the next batch takes the same events.
+            await run.Try("batch", "batch", TimeSpan.Zero, () => Publish(run.Cancellation)).ConfigureAwait(false);
         }
+        else
+        {
+            await log.Grow(leaves, run.Cancellation).ConfigureAwait(false);
+            _isGrown = true;
+        }
+
+        run.AgainAfter(UntilNext(machineTime.GetUtcNow(), options.Interval));
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Run("public-log", Execute, stoppingToken);
+
+    private async Task Publish(CancellationToken cancellation)
+    {
+        var mended = log.Mended;
+        await log.Publish(cancellation).ConfigureAwait(false);
+        if (log.Mended > mended)
+        {
+            WasDamaged(logger);
+        }
+
+        Volatile.Write(ref _last, machineTime.GetTimestamp());
     }
 
     [LoggerMessage(Level = LogLevel.Error,
         Message = "Corrupt tiles of the public log were rebuilt from its leaves before signing. Check the disk for other damage.")]
     private static partial void WasDamaged(ILogger logger);
-
-    [LoggerMessage(Level = LogLevel.Error,
-        Message = "Could not publish a batch of the public log; its events stay queued: {Cause}")]
-    private static partial void Failed(ILogger logger, string cause, Exception? defect);
 }

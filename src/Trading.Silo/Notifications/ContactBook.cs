@@ -9,13 +9,10 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Notifications;
 
 /// <summary>Everybody's contacts, for the machine that writes to them.</summary>
-internal interface IContactBook
+internal interface IContactBook : IReadModel
 {
     /// <summary>Completes once somebody has entered an address: until then nothing is looked at, and no store is made.</summary>
     Task Wanted { get; }
-
-    /// <summary>Completes when all is in it that is recorded now.</summary>
-    Task CatchUp(CancellationToken cancellation);
 
     Contacts? Find(Recipient person);
 }

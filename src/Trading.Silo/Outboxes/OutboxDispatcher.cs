@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Trading.Grains.Shell;
 using Trading.Silo.Faults;
 using Trading.Silo.Storage;
 
@@ -78,6 +79,11 @@ internal sealed partial class OutboxDispatcher(
                 delay = await queue.Deliver(stopping);
                 queue.RecordSuccess();
             }
+            catch (ReadModelBehindException)
+            {
+                // The receiver is not at fault, and health reports the read model.
+                (signal, delay) = (retry, RestartDelay);
+            }
             catch (Exception e) when (!stopping.IsCancellationRequested)
             {
                 LogIfNew(queue.Activity, e, queue.Failure?.Cause);
@@ -103,7 +109,7 @@ internal sealed partial class OutboxDispatcher(
 
     private void LogIfNew(string activity, Exception failure, Exception? previous)
     {
-        if (failure.Message != previous?.Message)
+        if (failure is not ReadModelBehindException && failure.Message != previous?.Message)
         {
             Failed(log, activity, failure.Message,
                 failure is HttpRequestException or OperationCanceledException ? null : Defect.Of(failure));

@@ -26,7 +26,7 @@ internal sealed class OfficeFactsReader : MaskedSubscriber, IOfficeFacts
 
     public async Task<OfficeFacts> Of(OfficeScoreRegister register, DateOnly month, CancellationToken cancellation)
     {
-        await CatchUp(cancellation);
+        await RequireCurrent(cancellation);
         var tally = new OfficeTally(register, month, _law.InForce.Calendar, _clock.GetUtcNow());
         foreach (var row in _tenders.After(BeijingDay.Begins(month).UtcTicks - 1).Where(row => row.Centre == register.Centre))
         {

@@ -17,6 +17,7 @@ public sealed class SupervisedTenders(SubscriptionRuntime runtime, RunningTender
 {
     private readonly ConcurrentDictionary<StreamId, Folded> _tenders = new();
     private readonly SemaphoreSlim _folding = new(1);
+    private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Beats with visible changes; never with submissions.</summary>
     public ChangeCount Changes { get; } = new();
@@ -28,6 +29,9 @@ public sealed class SupervisedTenders(SubscriptionRuntime runtime, RunningTender
     /// <summary>Nothing is stored: each start reads the streams of the running tenders.</summary>
     protected override SubscriptionStart Start => SubscriptionStart.End;
 
+    internal override Task Reflects(long position, CancellationToken cancellation) =>
+        Task.WhenAll(CaughtUp(position, cancellation), _loaded.Task.WaitAsync(cancellation));
+
     protected override Task RunAfterCatchUp(CancellationToken cancellation) => RetryUntilSuccess(
         async () =>
         {
@@ -36,6 +40,8 @@ public sealed class SupervisedTenders(SubscriptionRuntime runtime, RunningTender
             {
                 await Change(StreamId.Of(TenderGrain.Kind, tender.Id.Value), known => known, cancellation);
             }
+
+            _loaded.SetResult();
         },
         cancellation);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Journal;
 using Trading.Grains.Parties;
+using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Subscriptions;
@@ -11,7 +12,7 @@ namespace Trading.Silo.Revocations;
 /// Index of the CRL distribution points of all registered certificates. It reads registrations only, so downloads do
 /// not depend on who logs in or bids.
 /// </summary>
-public sealed class RegisteredCrlPoints : JournalSubscriber
+public sealed class RegisteredCrlPoints : JournalSubscriber, IReadModel
 {
     private readonly ReadTable<Partition> _partitions;
 

@@ -19,7 +19,7 @@ namespace Trading.Silo.Revocations;
 /// </summary>
 public sealed partial class RevocationKeeper(
     IGrainFactory grains, IDocumentStore documents, IStampDesk stamps, IRevocationSources sources, RevocationOptions options, TimeProvider time,
-    QuartzJobs jobs, IHttpClientFactory clients, RegisteredCrlPoints registered, ILogger<RevocationKeeper> logger)
+    JobScheduler jobs, IHttpClientFactory clients, IConsistentQuery<RegisteredCrlPoints> registered, ILogger<RevocationKeeper> logger)
     : BackgroundService, IRevocations
 {
     internal const string Client = "crls";
@@ -38,6 +38,7 @@ public sealed partial class RevocationKeeper(
     private readonly ConcurrentDictionary<string, bool> _unnamed = new(StringComparer.Ordinal);
     private readonly AllowedCrlHosts _hosts = new(options.Hosts);
     private bool _isInForce;
+    private bool _awaitsPartitions;
     private DateTimeOffset _fetched = options.LastHour(DateTimeOffset.UnixEpoch);
 
     public RevocationsInForce Now { get; private set; } = RevocationsInForce.None;
@@ -101,13 +102,8 @@ public sealed partial class RevocationKeeper(
         base.Dispose();
     }
 
-    /// <summary>Downloads the lists that are due, and logs any failure.</summary>
-    public Task RefreshDue(CancellationToken cancellation) => Quietly(() => Look(cancellation), cancellation);
-
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        jobs.Repeat("revocation-lists", Pause, () => RefreshDue(stoppingToken), stoppingToken);
-
-    private async Task Look(CancellationToken cancellation)
+    /// <summary>Downloads the lists that are due.</summary>
+    public async Task RefreshDue(CancellationToken cancellation)
     {
         if (!_isInForce)
         {
@@ -120,7 +116,16 @@ public sealed partial class RevocationKeeper(
             _fetched = hour;
             await Fetch(cancellation);
         }
+        else if (_awaitsPartitions)
+        {
+            // Checked first, so that a long rebuild does not download the other lists again and again.
+            await registered.Read(cancellation);
+            await Fetch(cancellation);
+        }
     }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Every("revocation-lists", Pause, RefreshDue, stoppingToken);
 
     /// <summary>Takes an address's list; gives in one sentence why it does not do, or will not do for long.</summary>
     private async Task<string?> Take(CrlReader reader, Uri address, string? point, CancellationToken cancellation)
@@ -160,8 +165,10 @@ public sealed partial class RevocationKeeper(
 
     private async Task FetchPartitions(CrlReader reader, ImmutableArray<Uri> configured, CancellationToken cancellation)
     {
-        await registered.CatchUp(cancellation);
-        var points = Array.FindAll(registered.Allowed(_hosts, time.GetUtcNow()), point => !configured.Contains(new Uri(point)));
+        _awaitsPartitions = true;
+        var index = await registered.Read(cancellation);
+        _awaitsPartitions = false;
+        var points = Array.FindAll(index.Allowed(_hosts, time.GetUtcNow()), point => !configured.Contains(new Uri(point)));
         if (points.Length > RevocationOptions.PartitionLimit)
         {
             TooManyPartitions(logger, RevocationOptions.PartitionLimit);

@@ -20,8 +20,8 @@ public static class RevocationSetup
         services.AddSingleton(provider => new RevocationKeeper(
             provider.GetRequiredService<IGrainFactory>(), provider.GetRequiredService<IDocumentStore>(), provider.GetRequiredService<IStampDesk>(),
             provider.GetRequiredService<IRevocationSources>(), provider.GetRequiredService<SiloOptions>().Revocations, provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<QuartzJobs>(), provider.GetRequiredService<IHttpClientFactory>(),
-            provider.GetRequiredService<RegisteredCrlPoints>(), provider.GetRequiredService<ILogger<RevocationKeeper>>()));
+            provider.GetRequiredService<JobScheduler>(), provider.GetRequiredService<IHttpClientFactory>(),
+            provider.GetRequiredService<IConsistentQuery<RegisteredCrlPoints>>(), provider.GetRequiredService<ILogger<RevocationKeeper>>()));
         services.AddSingleton<IRevocations>(provider => provider.GetRequiredService<RevocationKeeper>());
         services.AddHostedService(provider => provider.GetRequiredService<RevocationKeeper>());
         return services;

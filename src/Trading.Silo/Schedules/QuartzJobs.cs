@@ -19,6 +19,9 @@ public sealed class QuartzJobs : IAsyncDisposable
 
     public QuartzJobs(TimeProvider time, NudgeOptions options) => (_time, _scheduler) = (time, new(() => Start(options)));
 
+    /// <summary>The time by which triggers fire.</summary>
+    public DateTimeOffset Now => _time.GetUtcNow();
+
     /// <summary>Schedules one run, and replaces any pending run of the same name.</summary>
     public async Task Once(string name, DateTimeOffset at, Func<Task> work)
     {

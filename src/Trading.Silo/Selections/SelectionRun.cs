@@ -16,7 +16,7 @@ namespace Trading.Silo.Selections;
 /// says nothing in time, and tells the pool of every service that was given, given up or ended.
 /// </summary>
 internal sealed class SelectionRun(IJournal journal, IGrainFactory grains, IStampDesk stamps, QuoteOpener quotes, TimeProvider time, ILawBook law,
-    StoppedTenders stopped) : IStoppedWithTender<SelectionId>
+    IConsistentQuery<StoppedTenders> suspensions) : IStoppedWithTender<SelectionId>
 {
     /// <summary>How far the pool was told of each selection; whatever is told twice is answered from the journal.</summary>
     private readonly Dictionary<SelectionId, long> _told = [];
@@ -54,7 +54,7 @@ internal sealed class SelectionRun(IJournal journal, IGrainFactory grains, IStam
             return;
         }
 
-        await stopped.CatchUp(cancellation);
+        var stopped = await suspensions.Read(cancellation);
         foreach (var stop in stopped.Holding(tender, null))
         {
             await Send(id, new HoldSelection(stop.Number, stop.Notice));
@@ -71,7 +71,7 @@ internal sealed class SelectionRun(IJournal journal, IGrainFactory grains, IStam
 
     private async Task<SelectionCommand?> Next(Selection selection, CancellationToken cancellation)
     {
-        var noted = Hold(selection);
+        var noted = Hold(selection, await suspensions.Read(cancellation));
         if (noted is not null || !selection.Holds.IsEmpty)
         {
             return noted;
@@ -96,7 +96,7 @@ internal sealed class SelectionRun(IJournal journal, IGrainFactory grains, IStam
     }
 
     /// <summary>暂停、恢复: until there is a contract a selection stands still as long as the tender for which it is.</summary>
-    private SelectionCommand? Hold(Selection selection)
+    private static SelectionCommand? Hold(Selection selection, StoppedTenders stopped)
     {
         if (selection.Stage >= SelectionStage.Serving || selection.Terms?.Tender is not { } tender)
         {

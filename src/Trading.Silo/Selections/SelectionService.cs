@@ -12,12 +12,11 @@ namespace Trading.Silo.Selections;
 
 /// <summary>Runs and lists the selections of agencies.</summary>
 internal sealed class SelectionService(
-    SubscriptionRuntime runtime, SelectionRun run, StoppedTenders stopped, ILawBook law, TimeProvider time, IServiceProvider services)
+    SubscriptionRuntime runtime, SelectionRun run, ILawBook law, TimeProvider time, IServiceProvider services)
     : RoomService<SelectionId, SelectionRoom>(runtime, SelectionGrain.Kind, AgencyPoolGrain.Kind, 1, StoppedTenders.Events), ISelections
 {
     protected override async Task<SelectionRoom?> Advance(SelectionId id, CancellationToken cancellation)
     {
-        await stopped.CatchUp(cancellation);
         var before = time.GetUtcNow();
         var selection = await run.Look(id, cancellation);
         var due = selection.Stage switch

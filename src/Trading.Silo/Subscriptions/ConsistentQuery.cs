@@ -15,23 +15,7 @@ internal sealed class ConsistentQuery<TModel>(TModel model) : IConsistentQuery<T
 {
     public async Task<TModel> Read(CancellationToken cancellation = default)
     {
-        var source = ((ISubscribedModel)model).Source;
-        if (source.IsRebuilding)
-        {
-            throw new ReadModelBehindException(source.Name);
-        }
-
-        var position = await source.Runtime.Journal.LastPositionAsync(cancellation);
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(source.Runtime.QueryTimeout);
-        try
-        {
-            await source.Reflects(position, timeout.Token);
-            return model;
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            throw new ReadModelBehindException(source.Name);
-        }
+        await ((ISubscribedModel)model).Source.RequireCurrent(cancellation);
+        return model;
     }
 }

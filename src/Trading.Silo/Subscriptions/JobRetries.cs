@@ -24,6 +24,11 @@ internal sealed partial class JobRetries(string queue, ILogger log, Action<strin
 
     public bool HasFailed(string key) => _failures.ContainsKey(key);
 
+    /// <summary>Whether the last attempt only found a read model behind the journal.</summary>
+    public bool AwaitsReadModel(string key) => _failures.GetValueOrDefault(key)?.Cause == typeof(ReadModelBehindException);
+
+    public TimeSpan Remaining(string key) => _failures.GetValueOrDefault(key)?.Remaining ?? TimeSpan.Zero;
+
     public bool IsDue(string key) => Remaining(key) == TimeSpan.Zero;
 
     /// <summary>Records a failure and returns the delay before the next attempt.</summary>
@@ -80,8 +85,6 @@ internal sealed partial class JobRetries(string queue, ILogger log, Action<strin
     /// <summary>The limit is low, because deadlines and openings depend on jobs resuming soon after an outage.</summary>
     private static TimeSpan DelayAfter(int attempts, TimeSpan first) => TimeSpan.FromSeconds(Math.Min(
         first.TotalSeconds * Math.Pow(2, Math.Clamp(attempts - ReportAfter, 0, 20)), Math.Max(60, first.TotalSeconds * 12)));
-
-    private TimeSpan Remaining(string key) => _failures.GetValueOrDefault(key)?.Remaining ?? TimeSpan.Zero;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Job {Subject} of {Queue} failed and will be retried: {Cause}")]
     private static partial void JobFailed(ILogger log, string subject, string queue, string cause, Exception? defect);

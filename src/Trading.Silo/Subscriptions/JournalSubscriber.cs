@@ -2,6 +2,7 @@ using System.Text.Json;
 using Trading.Grains.House;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
 
@@ -33,6 +34,7 @@ public abstract class JournalSubscriber : Subscription
     private readonly SemaphoreSlim _writing = new(1);
     private readonly AsyncLocal<object?> _callerScope = new();
     private readonly Lock _loading = new();
+    private readonly Pulse _rowsChanged = new();
     private volatile object? _scope;
     private volatile bool _isLoaded;
     private long _handled;
@@ -56,6 +58,9 @@ public abstract class JournalSubscriber : Subscription
 
     /// <summary>Whether the caller is inside <see cref="Handle"/> or <see cref="Update"/>.</summary>
     internal bool IsWriting => _scope is { } scope && _callerScope.Value == scope;
+
+    /// <summary>Completes at the next commit that changes a row.</summary>
+    internal Task NextChange => _rowsChanged.Next;
 
     /// <summary>The position of the last handled event.</summary>
     internal long Handled => _handled;
@@ -262,5 +267,9 @@ public abstract class JournalSubscriber : Subscription
         var actions = _afterCommit.ToArray();
         _afterCommit.Clear();
         Array.ForEach(actions, action => action());
+        if (changes.Count > 0)
+        {
+            _rowsChanged.Beat();
+        }
     }
 }

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
 using Trading.Grains.Journal;
+using Trading.Grains.Shell;
 using Trading.Silo.Faults;
 using Trading.Silo.Storage;
 
@@ -79,6 +80,28 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <summary>Completes when every event that is durable now has been handled and committed.</summary>
     public virtual async Task CatchUp(CancellationToken cancellation = default) =>
         await CaughtUp(await Runtime.Journal.LastPositionAsync(cancellation), cancellation);
+
+    /// <summary>Waits a limited time until queries reflect every event that is durable now.</summary>
+    /// <exception cref="ReadModelBehindException">The subscription is rebuilding, or did not catch up in time.</exception>
+    internal async Task RequireCurrent(CancellationToken cancellation)
+    {
+        if (IsRebuilding)
+        {
+            throw new ReadModelBehindException(Name);
+        }
+
+        var position = await Runtime.Journal.LastPositionAsync(cancellation);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(Runtime.QueryTimeout);
+        try
+        {
+            await Reflects(position, timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new ReadModelBehindException(Name);
+        }
+    }
 
     /// <summary>Completes when the events up to a position have been committed.</summary>
     internal async Task CaughtUp(long position, CancellationToken cancellation)

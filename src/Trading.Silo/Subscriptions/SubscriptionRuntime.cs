@@ -4,9 +4,11 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Grains.House;
+using Trading.Grains.Shell;
 using Trading.Silo.AtRest;
 using Trading.Silo.Faults;
 using Trading.Silo.Journal;
+using Trading.Silo.Projections;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
@@ -62,6 +64,16 @@ public sealed class SubscriptionRuntime(
         lock (_opening)
         {
             _store?.Close();
+        }
+    }
+
+    /// <summary>Waits for all read models, for a job that sends what a page would show.</summary>
+    /// <exception cref="ReadModelBehindException">One of them is behind the journal.</exception>
+    internal async Task RequireReadModels(CancellationToken cancellation)
+    {
+        foreach (var model in Subscriptions.Where(one => one is IReadModel or ProjectionRunner))
+        {
+            await model.RequireCurrent(cancellation);
         }
     }
 

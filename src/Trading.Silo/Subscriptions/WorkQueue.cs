@@ -62,6 +62,12 @@ public sealed class WorkQueue
     internal async Task<IReadOnlyList<string>> Attempted(CancellationToken cancellation)
     {
         var (pending, runs) = (_jobs.Open.Keys.ToList(), Interlocked.Read(ref _runs));
+        foreach (var key in pending.Where(_retries.AwaitsReadModel))
+        {
+            _retries.EndDelay(key);
+            _added.Beat();
+        }
+
         for (var next = _attempted.Next; pending.Exists(IsWaiting); next = _attempted.Next)
         {
             await next.WaitAsync(cancellation);
@@ -69,7 +75,8 @@ public sealed class WorkQueue
 
         return pending.FindAll(_retries.HasFailed);
 
-        bool IsWaiting(string key) => Contains(key) && !_retries.HasFailed(key) && _lastRun.GetValueOrDefault(key) <= runs;
+        bool IsWaiting(string key) =>
+            Contains(key) && (!_retries.HasFailed(key) || _retries.AwaitsReadModel(key)) && _lastRun.GetValueOrDefault(key) <= runs;
     }
 
     internal async Task Run(CancellationToken cancellation)
@@ -84,6 +91,12 @@ public sealed class WorkQueue
             foreach (var (key, job) in due)
             {
                 await Attempt(key, cancellation);
+                if (job.IsBacklog && _retries.AwaitsReadModel(key))
+                {
+                    // The rest of the backlog probably needs the same model, whose rebuild it would only slow down.
+                    await added.WaitAsync(_owner.RetryDelay, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                }
+
                 if (job.IsBacklog && added.IsCompleted)
                 {
                     // New work goes before the backlog of a rebuild.

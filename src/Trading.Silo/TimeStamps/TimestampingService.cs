@@ -20,7 +20,7 @@ namespace Trading.Silo.TimeStamps;
 /// </summary>
 internal sealed partial class TimestampingService(
     SubscriptionRuntime runtime, IPublicLog log, Func<IGrainFactory> grains, IStampDesk stamps, IStampServices services, TimeStampOptions options, Entropy entropy,
-    TimeProvider time, TimeProvider machineTime, QuartzJobs jobs, IHttpClientFactory clients, ILogger<TimestampingService> logger)
+    TimeProvider time, TimeProvider machineTime, JobScheduler jobs, IHttpClientFactory clients, ILogger<TimestampingService> logger)
     : JournalSubscriber(runtime, "timestamps", 1, EventFilter.Types(typeof(BiddingClosed))), ILogStamps
 {
     public const string Client = "timestamps";
@@ -76,7 +76,7 @@ internal sealed partial class TimestampingService(
     }
 
     protected override Task RunAfterCatchUp(CancellationToken cancellation) =>
-        jobs.Repeat("timestamps", Pause, () => Quietly(() => Look(cancellation), cancellation), cancellation);
+        jobs.Every("timestamps", Pause, Look, cancellation);
 
     private IStampGrain Book => grains().GetGrain<IStampGrain>(IStampGrain.Key);
 

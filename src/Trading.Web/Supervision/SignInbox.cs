@@ -12,6 +12,19 @@ internal sealed class SignInbox(IOpenedLots lots, ICards cards) : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(Visitor visitor, CancellationToken cancellation)
     {
+        try
+        {
+            return await Unverified(visitor, cancellation);
+        }
+        catch (ReadModelBehindException)
+        {
+            // The supervisor needs the rest of the inbox for openings during a rebuild.
+            return [];
+        }
+    }
+
+    private async Task<IEnumerable<InboxItem>> Unverified(Visitor visitor, CancellationToken cancellation)
+    {
         var items = new List<InboxItem>();
         var flagged = visitor.Is(Role.Supervisor) ? lots.Flagged : [];
         foreach (var lot in flagged.Where(lot => lot.Winner is null && visitor.As(Role.Supervisor).Serves(lot.Centre)))

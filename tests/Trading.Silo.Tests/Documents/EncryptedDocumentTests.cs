@@ -250,9 +250,9 @@ public abstract class EncryptedDocumentTests : IDisposable
     /// <summary>Earlier releases stored restricted documents exactly as public ones.</summary>
     private void MarkAllRestricted() => _index.Write(index => index.Run("update document set class = 2; update upload set class = 2"));
 
-    private async Task<int> Migrate(FileDocumentStore store)
+    private static async Task<int> Migrate(FileDocumentStore store)
     {
-        using var service = new DocumentEncryptionService(store, _options, TimeProvider.System, NullLogger<DocumentEncryptionService>.Instance);
+        using var service = new DocumentEncryptionService(store, jobs: null!, NullLogger<DocumentEncryptionService>.Instance);
         return await service.Run(CancellationToken.None);
     }
 

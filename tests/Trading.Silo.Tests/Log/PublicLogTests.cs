@@ -1,11 +1,14 @@
 using System.Security.Cryptography;
+using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Grains.Journal;
 using Trading.Proofs.Log;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Log;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
+using Trading.Silo.Subscriptions;
 using Trading.Silo.Tests.Journal;
 using Trading.Silo.Tests.Storage;
 
@@ -303,19 +306,23 @@ public abstract class PublicLogTests : IDisposable
     public async Task The_publisher_publishes_by_its_own_clock_also_when_nothing_happens()
     {
         var clock = new TestClock();
-        using var publisher = new LogPublisher(
-            _log, Options, clock, Microsoft.Extensions.Logging.Abstractions.NullLogger<LogPublisher>.Instance);
-        await publisher.StartAsync(default);
+        var retries = new FailingJobs().Track("public-log", NullLogger.Instance);
+        using var publisher = new LogPublisher(_log, Options, clock, jobs: null!, NullLogger<LogPublisher>.Instance);
+        await publisher.Execute(new JobRun(retries, default));
         for (var i = 1; i <= 3; i++)
         {
-            await clock.Waiting().WaitAsync(TimeSpan.FromSeconds(30));
-            await Happen($"tender-{i}", 1);
-            clock.Advance(Options.Interval);
-            await _log.PendingPublished(i).WaitAsync(TimeSpan.FromSeconds(30));
+            await Happen($"tender-{i}", i - 1);
+            clock.Advance(Options.Interval + TimeSpan.FromMilliseconds(1));
+            var run = new JobRun(retries, default);
+
+            await publisher.Execute(run);
+
             Assert.Equal(8 * i, Checkpoint.Parse((await _log.Checkpoint()).Text).Size);
+            Assert.Equal(Options.Interval - TimeSpan.FromMilliseconds(i), run.Delay);
+            Assert.Empty(run.Signals);
         }
 
-        await publisher.StopAsync(default);
+        await _log.PendingPublished(3).WaitAsync(TimeSpan.FromSeconds(30));
     }
 
     /// <summary>Changes one bit of a stored value.</summary>

@@ -15,7 +15,7 @@ using Trading.Silo.Tests.Storage;
 namespace Trading.Silo.Tests.Notifications;
 
 /// <summary>Store, queue and dispatcher of one node, with people that the test makes up. Its clock begins at nine in the morning, in Beijing.</summary>
-internal sealed class Post : IContactBook, IFeedReaders, IAsyncDisposable
+internal sealed class Post : IContactBook, IConsistentQuery<IContactBook>, IFeedReaders, IAsyncDisposable
 {
     private readonly ConcurrentDictionary<Recipient, Contacts> _people = [];
     private readonly TestStores _stores;
@@ -88,7 +88,7 @@ internal sealed class Post : IContactBook, IFeedReaders, IAsyncDisposable
         await Start();
     }
 
-    public Task CatchUp(CancellationToken cancellation) => Task.CompletedTask;
+    public Task<IContactBook> Read(CancellationToken cancellation = default) => Task.FromResult<IContactBook>(this);
 
     public Contacts? Find(Recipient person) => _people.GetValueOrDefault(person);
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Trading.Grains.Journal;
+using Trading.Grains.Shell;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Storage;
@@ -32,6 +33,25 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
         await Stop();
         _journal.Dispose();
         _stores.Dispose();
+    }
+
+    [StoreFact]
+    public async Task A_job_that_waits_for_a_read_model_does_not_count_as_attempted()
+    {
+        var (runs, isBehind) = (0, true);
+        var tally = await Start(runtime => new Tally(runtime, job: _ =>
+        {
+            Interlocked.Increment(ref runs);
+            return Volatile.Read(ref isBehind) ? throw new ReadModelBehindException("other") : Task.CompletedTask;
+        }));
+        await Append(_tender, 1, "closed");
+        await Tally.Until(() => Volatile.Read(ref runs) > 1);
+
+        var attempted = tally.Jobs.Attempted(default);
+        Assert.False(attempted.IsCompleted);
+
+        Volatile.Write(ref isBehind, false);
+        Assert.Empty(await attempted.WaitAsync(TimeSpan.FromMinutes(1)));
     }
 
     [StoreFact]

@@ -16,7 +16,7 @@ internal sealed class ListMinute(IServiceProvider services) : IAsyncDisposable
 
     public static void AddTo(WebApplicationBuilder builder) => builder.Services.AddSingleton<ListMinute>().AddSingleton(node =>
         ActivatorUtilities.CreateInstance<RevocationKeeper>(
-            node, node.GetRequiredService<SiloOptions>().Revocations, node.GetRequiredService<TimeProvider>(), node.GetRequiredService<ListMinute>()._stopped));
+            node, node.GetRequiredService<SiloOptions>().Revocations, node.GetRequiredService<TimeProvider>(), ActivatorUtilities.CreateInstance<JobScheduler>(node, node.GetRequiredService<ListMinute>()._stopped)));
 
     /// <summary>Runs the job once.</summary>
     public Task Pass() => services.GetRequiredService<RevocationKeeper>().RefreshDue(default);

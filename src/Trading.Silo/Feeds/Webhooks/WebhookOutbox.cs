@@ -1,14 +1,14 @@
-using Microsoft.Extensions.Logging;
+using System.Runtime.ExceptionServices;
 using Trading.Grains.Feeds;
-using Trading.Silo.Faults;
 using Trading.Silo.Outboxes;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Feeds;
 
 /// <summary>Gives each webhook its own queue, so that a slow receiver delays no other.</summary>
-internal sealed partial class WebhookOutbox(
+internal sealed class WebhookOutbox(
     FeedProjection keeper, FeedDesk feeds, IFeedReaders readers, WebhookCaller caller, WebhookOptions options, SiloOptions silo,
-    ILogger<WebhookOutbox> log) : IOutbox
+    JobScheduler jobs) : IOutbox
 {
     private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
     private static readonly RetrySchedule StoreRetries = new(TimeSpan.FromSeconds(5));
@@ -43,35 +43,42 @@ internal sealed partial class WebhookOutbox(
     }
 
     /// <summary>Wakes added and removed webhooks, and updates the feeds in which an opened tender has changed.</summary>
-    private async Task FollowIndex(Action<IEnumerable<WebhookKey>> wake, CancellationToken cancellation)
+    private Task FollowIndex(Action<IEnumerable<WebhookKey>> wake, CancellationToken cancellation)
     {
         var (known, looked, lastRound) = (new HashSet<WebhookKey>(), 0L, silo.MachineTime.GetTimestamp());
-        while (true)
+        return jobs.Run("webhooks", Execute, cancellation, Debounce);
+
+        async Task Execute(JobRun run)
         {
-            cancellation.ThrowIfCancellationRequested();
-            var changed = keeper.Changed.Next;
-            if (keeper.Now is { } moment)
+            run.AgainOn(keeper.Changed.Next);
+            if (keeper.Now is not { } moment)
             {
-                var all = moment.Index.WebhooksOf(moment.Index.Called).ToHashSet();
-                wake([.. all.Except(known), .. known.Except(all)]);
-                var isRound = silo.MachineTime.GetElapsedTime(lastRound) >= FeedDesk.LookAgainAfter;
-                (known, lastRound) = (all, isRound ? silo.MachineTime.GetTimestamp() : lastRound);
-                looked = await UpdateFeeds(moment, looked, isRound, cancellation) ? moment.Position : looked;
+                return;
             }
 
-            await changed.WaitAsync(known.Count == 0 ? Timeout.InfiniteTimeSpan : FeedDesk.LookAgainAfter, silo.MachineTime, cancellation)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await Task.Delay(Debounce, cancellation);
+            var all = moment.Index.WebhooksOf(moment.Index.Called).ToHashSet();
+            wake([.. all.Except(known), .. known.Except(all)]);
+            var isRound = silo.MachineTime.GetElapsedTime(lastRound) >= FeedDesk.LookAgainAfter;
+            (known, lastRound) = (all, isRound ? silo.MachineTime.GetTimestamp() : lastRound);
+            if (await run.Try("feeds", "feeds", TimeSpan.Zero, () => UpdateFeeds(moment, looked, isRound, cancellation)))
+            {
+                looked = moment.Position;
+            }
+
+            if (known.Count > 0)
+            {
+                run.AgainAfter(FeedDesk.LookAgainAfter);
+            }
         }
     }
 
-    /// <returns>False where one could not be updated: it is tried again with the next look.</returns>
-    private async Task<bool> UpdateFeeds(FeedMoment moment, long looked, bool isRound, CancellationToken cancellation)
+    /// <summary>Tries every feed, then throws the last failure.</summary>
+    private async Task UpdateFeeds(FeedMoment moment, long looked, bool isRound, CancellationToken cancellation)
     {
         var (index, failure) = (moment.Index, (Exception?)null);
         if (!index.Called.Any())
         {
-            return true;
+            return;
         }
 
         // After a start every feed is checked once, which avoids reading all closed tenders.
@@ -98,15 +105,15 @@ internal sealed partial class WebhookOutbox(
 
         if (failure is not null)
         {
-            UpdateFailed(log, failure.Message, Defect.Of(failure));
+            ExceptionDispatchInfo.Throw(failure);
         }
-
-        return failure is null;
     }
 
     /// <returns>How long until the next is due; null where none waits.</returns>
     private async Task<TimeSpan?> SendNext(WebhookKey hook, CancellationToken cancellation)
     {
+        // A removed webhook must not be called.
+        await keeper.RequireCurrent(cancellation);
         var (database, queue) = (keeper.Store.Database, new WebhookQueue(keeper.Store, hook));
         if (keeper.Now!.Find(hook) is not { } owned)
         {
@@ -135,9 +142,6 @@ internal sealed partial class WebhookOutbox(
         await database.WriteAsync(connection => queue.Keep(connection, number, message with { Delivery = delivery }));
         return TimeSpan.Zero;
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Updating the feeds of webhooks failed and will be retried: {Cause}")]
-    private static partial void UpdateFailed(ILogger log, string cause, Exception? defect);
 
     private sealed class Deliveries(WebhookOutbox outbox, WebhookKey hook, TimeProvider timer)
         : OutboxQueue("Webhook dispatch", StoreRetries, timer)

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Trading.Grains.House;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.House;
 
@@ -11,7 +12,7 @@ namespace Trading.Silo.House;
 /// causes no I/O. All parts start as healthy, because the stores have just been opened.
 /// </summary>
 internal sealed partial class HealthMonitor(
-    HealthCheckService checks, IOptions<HealthCheckServiceOptions> registered, SiloOptions options, ILogger<HealthMonitor> log)
+    HealthCheckService checks, IOptions<HealthCheckServiceOptions> registered, JobScheduler jobs, ILogger<HealthMonitor> log)
     : BackgroundService, IHealth
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -35,14 +36,8 @@ internal sealed partial class HealthMonitor(
         _last = new HealthView(isServing, [.. parts]);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (true)
-        {
-            await Task.Delay(Interval, options.MachineTime, stoppingToken).ConfigureAwait(false);
-            await Refresh(stoppingToken).ConfigureAwait(false);
-        }
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Every("health", Interval, Refresh, stoppingToken);
 
     private PartHealth Update(PartHealth before, HealthReportEntry entry)
     {

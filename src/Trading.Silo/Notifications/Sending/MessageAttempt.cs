@@ -9,8 +9,7 @@ using Trading.Silo.Outboxes;
 namespace Trading.Silo.Notifications;
 
 /// <summary>One try of one message. Person, role, address and choice are asked now, and not when it was queued.</summary>
-internal sealed partial class MessageAttempt(
-    IContactBook book, IFeedReaders readers, MessageOptions options, TimeProvider clock, ILogger log)
+internal sealed partial class MessageAttempt(IFeedReaders readers, MessageOptions options, TimeProvider clock, ILogger log)
 {
     /// <summary>What is urgent has minutes, not days.</summary>
     private static readonly TimeSpan LongestUrgentPause = TimeSpan.FromSeconds(30);
@@ -18,11 +17,12 @@ internal sealed partial class MessageAttempt(
     private string? _loggedCause;
 
     /// <returns>How it stands after it, and what the other side said; null where that was not asked.</returns>
-    public async Task<(MessageDelivery Delivery, SendOutcome? Outcome)> Try(StoredMessage message, IMessageLine line, CancellationToken cancellation)
+    public async Task<(MessageDelivery Delivery, SendOutcome? Outcome)> Try(
+        StoredMessage message, IContactBook book, IMessageLine line, CancellationToken cancellation)
     {
         try
         {
-            return await Send(message, line, cancellation);
+            return await Send(message, book, line, cancellation);
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested)
         {
@@ -34,7 +34,7 @@ internal sealed partial class MessageAttempt(
     }
 
     private async Task<(MessageDelivery Delivery, SendOutcome? Outcome)> Send(
-        StoredMessage message, IMessageLine line, CancellationToken cancellation)
+        StoredMessage message, IContactBook book, IMessageLine line, CancellationToken cancellation)
     {
         var (delivery, isConnected) = (message.Delivery, options.IsConnected(message.Delivery.Channel));
         var contacts = book.Find(message.To);

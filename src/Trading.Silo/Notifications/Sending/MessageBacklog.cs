@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Trading.Connectors.Messaging;
 using Trading.Grains.Notifications;
+using Trading.Grains.Shell;
 using Trading.Silo.Outboxes;
 
 namespace Trading.Silo.Notifications;
@@ -10,7 +11,7 @@ namespace Trading.Silo.Notifications;
 /// batches. Each connection is a queue of its own, so a stalled one blocks only its current message.
 /// </summary>
 internal sealed class MessageBacklog(
-    MessageChannel channel, bool isUrgent, MessageStore store, IContactBook book, MessageAttempt attempt,
+    MessageChannel channel, bool isUrgent, MessageStore store, IConsistentQuery<IContactBook> contacts, MessageAttempt attempt,
     Func<IMessageLine> connect, Action<OutboxQueue> wake, TimeProvider clock)
     : OutboxQueue($"Sending messages by {channel}", Retries)
 {
@@ -26,6 +27,7 @@ internal sealed class MessageBacklog(
     private readonly ConcurrentQueue<StoredMessage> _finished = new();
     private readonly HashSet<string> _inFlight = [];
     private readonly List<Connection> _connections = [];
+    private IContactBook? _book;
     private DateTimeOffset? _nextDue;
     private bool _isStale;
 
@@ -68,7 +70,7 @@ internal sealed class MessageBacklog(
             return null;
         }
 
-        await book.CatchUp(cancellation);
+        _book = await contacts.Read(cancellation);
         while (_connections.Count < Connections)
         {
             _connections.Add(new Connection(this, connect()));
@@ -103,7 +105,7 @@ internal sealed class MessageBacklog(
             return null;
         }
 
-        var (delivery, outcome) = await attempt.Try(message, line, cancellation);
+        var (delivery, outcome) = await attempt.Try(message, _book!, line, cancellation);
         _finished.Enqueue(message with { Delivery = delivery });
         Reload();
         if (outcome?.Result == SendResult.Unreachable)

@@ -1,26 +1,27 @@
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Feeds;
 using Trading.Grains.Notifications;
+using Trading.Grains.Shell;
 using Trading.Silo.Outboxes;
 
 namespace Trading.Silo.Notifications;
 
 /// <summary>Email, SMS and WeChat Work messages. Each channel has separate queues for urgent and ordinary messages.</summary>
 internal sealed class MessageOutbox(
-    MessageStore store, MessageQueue queue, IContactBook book, IFeedReaders readers, MessageOptions options, MessageLines lines,
+    MessageStore store, MessageQueue queue, IConsistentQuery<IContactBook> contacts, IFeedReaders readers, MessageOptions options, MessageLines lines,
     TimeProvider clock, ILogger<MessageOutbox> log) : IOutbox
 {
     private MessageBacklog[]? _backlogs;
 
     public async Task Watch(Action<OutboxQueue> wake, CancellationToken cancellation)
     {
-        await book.Wanted.WaitAsync(cancellation);
+        await (await contacts.Read(cancellation)).Wanted.WaitAsync(cancellation);
         _backlogs ??=
         [
             .. from channel in Enum.GetValues<MessageChannel>()
                from isUrgent in (bool[])[true, false]
-               let attempt = new MessageAttempt(book, readers, options, clock, log)
-               select new MessageBacklog(channel, isUrgent, store, book, attempt, () => lines.Connect(channel), wake, clock),
+               let attempt = new MessageAttempt(readers, options, clock, log)
+               select new MessageBacklog(channel, isUrgent, store, contacts, attempt, () => lines.Connect(channel), wake, clock),
         ];
         while (true)
         {

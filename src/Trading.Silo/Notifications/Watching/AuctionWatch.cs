@@ -1,16 +1,17 @@
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Auctions;
 using Trading.Grains.Notifications;
+using Trading.Grains.Shell;
 using Trading.Silo.Auctions;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Notifications;
 
 /// <summary>Tells the bidders of running auctions, from what the rooms hold: no offer waits for it.</summary>
 internal sealed class AuctionWatch(
-    ContactBook book, AuctionRooms rooms, AuctionIndex index, MessageQueue queue, TimeProvider clock, ILogger<AuctionWatch> log)
-    : MessageWatch(book, log)
+    IConsistentQuery<ContactBook> book, IConsistentQuery<AuctionRooms> roomQuery, IConsistentQuery<IAuctions> index,
+    MessageQueue queue, TimeProvider clock, JobScheduler jobs) : MessageWatch("auction-messages", book, jobs)
 {
-    private readonly ContactBook _book = book;
+    private static readonly TimeSpan WhileRunning = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Of each running auction the height of the last offer that was looked at, and what was offered to the queue then.</summary>
     private readonly Dictionary<AuctionId, (long Height, long Contacts, HashSet<(string, string)> Told)> _seen = [];
@@ -19,8 +20,10 @@ internal sealed class AuctionWatch(
     private readonly Dictionary<AuctionId, long> _sold = [];
     private long? _storedReadAt;
 
-    protected override async Task Look(CancellationToken cancellation)
+    protected override async Task QueueMessages(JobRun run, CancellationToken cancellation)
     {
+        var rooms = await roomQuery.Read(cancellation);
+        run.AgainOn(rooms.Changed.Next);
         var running = rooms.Running.ToList();
         foreach (var finished in _seen.Keys.Except(running.Select(auction => auction.Id)).ToList())
         {
@@ -29,18 +32,18 @@ internal sealed class AuctionWatch(
 
         foreach (var auction in running)
         {
-            await Try(() => Look(auction, cancellation), cancellation);
+            await run.Try(auction.Id.Value, auction.Id.Value, RetryDelay, () => Look(auction, cancellation));
+            run.AgainAfter(WhileRunning);
         }
 
-        await NotifyWinners(cancellation);
+        await run.Try("(winners)", "winners", RetryDelay, () => NotifyWinners(rooms, cancellation));
     }
 
     /// <summary>A new sale is still loaded. Stored ones matter only after a restart or a change of address.</summary>
-    private async Task NotifyWinners(CancellationToken cancellation)
+    private async Task NotifyWinners(AuctionRooms rooms, CancellationToken cancellation)
     {
-        var (now, contacts) = (clock.GetUtcNow(), _book.LastChange);
-        var readsStored = index.Loaded.IsCompleted && _storedReadAt != contacts;
-        var unsigned = (readsStored ? index.Recent : rooms.Views)
+        var (now, contacts) = (clock.GetUtcNow(), Book.LastChange);
+        var unsigned = (_storedReadAt != contacts ? (await index.Read(cancellation)).Recent : rooms.Views)
             .Where(room => room.Stage == AuctionStage.Sold && now < room.Outcome?.LetterUntil).Select(room => room.Id).ToList();
         foreach (var id in unsigned.Where(id => _sold.GetValueOrDefault(id, -1) != contacts))
         {
@@ -50,22 +53,22 @@ internal sealed class AuctionWatch(
         }
 
         _sold.Keys.Except(unsigned).ToList().ForEach(id => _sold.Remove(id));
-        _storedReadAt = readsStored ? contacts : _storedReadAt;
+        _storedReadAt = contacts;
     }
 
     private IEnumerable<(Contacts Person, Notification News)> Address(IEnumerable<(AuctionBidder Bidder, Notification News)> messages) =>
         from one in messages
-        from person in _book.Of(one.Bidder.By.Party)
+        from person in Book.Of(one.Bidder.By.Party)
         where one.Bidder.By.Is(person.Person!.Key)
         select (person, one.News);
 
     private async Task Look(Auction auction, CancellationToken cancellation)
     {
-        var (seen, contacts) = (_seen.GetValueOrDefault(auction.Id), _book.LastChange);
+        var (seen, contacts) = (_seen.GetValueOrDefault(auction.Id), Book.LastChange);
         if (seen.Height != (auction.Top?.Height ?? 0))
         {
             // An address that was entered before an offer is known when that is told.
-            await _book.CatchUp(cancellation);
+            await RefreshContacts(cancellation);
         }
 
         var now = clock.GetUtcNow();

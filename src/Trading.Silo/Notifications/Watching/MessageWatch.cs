@@ -1,54 +1,39 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-using Trading.Silo.Faults;
+using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Notifications;
 
 /// <summary>
-/// Looks again and again at what stands, and queues what is to be told of it. No timer has to fire and nothing is remembered that a restart could lose: the queue
-/// knows what was told.
+/// A job that derives messages from the current state. It sleeps until somebody has entered an address. A restart loses
+/// nothing, because the queue ignores the messages that it already has.
 /// </summary>
-internal abstract partial class MessageWatch(IContactBook book, ILogger log) : BackgroundService
+internal abstract class MessageWatch(string name, IConsistentQuery<ContactBook> contacts, JobScheduler jobs) : BackgroundService
 {
-    /// <summary>Between two looks, in real time: a demonstration's clock may jump.</summary>
-    private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(500);
+    protected static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
-    private bool _hasFailed;
-    private bool _wasTold;
+    private static readonly TimeSpan Debounce = TimeSpan.FromMilliseconds(250);
 
-    protected abstract Task Look(CancellationToken cancellation);
+    /// <summary>The contacts, current at the start of this run.</summary>
+    protected ContactBook Book { get; private set; } = null!;
 
-    protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
+    /// <summary>Waits for the addresses that were entered before an event which this run has just read.</summary>
+    protected async Task RefreshContacts(CancellationToken cancellation) => Book = await contacts.Read(cancellation);
+
+    protected abstract Task QueueMessages(JobRun run, CancellationToken cancellation);
+
+    protected sealed override Task ExecuteAsync(CancellationToken stoppingToken) => jobs.Run(name, Execute, stoppingToken, Debounce);
+
+    private async Task Execute(JobRun run)
     {
-        await book.Wanted.WaitAsync(stoppingToken);
-        while (true)
+        await RefreshContacts(run.Cancellation);
+        if (!Book.Wanted.IsCompleted)
         {
-            (_wasTold, _hasFailed) = (_hasFailed, false);
-            await Try(() => Look(stoppingToken), stoppingToken);
-            await Task.Delay(_hasFailed ? 10 * Breath : Breath, stoppingToken);
+            run.AgainOn(Book.Wanted);
+            return;
         }
+
+        run.AgainOn(Book.NextChange);
+        await QueueMessages(run, run.Cancellation);
     }
-
-    /// <summary>What fails holds up nothing beside it; of failures in a row the first is told.</summary>
-    protected async Task<bool> Try(Func<Task> work, CancellationToken cancellation)
-    {
-        try
-        {
-            await work();
-            return true;
-        }
-        catch (Exception e) when (!cancellation.IsCancellationRequested)
-        {
-            if (!_wasTold && !_hasFailed)
-            {
-                Waits(log, GetType().Name, e.Message, Defect.Of(e));
-            }
-
-            _hasFailed = true;
-            return false;
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Service} could not queue messages and will retry: {Cause}")]
-    private static partial void Waits(ILogger log, string service, string cause, Exception? defect);
 }

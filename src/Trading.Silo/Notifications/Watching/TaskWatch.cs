@@ -1,40 +1,44 @@
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Feeds;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Notifications;
 
 /// <summary>Tells staff, tenderees and custodians what is due in their inboxes.</summary>
-internal sealed class TaskWatch(ContactBook book, IFeedReaders readers, IDueTasks tasks, MessageQueue queue, TimeProvider clock, ILogger<TaskWatch> log) : MessageWatch(book, log)
+internal sealed class TaskWatch(
+    IConsistentQuery<ContactBook> book, SubscriptionRuntime runtime, IFeedReaders readers, IDueTasks tasks, MessageQueue queue,
+    TimeProvider clock, JobScheduler jobs) : MessageWatch("task-messages", book, jobs)
 {
     /// <summary>How often a person's inbox is looked at. It goes by the clock alone, so the time of a message tells nothing of what others did.</summary>
     public static readonly TimeSpan Round = TimeSpan.FromMinutes(5);
 
-    private readonly ContactBook _book = book;
     private readonly Dictionary<string, (Contacts Known, DateTimeOffset Next)> _looked = new(StringComparer.Ordinal);
-    private (long Contacts, DateTimeOffset Next) _round;
 
-    protected override async Task Look(CancellationToken cancellation)
+    protected override async Task QueueMessages(JobRun run, CancellationToken cancellation)
     {
-        var (now, contacts) = (clock.GetUtcNow(), _book.LastChange);
-        if (contacts == _round.Contacts && now < _round.Next)
+        var now = clock.GetUtcNow();
+        var people = Book.OfStaff
+            .Where(one => one.Addresses.Any(address => one.Choice.Takes(MessageTopic.Tasks, address.Channel))).ToList();
+        if (people.Count > 0)
         {
-            return;
+            // During a rebuild, an inbox shows tasks that were completed long ago.
+            await runtime.RequireReadModels(cancellation);
         }
 
-        var next = now + Round;
-        foreach (var person in _book.OfStaff.Where(one => one.Addresses.Any(address => one.Choice.Takes(MessageTopic.Tasks, address.Channel))))
+        foreach (var person in people)
         {
-            if (!_looked.TryGetValue(person.Key, out var last) || now >= last.Next || !ReferenceEquals(last.Known, person))
+            if (_looked.TryGetValue(person.Key, out var last) && now < last.Next && ReferenceEquals(last.Known, person))
             {
-                _looked[person.Key] = last = (person, await Try(() => Look(person, cancellation), cancellation) ? now + Round : now);
+                run.AgainAt(last.Next);
             }
-
-            next = last.Next < next ? last.Next : next;
+            else if (await run.Try(person.Key, "inbox", RetryDelay, () => Look(person, cancellation)))
+            {
+                _looked[person.Key] = (person, now + Round);
+                run.AgainAt(now + Round);
+            }
         }
-
-        _round = (contacts, next);
     }
 
     private async Task Look(Contacts person, CancellationToken cancellation)

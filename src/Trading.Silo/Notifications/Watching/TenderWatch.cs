@@ -1,46 +1,42 @@
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Feeds;
 using Trading.Grains.Journal;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Feeds;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Notifications;
 
 /// <summary>Tells followers a tender's public news, and bidders their own from the opening on. A bid is no change to it: it makes it look at nothing.</summary>
 internal sealed class TenderWatch(
-    ContactBook book, FeedProjection feeds, IFeedReaders readers, IJournal journal, IGrainFactory grains, MessageStore store, MessageQueue queue, TimeProvider clock, ILogger<TenderWatch> log)
-    : MessageWatch(book, log)
+    IConsistentQuery<ContactBook> book, IConsistentQuery<FeedProjection> feedQuery, IFeedReaders readers, IJournal journal,
+    IGrainFactory grains, MessageStore store, MessageQueue queue, TimeProvider clock, JobScheduler jobs)
+    : MessageWatch("tender-messages", book, jobs)
 {
     private const string PlaceNote = "place";
 
     /// <summary>What is older is no news, and the store may have forgotten that it was told.</summary>
     private static readonly TimeSpan Oldest = MessageLimits.KeptFor - TimeSpan.FromDays(30);
 
-    private readonly ContactBook _book = book;
     private readonly Dictionary<string, Mark> _marks = new(StringComparer.Ordinal);
     private Place? _place;
-    private (FeedIndex? Index, long Contacts, DateTimeOffset Next) _looked;
     private DateTimeOffset _nextSweep;
 
-    protected override async Task Look(CancellationToken cancellation)
+    protected override async Task QueueMessages(JobRun run, CancellationToken cancellation)
     {
+        var feeds = await feedQuery.Read(cancellation);
+        run.AgainOn(feeds.Changed.Next);
+        var moment = feeds.Now!;
+        await RefreshContacts(cancellation);
+        var (place, contacts, isWhole) = (_place ??= await Begin(moment, cancellation), Book.LastChange, true);
         var now = clock.GetUtcNow();
-        if (_place is not null && ReferenceEquals(feeds.Now?.Index, _looked.Index) && _book.LastChange == _looked.Contacts && now < _looked.Next)
-        {
-            return;
-        }
-
-        var moment = await feeds.CaughtUp(cancellation);
-        await _book.CatchUp(cancellation);
-        var (place, contacts, isWhole) = (_place ??= await Begin(moment, cancellation), _book.LastChange, true);
-        now = clock.GetUtcNow();
         var candidates = moment.Index.RunningOrChangedAfter(place.Position).UnionBy(
             _marks.Where(mark => now >= mark.Value.Next).Select(mark => moment.Index.Tender(mark.Key)!), tender => tender.Id);
         foreach (var tender in candidates.Where(one => NeedsLook(one.Id, one, place, now)).ToList())
         {
-            isWhole &= await Try(() => Look(new TenderId(tender.Id), tender, moment.Index, contacts, cancellation), cancellation);
+            isWhole &= await run.Try(
+                tender.Id, tender.Id, RetryDelay, () => Look(new TenderId(tender.Id), tender, moment.Index, contacts, cancellation));
         }
 
         if (isWhole && now >= _nextSweep)
@@ -59,11 +55,11 @@ internal sealed class TenderWatch(
             }
         }
 
-        _looked = isWhole ? (moment.Index, contacts, _marks.Values.Select(mark => mark.Next).Append(_nextSweep).Min()) : default;
+        run.AgainAt(_marks.Values.Select(mark => mark.Next).Append(_nextSweep).Min());
     }
 
     private bool NeedsLook(string id, IndexedTender tender, Place place, DateTimeOffset now) => _marks.TryGetValue(id, out var mark)
-        ? tender.Last.Version > mark.Version || now >= mark.Next || Array.Exists(mark.Bidders, bidder => _book.ChangeOf(bidder) > mark.Contacts)
+        ? tender.Last.Version > mark.Version || now >= mark.Next || Array.Exists(mark.Bidders, bidder => Book.ChangeOf(bidder) > mark.Contacts)
         : !tender.Running.IsEmpty || tender.Last.Position > place.Position;
 
     private async Task<Place> Begin(FeedMoment moment, CancellationToken cancellation)
@@ -91,7 +87,7 @@ internal sealed class TenderWatch(
 
         var (now, read) = (clock.GetUtcNow(), _marks.GetValueOrDefault(id.Value)?.Version ?? 0);
         var (bidders, own) = (OutboxAccess.Named(view).ToArray(), new List<(Contacts Person, Notification News)>());
-        foreach (var person in bidders.SelectMany(_book.Of))
+        foreach (var person in bidders.SelectMany(Book.Of))
         {
             own.AddRange((await NewsFor(person, view, now, cancellation)).Select(news => (person, news)));
         }
@@ -121,7 +117,7 @@ internal sealed class TenderWatch(
     private IEnumerable<Contacts> Recipients(TenderView view, IndexedTender tender, FeedIndex index, Notification news, DateTimeOffset at) =>
         tender.Followers.Order(StringComparer.Ordinal).Select(party => new PartyId(party))
             .Where(party => index.Of(party).Subscriptions.Followed.TryGetValue(tender.Id, out var since) && since <= at)
-            .Union(BidderNews.AlsoReceiving(view, news, at)).SelectMany(_book.Of);
+            .Union(BidderNews.AlsoReceiving(view, news, at)).SelectMany(Book.Of);
 
     private async Task<IEnumerable<Notification>> NewsFor(Contacts person, TenderView tender, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -16,7 +16,8 @@ namespace Trading.Silo.Cards;
 /// It cannot refuse a push: whatever is no signed receipt is no answer.
 /// </summary>
 /// <param name="centre">The centre's signing key.</param>
-internal sealed class AuthoritySystem(CardReceiver receiver, ISm2PrivateKey centre, CardProjection book, CardDesk desk, IHttpClientFactory clients) : IDestination
+internal sealed class AuthoritySystem(
+    CardReceiver receiver, ISm2PrivateKey centre, IConsistentQuery<CardProjection> cards, CardDesk desk, IHttpClientFactory clients) : IDestination
 {
     public const string Client = "cards";
 
@@ -40,7 +41,7 @@ internal sealed class AuthoritySystem(CardReceiver receiver, ISm2PrivateKey cent
 
     public async ValueTask<ImmutableArray<OutboxMessage>> MessagesOf(StreamId subject, long position, CancellationToken cancellation)
     {
-        await book.CatchUp(cancellation);
+        var book = await cards.Read(cancellation);
         return
         [
             .. CardMessage.AllOf(book.Find(new CardId(subject.KeyOf(ICardGrain.Kind)!))!).Select(message => new OutboxMessage(

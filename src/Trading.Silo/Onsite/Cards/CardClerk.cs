@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Cards;
 using Trading.Grains.Law;
-using Trading.Silo.Faults;
+using Trading.Grains.Shell;
 using Trading.Silo.House;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Cards;
 
@@ -11,11 +11,14 @@ namespace Trading.Silo.Cards;
 /// Sends a clue as it is when its time has come, and unseals a note when its lot is opened. It looks at what stands and remembers nothing that a restart could
 /// lose; while no card waits it sleeps.
 /// </summary>
-internal sealed partial class CardClerk(
-    CardProjection book, CardDesk desk, CardMatters matters, ILawBook law, TimeProvider clock, IHostApplicationLifetime application, ILogger<CardClerk> log) : BackgroundService
+internal sealed class CardClerk(
+    IConsistentQuery<CardProjection> cards, CardDesk desk, CardMatters matters, ILawBook law, TimeProvider clock,
+    IHostApplicationLifetime application, JobScheduler jobs) : BackgroundService
 {
-    /// <summary>Between two looks, in real time: a demonstration's clock may jump.</summary>
-    private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>A new calendar can move a time limit without changing the alert.</summary>
+    private static readonly TimeSpan CalendarCheck = TimeSpan.FromMinutes(1);
 
     /// <summary>At which opening a sealed card was last found to stay so.</summary>
     private readonly Dictionary<CardId, long> _sealed = [];
@@ -23,30 +26,27 @@ internal sealed partial class CardClerk(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await application.Started(stoppingToken);
-        await book.Ready.WaitAsync(stoppingToken);
-        while (true)
-        {
-            var (changed, waiting, hasFailed) = (book.Changed.Next, book.Waiting, false);
-            foreach (var card in waiting)
-            {
-                try
-                {
-                    await Look(card, stoppingToken);
-                }
-                catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-                {
-                    Waits(log, e.Message, Defect.Of(e));
-                    hasFailed = true;
-                }
-            }
+        await jobs.Run("alerts", Execute, stoppingToken);
+    }
 
-            await (waiting.Count == 0 ? changed.WaitAsync(stoppingToken) : Task.Delay(hasFailed ? 10 * Breath : Breath, stoppingToken));
+    private async Task Execute(JobRun run)
+    {
+        var book = await cards.Read(run.Cancellation);
+        run.AgainOn(book.NextChange);
+        run.AgainOn(book.LotOpened.Next);
+        foreach (var card in book.Waiting)
+        {
+            if (await run.Try(card.Id.Value, "alert", RetryDelay, () => Look(card, book.LastOpening, run.Cancellation))
+                && card.IsChecked && CardClocks.SentAt(card, law.InForce.Calendar) is { } due)
+            {
+                run.AgainAt(due);
+                run.AgainAfter(CalendarCheck);
+            }
         }
     }
 
-    private async Task Look(Card card, CancellationToken cancellation)
+    private async Task Look(Card card, long opening, CancellationToken cancellation)
     {
-        var opening = book.LastOpening;
         if (card.IsChecked && clock.GetUtcNow() >= CardClocks.SentAt(card, law.InForce.Calendar))
         {
             await desk.Do(card.Id, new SendClueUnchecked(), cancellation);
@@ -63,8 +63,4 @@ internal sealed partial class CardClerk(
             _sealed.Remove(card.Id);
         }
     }
-
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Processing a supervision alert failed and will be retried: {Cause}")]
-    private static partial void Waits(ILogger log, string cause, Exception? defect);
 }

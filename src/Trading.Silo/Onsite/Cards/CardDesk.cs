@@ -7,11 +7,15 @@ using Trading.Grains.Law;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.Journal;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Cards;
 
-/// <summary>The one way to cards: it completes a command with what the tender says, and answers once the book knows of it.</summary>
-internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsitePack pack, IGrainFactory grains, IStampDesk stamps, TimeProvider clock) : ICards
+/// <summary>Reads supervision alerts, and completes their commands with the tender's facts.</summary>
+internal sealed class CardDesk(
+    IConsistentQuery<CardProjection> cards, DisplayQuery<CardProjection> inbox, IJournal journal, CardMatters matters,
+    OnsitePack pack, IGrainFactory grains, IStampDesk stamps, TimeProvider clock) : ICards
 {
     private CachedTotals? _totals;
 
@@ -61,7 +65,6 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
 
     public async Task<Answer> Note(Actor staff, CommandId id, ConductNote note, CancellationToken cancellation)
     {
-        await book.Ready.WaitAsync(cancellation);
         var (row, tender) = (pack.Row(note.Row), await matters.Find(note.Tender, note.Lot, cancellation));
         if (tender is null || row is null)
         {
@@ -69,7 +72,7 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
         }
 
         var (card, seated) = (CardId.Of(staff.Certificate, id), Seated(tender, note.Lot, note.Member));
-        var matter = book.Find(card)?.Matter ?? await matters.Of(tender, note.Lot, row, seated is null ? [] : [seated.Party]);
+        var matter = (await Replay(card, cancellation))?.Matter ?? await matters.Of(tender, note.Lot, row, seated is null ? [] : [seated.Party]);
         return await Execute(card, staff, id, new NoteConduct(note, row, matter, seated), cancellation);
     }
 
@@ -102,27 +105,32 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
         return await Execute(card, actor, id, command, cancellation);
     }
 
-    public async Task<Card?> Find(CardId card, CancellationToken cancellation)
-    {
-        await book.Ready.WaitAsync(cancellation);
-        return book.Find(card) is { IsSealed: false } found ? found : null;
-    }
+    public async Task<Card?> Find(CardId card, CancellationToken cancellation) =>
+        await Replay(card, cancellation) is { IsSealed: false } found ? found : null;
 
     public async Task<ImmutableArray<Card>> Of(TenderId tender, CancellationToken cancellation)
     {
-        await book.Ready.WaitAsync(cancellation);
+        var book = await cards.Read(cancellation);
         return [.. book.Of(tender).Where(card => !card.IsSealed)];
     }
 
+    /// <summary>Inboxes lead to bids and openings, so they omit the alerts during a rebuild instead of failing.</summary>
     public async Task<IReadOnlyCollection<Card>> Active(CancellationToken cancellation)
     {
-        await book.Ready.WaitAsync(cancellation);
-        return [.. book.Active.Where(card => !card.IsSealed)];
+        try
+        {
+            var book = inbox.PossiblyStale.HasCaughtUp ? inbox.PossiblyStale : await cards.Read(cancellation);
+            return [.. book.Active.Where(card => !card.IsSealed)];
+        }
+        catch (ReadModelBehindException)
+        {
+            return [];
+        }
     }
 
     public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
     {
-        await book.Ready.WaitAsync(cancellation);
+        var book = await cards.Read(cancellation);
         var now = clock.GetUtcNow();
         var candidates = actors.Any(actor => actor.Role is Role.Supervisor or Role.Auditor or Role.Attestation)
             ? book.All
@@ -133,7 +141,7 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
     /// <summary>Cached, so that anonymous requests cannot make the server read all alerts again and again.</summary>
     public async Task<ImmutableArray<CardTotal>> Totals(CancellationToken cancellation)
     {
-        var (change, now) = (book.LastChange, clock.GetUtcNow());
+        var (change, now) = ((await cards.Read(cancellation)).LastChange, clock.GetUtcNow());
         if (_totals is not { } cached || cached.Change != change || cached.Day != BeijingDay.Of(now))
         {
             _totals = cached = new CachedTotals(change, BeijingDay.Of(now), CardTotal.Of(await All(cancellation), now));
@@ -144,7 +152,7 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
 
     public async Task<IReadOnlyCollection<Card>> All(CancellationToken cancellation)
     {
-        await book.Ready.WaitAsync(cancellation);
+        var book = await cards.Read(cancellation);
         return [.. book.All.Where(card => !card.IsSealed)];
     }
 
@@ -159,15 +167,14 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
 
     private async Task<Answer> Execute(CardId card, Actor actor, CommandId id, CardCommand command, CancellationToken cancellation)
     {
-        Answer answer;
-        using (var ticket = stamps.Take(StreamId.Of(ICardGrain.Kind, card.Value).Value))
-        {
-            answer = await grains.GetGrain<ICardGrain>(card.Value).Send(ticket, id, actor, command);
-        }
-
-        await book.CatchUp(cancellation);
-        return answer;
+        cancellation.ThrowIfCancellationRequested();
+        using var ticket = stamps.Take(StreamId.Of(ICardGrain.Kind, card.Value).Value);
+        return await grains.GetGrain<ICardGrain>(card.Value).Send(ticket, id, actor, command);
     }
+
+    /// <summary>Reads one alert from its own stream, so that its commands need no read model.</summary>
+    private ValueTask<Card?> Replay(CardId card, CancellationToken cancellation) => journal.Replay<Card?, CardEvent>(
+        ICardGrain.Kind, card.Value, _ => null, (state, happened) => CardRules.Evolve(state ?? new Card(card), happened), cancellation);
 
     private sealed record CachedTotals(long Change, DateOnly Day, ImmutableArray<CardTotal> Totals);
 }

@@ -10,7 +10,9 @@ using Trading.Grains.Tenders;
 namespace Trading.Silo.Cards;
 
 /// <summary>Finds what a card keeps of its tender. It reads the journal, which a grain's view may lag: whoever has heard of an opening finds the lot open.</summary>
-internal sealed class CardMatters(IJournal journal, IGrainFactory grains, CardProjection book, InstalledCentres centres, CardOptions options, ImmutableArray<CardReceiver> receivers)
+internal sealed class CardMatters(
+    IJournal journal, IGrainFactory grains, IConsistentQuery<CardProjection> cards, InstalledCentres centres,
+    CardOptions options, ImmutableArray<CardReceiver> receivers)
 {
     /// <summary>Cards come in runs, each of one tender.</summary>
     private Folded? _last;
@@ -47,7 +49,7 @@ internal sealed class CardMatters(IJournal journal, IGrainFactory grains, CardPr
     /// <summary>A pool is kept by the centre of its region, and by the tender's where this installation has none there.</summary>
     private async Task<CardPool?> PoolOf(PartyId expert, CentreId? centre)
     {
-        foreach (var region in book.Pools)
+        foreach (var region in (await cards.Read()).Pools)
         {
             if (await grains.GetGrain<IExpertPoolGrain>(region).NumberOf(expert) is { } number)
             {

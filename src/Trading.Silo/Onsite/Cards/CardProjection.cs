@@ -4,13 +4,14 @@ using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Cards;
 
 /// <summary>The stored supervision alerts, including sealed ones. Only alerts that can be in an inbox stay in memory.</summary>
-internal sealed class CardProjection : JournalSubscriber
+internal sealed class CardProjection : JournalSubscriber, IReadModel
 {
     /// <summary>Longer than the time to contest a decision, and than an optional item stays in an inbox.</summary>
     private static readonly TimeSpan ArchivedAfter = TimeSpan.FromDays(45);
@@ -18,26 +19,23 @@ internal sealed class CardProjection : JournalSubscriber
     private static readonly EventFilter Events = EventFilter.Kind(ICardGrain.Kind) | EventFilter.Kind(ExpertPoolGrain.Kind)
         | EventFilter.Kind(TenderGrain.Kind, typeof(OpeningBegan), typeof(LotFailed));
 
-    private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly JobScheduler _jobs;
     private readonly TimeProvider _clock;
     private readonly ReadTable<Entry> _cards;
     private readonly ReadTable<string> _pools;
     private long _lastChange;
     private long _lastOpening;
 
-    public CardProjection(SubscriptionRuntime runtime, TimeProvider clock)
+    public CardProjection(SubscriptionRuntime runtime, TimeProvider clock, JobScheduler jobs)
         : base(runtime, "cards", version: 1, Events)
     {
-        _clock = clock;
+        (_clock, _jobs) = (clock, jobs);
         _cards = Table<Entry>("cards", entry => !entry.IsArchived, TermsOf);
         _pools = Table<string>("pools", isOpen: _ => true);
     }
 
-    /// <summary>Completes when all events from before this start are applied.</summary>
-    public Task Ready => _ready.Task;
-
-    /// <summary>Signals that an alert changed.</summary>
-    public Pulse Changed { get; } = new();
+    /// <summary>Signals that a lot opened or failed.</summary>
+    public Pulse LotOpened { get; } = new();
 
     /// <summary>The position of the last alert event since this start.</summary>
     public long LastChange => Volatile.Read(ref _lastChange);
@@ -70,15 +68,12 @@ internal sealed class CardProjection : JournalSubscriber
         {
             var card = CardRules.Evolve(_cards.Get(key)?.Card ?? CardRules.Initial(key), EventCodec<CardEvent>.Instance.Decode(recorded));
             _cards.Put(key, new Entry(card, IsFinished(card)));
-            AfterCommit(() =>
-            {
-                Volatile.Write(ref _lastChange, recorded.Position);
-                Changed.Beat();
-            });
+            AfterCommit(() => Volatile.Write(ref _lastChange, recorded.Position));
         }
         else if (recorded.Stream.KeyOf(ExpertPoolGrain.Kind) is not { } pool)
         {
             Volatile.Write(ref _lastOpening, recorded.Position);
+            AfterCommit(LotOpened.Beat);
         }
         else if (recorded.Version == 1)
         {
@@ -88,15 +83,8 @@ internal sealed class CardProjection : JournalSubscriber
         return ValueTask.CompletedTask;
     }
 
-    protected override async Task RunAfterCatchUp(CancellationToken cancellation)
-    {
-        _ready.TrySetResult();
-        while (true)
-        {
-            await RetryUntilSuccess(() => Update(Archive), cancellation);
-            await Task.Delay(TimeSpan.FromHours(1), cancellation);
-        }
-    }
+    protected override Task RunAfterCatchUp(CancellationToken cancellation) =>
+        _jobs.Every("alert-archiving", TimeSpan.FromHours(1), _ => Update(Archive), cancellation, startNow: true);
 
     private static IEnumerable<string> TermsOf(Entry entry)
     {

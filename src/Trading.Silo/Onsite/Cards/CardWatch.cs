@@ -1,30 +1,32 @@
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Cards;
 using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Silo.Notifications;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Cards;
 
 /// <summary>Tells tenderees and agencies of a reminder, and the authority of a clue. A member is told nothing: a message would say who sits on a committee.</summary>
-internal sealed class CardWatch(ContactBook contacts, CardProjection cards, IFeedReaders readers, MessageQueue queue, TimeProvider clock, ILogger<CardWatch> log) : MessageWatch(contacts, log)
+internal sealed class CardWatch(
+    IConsistentQuery<ContactBook> contacts, IConsistentQuery<CardProjection> cardQuery, IFeedReaders readers, MessageQueue queue,
+    TimeProvider clock, JobScheduler jobs) : MessageWatch("alert-messages", contacts, jobs)
 {
-    private readonly ContactBook _contacts = contacts;
     private readonly HashSet<string> _told = new(StringComparer.Ordinal);
     private long _seen = -1;
 
-    protected override async Task Look(CancellationToken cancellation)
+    protected override async Task QueueMessages(JobRun run, CancellationToken cancellation)
     {
-        await cards.Ready.WaitAsync(cancellation);
+        var cards = await cardQuery.Read(cancellation);
+        run.AgainOn(cards.NextChange);
         var (change, since) = (cards.LastChange, clock.GetUtcNow().AddDays(-1));
         if (change == _seen)
         {
             return;
         }
 
-        await _contacts.CatchUp(cancellation);
+        await RefreshContacts(cancellation);
         foreach (var card in cards.Active)
         {
             if (NewsOf(card, since) is { } news && !_told.Contains(news.Key))
@@ -51,8 +53,8 @@ internal sealed class CardWatch(ContactBook contacts, CardProjection cards, IFee
     private async Task Tell(Card card, Notification news, CancellationToken cancellation)
     {
         var isClue = card.Row.Kind == CardKind.Clue;
-        var people = !isClue ? new[] { card.Matter.Tenderee, card.Matter.Agency }.OfType<PartyId>().SelectMany(_contacts.Of)
-            : card.Matter.Authority is { } authority ? _contacts.Of(authority) : _contacts.OfStaff;
+        var people = !isClue ? new[] { card.Matter.Tenderee, card.Matter.Agency }.OfType<PartyId>().SelectMany(Book.Of)
+            : card.Matter.Authority is { } authority ? Book.Of(authority) : Book.OfStaff;
         foreach (var person in people)
         {
             var reader = await readers.Find(person.Person!.Party, person.Person.Key, cancellation);

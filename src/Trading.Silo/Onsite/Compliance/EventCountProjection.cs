@@ -19,7 +19,7 @@ internal sealed class EventCountProjection : JournalSubscriber, IEventTally
 
     public async Task<EventCounts> Read(CancellationToken cancellation)
     {
-        await CatchUp(cancellation);
+        await RequireCurrent(cancellation);
         return new EventCounts(_public.Open.ToDictionary(), _restricted.Open.ToDictionary());
     }
 

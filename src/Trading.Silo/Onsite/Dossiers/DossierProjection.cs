@@ -16,7 +16,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Dossiers;
 
 /// <summary>The stored dossiers and authorities' cases. Only dossiers with pending work stay in memory.</summary>
-internal sealed class DossierProjection : JournalSubscriber
+internal sealed class DossierProjection : JournalSubscriber, IReadModel
 {
     private static readonly EventFilter Ends =
         EventFilter.Kind(TenderGrain.Kind, typeof(ContractNoted), typeof(LotFailed), typeof(ShortlistNotified), typeof(RecordClosed));

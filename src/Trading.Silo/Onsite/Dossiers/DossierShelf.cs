@@ -8,24 +8,26 @@ using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Silo.Complaints;
 using Trading.Silo.Records;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Dossiers;
 
 /// <summary>Makes the parts of dossiers, one at a time, opens them, and says how long they are kept.</summary>
 internal sealed class DossierShelf(
-    DossierProjection index, PaperGatherer gatherer, OfdConverter converter, IDocumentStore documents, IJournal journal, IGrainFactory grains, IStampDesk stamps, RecordOptions centre,
-    ComplaintProjection complaints, InstalledCentres centres, TimeProvider time) : IDossiers, IRetention, IDisposable
+    IConsistentQuery<DossierProjection> index, DisplayQuery<DossierProjection> lists,
+    PaperGatherer gatherer, OfdConverter converter, IDocumentStore documents, IJournal journal, IGrainFactory grains, IStampDesk stamps, RecordOptions centre,
+    IConsistentQuery<ComplaintProjection> complaintQuery, InstalledCentres centres, TimeProvider time) : IDossiers, IRetention, IDisposable
 {
     private readonly SemaphoreSlim _making = new(1, 1);
 
-    public IEnumerable<Dossier> Pending => index.Pending.Select(one => one.Dossier);
+    public IEnumerable<Dossier> Pending => lists.PossiblyStale.Pending.Select(one => one.Dossier);
 
-    public IEnumerable<AuthorityCase> Cases => index.Cases;
+    public IEnumerable<AuthorityCase> Cases => lists.PossiblyStale.Cases;
 
-    public IEnumerable<AuthorityCase> CasesOf(PartyId reader) => index.CasesOf(reader);
+    public IEnumerable<AuthorityCase> CasesOf(PartyId reader) => lists.PossiblyStale.CasesOf(reader);
 
     public Paged<(Dossier Dossier, int Lot)> Find(IReadOnlyCollection<Actor> actors, string search, int page, int size) =>
-        index.Find(centres.All.Select(one => one.Id).Where(id => actors.Any(actor => actor.Serves(id))), search, page, size);
+        lists.PossiblyStale.Find(centres.All.Select(one => one.Id).Where(id => actors.Any(actor => actor.Serves(id))), search, page, size);
 
     public async Task<DossierTasks> Tasks(TenderId tender, LotDossier lot, CancellationToken cancellation = default)
     {
@@ -79,11 +81,11 @@ internal sealed class DossierShelf(
 
     public async ValueTask<Retention> Of(TenderId tender, CancellationToken cancellation = default)
     {
-        await Task.WhenAll(index.CatchUp(cancellation), complaints.CatchUp(cancellation));
+        var (dossiers, complaints) = (await index.Read(cancellation), await complaintQuery.Read(cancellation));
         var now = time.GetUtcNow();
         return new Retention(
             (await GrainOf(tender).Whole()).KeptThrough(),
-            !complaints.OpenOf(tender).IsEmpty || index.CasesOf(tender).Any(one => one.IsOpenAt(now)));
+            !complaints.OpenOf(tender).IsEmpty || dossiers.CasesOf(tender).Any(one => one.IsOpenAt(now)));
     }
 
     /// <summary>Begins the dossier of each lot of a tender that has ended and has none.</summary>
@@ -123,7 +125,6 @@ internal sealed class DossierShelf(
     /// <summary>All papers of a lot, and those that no part holds yet.</summary>
     private async Task<(PaperPile Pile, List<DossierPaper> Unfiled)> Gather(TenderId tender, LotDossier lot, CancellationToken cancellation)
     {
-        await Task.WhenAll(index.CatchUp(cancellation), complaints.CatchUp(cancellation));
         var filed = new HashSet<(DossierFolder?, string, Digest)>();
         foreach (var volume in lot.Volumes)
         {

@@ -1,11 +1,10 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Silo.Records;
-using Trading.Silo.Subscriptions;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Dossiers;
 
@@ -14,30 +13,42 @@ namespace Trading.Silo.Dossiers;
 /// documents. Due work follows from the journal and the clock, so it resumes after a restart.
 /// </summary>
 internal sealed class DossierWorkflow(
-    DossierProjection index, DossierShelf shelf, RecordIndex records, TimeProvider time, ILogger<DossierWorkflow> log) : BackgroundService
+    IConsistentQuery<DossierProjection> dossiers, DossierShelf shelf, RecordIndex records, TimeProvider time, JobScheduler jobs)
+    : BackgroundService
 {
-    /// <summary>In real time: a demonstration's clock may jump.</summary>
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(500);
+    /// <summary>The pause before checking for an outcome that has no event: a published archive or a refused command.</summary>
+    private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(1);
 
     /// <summary>Papers come in bunches: a supplement waits until nothing has happened for so long.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
 
-    private readonly JobRetries _retries = index.Runtime.Jobs.Track("dossiers", log);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Run("dossiers", Execute, stoppingToken);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task Execute(JobRun run)
     {
-        while (true)
+        var index = await dossiers.Read(run.Cancellation);
+        run.AgainOn(index.NextChange);
+        foreach (var progress in index.Pending)
         {
-            List<DossierProgress> pending = index.HasCaughtUp ? [.. index.Pending] : [];
-            _retries.ClearExcept(pending.Select(progress => progress.Dossier.Tender.Value));
-            foreach (var progress in pending)
-            {
-                await Try(progress.Dossier.Tender, () => Serve(progress, stoppingToken), stoppingToken);
-            }
+            var tender = progress.Dossier.Tender.Value;
+            await run.Try(tender, tender, RetryDelay, () => Serve(index, progress, run, run.Cancellation));
+        }
+    }
 
-            await Task.Delay(Look, stoppingToken);
+    private void ScheduleNext(DossierProgress progress, DateTimeOffset now, JobRun run)
+    {
+        run.AgainAt(BeijingDay.Ends(BeijingDay.Of(now)));
+        if (now < progress.ChangedAt + Quiet)
+        {
+            run.AgainAt(progress.ChangedAt + Quiet);
+        }
+
+        if (progress.Dossier.Lots.Any(lot => IsDue(progress, lot, now) || (lot.Stock is { } stock && progress.AwaitsArchive(stock))))
+        {
+            run.AgainAfter(Recheck);
         }
     }
 
@@ -51,9 +62,10 @@ internal sealed class DossierWorkflow(
                     || (progress.AwaitsArchive(stock) && records.Contains(progress.Dossier.Tender)));
     }
 
-    private async Task Serve(DossierProgress progress, CancellationToken cancellation)
+    private async Task Serve(DossierProjection index, DossierProgress progress, JobRun run, CancellationToken cancellation)
     {
         var (tender, now) = (progress.Dossier.Tender, time.GetUtcNow());
+        ScheduleNext(progress, now, run);
         if (!progress.Unbegun.IsEmpty)
         {
             await shelf.Begin(tender, cancellation);
@@ -76,25 +88,6 @@ internal sealed class DossierWorkflow(
             {
                 await shelf.Make(tender, lot.Lot, Actor.Platform, DossierShelf.NewId(), cancellation);
             }
-        }
-    }
-
-    /// <summary>What fails keeps no other dossier waiting.</summary>
-    private async Task Try(TenderId tender, Func<Task> work, CancellationToken cancellation)
-    {
-        if (!_retries.IsDue(tender.Value))
-        {
-            return;
-        }
-
-        try
-        {
-            await work();
-            _retries.Clear(tender.Value);
-        }
-        catch (Exception e) when (!cancellation.IsCancellationRequested)
-        {
-            _retries.RecordFailure(tender.Value, tender.Value, e, RetryDelay);
         }
     }
 }

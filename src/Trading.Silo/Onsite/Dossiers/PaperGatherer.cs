@@ -21,11 +21,13 @@ namespace Trading.Silo.Dossiers;
 
 /// <summary>Asks every part of the centre for what it has of a lot. Of files it takes the digests, and reads none.</summary>
 internal sealed class PaperGatherer(
-    IJournal journal, IGrainFactory grains, IRecords records, DossierProjection index, IDrawRecords drawRecords, IKeptPapers keptPapers, ICards cards, ISeats seats, IActOrigins origins,
-    IRecordings recordings, IGuestStays guests, ComplaintProjection complaints, DocumentIssuer issuer)
+    IJournal journal, IGrainFactory grains, IRecords records, IConsistentQuery<DossierProjection> dossierQuery,
+    IDrawRecords drawRecords, IKeptPapers keptPapers, ICards cards, ISeats seats, IActOrigins origins, IRecordings recordings,
+    IGuestStays guests, IConsistentQuery<ComplaintProjection> complaintQuery, DocumentIssuer issuer)
 {
     public async Task<PaperPile> Gather(TenderId id, LotId lot, CancellationToken cancellation)
     {
+        var (index, complaints) = (await dossierQuery.Read(cancellation), await complaintQuery.Read(cancellation));
         var recorded = await TenderParts.Events(journal, id, cancellation);
         var events = recorded.ConvertAll(EventCodec<TenderEvent>.Instance.Decode);
         var tender = events.Aggregate(Tender.Initial(id.Value), Tender.Evolve);
@@ -54,7 +56,7 @@ internal sealed class PaperGatherer(
         OnsitePapers.AddSources(pile, await origins.Of(id, cancellation));
         OnsitePapers.AddRecordings(pile, await recordings.Of(id));
         OnsitePapers.AddStays(pile, await guests.Of(id));
-        await AddDraws(pile, cancellation);
+        await AddDraws(pile, index, cancellation);
         await AddIssued(pile, cancellation);
         foreach (var (title, isRestricted) in new[] { (DossierPaths.RestrictedRecord, true), (DossierPaths.PublicRecord, false) })
         {
@@ -82,7 +84,7 @@ internal sealed class PaperGatherer(
     }
 
     /// <summary>In the public form, which names nobody who was drawn and did not sit.</summary>
-    private async Task AddDraws(PaperPile pile, CancellationToken cancellation)
+    private async Task AddDraws(PaperPile pile, DossierProjection index, CancellationToken cancellation)
     {
         foreach (var draw in index.DrawsOf(pile.Tender.Id).Where(draw => draw.Lot == pile.Lot.Id))
         {

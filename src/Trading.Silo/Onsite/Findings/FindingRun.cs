@@ -5,12 +5,11 @@ using Trading.Grains.Findings;
 using Trading.Grains.Journal;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
-using Trading.Silo.Cards;
 
 namespace Trading.Silo.Findings;
 
 /// <summary>One look at a tender. A card is raised before its hit is recorded: whoever dies between the two finds the hit again, and its card is there.</summary>
-internal sealed partial class FindingRun(FactGathering gathering, ICards cards, CardProjection cardBook, IGrainFactory grains, IStampDesk stamps, ILogger<FindingRun> log)
+internal sealed partial class FindingRun(FactGathering gathering, ICards cards, IGrainFactory grains, IStampDesk stamps, ILogger<FindingRun> log)
 {
     private static readonly Wording Mended = new("现行的公告、招标文件和登记信息中已经没有这种情形。", "Notice, documents and registration as they are now have this no more.");
 
@@ -48,7 +47,6 @@ internal sealed partial class FindingRun(FactGathering gathering, ICards cards, 
             await grain.Send(ticket, new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)), Actor.Platform, new NoteRuleAnswers(facts.Law.Revision, news, read));
         }
 
-        await cardBook.CatchUp(cancellation);
         var given = facts.Tender.LotsInOrder.Where(CommitteeHints.AreGiven).ToArray();
         foreach (var card in (await cards.Of(tender, cancellation)).Where(card => card.ShownAt is null && given.Any(lot => CommitteeHints.IsFor(card, lot.Id))))
         {

@@ -5,13 +5,14 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Silo.House;
 using Trading.Silo.Outboxes;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Guests;
 
 /// <summary>Creates the automatic records of shared seats, and has one queue for each partner centre.</summary>
 internal sealed class GuestOutbox(
     Partners partners, GuestDirectory directory, IServiceProvider services, IHostApplicationLifetime application,
-    TimeProvider clock) : IOutbox, IGuestOutbox
+    TimeProvider clock, JobScheduler jobs) : IOutbox, IGuestOutbox
 {
     /// <summary>Days after a booking during which late recordings and arrivals are still reported.</summary>
     public const int DaysWatched = 7;
@@ -20,7 +21,7 @@ internal sealed class GuestOutbox(
     public const int DaysSent = 90;
 
     /// <summary>In real time, because a demo's clock jumps.</summary>
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, PartnerQueue> _queues = partners.All.ToDictionary(
         partner => partner.Address, partner => ActivatorUtilities.CreateInstance<PartnerQueue>(services, partner));
@@ -33,25 +34,30 @@ internal sealed class GuestOutbox(
     public async Task Watch(Action<OutboxQueue> wake, CancellationToken cancellation)
     {
         await application.Started(cancellation);
-        while (_queues.Count > 0)
+        if (_queues.Count > 0)
         {
-            var today = BeijingDay.Of(clock.GetUtcNow());
-            var stays = await directory.Since(today.AddDays(-DaysSent));
-            foreach (var stay in stays.Where(one => one.Records.Any(record => record.Waits())))
-            {
-                if (_queues.TryGetValue(stay.Partner(), out var queue))
-                {
-                    wake(queue);
-                }
-            }
-
-            foreach (var stay in stays.Where(
-                one => one.Id.Day() >= today.AddDays(-DaysWatched) || one is { Arrivals.IsEmpty: false, Held: null }))
-            {
-                await _steps.Value.Of(stay, cancellation);
-            }
-
-            await Task.Delay(PollInterval, cancellation);
+            await jobs.Run("shared-seats", run => Execute(run, wake), cancellation);
         }
+    }
+
+    private async Task Execute(JobRun run, Action<OutboxQueue> wake)
+    {
+        var today = BeijingDay.Of(clock.GetUtcNow());
+        var stays = await directory.Since(today.AddDays(-DaysSent));
+        foreach (var stay in stays.Where(one => one.Records.Any(record => record.Waits())))
+        {
+            if (_queues.TryGetValue(stay.Partner(), out var queue))
+            {
+                wake(queue);
+            }
+        }
+
+        foreach (var stay in stays.Where(
+            one => one.Id.Day() >= today.AddDays(-DaysWatched) || one is { Arrivals.IsEmpty: false, Held: null }))
+        {
+            await run.Try($"{stay.Id}", stay.Partner(), Interval, () => _steps.Value.Of(stay, run.Cancellation));
+        }
+
+        run.AgainAfter(Interval);
     }
 }

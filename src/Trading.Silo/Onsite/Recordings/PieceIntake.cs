@@ -17,7 +17,8 @@ public sealed record RecordingCentre(Certificate Certificate, ISm2PrivateKey Key
 
 /// <summary>The way of a piece, from a seat or a camera: checked, stored, and only then recorded.</summary>
 internal sealed class PieceIntake(
-    IGrainFactory grains, IStampDesk stamps, ISeats seats, InstalledCentres centres, RecordingStore store, RecordingCentre own, RecordingOptions options, TimeProvider time)
+    IGrainFactory grains, IStampDesk stamps, ISeats seats, InstalledCentres centres, RecordingStore store, RecordingCentre own, RecordingOptions options,
+    IConsistentQuery<RecordingProjection> usage, TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, bool> _asked = [];
 
@@ -80,6 +81,12 @@ internal sealed class PieceIntake(
         if (state.Find(piece.Sm3) is { } before)
         {
             return (before.Piece, null);
+        }
+
+        if (options.Capacity > 0)
+        {
+            // The store compares its capacity with this projection's total.
+            await usage.Read(cancellation);
         }
 
         var refusal = Foresee(state, command)

@@ -2,14 +2,15 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Silo.AtRest;
-using Trading.Silo.Faults;
 using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Recordings;
 
 /// <summary>Checks that every recording segment in the journal has its file.</summary>
 internal sealed partial class RecordingMonitor(
-    SiloOptions options, SqlJournal journal, IAtRestKey key, ILogger<RecordingMonitor> log) : BackgroundService, IHealthCheck
+    SiloOptions options, SqlJournal journal, IAtRestKey key, JobScheduler jobs, ILogger<RecordingMonitor> log)
+    : BackgroundService, IHealthCheck
 {
     private static readonly TimeSpan WhileComplete = TimeSpan.FromHours(6);
     private static readonly TimeSpan WhileMissing = TimeSpan.FromMinutes(5);
@@ -35,29 +36,17 @@ internal sealed partial class RecordingMonitor(
         _missing = missing;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (true)
-        {
-            var delay = WhileMissing;
-            try
-            {
-                Check(stoppingToken);
-                delay = _missing == 0 ? WhileComplete : WhileMissing;
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                Failed(log, e.Message, Defect.Of(e));
-            }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Run("missing-recordings", Execute, stoppingToken);
 
-            await Task.Delay(delay, options.MachineTime, stoppingToken).ConfigureAwait(false);
-        }
+    private Task Execute(JobRun run)
+    {
+        Check(run.Cancellation);
+        run.AgainAfter(_missing == 0 ? WhileComplete : WhileMissing);
+        return Task.CompletedTask;
     }
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "{Count} recording segments are missing from {Folder}. Mount the folder or copy them from a backup.")]
     private static partial void Missing(ILogger log, int count, string folder);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The check for missing recordings failed and will retry: {Cause}")]
-    private static partial void Failed(ILogger log, string cause, Exception? defect);
 }

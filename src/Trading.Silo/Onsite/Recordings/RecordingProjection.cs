@@ -7,7 +7,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Recordings;
 
 /// <summary>The stored summary of each tender's recordings, without pieces or envelopes.</summary>
-internal sealed class RecordingProjection : JournalSubscriber
+internal sealed class RecordingProjection : JournalSubscriber, IReadModel
 {
     private const string Only = "only";
 

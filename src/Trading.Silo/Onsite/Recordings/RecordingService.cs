@@ -1,21 +1,22 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Trading.Grains.Recordings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Workstations;
 using Trading.Proofs.Primitives;
-using Trading.Silo.Faults;
+using Trading.Silo.Schedules;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Recordings;
 
 /// <summary>Receives and lists recordings, and monitors their store and the cameras' folder.</summary>
-internal sealed partial class RecordingService(
-    IGrainFactory grains, ISeats seats, RecordingProjection index, RecordingStore store, PieceIntake intake, CameraInbox inbox,
-    RecordingOptions options, TimeProvider time, ILogger<RecordingService> log) : BackgroundService, IRecordingDesk, IRecordings
+internal sealed class RecordingService(
+    IGrainFactory grains, ISeats seats, IConsistentQuery<RecordingProjection> index, DisplayQuery<RecordingProjection> lists,
+    RecordingStore store, PieceIntake intake, CameraInbox inbox, RecordingOptions options, TimeProvider time, JobScheduler jobs)
+    : BackgroundService, IRecordingDesk, IRecordings
 {
-    public KeeperBook Book => index.Book;
+    public KeeperBook Book => lists.PossiblyStale.Book;
 
     public RecordingStoreState Store => store.State;
 
@@ -23,11 +24,11 @@ internal sealed partial class RecordingService(
 
     public bool IsInboxAway => inbox.IsAway;
 
-    public RecordedTender? Find(TenderId tender) => index.Find(tender);
+    public RecordedTender? Find(TenderId tender) => lists.PossiblyStale.Find(tender);
 
-    public IEnumerable<RecordedTender> Latest(CentreId? centre, int count) => index.Latest(centre, count);
+    public IEnumerable<RecordedTender> Latest(CentreId? centre, int count) => lists.PossiblyStale.Latest(centre, count);
 
-    public IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current) => index.AwaitingKeepers(centre, current);
+    public IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current) => lists.PossiblyStale.AwaitingKeepers(centre, current);
 
     public bool WantsKeepers(CentreId? centre) => Book.Of(centre) is null && intake.HasAskedForKeepers(centre);
 
@@ -43,44 +44,19 @@ internal sealed partial class RecordingService(
 
     public Stream? Sealed(Digest piece) => store.Open(piece);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        jobs.Every("recordings", options.Interval, CheckFolders, stoppingToken, startNow: true);
+
+    private async Task CheckFolders(CancellationToken cancellation)
     {
-        for (Type? logged = null; ; await Task.Delay(TimeSpan.FromSeconds(1), stoppingToken))
+        if (!(await index.Read(cancellation)).Book.Appointed.IsEmpty)
         {
-            try
-            {
-                await index.CatchUp(stoppingToken);
-                await Watch(stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                if (logged != e.GetType())
-                {
-                    logged = e.GetType();
-                    WatchFailed(log, e.Message, Defect.Of(e));
-                }
-            }
+            store.Look();
         }
-    }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Checking the recording store failed and will be retried: {Cause}")]
-    private static partial void WatchFailed(ILogger log, string cause, Exception? defect);
-
-    private async Task Watch(CancellationToken cancellation)
-    {
-        while (true)
+        if (options.Inbox.Length > 0)
         {
-            if (!Book.Appointed.IsEmpty)
-            {
-                store.Look();
-            }
-
-            if (options.Inbox.Length > 0)
-            {
-                await inbox.Look(cancellation);
-            }
-
-            await Task.Delay(options.Interval, cancellation);
+            await inbox.Look(cancellation);
         }
     }
 

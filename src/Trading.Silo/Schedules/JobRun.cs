@@ -1,0 +1,59 @@
+using Trading.Grains.Shell;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Schedules;
+
+/// <summary>One run of a background job. The job names its triggers here, and the first to fire starts the next run.</summary>
+internal sealed class JobRun(JobRetries retries, CancellationToken cancellation)
+{
+    public static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    public CancellationToken Cancellation => cancellation;
+
+    public List<Task> Signals { get; } = [];
+
+    public TimeSpan? Delay { get; private set; }
+
+    public DateTimeOffset? DueAt { get; private set; }
+
+    /// <summary>The keys of the items that still need a retry.</summary>
+    public List<string> Failed { get; } = [];
+
+    /// <summary>Runs again when a signal completes. Take the signal before reading the data that it announces.</summary>
+    public void AgainOn(Task signal) => Signals.Add(signal);
+
+    /// <summary>Runs again after a pause in real time.</summary>
+    public void AgainAfter(TimeSpan delay) => Delay = Delay < delay ? Delay : delay;
+
+    /// <summary>Runs again when the centre's clock, which can jump, reaches an instant.</summary>
+    public void AgainAt(DateTimeOffset instant) => DueAt = DueAt < instant ? DueAt : instant;
+
+    /// <summary>Processes one item with its own backoff, so that its failure does not block the other items.</summary>
+    /// <param name="subject">Shown to the operator. It must not identify a bidder or an expert.</param>
+    /// <param name="firstDelay">The first retry delay, or zero to retry at the job's next regular run.</param>
+    /// <returns>Whether the item ran and succeeded.</returns>
+    public async Task<bool> Try(string key, string subject, TimeSpan firstDelay, Func<Task> work)
+    {
+        try
+        {
+            if (retries.IsDue(key))
+            {
+                await work();
+                retries.Clear(key);
+                return true;
+            }
+        }
+        catch (Exception e) when (!cancellation.IsCancellationRequested)
+        {
+            retries.RecordFailure(key, subject, e, e is ReadModelBehindException ? RetryDelay : firstDelay);
+        }
+
+        Failed.Add(key);
+        if (firstDelay > TimeSpan.Zero)
+        {
+            AgainAfter(retries.Remaining(key));
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,107 @@
+using Microsoft.Extensions.Logging;
+using Trading.Silo.Storage;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Schedules;
+
+/// <summary>
+/// Runs background jobs on Quartz triggers and signals, and reports their failures to job health. The runs of one job
+/// never overlap. They take no slot of Quartz's pool, so a slow job cannot delay the public log or the health checks.
+/// </summary>
+public sealed class JobScheduler
+{
+    private const string WholeJob = "";
+
+    /// <summary>A jump of the centre's clock raises no signal, and is noticed within this time.</summary>
+    private static readonly TimeSpan ClockCheck = TimeSpan.FromMilliseconds(500);
+    private static long _triggers;
+
+    private readonly QuartzJobs _quartz;
+    private readonly TimeProvider _clock;
+    private readonly FailingJobs _failing;
+    private readonly ILogger _log;
+
+    public JobScheduler(QuartzJobs quartz, TimeProvider clock, SubscriptionRuntime runtime)
+        : this(quartz, clock, runtime.Jobs, runtime.Logs.CreateLogger<JobScheduler>())
+    {
+    }
+
+    internal JobScheduler(QuartzJobs quartz, TimeProvider clock, FailingJobs failing, ILogger log) =>
+        (_quartz, _clock, _failing, _log) = (quartz, clock, failing, log);
+
+    /// <summary>Runs a job until cancelled, with a pause before each run.</summary>
+    /// <param name="startNow">Whether to skip the first pause.</param>
+    internal Task Every(
+        string name, TimeSpan pause, Func<CancellationToken, Task> work, CancellationToken cancellation, bool startNow = false) => Run(
+        name,
+        run =>
+        {
+            run.AgainAfter(pause);
+            return Interlocked.Exchange(ref startNow, true) ? work(cancellation) : Task.CompletedTask;
+        },
+        cancellation);
+
+    /// <summary>Runs a job now, and then on the triggers that each run names. A run that throws is retried with backoff.</summary>
+    /// <param name="debounce">The delay between a trigger and the run, in which further signals are merged.</param>
+    internal async Task Run(string name, Func<JobRun, Task> work, CancellationToken cancellation, TimeSpan debounce = default)
+    {
+        var retryRequested = new Pulse();
+        var retries = _failing.Track(name, _log, _ => retryRequested.Beat());
+        try
+        {
+            while (!cancellation.IsCancellationRequested)
+            {
+                var (run, retry) = (new JobRun(retries, cancellation), retryRequested.Next);
+                try
+                {
+                    await work(run);
+                    retries.ClearExcept(run.Failed);
+                }
+                catch (Exception e) when (!cancellation.IsCancellationRequested)
+                {
+                    run = new JobRun(retries, cancellation);
+                    run.AgainAfter(retries.RecordFailure(WholeJob, name, e, JobRun.RetryDelay));
+                }
+
+                run.AgainOn(retry);
+                await UntilTriggered(run);
+                await Until(_quartz.Now + debounce, [], cancellation);
+            }
+        }
+        catch (Exception) when (cancellation.IsCancellationRequested)
+        {
+            // The node is stopping. Jobs find their work again at the next start.
+        }
+    }
+
+    private async Task UntilTriggered(JobRun run)
+    {
+        var end = _quartz.Now + run.Delay;
+        do
+        {
+            var check = _quartz.Now + ClockCheck;
+            await Until(run.DueAt is null || end < check ? end : check, run.Signals, run.Cancellation);
+        }
+        while (!(run.Signals.Exists(signal => signal.IsCompleted) || _quartz.Now >= end || _clock.GetUtcNow() >= run.DueAt));
+    }
+
+    private async Task Until(DateTimeOffset? end, List<Task> signals, CancellationToken cancellation)
+    {
+        if (end is not { } at)
+        {
+            await Task.WhenAny(signals).WaitAsync(cancellation);
+        }
+        else if (at > _quartz.Now)
+        {
+            var (fired, trigger) = (new Pulse(), FormattableString.Invariant($"job-{Interlocked.Increment(ref _triggers)}"));
+            var triggered = Task.WhenAny([fired.Next, .. signals]);
+            await _quartz.Once(trigger, at, () =>
+            {
+                fired.Beat();
+                return Task.CompletedTask;
+            });
+            await triggered.WaitAsync(cancellation);
+            await _quartz.Cancel(trigger);
+        }
+    }
+}

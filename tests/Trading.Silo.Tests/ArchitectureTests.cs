@@ -1,0 +1,112 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using Trading.Grains.Shell;
+using Trading.Silo.Projections;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Tests;
+
+/// <summary>Keeps polling loops and decisions on stale data out of Silo and Grains.</summary>
+public sealed class ArchitectureTests
+{
+    private static readonly Type[] Types = [.. typeof(Subscription).Assembly.GetTypes(), .. typeof(IReadModel).Assembly.GetTypes()];
+
+    /// <summary>Interfaces of subscriptions that return no rows, or wait for the journal themselves.</summary>
+    private static readonly string[] SafeInterfaces =
+        ["ILawBook", "ILogStamps", "IKeptPapers", "ITimerScheduler", "ITimerPlan", "ITimerHandler"];
+
+    private static readonly string[] DirectReaders =
+    [
+        // Parts of the subscription that they name, or read models whose Reflects covers it.
+        "WorkQueue(JournalSubscriber)", "ReadTable`1(JournalSubscriber)", "AuctionIndex(AuctionRooms)",
+        "SupervisedTenders(RunningTenders)", "DestinationQueue(DestinationProjection)", "SubjectSender(DestinationProjection)",
+
+        // The feed waits in FeedProjection.CaughtUp, which has its own refusal code.
+        "FeedDesk(FeedProjection)", "Subscribers(FeedProjection)", "PartyTenders(FeedProjection)",
+        "WebhookDesk(FeedProjection)", "WebhookOutbox(FeedProjection)",
+
+        // These read the stream to its end, or only prompt a grain that checks the deadline itself.
+        "ListCreditSource(ICreditLists)", "FrameworkWorkflow(FrameworkProjection)",
+        "AuctionClosingService(AuctionRooms)", "AuctionClosingService(AuctionIndex)",
+    ];
+
+    private static IEnumerable<(Type Service, Type Dependency)> Injections =>
+        from type in Types
+        where !type.IsNestedPrivate
+        from constructor in type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+        from parameter in constructor.GetParameters()
+        select (type, parameter.ParameterType);
+
+    [Fact]
+    public void Services_reach_other_subscriptions_only_through_queries()
+    {
+        var lagging = Types.Where(type => type.IsAssignableTo(typeof(Subscription)) || type.IsAssignableTo(typeof(IReadModel)))
+            .SelectMany(type => type.GetInterfaces().Append(type)).Intersect(Types)
+            .Where(type => !SafeInterfaces.Contains(type.Name)).ToHashSet();
+
+        AssertOnly(
+            DirectReaders,
+            from one in Injections
+            where !Is(one.Dependency, typeof(IConsistentQuery<>)) && !Is(one.Dependency, typeof(DisplayQuery<>))
+            where one.Dependency != typeof(ProjectionRunner) || !one.Service.IsAssignableTo(typeof(IReadModel))
+            from model in one.Dependency.GenericTypeArguments.Append(one.Dependency).Where(lagging.Contains)
+            select $"{one.Service.Name}({model.Name})");
+    }
+
+    [Fact]
+    public void Only_services_with_lists_for_pages_read_stale_rows() => AssertOnly(
+        ["CardDesk", "DossierShelf", "DrawService", "RecordingService"],
+        Injections.Where(one => Is(one.Dependency, typeof(DisplayQuery<>))).Select(one => one.Service.Name));
+
+    [Fact]
+    public void No_request_waits_for_a_subscription_without_a_time_limit() => AssertOnly(
+        [
+            // With their own time limit.
+            "FeedProjection", "PartyTenders", "ReadModelBarrier",
+
+            // Once, at startup.
+            "DestinationQueue", "SupervisedTenders", "FrameworkWorkflow",
+        ],
+        FilesWith(@"(await|=>).*\bCatchUp\("));
+
+    [Fact]
+    public void Background_work_uses_the_job_scheduler_instead_of_its_own_timer() => AssertOnly(
+        [
+            // Leadership must not depend on the scheduler.
+            "LeaseHeartbeat", "LeadWatch",
+
+            // Backoff before a retry.
+            "Subscription", "OutboxDispatcher", "MessageBacklog", "SubjectSender", "TenderLook", "PostgresListener", "SqliteFile",
+
+            // One delay that merges a burst of changes.
+            "FeedDesk", "StampedActs",
+
+            // Deadlines and the clock.
+            "TimerScheduler", "AuctionClosingService", "FrameworkWorkflow", "ClockWatch",
+        ],
+        FilesWith(@"Task\.Delay\((?!Timeout\.Infinite)|PeriodicTimer|new Timer\(|\.CreateTimer\((?!callback)"));
+
+    private static bool Is(Type type, Type generic) => type.IsGenericType && type.GetGenericTypeDefinition() == generic;
+
+    private static void AssertOnly(string[] allowed, IEnumerable<string> found)
+    {
+        Assert.NotEmpty(found);
+        Assert.Empty(found.Except(allowed));
+    }
+
+    private static List<string> FilesWith(string pattern)
+    {
+        var root = new DirectoryInfo(AppContext.BaseDirectory);
+        while (!File.Exists(Path.Combine(root.FullName, "Trading.sln")))
+        {
+            root = root.Parent!;
+        }
+
+        return
+        [
+            .. from file in Directory.EnumerateFiles(Path.Combine(root.FullName, "src", "Trading.Silo"), "*.cs", SearchOption.AllDirectories)
+               where Regex.IsMatch(File.ReadAllText(file), pattern)
+               select Path.GetFileNameWithoutExtension(file),
+        ];
+    }
+}

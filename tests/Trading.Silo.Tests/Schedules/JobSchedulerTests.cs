@@ -1,0 +1,113 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
+using Trading.Silo.Schedules;
+using Trading.Silo.Storage;
+using Trading.Silo.Subscriptions;
+using Trading.Silo.Tests.Subscriptions;
+
+namespace Trading.Silo.Tests.Schedules;
+
+public sealed class JobSchedulerTests : IAsyncLifetime, IDisposable
+{
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    private readonly TestClock _centre = new();
+    private readonly AdjustableTime _machine = new();
+    private readonly FailingJobs _failing = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Channel<DateTimeOffset> _runs = Channel.CreateUnbounded<DateTimeOffset>();
+    private readonly QuartzJobs _quartz;
+    private readonly JobScheduler _jobs;
+    private Task _running = Task.CompletedTask;
+
+    public JobSchedulerTests()
+    {
+        _quartz = new QuartzJobs(new MonotonicTime(_machine), new NudgeOptions { AtOnce = 1 });
+        _jobs = new JobScheduler(_quartz, _centre, _failing, NullLogger.Instance);
+    }
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _running;
+        await _quartz.DisposeAsync();
+    }
+
+    public void Dispose() => _stop.Dispose();
+
+    [Fact]
+    public async Task A_recurring_job_continues_beside_a_stalled_one_while_the_system_clock_runs_backwards()
+    {
+        var pause = TimeSpan.FromMilliseconds(10);
+        _running = Task.WhenAll(
+            _jobs.Every("stalled", pause, cancellation => Task.Delay(Timeout.Infinite, cancellation), _stop.Token),
+            _jobs.Every("regular", pause, _ => RecordRun(), _stop.Token));
+
+        for (var i = 0; i < 5; i++)
+        {
+            await NextRun();
+            _machine.DaysBack++;
+        }
+
+        Assert.Empty(_failing.List());
+    }
+
+    [Fact]
+    public async Task A_job_sleeps_until_its_signal_or_until_the_centres_clock_jumps_to_its_time()
+    {
+        var (changed, start) = (new Pulse(), _centre.GetUtcNow());
+        _running = _jobs.Run(
+            "job",
+            run =>
+            {
+                run.AgainOn(changed.Next);
+                run.AgainAt(_centre.GetUtcNow() + Hour);
+                run.AgainAt(_centre.GetUtcNow() + (2 * Hour));
+                return RecordRun();
+            },
+            _stop.Token);
+        Assert.Equal(start, await NextRun());
+
+        _centre.Advance(Hour);
+        Assert.Equal(start + Hour, await NextRun());
+
+        _centre.Advance(Hour / 2);
+        changed.Beat();
+        Assert.Equal(start + (1.5 * Hour), await NextRun());
+    }
+
+    [Theory]
+    [InlineData("job")]
+    [InlineData("T-1")]
+    public async Task A_failing_job_or_item_is_listed_until_a_retry_succeeds(string subject)
+    {
+        var isBroken = true;
+        Task Work() => Volatile.Read(ref isBroken) ? throw new IOException() : Task.CompletedTask;
+        _running = _jobs.Run("job", run => subject == "job" ? Work() : run.Try("key", subject, Hour, Work), _stop.Token);
+
+        await RetryUntil(listed: 1);
+        Assert.Equal([("job", subject)], _failing.List().Select(job => (job.Queue, job.Subject)));
+
+        Volatile.Write(ref isBroken, false);
+        await RetryUntil(listed: 0);
+    }
+
+    private Task RetryUntil(int listed) => Tally.Until(() =>
+    {
+        _failing.RetryNow();
+        return _failing.List().Length == listed;
+    });
+
+    private Task RecordRun() => _runs.Writer.WriteAsync(_centre.GetUtcNow()).AsTask();
+
+    private Task<DateTimeOffset> NextRun() => _runs.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+
+    private sealed class AdjustableTime : TimeProvider
+    {
+        public int DaysBack { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(-DaysBack);
+    }
+}
