@@ -47,7 +47,6 @@ using Trading.Silo.Log;
 using Trading.Silo.Notifications;
 using Trading.Silo.Openings;
 using Trading.Silo.Origins;
-using Trading.Silo.ReadModels;
 using Trading.Silo.Recordings;
 using Trading.Silo.Records;
 using Trading.Silo.Revocations;

@@ -2,7 +2,6 @@ using Trading.Silo;
 using Trading.Silo.Auctions;
 using Trading.Silo.Engines;
 using Trading.Silo.Leases;
-using Trading.Silo.ReadModels;
 using Trading.Web.Auctions;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;

@@ -10,8 +10,8 @@ using Trading.Proofs.Certificates;
 using Trading.Proofs.Draws;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Sealing;
-using Trading.Silo.Desks;
 using Trading.Silo.House;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Draws;
 

@@ -7,8 +7,8 @@ using Trading.Grains.Rounds;
 using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Silo.Desks;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Draws;
 

@@ -4,8 +4,8 @@ using Trading.Grains.Rounds;
 using Trading.Grains.Schedules;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
-using Trading.Silo.Desks;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Draws;
 

@@ -6,7 +6,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Silo.Desks;
+using Trading.Silo.Tenders;
 using static Trading.Grains.Selections.SelectionCommand;
 
 namespace Trading.Silo.Selections;

@@ -5,8 +5,9 @@ using Trading.Grains.Rounds;
 using Trading.Grains.Schedules;
 using Trading.Grains.Selections;
 using Trading.Proofs.Draws;
-using Trading.Silo.Desks;
+using Trading.Silo.Draws;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Selections;
 

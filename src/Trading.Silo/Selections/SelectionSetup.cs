@@ -2,8 +2,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Schedules;
 using Trading.Grains.Selections;
 using Trading.Grains.Tenders;
-using Trading.Silo.Desks;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Selections;
 

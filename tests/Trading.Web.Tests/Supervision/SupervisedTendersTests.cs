@@ -2,7 +2,7 @@ using System.Text.Json;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Silo.ReadModels;
+using Trading.Silo.Tenders;
 using Trading.Silo.Tests;
 using Trading.Web.Departments;
 using Trading.Web.Supervision;

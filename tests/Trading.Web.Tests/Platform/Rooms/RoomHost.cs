@@ -7,7 +7,7 @@ using Trading.Grains.Frameworks;
 using Trading.Grains.Selections;
 using Trading.Grains.Settings;
 using Trading.Grains.Tenders;
-using Trading.Silo.ReadModels;
+using Trading.Silo;
 using Trading.Silo.Subscriptions;
 using Trading.Web.Rooms;
 using Trading.Web.Tenders;

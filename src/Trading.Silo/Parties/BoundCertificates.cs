@@ -5,7 +5,7 @@ using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Parties;
 
 /// <summary>Index of reception's bindings, by which login finds the organisation of a certificate without a credit code.</summary>
 public sealed class BoundCertificates : VisibleEventProjection, IBoundCertificates

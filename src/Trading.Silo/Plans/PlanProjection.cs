@@ -5,7 +5,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Plans;
 
 /// <summary>The public lists of 采购意向 and 招标计划, each with the tenders that followed it.</summary>
 public sealed class PlanProjection : VisibleEventProjection, IPlans

@@ -1,7 +1,6 @@
 using Trading.Grains.Journal;
-using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Subscriptions;
 
 /// <summary>A read model of events that are visible when they are recorded.</summary>
 public abstract class VisibleEventProjection(SubscriptionRuntime runtime, string name, int version, EventFilter filter)

@@ -4,7 +4,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Tenders;
 
 /// <summary>The publicities of single sources, which come before any notice and so stand in no list of notices. Made of public events alone.</summary>
 public sealed class SourcePublicities : VisibleEventProjection, ISourcePublicities

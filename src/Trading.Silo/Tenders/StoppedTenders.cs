@@ -4,7 +4,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.Desks;
+namespace Trading.Silo.Tenders;
 
 /// <summary>暂停: which tenders their authorities have stopped, for what is done for a tender in streams of its own.</summary>
 internal sealed class StoppedTenders : JournalSubscriber, IReadModel

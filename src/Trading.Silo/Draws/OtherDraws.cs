@@ -8,7 +8,7 @@ using Trading.Proofs.Draws;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Draws;
 
 /// <summary>
 /// Draws that are part of something else, by the same three rounds: coefficients at openings, the first of tied bids and of invitees, and lots at auctions.

@@ -4,7 +4,7 @@ using Trading.Grains.Experts;
 using Trading.Grains.Journal;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Draws;
 
 /// <summary>The numbers of experts that pools publish each month, the last of each pool; from public events alone.</summary>
 public sealed class PoolFigures : VisibleEventProjection, IPoolFigures

@@ -8,9 +8,15 @@ using Trading.Grains.Parties;
 using Trading.Grains.Plans;
 using Trading.Grains.Tenders;
 using Trading.Silo.Clearings;
+using Trading.Silo.Collusion;
+using Trading.Silo.Draws;
+using Trading.Silo.OfficeScores;
+using Trading.Silo.Parties;
+using Trading.Silo.Plans;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo;
 
 /// <summary>Registers the subscriptions that pages and live rooms read through ports.</summary>
 public static class ReadModelSetup

@@ -6,7 +6,7 @@ using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Parties;
 
 /// <summary>
 /// The experts who registered here, by their platform numbers, from public events alone. Whether one is an expert still is asked

@@ -3,7 +3,7 @@ using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Parties;
 
 /// <summary>Parties that registered or changed of late: where somebody may wait for a role. Made of public events alone.</summary>
 public sealed class NewPeople : VisibleEventProjection, INewPeople

@@ -3,7 +3,7 @@ using Trading.Grains.Journal;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Tenders;
 
 /// <summary>
 /// The registered tenders in which something may still be to do: where desks look for tasks. Made of public events alone, and it

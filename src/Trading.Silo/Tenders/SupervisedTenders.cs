@@ -6,7 +6,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Tenders;
 
 /// <summary>
 /// Every tender in which something is still to come, folded from its visible events with the grain's own Evolve: what a
