@@ -4,7 +4,7 @@ using Trading.Grains.Cards;
 namespace Trading.Application.Onsite.Cards;
 
 /// <summary>Looks up whether a suspension that the authority reports has been ordered.</summary>
-internal sealed class RespondToCardHandler(IGrainFactory grains, ICardMatters matters)
+internal sealed class RespondToCardHandler(ICards cards, ICardMatters matters)
     : ICommandHandler<AuthorityWord, RespondToCard>
 {
     public async Task<RespondToCard> Prepare(CommandContext context, AuthorityWord request, CancellationToken cancellation)
@@ -14,7 +14,7 @@ internal sealed class RespondToCardHandler(IGrainFactory grains, ICardMatters ma
             return new RespondToCard(request);
         }
 
-        var card = await grains.GetGrain<ICardGrain>(context.Key).Read();
+        var card = (await cards.Find(CardId.Create(context.Key), cancellation))!;
         var tender = (await matters.Find(card.Finding.Tender, null, cancellation))!;
         return new RespondToCard(request) { IsOrdered = tender.Stops.Any(stop => stop.Ordered.Notice == request.Text) };
     }

@@ -10,15 +10,9 @@ public interface ICardGrain : IDecidingGrain<CardCommand>
 {
     /// <summary>The kind of its streams.</summary>
     const string Kind = "card";
-
-    [AlwaysInterleave]
-    Task<Card> Read();
 }
 
-public sealed class CardGrain(GrainServices services) : DecidingGrain<Card, CardCommand, CardEvent, CardRules>(services, ICardGrain.Kind), ICardGrain
-{
-    public Task<Card> Read() => Task.FromResult(State);
-}
+public sealed class CardGrain(GrainServices services) : DecidingGrain<Card, CardCommand, CardEvent, CardRules>(services, ICardGrain.Kind), ICardGrain;
 
 /// <summary>What is asked of every act on a card, and what several commands do alike.</summary>
 public sealed class CardRules : IDecider<Card, CardCommand, CardEvent>

@@ -14,7 +14,7 @@ using Trading.Grains.Tenders;
 using Trading.Silo.Journal;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Collusion;
 
 /// <summary>
 /// Keeps one row for each opened lot, indexed by centre and participant. Events only queue a lot; a job then computes
@@ -57,6 +57,12 @@ internal sealed class OpenedLots : JournalSubscriber, IOpenedLots
 
     public ImmutableArray<OpenedLot> Market(TransactionKind kind, IEnumerable<CentreId?> centres, int count) =>
         _lots.PageOf(centres.Select(centre => TermOf(centre, kind)), OrderOf, 1, count).Rows;
+
+    internal override async Task Reflects(long position, CancellationToken cancellation)
+    {
+        await CaughtUp(position, cancellation);
+        await _due.Attempted(cancellation);
+    }
 
     protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {
