@@ -15,6 +15,16 @@ public abstract class FaultPoints
     /// <summary>A subscription is about to process a page of events. A test can hold it here.</summary>
     public virtual Task BeforePage(string subscription, CancellationToken cancellation) => Task.CompletedTask;
 
+    /// <summary>A decision is about to wait for a read model. A test can throw here, as a rebuild does.</summary>
+    public virtual void BeforeWait(string subscription)
+    {
+    }
+
+    /// <summary>A read model's rows are about to be read.</summary>
+    public virtual void BeforeRead(string subscription)
+    {
+    }
+
     private sealed class Quiet : FaultPoints
     {
         public override void At(string point)

@@ -58,7 +58,11 @@ public sealed class ProjectionRunner : Subscription
         new(runtime, path, [new ActProjection()], new AuditMask(runtime.Journal), EventFilter.All, key);
 
     /// <summary>Reads from the read models.</summary>
-    public T Read<T>(Func<SqliteConnection, T> query) => _file.Snapshot(connection => query((SqliteConnection)connection));
+    public T Read<T>(Func<SqliteConnection, T> query)
+    {
+        Runtime.Faults.BeforeRead(Name);
+        return _file.Snapshot(connection => query((SqliteConnection)connection));
+    }
 
     /// <summary>
     /// Throws all read models away and makes them anew from the first event on, up to what is durable now. For a node that is

@@ -94,6 +94,7 @@ public abstract class JournalSubscriber : Subscription
     /// <summary>Loads the checkpoint and the open rows on first use.</summary>
     internal void Load()
     {
+        Runtime.Faults.BeforeRead(Name);
         if (_isLoaded)
         {
             return;

@@ -85,6 +85,7 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <exception cref="ReadModelBehindException">The subscription is rebuilding, or did not catch up in time.</exception>
     internal async Task RequireCurrent(CancellationToken cancellation)
     {
+        Runtime.Faults.BeforeWait(Name);
         if (IsRebuilding)
         {
             throw new ReadModelBehindException(Name);

@@ -22,13 +22,17 @@ internal sealed class DemoNodes(DemoOptions options, DemoClock clock)
     /// <summary>The later wins: a limit that the command line names holds.</summary>
     private string[] Common => [.. options.HasLimits ? [] : Unlimited, .. LongSessions, NoReserve, .. options.Rest, "--database", options.Database ?? ""];
 
-    public WebApplication Lead(DemoGuide guide, DemoRobots robots) => Centre.Build(
+    public WebApplication Lead(DemoGuide guide, DemoRobots robots, IDemoWatcher? watcher = null) => Centre.Build(
         [
             .. Common, .. Own(options.IsJoined ? LeadUrl : options.Url, options.Data), "--ForwardedHeaders_Enabled", $"{options.IsJoined}",
             .. options.IsJoined ? ["--Engine:Port=11111"] : Array.Empty<string>(),
         ],
         clock,
-        builder => DemoSignIn.Register(builder.Services, guide).AddSingleton<IUncounted>(robots));
+        builder =>
+        {
+            DemoSignIn.Register(builder.Services, guide).AddSingleton<IUncounted>(robots);
+            watcher?.Configure(builder.Services);
+        });
 
     /// <summary>Starts the second node, once the one that leads runs; null where there is none.</summary>
     public async Task<WebApplication?> Join()

@@ -39,7 +39,7 @@ internal static class DemoPlay
         var guide = new DemoGuide(story);
         using var robots = new DemoRobots();
         var nodes = new DemoNodes(options, clock);
-        await using var centre = nodes.Lead(guide, robots);
+        await using var centre = nodes.Lead(guide, robots, watcher);
         using var end = new NodeEnd(centre);
         if (!await end.Start())
         {

@@ -1,4 +1,6 @@
 using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using Trading.Application.Pipeline;
 using Trading.Grains.Shell;
 
@@ -18,4 +20,15 @@ public sealed class ApplicationLayerTests
         from parameter in type.GetConstructors().SelectMany(constructor => constructor.GetParameters())
         where parameter.ParameterType.IsAssignableTo(typeof(IReadModel)) || parameter.ParameterType == typeof(IServiceProvider)
         select $"{type.Name}({parameter.ParameterType.Name})");
+
+    [Fact]
+    public void The_web_project_never_sends_a_command_to_a_grain_itself()
+    {
+        using var file = new PEReader(File.OpenRead(typeof(Centre).Assembly.Location));
+        var metadata = file.GetMetadataReader();
+        var used = metadata.TypeReferences.Select(type => metadata.GetString(metadata.GetTypeReference(type).Name)).ToList();
+
+        Assert.Contains(nameof(CommandPipeline), used);
+        Assert.Empty(used.Intersect([nameof(SendingCommands), nameof(IStampedActs), typeof(IDecidingGrain<>).Name]));
+    }
 }

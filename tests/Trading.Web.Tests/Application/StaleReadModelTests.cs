@@ -131,6 +131,29 @@ public sealed class StaleReadModelTests
         await Task.WhenAll(queries.Select(Read));
     }
 
+    [Fact]
+    public async Task A_bid_is_accepted_at_once_and_only_its_senders_next_page_waits_for_the_lists()
+    {
+        await using var host = await CentreHost.Begin(_subscriptions.AddTo);
+        var play = new TenderPlay(host);
+        var rival = (await ActPlayTests.ToBids(play))[0];
+        var bidder = await play.NewBidder(4);
+        var bid = await play.Seal(bidder, BidPackage.Of(4));
+        await host.ReadModelsBuilt();
+        await rival.Client.Registration(rival.Party);
+        host.App.Services.GetRequiredService<SubscriptionRuntime>().QueryTimeout = TimeSpan.FromMinutes(2);
+
+        _subscriptions.Hold(name: null);
+        await bid.Submit();
+        var read = bidder.Client.Registration(bidder.Party);
+        await rival.Client.Registration(rival.Party);
+        Assert.Single((await bidder.Client.Mine(play.Tender)).OwnBids);
+        Assert.False(read.IsCompleted);
+
+        _subscriptions.Release();
+        await read;
+    }
+
     private static async Task AssertRefused(string code, Task command) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<CentreRefusedException>(() => command)).Problem.Code);
 }

@@ -23,6 +23,14 @@ public sealed partial class DemoPlayTests(DemoRecords demo)
     }
 
     [Fact]
+    public void An_identical_retry_of_any_command_returns_the_original_response() =>
+        demo.Inboxes.Commands.AssertRetriesReturnOriginalResponses();
+
+    [Fact]
+    public void During_a_rebuild_every_command_needs_no_read_model_or_returns_503() =>
+        demo.Inboxes.Commands.AssertNoDecisionReadsIncompleteData();
+
+    [Fact]
     public void Every_step_stood_in_its_inbox_and_nothing_else_did()
     {
         Assert.True(demo.Inboxes.Faults.Count == 0, string.Join('\n', demo.Inboxes.Faults));

@@ -44,6 +44,10 @@ internal sealed class InboxWatch(HashSet<string> leftUndone) : IDemoWatcher
     /// <summary>The read models whose restarts are checked with the play's events.</summary>
     public string[] ReadModels { get; init; } = [];
 
+    public CommandProbe Commands { get; } = new();
+
+    public void Configure(IServiceCollection services) => Commands.Configure(services);
+
     public HttpMessageHandler LineTo(IServiceProvider centre)
     {
         _centre = centre;
@@ -170,7 +174,7 @@ internal sealed class InboxWatch(HashSet<string> leftUndone) : IDemoWatcher
         };
     }
 
-    private sealed class Line(InboxWatch watch) : DelegatingHandler(new RetryingHandler(fault => watch._faults.Add(fault)))
+    private sealed class Line(InboxWatch watch) : DelegatingHandler(watch.Commands.LineTo(watch._centre))
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {

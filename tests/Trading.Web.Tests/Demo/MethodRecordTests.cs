@@ -10,6 +10,14 @@ namespace Trading.Web.Tests.Demo;
 public sealed class MethodRecordTests(MethodsPlay play)
 {
     [Fact]
+    public void An_identical_retry_of_any_command_returns_the_original_response() =>
+        play.Inboxes.Commands.AssertRetriesReturnOriginalResponses();
+
+    [Fact]
+    public void During_a_rebuild_every_command_needs_no_read_model_or_returns_503() =>
+        play.Inboxes.Commands.AssertNoDecisionReadsIncompleteData();
+
+    [Fact]
     public void Every_step_stood_in_its_inbox_and_nothing_else_did()
     {
         Assert.True(play.Inboxes.Faults.Count == 0, string.Join('\n', play.Inboxes.Faults));

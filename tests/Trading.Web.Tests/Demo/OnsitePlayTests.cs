@@ -29,6 +29,8 @@ public sealed class OnsitePlayTests(ITestOutputHelper told) : IDisposable
 
         told.WriteLine(output.ToString());
         Assert.Equal(0, code);
+        inboxes.Commands.AssertRetriesReturnOriginalResponses();
+        inboxes.Commands.AssertNoDecisionReadsIncompleteData();
         Assert.True(inboxes.Faults.Count == 0, string.Join('\n', inboxes.Faults));
         Assert.Superset(new HashSet<string> { "answer_card", "admit_person", "allow_playback", "respond_to_card", "countersign_volume" }, inboxes.Led);
         Assert.Contains($"{url}/onsite", output.ToString(), StringComparison.Ordinal);

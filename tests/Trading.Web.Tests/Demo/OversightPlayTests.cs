@@ -14,7 +14,10 @@ public sealed class OversightPlayTests : IDisposable
         var url = $"http://127.0.0.1:{DemoRecords.FreePort()}";
         var options = DemoOptions.Read(["--demo=oversight", "--from", "2027-01-04", "--exit", "--urls", url, "--data", _data.FullName]);
 
-        Assert.True(await DemoPlay.Run(options, output, TimeProvider.System) == 0, output.ToString());
+        var commands = new CommandProbe();
+        Assert.True(await DemoPlay.Run(options, output, TimeProvider.System, commands) == 0, output.ToString());
+        commands.AssertRetriesReturnOriginalResponses();
+        commands.AssertNoDecisionReadsIncompleteData();
         Assert.Matches(
             "(?s)bidders 2 and 3 are flagged.*centre scores 98.00.*score to 99.00.*refused as a bidder.*checks passed", output.ToString());
     }

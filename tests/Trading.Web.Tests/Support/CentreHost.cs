@@ -104,7 +104,7 @@ internal sealed class CentreHost : IAsyncDisposable
         ];
         Ballast.TakeOn();
         var clock = new TestClock(moment ?? Start);
-        adjust = (Action<WebApplicationBuilder>)ListMinute.AddTo + FrameworkParts.AddTo + adjust;
+        adjust = (Action<WebApplicationBuilder>)ListMinute.AddTo + FrameworkParts.AddTo + DelayedSubscriptions.AddTo + adjust;
         var app = Centre.Build(args, clock, adjust);
         await app.StartAsync();
         return new CentreHost(app, clock, data, args, adjust);

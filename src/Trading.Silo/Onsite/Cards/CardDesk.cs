@@ -5,7 +5,6 @@ using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Silo.Journal;
 using Trading.Silo.Subscriptions;
 

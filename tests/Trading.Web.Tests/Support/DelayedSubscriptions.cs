@@ -1,0 +1,23 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Silo.Faults;
+
+namespace Trading.Web.Tests.Support;
+
+/// <summary>Delays every subscription by <c>TRADING_SUBSCRIPTION_DELAY</c> milliseconds, to find reads that do not wait.</summary>
+internal sealed class DelayedSubscriptions(int milliseconds) : FaultPoints
+{
+    public static void AddTo(WebApplicationBuilder builder)
+    {
+        if (int.TryParse(Environment.GetEnvironmentVariable("TRADING_SUBSCRIPTION_DELAY"), out var delay))
+        {
+            builder.Services.AddSingleton<FaultPoints>(new DelayedSubscriptions(delay));
+        }
+    }
+
+    public override Task BeforePage(string subscription, CancellationToken cancellation) => Task.Delay(milliseconds, cancellation);
+
+    public override void At(string point)
+    {
+    }
+}
