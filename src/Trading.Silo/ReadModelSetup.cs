@@ -59,6 +59,8 @@ public static class ReadModelSetup
     private sealed class StreamObserver(SubscriptionRuntime runtime, string name, StreamId stream, Action<RecordedEvent> handle)
         : JournalSubscriber(runtime, name, version: 1, EventFilter.Stream(stream))
     {
+        internal override bool IsShown => true;
+
         protected override SubscriptionStart Start => SubscriptionStart.Beginning;
 
         protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
@@ -75,6 +77,8 @@ public static class ReadModelSetup
     private sealed class TenderObserver(SubscriptionRuntime runtime, string name, Func<MaskedItem, CancellationToken, ValueTask> handle)
         : MaskedSubscriber(runtime, name, version: 1, EventFilter.Kind(TenderGrain.Kind))
     {
+        internal override bool IsShown => true;
+
         protected override SubscriptionStart Start => SubscriptionStart.End;
 
         protected override ValueTask Handle(MaskedItem item, CancellationToken cancellation) => handle(item, cancellation);

@@ -222,7 +222,8 @@ internal static class Acts
             Use<TenderApi>(api => api.View))
             with { IsTimeCritical = true, Answer = typeof(TenderView) },
         Get("sealing_terms", "/api/tenders/{tender}/sealing-terms", Access.Anybody, "加密资料",
-            "Returns the sealing terms for the offline page: the signed policy and schedule, terms and certificates.", SealingTermsApi.Download)
+            "Returns the sealing terms for the offline page: the signed policy and schedule, terms and certificates.",
+            Use<SealingTermsApi>(api => api.Download))
             with { IsTimeCritical = true, Answer = typeof(SealingTerms) },
         Get("opening", "/api/tenders/{tender}/lots/{lot}/opening", Access.Anybody, "开标室", "The opening room, once the opening began.",
             Use<TenderApi>(api => api.Opening)) with { IsTimeCritical = true, Answer = typeof(OpeningView) },

@@ -36,12 +36,12 @@ public sealed class StatementRouter(
         var terms = await ledgerFacts.TermsAfterDeadline(ledger);
 
         // A ledger that the statement settles is no longer listed afterwards.
-        var active = accounts.LedgersOf(account).Append(ledger.Key).ToList();
+        var active = (await accounts.LedgersOf(account)).Append(ledger.Key).ToList();
         var result = await pipeline.Execute<TRequest, TCommand>(ledger.Key, source, cancellation, target: account);
         if (result.Answer.IsAccepted)
         {
             await accounts.Import(account, ledger.Key, terms, cancellation);
-            foreach (var key in active.Union(accounts.LedgersOf(account)))
+            foreach (var key in active.Union(await accounts.LedgersOf(account)))
             {
                 await synchronizer.Run(key, source.Caller!);
             }

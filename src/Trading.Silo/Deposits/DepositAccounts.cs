@@ -17,18 +17,7 @@ internal sealed class DepositAccounts(
 {
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = [];
 
-    /// <summary>Available once <see cref="Settle"/> has waited for them.</summary>
-    private volatile Models? _models;
-
-    public IEnumerable<string> LedgersOf(string account)
-    {
-        var (ledgers, auctions) = _models ?? throw new InvalidOperationException("Settle the shared account first.");
-
-        // An auction's ledger counts as settled while it is empty, so the running auctions are added.
-        return auctions.Recent.Where(room => room.Outcome is null)
-            .Select(room => ledgers.Find(ILedgerGrain.KeyOf(room.Id.Value))).OfType<ListedLedger>()
-            .Union(ledgers.Active).Where(one => one.Account == account).Select(one => one.Key);
-    }
+    public async Task<IEnumerable<string>> LedgersOf(string account) => Active(account, await ledgerQuery.Read(), await auctionQuery.Read());
 
     public async Task<bool> Settle(string account, CancellationToken cancellation)
     {
@@ -43,8 +32,7 @@ internal sealed class DepositAccounts(
         try
         {
             var ledgers = await ledgerQuery.Read(cancellation);
-            _models = new Models(ledgers, await auctionQuery.Read(cancellation));
-            await Booking(account, ledgers).Run(ledgers.Joining(account));
+            await Booking(account, ledgers, await auctionQuery.Read(cancellation)).Run(ledgers.Joining(account));
             return true;
         }
         finally
@@ -56,7 +44,7 @@ internal sealed class DepositAccounts(
     public async Task Import(string account, string ledger, DepositTerms terms, CancellationToken cancellation)
     {
         await Settle(account, cancellation);
-        await Booking(account, await ledgerQuery.Read(cancellation)).Import(ledger, terms);
+        await Booking(account, await ledgerQuery.Read(cancellation), await auctionQuery.Read(cancellation)).Import(ledger, terms);
         await ledgerQuery.Read(cancellation);
     }
 
@@ -96,8 +84,12 @@ internal sealed class DepositAccounts(
 
     private Task<DepositAccount> Read(string account) => grains.GetGrain<IDepositAccountGrain>(account).Read();
 
-    private GrainAccountBooking Booking(string account, LedgerProjection ledgers) =>
-        new(account, grains, stamps, ledgers.Tagged, payers, this);
+    /// <summary>An auction's ledger counts as settled while it is empty, so the running auctions are added.</summary>
+    private static IEnumerable<string> Active(string account, LedgerProjection ledgers, IAuctions auctions) =>
+        auctions.Recent.Where(room => room.Outcome is null)
+            .Select(room => ledgers.Find(ILedgerGrain.KeyOf(room.Id.Value))).OfType<ListedLedger>()
+            .Union(ledgers.Active).Where(one => one.Account == account).Select(one => one.Key);
 
-    private sealed record Models(LedgerProjection Ledgers, IAuctions Auctions);
+    private GrainAccountBooking Booking(string account, LedgerProjection ledgers, IAuctions auctions) =>
+        new(account, grains, stamps, ledgers.Tagged, payers, () => Active(account, ledgers, auctions));
 }

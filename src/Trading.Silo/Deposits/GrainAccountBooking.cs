@@ -10,7 +10,7 @@ namespace Trading.Silo.Deposits;
 /// <summary>Runs the booking steps of one shared account on its grains.</summary>
 internal sealed class GrainAccountBooking(
     string account, IGrainFactory grains, IStampDesk stamps, Func<string, IEnumerable<ListedLedger>> tagged,
-    PayerDirectory payers, IDepositAccounts accounts)
+    PayerDirectory payers, Func<IEnumerable<string>> active)
     : AccountBooking
 {
     protected override Task<IEnumerable<(PartyId Id, string Name)>> Companies() => payers.Companies();
@@ -22,7 +22,7 @@ internal sealed class GrainAccountBooking(
     /// <summary>The bank can return a refund after its ledger was settled, so tagged ledgers are added.</summary>
     protected override IEnumerable<string> Candidates(IEnumerable<StatementLine> lines) =>
         lines.Select(line => RefundReference.TagIn(line.Text)).OfType<string>().Distinct().SelectMany(tagged)
-            .Where(one => one.Account == account).Select(one => one.Key).Union(accounts.LedgersOf(account));
+            .Where(one => one.Account == account).Select(one => one.Key).Union(active());
 
     protected override Task<ImmutableArray<LineOwner>> Owners(IEnumerable<(StatementLine Line, PartyId? Party)> lines, DepositTerms terms) =>
         payers.Owners(lines, terms);

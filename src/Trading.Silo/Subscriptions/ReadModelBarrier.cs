@@ -1,5 +1,4 @@
 using Trading.Grains.Shell;
-using Trading.Silo.Projections;
 
 namespace Trading.Silo.Subscriptions;
 
@@ -18,9 +17,13 @@ internal sealed class ReadModelBarrier(SubscriptionRuntime runtime) : IReadModel
     private async Task CatchUp(CancellationToken cancellation)
     {
         var position = await runtime.Journal.LastPositionAsync(cancellation);
-        foreach (var model in runtime.Subscriptions.Where(one => one is IReadModel or ProjectionRunner && one.IsWithin(Limit)))
+        var shown = runtime.Subscriptions.Where(one => one.IsShown).ToList();
+
+        // A job that writes rows may be waiting for a model that is behind, and would delay every response.
+        var awaitsJobs = !shown.Exists(one => one.IsRebuilding || (one.HasCaughtUp && !one.IsWithin(Limit)));
+        foreach (var model in shown.Where(one => one.IsWithin(Limit)))
         {
-            await model.CaughtUp(position, cancellation);
+            await (awaitsJobs && !model.HasSlowJobs ? model.Reflects(position, cancellation) : model.CaughtUp(position, cancellation));
         }
     }
 }

@@ -5,6 +5,7 @@ using Trading.Grains.House;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Silo.Faults;
+using Trading.Silo.Projections;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
@@ -65,6 +66,12 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
 
     /// <summary>Whether a long rebuild is known to be running, so that a request need not wait for it.</summary>
     internal virtual bool IsRebuilding => _rebuildPercent >= 0;
+
+    /// <summary>Whether pages show this subscription's data, so that users must find their own writes in it.</summary>
+    internal virtual bool IsShown => this is IReadModel or ProjectionRunner;
+
+    /// <summary>Whether its jobs analyze files, for which no response waits.</summary>
+    internal virtual bool HasSlowJobs => false;
 
     protected IJournal Journal => Runtime.Shared;
 

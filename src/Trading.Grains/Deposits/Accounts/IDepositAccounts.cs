@@ -8,7 +8,7 @@ namespace Trading.Grains.Ledgers;
 public interface IDepositAccounts
 {
     /// <summary>Returns the keys of the account's ledgers that can still receive or pay money.</summary>
-    IEnumerable<string> LedgersOf(string account);
+    Task<IEnumerable<string>> LedgersOf(string account);
 
     /// <summary>Completes the account's pending bookings, and returns whether it is shared.</summary>
     Task<bool> Settle(string account, CancellationToken cancellation);

@@ -58,6 +58,8 @@ internal sealed class OpenedLots : JournalSubscriber, IOpenedLots
     public ImmutableArray<OpenedLot> Market(TransactionKind kind, IEnumerable<CentreId?> centres, int count) =>
         _lots.PageOf(centres.Select(centre => TermOf(centre, kind)), OrderOf, 1, count).Rows;
 
+    internal override bool HasSlowJobs => true;
+
     internal override async Task Reflects(long position, CancellationToken cancellation)
     {
         await CaughtUp(position, cancellation);

@@ -49,7 +49,7 @@ internal sealed class DoorModel(Visitors visitors, DoorLists lists, SeatLines li
 
     /// <summary>The seat at which somebody has logged in; null where none.</summary>
     public string? LoggedInAt(DoorGroup group, DoorPerson person) =>
-        group.Booking.Seats.FirstOrDefault(seat => lines.IsOpenedBy(new SeatKey(Id.Centre, seat.Code), person.Certificate))?.Code;
+        group.Booking.Seats.FirstOrDefault(seat => lines.IsOpenedBy(Id.Centre, seat.Code, person.Certificate))?.Code;
 
     public SeatSign SignOf(string code) => lines.Shows(new SeatKey(Id.Centre, code)).Sign;
 }

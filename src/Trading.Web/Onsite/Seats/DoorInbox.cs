@@ -65,7 +65,7 @@ internal sealed class DoorInbox(ISeats seats, DoorLists lists, SeatLines lines, 
         int[] standing = [.. (await seats.Day(centre.Id, BeijingDay.Of(now))).Bookings.Where(one => one.Stands(now)).Select(one => one.Number)];
         var own = standing.Length == 0 ? null
             : (await seats.Door(centre.Id, BeijingDay.Of(now))).CheckIns.LastOrDefault(one => standing.Contains(one.Booking) && one.IsThere(now) && member.Is(one.Certificate));
-        return own is not { Seat: { HasCamera: true, Code: var code } } || lines.IsOpenedBy(new SeatKey(centre.Id, code), own.Certificate) ? [] :
+        return own is not { Seat: { HasCamera: true, Code: var code } } || lines.IsOpenedBy(centre.Id, code, own.Certificate) ? [] :
         [
             new InboxItem("open_seat", member.Role, await MatterOf(own.Tender), "打开工位页面", $"/seat/{code}{(centre.Id is null ? "" : $"?centre={centre.Word}")}")
             {

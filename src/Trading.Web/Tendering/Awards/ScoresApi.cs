@@ -8,7 +8,7 @@ using static Trading.Web.Api.ApiEndpoint;
 namespace Trading.Web.Awards;
 
 /// <summary>得分由来 as files: from them <c>trading rank</c> computes a lot's ranking on anybody's machine.</summary>
-internal static class ScoresApi
+internal sealed class ScoresApi(IGrainFactory grains) : IApiService
 {
     private const string Path = "/api/tenders/{tender}/lots/{lot}/scores/";
 
@@ -40,15 +40,18 @@ internal static class ScoresApi
     }
 
     private static ApiEndpoint File(string name, string chinese, string english) =>
-        Get($"scores_{name}", $"{Path}{name}.json", Access.Anybody, chinese, english, async call =>
-        {
-            var tender = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
-            var files = (await Find(tender, call.Lot, call.InEachRole))?.ToFiles() ?? [];
-            var found = files.FirstOrDefault(file => file.Name == name).Json
-                // The method is public with the notice: a bidder computes by it before it bids.
-                ?? (name == "method" ? (await tender.View())?.Documents?.Lots.FirstOrDefault(terms => terms.Lot == call.Lot)?.Evaluation.ToFile() : null);
-            return found is { } json
-                ? Results.Text(json, "application/json")
-                : throw new RefusedException(Problems.NotFound);
-        }) with { MediaType = "application/json" };
+        Get($"scores_{name}", $"{Path}{name}.json", Access.Anybody, chinese, english, Use<ScoresApi>(api => call => api.Download(call, name)))
+            with { MediaType = "application/json" };
+
+    private async Task<IResult> Download(ApiCall call, string name)
+    {
+        var tender = grains.GetGrain<ITenderGrain>(call.Tender.Value);
+        var files = (await Find(tender, call.Lot, call.InEachRole))?.ToFiles() ?? [];
+        var found = files.FirstOrDefault(file => file.Name == name).Json
+            // The method is public with the notice: a bidder computes by it before it bids.
+            ?? (name == "method" ? (await tender.View())?.Documents?.Lots.FirstOrDefault(terms => terms.Lot == call.Lot)?.Evaluation.ToFile() : null);
+        return found is { } json
+            ? Results.Text(json, "application/json")
+            : throw new RefusedException(Problems.NotFound);
+    }
 }

@@ -26,11 +26,11 @@ internal sealed record SealingTerms(
     public sealed record NamedLot(LotId Id, string Name);
 }
 
-internal static class SealingTermsApi
+internal sealed class SealingTermsApi(IGrainFactory grains, IMaskedTail tail, CentreKeys keys) : IApiService
 {
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
-        var view = await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).View();
+        var view = await grains.GetGrain<ITenderGrain>(call.Tender.Value).View();
         if (view?.Policy is null || await Read(call, view) is not { } terms)
         {
             throw new RefusedException(Problems.NotFound);
@@ -41,11 +41,11 @@ internal static class SealingTermsApi
     }
 
     /// <summary>What is in force: the one policy, and the last schedule with its documents.</summary>
-    private static async Task<SealingTerms?> Read(ApiCall call, TenderView view)
+    private async Task<SealingTerms?> Read(ApiCall call, TenderView view)
     {
         (SignedText Policy, SignedText Schedule, TenderDocuments Documents, ImmutableArray<string> Signers)? found = null;
         var cancellation = call.Http.RequestAborted;
-        await foreach (var recorded in call.Get<IMaskedTail>().Read(StreamId.Of("tender", view.Id.Value), cancellation: cancellation))
+        await foreach (var recorded in tail.Read(StreamId.Of("tender", view.Id.Value), cancellation: cancellation))
         {
             found = EventCodec<TenderEvent>.Instance.Decode(recorded) switch
             {
@@ -58,7 +58,7 @@ internal static class SealingTermsApi
 
         return found is not { } now ? null : new SealingTerms(
             SealingTerms.FileType, view.Id, view.Name, [.. view.Lots.Select(lot => new SealingTerms.NamedLot(lot.Id, lot.Name))],
-            now.Policy, now.Schedule, now.Signers, CentreOf(call.Get<CentreKeys>(), now.Policy),
+            now.Policy, now.Schedule, now.Signers, CentreOf(keys, now.Policy),
             JsonNode.Parse(CanonicalJson.Serialize(now.Documents))!);
     }
 
