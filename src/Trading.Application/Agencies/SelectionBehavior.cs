@@ -9,6 +9,6 @@ internal sealed class SelectionBehavior(IStoppedWithTender<SelectionId> suspensi
 {
     public Type Family => typeof(SelectionCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         command == typeof(SelectionCommand.EnterSelection) ? Task.CompletedTask : suspensions.NoteStops(SelectionId.Create(key), cancellation);
 }

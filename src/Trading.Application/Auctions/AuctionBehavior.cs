@@ -11,7 +11,7 @@ internal sealed class AuctionBehavior(IGrainFactory grains) : ICommandBehavior
 {
     public Type Family => typeof(AuctionCommand);
 
-    public async Task Authorize(string key, Actor caller, Type command)
+    public async Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation)
     {
         // Released clients expect the refusal for a missing role. The grain checks the host again.
         var roles = ActDefinition.Of(command).By.Roles;

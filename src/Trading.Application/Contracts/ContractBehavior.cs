@@ -9,6 +9,6 @@ internal sealed class ContractBehavior(IStoppedWithTender<ContractId> suspension
 {
     public Type Family => typeof(ContractCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         suspensions.NoteStops(ContractId.Create(key), cancellation);
 }

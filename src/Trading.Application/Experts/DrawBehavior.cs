@@ -9,6 +9,6 @@ internal sealed class DrawBehavior(IStoppedWithTender<DrawId> suspensions) : ICo
 {
     public Type Family => typeof(DrawCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         suspensions.NoteStops(DrawId.Create(key), cancellation);
 }

@@ -28,7 +28,7 @@ public sealed class CommandPipeline(
 
         var request = await source.Read(stream);
         var actor = handler.SenderOf(key, request.Body) ?? source.Caller ?? throw new RefusedException(Problems.LoginNeeded);
-        await (behavior?.BeforeReceive(key, typeof(TCommand), cancellation) ?? Task.CompletedTask);
+        await (behavior?.BeforeReceive(key, actor, typeof(TCommand), cancellation) ?? Task.CompletedTask);
 
         // The time comes before the facts, so that a slow server cannot make a request late (decision 0002).
         if (family.HasDeadlines && !handler.UsesSessionKey && request.Json is { } json)

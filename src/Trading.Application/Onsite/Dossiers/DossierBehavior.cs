@@ -9,6 +9,6 @@ internal sealed class DossierBehavior(IDossiers dossiers) : ICommandBehavior
 {
     public Type Family => typeof(DossierCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         command == typeof(MakeVolume) ? dossiers.Begin(new TenderId(key), cancellation) : Task.CompletedTask;
 }
