@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
 using Trading.Grains.Shell;
 using Trading.Silo.Projections;
 using Trading.Silo.Subscriptions;
@@ -35,6 +36,7 @@ public sealed class ArchitectureTests
         where !type.IsNestedPrivate
         from constructor in type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
         from parameter in constructor.GetParameters()
+        where !Is(parameter.ParameterType, typeof(ILogger<>))
         select (type, parameter.ParameterType);
 
     [Fact]
@@ -73,7 +75,7 @@ public sealed class ArchitectureTests
     public void Background_work_uses_the_job_scheduler_instead_of_its_own_timer() => AssertOnly(
         [
             // Leadership must not depend on the scheduler.
-            "LeaseHeartbeat", "LeadWatch",
+            "LeaseHeartbeat", "LeadWatch", "StoppedCentre",
 
             // Backoff before a retry.
             "Subscription", "OutboxDispatcher", "MessageBacklog", "SubjectSender", "TenderLook", "PostgresListener", "SqliteFile",

@@ -167,9 +167,15 @@ internal sealed class CardDesk(
 
     private async Task<Answer> Execute(CardId card, Actor actor, CommandId id, CardCommand command, CancellationToken cancellation)
     {
-        cancellation.ThrowIfCancellationRequested();
-        using var ticket = stamps.Take(StreamId.Of(ICardGrain.Kind, card.Value).Value);
-        return await grains.GetGrain<ICardGrain>(card.Value).Send(ticket, id, actor, command);
+        Answer answer;
+        using (var ticket = stamps.Take(StreamId.Of(ICardGrain.Kind, card.Value).Value))
+        {
+            answer = await grains.GetGrain<ICardGrain>(card.Value).Send(ticket, id, actor, command);
+        }
+
+        // Lets inboxes show the change. The command is recorded, so a projection that is behind is no error.
+        await ((Task)cards.Read(cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return answer;
     }
 
     /// <summary>Reads one alert from its own stream, so that its commands need no read model.</summary>
