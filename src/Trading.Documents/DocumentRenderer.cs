@@ -25,6 +25,18 @@ public sealed class DocumentRenderer(DocumentFonts fonts)
         return Write(document, format, new CheckedSeals(document, seals, centre));
     }
 
+    /// <summary>Writes the PDF of a document that has no sealed original, such as a dossier's sheet.</summary>
+    /// <exception cref="DocumentException">As for <see cref="Render"/>.</exception>
+    public (byte[] Pdf, int Pages) Print(OfficialDocument document)
+    {
+        OfficialDocumentLimits.Check(document);
+        var layout = DocumentLayout.Of(document, null, fonts, isCopy: false);
+        return (PdfWriter.Write(layout, null), layout.Pages.Count);
+    }
+
+    /// <summary>Writes a PDF of one page. It needs no font.</summary>
+    public static byte[] Print(OutlinePage page) => PdfWriter.Write(page.Drawing);
+
     private byte[] Write(OfficialDocument document, DocumentFileFormat format, CheckedSeals? seals)
     {
         var layout = DocumentLayout.Of(document, seals, fonts);

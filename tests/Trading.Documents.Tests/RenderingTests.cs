@@ -14,6 +14,30 @@ public sealed class RenderingTests
 
     public static TheoryData<DocumentFileFormat> Formats => [.. Enum.GetValues<DocumentFileFormat>()];
 
+    [Fact]
+    public void A_printed_sheet_reports_its_pages_and_refers_to_no_sealed_original()
+    {
+        var (file, pages) = Renderer.Print(Report(30));
+
+        using var pdf = PdfDocument.Open(file);
+        Assert.Equal(pdf.NumberOfPages, pages);
+        Assert.Contains(Code(30), TextOf(file, Pdf));
+        Assert.DoesNotContain("本件未加盖电子签章", TextOf(file, Pdf));
+    }
+
+    [Fact]
+    public void An_outline_page_has_its_shapes_in_place_and_no_text()
+    {
+        var page = new OutlinePage();
+        page.Fill([]);
+        page.Fill([[new(25.4f, 0), new(50.8f, 0), new(50.8f, 25.4f)]]);
+
+        using var pdf = PdfDocument.Open(DocumentRenderer.Print(page));
+        var box = Assert.Single(pdf.GetPage(1).Paths).GetBoundingRectangle()!.Value;
+        Assert.Equal([72, 144, 842, 770], new[] { box.Left, box.Right, box.Top, box.Bottom }.Select(edge => (int)Math.Round(edge)));
+        Assert.Empty(pdf.GetPage(1).Letters);
+    }
+
     [Theory]
     [MemberData(nameof(Formats))]
     public void An_unsealed_copy_has_the_content_and_says_that_it_is_unsealed(DocumentFileFormat format)

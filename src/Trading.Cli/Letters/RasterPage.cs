@@ -12,12 +12,8 @@ internal sealed class RasterPage(FontFamily family, PwgRaster format) : ILetterP
 
     public void Write(float x, float y, float size, string text, float width = 0)
     {
-        var options = new TextOptions(family.CreateFont(size)) { Dpi = format.Dpi };
-        var length = TextMeasurer.MeasureAdvance(text, options).Width;
-        var squeeze = new Vector2(width > 0 && length > width * _scale ? width * _scale / length : 1, 1);
-        var (outline, origin) = (new GlyphEdges(), new Vector2(x, y) * _scale);
-        outline.Render(text, options);
-        Fill(outline.Edges.ConvertAll(edge => (origin + (edge.From * squeeze), origin + (edge.To * squeeze))));
+        var figures = GlyphOutlines.Of(family.CreateFont(size), text, new(x, y), width);
+        Fill([.. figures.SelectMany(figure => figure.Zip([.. figure[1..], figure[0]], (from, to) => (from * _scale, to * _scale)))]);
     }
 
     public void Line(float x1, float y1, float x2, float y2, float width = 0.2f)

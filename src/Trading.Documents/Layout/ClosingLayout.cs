@@ -24,7 +24,6 @@ internal static class ClosingLayout
 
         if (seals is null || picture is null)
         {
-            flow.Write(UnsealedCopy, TextStyle.Note);
             return null;
         }
 

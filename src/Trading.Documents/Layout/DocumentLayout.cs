@@ -29,7 +29,8 @@ internal sealed class DocumentLayout
     /// A sealed page without text could be attached to any printout. Such a document is laid out again, with a narrower
     /// margin or with its last lines on the seals' page.
     /// </summary>
-    public static DocumentLayout Of(OfficialDocument document, CheckedSeals? seals, DocumentFonts fonts)
+    /// <param name="isCopy">Whether an unsealed file refers its reader to the sealed one.</param>
+    public static DocumentLayout Of(OfficialDocument document, CheckedSeals? seals, DocumentFonts fonts, bool isCopy = true)
     {
         var layout = With(PageFlow.Margin, null);
         if (layout._beforeDetachedSeal is not { } end || end.Y < layout.Pages[end.Page - 1].Height / 3)
@@ -41,10 +42,11 @@ internal sealed class DocumentLayout
             ? compact : With(PageFlow.Margin, (end.Page, end.Y - (2 * TextStyle.Body.LineHeight)));
 
         DocumentLayout With(float top, (int, float)? earlyBreak) =>
-            new DocumentLayout(document, new PageFlow(new Typesetter(fonts), document.Landscape, top, earlyBreak)).DrawAll(document, seals);
+            new DocumentLayout(document, new PageFlow(new Typesetter(fonts), document.Landscape, top, earlyBreak))
+                .DrawAll(document, seals, isCopy);
     }
 
-    private DocumentLayout DrawAll(OfficialDocument document, CheckedSeals? seals)
+    private DocumentLayout DrawAll(OfficialDocument document, CheckedSeals? seals, bool isCopy)
     {
         var number = $"编号：{PlainText.OneLine(document.Number)}";
         DrawHead(document, number);
@@ -64,6 +66,11 @@ internal sealed class DocumentLayout
         }
 
         CentreStamp = ClosingLayout.Draw(_flow, document.VerificationUrl, seals);
+        if (seals is null && isCopy)
+        {
+            _flow.Write(ClosingLayout.UnsealedCopy, TextStyle.Note);
+        }
+
         DetectDetachedSeal();
         DrawFooters(number);
         return this;

@@ -19,9 +19,7 @@ internal sealed class PdfWriter
 
     public static byte[] Write(DocumentLayout layout, CheckedSeals? seals)
     {
-        // Font streams exist only after saving, so a second pass repairs and seals the file.
-        using var pdf = PdfReader.Open(new MemoryStream(WritePages(layout)), PdfDocumentOpenMode.Modify);
-        PdfStreams.Repair(pdf);
+        using var pdf = Compose(layout.Title, file => new PdfWriter().AddPages(file, layout));
         if (seals is null)
         {
             return Save(pdf);
@@ -31,7 +29,21 @@ internal sealed class PdfWriter
         return PdfSealer.Sign(Save(pdf), seals);
     }
 
-    private static byte[] WritePages(DocumentLayout layout)
+    public static byte[] Write(Drawing page)
+    {
+        using var pdf = Compose("", file => new PdfWriter().AddPage(file, page, null));
+        return Save(pdf);
+    }
+
+    /// <summary>Font streams exist only after saving, so the file is reopened to repair and seal it.</summary>
+    private static PdfDocument Compose(string title, Action<PdfDocument> addPages)
+    {
+        var pdf = PdfReader.Open(new MemoryStream(WritePages(title, addPages)), PdfDocumentOpenMode.Modify);
+        PdfStreams.Repair(pdf);
+        return pdf;
+    }
+
+    private static byte[] WritePages(string title, Action<PdfDocument> addPages)
     {
         lock (Library)
         {
@@ -39,8 +51,8 @@ internal sealed class PdfWriter
             (pdf.Info.Creator, pdf.Options.CompressContentStreams) = (CheckedSeals.Producer, true);
 
             // The title is also copied into XML metadata.
-            pdf.Info.Title = layout.Title.Replace('&', '＆').Replace('<', '＜').Replace('>', '＞');
-            new PdfWriter().AddPages(pdf, layout);
+            pdf.Info.Title = title.Replace('&', '＆').Replace('<', '＜').Replace('>', '＞');
+            addPages(pdf);
             return Save(pdf);
         }
     }
@@ -56,17 +68,21 @@ internal sealed class PdfWriter
     {
         foreach (var drawing in layout.Pages)
         {
-            var page = pdf.AddPage();
-            (page.Width, page.Height) = (XUnit.FromMillimeter(drawing.Width), XUnit.FromMillimeter(drawing.Height));
-            using var graphics = XGraphics.FromPdfPage(page);
-            drawing.Marks.ForEach(mark => Draw(graphics, mark));
-
-            // As page content, the seal also shows in readers that hide signatures which they cannot verify.
-            var stamp = drawing == layout.Pages[^1] ? layout.CentreStamp : null;
-            stamp?.Picture.Marks.ForEach(mark => Draw(graphics, mark.Moved(stamp.At)));
+            AddPage(pdf, drawing, drawing == layout.Pages[^1] ? layout.CentreStamp : null);
         }
 
         layout.Bookmarks.ForEach(bookmark => pdf.Outlines.Add(bookmark.Title, pdf.Pages[bookmark.Page]));
+    }
+
+    private void AddPage(PdfDocument pdf, Drawing drawing, Stamp? stamp)
+    {
+        var page = pdf.AddPage();
+        (page.Width, page.Height) = (XUnit.FromMillimeter(drawing.Width), XUnit.FromMillimeter(drawing.Height));
+        using var graphics = XGraphics.FromPdfPage(page);
+        drawing.Marks.ForEach(mark => Draw(graphics, mark));
+
+        // As page content, the seal also shows in readers that hide signatures which they cannot verify.
+        stamp?.Picture.Marks.ForEach(mark => Draw(graphics, mark.Moved(stamp.At)));
     }
 
     private void Draw(XGraphics graphics, Mark mark)

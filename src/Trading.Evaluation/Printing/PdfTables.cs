@@ -10,6 +10,7 @@ namespace Trading.Evaluation.Printing;
 public sealed record TextTable(string? Heading, ImmutableArray<string> Columns, ImmutableArray<string[]> Rows);
 
 /// <summary>A title and tables on as many pages of A4 as they need. Cells wrap, a long row goes on overleaf, and each page repeats the columns' titles.</summary>
+/// <remarks>Released API for programs without font files. The server and the CLI use Trading.Documents.</remarks>
 public sealed class PdfTables
 {
     private const float Margin = 48, Size = 8.5f, Leading = 12, Padding = 3;

@@ -32,7 +32,9 @@ public static class DossierGaps
 
     public static readonly DossierGap Issued = new("issued", "有签章文书未能生成，请告知系统管理员");
 
+    public static readonly DossierGap Unprinted = new("unprinted", "有材料篇幅过大，只收入其 XML 数据");
+
     public static readonly DossierGap Continued = new("continued", "材料过多，其余在下一册");
 
-    public static ImmutableArray<DossierGap> All { get; } = [Plan, CheckIns, Contract, Bonds, Credit, Sources, Recordings, RecordingGaps, GuestRecordings, Record, Lost, Ofd, Issued, Continued];
+    public static ImmutableArray<DossierGap> All { get; } = [Plan, CheckIns, Contract, Bonds, Credit, Sources, Recordings, RecordingGaps, GuestRecordings, Record, Lost, Ofd, Issued, Unprinted, Continued];
 }

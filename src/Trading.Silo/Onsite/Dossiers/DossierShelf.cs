@@ -14,7 +14,7 @@ namespace Trading.Silo.Dossiers;
 /// <summary>Makes the parts of dossiers, one at a time, opens them, and says how long they are kept.</summary>
 internal sealed class DossierShelf(
     DossierProjection index, PaperGatherer gatherer, OfdConverter converter, IDocumentStore documents, IJournal journal, IGrainFactory grains, IStampDesk stamps, RecordOptions centre,
-    ComplaintProjection complaints, InstalledCentres centres, TimeProvider time) : IDossiers, IRetention, IDisposable
+    ComplaintProjection complaints, InstalledCentres centres, DocumentRenderer renderer, TimeProvider time) : IDossiers, IRetention, IDisposable
 {
     private readonly SemaphoreSlim _making = new(1, 1);
 
@@ -32,7 +32,7 @@ internal sealed class DossierShelf(
         var (pile, unfiled) = await Gather(tender, lot, cancellation);
 
         // What only the making of a part finds.
-        foreach (var gap in (lot.Stock?.Missing ?? []).Intersect([DossierGaps.Lost, DossierGaps.Ofd]))
+        foreach (var gap in (lot.Stock?.Missing ?? []).Intersect([DossierGaps.Lost, DossierGaps.Ofd, DossierGaps.Unprinted]))
         {
             pile.Lacks(gap);
         }
@@ -116,7 +116,7 @@ internal sealed class DossierShelf(
     {
         var (pile, unfiled) = await Gather(tender, lot, cancellation);
         var key = new Digest(RandomNumberGenerator.GetBytes(Digest.Size));
-        var content = await new VolumeBinder(documents, converter, centre, centres, pile, key).Bind(lot, unfiled, now, cancellation);
+        var content = await new VolumeBinder(documents, renderer, converter, centre, centres, pile, key).Bind(lot, unfiled, now, cancellation);
         return new MakeVolume(lot.Lot, lot.Volumes.Length + 1, new DossierStock(now, pile.Missing), content, key);
     }
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
-using SixLabors.Fonts;
+using Trading.Documents;
 using Trading.Evaluation.Printing;
 using Trading.Grains.Documents;
 using Trading.Grains.Dossiers;
@@ -17,13 +17,12 @@ using Trading.Silo.Storage;
 namespace Trading.Silo.Dossiers;
 
 /// <summary>Makes one part of a dossier: prints and keeps its sheets one after another, lists every file, and signs the list. It is used once.</summary>
-internal sealed class VolumeBinder(IDocumentStore documents, OfdConverter converter, RecordOptions centre, InstalledCentres centres, PaperPile pile, Digest key)
+internal sealed class VolumeBinder(
+    IDocumentStore documents, DocumentRenderer renderer, OfdConverter converter, RecordOptions centre,
+    InstalledCentres centres, PaperPile pile, Digest key)
 {
     /// <summary>Papers of one part, of which each has up to three files; the others wait for the next one.</summary>
     public const int MostPapers = 6_000;
-
-    /// <summary>Read when the first dossier is made; null on a machine without a Chinese font.</summary>
-    private static readonly Lazy<PdfGlyphs?> Glyphs = new(() => ChineseFont.Among(SystemFonts.Collection) is { } font ? new PdfGlyphs(font) : null);
 
     private static readonly ImmutableArray<(byte[] Head, string Extension)> Beginnings =
         [([.. "%PDF"u8], "pdf"), ([0x89, .. "PNG"u8], "png"), ([0xFF, 0xD8, 0xFF], "jpg"), ([.. "PK\u0003\u0004"u8], "zip"), ([.. "{\""u8], "json")];
@@ -57,7 +56,7 @@ internal sealed class VolumeBinder(IDocumentStore documents, OfdConverter conver
         [
             .. filed.SelectMany(one => one.Files),
             await Keep(DossierPaths.Note, front.Note(), cancellation),
-            await Keep(DossierPaths.Catalogue, PdfTables.Write(Glyphs.Value, "招标投标现场记录卷宗　卷内目录", front.Catalogue()).Pdf, cancellation),
+            await Keep(DossierPaths.Catalogue, Print("招标投标现场记录卷宗　卷内目录", front.Catalogue()).Pdf, cancellation),
             await Keep(DossierPaths.Index, front.Index(), cancellation),
             await Keep(DossierPaths.Certificates, Encoding.UTF8.GetBytes(string.Concat(centre.Issuers.Prepend(centre.CentreCertificate).Select(one => one.ToPem()))), cancellation),
         ];
@@ -86,12 +85,11 @@ internal sealed class VolumeBinder(IDocumentStore documents, OfdConverter conver
         }
 
         var data = await Keep(PathOf(paper.Extension!), paper.Bytes, cancellation);
-        if (paper.Tables is not { } tables)
+        if (TryPrint(paper) is not var (pdf, pages))
         {
             return new FiledPaper(paper, [data], Pages: null);
         }
 
-        var (pdf, pages) = PdfTables.Write(Glyphs.Value, paper.Title.Replace('_', '　'), tables);
         ImmutableArray<ManifestFile> files = [await Keep(PathOf("pdf"), pdf, cancellation), data];
         var ofd = _converts ? await converter.Convert(pdf, cancellation) : null;
 
@@ -99,6 +97,23 @@ internal sealed class VolumeBinder(IDocumentStore documents, OfdConverter conver
         pile.Lacks(DossierGaps.Ofd, _converts && ofd is null);
         _converts = ofd is not null;
         return new FiledPaper(paper, ofd is null ? files : files.Add(await Keep(PathOf("ofd"), ofd, cancellation)), pages);
+    }
+
+    private (byte[] Pdf, int Pages) Print(string title, IEnumerable<TextTable> tables) =>
+        renderer.Print(SheetContent.Of(title, $"{pile.Tender.Id}-{pile.Lot.Id}", tables));
+
+    /// <summary>Returns null for a file that is not a sheet, and for a sheet beyond the limits, which is filed as XML only.</summary>
+    private (byte[] Pdf, int Pages)? TryPrint(DossierPaper paper)
+    {
+        try
+        {
+            return paper.Tables is { } tables ? Print(paper.Title, tables) : null;
+        }
+        catch (DocumentException e) when (e.Error == DocumentError.TooLarge)
+        {
+            pile.Lacks(DossierGaps.Unprinted);
+            return null;
+        }
     }
 
     /// <summary>Size and kind of a document. It is read to its end, where the store holds it against its digest: the centre signs for nothing that is damaged.</summary>

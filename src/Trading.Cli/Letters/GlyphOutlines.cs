@@ -3,36 +3,41 @@ using SixLabors.Fonts;
 
 namespace Trading.Cli.Letters;
 
-/// <summary>Flattens the outlines of a text into straight edges.</summary>
-internal sealed class GlyphEdges : IGlyphRenderer
+/// <summary>Flattens the outlines of a text into polygons.</summary>
+internal sealed class GlyphOutlines : IGlyphRenderer
 {
     private const int CurveSteps = 8;
+    private const float DotsPerMillimetre = 12;
 
-    private Vector2 _start;
+    private readonly List<List<Vector2>> _figures = [];
     private Vector2 _current;
 
-    public List<(Vector2 From, Vector2 To)> Edges { get; } = [];
-
-    public void MoveTo(Vector2 point)
+    /// <summary>Returns one line's polygons in millimetres, condensed to <paramref name="width"/> unless that is 0.</summary>
+    public static IEnumerable<Vector2[]> Of(Font font, string text, Vector2 corner, float width)
     {
-        EndFigure();
-        _start = _current = point;
+        var (options, outlines) = (new TextOptions(font) { Dpi = DotsPerMillimetre * 25.4f }, new GlyphOutlines());
+        var length = TextMeasurer.MeasureAdvance(text, options).Width / DotsPerMillimetre;
+        var scale = new Vector2(width > 0 && length > width ? width / length : 1, 1) / DotsPerMillimetre;
+        outlines.Render(text, options);
+        return outlines._figures.Select(figure => figure.Select(point => corner + (point * scale)).ToArray());
     }
 
-    public void LineTo(Vector2 point)
-    {
-        Edges.Add((_current, point));
-        _current = point;
-    }
+    public void MoveTo(Vector2 point) => _figures.Add([_current = point]);
+
+    public void LineTo(Vector2 point) => _figures[^1].Add(_current = point);
 
     public void QuadraticBezierTo(Vector2 secondControlPoint, Vector2 point) => Curve(_current, secondControlPoint, point);
 
     public void CubicBezierTo(Vector2 secondControlPoint, Vector2 thirdControlPoint, Vector2 point) =>
         Curve(_current, secondControlPoint, thirdControlPoint, point);
 
-    public void EndFigure() => LineTo(_start);
+    public void EndFigure()
+    {
+    }
 
-    public void EndGlyph() => EndFigure();
+    public void EndGlyph()
+    {
+    }
 
     public bool BeginGlyph(in FontRectangle bounds, in GlyphRendererParameters parameters) => true;
 

@@ -1,0 +1,19 @@
+using Mono.Cecil;
+
+namespace Trading.Web.Tests.House;
+
+public sealed class PdfWriterTests
+{
+    /// <summary>The demo's bids stand for files from a bidder's own software, and are the control.</summary>
+    [Fact]
+    public void The_server_and_the_cli_do_not_use_the_released_librarys_pdf_writer()
+    {
+        string[] assemblies = ["Trading.Web", "Trading.Application", "Trading.Silo", "Trading.Grains", "trading", "Trading.Demo"];
+
+        Assert.Equal(["Trading.Demo"], assemblies.Where(name =>
+        {
+            using var module = ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, name + ".dll"));
+            return module.GetTypeReferences().Any(type => type.FullName.StartsWith("Trading.Evaluation.Printing.Pdf", StringComparison.Ordinal));
+        }));
+    }
+}
