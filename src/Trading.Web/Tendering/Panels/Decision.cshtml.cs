@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Issuing;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
+using Trading.Web.Issuing;
 using Trading.Web.Rooms;
 using Trading.Web.Tendering;
 
@@ -10,7 +12,7 @@ namespace Trading.Web.Panels;
 
 /// <summary>定标 under 评定分离: the public sees the rule and the report, and the tenderee's panel votes here.</summary>
 internal sealed class DecisionModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Visitors visitors)
-    : TenderPage(grains, names, clock)
+    : DocumentPage(grains, names, clock)
 {
     public Visitor? Visitor { get; private set; }
 
@@ -20,6 +22,9 @@ internal sealed class DecisionModel(IGrainFactory grains, IPartyNames names, Tim
     public PanelView? Panel { get; private set; }
 
     public bool IsTenderee => Visitor?.Id == Tender.Tenderee && Visitor.Is(Role.Tenderee);
+
+    /// <summary>The lot's decision reports, newest first.</summary>
+    public List<DocumentSheet> Reports { get; } = [];
 
     public bool ReadsBids { get; private set; }
 
@@ -52,6 +57,12 @@ internal sealed class DecisionModel(IGrainFactory grains, IPartyNames names, Tim
         {
             Panel = mine.Panels.FirstOrDefault(one => one.Lot == Lot.Id);
             ReadsBids = mine.CandidateBids?.Any(one => one.Lot == Lot.Id) == true;
+        }
+
+        var documents = Lot.Decisions is null ? [] : await LoadDocuments();
+        foreach (var report in documents.Where(one => one.Lot == Lot.Id && one.Kind == IssuedKind.DecisionReport).Reverse())
+        {
+            Reports.Add(await SheetOf(report));
         }
 
         var counted = (Lot.Decisions ?? []).SelectMany(one => one.Rounds[0].Points).Select(one => one.Candidate);

@@ -21,7 +21,7 @@ internal static class EventSheets
         return happened switch
         {
             TenderRegistered e => ([act], [Facts(null, ("招标人", pile.NameOf(e.Tenderee)), ("招标代理机构", NameOf(pile, e.Agency)), ("批准文号", e.Approval), ("适用规则", e.RulePack), ("估算价（元）", lot.Plan.Estimate.ToString()))]),
-            AnswersPublished e => (["答疑书", Number(e.Number)], [Signed(e.Statement)]),
+            AnswersPublished e when !HasOnlyReplies(tender) => (["答疑书", Number(e.Number)], [Signed(e.Statement)]),
             ClarificationAsked e => (["澄清要求", pile.NameOf(e.Bidder)], [Facts(null, ("内容", e.Text), ("答复期限", Time(e.Until)), ("修正后报价（元）", e.Corrected?.ToString()))]),
             ClarificationAnswered e => (["澄清答复", pile.NameOf(e.By.Party)], [Signed(e.Statement)]),
             RoundAnswered e => (["谈判、磋商响应", pile.NameOf(e.Bidder)], [Signed(e.Statement)]),
@@ -37,6 +37,10 @@ internal static class EventSheets
             _ => null,
         };
     }
+
+    /// <summary>Replies to objections are filed as issued documents.</summary>
+    private static bool HasOnlyReplies(Tender tender) =>
+        tender.Enquiries.Answers[^1].Record?.Items.All(item => item.Enquiry == Enquiry.Objection) == true;
 
     private static string? NameOf(PaperPile pile, PartyId? party) => party is { } one ? pile.NameOf(one) : null;
 
