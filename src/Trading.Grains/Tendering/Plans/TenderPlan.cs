@@ -36,11 +36,21 @@ public sealed record TenderPlan(PlanId Id, PlanPublished? Published = null, Plan
 public sealed record ListedPlan(
     PlanId Id, PartyId Tenderee, DateOnly PublishedOn, PlanContent Plan, ImmutableArray<TenderId> Tenders, string? Withdrawn = null);
 
+/// <summary>A plan, or tender documents for advance comment, that the centre's staff published as a file.</summary>
+/// <param name="Number">The file's number among the tender's filed documents.</param>
+public sealed record FiledPlan(TenderId Tender, int Number, string Project, string Title, DateOnly PublishedOn, bool IsAdvanceDocuments);
+
+/// <summary>An entry of the portal's list of plans. Exactly one member is set.</summary>
+public sealed record PlanNotice(ListedPlan? Entered, FiledPlan? Filed = null);
+
 /// <summary>The public lists of plans.</summary>
 public interface IPlans : IReadModel
 {
     ListedPlan? Find(PlanId id);
 
-    /// <summary>Returns plans, newest first.</summary>
+    /// <summary>Returns a page of all published plans, whether entered or filed, newest first.</summary>
+    Paged<PlanNotice> Notices(PlanKind? kind, int page, int size);
+
+    /// <summary>Returns the plans that tenderees entered, newest first.</summary>
     IReadOnlyList<ListedPlan> Page(PlanKind? kind, PartyId? tenderee, int skip, int take);
 }

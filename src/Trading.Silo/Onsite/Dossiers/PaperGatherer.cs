@@ -8,6 +8,7 @@ using Trading.Grains.KeptPapers;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Origins;
 using Trading.Grains.Parties;
+using Trading.Grains.Plans;
 using Trading.Grains.Recordings;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
@@ -41,6 +42,11 @@ internal sealed class PaperGatherer(
         ]));
 
         TenderPapers.Add(pile, recorded.Zip(events));
+        if (tender.Notice?.Documents.Plan is { } link && await grains.GetGrain<IPlanGrain>(link.Id.Value).View() is { Published: { } plan })
+        {
+            OutsidePapers.AddPlan(pile, plan);
+        }
+
         OutsidePapers.AddKept(pile, kept);
         OutsidePapers.AddBonds(pile, ledger, kept);
         foreach (var complaint in complaints.Of(id))

@@ -1,3 +1,4 @@
+using Trading.Grains.Dossiers;
 using Trading.Grains.KeptPapers;
 using Trading.Grains.Law;
 using Trading.Grains.Recordings;
@@ -41,7 +42,7 @@ internal sealed class DossierPrompts(
     private async Task<InboxItem[]> Plan(TenderView tender)
     {
         var folder = await grains.GetGrain<IKeptPapersGrain>(tender.Id.Value).Folder();
-        return folder.Papers.Any(one => one is { Paper.Kind: KeptKind.Plan, Withdrawn: null }) ? [] :
+        return OutsidePapers.HasPlan(tender.Documents?.Plan, [.. folder.Papers]) ? [] :
         [
             new("keep_paper", Role.Reception, MatterOf(tender), "保存招标计划", $"/tender-papers?tender={tender.Id}&kind=plan#keep")
             {

@@ -11,7 +11,7 @@ using Trading.Web.Resources;
 
 namespace Trading.Web.KeptPapers;
 
-/// <summary>招标计划与资料: the tenders that have papers for the visitor, or the papers of one, with the cards that keep them.</summary>
+/// <summary>项目资料: the tenders that have papers for the visitor, or the papers of one, with the cards that keep them.</summary>
 internal sealed class KeptPapersModel(IGrainFactory grains, IPaperFolders folders, Visitors visitors, Texts t) : PageModel
 {
     public const int PageRows = 50;

@@ -13,7 +13,7 @@ namespace Trading.Web.Plans;
 /// <summary>采购意向与招标计划: the public list, where a tenderee also publishes and withdraws its own plans.</summary>
 internal sealed class PlansModel(IPlans plans, IGrainFactory grains, Visitors visitors, TimeProvider clock) : PageModel
 {
-    public IReadOnlyList<ListedPlan> Rows { get; private set; } = [];
+    public IReadOnlyList<PlanNotice> Rows { get; private set; } = [];
 
     public PlanKind? Kind { get; private set; }
 
@@ -38,14 +38,13 @@ internal sealed class PlansModel(IPlans plans, IGrainFactory grains, Visitors vi
         Tenderee = await visitors.Find() is { } visitor && visitor.Is(Role.Tenderee) ? visitor.Id : null;
         if (plan is not null)
         {
-            Rows = await Find(plan) is { } one ? [one] : [];
+            Rows = await Find(plan) is { } one ? [new(one)] : [];
             return Rows.Count == 0 ? NotFound() : Page();
         }
 
-        number = Math.Clamp(number, 1, int.MaxValue / ListPage.Size);
-        var found = plans.Page(kind, null, (number - 1) * ListPage.Size, ListPage.Size + 1);
-        (Kind, Rows) = (kind, [.. found.Take(ListPage.Size)]);
-        Links = new PageLinks(page => FormattableString.Invariant($"/plans?kind={kind}&number={page}"), number, number + found.Count - Rows.Count);
+        var found = plans.Notices(kind, number, ListPage.Size);
+        (Kind, Rows) = (kind, found.Rows);
+        Links = new PageLinks(page => FormattableString.Invariant($"/plans?kind={kind}&number={page}"), found.Page, found.Pages);
         return Page();
     }
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
@@ -6,6 +7,7 @@ using Trading.Grains.KeptPapers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
+using Trading.Silo.ReadModels;
 using Trading.Web.Tests.Desks;
 using Trading.Web.Tests.Draws;
 using Trading.Web.Tests.Support;
@@ -54,7 +56,10 @@ public sealed class KeptPaperPlayTests
         using var http = new HttpClient { BaseAddress = host.Url };
         var listed = await Eventually.Is("the list", async () => await http.GetStringAsync("/tender-papers") is var html && html.Contains(OnPaper.Value, StringComparison.Ordinal) ? html : null);
         Assert.DoesNotContain("<b>桥梁", listed, StringComparison.Ordinal);
+        Assert.Equal([$"/api/tender-papers/{OnPaper}/files/1"], await ListedPlans());
+        Assert.Equal("[]", await http.GetStringAsync("/api/plans"));
         await reception.Client.Execute(OnPaper, new StrikePaper(1, "传错了文件"));
+        Assert.Empty(await ListedPlans());
         await Refused("NotFound", () => anybody.KeptPaperFile(OnPaper, 1));
 
         // 招标投标领域信用管理暂行办法 第十二条.
@@ -75,6 +80,12 @@ public sealed class KeptPaperPlayTests
         await desk.Page.Locator("tbody").Says("已通报推荐单位");
         await desk.Fits("experts-disqualified");
         Assert.Empty(desk.Complaints);
+
+        async Task<string[]> ListedPlans()
+        {
+            await host.App.Services.GetRequiredService<PlanProjection>().CatchUp();
+            return [.. (await http.GetStringAsync("/plans")).Split('"').Where(part => part.Contains("/files/", StringComparison.Ordinal))];
+        }
 
         async Task Keep(KeptKind kind, string content)
         {

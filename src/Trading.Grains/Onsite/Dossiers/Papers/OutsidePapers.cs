@@ -6,6 +6,7 @@ using Trading.Grains.Complaints;
 using Trading.Grains.KeptPapers;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Plans;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using static Trading.Grains.Dossiers.PaperPile;
@@ -37,8 +38,23 @@ public static class OutsidePapers
             pile.AddSheet(folder.Key, ["留存材料清单", DossierFolders.TitleOf(folder.Key)], folder.Max(one => one.Withdrawn?.At ?? one.At), PaperPile.Centre, [list]);
         }
 
-        pile.Lacks(DossierGaps.Plan, !Has(own, KeptKind.Plan) && pile.Tender.Notice?.Documents.Plan is null);
+        pile.Lacks(DossierGaps.Plan, !HasPlan(pile.Tender.Notice?.Documents.Plan, own));
         pile.Lacks(DossierGaps.Contract, pile.Lot is { Failed: null, Award.Awarded: not null } && !SigningRules.IsKept(pile.Lot) && !Has(own, KeptKind.Contract));
+    }
+
+    /// <summary>A tender has a plan if its notice links one, or if staff have filed one.</summary>
+    public static bool HasPlan(PlanLink? link, KeptPaper[] filed) => link is not null || Has(filed, KeptKind.Plan);
+
+    /// <summary>Files the plan that the notice links.</summary>
+    public static void AddPlan(PaperPile pile, PlanPublished published)
+    {
+        var plan = published.Plan;
+        var facts = Facts(
+            null, ("项目名称", plan.Name), ("发布单位", pile.NameOf(published.By.Party)), ("需求概况", plan.Needs),
+            ("预算金额（元）", plan.Budget.ToString()), ("预计公告月份", Day(plan.Expected)[..7]), ("公开时间", Time(published.At)));
+        pile.AddSheet(
+            DossierFolder.Plan, [plan.Kind == PlanKind.Works ? "招标计划" : "政府采购意向"], published.At, RoleOf(Role.Tenderee), [facts],
+            JsonSerializer.Serialize<PlanEvent>(published, GrainJson.Options));
     }
 
     /// <summary>Who paid is who meant to bid: nothing of it before the lot's opening.</summary>
