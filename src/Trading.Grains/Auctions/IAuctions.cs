@@ -13,6 +13,9 @@ public interface IAuctions : IAuctionRooms, IReadModel
 
     /// <summary>At least the running auctions and those that ended within <see cref="RecentFor"/>, from memory.</summary>
     IEnumerable<AuctionRoom> Recent { get; }
+
+    /// <summary>Returns these centres' finished auctions that required a deposit, the last announced first.</summary>
+    StoredList<AuctionRoom> FinishedWithDeposits(IEnumerable<CentreId?> centres, IEnumerable<AuctionId> except);
 }
 
 /// <summary>The live views of auctions, available on every node.</summary>

@@ -10,11 +10,14 @@ public interface IComplaints : IReadModel
     /// <summary>Returns the unfinished cases that this person may see, last changed first.</summary>
     ImmutableArray<ComplaintRow> ActiveFor(Actor actor);
 
-    /// <summary>Returns the finished cases that this person may see, last changed first.</summary>
-    ImmutableArray<ComplaintRow> FinishedFor(Actor actor);
+    /// <summary>Returns the finished cases that a person may see in any of these roles, last changed first.</summary>
+    StoredList<ComplaintRow> FinishedFor(IReadOnlyCollection<Actor> actors);
 
     /// <summary>Returns the latest published decisions, newest first.</summary>
     ImmutableArray<PublishedRuling> Published(int count);
+
+    /// <summary>Returns a page of all published decisions, newest first.</summary>
+    Paged<PublishedRuling> Published(int page, int size);
 
     /// <summary>The open cases about a tender, for the electronic monitoring alone.</summary>
     ImmutableArray<Complaint> OpenOf(TenderId tender);

@@ -2,6 +2,7 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Calendars;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Shell;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Auctions;
@@ -24,11 +25,13 @@ internal sealed class AuctionIndex : JournalSubscriber, IAuctions
     private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public AuctionIndex(SubscriptionRuntime runtime, AuctionRooms rooms, DepositWatch deposits, ILawBook law, TimeProvider time)
-        : base(runtime, "auctions", 1, Announcements | Outcomes | EventFilter.Kind(ICalendarsGrain.Kind))
+        : base(runtime, "auctions", 2, Announcements | Outcomes | EventFilter.Kind(ICalendarsGrain.Kind))
     {
         (_rooms, _law) = (rooms, law);
         _running = Table<string>("running", isOpen: _ => true);
-        _finished = Table<AuctionRoom>("finished", isOpen: room => time.GetUtcNow() - room.Outcome?.At <= IAuctions.RecentFor);
+        _finished = Table<AuctionRoom>(
+            "finished", isOpen: room => time.GetUtcNow() - room.Outcome?.At <= IAuctions.RecentFor,
+            terms: room => room.Terms.Deposit.Fen > 0 ? [$"deposits {room.Centre}"] : [], order: room => room.AnnouncedAt.UtcTicks);
         _views = Queue("views", (key, _) => StoreView(key), newestFirst: true);
         _settlements = Queue(
             "settlements",
@@ -44,6 +47,9 @@ internal sealed class AuctionIndex : JournalSubscriber, IAuctions
     public IEnumerable<AuctionRoom> Recent => With(_finished.Open.Values);
 
     protected override bool IsUrgent => true;
+
+    public StoredList<AuctionRoom> FinishedWithDeposits(IEnumerable<CentreId?> centres, IEnumerable<AuctionId> except) =>
+        _finished.WithAny(centres.Select(centre => $"deposits {centre}"), except.Select(id => id.Value));
 
     public LiveAuction? Find(AuctionId auction) => _rooms.Find(auction);
 

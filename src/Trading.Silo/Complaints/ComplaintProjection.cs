@@ -3,6 +3,7 @@ using Trading.Grains.Complaints;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
+using Trading.Silo.ReadModels;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Complaints;
@@ -15,19 +16,21 @@ internal sealed class ComplaintProjection : JournalSubscriber, IComplaints
     private readonly ReadTable<PublishedRuling> _published;
 
     public ComplaintProjection(SubscriptionRuntime runtime, ILawBook law)
-        : base(runtime, "complaints", version: 1, EventFilter.Kind(ComplaintGrain.Kind))
+        : base(runtime, "complaints", version: 2, EventFilter.Kind(ComplaintGrain.Kind))
     {
         _law = law;
-        _entries = Table<Entry>("cases", IsActive, TermsOf);
+        _entries = Table<Entry>("cases", IsActive, TermsOf, entry => entry.ChangedAt.UtcTicks);
         _published = Table<PublishedRuling>("published");
     }
 
     public ImmutableArray<PublishedRuling> Published(int count) => [.. _published.Page(null, 0, count)];
 
+    public Paged<PublishedRuling> Published(int page, int size) => _published.PageOf(null, page, size);
+
     public ImmutableArray<ComplaintRow> ActiveFor(Actor actor) => RowsOf(_entries.Open.Values, actor);
 
-    public ImmutableArray<ComplaintRow> FinishedFor(Actor actor) => RowsOf(
-        _entries.Find(actor.Role is Role.Supervisor or Role.Auditor or Role.Reception ? "finished" : $"party {actor.Party}"), actor);
+    public StoredList<ComplaintRow> FinishedFor(IReadOnlyCollection<Actor> actors) => _entries.WithAny(actors.SelectMany(AudienceTerms.Of))
+        .Select(entry => actors.SelectMany(actor => RowsOf([entry], actor)).MaxBy(row => row.Acts.Length)!);
 
     public ImmutableArray<Complaint> OpenOf(TenderId tender) =>
     [
@@ -55,12 +58,8 @@ internal sealed class ComplaintProjection : JournalSubscriber, IComplaints
 
     private static bool IsActive(Entry entry) => entry.Complaint is { IsOutstanding: true } or { Stage: <= ComplaintStage.Decided };
 
-    private static IEnumerable<string> TermsOf(Entry entry)
-    {
-        var (complaint, matter) = (entry.Complaint, entry.Complaint.Matter);
-        PartyId?[] parties = [complaint.Complainant, matter?.Tenderee, matter?.Agency, .. matter?.Partners ?? [], .. complaint.Heard.Select(one => one.Party)];
-        return [$"tender {matter?.Tender}", .. IsActive(entry) ? [] : parties.OfType<PartyId>().Select(party => $"party {party}").Append("finished")];
-    }
+    private static IEnumerable<string> TermsOf(Entry entry) =>
+        [$"tender {entry.Complaint.Matter?.Tender}", .. IsActive(entry) ? [] : AudienceTerms.Of(entry.Complaint)];
 
     private ImmutableArray<ComplaintRow> RowsOf(IEnumerable<Entry> entries, Actor actor) =>
     [

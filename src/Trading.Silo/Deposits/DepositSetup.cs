@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Grains.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Silo.Subscriptions;
 
@@ -8,6 +9,8 @@ namespace Trading.Silo.Deposits;
 public static class DepositSetup
 {
     public static IServiceCollection AddDeposits(this IServiceCollection services) => services
+        .AddSubscriber<HeldDepositProjection>()
+        .AddSingleton<IHeldDeposits>(provider => provider.GetRequiredService<HeldDepositProjection>())
         .AddSubscriber<LedgerProjection>()
         .AddSingleton<ILedgers>(provider => provider.GetRequiredService<LedgerProjection>())
         .AddSingleton<PayerDirectory>()

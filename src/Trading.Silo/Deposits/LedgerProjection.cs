@@ -27,11 +27,8 @@ internal sealed class LedgerProjection : JournalSubscriber, ILedgers
 
     public IEnumerable<ListedLedger> Active => _ledgers.Open.Values.Select(one => one.Ledger!);
 
-    public Paged<ListedLedger> Settled(IEnumerable<CentreId?> centres, int page, int size)
-    {
-        var found = _ledgers.PageOf(centres.Select(centre => $"{centre}"), OrderOf, page, size);
-        return new([.. found.Rows.Select(one => one.Ledger!)], found.Total, found.Page, found.Pages);
-    }
+    public Paged<ListedLedger> Settled(IEnumerable<CentreId?> centres, int page, int size) =>
+        _ledgers.WithAny(centres.Select(centre => $"{centre}")).Select(one => one.Ledger!).Page(page, size);
 
     /// <summary>Whether several ledgers name an account, or did so earlier.</summary>
     public bool IsShared(string account) => _ledgers.Page($"account {account}", 0, 2) is [_, _] or [{ HasJoined: true }];

@@ -29,7 +29,7 @@ internal sealed class BidHistoryProjection : JournalSubscriber, IBidHistory
     public IEnumerable<TenderId> Unindexed => _open.Open.Keys.Select(TenderId.Create);
 
     public Paged<PastBid> Of(PartyId bidder, int page, int size) =>
-        _bids.PageOf([TermOf(bidder, isPublic: true), TermOf(bidder, isPublic: false)], OrderOf, page, size);
+        _bids.WithAny([TermOf(bidder, isPublic: true), TermOf(bidder, isPublic: false)]).Page(page, size);
 
     public IEnumerable<TenderId> MayHaveEnquired(PartyId party) => _enquirers.Find(BucketOf(party)).Select(one => one.Tender);
 

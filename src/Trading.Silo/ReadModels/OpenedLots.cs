@@ -53,10 +53,10 @@ internal sealed class OpenedLots : JournalSubscriber, IOpenedLots
     public OpenedLot? Find(TenderId tender, LotId lot) => _lots.Get(KeyOf(tender, lot));
 
     public Paged<OpenedLot> Of(PartyId party, HistoryRole role, IEnumerable<CentreId?> centres, int page, int size) =>
-        _lots.PageOf(centres.Select(centre => TermOf(centre, role, party)), OrderOf, page, size);
+        _lots.WithAny(centres.Select(centre => TermOf(centre, role, party))).Page(page, size);
 
     public ImmutableArray<OpenedLot> Market(TransactionKind kind, IEnumerable<CentreId?> centres, int count) =>
-        _lots.PageOf(centres.Select(centre => TermOf(centre, kind)), OrderOf, 1, count).Rows;
+        _lots.WithAny(centres.Select(centre => TermOf(centre, kind))).Page(1, count).Rows;
 
     protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {

@@ -100,6 +100,27 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     public int Count(string table, string term) => (int)_database.Read(connection =>
         connection.ReadNumber("select count(*) from read_term where term = @term", ("@term", Hash("term", table, term))));
 
+    /// <summary>Counts the rows that have any of the terms, and returns a reader of their pages in descending order.</summary>
+    public (int Count, Func<int, int, List<byte[]>> Page) Union(string table, IEnumerable<string> terms, IEnumerable<string> except)
+    {
+        // SQL has no empty list, and nothing is stored under an empty name.
+        Dictionary<string, byte[]> Parameters(string purpose, IEnumerable<string> texts) =>
+            texts.Distinct().DefaultIfEmpty("").Index().ToDictionary(one => $"@{purpose}{one.Index}", one => Hash(purpose, table, one.Item));
+
+        var (wanted, excluded) = (Parameters("term", terms), Parameters("key", except));
+        (string, object?)[] values = [.. wanted.Concat(excluded).Select(one => (one.Key, (object?)one.Value))];
+        var matches = "select distinct id, sort_key, inserted from read_term "
+            + $"where term in ({string.Join(", ", wanted.Keys)}) and id not in ({string.Join(", ", excluded.Keys)})";
+        var count = _database.Read(connection => connection.ReadNumber($"select count(*) from ({matches}) t", values));
+        return ((int)count, (skip, take) => _database.Read(connection => connection.ReadRows(
+            $"""
+             select r.id, r.body from ({matches} order by sort_key desc, inserted desc limit @take offset @skip) t
+             join read_row r on r.id = t.id order by t.sort_key desc, t.inserted desc
+             """,
+            Decrypt,
+            [.. values, ("@take", take), ("@skip", skip)])));
+    }
+
     public void Clear() => _database.Write(Clear);
 
     public void Close() => _database.Close();

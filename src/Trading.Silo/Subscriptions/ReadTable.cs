@@ -80,6 +80,15 @@ public sealed class ReadTable<T> : IReadTable
         return [.. Read(TermOf(term), skip, take, descending).Select(row => row.Value)];
     }
 
+    /// <summary>Returns the committed rows that have any of the terms, each once and in descending order.</summary>
+    /// <param name="except">The keys of rows to leave out.</param>
+    public StoredList<T> WithAny(IEnumerable<string> terms, IEnumerable<string>? except = null)
+    {
+        _owner.Load();
+        var (count, page) = Store.Union(_name, terms.Select(TermOf), except ?? []);
+        return new(count, (skip, take) => page(skip, take).Select(json => Parse(json).Value));
+    }
+
     /// <summary>Returns the committed rows whose sort key exceeds a value, in ascending order.</summary>
     public IReadOnlyList<T> After(long order)
     {

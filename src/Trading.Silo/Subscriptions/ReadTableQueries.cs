@@ -9,17 +9,6 @@ public static class ReadTableQueries
         where T : class =>
         Paged.Of(table.Count(term), page, size, skip => table.Page(term, skip, size));
 
-    /// <summary>Returns a page of the rows that have any of several mutually exclusive terms.</summary>
-    /// <param name="order">The table's sort key.</param>
-    public static Paged<T> PageOf<T>(this ReadTable<T> table, IEnumerable<string> terms, Func<T, long> order, int page, int size)
-        where T : class
-    {
-        var lists = terms.Select(term => (Term: term, Count: table.Count(term))).Where(list => list.Count > 0).ToArray();
-        return Paged.Of(lists.Sum(list => list.Count), page, size, skip => lists is [var only]
-            ? table.Page(only.Term, skip, size)
-            : lists.SelectMany(list => table.Page(list.Term, 0, skip + size)).OrderByDescending(order).Skip(skip));
-    }
-
     /// <summary>Reads rows as the caller enumerates them. A concurrent insert can make a row appear twice.</summary>
     public static IEnumerable<T> Scan<T>(this ReadTable<T> table, string? term = null)
         where T : class

@@ -31,7 +31,7 @@ internal sealed class AnnounceModel(IAuctions auctions, Keepers keepers, CentreK
         var officer = (await visitors.Find())!.As(Role.Organisation);
         var found = await keepers.ForOwner(keys.Party, officer.Centre, cancellation);
         Keepers = [found[1], found[3]];
-        var taken = auctions.All.Select(room => room.Id.Value).ToHashSet(StringComparer.Ordinal);
+        var taken = auctions.Recent.Select(room => room.Id.Value).ToHashSet(StringComparer.Ordinal);
         var year = BeijingTime.Second(clock.GetUtcNow())[..4];
         Centres = [.. centres.All.Where(one => officer.Serves(one.Id))];
 

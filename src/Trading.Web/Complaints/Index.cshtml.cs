@@ -15,9 +15,9 @@ internal sealed class ComplaintsModel(IComplaints complaints, OwnComplaints own,
 
     private readonly Dictionary<PartyId, string> _names = [];
 
-    public ImmutableArray<PublishedRuling> Published { get; private set; } = [];
+    public Paged<PublishedRuling> Published { get; private set; } = null!;
 
-    public Paged<(Role Role, ComplaintRow Row)> Own { get; private set; } = new([], 0, 1, 1);
+    public Paged<ComplaintRow> Own { get; private set; } = new([], 0, 1, 1);
 
     /// <summary>The role in which this person enters letters on paper; null where it does not.</summary>
     public Role? Registrar { get; private set; }
@@ -27,17 +27,16 @@ internal sealed class ComplaintsModel(IComplaints complaints, OwnComplaints own,
 
     public string NameOf(PartyId party) => _names.GetValueOrDefault(party, party.Value);
 
-    public async Task OnGetAsync(int number, CancellationToken cancellation)
+    public async Task OnGetAsync(int number, int published, CancellationToken cancellation)
     {
-        Published = complaints.Published(Listed);
+        Published = complaints.Published(published, Listed);
         if (await visitors.Find() is { } visitor)
         {
-            var all = own.All(visitor);
-            Own = Paged.Of(all.Length, number, Listed, skip => all.Skip(skip));
+            Own = own.All(visitor).Page(number, Listed);
             Registrar = new[] { Role.Reception, Role.Supervisor }.Where(visitor.Is).Select(role => (Role?)role).FirstOrDefault();
         }
 
-        foreach (var party in Published.SelectMany(one => new[] { one.Complainant, one.Tenderee }).OfType<PartyId>().Distinct())
+        foreach (var party in Published.Rows.SelectMany(one => new[] { one.Complainant, one.Tenderee }).OfType<PartyId>().Distinct())
         {
             _names[party] = await names.NameOf(party, cancellation);
         }

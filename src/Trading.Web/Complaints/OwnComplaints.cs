@@ -8,14 +8,13 @@ namespace Trading.Web.Complaints;
 /// <summary>The cases that are open to a person in any of its roles, each once.</summary>
 internal sealed class OwnComplaints(IComplaints complaints)
 {
-    public ImmutableArray<(Role Role, ComplaintRow Row)> Active(Visitor visitor) => Of(visitor, complaints.ActiveFor);
+    /// <summary>Returns the active cases, most urgent first, and then the finished ones.</summary>
+    public StoredList<ComplaintRow> All(Visitor visitor) =>
+        complaints.FinishedFor([.. visitor.InEachRole]).Prepend([.. Active(visitor).Select(one => one.Row)]);
 
-    public ImmutableArray<(Role Role, ComplaintRow Row)> All(Visitor visitor) =>
-        Of(visitor, actor => [.. complaints.ActiveFor(actor), .. complaints.FinishedFor(actor)]);
-
-    private static ImmutableArray<(Role Role, ComplaintRow Row)> Of(Visitor visitor, Func<Actor, ImmutableArray<ComplaintRow>> find) =>
+    public ImmutableArray<(Role Role, ComplaintRow Row)> Active(Visitor visitor) =>
     [
-        .. visitor.Roles.SelectMany(role => find(visitor.As(role)).Select(row => (Role: role, Row: row)))
+        .. visitor.Roles.SelectMany(role => complaints.ActiveFor(visitor.As(role)).Select(row => (Role: role, Row: row)))
             .OrderByDescending(one => one.Row.IsWaiting).ThenByDescending(one => one.Row.Acts.Length).DistinctBy(one => one.Row.Id)
             .OrderByDescending(one => one.Row.IsWaiting).ThenBy(one => one.Row.Next?.Due.At ?? DateTimeOffset.MaxValue).ThenByDescending(one => one.Row.ChangedAt),
     ];

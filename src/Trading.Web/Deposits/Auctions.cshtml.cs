@@ -3,6 +3,9 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Evaluation.Tables;
 using Trading.Grains.Auctions;
+using Trading.Grains.Deposits;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Components;
 using Trading.Web.Identity;
@@ -12,49 +15,44 @@ using Trading.Web.Rooms;
 namespace Trading.Web.Deposits;
 
 /// <summary>竞买保证金: the deposits of all auctions on one page, what waits on top and what is settled last.</summary>
-internal sealed class AuctionDepositsModel(IAuctions auctions, IGrainFactory grains, IPartyNames names, Visitors visitors, AccessLog access, TimeProvider clock) : PageModel
+internal sealed class AuctionDepositsModel(
+    IAuctions auctions, IHeldDeposits held, ILedgers ledgers, InstalledCentres centres, IGrainFactory grains,
+    IPartyNames names, Visitors visitors, AccessLog access, TimeProvider clock) : PageModel
 {
     private const int PageSize = 20;
 
     public PortalFilter Filter { get; private set; } = null!;
 
-    /// <summary>All that were looked for, on any page.</summary>
+    /// <summary>The matches of a search or export; otherwise the auctions that are running or hold money.</summary>
     public ImmutableArray<AuctionMoney> Found { get; private set; } = [];
 
-    public IEnumerable<AuctionMoney> OfPage => Found.Skip((Shown - 1) * PageSize).Take(PageSize);
+    public List<AuctionMoney> OfPage { get; } = [];
 
-    public int Pages => Math.Max(1, (Found.Length + PageSize - 1) / PageSize);
+    public int Pages { get; private set; }
 
-    public int Shown => Math.Clamp(Filter.Page, 1, Pages);
+    public int Shown { get; private set; }
 
     public DateTimeOffset Now { get; private set; }
 
     public async Task OnGetAsync(CancellationToken cancellation)
     {
-        var visitor = (await visitors.Find())!;
-        (Filter, Now) = (PortalFilter.Read(Request.Query), clock.GetUtcNow());
-        var found = new List<AuctionMoney>();
-        foreach (var room in auctions.All.Where(room => room.Terms.Deposit.Fen > 0 && visitor.As(Role.Finance).Serves(room.Centre)))
+        var finance = await Authorize();
+        await Load(finance, Filter.Words is null ? Unsettled() : auctions.All, cancellation);
+        var loaded = Found.ToDictionary(one => one.Room.Id);
+        var served = Filter.Words is null ? centres.All.Select(one => one.Id).Where(finance.Serves) : [];
+        var page = auctions.FinishedWithDeposits(served, except: Filter.Words is null ? loaded.Keys : [])
+            .Prepend([.. Found.Select(one => one.Room)]).Page(Filter.Page, PageSize);
+        (Shown, Pages) = (page.Page, page.Pages);
+        foreach (var room in page.Rows)
         {
-            var money = await AuctionMoney.Of(room, grains, names, cancellation);
-            if (Has(room.Terms.Asset.Name, room.Id.Value))
-            {
-                found.Add(money);
-            }
-            else if (money.Lines.RemoveAll(line => !Has(line.Name, line.Deposit.Party.Value)) is { IsEmpty: false } lines)
-            {
-                found.Add(money with { Lines = lines });
-            }
+            OfPage.Add(loaded.GetValueOrDefault(room.Id) ?? await AuctionMoney.Of(room, grains, names, cancellation));
         }
-
-        await access.Record(HttpContext, visitor.Person, new AccessEvent.ContentViewed(Role.Finance, "ledger", null, null, default) { At = default });
-        Found = [.. found.OrderBy(one => !one.Waits).ThenBy(one => one.IsSettled).ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.Quiet)];
     }
 
     /// <summary>What was looked for, one deposit a line.</summary>
     public async Task<IActionResult> OnGetTableAsync(CancellationToken cancellation)
     {
-        await OnGetAsync(cancellation);
+        await Load(await Authorize(), auctions.All, cancellation);
         IReadOnlyList<object?>[] rows =
         [
             .. from money in Found
@@ -68,6 +66,38 @@ internal sealed class AuctionDepositsModel(IAuctions auctions, IGrainFactory gra
         return File(
             new TableFile("竞买保证金", ["竞价编号", "标的", "付款单位", "统一社会信用代码", "金额（元）", "登记时间", "银行流水号", "状态", "退款流水号"], rows).ToWorkbook(),
             TableFile.WorkbookMedia, "auction-deposits.xlsx");
+    }
+
+    /// <summary>Reads the filter, logs the access and returns the visitor as finance.</summary>
+    private async Task<Actor> Authorize()
+    {
+        var visitor = (await visitors.Find())!;
+        (Filter, Now) = (PortalFilter.Read(Request.Query), clock.GetUtcNow());
+        await access.Record(HttpContext, visitor.Person, new AccessEvent.ContentViewed(Role.Finance, "ledger", null, null, default) { At = default });
+        return visitor.As(Role.Finance);
+    }
+
+    private IEnumerable<AuctionRoom> Unsettled() => held.Auctions.Union(ledgers.Active.Select(one => one.Auction).OfType<string>())
+        .Select(id => auctions.Find(AuctionId.Create(id))?.Shown.Room).OfType<AuctionRoom>()
+        .UnionBy(auctions.Recent.Where(room => room.Outcome is null), room => room.Id).OrderByDescending(room => room.AnnouncedAt);
+
+    private async Task Load(Actor finance, IEnumerable<AuctionRoom> rooms, CancellationToken cancellation)
+    {
+        var found = new List<AuctionMoney>();
+        foreach (var room in rooms.Where(room => room.Terms.Deposit.Fen > 0 && finance.Serves(room.Centre)))
+        {
+            var money = await AuctionMoney.Of(room, grains, names, cancellation);
+            if (Has(room.Terms.Asset.Name, room.Id.Value))
+            {
+                found.Add(money);
+            }
+            else if (money.Lines.RemoveAll(line => !Has(line.Name, line.Deposit.Party.Value)) is { IsEmpty: false } lines)
+            {
+                found.Add(money with { Lines = lines });
+            }
+        }
+
+        Found = [.. found.OrderBy(one => !one.Waits).ThenBy(one => one.IsSettled).ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.Quiet)];
     }
 
     private bool Has(string name, string code) =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Trading.Grains.Journal;
+using Trading.Grains.Shell;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Storage;
@@ -47,6 +48,26 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
 
         Assert.Equal([4], tally.Seen);
         Assert.Equal(4, Assert.Single(tally.Rows.Open).Value.Count);
+    }
+
+    [StoreFact]
+    public async Task Pages_of_stored_and_loaded_rows_add_up_to_the_sorted_list()
+    {
+        for (var count = 1; count <= 7; count++)
+        {
+            await Append(new Story($"tender-{count}"), count);
+        }
+
+        var rows = (await Restart()).Rows;
+        var list = rows.WithAny([rows.Get("tender-1")!.Last, "unused"], except: ["tender-4"]).Select(row => row.Count);
+
+        Assert.Equal([7, 6, 5, 3, 2, 1], AllPages(list));
+        Assert.Equal([0, 9, 4, 7, 6, 5, 3, 2, 1], AllPages(list.Prepend([0, 9, 4])));
+        Assert.Equal([9, 7, 6, 5, 4, 3, 2, 1, 0], AllPages(list.Merge([0, 9, 4], count => count)));
+        Assert.Empty(AllPages(rows.WithAny([]).Select(row => row.Count)));
+
+        static IEnumerable<int> AllPages(StoredList<int> all) =>
+            Enumerable.Range(1, all.Page(1, 2).Pages).SelectMany(page => all.Page(page, 2).Rows);
     }
 
     [StoreFact]

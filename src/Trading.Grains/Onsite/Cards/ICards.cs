@@ -45,6 +45,9 @@ public interface ICards
     /// <summary>Returns the alerts that can be in an inbox, in no order.</summary>
     Task<IReadOnlyCollection<Card>> Active(CancellationToken cancellation);
 
+    /// <summary>Lists a person's alerts: overdue ones first, then unfinished ones, each group newest first.</summary>
+    Task<StoredList<Card>> List(IReadOnlyCollection<Actor> actors, TenderId? tender, CardFilter filter, CancellationToken cancellation);
+
     /// <summary>Returns the alerts that a person may see in any of these roles, in no order.</summary>
     Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation);
 

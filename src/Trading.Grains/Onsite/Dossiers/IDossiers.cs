@@ -14,6 +14,9 @@ public interface IDossiers
     /// <summary>Reads all authorities' cases, newest first.</summary>
     IEnumerable<AuthorityCase> Cases { get; }
 
+    /// <summary>Returns the cases that a person may see in any of these roles, newest first.</summary>
+    StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors);
+
     /// <summary>Returns the cases of an authority that has its own login.</summary>
     IEnumerable<AuthorityCase> CasesOf(PartyId reader);
 

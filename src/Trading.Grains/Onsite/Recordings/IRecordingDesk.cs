@@ -9,8 +9,8 @@ public interface IRecordingDesk
     /// <summary>Who keeps recordings, and what was deleted.</summary>
     KeeperBook Book { get; }
 
-    /// <summary>Returns a centre's most recently recorded tenders.</summary>
-    IEnumerable<RecordedTender> Latest(CentreId? centre, int count);
+    /// <summary>Returns a page of a centre's recorded tenders, latest first.</summary>
+    Paged<RecordedTender> Latest(CentreId? centre, int page, int size);
 
     /// <summary>Returns a centre's tenders with a playback request, or with takes sealed to other keys than the current ones.</summary>
     IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current);

@@ -11,7 +11,9 @@ using Trading.Grains.Tenders;
 namespace Trading.Silo.Cards;
 
 /// <summary>The one way to cards: it completes a command with what the tender says, and answers once the book knows of it.</summary>
-internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsitePack pack, IGrainFactory grains, IStampDesk stamps, TimeProvider clock) : ICards
+internal sealed class CardDesk(
+    CardProjection book, CardMatters matters, OnsitePack pack, IGrainFactory grains, IStampDesk stamps,
+    TimeProvider clock, ILawBook law) : ICards
 {
     private CachedTotals? _totals;
 
@@ -120,14 +122,17 @@ internal sealed class CardDesk(CardProjection book, CardMatters matters, OnsiteP
         return [.. book.Active.Where(card => !card.IsSealed)];
     }
 
-    public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
+    public async Task<StoredList<Card>> List(
+        IReadOnlyCollection<Actor> actors, TenderId? tender, CardFilter filter, CancellationToken cancellation)
     {
         await book.Ready.WaitAsync(cancellation);
-        var now = clock.GetUtcNow();
-        var candidates = actors.Any(actor => actor.Role is Role.Supervisor or Role.Auditor or Role.Attestation)
-            ? book.All
-            : book.Active.UnionBy(actors.Select(actor => actor.Party).Distinct().SelectMany(book.ArchivedOf), card => card.Id);
-        return [.. candidates.Where(card => actors.Any(actor => card.IsOpenTo(actor, now)))];
+        return book.List(actors, tender, filter, law.InForce.Calendar);
+    }
+
+    public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
+    {
+        var list = await List(actors, null, CardFilter.None, cancellation);
+        return [.. list.Read(0, list.Count)];
     }
 
     /// <summary>Cached, so that anonymous requests cannot make the server read all alerts again and again.</summary>

@@ -4,6 +4,7 @@ using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.ReadModels;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
@@ -26,10 +27,12 @@ internal sealed class CardProjection : JournalSubscriber
     private long _lastOpening;
 
     public CardProjection(SubscriptionRuntime runtime, TimeProvider clock)
-        : base(runtime, "cards", version: 1, Events)
+        : base(runtime, "cards", version: 2, Events)
     {
         _clock = clock;
-        _cards = Table<Entry>("cards", entry => !entry.IsArchived, TermsOf);
+        _cards = Table<Entry>(
+            "cards", entry => !entry.IsArchived || (!IsPermanent(entry) && !entry.Card.HasLeft(clock.GetUtcNow())), TermsOf,
+            entry => IsPermanent(entry) ? OrderOf(entry.Card, isOverdue: false) : 0);
         _pools = Table<string>("pools", isOpen: _ => true);
     }
 
@@ -45,7 +48,7 @@ internal sealed class CardProjection : JournalSubscriber
     /// <summary>The position at which a lot last opened or failed since this start.</summary>
     public long LastOpening => Volatile.Read(ref _lastOpening);
 
-    public IEnumerable<Card> Active => _cards.Open.Values.Select(entry => entry.Card);
+    public IEnumerable<Card> Active => _cards.Open.Values.Where(entry => !entry.IsArchived).Select(entry => entry.Card);
 
     /// <summary>Reads the whole table.</summary>
     public IEnumerable<Card> All => _cards.Scan().Select(entry => entry.Card).DistinctBy(card => card.Id);
@@ -58,18 +61,27 @@ internal sealed class CardProjection : JournalSubscriber
 
     public Card? Find(CardId id) => _cards.Get(id.Value)?.Card;
 
-    public IEnumerable<Card> Of(TenderId tender) => _cards.Find($"tender {tender}").Select(entry => entry.Card);
+    public IEnumerable<Card> Of(TenderId tender) => _cards.Find($"tender {tender}").OrderBy(entry => entry.RaisedAt).Select(entry => entry.Card);
 
-    /// <summary>Returns the archived alerts that name a party or were raised by it.</summary>
-    public IEnumerable<Card> ArchivedOf(PartyId party) =>
-        _cards.Find($"party {party}").Concat(_cards.Find($"author {party}")).Select(entry => entry.Card);
+    /// <inheritdoc cref="ICards.List"/>
+    public StoredList<Card> List(IReadOnlyCollection<Actor> actors, TenderId? tender, CardFilter filter, WorkingCalendar calendar)
+    {
+        var now = _clock.GetUtcNow();
+        var loaded = (tender is { } one ? Of(one) : _cards.Open.Values.Select(entry => entry.Card))
+            .Where(card => filter.Matches(card) && actors.Any(actor => card.IsOpenTo(actor, now)))
+            .OrderBy(card => card.Id.Value, StringComparer.Ordinal);
+        var terms = tender is null ? actors.SelectMany(AudienceTerms.Of).Select(term => $"{filter.Name}/{term}") : [];
+        return _cards.WithAny(terms).Select(entry => entry.Card)
+            .Merge([.. loaded], card => OrderOf(card, CardClocks.IsRed(card, now, calendar)));
+    }
 
     protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {
         if (recorded.Stream.KeyOf(ICardGrain.Kind) is { } key)
         {
-            var card = CardRules.Evolve(_cards.Get(key)?.Card ?? CardRules.Initial(key), EventCodec<CardEvent>.Instance.Decode(recorded));
-            _cards.Put(key, new Entry(card, IsFinished(card)));
+            var before = _cards.Get(key);
+            var card = CardRules.Evolve(before?.Card ?? CardRules.Initial(key), EventCodec<CardEvent>.Instance.Decode(recorded));
+            _cards.Put(key, new Entry(card, IsFinished(card), before?.RaisedAt ?? recorded.Position));
             AfterCommit(() =>
             {
                 Volatile.Write(ref _lastChange, recorded.Position);
@@ -98,23 +110,29 @@ internal sealed class CardProjection : JournalSubscriber
         }
     }
 
-    private static IEnumerable<string> TermsOf(Entry entry)
-    {
-        var card = entry.Card;
-        var named = card.Finding.Concerns.Append(card.Matter.Tenderee).Append(card.Matter.Agency ?? card.Matter.Tenderee);
-        return
-        [
-            $"tender {card.Finding.Tender}",
-            .. entry.IsArchived ? named.Select(party => $"party {party}").Append($"author {card.Raised.By.Party}") : [],
-        ];
-    }
+    /// <summary>Whether time no longer changes who sees an alert. Only these are listed from the index.</summary>
+    private static bool IsPermanent(Entry entry) => entry.IsArchived && !entry.Card.HasLeft(DateTimeOffset.MaxValue);
+
+    private static long OrderOf(Card card, bool isOverdue) =>
+        (isOverdue ? 1L << 61 : 0) + (card.Stage == CardStage.Ended ? 0 : 1L << 60) + card.FoundAt.ToUnixTimeMilliseconds();
+
+    private static IEnumerable<string> TermsOf(Entry entry) =>
+    [
+        $"tender {entry.Card.Finding.Tender}",
+        .. from filter in CardFilter.All
+           where IsPermanent(entry) && filter.Matches(entry.Card)
+           from term in AudienceTerms.Of(entry.Card)
+           select $"{filter.Name}/{term}",
+    ];
 
     private void Archive()
     {
-        foreach (var card in Active.Where(IsFinished))
+        foreach (var (key, entry) in _cards.Open.Where(one => !one.Value.IsArchived && IsFinished(one.Value.Card)))
         {
-            _cards.Put(card.Id.Value, new Entry(card, IsArchived: true));
+            _cards.Put(key, entry with { IsArchived = true });
         }
+
+        _cards.CloseExpired();
     }
 
     private bool IsFinished(Card card) =>
@@ -124,5 +142,6 @@ internal sealed class CardProjection : JournalSubscriber
         && !CardClocks.IsPushLate(card, _clock.GetUtcNow())
         && _clock.GetUtcNow() - card.History[^1].At > ArchivedAfter;
 
-    private sealed record Entry(Card Card, bool IsArchived);
+    /// <param name="RaisedAt">The journal position of its first event.</param>
+    private sealed record Entry(Card Card, bool IsArchived, long RaisedAt);
 }

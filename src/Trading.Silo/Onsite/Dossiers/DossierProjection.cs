@@ -11,6 +11,7 @@ using Trading.Grains.Recordings;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.ReadModels;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Dossiers;
@@ -36,11 +37,11 @@ internal sealed class DossierProjection : JournalSubscriber
     private readonly ReadTable<string> _owners;
 
     public DossierProjection(SubscriptionRuntime runtime)
-        : base(runtime, "dossiers", version: 1, Events)
+        : base(runtime, "dossiers", version: 2, Events)
     {
         _dossiers = Table<DossierProgress>("dossiers", one => one.IsPending());
         _lots = Table<ListedLot>("lots", terms: one => [$"{one.Centre}"], order: one => one.Order);
-        _cases = Table<AuthorityCase>("cases", terms: one => [$"tender {one.Opened?.Terms.Tender}", $"reader {one.Opened?.Terms.Reader}"]);
+        _cases = Table<AuthorityCase>("cases", terms: one => [$"tender {one.Opened?.Terms.Tender}", .. AudienceTerms.Of(one)]);
         _draws = Table<ExpertDraw>("draws", terms: one => [one.Tender.Value]);
         _owners = Table<string>("owners");
     }
@@ -48,6 +49,8 @@ internal sealed class DossierProjection : JournalSubscriber
     public IEnumerable<DossierProgress> Pending => _dossiers.Open.Values;
 
     public IEnumerable<AuthorityCase> Cases => _cases.Scan().DistinctBy(one => one.Id);
+
+    public StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors) => _cases.WithAny(actors.SelectMany(AudienceTerms.Of));
 
     public IEnumerable<AuthorityCase> CasesOf(TenderId tender) => _cases.Find($"tender {tender}");
 
@@ -63,7 +66,7 @@ internal sealed class DossierProjection : JournalSubscriber
         var matches = search.Length == 0 ? null : terms.SelectMany(term => _lots.Scan(term))
             .Where(one => $"{one.Tender} {one.Name}".Contains(search, StringComparison.OrdinalIgnoreCase))
             .Distinct().OrderByDescending(one => one.Order).ToArray();
-        var found = matches is null ? _lots.PageOf(terms, one => one.Order, page, size) : Paged.Of(matches.Length, page, size, matches.Skip);
+        var found = matches is null ? _lots.WithAny(terms).Page(page, size) : Paged.Of(matches.Length, page, size, matches.Skip);
 
         // A row can be committed a moment before its dossier changes in memory.
         var rows = found.Rows.Select(one => (ProgressOf(one.Tender).Dossier, one.Index)).Where(one => one.Index < one.Dossier.Lots.Length);

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Trading.Documents;
 using Trading.Grains.Documents;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Journal;
@@ -21,6 +22,8 @@ internal sealed class DossierShelf(
     public IEnumerable<Dossier> Pending => index.Pending.Select(one => one.Dossier);
 
     public IEnumerable<AuthorityCase> Cases => index.Cases;
+
+    public StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors) => index.CasesKnownTo(actors);
 
     public IEnumerable<AuthorityCase> CasesOf(PartyId reader) => index.CasesOf(reader);
 

@@ -30,8 +30,8 @@ internal sealed class RecordingProjection : JournalSubscriber
     public RecordedTender? Find(TenderId tender) => _tenders.Get(tender.Value)?.ToTender();
 
     /// <inheritdoc cref="IRecordingDesk.Latest"/>
-    public IEnumerable<RecordedTender> Latest(CentreId? centre, int count) =>
-        _tenders.Page($"centre {centre}", 0, count).Select(one => one.ToTender());
+    public Paged<RecordedTender> Latest(CentreId? centre, int page, int size) =>
+        _tenders.WithAny([$"centre {centre}"]).Select(one => one.ToTender()).Page(page, size);
 
     /// <inheritdoc cref="IRecordingDesk.AwaitingKeepers"/>
     public IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current) =>

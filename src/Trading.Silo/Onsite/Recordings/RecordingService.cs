@@ -25,7 +25,7 @@ internal sealed partial class RecordingService(
 
     public RecordedTender? Find(TenderId tender) => index.Find(tender);
 
-    public IEnumerable<RecordedTender> Latest(CentreId? centre, int count) => index.Latest(centre, count);
+    public Paged<RecordedTender> Latest(CentreId? centre, int page, int size) => index.Latest(centre, page, size);
 
     public IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current) => index.AwaitingKeepers(centre, current);
 

@@ -66,7 +66,7 @@ internal static class CardApi
         TenderId? tender = call.Query("tender") is { } named ? call.Parse("query/tender", named, TenderId.Create) : null;
         var page = call.Query("page") is not { } text ? 1
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new RefusedException(Problems.Malformed("query/page", "expected a whole number"));
-        return Answers.Json(await call.Get<OwnCards>().List([call.Actor], tender, _ => true, page, call.Aborted));
+        return Answers.Json(await call.Get<OwnCards>().List([call.Actor], tender, CardFilter.None, page, call.Aborted));
     }
 
     private static async Task<IResult> One(ApiCall call) =>

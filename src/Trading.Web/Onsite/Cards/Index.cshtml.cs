@@ -13,16 +13,6 @@ namespace Trading.Web.Cards;
 /// <summary>提醒与线索: a person's cards, and the forms by which staff note conduct and a member writes to the authority. It works without script.</summary>
 internal sealed class CardsModel(Visitors visitors, OwnCards own, ICards cards, ISupervisedTenders running, IGrainFactory grains, TimeProvider clock) : PageModel
 {
-    /// <summary>Which cards the list shows, by the word in its address.</summary>
-    public static ImmutableArray<(string Name, string Words, Func<Card, bool> Shows)> Filters { get; } =
-    [
-        ("", "全部", _ => true),
-        ("open", "未办结", card => card.Stage != CardStage.Ended),
-        ("reminders", "提醒和提示", card => card.Row.Kind != CardKind.Clue),
-        ("clues", "违法线索", card => card.Row.Kind == CardKind.Clue),
-        ("unfounded", "不成立", card => card.Outcome == CardOutcome.Unfounded),
-    ];
-
     [BindProperty(SupportsGet = true)]
     public string? Tender { get; set; }
 
@@ -56,8 +46,9 @@ internal sealed class CardsModel(Visitors visitors, OwnCards own, ICards cards, 
     {
         var actors = CardModel.ActorsOf((await visitors.Find())!);
         var tender = CardModel.Read<TenderId>(Tender?.Trim());
-        var shows = tender is null && !string.IsNullOrWhiteSpace(Tender) ? _ => false : Filters.FirstOrDefault(filter => filter.Name == Only, Filters[0]).Shows;
-        (List, IsInForce, IsSealed) = (await own.List(actors, tender, shows, at, cancellation), Pack.IsInForceAt(clock.GetUtcNow()), kept);
+        var filter = CardFilter.All.FirstOrDefault(one => one.Name == Only, CardFilter.None);
+        var readers = tender is null && !string.IsNullOrWhiteSpace(Tender) ? [] : actors;
+        (List, IsInForce, IsSealed) = (await own.List(readers, tender, filter, at, cancellation), Pack.IsInForceAt(clock.GetUtcNow()), kept);
         foreach (var one in IsInForce ? running.All.Where(known => known.Registration is not null) : [])
         {
             (string, string) Place(Lot? lot) => ($"{one.Id}/{lot?.Id}", lot is null ? $"{one.Registration!.Name} · {one.Id}" : $"{one.Registration!.Name} · {one.Id} · {lot.Plan.Name}");

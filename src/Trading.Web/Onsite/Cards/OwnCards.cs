@@ -10,18 +10,11 @@ internal sealed class OwnCards(ICards cards, ILawBook law, TimeProvider clock)
 {
     /// <param name="actors">The person in each of its roles.</param>
     /// <param name="page">From 1; one past the last is the last.</param>
-    public async Task<CardList> List(ImmutableArray<Actor> actors, TenderId? tender, Func<Card, bool> wanted, int page, CancellationToken cancellation)
+    public async Task<CardList> List(ImmutableArray<Actor> actors, TenderId? tender, CardFilter filter, int page, CancellationToken cancellation)
     {
-        var (now, calendar) = (clock.GetUtcNow(), law.InForce.Calendar);
-        var all = tender is { } one ? await cards.Of(one, cancellation) : await cards.OpenTo(actors, cancellation);
-        Card[] open =
-        [
-            .. all.Where(card => actors.Any(actor => card.IsOpenTo(actor, now)) && wanted(card)).OrderByDescending(card => CardClocks.IsRed(card, now, calendar))
-                .ThenBy(card => card.Stage == CardStage.Ended).ThenByDescending(card => card.FoundAt).ThenBy(card => card.Id.Value, StringComparer.Ordinal),
-        ];
-        var pages = Math.Max(1, (open.Length + CardList.PageSize - 1) / CardList.PageSize);
-        page = Math.Clamp(page, 1, pages);
-        return new CardList([.. open.Skip((page - 1) * CardList.PageSize).Take(CardList.PageSize).Select(card => CardLine.Of(card, ViewerOf(card, actors, now)!.Value))], open.Length, page, pages);
+        var now = clock.GetUtcNow();
+        var found = (await cards.List(actors, tender, filter, cancellation)).Page(page, CardList.PageSize);
+        return new CardList([.. found.Rows.Select(card => CardLine.Of(card, ViewerOf(card, actors, now)!.Value))], found.Total, found.Page, found.Pages);
     }
 
     /// <summary>In which role a person deals with a card; null where there is none for it.</summary>

@@ -54,7 +54,9 @@ internal sealed class CasesModel(Visitors visitors, People people, IDossiers dos
         Actor[] person = [.. visitor.Roles.Select(visitor.As), visitor.Itself];
         if (string.IsNullOrEmpty(@case))
         {
-            Rows = [.. Page(CaseApi.RowsFor(dossiers, person, now), from, "/cases?")];
+            var cases = dossiers.CasesKnownTo(person)
+                .Select(one => new CaseRow(one.Id, one.Opened!.Name, one.Opened.Terms, one.Opened.At, one.IsOpenAt(now), one.Looks.Count));
+            Rows = [.. Page(cases.Page(from, DossiersModel.RowsOfPage), "/cases?")];
             var today = BeijingDay.Of(now);
             (Tender, NewId) = (tender, visitor.Is(Role.Attestation) && DossierLaw.Clock.IsInForceOn(today)
                 ? FormattableString.Invariant($"DY{today:yyyyMMdd}-{RandomNumberGenerator.GetHexString(8)}") : null);
@@ -69,7 +71,8 @@ internal sealed class CasesModel(Visitors visitors, People people, IDossiers dos
         var (dossier, aborted) = (await grains.GetGrain<IDossierGrain>(terms.Tender.Value).Whole(), HttpContext.RequestAborted);
         Case = CaseView.Of(found, dossier, now, law.InForce.Calendar);
         MayClose = Case.IsOpen && person.Any(actor => actor.Role == Role.Attestation && found.IsLookedAtBy(actor));
-        foreach (var look in Page(found.Looks.Reverse(), from, $"/cases?case={id}&"))
+        var looks = Paged.Of(found.Looks.Count, from, DossiersModel.RowsOfPage, found.Looks.Reverse().Skip);
+        foreach (var look in Page(looks, $"/cases?case={id}&"))
         {
             Looks.Add((look, (await people.View(look.By.Party, aborted))?.Certificates.FirstOrDefault(one => one.Id == look.By.Certificate)?.Name ?? look.By.Party.Value));
         }
@@ -83,10 +86,9 @@ internal sealed class CasesModel(Visitors visitors, People people, IDossiers dos
         return Page();
     }
 
-    private IEnumerable<TRow> Page<TRow>(IReadOnlyList<TRow> rows, int page, string address)
+    private ImmutableArray<TRow> Page<TRow>(Paged<TRow> list, string address)
     {
-        var pages = Math.Max(1, (rows.Count + DossiersModel.RowsOfPage - 1) / DossiersModel.RowsOfPage);
-        Pages = new PageLinks(other => FormattableString.Invariant($"{address}from={other}"), Math.Clamp(page, 1, pages), pages);
-        return rows.Skip((Pages.Page - 1) * DossiersModel.RowsOfPage).Take(DossiersModel.RowsOfPage);
+        Pages = new PageLinks(other => FormattableString.Invariant($"{address}from={other}"), list.Page, list.Pages);
+        return list.Rows;
     }
 }

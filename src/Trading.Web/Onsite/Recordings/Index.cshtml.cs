@@ -6,6 +6,7 @@ using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
+using Trading.Web.Components;
 using Trading.Web.Identity;
 
 namespace Trading.Web.Recordings;
@@ -54,6 +55,8 @@ internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, Ke
     /// <summary>The latest first; null for administrators, who read no tender's list.</summary>
     public List<(RecordedTender Recorded, string? Name)>? Latest { get; private set; }
 
+    public PageLinks? Links { get; private set; }
+
     public ImmutableArray<WaitingFile> Waiting { get; private set; } = [];
 
     public ImmutableArray<DiscardedFiles> Discards { get; private set; } = [];
@@ -64,7 +67,7 @@ internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, Ke
         return tenders.Where(one => one.Takes.Keys.Any(keys => keys != now) && RenewalStep.Of(one.Takes.Keys, one.Offer, now, keeper) is not null).Select(one => one.Tender);
     }
 
-    public async Task<IActionResult> OnGetAsync(CancellationToken cancellation)
+    public async Task<IActionResult> OnGetAsync(int number, CancellationToken cancellation)
     {
         var visitor = (await visitors.Find())!;
         Own = [.. centres.All.Where(centre => Readers.Roles.Any(role => visitor.Is(role) && visitor.As(role).Serves(centre.Id)))];
@@ -82,7 +85,9 @@ internal sealed class RecordingsModel(Visitors visitors, IRecordingDesk desk, Ke
         if (RecordingApi.Reads(visitor, shown.Id))
         {
             Latest = [];
-            foreach (var one in desk.Latest(shown.Id, Rows))
+            var found = desk.Latest(shown.Id, number, Rows);
+            Links = new PageLinks(page => $"/recordings?centre={shown.Word}&number={page}#recorded", found.Page, found.Pages);
+            foreach (var one in found.Rows)
             {
                 Latest.Add((one, (await grains.GetGrain<ITenderGrain>(one.Tender.Value).View())?.Name));
             }

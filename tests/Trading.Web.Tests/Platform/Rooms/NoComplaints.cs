@@ -11,7 +11,9 @@ internal sealed class NoComplaints : IComplaints
 
     public ImmutableArray<ComplaintRow> ActiveFor(Actor actor) => [];
 
-    public ImmutableArray<ComplaintRow> FinishedFor(Actor actor) => [];
+    public StoredList<ComplaintRow> FinishedFor(IReadOnlyCollection<Actor> actors) => new(0, (_, _) => []);
+
+    public Paged<PublishedRuling> Published(int page, int size) => new([], 0, 1, 1);
 
     public ImmutableArray<Complaint> OpenOf(TenderId tender) => [];
 }

@@ -1,0 +1,10 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Deposits;
+
+/// <summary>An index of the auctions for which the centre still holds money.</summary>
+public interface IHeldDeposits : IReadModel
+{
+    /// <summary>The auctions with a deposit that is neither refunded nor forfeited.</summary>
+    IEnumerable<string> Auctions { get; }
+}
