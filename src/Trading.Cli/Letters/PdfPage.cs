@@ -6,8 +6,8 @@ namespace Trading.Cli.Letters;
 /// <summary>A page as PDF. Text is drawn as outlines, so the printer needs no font and a spooler cannot index the names.</summary>
 internal sealed class PdfPage(FontFamily family) : ILetterPage
 {
-    /// <summary>The width of A4 in millimetres.</summary>
-    public const float Width = 210;
+    /// <summary>The size of A4 in millimetres.</summary>
+    public const float Width = 210, Height = 297;
 
     private readonly OutlinePage _page = new();
 
