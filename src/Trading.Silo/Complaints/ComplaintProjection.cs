@@ -3,7 +3,6 @@ using Trading.Grains.Complaints;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
-using Trading.Silo.ReadModels;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Complaints;

@@ -7,7 +7,7 @@ using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
-using Trading.Silo.ReadModels;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Tests.Projections;
 

@@ -4,7 +4,6 @@ using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Silo.ReadModels;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 

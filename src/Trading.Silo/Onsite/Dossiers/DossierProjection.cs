@@ -11,7 +11,6 @@ using Trading.Grains.Recordings;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Silo.ReadModels;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Dossiers;

@@ -4,7 +4,7 @@ using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.Subscriptions;
 
 /// <summary>
 /// Index terms for paging the rows that a person may see: a row is listed if it shares a term with the person.
