@@ -5,19 +5,19 @@ using Trading.Grains.Rounds;
 using Trading.Grains.Schedules;
 using Trading.Grains.Selections;
 using Trading.Proofs.Draws;
-using Trading.Silo.Desks;
+using Trading.Silo.Draws;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
 
 namespace Trading.Silo.Selections;
 
 /// <summary>Runs and lists the selections of agencies.</summary>
 internal sealed class SelectionService(
-    SubscriptionRuntime runtime, SelectionRun run, StoppedTenders stopped, ILawBook law, TimeProvider time, IServiceProvider services)
+    SubscriptionRuntime runtime, SelectionRun run, ILawBook law, TimeProvider time, IServiceProvider services)
     : RoomService<SelectionId, SelectionRoom>(runtime, SelectionGrain.Kind, AgencyPoolGrain.Kind, 1, StoppedTenders.Events), ISelections
 {
     protected override async Task<SelectionRoom?> Advance(SelectionId id, CancellationToken cancellation)
     {
-        await stopped.CatchUp(cancellation);
         var before = time.GetUtcNow();
         var selection = await run.Look(id, cancellation);
         var due = selection.Stage switch

@@ -36,6 +36,25 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
     }
 
     [StoreFact]
+    public async Task A_job_that_waits_for_a_read_model_does_not_count_as_attempted()
+    {
+        var (runs, isBehind) = (0, true);
+        var tally = await Start(runtime => new Tally(runtime, job: _ =>
+        {
+            Interlocked.Increment(ref runs);
+            return Volatile.Read(ref isBehind) ? throw new ReadModelBehindException("other") : Task.CompletedTask;
+        }));
+        await Append(_tender, 1, "closed");
+        await Tally.Until(() => Volatile.Read(ref runs) > 1);
+
+        var attempted = tally.Jobs.Attempted(default);
+        Assert.False(attempted.IsCompleted);
+
+        Volatile.Write(ref isBehind, false);
+        Assert.Empty(await attempted.WaitAsync(TimeSpan.FromMinutes(1)));
+    }
+
+    [StoreFact]
     public async Task A_restart_reads_no_old_event()
     {
         await Append(_tender, 3);

@@ -7,7 +7,7 @@ using Trading.Grains.KeptPapers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
-using Trading.Silo.ReadModels;
+using Trading.Silo.Plans;
 using Trading.Web.Tests.Desks;
 using Trading.Web.Tests.Draws;
 using Trading.Web.Tests.Support;

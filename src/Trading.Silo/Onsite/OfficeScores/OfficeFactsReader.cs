@@ -6,7 +6,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
-namespace Trading.Silo.ReadModels;
+namespace Trading.Silo.OfficeScores;
 
 /// <summary>Indexes tenders by the time of their closing, so that a month's scores replay only those that were running.</summary>
 internal sealed class OfficeFactsReader : MaskedSubscriber, IOfficeFacts
@@ -26,7 +26,7 @@ internal sealed class OfficeFactsReader : MaskedSubscriber, IOfficeFacts
 
     public async Task<OfficeFacts> Of(OfficeScoreRegister register, DateOnly month, CancellationToken cancellation)
     {
-        await CatchUp(cancellation);
+        await RequireCurrent(cancellation);
         var tally = new OfficeTally(register, month, _law.InForce.Calendar, _clock.GetUtcNow());
         foreach (var row in _tenders.After(BeijingDay.Begins(month).UtcTicks - 1).Where(row => row.Centre == register.Centre))
         {
