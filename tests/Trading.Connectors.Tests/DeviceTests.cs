@@ -107,6 +107,26 @@ public sealed class DeviceTests : IDisposable
         Assert.True(_signing.PublicKey.Verify([1], Key("sdf", _signing).Sign([1])));
     }
 
+    [Theory]
+    [InlineData(0x01010100)]
+    [InlineData(0x01000001)]
+    [InlineData(0x01020304)]
+    public void An_hsm_timeout_during_the_password_check_is_retried(int status)
+    {
+        var key = Key("sdf", _signing);
+        (_device["restarts"], _device["access-error"]) = (1, status);
+        Fails(KeyDeviceError.Failed, "check the password", () => key.Sign([1]));
+        _device["access-error"] = 0;
+        Assert.True(_signing.PublicKey.Verify([1], key.Sign([1])));
+    }
+
+    [Fact]
+    public void An_unknown_error_rejects_a_password_that_has_never_worked()
+    {
+        _device["access-error"] = 0x01020304;
+        Fails(KeyDeviceError.PinWrong, "0x01020304", () => Key("sdf", _signing));
+    }
+
     [Fact]
     public void A_wrong_hsm_index_is_named()
     {

@@ -39,6 +39,12 @@ internal sealed class SdfApi(VendorLibrary library)
     /// <summary>SDR_COMMFAIL, SDR_HARDFAIL, SDR_OPENDEVICE and SDR_OPENSESSION.</summary>
     public static bool IsOutage(uint status) => status is >= 0x01000003 and <= 0x01000006;
 
+    /// <summary>SDR_PARDENY and SDR_PRKRERR.</summary>
+    public static bool IsDenial(uint status) => status is 0x01000007 or 0x01000018;
+
+    /// <summary>SDR_UNKNOWERR, and Sansec's socket timeout.</summary>
+    public static bool IsTransient(uint status) => status is 0x01000001 or 0x01010100;
+
     public static void Check(uint status, string action)
     {
         if (status != 0)

@@ -14,7 +14,7 @@ internal sealed class SdfDevice
 
     private readonly Lock _lock = new();
     private readonly Dictionary<SdfKeyReference, nint> _sessions = [];
-    private readonly Dictionary<(SdfKeyReference Key, DateTime PasswordSaved), uint> _rejections = [];
+    private readonly Dictionary<(SdfKeyReference Key, DateTime PasswordSaved), PasswordAttempts> _attempts = [];
     private nint? _handle;
 
     private SdfDevice(string library) => Api = new SdfApi(new VendorLibrary(library));
@@ -84,20 +84,21 @@ internal sealed class SdfDevice
     /// <summary>A rejected password is not presented again until its file is saved, so that the key is not locked.</summary>
     private void Authorize(nint session, SdfKeyReference key, string file)
     {
-        var attempt = (key, File.GetLastWriteTimeUtc(file));
-        if (!_rejections.TryGetValue(attempt, out var status))
+        var saved = (key, File.GetLastWriteTimeUtc(file));
+        var attempts = _attempts[saved] = _attempts.GetValueOrDefault(saved) ?? new PasswordAttempts(TimeProvider.System);
+        if (attempts.IsDue)
         {
             var password = File.Exists(file) && File.ReadLines(file).FirstOrDefault() is { Length: > 0 and <= 256 } line
                 ? Encoding.UTF8.GetBytes(line + '\0')
                 : throw new KeyDeviceException(
                     KeyDeviceError.PinMissing, $"Write the HSM key's password (1 to 256 characters) on the first line of {file}.");
-            status = Api.GetAccessRight(session, key.Index, password, password.Length - 1);
+            attempts.Record(Api.GetAccessRight(session, key.Index, password, password.Length - 1));
             CryptographicOperations.ZeroMemory(password);
         }
 
-        if (status != 0 && !SdfApi.IsOutage(status))
+        var status = attempts.Status;
+        if (attempts.IsRejected)
         {
-            _rejections[attempt] = status;
             throw new KeyDeviceException(
                 KeyDeviceError.PinWrong,
                 $"The HSM denied access to key {key.Index} (SDF error 0x{status:X8}); check the index and save the right password in {file}.");

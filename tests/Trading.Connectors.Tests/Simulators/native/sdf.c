@@ -36,6 +36,7 @@ int SDF_OpenSession(void *device, Session **session) {
 }
 
 int SDF_GetPrivateKeyAccessRight(Session *session, int index, char *password, uint32_t length) {
+    if (get("access-error")) return get("access-error");
     if (length == strlen(PIN) && !memcmp(password, PIN, length)) session->index = index;
     else set("wrong-pins", get("wrong-pins") + 1);
     return allowed(session, index);
