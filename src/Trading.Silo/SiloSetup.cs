@@ -174,8 +174,8 @@ public static class SiloSetup
     }
 
     /// <summary>Where a centre's truth lies.</summary>
-    internal static IDatabases DatabasesOf(SiloOptions options) =>
-        options.Database is { } database ? new PostgresDatabases(database) : new SqliteFiles(options.Data);
+    internal static IDatabases DatabasesOf(SiloOptions options, ILogger? log = null) =>
+        options.Database is { } database ? new PostgresDatabases(database) : new SqliteFiles(options.Data, log);
 
     private static IServiceCollection AddJournal(this IServiceCollection services, SiloOptions options)
     {
@@ -183,7 +183,7 @@ public static class SiloSetup
         services.TryAddSingleton<Entropy>(_ => RandomNumberGenerator.Fill);
         services.TryAddSingleton(FaultPoints.None);
         services.AddSingleton(options);
-        services.AddSingleton(_ => DatabasesOf(options));
+        services.AddSingleton(provider => DatabasesOf(options, provider.GetService<ILogger<SqliteFiles>>()));
         services.AddSingleton(provider => new SqlJournal(
             provider.GetRequiredService<IDatabases>(),
             provider.GetRequiredService<IAtRestKey>(),
@@ -230,6 +230,7 @@ public static class SiloSetup
         services.AddSingleton(provider =>
         {
             // The journal knows whether key and database belong together: before it has said so, no document is touched.
+            StoredParts.CheckLog(options, provider.GetRequiredService<IDatabases>(), provider.GetRequiredService<SqlJournal>());
             SqlPublicLog.Compare(provider.GetRequiredService<IDatabases>(), provider.GetRequiredService<SqlJournal>());
             return new FileDocumentStore(
                 options.Data,
@@ -248,13 +249,20 @@ public static class SiloSetup
 
     private static void AddLog(this IServiceCollection services, SiloOptions options)
     {
-        services.AddSingleton(provider => new SqlPublicLog(
-            provider.GetRequiredService<IDatabases>(),
-            provider.GetRequiredService<IJournal>(),
-            provider.GetRequiredKeyedService<ISm2PrivateKey>(LogKey),
-            provider.GetRequiredService<Entropy>(),
-            options.Log,
-            provider.GetRequiredService<FaultPoints>()));
+        services.AddSingleton(provider =>
+        {
+            // Opening the documents compares the stores, which must happen before a missing log is created.
+            provider.GetRequiredService<FileDocumentStore>();
+            var log = new SqlPublicLog(
+                provider.GetRequiredService<IDatabases>(),
+                provider.GetRequiredService<IJournal>(),
+                provider.GetRequiredKeyedService<ISm2PrivateKey>(LogKey),
+                provider.GetRequiredService<Entropy>(),
+                options.Log,
+                provider.GetRequiredService<FaultPoints>());
+            UsedLogNames.Add(options.Data, options.Log.Origin);
+            return log;
+        });
         services.AddSingleton<IPublicLog>(provider => provider.GetRequiredService<SqlPublicLog>());
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<LogPublisher>(
             provider, options.MachineTime, RestoredNote.In(options.Data)?.LogLeaves ?? 0));

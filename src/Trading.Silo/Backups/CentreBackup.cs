@@ -14,7 +14,7 @@ namespace Trading.Silo.Backups;
 public static class CentreBackup
 {
     /// <summary>What a centre has beside its stores and documents; the read models are made anew where they are missing.</summary>
-    private static readonly string[] Marks = ["auctions.alive", "demo.txt", RetiredLogNames.FileName];
+    private static readonly string[] Marks = ["auctions.alive", "demo.txt", UsedLogNames.FileName];
 
     /// <param name="options">The centre, which may run.</param>
     /// <param name="folder">Where the backup is made: a folder that is empty, or not there yet.</param>

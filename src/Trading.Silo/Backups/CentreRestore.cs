@@ -37,7 +37,7 @@ public static class CentreRestore
         using var databases = SiloSetup.DatabasesOf(options);
         var files = StoredPlace.Find(options.Documents, options.Data, databases);
         CheckPlace(options.Data, databases, files);
-        var usedNames = RetiredLogNames.Find(folder, note, options.Data);
+        var usedNames = UsedLogNames.Find(folder, note, options.Data);
         var isNewLog = CheckLog(note, options, usedNames);
         var recordings = new RecordingBackup(options, folder);
         recordings.CheckTarget();
@@ -57,7 +57,7 @@ public static class CentreRestore
         if (isNewLog)
         {
             SqlPublicLog.OpenOrCreate(databases, options.Log.Origin, logKey).Close();
-            RetiredLogNames.Write(options.Data, usedNames);
+            UsedLogNames.Add(options.Data, [.. usedNames, options.Log.Origin]);
         }
 
         new RestoredNote(note.MadeAt, time.GetUtcNow(), isNewLog ? note.LogSize + options.Log.BatchSize : 0).Write(options.Data);
@@ -104,7 +104,7 @@ public static class CentreRestore
     {
         if (options.Log.Origin != note.LogOrigin)
         {
-            return !RetiredLogNames.Includes(usedNames, options.Log.Origin) ? true : throw new InvalidDataException(
+            return !UsedLogNames.Includes(usedNames, options.Log.Origin) ? true : throw new InvalidDataException(
                 $"This centre has already published a log named {options.Log.Origin}. "
                 + $"Choose an unused name, such as --Log:Origin={usedNames[^1]}/2. Nothing was changed.");
         }

@@ -8,7 +8,7 @@ namespace Trading.Silo.Evaluations;
 /// <summary>The table of members' encrypted drafts. It is created by the first save and is in no backup.</summary>
 internal sealed class MemberDraftTable(IDatabases databases)
 {
-    private const string Store = "member_drafts";
+    public const string Store = "member_drafts";
 
     private const string Row = "tender = @tender and lot = @lot and seat = @seat";
 

@@ -1,7 +1,5 @@
 using System.Data.Common;
 using System.Text;
-using Microsoft.Data.Sqlite;
-using SQLitePCL;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
 using Trading.Grains.Tenders;
@@ -117,11 +115,9 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
                 "select sum(length(QueryText)) from OrleansQuery where QueryKey > ''"));
             return database;
         }
-        catch (IOException e) when (databases is SqliteFiles files
-            && e.InnerException is SqliteException { SqliteErrorCode: raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB })
+        catch (IOException e) when (RebuildableFile.IsCorrupt(e.InnerException))
         {
             database?.Close();
-            files.Delete(Store);
             return databases.Open(Store, Steps);
         }
     }

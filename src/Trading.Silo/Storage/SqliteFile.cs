@@ -70,6 +70,9 @@ public sealed class SqliteFile : Database
     /// <summary>How a full disk is tried: the journal's writer may let the file grow to this many pages and no further.</summary>
     internal long? PageLimit { get; set; }
 
+    /// <summary>Whether damage marks the file for replacement (<see cref="RebuildableFile"/>).</summary>
+    internal bool IsRebuildable { get; init; }
+
     /// <summary>Orleans uses this name for Microsoft.Data.Sqlite.</summary>
     internal override (string Invariant, DbDataSource Source) AdoNet =>
         ("System.Data.SQLite", new SqliteDataSource(this, _connection));
@@ -183,6 +186,11 @@ public sealed class SqliteFile : Database
         if (e is not SqliteException refused)
         {
             return new IOException("The database refused: nothing was kept.", e);
+        }
+
+        if (IsRebuildable && RebuildableFile.IsCorrupt(e))
+        {
+            return new IOException(RebuildableFile.Mark(_path), e);
         }
 
         if (refused.SqliteErrorCode == raw.SQLITE_READONLY)

@@ -1,15 +1,28 @@
+using Microsoft.Extensions.Logging;
+using Trading.Silo.Clocks;
 using Trading.Silo.Documents;
+using Trading.Silo.Evaluations;
+using Trading.Silo.Feeds;
 using Trading.Silo.Journal;
+using Trading.Silo.Leases;
 using Trading.Silo.Log;
+using Trading.Silo.Notifications;
+using Trading.Silo.Snapshots;
 
 namespace Trading.Silo.Storage;
 
 /// <summary>A file for each store in one directory, so that a long write of one never keeps another waiting.</summary>
-public sealed class SqliteFiles(string directory) : IDatabases
+public sealed class SqliteFiles(string directory, ILogger? log = null) : IDatabases
 {
+    /// <summary>The stores that no backup contains, and that a node can start without.</summary>
+    private static readonly string[] Rebuildable =
+        [NodeLease.Store, StampedActs.Store, FeedStore.Store, MessageStore.Store, SnapshotTable.Store, MemberDraftTable.Store];
+
     public bool Holds(string store) => File.Exists(PathOf(store));
 
-    public Database Open(string store, string[] steps, TimeSpan? patience = null) => new SqliteFile(PathOf(store), steps, patience);
+    public Database Open(string store, string[] steps, TimeSpan? patience = null) => Rebuildable.Contains(store)
+        ? RebuildableFile.Open(PathOf(store), steps, log ?? NullLogger.Instance, isDurable: true, timeout: patience)
+        : new SqliteFile(PathOf(store), steps, patience);
 
     void IDatabases.CopyTo(string folder, IMomentCopy documents)
     {
@@ -33,9 +46,6 @@ public sealed class SqliteFiles(string directory) : IDatabases
     {
         // Each store closes its own file.
     }
-
-    /// <summary>Deletes a closed store and its write-ahead log.</summary>
-    internal void Delete(string store) => Array.ForEach(["-wal", "-shm", ""], suffix => File.Delete(PathOf(store) + suffix));
 
     internal string PathOf(string store) => Path.Combine(directory, store + ".db");
 }

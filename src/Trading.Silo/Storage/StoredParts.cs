@@ -44,6 +44,34 @@ internal static class StoredParts
             + "to it, or restore it from its backup. Nothing was changed.");
     }
 
+    /// <summary>A centre that has lost its public log may start a new one only under a name that it has never used.</summary>
+    /// <exception cref="InvalidDataException">The log is missing, and the configured name is not known to be new.</exception>
+    public static void CheckLog(SiloOptions options, IDatabases databases, SqlJournal journal)
+    {
+        if (HasLog(databases) || journal.LastPosition() == 0)
+        {
+            return;
+        }
+
+        // Earlier releases did not record the log's name. Their document index shows that the centre has run.
+        var used = UsedLogNames.Read(options.Data);
+        if (used.Length == 0 ? databases.Holds(DocumentIndex.Store) : UsedLogNames.Includes(used, options.Log.Origin))
+        {
+            var first = used.Length == 0 ? $"write its name into {Path.Combine(options.Data, UsedLogNames.FileName)}, " : "";
+            throw new InvalidDataException(
+                $"There is a journal in {databases}, but no public log (log.db). Put the latest log back. If it is lost, {first}"
+                + $"set an unused name such as Log:Origin={used.LastOrDefault(options.Log.Origin)}/2 and announce it. Nothing was changed.");
+        }
+    }
+
     /// <summary>Where the data key of a data directory lies.</summary>
     public static string DataKeyOf(string data) => Path.Combine(data, "data.key");
+
+    private static bool HasLog(IDatabases databases)
+    {
+        var log = databases.Holds(SqlPublicLog.Store) ? databases.Open(SqlPublicLog.Store, SqlPublicLog.Steps) : null;
+        var checkpoints = log?.Read(connection => connection.ReadNumber("select count(*) from head"));
+        log?.Close();
+        return checkpoints > 0;
+    }
 }

@@ -30,12 +30,12 @@ namespace Trading.Silo.Tests.Backups;
 public abstract class BackupTests : IDisposable
 {
     private static readonly PartyId Owner = PartyId.Create("91320000TESTONLY1A");
-    private static readonly LogOptions Log = new() { Origin = "log.test-only.example/sm3", Interval = TimeSpan.FromMilliseconds(100) };
+    private protected static readonly LogOptions Log = new() { Origin = "log.test-only.example/sm3", Interval = TimeSpan.FromMilliseconds(100) };
 
     private protected static readonly Sm2PrivateKey LogKey = Sm2PrivateKey.FromScalar([.. new byte[31], 7]);
 
     private readonly Kind _kind;
-    private readonly TestStores _stores;
+    private protected readonly TestStores _stores;
     private readonly TestFolder _folder = new();
 
     private readonly Where _documents;
@@ -330,7 +330,33 @@ public abstract class BackupTests : IDisposable
     }
 }
 
-public sealed class SqliteBackupTests() : BackupTests(Kind.Sqlite);
+public sealed class SqliteBackupTests() : BackupTests(Kind.Sqlite)
+{
+    [Fact]
+    public async Task A_centre_that_lost_its_log_starts_only_under_a_new_name()
+    {
+        await Begin(_stores);
+        File.Delete(_stores.File("log.db"));
+        await Refuses(Log.Origin, "no public log");
+        await File.WriteAllBytesAsync(_stores.File("log.db"), []);
+        await Refuses(Log.Origin, "no public log");
+
+        // The data of an earlier release does not say which name was used.
+        File.Delete(_stores.File(UsedLogNames.FileName));
+        await Refuses("other/log", "write its name into");
+        await File.WriteAllTextAsync(_stores.File(UsedLogNames.FileName), Log.Origin);
+
+        using var renamed = Node(_stores, "other/log");
+        renamed.Services.GetRequiredService<IPublicLog>();
+        Assert.Equal([Log.Origin, "other/log"], UsedLogNames.Read(_stores.Path));
+
+        async Task Refuses(string origin, string cause)
+        {
+            using var node = Node(_stores, origin);
+            Assert.Contains(cause, (await Assert.ThrowsAsync<InvalidDataException>(() => node.StartAsync())).Message, StringComparison.Ordinal);
+        }
+    }
+}
 
 [OnPostgres]
 [OnObjectStore]
