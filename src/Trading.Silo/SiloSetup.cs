@@ -244,6 +244,10 @@ public static class SiloSetup
         services.AddSingleton<IDocumentStore>(provider => provider.GetRequiredService<FileDocumentStore>());
         services.AddHostedService<DocumentEncryptionService>();
         services.AddHostedService<DocumentSweep>();
+        services.AddSingleton<DocumentChecker>();
+        services.AddHostedService(provider => provider.GetRequiredService<DocumentChecker>());
+        services.AddValidatedOptions<BackupOptions>(BackupOptions.Section, backups => backups.Errors());
+        services.AddHostedService<ScheduledBackups>();
         return services;
     }
 

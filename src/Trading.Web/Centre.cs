@@ -20,6 +20,7 @@ using Trading.Proofs.Primitives;
 using Trading.Silo;
 using Trading.Silo.AtRest;
 using Trading.Silo.Auctions;
+using Trading.Silo.Backups;
 using Trading.Silo.Calendars;
 using Trading.Silo.Cards;
 using Trading.Silo.Clearings;
@@ -380,6 +381,7 @@ public static class Centre
             .With("Log", silo.Log, new LogOptions())
             .With("Journal", silo.Journal, new JournalOptions())
             .With("Documents", silo.Documents, new DocumentOptions())
+            .With(BackupOptions.Section, configuration.GetSection(BackupOptions.Section).Get<BackupOptions>() ?? new(), new BackupOptions())
             .With("Lease", silo.Lease, new LeaseOptions())
             .With(GrainEngine.Section, configuration.GetSection(GrainEngine.Section).Get<ClusterTlsOptions>() ?? new(), new ClusterTlsOptions())
             .With("Nudges", silo.Nudges, new NudgeOptions())

@@ -53,6 +53,7 @@ internal static class SettingCatalog
         ("Clock", new ClockOptions()),
         (TelemetryOptions.Section, new TelemetryOptions()),
         ("Documents", new DocumentOptions()),
+        (Silo.Backups.BackupOptions.Section, new Silo.Backups.BackupOptions()),
         ("Journal", new JournalOptions()),
         ("Lease", new LeaseOptions()),
         (GrainEngine.Section, new ClusterTlsOptions()),

@@ -1,3 +1,4 @@
+using Trading.Proofs.Primitives;
 using Trading.Silo;
 using Trading.Silo.Backups;
 using Trading.Silo.Leases;
@@ -9,7 +10,9 @@ namespace Trading.Web;
 /// What an operator does with the stores of a centre, beside <c>--data</c>, <c>--database</c> and the centre's other settings:
 /// <list type="bullet">
 /// <item><c>--backup DIR [--keys DIR] [--with-recordings]</c> copies a centre that may go on working;</item>
-/// <item><c>--restore DIR [--keys DIR]</c> puts a backup into an empty place;</item>
+/// <item><c>--restore DIR [--keys DIR] [--accept-damage]</c> puts a backup into an empty place;</item>
+/// <item><c>--verify-backup DIR [--keys DIR]</c> checks a backup's contents;</item>
+/// <item><c>--repair DIR [--document DIGEST]</c> replaces damaged files from a backup;</item>
 /// <item><c>--move</c> takes a stopped centre from SQLite to the database named;</item>
 /// <item><c>--move-documents</c> takes its documents to the place that its settings name.</item>
 /// </list>
@@ -18,21 +21,37 @@ internal static class StoreCommand
 {
     private const string Backup = "--backup";
     private const string Restore = "--restore";
+    private const string Verify = "--verify-backup";
+    private const string Repair = "--repair";
+    private const string AcceptDamage = "--accept-damage";
     private const string Move = "--move";
     private const string MoveDocuments = "--move-documents";
     private const string Keys = "--keys";
     private const string WithRecordings = "--with-recordings";
 
-    public static bool IsAsked(string[] args) => args.Any(arg => arg is Backup or Restore or Move or MoveDocuments);
+    public static bool IsAsked(string[] args) => args.Any(arg => arg is Backup or Restore or Verify or Repair or Move or MoveDocuments);
 
     /// <returns>0 where it is done; 1, with one sentence on <paramref name="errors"/>, where something is missing.</returns>
     public static int Run(string[] args, TextWriter output, TextWriter errors, TimeProvider time)
     {
         var (backup, restore, keys) = (Take(ref args, Backup), Take(ref args, Restore), Take(ref args, Keys));
-        var options = Centre.StoresOf([.. args.Where(arg => arg is not (Move or MoveDocuments or WithRecordings))]);
+        var (verify, repair, document) = (Take(ref args, Verify), Take(ref args, Repair), Take(ref args, "--document"));
+        var options = Centre.StoresOf([.. args.Where(arg => arg is not (Move or MoveDocuments or WithRecordings or AcceptDamage))]);
         if (backup is not null)
         {
             return MakeBackup(options, backup, keys, args.Contains(WithRecordings), output, errors, time);
+        }
+
+        if (verify is not null)
+        {
+            var (note, damage) = BackupCheck.Run(verify, keys ?? options.Data);
+            output.WriteLine($"The backup of {note.MadeAt:u} is {(damage.IsEmpty ? "intact" : "damaged")}.");
+            return Report(damage, errors);
+        }
+
+        if (repair is not null)
+        {
+            return RepairFiles(options, repair, document, output, errors);
         }
 
         if (restore is not null)
@@ -40,7 +59,7 @@ internal static class StoreCommand
             var keyFolder = Path.Combine(keys ?? options.Data, "keys");
             KeyFolder.Check(keyFolder);
             var logKey = CentreKeyFile.Open(Path.Combine(keyFolder, $"{CentreKeys.Log}.key"));
-            var note = CentreRestore.Run(restore, keys, options, logKey, time);
+            var (note, damage) = CentreRestore.Run(restore, keys, options, logKey, time, args.Contains(AcceptDamage));
             output.WriteLine(
                 $"Restored the backup of {note.MadeAt:u} into {options.Data}. Later commands are not in it: ask users for their receipts.");
             if (options.Log.Origin != note.LogOrigin)
@@ -50,13 +69,13 @@ internal static class StoreCommand
             }
 
             var recordings = new RecordingBackup(options, restore);
-            if (recordings.CountMissingFromCentre() is > 0 and var missing)
+            if (damage.Databases.IsEmpty && recordings.CountMissingFromCentre() is > 0 and var missing)
             {
                 output.WriteLine(
                     $"{missing} recording segments are missing from {recordings.InCentre} and from this backup. They cannot be played until you copy them there.");
             }
 
-            return 0;
+            return Report(damage, errors);
         }
 
         try
@@ -89,7 +108,8 @@ internal static class StoreCommand
             KeyFolder.Copy(options.Data, keys);
         }
 
-        output.WriteLine($"Backed up to {folder}.");
+        var damage = note.KnownDamage();
+        output.WriteLine(damage.IsEmpty ? $"Backed up to {folder}." : $"The backup in {folder} contains damage. Keep the earlier backups.");
         output.WriteLine(keys is null
             ? $"A restore needs data.key and keys/, which are not in the backup. Copy them with {Keys} DIR and store them separately."
             : $"The keys are in {keys}. Store them separately from the backup, with a different person.");
@@ -100,7 +120,7 @@ internal static class StoreCommand
         }
 
         var recordings = new RecordingBackup(options, folder);
-        var missing = recordings.CountMissingFromBackup();
+        var missing = damage.Databases.IsEmpty ? recordings.CountMissingFromBackup() : 0;
         if (missing > 0 && withRecordings)
         {
             errors.WriteLine($"{missing} recording segments are missing from {recordings.InCentre}. Mount the folder or look for them in an earlier backup.");
@@ -110,12 +130,32 @@ internal static class StoreCommand
             output.WriteLine($"{missing} recording segments are not in this backup. Add {WithRecordings}, or copy {recordings.InCentre} separately.");
         }
 
-        if (note.Lost.Length > 0)
+        return Math.Max(Report(damage, errors), missing > 0 && withRecordings ? 1 : 0);
+    }
+
+    private static int RepairFiles(SiloOptions options, string backup, string? document, TextWriter output, TextWriter errors)
+    {
+        Digest? only = document is null ? null
+            : Digest.TryParse(document, out var digest) ? digest
+            : throw new InvalidDataException("--document needs the 64 hexadecimal digits of a document's digest.");
+        var results = Task.Run(() => CentreRepair.Run(options, backup, only)).GetAwaiter().GetResult();
+        foreach (var (name, isRepaired) in results)
         {
-            errors.WriteLine($"{note.Lost.Length} documents are missing from the document store, including {note.Lost[0]}. Look for them in an earlier backup.");
+            (isRepaired ? output : errors).WriteLine(isRepaired ? $"Repaired {name}." : $"{backup} has no intact copy of {name}. Try another backup.");
         }
 
-        return note.Lost.Length > 0 || (missing > 0 && withRecordings) ? 1 : 0;
+        if (results.Count == 0)
+        {
+            output.WriteLine("Found no damage.");
+        }
+
+        return results.TrueForAll(one => one.IsRepaired) ? 0 : 1;
+    }
+
+    private static int Report(BackupDamage damage, TextWriter errors)
+    {
+        damage.Lines.ToList().ForEach(errors.WriteLine);
+        return damage.IsEmpty ? 0 : 1;
     }
 
     /// <summary>The word after a name, taken out with it.</summary>

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Backups;
 
@@ -11,7 +13,7 @@ namespace Trading.Silo.Backups;
 /// <param name="MadeAt">When it was finished.</param>
 /// <param name="LogOrigin">The name of the public log.</param>
 /// <param name="LogSize">The leaves that the log had.</param>
-/// <param name="Lost">Documents whose files the centre itself had lost before.</param>
+/// <param name="Lost">Documents that were already missing or damaged when it was made.</param>
 /// <param name="Files">SM3 of every file beside the documents and records.</param>
 public sealed record BackupNote(
     DateTimeOffset MadeAt, string LogOrigin, long LogSize, ImmutableArray<Digest> Lost, ImmutableSortedDictionary<string, Digest> Files)
@@ -21,19 +23,25 @@ public sealed record BackupNote(
     /// <summary>Restricted documents that the centre had not encrypted yet; null in backups of earlier releases.</summary>
     public int? PlaintextDocuments { get; init; }
 
+    /// <summary>SM3 of every intact file in <c>records/</c>; null in backups of earlier releases.</summary>
+    public ImmutableSortedDictionary<string, Digest>? Archives { get; init; }
+
+    /// <summary>The <see cref="BackupDamage.Databases"/> found when it was made.</summary>
+    public ImmutableArray<string>? DamagedDatabases { get; init; }
+
+    /// <summary>The <see cref="BackupDamage.Files"/> found when it was made.</summary>
+    public ImmutableArray<string>? DamagedFiles { get; init; }
+
+    public BackupDamage KnownDamage() => new(DamagedDatabases ?? [], Lost, DamagedFiles ?? []);
+
     /// <exception cref="InvalidDataException">There is none, or a part is another's.</exception>
     public static BackupNote Read(string folder)
     {
-        var path = Path.Combine(folder, Name);
-        if (!File.Exists(path))
-        {
-            throw new InvalidDataException($"{folder} is not a complete backup: {Name} is missing. Nothing was changed.");
-        }
-
-        var note = CanonicalJson.Deserialize<BackupNote>(File.ReadAllBytes(path));
+        var note = Find(folder)
+            ?? throw new InvalidDataException($"{folder} is not a complete backup: {Name} is missing or damaged. Nothing was changed.");
         foreach (var (name, digest) in note.Files)
         {
-            if (!File.Exists(Path.Combine(folder, name)) || DigestOf(Path.Combine(folder, name)) != digest)
+            if (DigestOf(Path.Combine(folder, name)) != digest)
             {
                 throw new InvalidDataException(
                     $"{name} in {folder} is missing, damaged or from another backup. Nothing was changed.");
@@ -44,11 +52,38 @@ public sealed record BackupNote(
     }
 
     internal static ImmutableSortedDictionary<string, Digest> FilesIn(string folder) => Directory.EnumerateFiles(folder)
-        .ToImmutableSortedDictionary(path => Path.GetFileName(path), DigestOf, StringComparer.Ordinal);
+        .ToImmutableSortedDictionary(path => Path.GetFileName(path), Hash, StringComparer.Ordinal);
 
     internal void Write(string folder) => File.WriteAllBytes(Path.Combine(folder, Name), CanonicalJson.Serialize(this));
 
-    private static Digest DigestOf(string path)
+    /// <summary>Returns the note without checking any file, or null if it is missing or unreadable.</summary>
+    internal static BackupNote? Find(string folder)
+    {
+        try
+        {
+            var path = Path.Combine(folder, Name);
+            return File.Exists(path) ? CanonicalJson.Deserialize<BackupNote>(File.ReadAllBytes(path)) : null;
+        }
+        catch (Exception e) when (e is JsonException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Returns null for a missing or unreadable file.</summary>
+    internal static Digest? DigestOf(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? Hash(path) : null;
+        }
+        catch (IOException e) when (Damage.Is(e))
+        {
+            return null;
+        }
+    }
+
+    internal static Digest Hash(string path)
     {
         using var file = File.OpenRead(path);
         return Sm3.HashAsync(file).GetAwaiter().GetResult();

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Trading.Proofs.Log;
 using Trading.Silo.Documents;
@@ -14,7 +15,7 @@ namespace Trading.Silo.Backups;
 public static class CentreBackup
 {
     /// <summary>What a centre has beside its stores and documents; the read models are made anew where they are missing.</summary>
-    private static readonly string[] Marks = ["auctions.alive", "demo.txt", UsedLogNames.FileName];
+    private static readonly string[] Marks = ["auctions.alive", "demo.txt", UsedLogNames.FileName, DocumentIntegrity.WrittenOffFile];
 
     /// <param name="options">The centre, which may run.</param>
     /// <param name="folder">Where the backup is made: a folder that is empty, or not there yet.</param>
@@ -35,39 +36,80 @@ public static class CentreBackup
         }
 
         Folders.Create(folder);
+        try
+        {
+            var archives = ArchiveFiles.In(options.Data).ToArray();
+            Copy(options, databases, folder);
+            return Finish(options, folder, archives, time, withRecordings);
+        }
+        catch (SqliteException e) when (RebuildableFile.IsCorrupt(e))
+        {
+            throw new InvalidDataException(
+                $"A database in {databases} is damaged, so {folder} is not a complete backup. Keep the earlier backups. {e.Message}", e);
+        }
+    }
 
+    private static void Copy(SiloOptions options, IDatabases databases, string folder)
+    {
         // Before the databases: what a record or a read model knows is then in their copies too.
-        FolderCopy.Make(Path.Combine(options.Data, "records"), Path.Combine(folder, "records"));
-        SqliteCopies.Make(options.Data, folder, "views");
-        using (var documents = StoredPlace.Find(options.Documents, options.Data, databases).CopyTo(Path.Combine(folder, "documents")))
+        FolderCopy.Make(Path.Combine(options.Data, "records"), Path.Combine(folder, "records"), skipDamaged: true);
+        CopyViews(options.Data, folder);
+        using (var documents = StoredPlace.Find(options.Documents, options.Data, databases)
+            .CopyTo(Path.Combine(folder, "documents"), skipDamaged: true))
         {
             databases.CopyTo(folder, documents);
             documents.Finish();
         }
 
         IndexedFiles.CheckPlace(folder, options.Documents.Place);
-        var (lost, unknown, plaintext) = IndexedFiles.Compare(folder);
-
-        // What was destroyed meanwhile is not kept here.
-        unknown.ForEach(File.Delete);
         foreach (var mark in Marks.Where(mark => File.Exists(Path.Combine(options.Data, mark))))
         {
             File.Copy(Path.Combine(options.Data, mark), Path.Combine(folder, mark));
         }
+    }
 
+    /// <summary>Damaged read models are left out, because a restored centre rebuilds them.</summary>
+    private static void CopyViews(string data, string folder)
+    {
+        try
+        {
+            SqliteCopies.Make(data, folder, RebuildableFile.MarkedIn(data).Contains("views.db") ? [] : ["views"]);
+        }
+        catch (SqliteException e) when (RebuildableFile.IsCorrupt(e))
+        {
+            File.Delete(Path.Combine(folder, "views.db"));
+        }
+    }
+
+    /// <summary>Verifies the copy and writes its note.</summary>
+    /// <param name="archives">The archives that the centre had before the copy.</param>
+    private static BackupNote Finish(SiloOptions options, string folder, string[] archives, TimeProvider time, bool withRecordings)
+    {
+        // Files that were deleted during the copy, such as withdrawn bids, must not survive here.
+        var (unknown, plaintext) = IndexedFiles.Compare(folder);
+        unknown.ForEach(File.Delete);
         if (withRecordings)
         {
             new RecordingBackup(options, folder).Save();
         }
 
-        var head = LogHead.In(folder);
         FolderCopy.Flush();
-        var note = new BackupNote(time.GetUtcNow(), head.Origin, head.Size, [.. lost], BackupNote.FilesIn(folder))
+        var (head, damage) = (LogHead.In(folder), BackupCheck.Contents(folder, BackupCheck.KeyOf(folder, options.Data)));
+        var note = new BackupNote(time.GetUtcNow(), head.Origin, head.Size, damage.Documents, BackupNote.FilesIn(folder))
         {
             PlaintextDocuments = plaintext,
+            DamagedDatabases = damage.Databases,
+            DamagedFiles = [.. damage.Files.Union(archives.Except(ArchiveFiles.In(folder)))],
+            Archives = ArchiveFiles.In(folder).Except(damage.Files)
+                .ToImmutableSortedDictionary(name => name, name => BackupNote.Hash(Path.Combine(folder, name)), StringComparer.Ordinal),
         };
         note.Write(folder);
         FolderCopy.Flush();
+        if (note.KnownDamage().IsEmpty)
+        {
+            LastBackup.Record(options.Data, note.MadeAt);
+        }
+
         return note;
     }
 }

@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
 using Trading.Proofs.Primitives;
-using Trading.Silo.AtRest;
 using Trading.Silo.Documents;
 using Trading.Silo.Journal;
 using Trading.Silo.Log;
@@ -23,17 +22,19 @@ public static class CentreRestore
     /// <param name="logKey">Signs the first checkpoint of a new log, which fixes its name.</param>
     /// <param name="time">The machine's clock.</param>
     /// <exception cref="InvalidDataException">Something does not belong together; one sentence for whoever runs the centre.</exception>
-    public static BackupNote Run(string folder, string? keys, SiloOptions options, ISm2PrivateKey logKey, TimeProvider time)
+    public static (BackupNote Note, BackupDamage Damage) Run(
+        string folder, string? keys, SiloOptions options, ISm2PrivateKey logKey, TimeProvider time, bool acceptDamage = false)
     {
-        var note = BackupNote.Read(folder);
-        var (lost, _, _) = IndexedFiles.Compare(folder);
-        if (lost.Except(note.Lost).ToList() is { Count: > 0 } missing)
+        var (note, damage) = BackupCheck.Run(folder, keys ?? options.Data);
+
+        // Files that the centre had already lost are no reason to prefer an older backup.
+        if (!acceptDamage && (!damage.Databases.IsEmpty || damage.Lines.Except(note.KnownDamage().Lines).Any()))
         {
-            throw new InvalidDataException(
-                $"{missing.Count} documents are missing or truncated in {folder}, including {missing[0]}. Nothing was changed.");
+            throw new InvalidDataException(string.Join('\n', damage.Lines.Append(
+                "Use another backup, or add --accept-damage to restore the rest and then run --repair. Nothing was changed.")));
         }
 
-        CheckKey(folder, keys ?? options.Data);
+        CheckKeys(keys ?? options.Data);
         using var databases = SiloSetup.DatabasesOf(options);
         var files = StoredPlace.Find(options.Documents, options.Data, databases);
         CheckPlace(options.Data, databases, files);
@@ -62,22 +63,15 @@ public static class CentreRestore
 
         new RestoredNote(note.MadeAt, time.GetUtcNow(), isNewLog ? note.LogSize + options.Log.BatchSize : 0).Write(options.Data);
         FolderCopy.Flush();
-        return note;
+        return (note, damage);
     }
 
-    private static void CheckKey(string folder, string keys)
+    private static void CheckKeys(string keys)
     {
-        var path = StoredParts.DataKeyOf(keys);
-        if (!File.Exists(path) || !Directory.Exists(Path.Combine(keys, "keys")))
+        if (!Directory.Exists(Path.Combine(keys, "keys")))
         {
             throw new InvalidDataException(
                 $"{keys} does not contain data.key and keys/. A backup has no keys, so pass their folder with --keys. Nothing was changed.");
-        }
-
-        using var journal = SqliteCopies.Open(Path.Combine(folder, SqlJournal.Store + ".db"), SqliteOpenMode.ReadOnly);
-        if (!journal.ReadRow("select word from data_key", row => row.Bytes(0)).AsSpan().SequenceEqual(SqlJournal.WordOf(DataKeyFile.Open(path))))
-        {
-            throw new InvalidDataException($"{path} does not match this backup. Use the data.key that the centre had when the backup was made. Nothing was changed.");
         }
     }
 

@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
 using Trading.Grains.Documents;
-using Trading.Proofs.Primitives;
 using Trading.Silo.Documents;
 using Trading.Silo.Storage;
 
@@ -23,28 +22,22 @@ internal static class IndexedFiles
         }
     }
 
-    /// <summary>The documents whose files are missing or not of their length, the files that no document has, and the number of restricted documents in plaintext.</summary>
+    /// <summary>Returns the files that no document has, and the number of restricted documents in plaintext.</summary>
     /// <param name="folder">Holds <c>documents.db</c> as a plain file, and <c>documents/</c>.</param>
-    public static (List<Digest> Lost, List<string> Unknown, int Plaintext) Compare(string folder)
+    public static (List<string> Unknown, int Plaintext) Compare(string folder)
     {
         var root = Path.Combine(folder, "documents");
         var files = Directory.Exists(root)
             ? Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories).ToDictionary(path => Path.GetFileName(path), StringComparer.Ordinal)
             : [];
         using var index = SqliteCopies.Open(Path.Combine(folder, DocumentIndex.Store + ".db"), SqliteOpenMode.ReadOnly);
-        var lost = new List<Digest>();
         var plaintext = 0;
         foreach (var (digest, length, kind) in DocumentIndex.FilesOf(index))
         {
             var found = files.Remove(digest.ToString(), out var path) ? new FileInfo(path).Length : -1;
-            if (found != length && found != EncryptedLayout.LengthOf(length))
-            {
-                lost.Add(digest);
-            }
-
             plaintext += found == length && kind == DocumentClass.Restricted ? 1 : 0;
         }
 
-        return (lost, [.. files.Values], plaintext);
+        return ([.. files.Values], plaintext);
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Recordings;
@@ -23,6 +24,11 @@ public sealed class RecordingBackup(SiloOptions options, string backup)
 
     public int CountMissingFromCentre() => MissingFrom(InCentre).Count();
 
+    /// <summary>Returns the segments in a backup that differ from the digest in their name.</summary>
+    internal static IEnumerable<string> DamagedIn(string folder) => Folders.FilesBelow(folder, Path.Combine(folder, "recordings"))
+        .Where(path => Digest.TryParse(Path.GetFileNameWithoutExtension(path), out var digest)
+            && BackupNote.DigestOf(Path.Combine(folder, path)) != digest);
+
     internal void Save() => Copy(InCentre, InBackup);
 
     /// <summary>A configured folder is never created: if its disk is not mounted, the copy would fill another disk.</summary>
@@ -44,7 +50,7 @@ public sealed class RecordingBackup(SiloOptions options, string backup)
     {
         foreach (var path in MissingFrom(to).Where(path => File.Exists(Path.Combine(from, path))))
         {
-            FolderCopy.Take(File.OpenRead(Path.Combine(from, path)), Path.Combine(to, path));
+            FolderCopy.Take(File.OpenRead(Path.Combine(from, path)), Path.Combine(to, path), skipDamaged: true);
         }
     }
 

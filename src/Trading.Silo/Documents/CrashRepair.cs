@@ -10,7 +10,8 @@ namespace Trading.Silo.Documents;
 internal sealed partial class CrashRepair(IStoredFiles files, DocumentIndex index, ILogger log)
 {
     /// <exception cref="InvalidDataException">The index is not that of these files, or not that of this key. Nothing was changed.</exception>
-    public async Task Run()
+    /// <returns>The documents that have no file.</returns>
+    public async Task<List<Digest>> Run()
     {
         var kept = await index.Digests().ConfigureAwait(false);
         var uploads = await index.Uploads().ConfigureAwait(false);
@@ -37,11 +38,13 @@ internal sealed partial class CrashRepair(IStoredFiles files, DocumentIndex inde
 
         await PutRight(unknown.Select(digest => digest.ToString()), name => new(passing.Contains(name))).ConfigureAwait(false);
         await RepairUploads(uploads.ToDictionary(upload => upload.Id, upload => upload.Done), foundUploads, passing).ConfigureAwait(false);
-        await FindMissing(kept.Except(found)).ConfigureAwait(false);
+        var missing = await FindMissing(kept.Except(found)).ConfigureAwait(false);
         foreach (var name in passing)
         {
             await index.Gone(name).ConfigureAwait(false);
         }
+
+        return missing;
     }
 
     private async Task RepairUploads(Dictionary<string, bool> known, HashSet<string> found, HashSet<string> passing)
@@ -73,7 +76,7 @@ internal sealed partial class CrashRepair(IStoredFiles files, DocumentIndex inde
         return file is not { Length: > 0 };
     }
 
-    private async Task FindMissing(IEnumerable<Digest> withoutFile)
+    private async Task<List<Digest>> FindMissing(IEnumerable<Digest> withoutFile)
     {
         var missing = new List<Digest>();
         foreach (var digest in withoutFile)
@@ -88,6 +91,8 @@ internal sealed partial class CrashRepair(IStoredFiles files, DocumentIndex inde
         {
             Missing(log, missing.Count, files.Name, missing[0]);
         }
+
+        return missing;
     }
 
     private async Task PutRight(IEnumerable<string> unknown, Func<string, ValueTask<bool>> mayGo)

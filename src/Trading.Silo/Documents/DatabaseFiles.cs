@@ -82,7 +82,7 @@ internal sealed class DatabaseFiles(IDatabases databases) : IStoredFiles
 
     public async ValueTask<bool> IsEmpty() => (await Names().ConfigureAwait(false)).Count == 0;
 
-    public IMomentCopy CopyTo(string folder) => new PieceCopy(Rows, folder);
+    public IMomentCopy CopyTo(string folder, bool skipDamaged = false) => new PieceCopy(Rows, folder);
 
     public Task Take(IStoredFiles from) => StreamedCopy.Make(from, this);
 

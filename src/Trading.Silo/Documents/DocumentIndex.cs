@@ -102,6 +102,22 @@ internal sealed class DocumentIndex
         }
     }
 
+    /// <summary>Returns the document with the next higher digest, or null after the last one.</summary>
+    public ValueTask<Digest?> Next(Digest after) => _database.ReadAsync(connection => connection.ReadRow(
+        "select digest from document where digest > @after order by digest limit 1",
+        row => (Digest?)new Digest(row.Bytes(0)),
+        ("@after", after.ToArray())));
+
+    public ValueTask<long?> SizeOf(Digest digest) => _database.ReadAsync(connection => connection.ReadRow(
+        "select size from document where digest = @digest", row => (long?)row.GetInt64(0), ("@digest", digest.ToArray())));
+
+    public Task ReplaceHead(Digest digest, byte[] head) => _writes.Write(connection => connection.Run(
+        """
+        insert into sealed_head (id, box) select digest, @box from document where digest = @digest
+        on conflict (id) do update set box = excluded.box
+        """,
+        ("@digest", digest.ToArray()), ("@box", _key.Seal(head, HeadOf(digest.ToString())))));
+
     public ValueTask<UploadRow?> FindUpload(PartyId owner, string id) => _database.ReadAsync(connection => connection.ReadRow(
         $"select {UploadColumns}, owner_tag from upload where id = @id",
         row =>
@@ -410,16 +426,21 @@ internal sealed class DocumentIndex
     /// <summary>Where the files of a copied index lay, as <see cref="Place"/> says.</summary>
     internal static StoredPlace? PlaceOf(SqliteConnection index) => index.ReadNumber("pragma user_version") < 4 ? null : ReadPlace(index);
 
-    /// <summary>
-    /// Every document of an index with the length that its file must have: the head of a sealed one lies in the index itself, as whatever
-    /// release made it has kept it.
-    /// </summary>
-    internal static List<(Digest Digest, long Length, DocumentClass Class)> FilesOf(SqliteConnection index) => index.ReadRows(
+    /// <summary>Lists the documents of a copied index.</summary>
+    internal static List<(Digest Digest, long Size, DocumentClass Class)> FilesOf(SqliteConnection index) => index.ReadRows(
+        "select digest, size, class from document", row => (new Digest(row.Bytes(0)), row.GetInt64(1), (DocumentClass)row.GetInt32(2)));
+
+    /// <summary>Returns the head of a sealed file from a copied index of any release.</summary>
+    internal static byte[]? HeadIn(SqliteConnection index, IAtRestKey key, Digest digest) => index.ReadRow(
         index.ReadNumber("pragma user_version") < 3
-            ? "select digest, size - coalesce(length(head) - @box, 0), class from document"
-            : "select digest, size - coalesce((select length(box) - @box from sealed_head where id = digest), 0), class from document",
-        row => (new Digest(row.Bytes(0)), row.GetInt64(1), (DocumentClass)row.GetInt32(2)),
-        ("@box", Sm4Gcm.NonceSize + Sm4Gcm.TagSize));
+            ? "select head from document where digest = @digest"
+            : "select box from sealed_head where id = @digest",
+        row => row.Bytes(0),
+        ("@digest", digest.ToArray())) is { } box ? key.Open(box, HeadOf(digest.ToString())) : null;
+
+    /// <summary>Returns the file keys of a copied index of any release.</summary>
+    internal static DocumentKeys KeysIn(SqliteConnection index, IAtRestKey key) =>
+        index.ReadNumber("pragma user_version") < 5 ? DocumentKeys.None : DocumentKeys.Read(index, key);
 
     /// <summary>
     /// Seals everything under another key. Uploads are dropped, since nobody knows whose they are but by the old key: they are sent again.

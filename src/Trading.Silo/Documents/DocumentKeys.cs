@@ -20,6 +20,8 @@ internal sealed class DocumentKeys
 
     private DocumentKeys(Dictionary<int, byte[]> keys) => _keys = keys;
 
+    public static DocumentKeys None { get; } = new([]);
+
     /// <exception cref="InvalidDataException">They were encrypted with another data key.</exception>
     public static DocumentKeys Read(DbConnection index, IAtRestKey key) => new(index
         .ReadRows("select number, box from document_key", row => (Number: row.GetInt32(0), Box: row.Bytes(1)))

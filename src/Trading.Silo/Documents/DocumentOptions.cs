@@ -38,4 +38,7 @@ public sealed record DocumentOptions
 
     /// <summary>Interval between deletions of expired uploads.</summary>
     public TimeSpan SweepInterval { get; init; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Bytes of stored documents that the background check reads per minute on average; 0 turns it off.</summary>
+    public long CheckedPerMinute { get; init; } = 256 * 1024 * 1024;
 }

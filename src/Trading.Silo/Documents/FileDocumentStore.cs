@@ -48,13 +48,17 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         _index = new DocumentIndex(databases, key);
         _files = StoredPlace.Open(_options, root, databases, _index, key).GetAwaiter().GetResult();
         _named = new NamedFiles(_files, _index, _faults);
-        new CrashRepair(_files, _index, logger ?? NullLogger<FileDocumentStore>.Instance).Run().GetAwaiter().GetResult();
+        MissingAtStart = new CrashRepair(_files, _index, logger ?? NullLogger<FileDocumentStore>.Instance).Run().GetAwaiter().GetResult();
         _keys = _index.ReadOrCreateKeys().GetAwaiter().GetResult();
         _whole = new WholeDocuments(_files, _named, _keys, _options.MaximumDocument, _faults);
         Converter = new PlaintextConverter(_files, _index, _named, _keys, _faults);
     }
 
     internal PlaintextConverter Converter { get; }
+
+    internal IReadOnlyList<Digest> MissingAtStart { get; }
+
+    internal DocumentIndex Index => _index;
 
     /// <summary>When what comes now goes, unless an act claims it.</summary>
     private DateTimeOffset Expiry => _time.GetUtcNow() + _options.Unclaimed;
@@ -359,6 +363,10 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     public void Dispose() => _index.Close();
 
     internal IAsyncEnumerable<Digest> RestrictedDocuments() => _index.RestrictedDocuments();
+
+    /// <summary>Reads a whole document and compares it with its digest.</summary>
+    internal Task<bool> IsIntact(Digest digest, long size, CancellationToken cancellation) =>
+        DocumentIntegrity.IsIntact(_files, _keys, digest, size, () => _index.Head(digest), cancellation);
 
     private async Task EncryptUnlessDamaged(Digest digest)
     {

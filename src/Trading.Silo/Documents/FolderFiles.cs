@@ -143,7 +143,7 @@ internal sealed class FolderFiles : IStoredFiles
 
     public async ValueTask<bool> IsEmpty() => (await Names().ConfigureAwait(false)).Count == 0;
 
-    public IMomentCopy CopyTo(string folder) => new MomentCopy(Documents, folder);
+    public IMomentCopy CopyTo(string folder, bool skipDamaged = false) => new MomentCopy(Documents, folder, skipDamaged);
 
     public Task Take(IStoredFiles from)
     {

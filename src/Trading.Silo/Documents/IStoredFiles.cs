@@ -52,7 +52,8 @@ internal interface IStoredFiles
     ValueTask<bool> IsEmpty();
 
     /// <summary>Copies the documents into a folder as a backup has them, while others go on.</summary>
-    IMomentCopy CopyTo(string folder);
+    /// <param name="skipDamaged">Leaves out files that cannot be read. The caller must report them.</param>
+    IMomentCopy CopyTo(string folder, bool skipDamaged = false);
 
     /// <summary>Takes the documents of another place that are not here yet.</summary>
     Task Take(IStoredFiles from);

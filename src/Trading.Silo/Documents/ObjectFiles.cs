@@ -134,7 +134,7 @@ internal sealed class ObjectFiles(ObjectStore objects, IDatabases databases, Laz
     public async ValueTask<bool> IsEmpty() =>
         (await Names().ConfigureAwait(false)).Count == 0 && (await objects.Keys(Files, most: 1).ConfigureAwait(false)).Count == 0;
 
-    public IMomentCopy CopyTo(string folder) => new StreamedCopy(this, folder);
+    public IMomentCopy CopyTo(string folder, bool skipDamaged = false) => new StreamedCopy(this, folder, skipDamaged);
 
     public Task Take(IStoredFiles from) => StreamedCopy.Make(from, this);
 

@@ -7,7 +7,7 @@ namespace Trading.Silo.Documents;
 /// Copies documents out of a store that keeps nothing of what was deleted. So all but the newest ones are copied before the moment, and those
 /// while whoever called sees to it that nothing is dropped.
 /// </summary>
-internal sealed class StreamedCopy(IStoredFiles from, string folder) : IMomentCopy
+internal sealed class StreamedCopy(IStoredFiles from, string folder, bool skipDamaged) : IMomentCopy
 {
     /// <summary>How often the rest is copied before the moment: it becomes less each time.</summary>
     private const int Rounds = 5;
@@ -41,22 +41,27 @@ internal sealed class StreamedCopy(IStoredFiles from, string folder) : IMomentCo
                 continue;
             }
 
-            // Under another name until it is whole: this may be cut off.
             await using var _ = file;
-            var aside = PartWriter.OwnId(name);
-            await to.Delete(aside).ConfigureAwait(false);
-            await to.Create(aside).ConfigureAwait(false);
-            using var writer = to.Write(aside, 0);
-            var piece = new byte[81_920];
-            int read;
-            while ((read = await file.ReadAsync(piece).ConfigureAwait(false)) > 0)
-            {
-                await writer.Write(piece.AsMemory(0, read)).ConfigureAwait(false);
-            }
-
-            await writer.Flush().ConfigureAwait(false);
-            await to.Rename(aside, name).ConfigureAwait(false);
+            await Put(file, to, name).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Adds or replaces one file. It has another name until it is complete, because the copy may be interrupted.</summary>
+    public static async Task Put(Stream file, IStoredFiles to, string name)
+    {
+        var aside = PartWriter.OwnId(name);
+        await to.Delete(aside).ConfigureAwait(false);
+        await to.Create(aside).ConfigureAwait(false);
+        using var writer = to.Write(aside, 0);
+        var piece = new byte[81_920];
+        int read;
+        while ((read = await file.ReadAsync(piece).ConfigureAwait(false)) > 0)
+        {
+            await writer.Write(piece.AsMemory(0, read)).ConfigureAwait(false);
+        }
+
+        await writer.Flush().ConfigureAwait(false);
+        await to.Rename(aside, name).ConfigureAwait(false);
     }
 
     private async Task<int> Copy()
@@ -65,12 +70,18 @@ internal sealed class StreamedCopy(IStoredFiles from, string folder) : IMomentCo
         foreach (var name in await from.Names().ConfigureAwait(false))
         {
             var copy = Path.Combine(folder, name[..2], name);
-
-            // Repeats if the file is replaced by its encrypted copy during the read.
-            while (Digest.TryParse(name, out _) && !File.Exists(copy) && await from.Open(name).ConfigureAwait(false) is { } file)
+            try
             {
-                await using var _ = file;
-                count += await Write(file, copy).ConfigureAwait(false) ? 1 : 0;
+                // Repeats if the file is replaced by its encrypted copy during the read.
+                while (Digest.TryParse(name, out _) && !File.Exists(copy) && await from.Open(name).ConfigureAwait(false) is { } file)
+                {
+                    await using var _ = file;
+                    count += await Write(file, copy).ConfigureAwait(false) ? 1 : 0;
+                }
+            }
+            catch (Exception e) when (skipDamaged && Damage.Is(e))
+            {
+                File.Delete(copy + ".new");
             }
         }
 

@@ -7,13 +7,14 @@ internal static class FolderCopy
 {
     /// <param name="from">The folder; it need not exist.</param>
     /// <param name="to">Gets what it lacks.</param>
-    public static void Make(string from, string to)
+    /// <param name="skipDamaged">Leaves out files that the disk cannot read. The caller must report them.</param>
+    public static void Make(string from, string to, bool skipDamaged = false)
     {
         foreach (var (path, copy) in Missing(from, to))
         {
             if (OpenRead(path) is { } file)
             {
-                Take(file, copy);
+                Take(file, copy, skipDamaged);
             }
         }
     }
@@ -39,17 +40,23 @@ internal static class FolderCopy
     }
 
     /// <summary>Copies a file and closes it. The copy is renamed into place, so that one that was cut off is not taken for whole.</summary>
-    public static void Take(FileStream file, string copy)
+    public static void Take(FileStream file, string copy, bool skipDamaged = false)
     {
         using var from = file;
         Folders.Create(Path.GetDirectoryName(copy)!);
         var aside = copy + ".new";
-        using (var to = new FileStream(aside, FileMode.Create, FileAccess.Write))
+        try
         {
+            using var to = new FileStream(aside, FileMode.Create, FileAccess.Write);
             from.CopyTo(to);
         }
+        catch (IOException e) when (skipDamaged && Damage.Is(e))
+        {
+            File.Delete(aside);
+            return;
+        }
 
-        File.Move(aside, copy);
+        File.Move(aside, copy, overwrite: true);
     }
 
     /// <summary>Everything that was written is on the disk when it returns.</summary>

@@ -19,11 +19,11 @@ internal interface IMomentCopy : IDisposable
 /// </summary>
 /// <param name="from">The folder; it need not exist.</param>
 /// <param name="to">Where the copies go.</param>
-internal sealed class MomentCopy(string from, string to) : IMomentCopy
+internal sealed class MomentCopy(string from, string to, bool skipDamaged = false) : IMomentCopy
 {
     private readonly Queue<(FileStream File, string Copy)> _held = [];
 
-    public void CatchUp() => FolderCopy.Make(from, to);
+    public void CatchUp() => FolderCopy.Make(from, to, skipDamaged);
 
     public void Hold()
     {
@@ -40,7 +40,7 @@ internal sealed class MomentCopy(string from, string to) : IMomentCopy
     {
         while (_held.TryDequeue(out var one))
         {
-            FolderCopy.Take(one.File, one.Copy);
+            FolderCopy.Take(one.File, one.Copy, skipDamaged);
         }
     }
 

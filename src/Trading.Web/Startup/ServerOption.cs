@@ -14,6 +14,8 @@ internal sealed record ServerOption(string Name, string? Value, string Help)
         new("--first-start", null, "Check the keys and settings of a new centre."),
         new("--backup", "DIR", "Back up the centre, which may keep running."),
         new("--restore", "DIR", "Restore a backup into an empty data directory."),
+        new("--verify-backup", "DIR", "Check the contents of a backup without restoring it."),
+        new("--repair", "DIR", "Replace damaged documents and archives from a backup; the centre may keep running."),
         new("--move", null, "Migrate a stopped centre from SQLite to --database."),
         new("--move-documents", null, "Move the documents of a stopped centre to Documents:Place."),
         new("--rebuild", null, "Rebuild the read models of a stopped centre."),
@@ -38,7 +40,9 @@ internal sealed record ServerOption(string Name, string? Value, string Help)
 
     public static ImmutableArray<ServerOption> CommandOptions { get; } =
     [
-        new("--keys", "DIR", "Backup and restore: where the keys are kept.") { Requires = ["--backup", "--restore"] },
+        new("--keys", "DIR", "Backup and restore: where the keys are kept.") { Requires = ["--backup", "--restore", "--verify-backup"] },
+        new("--accept-damage", null, "Restore: continue although parts of the backup are damaged.") { Requires = ["--restore"] },
+        new("--document", "DIGEST", "Repair: check only this document.") { Requires = ["--repair"] },
         new("--with-recordings", null, "Backup: include the audio and video recordings.") { Requires = ["--backup"] },
         new("--from", "DATE|DIR", "Demo: its first day. Key rotation: the folder with the new key pair.")
         {

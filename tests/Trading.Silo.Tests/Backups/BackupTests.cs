@@ -43,7 +43,7 @@ public abstract class BackupTests : IDisposable
 
     private protected BackupTests(Kind kind, Where documents = Where.Data) => (_kind, _stores, _documents) = (kind, new TestStores(kind), documents);
 
-    private string Backup => _folder.File("backup");
+    private protected string Backup => _folder.File("backup");
 
     private string Keys => _folder.File("keys-apart");
 
@@ -132,7 +132,7 @@ public abstract class BackupTests : IDisposable
 
         var document = Directory.EnumerateFiles(Path.Combine(Backup, "documents"), "*", SearchOption.AllDirectories).First();
         File.Move(document, _folder.File("aside"));
-        Refuse("are missing or truncated", "other/log");
+        Refuse($"{Path.GetFileName(document)} is missing or damaged", "other/log");
         File.Move(_folder.File("aside"), document);
 
         var key = await File.ReadAllBytesAsync(Path.Combine(Keys, "data.key"));
@@ -266,6 +266,56 @@ public abstract class BackupTests : IDisposable
         await again.StopAsync();
     }
 
+    [StoreFact]
+    public async Task Damaged_documents_are_found_named_by_a_backup_and_repaired_while_the_centre_runs()
+    {
+        var options = Options(_stores, Log.Origin);
+        using var node = Node(_stores, Log.Origin);
+        await node.StartAsync();
+        var (store, checker) = (node.Services.GetRequiredService<FileDocumentStore>(), node.Services.GetRequiredService<DocumentChecker>());
+        var digests = new List<Digest>();
+        foreach (var kind in new[] { DocumentClass.Sealed, DocumentClass.Sealed, DocumentClass.Restricted, DocumentClass.Public })
+        {
+            digests.Add((await store.Put(kind, Owner, new MemoryStream(new byte[70_000 + digests.Count]))).Digest);
+        }
+
+        Assert.True(CentreBackup.Make(options, Backup, TimeProvider.System).KnownDamage().IsEmpty);
+        var files = StoredPlace.Find(options.Documents, options.Data, node.Services.GetRequiredService<IDatabases>());
+        await store.Index.ReplaceHead(digests[0], [1]);
+        foreach (var digest in digests[1..])
+        {
+            await StreamedCopy.Put(new MemoryStream(Flipped(CopyOf(digest))), files, digest.ToString());
+        }
+
+        await checker.Run(default);
+        Assert.Equal(digests.ToHashSet(), ActivatorUtilities.CreateInstance<DocumentChecker>(node.Services).Damaged.ToHashSet());
+        Assert.Equal(HealthStatus.Degraded, (await new DocumentsHealthCheck(store, checker).CheckHealthAsync(new())).Status);
+        Assert.Equal(digests.ToHashSet(), CentreBackup.Make(options, _folder.File("later"), TimeProvider.System).Lost.ToHashSet());
+        Assert.Equal([false, false, false, false], (await CentreRepair.Run(options, _folder.File("later"))).Select(one => one.IsRepaired));
+
+        Assert.Equal([($"document {digests[1]}", true)], await CentreRepair.Run(options, Backup, digests[1]));
+        Assert.Equal([true, true, true], (await CentreRepair.Run(options, Backup)).Select(one => one.IsRepaired));
+        await checker.Run(default);
+        Assert.Empty(checker.Damaged);
+        await node.StopAsync();
+
+        await File.WriteAllBytesAsync(CopyOf(digests[1]), Flipped(CopyOf(digests[1])));
+        KeepKeys();
+        using var place = new TestStores(_kind);
+        var target = Options(place, "other/log");
+        Assert.Throws<InvalidDataException>(() => CentreRestore.Run(Backup, Keys, target, LogKey, TimeProvider.System));
+        Assert.Equal(digests[1], Assert.Single(CentreRestore.Run(Backup, Keys, target, LogKey, TimeProvider.System, acceptDamage: true).Damage.Documents));
+
+        string CopyOf(Digest digest) => Directory.GetFiles(Backup, digest.ToString(), SearchOption.AllDirectories).Single();
+    }
+
+    private protected static byte[] Flipped(string path)
+    {
+        var bytes = File.ReadAllBytes(path);
+        bytes[bytes.Length / 2] ^= 1;
+        return bytes;
+    }
+
     private protected SiloOptions Options(TestStores stores, string origin) =>
         new()
         {
@@ -332,6 +382,89 @@ public abstract class BackupTests : IDisposable
 
 public sealed class SqliteBackupTests() : BackupTests(Kind.Sqlite)
 {
+    [Theory]
+    [InlineData("update event set body = '{}' where position = 3", "differs from the public log")]
+    [InlineData("update event set previous = zeroblob(32) where position = 2", "hash chain is broken")]
+    [InlineData("delete from event where position = 3", "lacks events")]
+    public async Task A_changed_journal_is_named_and_is_not_restored(string change, string cause)
+    {
+        await Begin(_stores);
+        using (var journal = SqliteCopies.Open(_stores.File("journal.db"), SqliteOpenMode.ReadWrite))
+        {
+            journal.Run(change);
+        }
+
+        var note = CentreBackup.Make(Options(_stores, Log.Origin), Backup, TimeProvider.System);
+
+        Assert.Contains(cause, Assert.Single(note.KnownDamage().Lines), StringComparison.Ordinal);
+        Assert.Null(LastBackup.Read(_stores.Path));
+        using var place = new TestStores();
+        Assert.Contains(cause, Assert.Throws<InvalidDataException>(
+            () => CentreRestore.Run(Backup, _stores.Path, Options(place, "other/log"), LogKey, TimeProvider.System)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Daily_backups_keep_the_last_good_one_which_repairs_an_archive()
+    {
+        await Begin(_stores);
+        var archive = Path.Combine(Directory.CreateDirectory(_stores.File("records/draws")).FullName, "D.1.zip");
+        using (var zip = ZipFile.Open(archive, ZipArchiveMode.Create))
+        {
+            zip.CreateEntryFromFile(_stores.File("lease.db"), "content", CompressionLevel.NoCompression);
+        }
+
+        var clock = new TestClock();
+        var (silo, options) = (Options(_stores, Log.Origin) with { MachineTime = clock }, new BackupOptions { Folder = Backup, Keep = 1 });
+        using var backups = new ScheduledBackups(silo, options, null!, NullLogger<ScheduledBackups>.Instance);
+        var health = new BackupHealthCheck(silo, options);
+        backups.RunIfDue();
+        Assert.False(Directory.Exists(Backup));
+
+        var manual = Directory.CreateDirectory(Path.Combine(Backup, "manual")).FullName;
+        var good = NextDay()[^1];
+        Assert.Equal(HealthStatus.Healthy, (await health.CheckHealthAsync(new())).Status);
+        await File.WriteAllBytesAsync(archive, Flipped(archive));
+        NextDay();
+        Assert.Equal([manual, good], NextDay()[..^1]);
+        Assert.Equal(HealthStatus.Degraded, (await health.CheckHealthAsync(new())).Status);
+
+        Assert.Equal([("records/draws/D.1.zip", true)], await CentreRepair.Run(silo, good));
+        File.Delete(Path.Combine(good, "records/draws/D.1.zip"));
+        Assert.Equal("records/draws/D.1.zip", Assert.Single(BackupCheck.Run(good, _stores.Path).Damage.Files));
+        Assert.Equal([manual], NextDay()[..^1]);
+
+        string[] NextDay()
+        {
+            clock.Advance(TimeSpan.FromDays(1));
+            backups.RunIfDue();
+            return [.. Directory.GetDirectories(Backup).Order(StringComparer.Ordinal)];
+        }
+    }
+
+    [Fact]
+    public async Task The_background_check_keeps_to_its_budget_and_resumes_after_a_restart()
+    {
+        await Begin(_stores);
+        using var node = Node(_stores, Log.Origin);
+        var store = node.Services.GetRequiredService<FileDocumentStore>();
+        Directory.Delete(_stores.File("documents"), recursive: true);
+        var options = Options(_stores, Log.Origin) with { Documents = new() { CheckedPerMinute = 1 } };
+
+        Assert.Single(await RunTwice());
+        var both = await RunTwice();
+        Assert.Equal(2, both.Length);
+        await File.WriteAllTextAsync(_stores.File(DocumentIntegrity.WrittenOffFile), $"{both[0]}");
+        Assert.Equal([both[1]], await RunTwice());
+
+        async Task<Digest[]> RunTwice()
+        {
+            using var checker = new DocumentChecker(store, options, null!, NullLogger<DocumentChecker>.Instance);
+            await checker.Run(default);
+            await checker.Run(default);
+            return [.. checker.Damaged];
+        }
+    }
+
     [Fact]
     public async Task A_centre_that_lost_its_log_starts_only_under_a_new_name()
     {

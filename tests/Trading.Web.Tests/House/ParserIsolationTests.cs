@@ -13,6 +13,7 @@ public sealed partial class ParserIsolationTests
     private static readonly string[] Exempt =
     [
         "BillTemplate", "DocumentRenderer", "SteadyPackage", // Reopen a file that they have just written.
+        "ArchiveFiles", // Streams the centre's own archives through a checksum.
         "TenderTemplate", "TenderDocumentContent", // The operator installs these templates.
         "RecordArchive", "OpenedDossier", // A verifier unpacks the outer zip; the documents in it go to workers.
     ];

@@ -7,6 +7,8 @@ using Trading.Grains.Records;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo;
+using Trading.Silo.Backups;
 using Trading.Web.Administration;
 
 namespace Trading.Web.Tests.Released;
@@ -75,6 +77,16 @@ public abstract class ReleasedTests(ReleasedCentre centre)
         Assert.NotEmpty(all.Rows);
         Assert.All(all.Rows, row => Assert.Null(row.Centre));
         Assert.Equal(all.Total, notices.FindLots(new LotQuery(centre.Host.Clock.GetUtcNow(), Centre: InstalledCentre.FirstWord)).Total);
+    }
+
+    [Fact]
+    public void A_backup_finds_no_damage_in_the_data_of_that_time()
+    {
+        var folder = Directory.CreateTempSubdirectory("trading-backup-");
+        var note = CentreBackup.Make(new SiloOptions { Data = centre.Host.Data }, folder.FullName, TimeProvider.System);
+        folder.Delete(recursive: true);
+
+        Assert.Empty(note.KnownDamage().Lines);
     }
 
     [Fact]

@@ -1,13 +1,16 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Trading.Grains.Documents;
+using Trading.Silo.Documents;
 
 namespace Trading.Silo.House;
 
-internal sealed class DocumentsHealthCheck(IDocumentStore documents) : IHealthCheck
+internal sealed class DocumentsHealthCheck(IDocumentStore documents, DocumentChecker checker) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         await documents.Ask(cancellationToken).ConfigureAwait(false);
-        return HealthCheckResult.Healthy();
+        return checker.Damaged.Take(1).ToArray() is [var digest]
+            ? HealthCheckResult.Degraded($"Stored documents are missing or damaged, including {digest}. Run --repair with a backup.")
+            : HealthCheckResult.Healthy();
     }
 }

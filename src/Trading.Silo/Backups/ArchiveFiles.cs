@@ -1,0 +1,45 @@
+using System.IO.Compression;
+using System.IO.Hashing;
+using System.Text.Json;
+using Trading.Proofs.Records;
+using Trading.Silo.Records;
+using Trading.Silo.Storage;
+
+namespace Trading.Silo.Backups;
+
+/// <summary>The published archives in a data directory or backup, and the notes that hold the digests of tenders' archives.</summary>
+internal static class ArchiveFiles
+{
+    /// <summary>Returns their paths relative to the root, including missing archives that have a note.</summary>
+    public static IEnumerable<string> In(string root) => Folders.FilesBelow(root, RecordShelf.FolderOf(root))
+        .Where(path => Path.GetExtension(path) is ".zip" or ".json")
+        .SelectMany(path => new[] { path, Path.ChangeExtension(path, "zip") }).Distinct().Order(StringComparer.Ordinal);
+
+    public static bool IsIntact(string path)
+    {
+        try
+        {
+            var note = Path.ChangeExtension(path, "json");
+            return File.Exists(note)
+                ? CanonicalJson.Deserialize<RecordPair>(File.ReadAllBytes(note)).Public.Digest
+                    == BackupNote.DigestOf(Path.ChangeExtension(path, "zip"))
+                : path != note && File.Exists(path) && HasValidChecksums(path);
+        }
+        catch (Exception e) when (Damage.Is(e) || e is JsonException or FormatException)
+        {
+            return false;
+        }
+    }
+
+    private static bool HasValidChecksums(string path)
+    {
+        using var zip = ZipFile.OpenRead(path);
+        return zip.Entries.All(entry =>
+        {
+            using var content = entry.Open();
+            var checksum = new Crc32();
+            checksum.Append(content);
+            return checksum.GetCurrentHashAsUInt32() == entry.Crc32;
+        });
+    }
+}

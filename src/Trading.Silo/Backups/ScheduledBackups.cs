@@ -1,0 +1,106 @@
+using System.Globalization;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Trading.Grains.Law;
+using Trading.Silo.Faults;
+using Trading.Silo.Schedules;
+
+namespace Trading.Silo.Backups;
+
+/// <summary>Makes one backup a day on the leader, catches up on a missed one, and deletes the oldest.</summary>
+internal sealed partial class ScheduledBackups(SiloOptions silo, BackupOptions options, JobScheduler jobs, ILogger<ScheduledBackups> log)
+    : BackgroundService
+{
+    private const string NameFormat = "'trading-daily-'yyyy-MM-dd";
+
+    /// <summary>A failed attempt may have read the whole store, so it is not repeated at once.</summary>
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromHours(1);
+
+    private long? _failedAt;
+
+    internal void RunIfDue()
+    {
+        var time = silo.MachineTime;
+        if (_failedAt is { } failed && time.GetElapsedTime(failed) < RetryDelay)
+        {
+            return;
+        }
+
+        try
+        {
+            var day = BeijingDay.Of(time.GetUtcNow() - options.At);
+            var folder = Path.Combine(options.Folder, day.ToString(NameFormat, CultureInfo.InvariantCulture));
+            if (!Directory.Exists(folder))
+            {
+                Make(folder);
+                Prune(day);
+            }
+        }
+        catch (Exception e)
+        {
+            _failedAt = time.GetTimestamp();
+            Failed(log, e.Message, Defect.Of(e));
+        }
+    }
+
+    // A copy cannot be cancelled. A node that stops abandons it, and the next attempt deletes it.
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => options.Folder.Length == 0 ? Task.CompletedTask
+        : jobs.Every("backup", TimeSpan.FromMinutes(1), stop => Task.Run(RunIfDue, stop).WaitAsync(stop), stoppingToken);
+
+    private void Make(string folder)
+    {
+        // The folder is never created: if its disk is not mounted, the copy would fill another disk.
+        if (!Directory.Exists(options.Folder))
+        {
+            throw new IOException($"Backups:Folder {options.Folder} does not exist. Mount or create it.");
+        }
+
+        var partial = Path.Combine(options.Folder, "trading-daily-incomplete");
+        DeletePartial();
+        try
+        {
+            var note = CentreBackup.Make(silo, partial, silo.MachineTime, options.WithRecordings);
+            Directory.Move(partial, folder);
+            Finished(log, folder);
+            foreach (var line in note.KnownDamage().Lines)
+            {
+                Damaged(log, folder, line);
+            }
+        }
+        finally
+        {
+            DeletePartial();
+        }
+
+        void DeletePartial()
+        {
+            if (Directory.Exists(partial))
+            {
+                Directory.Delete(partial, recursive: true);
+            }
+        }
+    }
+
+    /// <summary>Backups that a wrong clock dated in the future do not displace real ones.</summary>
+    private void Prune(DateOnly today)
+    {
+        var newestFirst = Directory.EnumerateDirectories(options.Folder)
+            .Where(path => DateOnly.TryParseExact(Path.GetFileName(path), NameFormat, CultureInfo.InvariantCulture, default, out var day)
+                && day <= today)
+            .OrderDescending(StringComparer.Ordinal).ToList();
+        var lastGood = newestFirst.Find(path => BackupNote.Find(path)?.KnownDamage().IsEmpty == true);
+        foreach (var path in newestFirst.Skip(options.Keep).Where(path => path != lastGood))
+        {
+            Directory.Delete(path, recursive: true);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Wrote the daily backup {Folder}.")]
+    private static partial void Finished(ILogger log, string folder);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Folder} contains damage: {Damage}")]
+    private static partial void Damaged(ILogger log, string folder, string damage);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The daily backup failed and will be retried in an hour: {Cause}")]
+    private static partial void Failed(ILogger log, string cause, Exception? defect);
+}

@@ -1,0 +1,17 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Trading.Silo.Backups;
+using Trading.Silo.Storage;
+
+namespace Trading.Silo.House;
+
+/// <summary>Reports an overdue backup. A centre that has none counts from the creation of its data key.</summary>
+internal sealed class BackupHealthCheck(SiloOptions silo, BackupOptions options) : IHealthCheck
+{
+    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        var since = LastBackup.Read(silo.Data) ?? File.GetLastWriteTimeUtc(StoredParts.DataKeyOf(silo.Data));
+        return Task.FromResult(options.MaximumAge > TimeSpan.Zero && (silo.MachineTime.GetUtcNow() - since).Duration() > options.MaximumAge
+            ? HealthCheckResult.Degraded($"No good backup has been made since {since:u}.")
+            : HealthCheckResult.Healthy());
+    }
+}
