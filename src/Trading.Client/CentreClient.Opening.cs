@@ -40,6 +40,11 @@ public sealed partial class CentreClient
             $"api/tenders/{tender}/acts/begin_opening",
             new BeginOpeningRequest(lot, attestation.ToPem(), supervisor.ToPem()), id, cancellation);
 
+    /// <summary>Host: begins the opening with all options of the request.</summary>
+    public Task<ActAnswer> BeginOpening(
+        TenderId tender, BeginOpeningRequest request, CommandId? id = null, CancellationToken cancellation = default) =>
+        Act($"api/tenders/{tender}/acts/begin_opening", request, id, cancellation);
+
     /// <summary>
     /// Bidder: takes what it needs to release, and checks it: the centre's signature under the session key, the custodians' under
     /// the live set, and the own files' places in it.

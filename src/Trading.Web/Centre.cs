@@ -41,6 +41,7 @@ using Trading.Silo.Feeds;
 using Trading.Silo.Findings;
 using Trading.Silo.Frameworks;
 using Trading.Silo.Guests;
+using Trading.Silo.House;
 using Trading.Silo.Issuing;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
@@ -318,6 +319,7 @@ public static class Centre
         builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
         builder.Services.AddEvaluations();
         builder.Services.AddClearings();
+        builder.Services.AddOpeningReadiness(keys.Centre.Encryption);
         var credit = configuration.GetSection(CreditSection).Get<CreditOptions>() ?? new CreditOptions();
         builder.Services.AddCredit(credit);
         var exchange = ExchangeOf(configuration);

@@ -32,7 +32,11 @@ public sealed record SubmitBidRequest(
 /// <summary>Begins an opening: the session key is made, its halves are kept for these two persons.</summary>
 /// <param name="AttestationCertificate">PEM of the attestation officer's encryption certificate.</param>
 /// <param name="SupervisorCertificate">PEM of the supervisor's encryption certificate.</param>
-public sealed record BeginOpeningRequest(LotId Lot, string AttestationCertificate, string SupervisorCertificate);
+public sealed record BeginOpeningRequest(LotId Lot, string AttestationCertificate, string SupervisorCertificate)
+{
+    /// <summary>True to begin although stored bids are damaged beyond repair. Their loss is attributed to the platform.</summary>
+    public bool? AcceptDamage { get; init; }
+}
 
 /// <summary>投标人解密; the platform checks each B against its file.</summary>
 public sealed record ReleaseBidRequest(LotId Lot, SignedText Statement, string Certificate);

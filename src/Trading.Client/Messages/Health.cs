@@ -8,4 +8,7 @@ public sealed record Health(string Status)
 {
     /// <summary>How each part is: <c>good</c>, <c>strained</c> or <c>down</c>.</summary>
     public ImmutableSortedDictionary<string, string> Parts { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>Whether today's and tomorrow's openings can be held: <c>good</c>, <c>strained</c> or <c>down</c>.</summary>
+    public string? Openings { get; init; }
 }

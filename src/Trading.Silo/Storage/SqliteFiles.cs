@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Silo.Clocks;
 using Trading.Silo.Documents;
 using Trading.Silo.Evaluations;

@@ -46,7 +46,8 @@ public sealed class FaultyOpeningTests
         FlipLastByte(PathOf(host, damaged.Files[1].Digest));
         Swap(PathOf(host, first.Files[1].Digest), PathOf(host, second.Files[1].Digest));
         await play.Close();
-        await play.Organiser.Client.BeginOpening(TenderPlay.Id, TenderPlay.Lot, play.Officer.Encryption, play.Supervisor.Encryption);
+        await play.Organiser.Client.BeginOpening(
+            TenderPlay.Id, new BeginOpeningRequest(TenderPlay.Lot, play.Officer.Encryption.ToPem(), play.Supervisor.Encryption.ToPem()) { AcceptDamage = true });
         foreach (var bidder in cast.Bidders.Except([retried.Bidder, silent.Bidder]))
         {
             await bidder.Client.Release(TenderPlay.Id, TenderPlay.Lot, bidder.EncryptionKey);

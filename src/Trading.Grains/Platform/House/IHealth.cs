@@ -10,7 +10,11 @@ public interface IHealth
 
 /// <param name="IsServing">Whether acts and files can be kept.</param>
 /// <param name="Parts">What was looked at.</param>
-public sealed record HealthView(bool IsServing, ImmutableArray<PartHealth> Parts);
+public sealed record HealthView(bool IsServing, ImmutableArray<PartHealth> Parts)
+{
+    /// <summary>Whether today's and tomorrow's openings can be held: the worst state of the parts that they depend on.</summary>
+    public PartState Openings => Parts.Where(one => one.Part != HealthPart.Recordings).Max(one => one.State);
+}
 
 public sealed record PartHealth(HealthPart Part, PartState State);
 
@@ -23,7 +27,7 @@ public enum HealthPart
     /// <summary>The journal answers.</summary>
     Journal,
 
-    /// <summary>The documents' index answers.</summary>
+    /// <summary>The document store responds, and no document is known to be damaged.</summary>
     Documents,
 
     /// <summary>The public log answers, and its batches go out in time.</summary>
@@ -40,6 +44,21 @@ public enum HealthPart
 
     /// <summary>No background job keeps failing.</summary>
     Jobs,
+
+    /// <summary>No rebuildable database is known to be corrupt.</summary>
+    Databases,
+
+    /// <summary>The last good backup is recent.</summary>
+    Backup,
+
+    /// <summary>The centre's own certificates do not expire soon.</summary>
+    Certificates,
+
+    /// <summary>The custodians' certificates last until the coming openings.</summary>
+    Custodians,
+
+    /// <summary>The centre's key or HSM signs.</summary>
+    Signing,
 }
 
 /// <summary>How a part is.</summary>

@@ -5,6 +5,21 @@ namespace Trading.Grains.Openings;
 /// <summary>Why the opening machine cannot do what is asked, in order of precedence.</summary>
 public static class OpeningRefusal
 {
+    public static readonly Refusal CustodianCertificatesExpire = new(
+        nameof(CustodianCertificatesExpire),
+        "Too few custodians have a signing certificate that is valid at the opening. They must renew theirs first.",
+        "开标时签名证书仍然有效的保管人不足，请保管人先更新证书。");
+
+    public static readonly Refusal CentreCertificateExpires = new(
+        nameof(CentreCertificateExpires),
+        "The centre's certificate expires before decryption would end. Renew it, then start the opening.",
+        "交易中心的证书将在解密结束之前到期，请更新证书后再开标。");
+
+    public static readonly Refusal SealedBidDamaged = new(
+        nameof(SealedBidDamaged),
+        "A sealed bid is damaged in storage, so the opening has not begun. Ask the system administrator to repair it from a backup.",
+        "有密封的投标文件在存储中损坏，开标尚未开始。请系统管理员用备份修复后再开标。");
+
     public static readonly Refusal NoSession = new(
         nameof(NoSession), "This lot has no opening session.", "该标段没有开标会话。", "docs/sealing.md C.3");
 

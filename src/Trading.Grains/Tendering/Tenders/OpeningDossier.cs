@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Shell;
 using Trading.Proofs.Log;
+using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tenders;
@@ -23,6 +24,9 @@ public sealed record OpeningDossier(
 
     /// <summary>In one bidder's dossier, the path of each of its parts in the live set; otherwise empty.</summary>
     public ImmutableArray<InclusionProof> Paths { get; init; } = [];
+
+    /// <summary>The files that the next opening needs; empty unless the lot awaits one.</summary>
+    public ImmutableArray<Digest> AwaitedFiles { get; init; } = [];
 
     /// <summary>The custodians' signatures under the live set.</summary>
     public ImmutableArray<RecordSignature> LiveSetSignatures { get; init; } = [];

@@ -73,6 +73,7 @@ public static class TenderViews
             lot.Opening is { } opening ? [.. opening.Shares.Values] : [])
             {
                 Opens = lot.Opening?.Stage ?? OpeningStage.Whole,
+                AwaitedFiles = [.. AwaitedBids(lot).SelectMany(bid => bid.Parts).Select(part => part.File)],
                 Paths = bidder is null ? [] :
                 [
                     .. from bid in BidsOf(lot, bidder)
@@ -256,6 +257,10 @@ public static class TenderViews
         notice.Schedule.Opening,
         notice.Schedule.ReleaseWindowMinutes,
         notice.Schedule.Place);
+
+    private static IEnumerable<Bid> AwaitedBids(Lot lot) => lot.Opening is not { } first ? lot.BidsInOpening
+        : lot.AwaitsSecondOpening ? (lot with { FirstOpening = first, Opening = first with { Stage = lot.NextOpening } }).BidsInOpening
+        : [];
 
     private static IEnumerable<Bid> BidsOf(Lot lot, PartyId? bidder) =>
         bidder is not { } only ? lot.BidsInOpening : lot.BidInOpening(only) is { } bid ? [bid] : [];

@@ -2,12 +2,14 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
+using Trading.Grains.Openings;
+using Trading.Proofs.Certificates;
 
 namespace Trading.Silo.House;
 
-internal static class HealthSetup
+public static class HealthSetup
 {
-    public static void AddNodeHealth(this IServiceCollection services)
+    internal static void AddNodeHealth(this IServiceCollection services)
     {
         services.AddHealthCheck<DiskHealthCheck>(HealthPart.Disk);
         services.AddHealthCheck<JournalHealthCheck>(HealthPart.Journal);
@@ -17,6 +19,8 @@ internal static class HealthSetup
         services.AddHealthCheck<ReadModelsHealthCheck>(HealthPart.ReadModels);
         services.AddHealthCheck<Recordings.RecordingMonitor>(HealthPart.Recordings);
         services.AddHealthCheck<JobsHealthCheck>(HealthPart.Jobs);
+        services.AddHealthCheck<DatabasesHealthCheck>(HealthPart.Databases);
+        services.AddHealthCheck<BackupHealthCheck>(HealthPart.Backup);
         services.AddSingleton<HealthMonitor>();
         services.AddSingleton<IHealth>(provider => provider.GetRequiredService<HealthMonitor>());
         services.AddHostedService(provider => provider.GetRequiredService<HealthMonitor>());
@@ -25,8 +29,18 @@ internal static class HealthSetup
         services.AddLogging(logging => logging.AddFilter(typeof(HealthCheckService).Namespace, LogLevel.None));
     }
 
+    /// <summary>Adds the checks that need the centre's keys and tenders.</summary>
+    public static void AddOpeningReadiness(this IServiceCollection services, Certificate encryption)
+    {
+        services.AddSingleton<IOpeningReadiness, OpeningReadiness>();
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CertificatesHealthCheck>(provider, encryption));
+        services.AddHealthCheck<CertificatesHealthCheck>(HealthPart.Certificates);
+        services.AddHealthCheck<CustodiansHealthCheck>(HealthPart.Custodians);
+        services.AddHealthCheck<SigningHealthCheck>(HealthPart.Signing);
+    }
+
     /// <summary>Registers the check behind one part of <c>/api/health</c>.</summary>
-    public static void AddHealthCheck<T>(this IServiceCollection services, HealthPart part)
+    internal static void AddHealthCheck<T>(this IServiceCollection services, HealthPart part)
         where T : IHealthCheck
     {
         services.AddKeyedSingleton<IHealthCheck>(part, (provider, _) => new TimeLimitedHealthCheck(

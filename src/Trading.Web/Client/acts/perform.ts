@@ -56,6 +56,7 @@ export async function perform(card: HTMLElement, box: KeyBox | null, now: () => 
       const answer = await confirm({
         attestation_certificate: find<HTMLSelectElement>(card, '[data-attestation]').value,
         supervisor_certificate: find<HTMLSelectElement>(card, '[data-supervisor]').value,
+        ...(card.querySelector('[data-accept-damage]:checked') === null ? {} : { accept_damage: true }),
       }, say('。投标人全部解密之后，开标室页面自动截止解密、参加抽取。', '. Once all bidders have decrypted, the room closes decryption and joins any draw for you.'));
       new Participation(card).join('host');
       return answer;

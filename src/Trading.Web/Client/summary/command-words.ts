@@ -12,6 +12,7 @@ export const unlisted: readonly string[] = ['lot', 'media_type', 'revision', 'si
 /** The label of each member. An unknown member is shown under its JSON name. */
 export const members: Labels = {
   absent: ['缺勤人员', 'Absent officer'],
+  accept_damage: ['放弃受损的投标文件，继续开标', 'Open without the damaged bids'],
   added: ['添购金额', 'Additional amount'],
   address: ['地址', 'Address'],
   after_ceiling: ['达到限价之后', 'After the ceiling'],

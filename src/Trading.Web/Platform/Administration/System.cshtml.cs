@@ -56,11 +56,16 @@ internal sealed class SystemModel(
     {
         HealthPart.Disk => "数据目录",
         HealthPart.Journal => "业务日志",
-        HealthPart.Documents => "文件索引",
+        HealthPart.Documents => "文件存储",
         HealthPart.Log => "公开日志",
         HealthPart.Clock => "时钟",
         HealthPart.Recordings => "录音录像",
         HealthPart.Jobs => "后台任务",
+        HealthPart.Databases => "可重建的数据库",
+        HealthPart.Backup => "数据备份",
+        HealthPart.Certificates => "中心证书有效期",
+        HealthPart.Custodians => "保管人证书有效期",
+        HealthPart.Signing => "中心签名",
         _ => "读模型",
     };
 

@@ -13,7 +13,7 @@ internal static class HealthApi
         var parts = health.Parts.ToImmutableSortedDictionary(
             part => HouseSignals.NameOf(part.Part), part => $"{part.State}".ToLowerInvariant(), StringComparer.Ordinal);
         return Task.FromResult(Answers.Json(
-            new Health(health.IsServing ? "serving" : "unavailable") { Parts = parts },
+            new Health(health.IsServing ? "serving" : "unavailable") { Parts = parts, Openings = $"{health.Openings}".ToLowerInvariant() },
             health.IsServing ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable));
     }
 }

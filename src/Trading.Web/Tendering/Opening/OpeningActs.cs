@@ -39,6 +39,7 @@ internal static class OpeningActs
     {
         var attestation = await call.Get<IKeyHolderCertificates>().Read(begin.AttestationCertificate, Role.Attestation, call.Aborted);
         var supervisor = await call.Get<IKeyHolderCertificates>().Read(begin.SupervisorCertificate, Role.Supervisor, call.Aborted);
+        await call.Get<IOpeningReadiness>().CheckOpening(call.Tender, begin.Lot, call.Actor, begin.AcceptDamage == true, call.Aborted);
         await AwaitLog(call);
         var now = call.Get<TimeProvider>().GetUtcNow();
         var session = await call.Get<IOpeningDesk>().Begin(call.Tender, begin.Lot, attestation, supervisor, now, call.Aborted);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Openings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
@@ -19,6 +20,7 @@ internal static class NoticeActs
     public static async Task<PublishTender> Publish(ApiCall call, PublishTender notice)
     {
         await Plans.PlanApi.CheckLink(call, notice.Documents?.Plan);
+        await call.Get<IOpeningReadiness>().CheckNotice(notice);
         var keys = call.Get<CentreKeys>();
         return notice with
         {

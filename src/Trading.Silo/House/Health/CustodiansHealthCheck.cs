@@ -1,0 +1,51 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+
+namespace Trading.Silo.House;
+
+/// <summary>Checks the custodians' certificates for the coming openings. It reads only the tenders' public state.</summary>
+internal sealed class CustodiansHealthCheck(IConsistentQuery<ISupervisedTenders> running, IGrainFactory grains, TimeProvider time)
+    : IHealthCheck
+{
+    private static readonly TimeSpan Horizon = TimeSpan.FromDays(14);
+
+    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            return await Check((await running.Read(cancellationToken)).All, time.GetUtcNow());
+        }
+        catch (ReadModelBehindException e)
+        {
+            return HealthCheckResult.Degraded($"Not checked. {e.Message}");
+        }
+    }
+
+    private async Task<HealthCheckResult> Check(IEnumerable<Tender> tenders, DateTimeOffset now)
+    {
+        var (certificates, found) = (new CustodianCertificates(grains), new List<(TenderId Tender, bool IsBlocked)>());
+        foreach (var tender in tenders)
+        {
+            if (tender.Notice is { Policy: var policy } notice && NextOpening(tender, notice) is { } due && due - now < Horizon)
+            {
+                var valid = await certificates.CountValid(
+                    policy.Custodians.Select(one => (one.Code, notice.SigningCertificateOf(one))),
+                    (due > now ? due : now).AddMinutes(notice.Schedule.ReleaseWindowMinutes));
+                if (valid < policy.Custodians.Length)
+                {
+                    found.Add((tender.Id, valid < policy.Threshold.Needed && due - now < CertificatesHealthCheck.Imminent));
+                }
+            }
+        }
+
+        var names = string.Join(", ", found.OrderByDescending(one => one.IsBlocked).Take(10).Select(one => one.Tender));
+        return found.Count == 0 ? HealthCheckResult.Healthy() : new HealthCheckResult(
+            found.Exists(one => one.IsBlocked) ? HealthStatus.Unhealthy : HealthStatus.Degraded,
+            $"A custodian's certificate is revoked or expires before the opening of {names}.");
+    }
+
+    private static DateTimeOffset? NextOpening(Tender tender, Notice notice) => tender.Lots.Values
+        .Where(lot => lot.Stage is >= LotStage.Bidding and < LotStage.Opened || lot.AwaitsSecondOpening)
+        .Min(lot => (DateTimeOffset?)(lot.Called?.Opening ?? notice.Schedule.Opening));
+}

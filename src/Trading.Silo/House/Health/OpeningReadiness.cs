@@ -1,0 +1,96 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Microsoft.Extensions.Hosting;
+using Trading.Grains.Openings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Certificates;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using Trading.Silo.Documents;
+using Trading.Silo.Records;
+
+namespace Trading.Silo.House;
+
+/// <inheritdoc />
+internal sealed class OpeningReadiness(
+    IGrainFactory grains, DocumentChecker documents, RecordOptions centre, TimeProvider time, IHostApplicationLifetime lifetime)
+    : IOpeningReadiness
+{
+    /// <summary>How long one request waits for the bids to be read.</summary>
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(25);
+
+    private readonly ConcurrentDictionary<(TenderId, LotId), Lazy<Task<bool>>> _checks = [];
+
+    public async Task CheckNotice(PublishTender notice)
+    {
+        if (Read(notice) is var (custodians, needed, end) && await new CustodianCertificates(grains).CountValid(custodians, end) < needed)
+        {
+            throw new RefusedException(OpeningRefusal.CustodianCertificatesExpire.With("needed", needed));
+        }
+    }
+
+    public async Task CheckOpening(TenderId tender, LotId lot, Actor host, bool acceptDamage, CancellationToken cancellation)
+    {
+        // The duration of the check reveals the bids' size, so it runs only for a host who may open the lot now.
+        var grain = grains.GetGrain<ITenderGrain>(tender.Value);
+        if ((await grain.ViewFor(host))?.Tasks.Any(task => task is { Command: "begin_opening", Wait: null } && task.Lot == lot) != true)
+        {
+            return;
+        }
+
+        centre.Centre.Sign(SigningHealthCheck.Probe);
+        if (centre.CentreCertificate.NotAfter < time.GetUtcNow().AddMinutes((await grain.View())!.Schedule!.ReleaseWindowMinutes))
+        {
+            throw new RefusedException(OpeningRefusal.CentreCertificateExpires);
+        }
+
+        if (!acceptDamage && !await AreIntact((tender, lot), (await grain.Dossier(lot))!.AwaitedFiles, cancellation))
+        {
+            throw new RefusedException(OpeningRefusal.SealedBidDamaged);
+        }
+    }
+
+    /// <summary>Returns null for a malformed notice, which the rules refuse.</summary>
+    private static ((string, Certificate?)[] Custodians, int Needed, DateTimeOffset End)? Read(PublishTender notice)
+    {
+        try
+        {
+            var (policy, schedule) = (PolicyRecord.Parse(notice.Policy.Text), ScheduleRecord.Parse(notice.Schedule.Text));
+            return (
+                [.. policy.Custodians.Select(one => (PartyId.Create(one.Code).Value, one.ReadSignCertificate()))],
+                policy.Threshold.Needed, schedule.Opening.AddMinutes(schedule.ReleaseWindowMinutes));
+        }
+        catch (Exception e) when (e is FormatException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A check outlives its request, so that the retries of a large lot do not start again.</summary>
+    private async Task<bool> AreIntact((TenderId, LotId) lot, ImmutableArray<Digest> files, CancellationToken cancellation)
+    {
+        var check = _checks.GetOrAdd(lot, new Lazy<Task<bool>>(() => ReadAll(files))).Value;
+        await ((Task)check).WaitAsync(RequestTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!check.IsCompleted)
+        {
+            throw new GrainBusyException("The sealed bids are still being checked.");
+        }
+
+        _checks.TryRemove(lot, out _);
+        return await check;
+    }
+
+    private async Task<bool> ReadAll(ImmutableArray<Digest> files)
+    {
+        var damaged = 0;
+        await Parallel.ForEachAsync(files, lifetime.ApplicationStopping, async (file, stopping) =>
+        {
+            if (!await documents.IsIntact(file, stopping))
+            {
+                Interlocked.Increment(ref damaged);
+            }
+        });
+        return damaged == 0;
+    }
+}

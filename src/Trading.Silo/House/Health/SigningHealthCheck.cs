@@ -1,0 +1,17 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Trading.Silo.Records;
+
+namespace Trading.Silo.House;
+
+/// <summary>Signs with the centre's key, which may be in an HSM. A failure throws, and is reported as unhealthy.</summary>
+internal sealed class SigningHealthCheck(RecordOptions centre) : IHealthCheck
+{
+    /// <summary>A text that is not a valid statement of any kind.</summary>
+    public static ReadOnlySpan<byte> Probe => "Trading signing self-test"u8;
+
+    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        await Task.Run(() => centre.Centre.Sign(Probe), cancellationToken);
+        return HealthCheckResult.Healthy();
+    }
+}

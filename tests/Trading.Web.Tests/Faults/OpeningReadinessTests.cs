@@ -1,0 +1,106 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Trading.Client;
+using Trading.Grains.House;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Faults;
+
+public sealed class OpeningReadinessTests
+{
+    [Fact]
+    public async Task A_bid_that_is_damaged_before_the_opening_is_repaired_and_opens()
+    {
+        await using var host = await CentreHost.Begin();
+        var play = new TenderPlay(host);
+        var bids = await PublishAndBid(play);
+        var backup = Directory.CreateTempSubdirectory("trading-backup-");
+        Assert.Equal(0, Run("--backup"));
+        var path = Directory.GetFiles(host.Data, $"{bids[0].Files[^1].Digest}", SearchOption.AllDirectories).Single();
+        var bytes = await File.ReadAllBytesAsync(path);
+        bytes[^1] ^= 1;
+        await File.WriteAllBytesAsync(path, bytes);
+        await play.Close();
+
+        await Refused("SealedBidDamaged", () => Begin(play));
+        Assert.Equal([HealthStatus.Degraded], await Health(host, HealthPart.Documents));
+        Assert.Equal((0, 0), (Run("--verify-backup"), Run("--repair")));
+        await Begin(play);
+        await play.ReadOut(bids.Select(bid => bid.Bidder));
+
+        Assert.Equal(3, (await play.Tenderee.Client.Opening(play.Tender, TenderPlay.Lot))!.Rows.Count(row => row.Price is not null));
+        Assert.Equal([HealthStatus.Healthy], await Health(host, HealthPart.Documents));
+        backup.Delete(recursive: true);
+
+        int Run(string command) =>
+            StoreCommand.Run([command, backup.FullName, "--data", host.Data], TextWriter.Null, TextWriter.Null, TimeProvider.System);
+    }
+
+    [Fact]
+    public async Task An_opening_does_not_begin_with_an_expiring_certificate_of_the_centre()
+    {
+        await using var host = await CentreHost.Begin();
+        var end = host.Keys.Centre.Signing.NotAfter;
+        var play = new TenderPlay(host);
+        await PublishAndBid(play);
+        await play.Close();
+        Assert.All(await Health(host, HealthPart.Certificates, HealthPart.Custodians, HealthPart.Signing), one => Assert.Equal(HealthStatus.Healthy, one));
+        host.Clock.MoveTo(end.AddDays(-29));
+        Assert.Equal([HealthStatus.Degraded], await Health(host, HealthPart.Certificates));
+
+        host.Clock.MoveTo(end.AddMinutes(-29));
+        await Refused("CentreCertificateExpires", () => Begin(play));
+        Assert.Equal(
+            [HealthStatus.Unhealthy, HealthStatus.Unhealthy, HealthStatus.Healthy],
+            await Health(host, HealthPart.Certificates, HealthPart.Custodians, HealthPart.Signing));
+
+        host.Clock.MoveTo(end.AddSeconds(1));
+        Assert.Equal([HealthStatus.Unhealthy], await Health(host, HealthPart.Signing));
+    }
+
+    [Fact]
+    public async Task A_notice_is_refused_until_enough_custodians_have_renewed_their_certificates()
+    {
+        await using var host = await CentreHost.Begin();
+        var play = new TenderPlay(host) { Day = TenderPlay.Published.AddDays(714) };
+        await play.Register();
+        var notice = await play.Notice();
+
+        foreach (var custodian in new[] { play.Custodians[0], play.Custodians[2] })
+        {
+            await Refused("CustodianCertificatesExpire", () => play.Organiser.Client.Execute(play.Tender, notice));
+            var old = custodian.Identity.Certificate;
+            await custodian.Client.AddCertificate(host.Keys.TestCa!.Issue(old.CommonName, old.CreditCode, old.PublicKey, old.Usage, play.Day));
+        }
+
+        await play.Organiser.Client.Execute(play.Tender, notice);
+        host.Clock.Advance(TimeSpan.FromDays(8));
+        Assert.Equal([HealthStatus.Degraded], await Health(host, HealthPart.Custodians));
+    }
+
+    private static async Task<List<SealedBid>> PublishAndBid(TenderPlay play)
+    {
+        await play.Publish();
+        play.Host.Clock.Advance(TimeSpan.FromHours(2));
+        var bids = new List<SealedBid>();
+        for (var i = 1; i <= 3; i++)
+        {
+            bids.Add(await play.Seal(await play.NewBidder(i), 1, 900_000_000 + i));
+            await bids[^1].Submit();
+        }
+
+        return bids;
+    }
+
+    private static async Task Begin(TenderPlay play) =>
+        await play.Organiser.Client.BeginOpening(play.Tender, TenderPlay.Lot, play.Officer.Encryption, play.Supervisor.Encryption);
+
+    private static async Task Refused(string code, Func<Task> command) =>
+        Assert.Equal(code, (await Assert.ThrowsAsync<CentreRefusedException>(command)).Problem.Code);
+
+    private static async Task<HealthStatus[]> Health(CentreHost host, params HealthPart[] parts)
+    {
+        var report = await host.App.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync();
+        return Array.ConvertAll(parts, part => report.Entries[$"{part}"].Status);
+    }
+}
