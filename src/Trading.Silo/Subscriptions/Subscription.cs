@@ -5,6 +5,7 @@ using Trading.Grains.House;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Silo.Faults;
+using Trading.Silo.Projections;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
@@ -66,6 +67,12 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <summary>Whether a long rebuild is known to be running, so that a request need not wait for it.</summary>
     internal virtual bool IsRebuilding => _rebuildPercent >= 0;
 
+    /// <summary>Whether pages show this subscription's data, so that users must find their own writes in it.</summary>
+    internal virtual bool IsShown => this is IReadModel or ProjectionRunner;
+
+    /// <summary>Whether its jobs analyze files, for which no response waits.</summary>
+    internal virtual bool HasSlowJobs => false;
+
     protected IJournal Journal => Runtime.Shared;
 
     protected internal ILogger Log { get; }
@@ -85,6 +92,7 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <exception cref="ReadModelBehindException">The subscription is rebuilding, or did not catch up in time.</exception>
     internal async Task RequireCurrent(CancellationToken cancellation)
     {
+        Runtime.Faults.BeforeWait(Name);
         if (IsRebuilding)
         {
             throw new ReadModelBehindException(Name);

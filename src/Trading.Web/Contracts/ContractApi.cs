@@ -1,19 +1,18 @@
 using System.Collections.Immutable;
-using Trading.Grains.Acts;
+using Trading.Application.Platform;
 using Trading.Grains.Contracts;
 using Trading.Grains.Documents;
-using Trading.Grains.Journal;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 using static Trading.Web.Api.ApiEndpoint;
 
 namespace Trading.Web.Contracts;
 
 /// <summary>Contracts that are performed: what anybody may see, what their parties need, and the files that go with acts.</summary>
-internal static class ContractApi
+internal sealed class ContractApi(
+    IContracts contracts, IContractRecords contractRecords, IDocumentStore documents, IGrainFactory grains)
+    : IApiService
 {
     private const string ActPath = "/api/contracts/{contract}/acts/";
 
@@ -25,41 +24,41 @@ internal static class ContractApi
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("contracts", "/api/contracts", Access.Anybody, "合同履行列表", "The last 500 contracts that are performed here.", List)
+        Get("contracts", "/api/contracts", Access.Anybody, "合同履行列表", "The last 500 contracts that are performed here.",
+            Use<ContractApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<PublicContract>) },
-        Get("contract", "/api/contracts/{contract}", Access.Anybody, "合同履行", "Returns a contract's public details.", View) with { Answer = typeof(PublicContract) },
+        Get("contract", "/api/contracts/{contract}", Access.Anybody, "合同履行", "Returns a contract's public details.",
+            Use<ContractApi>(api => api.View)) with { Answer = typeof(PublicContract) },
         Get("own_contract", "/api/contracts/{contract}/mine", Access.Of([.. Readers]), "我的合同",
-            "Returns the full contract to its parties, signatories and supervisors.", Own) with { Answer = typeof(ContractView) },
-        Get("contract_paper", "/api/contracts/{contract}/files/{digest}", Access.Of([.. Readers]), "合同文书附件", "Downloads a contract attachment; access is logged.", Download)
+            "Returns the full contract to its parties, signatories and supervisors.",
+            Use<ContractApi>(api => api.Own)) with { Answer = typeof(ContractView) },
+        Get("contract_paper", "/api/contracts/{contract}/files/{digest}", Access.Of([.. Readers]), "合同文书附件", "Downloads a contract attachment; access is logged.",
+            Use<ContractApi>(api => api.Download))
             with { MediaType = "application/octet-stream" },
         Get("contract_record", "/api/contracts/{contract}/record", Access.Anybody, "合同公开档案",
             "Downloads a contract's latest public archive: proof that its events were recorded, and the required disclosures.",
-            Record) with { MediaType = "application/zip" },
+            Use<ContractApi>(api => api.Record)) with { MediaType = "application/zip" },
         Get("restricted_contract_record", "/api/contracts/{contract}/restricted-record", Access.Of([.. Readers]), "合同受限档案",
             "Downloads a contract's restricted archive with all documents and signatures, for its parties and "
             + "supervisors; access is logged.",
-            RestrictedRecord) with { MediaType = "application/zip" },
-        .. ActsOf(ActDefinition.AllOf(typeof(ContractCommand)), AsSent<ContractCommand>,
-        [
-            Completed<DraftPaper>(command => command.Paper?.Files), Completed<NoteSecurity>(command => command.Files),
-            Completed<NoteDelivery>(command => command.Files), Completed<PublishSupplement>(command => command.Files),
-        ]),
+            Use<ContractApi>(api => api.RestrictedRecord)) with { MediaType = "application/zip" },
+        .. new CommandRoute(ActPath, call => IdOf(call).Value).ForAll<ContractCommand>(),
     ];
 
-    private static Task<IResult> List(ApiCall call) =>
-        Task.FromResult(Answers.Json(call.Get<IContracts>().Page(1, ListLimit).Rows.Select(PublicContract.Of).ToImmutableArray()));
+    private Task<IResult> List(ApiCall call) =>
+        Task.FromResult(Answers.Json(contracts.Page(1, ListLimit).Rows.Select(PublicContract.Of).ToImmutableArray()));
 
-    private static async Task<IResult> View(ApiCall call) => await Grain(call).View() is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
+    private async Task<IResult> View(ApiCall call) => await Grain(call).View() is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
 
-    private static async Task<IResult> Own(ApiCall call) =>
+    private async Task<IResult> Own(ApiCall call) =>
         await Grain(call).ViewFor(call.Actor) is { } contract ? Answers.Json(contract) : throw new RefusedException(Problems.NotFound);
 
-    private static Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, call.Get<IContractRecords>().Open(IdOf(call)), ""));
+    private Task<IResult> Record(ApiCall call) => Task.FromResult(Zip(call, contractRecords.Open(IdOf(call)), ""));
 
     /// <summary>Who may read the contract; of whom another paper asks a signature alone sees it on its page.</summary>
-    private static async Task<IResult> RestrictedRecord(ApiCall call)
+    private async Task<IResult> RestrictedRecord(ApiCall call)
     {
-        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert ? null : await call.Get<IContractRecords>().OpenRestricted(IdOf(call), call.Aborted);
+        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert ? null : await contractRecords.OpenRestricted(IdOf(call), call.Aborted);
         if (record is not null)
         {
             await call.Viewed(null, null, default);
@@ -71,13 +70,13 @@ internal static class ContractApi
     private static IResult Zip(ApiCall call, Stream? record, string form) => Answers.File(
         call.Http, record ?? throw new RefusedException(Problems.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
 
-    private static async Task<IResult> Download(ApiCall call)
+    private async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
         var file = await Grain(call).ViewFor(call.Actor) is { } contract
             ? contract.Papers.SelectMany(one => one.Paper.Files).Concat(contract.Securities.SelectMany(one => one.Files))
                 .Concat(contract.Deliveries.SelectMany(one => one.Noted.Files ?? [])).FirstOrDefault(one => one.Digest == digest) : null;
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(digest, call.Aborted);
+        var content = file is null ? null : await documents.Open(digest, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);
@@ -87,40 +86,7 @@ internal static class ContractApi
         return Answers.File(call.Http, content, "application/octet-stream", file!.Name);
     }
 
-    private static ApiEndpoint AsSent<TCommand>() where TCommand : ContractCommand => Completed<TCommand>(_ => null);
-
-    /// <summary>An act whose files are kept as long as the contract names them.</summary>
-    private static ApiEndpoint Completed<TCommand>(Func<TCommand, ImmutableArray<ContractFile>?> files) where TCommand : ContractCommand =>
-        Act<TCommand, TCommand>(ActPath, async call =>
-        {
-            // A replayed request keeps its original receive time, which precedes any hold noted now.
-            if (!call.IsAgain)
-            {
-                await call.Get<IStoppedWithTender<ContractId>>().NoteStops(IdOf(call), call.Aborted);
-            }
-
-            return await HttpCommands.Serve<TCommand, TCommand, ContractCommand>(
-                call, StreamId.Of(ContractGrain.Kind, IdOf(call).Value), Grain(call), async (_, command) =>
-                {
-                    await Hold(call, files(command), isPublic: command is PublishSupplement);
-                    return command;
-                });
-        });
-
-    private static async Task Hold(ApiCall call, ImmutableArray<ContractFile>? files, bool isPublic)
-    {
-        // The rules refuse more files than the limit.
-        foreach (var file in files is { IsDefault: false } named ? named.Take(ContractFile.Limit) : [])
-        {
-            await OwnFiles.Hold(call, "file", file?.Digest ?? default);
-            if (isPublic && (await OwnFiles.Find(call, file!.Digest) is not { Class: DocumentClass.Public } stored || stored.Size != file.Size))
-            {
-                throw new RefusedException(Problems.NotFound.With("file", file.Name));
-            }
-        }
-    }
-
     private static ContractId IdOf(ApiCall call) => call.Route("contract", ContractId.Create);
 
-    private static IContractGrain Grain(ApiCall call) => call.Get<IGrainFactory>().GetGrain<IContractGrain>(IdOf(call).Value);
+    private IContractGrain Grain(ApiCall call) => grains.GetGrain<IContractGrain>(IdOf(call).Value);
 }

@@ -13,6 +13,7 @@ namespace Trading.Silo.Cards;
 internal sealed class CardMatters(
     IJournal journal, IGrainFactory grains, IConsistentQuery<CardProjection> cards, InstalledCentres centres,
     CardOptions options, ImmutableArray<CardReceiver> receivers)
+    : ICardMatters
 {
     /// <summary>Cards come in runs, each of one tender.</summary>
     private Folded? _last;

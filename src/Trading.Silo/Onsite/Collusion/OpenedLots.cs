@@ -58,6 +58,8 @@ internal sealed class OpenedLots : JournalSubscriber, IOpenedLots
     public ImmutableArray<OpenedLot> Market(TransactionKind kind, IEnumerable<CentreId?> centres, int count) =>
         _lots.WithAny(centres.Select(centre => TermOf(centre, kind))).Page(1, count).Rows;
 
+    internal override bool HasSlowJobs => true;
+
     internal override async Task Reflects(long position, CancellationToken cancellation)
     {
         await CaughtUp(position, cancellation);
