@@ -1,4 +1,5 @@
 using Trading.Application.Pipeline;
+using Trading.Grains.Openings;
 using Trading.Grains.Plans;
 using Trading.Grains.Tenders;
 

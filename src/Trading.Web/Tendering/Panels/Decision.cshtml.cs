@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
-using Trading.Grains.Issuing;
 using Trading.Application.Tendering.Awards;
+using Trading.Grains.Issuing;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Identity;
