@@ -7,7 +7,13 @@ using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
+using Trading.Silo.AtRest;
+using Trading.Silo.Cards;
+using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
+using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
+using Trading.Silo.Tests.Journal;
 
 namespace Trading.Silo.Tests.Projections;
 
@@ -31,6 +37,42 @@ public sealed partial class AudienceTermsTests
             .SelectMany(card => new[] { card, CardRules.Evolve(card, shown) });
 
         AssertSame("card", cards, AudienceTerms.Of, (card, actor) => card.IsOpenTo(actor, raised.At));
+    }
+
+    [Fact]
+    public async Task Archived_and_current_alerts_are_paged_together_for_their_own_authority()
+    {
+        using var folder = new TestFolder();
+        var (files, key, clock) = (new SqliteFiles(folder.Path), new SoftwareAtRestKey(new byte[32]), new TestClock());
+        using var journal = new SqlJournal(files, key);
+        var raised = Events<CardEvent>("card").OfType<CardRaised>().First();
+        foreach (var age in new[] { 70, 1, 90, 2, 80 })
+        {
+            var at = clock.GetUtcNow().AddDays(-age);
+            var finding = raised.Finding with { FoundAt = at, IsProposed = false, Tender = new TenderId($"T{age}") };
+            var story = new Story($"card-{finding.Id}");
+            var hint = raised with { At = at, Finding = finding, Row = raised.Row with { Kind = CardKind.Hint } };
+            await journal.Append(story.Entry(null, story.Next<CardEvent>(hint)));
+        }
+
+        using var runtime = new SubscriptionRuntime(journal, files, key);
+        await using var quartz = new QuartzJobs(TimeProvider.System, new NudgeOptions());
+        using var cards = new CardProjection(runtime, clock, new JobScheduler(quartz, clock, runtime));
+        await cards.StartAsync(default);
+        await cards.CatchUp();
+        var authority = new Actor(raised.Matter.Authority!.Value, default, Role.Supervisor);
+
+        Assert.Equal(2, cards.Active.Count());
+        Assert.Equal("5: T1 T2 T70", Page(1, authority, authority with { Role = Role.Auditor }));
+        Assert.Equal("5: T80 T90", Page(2, authority));
+        Assert.Equal("0: ", Page(1, authority with { Party = new PartyId("OTHER") }));
+        await cards.StopAsync(default);
+
+        string Page(int number, params Actor[] actors)
+        {
+            var page = cards.List(actors, null, CardFilter.None, LawInForce.OfRelease.Calendar).Page(number, 3);
+            return $"{page.Total}: {string.Join(' ', page.Rows.Select(card => card.Finding.Tender))}";
+        }
     }
 
     [Fact]

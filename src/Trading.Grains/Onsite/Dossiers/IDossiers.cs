@@ -11,9 +11,6 @@ public interface IDossiers
     /// <summary>The dossiers with pending work, in no order. They can lag their grains.</summary>
     IEnumerable<Dossier> Pending { get; }
 
-    /// <summary>Reads all authorities' cases, newest first.</summary>
-    IEnumerable<AuthorityCase> Cases { get; }
-
     /// <summary>Returns the cases that a person may see in any of these roles, newest first.</summary>
     StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors);
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Trading.Grains.Shell;
 
 /// <summary>A sorted list of which only the requested rows are loaded.</summary>
@@ -5,6 +7,8 @@ namespace Trading.Grains.Shell;
 public sealed record StoredList<T>(int Count, Func<int, int, IEnumerable<T>> Read)
 {
     public Paged<T> Page(int page, int size) => Paged.Of(Count, page, size, skip => Read(skip, size));
+
+    public ImmutableArray<T> ReadAll() => [.. Read(0, Count)];
 
     public StoredList<TResult> Select<TResult>(Func<T, TResult> map) => new(Count, (skip, take) => Read(skip, take).Select(map));
 

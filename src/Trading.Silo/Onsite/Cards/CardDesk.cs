@@ -94,7 +94,7 @@ internal sealed class CardDesk(
     public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
     {
         var list = await List(actors, null, CardFilter.None, cancellation);
-        return [.. list.Read(0, list.Count)];
+        return list.ReadAll();
     }
 
     /// <summary>Cached, so that anonymous requests cannot make the server read all alerts again and again.</summary>

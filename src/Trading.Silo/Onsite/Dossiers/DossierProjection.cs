@@ -47,8 +47,6 @@ internal sealed class DossierProjection : JournalSubscriber, IReadModel
 
     public IEnumerable<DossierProgress> Pending => _dossiers.Open.Values;
 
-    public IEnumerable<AuthorityCase> Cases => _cases.Scan().DistinctBy(one => one.Id);
-
     public StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors) => _cases.WithAny(actors.SelectMany(AudienceTerms.Of));
 
     public IEnumerable<AuthorityCase> CasesOf(TenderId tender) => _cases.Find($"tender {tender}");

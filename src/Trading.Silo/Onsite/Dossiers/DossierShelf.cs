@@ -24,8 +24,6 @@ internal sealed class DossierShelf(
 
     public IEnumerable<Dossier> Pending => lists.PossiblyStale.Pending.Select(one => one.Dossier);
 
-    public IEnumerable<AuthorityCase> Cases => lists.PossiblyStale.Cases;
-
     public StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors) => lists.PossiblyStale.CasesKnownTo(actors);
 
     public IEnumerable<AuthorityCase> CasesOf(PartyId reader) => lists.PossiblyStale.CasesOf(reader);

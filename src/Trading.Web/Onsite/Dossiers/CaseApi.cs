@@ -47,13 +47,9 @@ internal sealed class CaseApi(
     ];
 
     /// <summary>The cases that a person may know of in any of its roles, the newest first.</summary>
-    public static ImmutableArray<CaseRow> RowsFor(IDossiers dossiers, IReadOnlyList<Actor> person, DateTimeOffset now) =>
-    [
-        .. from one in dossiers.Cases
-           where person.Any(one.IsKnownTo)
-           orderby one.Opened!.At descending, one.Id.Value
-           select new CaseRow(one.Id, one.Opened!.Name, one.Opened.Terms, one.Opened.At, one.IsOpenAt(now), one.Looks.Count),
-    ];
+    public static StoredList<CaseRow> RowsFor(IDossiers dossiers, IReadOnlyList<Actor> person, DateTimeOffset now) =>
+        dossiers.CasesKnownTo(person)
+            .Select(one => new CaseRow(one.Id, one.Opened!.Name, one.Opened.Terms, one.Opened.At, one.IsOpenAt(now), one.Looks.Count));
 
     private static CaseId IdOf(ApiCall call) => call.Route("case", CaseId.Create);
 
@@ -90,7 +86,7 @@ internal sealed class CaseApi(
             new AccessEvent.ContentViewed(looker.Role, path is null ? "case_copy" : "case_file", volume.Manifest.Tender, volume.Manifest.Lot, sm3, IdOf(call).Value) { At = default });
     }
 
-    private Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(RowsFor(dossiers, PersonOf(call), Now(call))));
+    private Task<IResult> List(ApiCall call) => Task.FromResult(Answers.Json(RowsFor(dossiers, PersonOf(call), Now(call)).ReadAll()));
 
     private async Task<IResult> View(ApiCall call)
     {

@@ -55,9 +55,7 @@ internal sealed class CasesModel(Visitors visitors, People people, IDossiers dos
         Actor[] person = [.. visitor.Roles.Select(visitor.As), visitor.Itself];
         if (string.IsNullOrEmpty(@case))
         {
-            var cases = dossiers.CasesKnownTo(person)
-                .Select(one => new CaseRow(one.Id, one.Opened!.Name, one.Opened.Terms, one.Opened.At, one.IsOpenAt(now), one.Looks.Count));
-            Rows = [.. Page(cases.Page(from, DossiersModel.RowsOfPage), "/cases?")];
+            Rows = [.. Page(CaseApi.RowsFor(dossiers, person, now).Page(from, DossiersModel.RowsOfPage), "/cases?")];
             var today = BeijingDay.Of(now);
             (Tender, NewId) = (tender, visitor.Is(Role.Attestation) && DossierLaw.Clock.IsInForceOn(today)
                 ? FormattableString.Invariant($"DY{today:yyyyMMdd}-{RandomNumberGenerator.GetHexString(8)}") : null);
