@@ -21,6 +21,7 @@ using Trading.Proofs.Primitives;
 using Trading.Silo;
 using Trading.Silo.AtRest;
 using Trading.Silo.Auctions;
+using Trading.Silo.Backups;
 using Trading.Silo.Calendars;
 using Trading.Silo.Cards;
 using Trading.Silo.Clearings;
@@ -41,6 +42,7 @@ using Trading.Silo.Feeds;
 using Trading.Silo.Findings;
 using Trading.Silo.Frameworks;
 using Trading.Silo.Guests;
+using Trading.Silo.House;
 using Trading.Silo.Issuing;
 using Trading.Silo.Journal;
 using Trading.Silo.Leases;
@@ -318,6 +320,7 @@ public static class Centre
         builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
         builder.Services.AddEvaluations();
         builder.Services.AddClearings();
+        builder.Services.AddOpeningReadiness(keys.Centre.Encryption);
         var credit = configuration.GetSection(CreditSection).Get<CreditOptions>() ?? new CreditOptions();
         builder.Services.AddCredit(credit);
         var exchange = ExchangeOf(configuration);
@@ -381,6 +384,7 @@ public static class Centre
             .With("Log", silo.Log, new LogOptions())
             .With("Journal", silo.Journal, new JournalOptions())
             .With("Documents", silo.Documents, new DocumentOptions())
+            .With(BackupOptions.Section, configuration.GetSection(BackupOptions.Section).Get<BackupOptions>() ?? new(), new BackupOptions())
             .With("Lease", silo.Lease, new LeaseOptions())
             .With(GrainEngine.Section, configuration.GetSection(GrainEngine.Section).Get<ClusterTlsOptions>() ?? new(), new ClusterTlsOptions())
             .With("Nudges", silo.Nudges, new NudgeOptions())

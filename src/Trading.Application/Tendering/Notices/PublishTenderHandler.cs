@@ -1,15 +1,18 @@
 using Trading.Application.Pipeline;
+using Trading.Grains.Openings;
 using Trading.Grains.Plans;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Tendering.Notices;
 
 /// <summary>Countersigns a notice and looks up the plan that it links to.</summary>
-internal sealed class PublishTenderHandler(IGrainFactory grains, NoticeSigner signer)
+internal sealed class PublishTenderHandler(IGrainFactory grains, NoticeSigner signer, IOpeningReadiness readiness)
     : ICommandHandler<PublishTender, PublishTender>
 {
-    public async Task<PublishTender> Prepare(CommandContext context, PublishTender request, CancellationToken cancellation) =>
-        request with
+    public async Task<PublishTender> Prepare(CommandContext context, PublishTender request, CancellationToken cancellation)
+    {
+        await readiness.CheckNotice(request);
+        return request with
         {
             Policy = signer.Sign(request.Policy),
             Schedule = signer.Sign(request.Schedule),
@@ -19,4 +22,5 @@ internal sealed class PublishTenderHandler(IGrainFactory grains, NoticeSigner si
                 ? PlanFacts.Of(await grains.GetGrain<IPlanGrain>(link.Id.Value).View())
                 : null,
         };
+    }
 }

@@ -14,7 +14,7 @@ namespace Trading.Application.Tendering.Openings;
 /// <summary>Creates the opening's session key once the public log contains every bid.</summary>
 internal sealed class BeginOpeningHandler(
     IGrainFactory grains, TimeProvider clock, Entropy entropy, IJournal journal, IOpeningDesk openings,
-    IKeyHolderCertificates certificates, IPublicLog log)
+    IKeyHolderCertificates certificates, IPublicLog log, IOpeningReadiness readiness)
     : ICommandHandler<BeginOpeningRequest, BeginOpening>
 {
     private static readonly TimeSpan LogTimeout = TimeSpan.FromSeconds(90);
@@ -26,6 +26,7 @@ internal sealed class BeginOpeningHandler(
     {
         var attestation = await certificates.Read(request.AttestationCertificate, Role.Attestation, cancellation);
         var supervisor = await certificates.Read(request.SupervisorCertificate, Role.Supervisor, cancellation);
+        await readiness.CheckOpening(context.Tender, request.Lot, context.Actor, request.AcceptDamage == true, cancellation);
         await AwaitLog(context.Key, cancellation);
         var session = await openings.Begin(context.Tender, request.Lot, attestation, supervisor, clock.GetUtcNow(), cancellation);
         return new BeginOpening(request.Lot, session, await NewBlindKeys(context, request.Lot));

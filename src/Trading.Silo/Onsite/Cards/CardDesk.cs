@@ -13,7 +13,7 @@ namespace Trading.Silo.Cards;
 /// <summary>Reads supervision alerts, and completes their commands with the tender's facts.</summary>
 internal sealed class CardDesk(
     IConsistentQuery<CardProjection> cards, DisplayQuery<CardProjection> inbox, IJournal journal, CardMatters matters,
-    OnsitePack pack, IGrainFactory grains, IStampDesk stamps, TimeProvider clock) : ICards
+    OnsitePack pack, IGrainFactory grains, IStampDesk stamps, TimeProvider clock, ILawBook law) : ICards
 {
     private CachedTotals? _totals;
 
@@ -84,14 +84,17 @@ internal sealed class CardDesk(
         }
     }
 
-    public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
+    public async Task<StoredList<Card>> List(
+        IReadOnlyCollection<Actor> actors, TenderId? tender, CardFilter filter, CancellationToken cancellation)
     {
         var book = await cards.Read(cancellation);
-        var now = clock.GetUtcNow();
-        var candidates = actors.Any(actor => actor.Role is Role.Supervisor or Role.Auditor or Role.Attestation)
-            ? book.All
-            : book.Active.UnionBy(actors.Select(actor => actor.Party).Distinct().SelectMany(book.ArchivedOf), card => card.Id);
-        return [.. candidates.Where(card => actors.Any(actor => card.IsOpenTo(actor, now)))];
+        return book.List(actors, tender, filter, law.InForce.Calendar);
+    }
+
+    public async Task<IReadOnlyCollection<Card>> OpenTo(IReadOnlyCollection<Actor> actors, CancellationToken cancellation)
+    {
+        var list = await List(actors, null, CardFilter.None, cancellation);
+        return list.ReadAll();
     }
 
     /// <summary>Cached, so that anonymous requests cannot make the server read all alerts again and again.</summary>

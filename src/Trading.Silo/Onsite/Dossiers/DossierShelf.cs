@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Trading.Documents;
 using Trading.Grains.Documents;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Journal;
@@ -16,13 +17,14 @@ namespace Trading.Silo.Dossiers;
 internal sealed class DossierShelf(
     IConsistentQuery<DossierProjection> index, DisplayQuery<DossierProjection> lists,
     PaperGatherer gatherer, OfdConverter converter, IDocumentStore documents, IJournal journal, IGrainFactory grains, IStampDesk stamps, RecordOptions centre,
-    IConsistentQuery<ComplaintProjection> complaintQuery, InstalledCentres centres, TimeProvider time) : IDossiers, IRetention, IDisposable
+    IConsistentQuery<ComplaintProjection> complaintQuery, InstalledCentres centres, DocumentRenderer renderer, TimeProvider time)
+    : IDossiers, IRetention, IDisposable
 {
     private readonly SemaphoreSlim _making = new(1, 1);
 
     public IEnumerable<Dossier> Pending => lists.PossiblyStale.Pending.Select(one => one.Dossier);
 
-    public IEnumerable<AuthorityCase> Cases => lists.PossiblyStale.Cases;
+    public StoredList<AuthorityCase> CasesKnownTo(IEnumerable<Actor> actors) => lists.PossiblyStale.CasesKnownTo(actors);
 
     public IEnumerable<AuthorityCase> CasesOf(PartyId reader) => lists.PossiblyStale.CasesOf(reader);
 
@@ -34,7 +36,7 @@ internal sealed class DossierShelf(
         var (pile, unfiled) = await Gather(tender, lot, cancellation);
 
         // What only the making of a part finds.
-        foreach (var gap in (lot.Stock?.Missing ?? []).Intersect([DossierGaps.Lost, DossierGaps.Ofd]))
+        foreach (var gap in (lot.Stock?.Missing ?? []).Intersect([DossierGaps.Lost, DossierGaps.Ofd, DossierGaps.Unprinted]))
         {
             pile.Lacks(gap);
         }
@@ -106,7 +108,7 @@ internal sealed class DossierShelf(
     {
         var (pile, unfiled) = await Gather(tender, lot, cancellation);
         var key = new Digest(RandomNumberGenerator.GetBytes(Digest.Size));
-        var content = await new VolumeBinder(documents, converter, centre, centres, pile, key).Bind(lot, unfiled, now, cancellation);
+        var content = await new VolumeBinder(documents, renderer, converter, centre, centres, pile, key).Bind(lot, unfiled, now, cancellation);
         return new MakeVolume(lot.Lot, lot.Volumes.Length + 1, new DossierStock(now, pile.Missing), content, key);
     }
 

@@ -26,7 +26,7 @@ internal sealed class RecordingService(
 
     public RecordedTender? Find(TenderId tender) => lists.PossiblyStale.Find(tender);
 
-    public IEnumerable<RecordedTender> Latest(CentreId? centre, int count) => lists.PossiblyStale.Latest(centre, count);
+    public Paged<RecordedTender> Latest(CentreId? centre, int page, int size) => lists.PossiblyStale.Latest(centre, page, size);
 
     public IEnumerable<RecordedTender> AwaitingKeepers(CentreId? centre, KeeperKeys current) => lists.PossiblyStale.AwaitingKeepers(centre, current);
 

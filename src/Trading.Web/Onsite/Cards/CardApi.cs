@@ -75,7 +75,7 @@ internal sealed class CardApi(
         TenderId? tender = call.Query("tender") is { } named ? call.Parse("query/tender", named, TenderId.Create) : null;
         var page = call.Query("page") is not { } text ? 1
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new RefusedException(Problems.Malformed("query/page", "expected a whole number"));
-        return Answers.Json(await ownCards.List([call.Actor], tender, _ => true, page, call.Aborted));
+        return Answers.Json(await ownCards.List([call.Actor], tender, CardFilter.None, page, call.Aborted));
     }
 
     private async Task<IResult> One(ApiCall call) =>
