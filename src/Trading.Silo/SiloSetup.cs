@@ -144,6 +144,7 @@ public static class SiloSetup
             provider.GetRequiredService<IClockWatch>(), provider.GetRequiredService<LogPublisher>()));
         services.AddSingleton(_ => new QuartzJobs(options.MachineTime, options.Nudges));
         services.AddSubscriber<TimerScheduler>();
+        services.AddSingleton<FollowUpTimers>();
         services.AddSingleton<ITimerScheduler>(provider => provider.GetRequiredService<TimerScheduler>());
         return services;
     }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Auctions;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
@@ -18,7 +19,9 @@ public static class AuctionSetup
         services.AddSingleton<DepositWatch>();
         services.AddSingleton<PriceOpener>();
         services.AddSingleton<AuctionSteps>();
-        services.AddHostedService<AuctionClosingService>();
+        services.AddSingleton<AuctionRecovery>();
+        services.AddHostedService(provider => provider.GetRequiredService<AuctionRecovery>());
+        services.AddTimers<AuctionTimers>();
         return services;
     }
 

@@ -31,7 +31,7 @@ internal sealed class AuctionSteps(IGrainFactory grains, IStampDesk stamps, Depo
         }
         else if (AuctionRules.BeforeLots.Contains(stage))
         {
-            foreach (var number in await deposits.FindLost(auction, now, cancellation))
+            foreach (var number in await deposits.FindLost(auction, cancellation))
             {
                 await Send(
                     auction.Id, string.Create(CultureInfo.InvariantCulture, $"deposit-lost-{number}-{now.ToUnixTimeMilliseconds()}"),

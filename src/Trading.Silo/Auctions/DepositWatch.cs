@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
@@ -8,11 +7,6 @@ namespace Trading.Silo.Auctions;
 /// <summary>Looks after the deposits of an auction: that they are there while it runs, and that none stays frozen behind it.</summary>
 internal sealed class DepositWatch(IDepositRegister deposits)
 {
-    /// <summary>How often the register is asked while an auction runs, by the clock of the auction.</summary>
-    private static readonly TimeSpan AskEvery = TimeSpan.FromSeconds(30);
-
-    private readonly ConcurrentDictionary<AuctionId, DateTimeOffset> _asked = [];
-
     /// <summary>
     /// Once an auction is over, the deposits of all who applied are settled, and not of the admitted alone: one may have been frozen for
     /// an admission that came to nothing.
@@ -28,21 +22,18 @@ internal sealed class DepositWatch(IDepositRegister deposits)
                 _ => ValueTask.CompletedTask,
             });
         }
-
-        _asked.TryRemove(auction.Id, out _);
     }
 
-    /// <summary>The admitted bidders whose deposit is no longer there, by number; none where the register was asked a moment ago.</summary>
-    public async Task<ImmutableArray<int>> FindLost(Auction auction, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>The admitted bidders whose deposit is no longer there, by number.</summary>
+    public async Task<ImmutableArray<int>> FindLost(Auction auction, CancellationToken cancellation)
     {
         var admitted = auction.Bidders.Values.Where(bidder => bidder.IsAdmitted).ToList();
         var needed = auction.Terms?.Deposit ?? Money.Zero;
-        if (needed == Money.Zero || admitted.Count == 0 || (now - _asked.GetValueOrDefault(auction.Id)).Duration() < AskEvery)
+        if (needed == Money.Zero || admitted.Count == 0)
         {
             return [];
         }
 
-        _asked[auction.Id] = now;
         var held = await deposits.Held(auction.Id, needed, cancellation);
         var lost = ImmutableArray.CreateBuilder<int>();
         foreach (var bidder in admitted.Where(bidder => !held.Contains(bidder.By.Party)))

@@ -2,13 +2,16 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Supervision;
 using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Clocks;
 
 /// <summary>
 /// Asks time servers how far the clock is off by which acts are stamped. It only tells: nothing is moved by it, and an auction goes on.
 /// </summary>
-internal sealed partial class ClockWatch(SiloOptions options, SqlJournal journal, TimeProvider time, ILogger<ClockWatch> log) : BackgroundService, IClockWatch
+internal sealed partial class ClockWatch(
+    SiloOptions options, SqlJournal journal, TimeProvider time, QuartzJobs jobs, ILogger<ClockWatch> log)
+    : BackgroundService, IClockWatch
 {
     /// <summary>How far the clock may lie behind the last act without a word.</summary>
     private static readonly TimeSpan Unseen = TimeSpan.FromMinutes(1);
@@ -22,7 +25,13 @@ internal sealed partial class ClockWatch(SiloOptions options, SqlJournal journal
         CheckAgainstJournal();
 
         var servers = options.Clock.Servers.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        while (servers.Length > 0)
+        if (servers.Length > 0)
+        {
+            await Compare();
+            await jobs.Repeat("time-servers", options.Clock.AskEvery, Compare, stoppingToken);
+        }
+
+        async Task Compare()
         {
             var readings = new List<TimeSpan>();
             foreach (var server in servers)
@@ -43,8 +52,6 @@ internal sealed partial class ClockWatch(SiloOptions options, SqlJournal journal
                 readings.Sort();
                 Volatile.Write(ref _last, new ClockReading(time.GetUtcNow(), readings[readings.Count / 2]));
             }
-
-            await Task.Delay(options.Clock.AskEvery, options.MachineTime, stoppingToken);
         }
     }
 

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Frameworks;
+using Trading.Silo.Schedules;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Frameworks;
@@ -10,5 +11,6 @@ public static class FrameworkSetup
     public static IServiceCollection AddFrameworks(this IServiceCollection services) => services
         .AddSubscriber<FrameworkProjection>()
         .AddSingleton<IFrameworks>(provider => provider.GetRequiredService<FrameworkProjection>())
+        .AddTimers<FrameworkTimers>()
         .AddSubscriber<FrameworkWorkflow>();
 }

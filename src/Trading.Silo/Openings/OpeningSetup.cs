@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Openings;
-using Trading.Grains.Schedules;
 using Trading.Silo.Documents;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Openings;
 
@@ -17,9 +17,7 @@ public static class OpeningSetup
         services.AddSingleton<OpeningDesk>();
         services.AddSingleton<IOpeningDesk>(provider => provider.GetRequiredService<OpeningDesk>());
         services.AddHostedService(provider => provider.GetRequiredService<OpeningDesk>());
-        services.AddSingleton<TenderTimers>();
-        services.AddSingleton<ITimerPlan>(provider => provider.GetRequiredService<TenderTimers>());
-        services.AddSingleton<ITimerHandler>(provider => provider.GetRequiredService<TenderTimers>());
+        services.AddTimers<TenderTimers>();
         services.AddSingleton<DocumentRetentionService>();
         services.AddHostedService(provider => provider.GetRequiredService<DocumentRetentionService>());
         return services;

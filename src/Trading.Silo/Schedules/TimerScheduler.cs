@@ -25,7 +25,7 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
 
     public TimerScheduler(
         SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, NudgeOptions options)
-        : base(runtime, "timers", 1, EventFilter.AnyOf(plans.Select(FilterOf)))
+        : base(runtime, "timers", 2, EventFilter.AnyOf(plans.Select(FilterOf)))
     {
         _plans = [.. plans.Select(plan => (plan, FilterOf(plan)))];
         (_handlers, _time, _options) = (handlers.ToDictionary(handler => handler.Kind), time, options);
@@ -154,8 +154,7 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
 
         if (due.At > _time.GetUtcNow())
         {
-            // The timer was moved, or Quartz fired a moment early.
-            await Task.Delay(TimeSpan.FromMilliseconds(20), cancellation);
+            // The timer was moved, or the clock was set back.
             _changed.Writer.TryWrite(trigger);
         }
         else if (await Try(subject, () => Update(Remove), cancellation) is { } delay)

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Trading.Silo.AtRest;
 using Trading.Silo.Clocks;
 using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 using Trading.Silo.Tests.Journal;
 
@@ -23,7 +24,8 @@ public sealed class ClockWatchTests
         var last = story.Next();
         await journal.Append(story.Entry(null, last));
         var heard = new Heard();
-        using var watch = new ClockWatch(new SiloOptions { Data = folder.Path }, journal, new TestClock(last.RecordedAt.AddSeconds(-secondsBehind)), heard);
+        await using var jobs = new QuartzJobs(TimeProvider.System, new NudgeOptions());
+        using var watch = new ClockWatch(new SiloOptions { Data = folder.Path }, journal, new TestClock(last.RecordedAt.AddSeconds(-secondsBehind)), jobs, heard);
 
         await watch.StartAsync(default);
         await watch.ExecuteTask!.WaitAsync(TimeSpan.FromSeconds(30));

@@ -1,0 +1,77 @@
+using Trading.Evaluation;
+using Trading.Grains.Auctions;
+using Trading.Grains.Journal;
+using Trading.Grains.Schedules;
+using Trading.Silo.Schedules;
+
+namespace Trading.Silo.Auctions;
+
+/// <summary>
+/// Runs an auction's automatic steps at the end of each phase. Offers set no timer, so they cost no further write: a
+/// timer that finds the end postponed sets the next one.
+/// </summary>
+internal sealed class AuctionTimers(
+    AuctionRooms rooms, AuctionSteps steps, AuctionRecovery recovery, FollowUpTimers timers, TimeProvider time)
+    : ITimerPlan, ITimerHandler
+{
+    private static readonly TimeSpan DepositCheckInterval = TimeSpan.FromSeconds(30);
+
+    public string Kind => AuctionGrain.Kind;
+
+    public string StreamKind => Kind;
+
+    public IEnumerable<Type> EventTypes =>
+    [
+        typeof(AuctionAnnounced), typeof(AuctionResumed), typeof(AuctionStopLifted), typeof(ServiceInterrupted),
+        typeof(LotDrawn), typeof(PricesReleased), typeof(PricesOpened), typeof(AssetSold), typeof(AssetUnsold),
+        typeof(AuctionTerminated),
+    ];
+
+    public IEnumerable<PlannedTimer> Of(RecordedEvent @event)
+    {
+        var changed = new PlannedTimer(Kind, @event.Stream.KeyOf(Kind)!, "changed", @event.RecordedAt);
+        var running = changed with { Name = "running", At = @event.RecordedAt.AddYears(100), IsOpenWork = true };
+        return @event.Type is "asset_sold" or "asset_unsold" or "auction_terminated" ? [running with { At = null }]
+            : @event.Version == 1 ? [running, changed]
+            : [changed];
+    }
+
+    public async Task OnTimer(string key, CancellationToken cancellation = default)
+    {
+        await recovery.Restored.WaitAsync(cancellation);
+        var (id, now) = (AuctionId.Create(key), time.GetUtcNow());
+        try
+        {
+            await steps.Look((await rooms.Read(id)).Auction, now, cancellation);
+        }
+        finally
+        {
+            // An unreachable bank must not delay the result.
+            if (Next((await rooms.Read(id)).Auction, now) is { } next)
+            {
+                await timers.Add(Kind, key, next, cancellation);
+            }
+        }
+    }
+
+    private static DateTimeOffset? Next(Auction auction, DateTimeOffset now)
+    {
+        if (auction is not { Result: null, Moments: { } moments, Terms: { } terms })
+        {
+            return null;
+        }
+
+        DateTimeOffset?[] times =
+        [
+            moments.Asking, moments.Bidding, moments.End, auction.GoesOnAt,
+            terms.Deposit == Money.Zero ? null : NextMultiple(DepositCheckInterval),
+
+            // An offer at the ceiling brings the end forward, but always leaves one confirmation period.
+            terms.Ladder.Ceiling is null ? null : NextMultiple(terms.Times.Asking),
+        ];
+        return times.Where(at => at > now).Min();
+
+        DateTimeOffset? NextMultiple(TimeSpan interval) =>
+            now < moments.End ? now.AddTicks(interval.Ticks - (now.UtcTicks % interval.Ticks)) : null;
+    }
+}

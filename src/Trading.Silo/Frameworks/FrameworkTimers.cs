@@ -1,0 +1,55 @@
+using Trading.Grains.Frameworks;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Schedules;
+using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
+
+namespace Trading.Silo.Frameworks;
+
+/// <summary>Closes second rounds on time and lifts expired suspensions.</summary>
+internal sealed class FrameworkTimers(
+    FrameworkProjection frameworks, IGrainFactory grains, IStampDesk stamps, FollowUpTimers timers, TimeProvider time)
+    : ITimerPlan, ITimerHandler
+{
+    public string Kind => FrameworkGrain.Kind;
+
+    public string StreamKind => Kind;
+
+    public IEnumerable<Type> EventTypes => [typeof(SecondRoundOpened), typeof(FrameworkStopped), typeof(FrameworkResumed)];
+
+    public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
+        [new(Kind, @event.Stream.KeyOf(Kind)!, "changed", @event.RecordedAt)];
+
+    public async Task OnTimer(string key, CancellationToken cancellation = default)
+    {
+        if (await frameworks.Find(FrameworkId.Create(key), cancellation) is not { Framework: { Summary: null } framework })
+        {
+            return;
+        }
+
+        var stream = StreamId.Of(Kind, key).Value;
+        foreach (var (due, id, command) in Steps(framework))
+        {
+            if (due > time.GetUtcNow())
+            {
+                await timers.Add(Kind, key, due, cancellation);
+                return;
+            }
+
+            // An offer that came in time is decided first, however long its queue.
+            await stamps.Outstanding(stream, due, cancellation);
+            using var ticket = stamps.Take(stream);
+            await grains.GetGrain<IFrameworkGrain>(key).Send(ticket, CommandId.Create(id), Actor.Platform, command);
+        }
+    }
+
+    private static IEnumerable<Step> Steps(Framework framework) => framework.Stop is { } stop
+        ? [new(BeijingDay.Begins(stop.Until.AddDays(1)), $"resume-{framework.Stops.Length}", new ResumeFramework())]
+        : from callOff in framework.Open.Values
+          where callOff is { Award: null, Round: not null }
+          orderby callOff.Round!.Until, callOff.Number
+          select new Step(callOff.Round!.Until, $"close-{callOff.Number}", new CloseSecondRound(callOff.Number));
+
+    private sealed record Step(DateTimeOffset Due, string Id, FrameworkCommand Command);
+}
