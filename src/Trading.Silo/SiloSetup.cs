@@ -142,7 +142,7 @@ public static class SiloSetup
         services.AddSingleton(provider => new Signals(
             provider.GetRequiredService<IMeterFactory>(), provider.GetRequiredService<IHealth>(), provider.GetRequiredService<INodeStatus>(),
             provider.GetRequiredService<IClockWatch>(), provider.GetRequiredService<LogPublisher>()));
-        services.AddSingleton(_ => new QuartzJobs(options.MachineTime, options.Nudges));
+        services.AddSingleton(_ => new QuartzJobs(new SteadyClock(options.MachineTime), options.Nudges));
         services.AddSubscriber<TimerScheduler>();
         services.AddSingleton<FollowUpTimers>();
         services.AddSingleton<ITimerScheduler>(provider => provider.GetRequiredService<TimerScheduler>());

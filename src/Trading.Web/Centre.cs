@@ -47,6 +47,7 @@ using Trading.Silo.Log;
 using Trading.Silo.Notifications;
 using Trading.Silo.Openings;
 using Trading.Silo.Origins;
+using Trading.Silo.Outages;
 using Trading.Silo.ReadModels;
 using Trading.Silo.Recordings;
 using Trading.Silo.Records;
@@ -192,14 +193,15 @@ public static class Centre
         });
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = NodeEnd.Shutdown);
         var options = OptionsOf(builder.Configuration);
-        var time = clock(options);
+        var joins = isJoined ?? options.Join is not null;
+        var given = clock(options);
+        var time = given == TimeProvider.System && !joins ? new GuardedClock(given) : given;
         builder.Services.AddSingleton(time);
         var silo = StoresOf(builder.Configuration, options);
 
         // Opening the keys needs the rules before the container exists; the container then keeps them installed for the node's lifetime.
         using var startupRules = new OperatorCodeRules(options);
         builder.Services.AddSingleton(_ => new OperatorCodeRules(options));
-        var joins = isJoined ?? options.Join is not null;
         if (!joins)
         {
             AddCentre(builder, time, options, silo);
@@ -316,6 +318,7 @@ public static class Centre
         builder.Services.AddRevocations(_ => keys.TestCa is { } ca && !silo.Revocations.HasSources()
             ? new TestRevocationSources(ca, options.KeyFolder, keys.Issuers, time) : new NamedRevocationSources(silo.Revocations, keys.Issuers));
         builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
+        builder.Services.AddOutages(keys.Signer);
         builder.Services.AddEvaluations();
         builder.Services.AddClearings();
         var credit = configuration.GetSection(CreditSection).Get<CreditOptions>() ?? new CreditOptions();

@@ -19,7 +19,7 @@ internal sealed class PageAccess : IPageAccess
     /// <summary>Pages for reading by anybody, and those on which one becomes somebody.</summary>
     private static readonly string[] Open =
     [
-        "/", "/agencies", "/agencies/{pool}/{party}", "/auctions", "/auctions/{auction}", "/auctions/{auction}/letter", "/calendars", "/cards/totals", "/check", "/complaints",
+        "/", "/agencies", "/agencies/{pool}/{party}", "/auctions", "/auctions/{auction}", "/auctions/{auction}/letter", "/calendars", "/outages", "/cards/totals", "/check", "/complaints",
         "/connector", "/contracts", "/contracts/arrears", "/contracts/{contract}", "/credit", "/demo", "/draws", "/draws/{draw}", "/draws/{draw}/sheet", "/figures", "/help", "/invitation", "/law", "/login", "/logout", "/missing", "/offline", "/onsite",
         "/self-test",
         "/search", "/start/{door}", "/frameworks", "/frameworks/{framework}", "/frameworks/{framework}/call-offs/{number}",

@@ -25,6 +25,12 @@ internal static class Program
             return 0;
         }
 
+        if (arguments is [Faults.GuardedProcess.Word, var start, .. var serverSettings])
+        {
+            await Faults.GuardedProcess.Serve(DateTimeOffset.Parse(start, CultureInfo.InvariantCulture), serverSettings);
+            return 0;
+        }
+
         if (arguments is not [Faults.KilledCentre.Word, var url, var data, var now, var killAt])
         {
             await Console.Error.WriteLineAsync("These are tests: run them with dotnet test.");

@@ -85,7 +85,7 @@ public sealed record AuctionRoom(
             auction.GoingOn.Count,
             [.. auction.Told.Reverse().Select(told => new LineView(told.At, told.By.Role, told.Text))])
         {
-            Interrupted = auction.Interrupted is { } gap ? new InterruptionView(gap.Since, gap.At, terms.Times.PausesWhenDown) : null,
+            Interrupted = auction.Interrupted is { } gap ? new InterruptionView(gap.Since, gap.Period().Until, terms.Times.PausesWhenDown) : null,
             Centre = announced.Centre,
             Paused = auction.Stop?.Ordered.InWords() ?? (stage == AuctionStage.Paused ? auction.Paused?.Reason : null),
             Stops = auction.Stops.IsEmpty ? null : [.. auction.Stops.Select(AuctionStopView.Of)],

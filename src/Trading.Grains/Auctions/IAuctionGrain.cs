@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Auctions;
 
 /// <summary>One auction, by its <see cref="AuctionId"/>.</summary>
-public interface IAuctionGrain : IDecidingGrain<AuctionCommand>
+public interface IAuctionGrain : IDecidingGrain<AuctionCommand>, ITimedGrain
 {
     /// <summary>What the room shows to anybody now; null before the announcement.</summary>
     [AlwaysInterleave]

@@ -100,6 +100,8 @@ internal static class OfferRules
         var (moments, times) = (state.Moments!, state.Terms!.Times);
         return state.StageAt(at) == AuctionStage.Listing ? null
             : price == state.Terms.Ladder.Ceiling && !state.IsAtCeiling ? at + times.Asking
+            // An offer received during an outage must not shorten the restored countdown.
+            : times.PausesWhenDown && at < state.Interrupted?.Outage?.Until ? moments.End
             : times.Moved(moments.End, at, moments.Latest);
     }
 }

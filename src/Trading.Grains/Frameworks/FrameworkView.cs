@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -68,14 +69,21 @@ public sealed record CallOffView(
         one.Number, one.Stage, one.Purchaser, new Demand(one.Item, one.Quantity, one.Need, one.Contact), one.At,
         one.Round is not { } round ? null : new RoundView(
             round.Invited, round.Step, round.Until, one.Stage == CallOffStage.Bidding ? round.Ladder.Next(round.Leading(framework, one.Item)?.Price, isReverse: true) : null,
-            [.. round.Offers.Reverse().Select(offer => new RoundOfferView(one.Stage != CallOffStage.Bidding || offer.Supplier == viewer ? offer.Supplier : null, offer.Price, offer.At))]),
+            [.. round.Offers.Reverse().Select(offer => new RoundOfferView(one.Stage != CallOffStage.Bidding || offer.Supplier == viewer ? offer.Supplier : null, offer.Price, offer.At))])
+        {
+            Outages = round.Outages,
+        },
         one.Award, one.Amount, one.Signers, one.SignedAt, one.SignedAt is null ? null : framework.Id.ContractOf(one.Number), one.Ended?.By.Role, one.Ended?.Reason,
         one.Outside?.Outsider.Name, one.Outside?.IsLate == true);
 }
 
 /// <param name="Next">The most that the next offer may be; null where none can follow.</param>
 /// <param name="Offers">The last first.</param>
-public sealed record RoundView(ImmutableArray<Invitee> Invited, Money Step, DateTimeOffset Until, Money? Next, ImmutableArray<RoundOfferView> Offers);
+public sealed record RoundView(ImmutableArray<Invitee> Invited, Money Step, DateTimeOffset Until, Money? Next, ImmutableArray<RoundOfferView> Offers)
+{
+    /// <summary>The outages that extended the round; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+}
 
 /// <param name="Supplier">Null while the round runs.</param>
 public sealed record RoundOfferView(PartyId? Supplier, Money Price, DateTimeOffset At);

@@ -60,6 +60,7 @@ internal sealed class DrawReplay(OpenedDraw record)
         SeatDismissed e => new NoteDismissed(e.Place),
         DrawHeld e => new HoldDraw(e.Stop, e.Notice),
         DrawResumed e => new ResumeDraw(e.Stop),
+        DrawInterrupted e => new InterruptDraw(e.Outage),
         MeetingMoved e => new MoveMeeting(e.Meeting),
         HalfReleased { Half: { } half } => new ReleaseHalf(half),
         NamesUnsealed { Names: { } names } => new UnsealNames(names),

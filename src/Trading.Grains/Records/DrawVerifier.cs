@@ -39,6 +39,7 @@ public static class DrawVerifier
             "appointment_asked", "appointment_agreed", "appointment_refused", "cancellation_asked"),
         Again<OpenedDraw>(34, "letter", "密封函封给中心与监督部门，逐份打印，有编号和理由", "the letter was closed to centre and supervisor, and each copy printed once, with its number and reason",
             "letter_sealed", "letter_half_sent", "letter_noted"),
-        Again<OpenedDraw>(35, "stops", "招标项目暂停期间，抽取没有继续", "nothing of the draw went on while its tender was stopped", "draw_held", "draw_resumed", "meeting_moved"),
+        Again<OpenedDraw>(35, "stops", "招标项目暂停期间，抽取没有继续", "nothing of the draw went on while its tender was stopped", "draw_held", "draw_resumed", "meeting_moved",
+            "draw_interrupted"),
     ];
 }

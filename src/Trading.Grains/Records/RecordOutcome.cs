@@ -4,6 +4,7 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
 using Trading.Grains.Draws;
 using Trading.Grains.Frameworks;
+using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -28,7 +29,16 @@ internal sealed class RecordOutcome(PublishedRecord record)
     /// <summary>Whether an event records a result or is the archive's last, whose digest fixes any later change to the result.</summary>
     public static bool IsDecisive(PublishedRecord record, EventLine line) => DecisiveTypes.Contains(line.Type) || line == record.Events[^1].Line;
 
-    public IEnumerable<VerdictLine> Lines() => record switch
+    public IEnumerable<VerdictLine> Lines() => Results().Concat(
+        record.Said.Select(act => act.Event).OfType<IInterruption>().Select(one => one.Period()).Distinct().Select(OfOutage));
+
+    private static VerdictLine OfOutage(ServiceOutage outage)
+    {
+        var (period, cause) = ($"{UtcText.Of(outage.Since)} – {UtcText.Of(outage.Until)}", OutageLabels.Of(outage.Cause));
+        return new($"系统中断：{period}，{cause.Chinese}", $"Outage: {period}, {cause.English}");
+    }
+
+    private IEnumerable<VerdictLine> Results() => record switch
     {
         OpenedRecord { Tender: var tender } =>
             [Subject("项目", "Tender", tender.Registration!.Name), .. tender.LotsInOrder.SelectMany(OfLot)],

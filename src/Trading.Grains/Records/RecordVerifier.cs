@@ -78,7 +78,7 @@ public static class RecordVerifier
             AwardChecks.PricesStayedSealed, "first_envelope_judged"),
         new(63, "calendars", CalendarChecks.Chinese, CalendarChecks.English, CalendarChecks.AreKnown),
         Also(64, "stops", "暂停期间只有依法照常进行的活动", "while the authority had stopped the tender, nothing went on that it held", StopChecks.NothingWentOn,
-            "stop_ordered", "stop_lifted"),
+            "stop_ordered", "stop_lifted", "tender_interrupted", "deadline_kept", "opening_suspended", "opening_resumed"),
         Also(65, "contract", "合同由双方签署，与中标结果的差异均有理由", "tenderee and winner signed the same contract, and each difference from the bid has its reason",
             AwardChecks.ContractIsThere, "contract_drafted", "contract_signed", "contract_published", "contract_filing_noted", "contract_end_noted", "contract_kept"),
         new(66, "rulings", "投诉处理决定由监督部门作出并公开，依此办理的活动在档案中", "the authority decided and published on complaints; what was done by its decisions is in the record", RulingChecks.AreTheAuthoritys),

@@ -38,6 +38,7 @@ internal sealed class SelectionReplay(OpenedSelection record)
         ServiceRated e => new RateService(e.Rating),
         SelectionHeld e => new HoldSelection(e.Stop, e.Notice),
         SelectionResumed e => new ResumeSelection(e.Stop),
+        SelectionInterrupted e => new InterruptSelection(e.Outage),
         ComplaintMade e => new MakeComplaint(e.Text),
         ComplaintDecided e => new DecideComplaint(e.Number, e.IsUpheld, e.Reason),
         _ => null,

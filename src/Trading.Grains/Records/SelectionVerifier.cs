@@ -28,6 +28,7 @@ public static class SelectionVerifier
         new(25, "replay", "重放事件得到中选或者未成交", "replaying the events ends with a result, or with a failure", SelectionChecks.ReplayEnds),
         new(26, "places", "档案中没有来历不明的文件", "every file has its place in the record, and none stands beside", SelectionChecks.EveryFileHasItsPlace),
         new(27, "calendars", CalendarChecks.Chinese, CalendarChecks.English, CalendarChecks.AreKnown),
-        Again<OpenedSelection>(28, "stops", "招标项目暂停期间，选取没有继续", "nobody was selected while the tender was stopped", "selection_held", "selection_resumed"),
+        Again<OpenedSelection>(28, "stops", "招标项目暂停期间，选取没有继续", "nobody was selected while the tender was stopped", "selection_held", "selection_resumed",
+            "selection_interrupted"),
     ];
 }

@@ -55,7 +55,8 @@ internal sealed class TenderReplay(OpenedRecord record)
 
     /// <summary>Where the public form withholds all between deadline and result, a lot that did not fail at its deadline is examined after it.</summary>
     private Tender Examining(Tender state, TenderEvent first) =>
-        !record.HidesOffers || first is LotFailed || state.Notice is not { Schedule.Deadline: var deadline } || first.At < deadline || StopRules.IsDeadlineSuspended(state) ? state
+        !record.HidesOffers || first is LotFailed or TenderInterrupted || TenderOutages.IsDeadlineHeld(state)
+            || state.Notice is not { Schedule.Deadline: var deadline } || first.At < deadline || StopRules.IsDeadlineSuspended(state) ? state
             : state with { Lots = state.Lots.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Stage == LotStage.Bidding ? pair.Value with { Stage = LotStage.Evaluating } : pair.Value) };
 
     /// <summary>

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Auctions;
 using Trading.Silo.Schedules;
-using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Auctions;
@@ -14,13 +13,10 @@ public static class AuctionSetup
         services.AddAuctionRooms();
         services.AddSubscriber<AuctionIndex>();
         services.AddSingleton<IAuctions>(provider => provider.GetRequiredService<AuctionIndex>());
-        services.AddSingleton(provider => new AliveMark(Path.Combine(provider.GetRequiredService<SiloOptions>().Data, "auctions.alive"), provider.GetRequiredService<IDatabases>()));
         services.AddSingleton<IDepositRegister, DepositRegister>();
         services.AddSingleton<DepositWatch>();
         services.AddSingleton<PriceOpener>();
         services.AddSingleton<AuctionSteps>();
-        services.AddSingleton<AuctionRecovery>();
-        services.AddHostedService(provider => provider.GetRequiredService<AuctionRecovery>());
         services.AddTimers<AuctionTimers>();
         return services;
     }

@@ -5,8 +5,8 @@ using Trading.Grains.Shell;
 
 namespace Trading.Silo.Auctions;
 
-/// <summary>The machine's own acts in an auction: it opens sealed prices, records a result that is due, looks after deposits, and says when it did not run.</summary>
-internal sealed class AuctionSteps(IGrainFactory grains, IStampDesk stamps, DepositWatch deposits, PriceOpener prices, TimeProvider time)
+/// <summary>The machine's own acts in an auction: it opens sealed prices, records a result that is due, and checks deposits.</summary>
+internal sealed class AuctionSteps(IGrainFactory grains, IStampDesk stamps, DepositWatch deposits, PriceOpener prices)
 {
     private const string DepositLost = "保证金登记中已没有足额冻结的保证金";
 
@@ -37,19 +37,6 @@ internal sealed class AuctionSteps(IGrainFactory grains, IStampDesk stamps, Depo
                     auction.Id, string.Create(CultureInfo.InvariantCulture, $"deposit-lost-{number}-{now.ToUnixTimeMilliseconds()}"),
                     new TurnAwayBidder(number, DepositLost));
             }
-        }
-    }
-
-    /// <summary>After a start: where time was short, or ran out meanwhile, the rule of the notice says what becomes of it.</summary>
-    /// <param name="last">When the centre was last known to run.</param>
-    public async Task NoteInterruption(Auction auction, DateTimeOffset last)
-    {
-        var since = auction.Top?.At > last ? auction.Top.At : last;
-        var stage = auction.StageAt(auction.LostSince(since, time.GetUtcNow()));
-        if (stage is AuctionStage.Asking or AuctionStage.Bidding or AuctionStage.Quantity or AuctionStage.FinalOffer
-            || stage is AuctionStage.Listing or AuctionStage.Quiet && auction.StageAt(time.GetUtcNow()) != stage)
-        {
-            await Send(auction.Id, string.Create(CultureInfo.InvariantCulture, $"interrupted-{since.ToUnixTimeMilliseconds()}"), new NoteInterruption(since));
         }
     }
 

@@ -10,8 +10,7 @@ namespace Trading.Silo.Auctions;
 /// Runs an auction's automatic steps at the end of each phase. Offers set no timer, so they cost no further write: a
 /// timer that finds the end postponed sets the next one.
 /// </summary>
-internal sealed class AuctionTimers(
-    AuctionRooms rooms, AuctionSteps steps, AuctionRecovery recovery, FollowUpTimers timers, TimeProvider time)
+internal sealed class AuctionTimers(AuctionRooms rooms, AuctionSteps steps, FollowUpTimers timers, TimeProvider time)
     : ITimerPlan, ITimerHandler
 {
     private static readonly TimeSpan DepositCheckInterval = TimeSpan.FromSeconds(30);
@@ -38,7 +37,6 @@ internal sealed class AuctionTimers(
 
     public async Task OnTimer(string key, CancellationToken cancellation = default)
     {
-        await recovery.Restored.WaitAsync(cancellation);
         var (id, now) = (AuctionId.Create(key), time.GetUtcNow());
         try
         {

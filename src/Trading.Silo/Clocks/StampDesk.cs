@@ -1,4 +1,5 @@
 using Trading.Grains.Shell;
+using Trading.Silo.Outages;
 
 namespace Trading.Silo.Clocks;
 
@@ -15,8 +16,12 @@ public sealed class StampDesk(TimeProvider time, DateTimeOffset floor = default)
     private readonly Dictionary<string, KeyStamps> _keys = [];
     private DateTimeOffset _last = Floor(floor);
 
+    /// <summary>Every command passes it on the way to its grain. It is set before the host starts.</summary>
+    internal OutageGate? Outages { get; set; }
+
     public IStampTicket Take(string key)
     {
+        Outages?.RequireTrustedClock(key);
         lock (_gate)
         {
             return Give(key, Advance());
@@ -182,6 +187,11 @@ public sealed class StampDesk(TimeProvider time, DateTimeOffset floor = default)
         public async Task<T> InTurn<T>(Func<Task<T>> send)
         {
             await desk.Turn(key, stamp).ConfigureAwait(false);
+            if (desk.Outages is { } outages)
+            {
+                await outages.Admit(key, stamp).ConfigureAwait(false);
+            }
+
             var sent = send();
             Leave();
             return await sent.ConfigureAwait(false);

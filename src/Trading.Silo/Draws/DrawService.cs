@@ -25,7 +25,7 @@ internal sealed class DrawService(
 
     public string StreamKind => Kind;
 
-    public IEnumerable<Type> EventTypes => [typeof(SeatTold), typeof(SeatAnswered), typeof(DrawResumed)];
+    public IEnumerable<Type> EventTypes => [typeof(SeatTold), typeof(SeatAnswered), typeof(DrawResumed), typeof(DrawInterrupted)];
 
     public IEnumerable<DrawRoom> MeetingOn(DateOnly day) => With($"day {day:O}");
 
@@ -40,6 +40,7 @@ internal sealed class DrawService(
             SeatTold e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", e.At + DrawRules.AnswerTime)],
             SeatAnswered e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", null)],
             DrawResumed e => [new PlannedTimer(Kind, key, "answers", e.At + DrawRules.AnswerTime)],
+            DrawInterrupted e => e.Answers.Select(one => new PlannedTimer(Kind, key, $"answer-{one.Place}", one.Until)),
             _ => [],
         };
 

@@ -16,7 +16,8 @@ internal sealed class FrameworkTimers(
 
     public string StreamKind => Kind;
 
-    public IEnumerable<Type> EventTypes => [typeof(SecondRoundOpened), typeof(FrameworkStopped), typeof(FrameworkResumed)];
+    public IEnumerable<Type> EventTypes =>
+        [typeof(SecondRoundOpened), typeof(SecondRoundExtended), typeof(FrameworkStopped), typeof(FrameworkResumed)];
 
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
         [new(Kind, @event.Stream.KeyOf(Kind)!, "changed", @event.RecordedAt)];

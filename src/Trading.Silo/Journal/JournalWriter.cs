@@ -19,6 +19,7 @@ internal sealed class JournalWriter : IDisposable
     private readonly Channel<PreparedEntry> _queue;
     private readonly Thread _thread;
     private JournalStatements? _statements;
+    private volatile bool _isFailing;
 
     public JournalWriter(Database database, EventBoxes boxes, JournalOptions options, FaultPoints faults)
     {
@@ -28,6 +29,9 @@ internal sealed class JournalWriter : IDisposable
         _thread = new Thread(Work) { IsBackground = true, Name = "journal writer" };
         _thread.Start();
     }
+
+    /// <summary>Whether the last write failed.</summary>
+    public bool IsFailing => _isFailing;
 
     public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation)
     {
@@ -99,6 +103,8 @@ internal sealed class JournalWriter : IDisposable
         }
         catch (Exception e)
         {
+            _isFailing = true;
+
             // Whatever it was, the writer goes on.
             Forget();
             var heard = e as IOException ?? (e is DbException refused
@@ -108,6 +114,7 @@ internal sealed class JournalWriter : IDisposable
             return;
         }
 
+        _isFailing = false;
         _database.Pulse.Beat();
         for (var i = 0; i < batch.Count; i++)
         {

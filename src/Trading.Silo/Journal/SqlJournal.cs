@@ -52,6 +52,10 @@ public sealed class SqlJournal : IJournal, IPrivateParts, IDisposable
     public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation = default) =>
         _writer.Append(entry, cancellation);
 
+    /// <summary>After a failed write, tests whether the journal can write again. It stores a command without events.</summary>
+    internal Task ProbeWrite() => !_writer.IsFailing ? Task.CompletedTask : Append(new JournalEntry(
+        StreamId.Of("health", "probe"), 0, [], new StoredCommand(CommandId.Create($"{Guid.NewGuid():N}"), default, "{}"))).AsTask();
+
     public async IAsyncEnumerable<RecordedEvent> Read(
         StreamId stream, long fromVersion = 1, [EnumeratorCancellation] CancellationToken cancellation = default)
     {

@@ -5,6 +5,7 @@ using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Openings;
 
@@ -13,7 +14,8 @@ namespace Trading.Silo.Openings;
 /// compares its stamp with the deadline, and an act stamped before the deadline and still on its way is waited for first.
 /// </summary>
 internal sealed class TenderTimers(
-    IGrainFactory grains, IStampDesk stamps, IOpeningDesk desk, IEvaluationDesk evaluations, TimeProvider time) : ITimerPlan, ITimerHandler
+    IGrainFactory grains, IStampDesk stamps, IOpeningDesk desk, IEvaluationDesk evaluations, FollowUpTimers timers,
+    TimeProvider time) : ITimerPlan, ITimerHandler
 {
     private const string Deadline = "deadline";
 
@@ -25,6 +27,7 @@ internal sealed class TenderTimers(
     [
         typeof(TenderRegistered), typeof(TenderPublished), typeof(DocumentsAmended), typeof(OpeningBegan), typeof(WindowExtended),
         typeof(FailureDecided), typeof(WindowClosed), typeof(StopOrdered), typeof(StopLifted), typeof(RecordClosed),
+        typeof(TenderInterrupted), typeof(DeadlineKept), typeof(SessionReopened), typeof(OpeningResumed),
     ];
 
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
@@ -39,7 +42,12 @@ internal sealed class TenderTimers(
         }
 
         // Nobody who was in time is made late by a queue (decision 0002).
-        await stamps.Outstanding(StreamId.Of(TenderGrain.Kind, key).Value, schedule.Deadline, cancellation);
+        var isPastDeadline = schedule.Deadline <= time.GetUtcNow();
+        if (isPastDeadline)
+        {
+            await stamps.Outstanding(StreamId.Of(TenderGrain.Kind, key).Value, schedule.Deadline, cancellation);
+        }
+
         foreach (var stop in view.Stops.Where(stop => stop.LiftedAt is null && stop.Ends <= time.GetUtcNow()))
         {
             await Send(grain, key, $"lift-{stop.Number}", new LiftStop(stop.Number, null));
@@ -51,9 +59,23 @@ internal sealed class TenderTimers(
             // what is not due, and a refused nudge changes nothing.
             if (await grain.Dossier(lot.Id) is not { } dossier)
             {
-                await Send(grain, key, $"close-{lot.Id}", new CloseBidding(lot.Id));
+                if (isPastDeadline && view.IsDeadlineHeld != true)
+                {
+                    await Send(grain, key, $"close-{lot.Id}", new CloseBidding(lot.Id));
+                }
             }
-            else if (dossier.Stage == LotStage.BidderRelease && dossier.WindowEnds <= time.GetUtcNow())
+            else if (dossier is { SuspendedAt: not null, Stage: < LotStage.Opened })
+            {
+                if (desk.HasKey(view.Id, lot.Id))
+                {
+                    await Send(grain, key, $"{Guid.NewGuid():N}", new ResumeOpening(lot.Id));
+                }
+            }
+            else if (dossier is { Stage: LotStage.BidderRelease, WindowEnds: { } ends } && ends > time.GetUtcNow())
+            {
+                await timers.Add(Kind, key, ends, cancellation);
+            }
+            else if (dossier.Stage == LotStage.BidderRelease)
             {
                 // Before its end the host may close a window in which all have released; the platform does not.
                 await Send(grain, key, $"window-{lot.Id}{(dossier.Opens == OpeningStage.Second ? "-second" : "")}", new CloseWindow(lot.Id));
@@ -81,6 +103,7 @@ internal sealed class TenderTimers(
         WindowExtended e => [At(key, Window(e.Lot), e.WindowEnds)],
         FailureDecided { WindowEnds: { } ends } e => [At(key, Window(e.Lot), ends)],
         WindowClosed e => [At(key, Window(e.Lot), null)],
+        TenderInterrupted or DeadlineKept or SessionReopened or OpeningResumed => [At(key, "outage", @event.At)],
         StopOrdered { Ends: { } ends } e => [At(key, Stop(e.Number), ends)],
         // What the machine was refused meanwhile it looks at again; windows have their new ends.
         StopLifted e => [At(key, Stop(e.Stop), e.At), .. e.Moved.Where(moved => moved.Clock == StoppedClock.Window).Select(moved => At(key, Window(moved.Lot), moved.At))],

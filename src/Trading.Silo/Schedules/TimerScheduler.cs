@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Trading.Grains.Journal;
 using Trading.Grains.Schedules;
+using Trading.Silo.Clocks;
+using Trading.Silo.Outages;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Schedules;
@@ -21,14 +23,17 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
     private readonly NudgeOptions _options;
     private readonly ReadTable<Subject> _subjects;
     private readonly JobRetries _retries;
+    private readonly AvailabilityMonitor? _availability;
     private readonly Channel<Trigger> _changed = Channel.CreateUnbounded<Trigger>();
 
     public TimerScheduler(
-        SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, NudgeOptions options)
+        SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, NudgeOptions options,
+        AvailabilityMonitor? availability = null)
         : base(runtime, "timers", 2, EventFilter.AnyOf(plans.Select(FilterOf)))
     {
         _plans = [.. plans.Select(plan => (plan, FilterOf(plan)))];
         (_handlers, _time, _options) = (handlers.ToDictionary(handler => handler.Kind), time, options);
+        _availability = availability;
         _subjects = Table<Subject>("subjects", isOpen: _ => true);
         _retries = runtime.Jobs.Track(Name, Log, Reschedule);
     }
@@ -186,6 +191,14 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
         try
         {
             cancellation.ThrowIfCancellationRequested();
+
+            // A failure that began just before the deadline must be known before the handler acts.
+            await (_availability?.Check().WaitAsync(cancellation) ?? Task.CompletedTask);
+            if (_time is GuardedClock { IsTrusted: false })
+            {
+                return _options.Look;
+            }
+
             await _handlers[subject.Kind].OnTimer(subject.Key, cancellation).WaitAsync(cancellation);
             await then();
             _retries.Clear(subject.Id);

@@ -86,6 +86,7 @@ const result = await build({
     'Deposits/bank-layouts.ts',
     'Auctions/announce.ts',
     'Platform/Calendars/calendars.ts',
+    'Platform/Outages/outages.ts',
     'Onsite/Recordings/playback.ts',
     'Onsite/Recordings/recording-keepers.ts',
     'Exchange/exchange.ts',

@@ -73,7 +73,7 @@ internal sealed class SupervisionBoard(ISupervisedTenders tenders, IDraws draws,
                 (opening?.Objections.Count(one => one.Answer is null) ?? 0)
                     + tender.Enquiries.Unanswered(null).Count() + tender.Enquiries.Unanswered(lot.Id).Count(),
                 lot is { Stage: LotStage.BidderRelease, Opening: { } folded }
-                    ? lot.BidsInOpening.Count(bid => folded.ReleaseOf(bid.Bidder).IsUndecided && now >= folded.WindowEndsFor(bid.Bidder))
+                    ? lot.BidsInOpening.Count(bid => folded.ReleaseOf(bid.Bidder).IsUndecided && folded.IsWindowOver(bid.Bidder, now))
                     : 0);
         }
     }

@@ -48,6 +48,9 @@ internal static class ModelArchives
         }
     }
 
+    public static void Verify(Play play, bool restricted) =>
+        Verify(new(RecordSubject.Tender, Terms.Id.Value), TenderGrain.Kind, play.Events, restricted, ["documents"]);
+
     private static void Verify<TEvent>(RecordHead head, string kind, ImmutableArray<TEvent> events, bool restricted, string[] texts)
         where TEvent : class
     {

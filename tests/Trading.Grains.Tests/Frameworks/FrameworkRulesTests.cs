@@ -6,6 +6,7 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Grains.Tests.Support;
@@ -348,12 +349,19 @@ public sealed class FrameworkRulesTests
     [Fact]
     public void Every_event_is_pinned_has_a_title_and_is_taken_in_every_state()
     {
-        var events = Whole.Events.AddRange(Awarded.Events);
+        var events = Whole.Events.AddRange(Awarded.Events).Add(Round.Event(Outage));
         GoldenFiles.Write("framework", events);
         GoldenFiles.Check<FrameworkEvent>("framework");
         Assert.All(EventCodec<FrameworkEvent>.Instance.Types, type => Assert.Contains(type, ActTitles.Types));
         Assert.All(Whole.Acts, one => Assert.All(events, each => Assert.Equal(one.Before.Events + 1, FrameworkRules.Evolve(one.Before, each).Events)));
     }
+
+    [Fact]
+    public void An_outage_gives_a_round_its_time_back() =>
+        Assert.Equal(RoundEnd.AddHours(3), Round.Done(Outage).State.Open[1].Round!.Until);
+
+    private static Act<FrameworkCommand> Outage =>
+        ByPlatform(new InterruptFramework(new(OutageCause.Down, RoundEnd.AddHours(-1), RoundEnd.AddHours(2))), RoundEnd.AddHours(2));
 
     private static string Snapshot(Framework state) => JsonSerializer.Serialize(state, StateJson.Options);
 

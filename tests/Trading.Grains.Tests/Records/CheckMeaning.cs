@@ -65,7 +65,8 @@ internal static class CheckMeaning
         ["clearing"] = "the verifier repeats bid checking: each report shown to the committee and supervisors matches its recorded digest, and no committee reported as if there were nothing to check (restricted archive)",
         ["ties"] = "the verifier repeats the tie-break draw from the public reveals; for works, or if the documents specify another method, the tenderee recorded the order and reason",
         ["qualifications"] = "before a committee was appointed, the purchaser or agency signed a result for every opened bid, on grounds from the law or the documents; no evaluation took place with fewer than three qualified bidders (restricted archive)",
-        ["stops"] = "each suspension was ordered in writing, no suspended activity took place during it, and affected time limits were extended",
+        ["stops"] = "each suspension was ordered in writing, no suspended activity took place during it, and affected time limits were extended"
+            + "; each recorded outage had the effect that the rules give it",
         ["talks"] = "every negotiation round included all remaining suppliers, and each final offer is the sealed price that its supplier signed before the deadline (restricted archive)",
         ["rulings"] = "each published complaint decision came from the authority, and the actions it ordered came after it (restricted archive)",
         ["consortia"] = "no agreement was hidden, added or changed at the opening, and a member's signature counted if and only if a CA certified its key; check 30 verifies the signatures and identifies the invalid bids again",
@@ -119,7 +120,8 @@ internal static class CheckMeaning
         ["widening"] = "the specialty was widened only if it had too few experts; their number was recorded before any commitment and is consistent with the experts drawn",
         ["given-up"] = "two offices approved each direct appointment or cancelled meeting, and each direct appointment had a statutory ground",
         ["letter"] = "neither key-share holder could print the names alone, and no copy was printed twice; only the person who opened the letter at the entrance knows its contents (restricted archive)",
-        ["stops"] = "the draw did not proceed while its tender was suspended",
+        ["stops"] = "the draw did not proceed while its tender was suspended"
+            + "; each recorded outage had the effect that the rules give it",
         ["sheets"] = "there is only one original; each further copy has a number, a reason and the approval of both key-share holders",
     };
 
@@ -138,7 +140,8 @@ internal static class CheckMeaning
         ["complaints"] = "every complaint was decided by the supervisor, and none before it was made",
         ["failed"] = "the selection failed only for a cause listed in the rules",
         ["replay"] = "the archive is complete",
-        ["stops"] = "no agency was selected while the tender was suspended, and the remaining entry period was restored",
+        ["stops"] = "no agency was selected while the tender was suspended, and the remaining entry period was restored"
+            + "; each recorded outage had the effect that the rules give it",
         ["places"] = "the zip contains no unrelated file that could be mistaken for part of the selection",
         ["calendars"] = "the centre did not move a deadline with an invented holiday: the verifier lists each day that differs from its own calendar",
     };

@@ -25,7 +25,8 @@ public sealed class FrameworkRecordTests
         ["offers"] = "every admitted supplier was invited to each second round, and each offer is signed, in time and better than the previous one",
         ["call-offs"] = "the lowest offer won, rotation followed its order, and no price exceeded the agreed price",
         ["orders"] = "both sides signed for the published supplier, quantity and price",
-        ["stops"] = "no command prolonged a suspension beyond its last day; the checks above prove that nothing proceeded during one",
+        ["stops"] = "no command prolonged a suspension beyond its last day; the checks above prove that nothing proceeded during one"
+            + "; each recorded outage had the effect that the rules give it",
         ["summary"] = "the verifier recomputes the number and total value of contracts",
         ["text"] = "the text was not replaced after suppliers signed it",
         ["places"] = "every file in the zip is covered by a check",

@@ -8,6 +8,7 @@ using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Auctions;
 using Trading.Silo.Engines;
+using Trading.Silo.Outages;
 using Trading.Silo.Tests.Journal;
 
 namespace Trading.Silo.Tests.Auctions;
@@ -123,6 +124,7 @@ public sealed class AuctionDeskTests : IDisposable
         builder.Services.AddTradingSilo(new SiloOptions { Data = _folder.Path });
         builder.Services.AddAuctions();
         builder.AddGrainEngine();
+        builder.Services.AddOutages(Cast.CentreKey.SignKey);
         var node = builder.Build();
         await node.StartAsync();
         return node;

@@ -1,7 +1,7 @@
 using Trading.Grains.Documents;
 using Trading.Silo.AtRest;
-using Trading.Silo.Auctions;
 using Trading.Silo.Documents;
+using Trading.Silo.Outages;
 using Trading.Silo.Records;
 using Trading.Silo.Tests.Storage;
 

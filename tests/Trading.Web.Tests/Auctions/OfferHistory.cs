@@ -102,7 +102,7 @@ internal sealed class OfferHistory(Auction begin, DateTimeOffset now)
 
     private static (string Answer, Auction After) Apply(Auction state, Act<AuctionCommand>? act, DateTimeOffset at) =>
         act is null ? (Seen(AuctionRoom.Of(state, at)), state)
-        : AuctionRules.Decide(state, act with { ReceivedAt = at, Command = act.Command is NoteInterruption ? new NoteInterruption(state.Top!.At) : act.Command }) switch
+        : AuctionRules.Decide(state, act with { ReceivedAt = at }) switch
         {
             Decision<AuctionEvent>.Accepted accepted => (Accepted, accepted.Events.Aggregate(state, AuctionRules.Evolve)),
             Decision<AuctionEvent>.Refused refused => (refused.Refusal.Code, state),

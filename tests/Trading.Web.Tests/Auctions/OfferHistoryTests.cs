@@ -1,6 +1,7 @@
 using System.Globalization;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Faults;
@@ -159,19 +160,20 @@ public sealed class OfferHistoryTests(ITestOutputHelper output)
     {
         var begun = games.Select(game => game.History.Next()).ToArray();
         var to = host.Clock.GetUtcNow().AddSeconds(10 + 5 * (round / KillEvery % 4));
+        var outage = new ServiceOutage(OutageCause.Down, host.Clock.GetUtcNow(), to);
         await Kill(round, () =>
         {
             host.Clock.MoveTo(to);
             return Task.WhenAll(games.Select(game => game.Play()));
         });
 
-        // It gives time back to every auction that needs it before it leaves its first mark; until then no later one may begin.
+        // The mark advances once the outage is recorded; until then the clock must not move.
         var mark = Path.Combine(host.Data, "auctions.alive");
-        await Eventually.Is("the new centre has looked at every auction", async () => await File.ReadAllTextAsync(mark) == UtcTime.Format(to) ? mark : null);
+        await Eventually.Is("the new centre has recorded the outage", async () => await File.ReadAllTextAsync(mark) == UtcTime.Format(to) ? mark : null);
         Pass(games, begun, to);
         foreach (var (game, place) in games.Zip(begun))
         {
-            game.History.Die(place, new Act<AuctionCommand>(CommandId.Create("interrupted"), Actor.Platform, to, new NoteInterruption(to)));
+            game.History.Die(place, new Act<AuctionCommand>(CommandId.Create("interrupted"), Actor.Platform, to, new NoteInterruption(outage.Since) { Outage = outage }));
         }
     }
 

@@ -21,17 +21,21 @@ internal sealed class CentreProcess : ICentreLife
     public Task Ended { get; }
 
     /// <inheritdoc cref="CentreBirth"/>
-    public static ICentreLife Begin(string url, string data, DateTimeOffset now, string killAt)
+    public static ICentreLife Begin(string url, string data, DateTimeOffset now, string killAt) =>
+        new CentreProcess(Launch([KilledCentre.Word, url, data, now.ToString("O", CultureInfo.InvariantCulture), killAt]));
+
+    /// <summary>Starts this assembly as a program.</summary>
+    public static Process Launch(string[] arguments)
     {
         var host = Environment.ProcessPath;
-        return new CentreProcess(Process.Start(new ProcessStartInfo(
+        return Process.Start(new ProcessStartInfo(
             Path.GetFileNameWithoutExtension(host) == "dotnet" ? host! : "dotnet",
-            ["exec", typeof(CentreProcess).Assembly.Location, KilledCentre.Word, url, data, now.ToString("O", CultureInfo.InvariantCulture), killAt])
+            ["exec", typeof(CentreProcess).Assembly.Location, .. arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-        })!);
+        })!;
     }
 
     public Task Move(DateTimeOffset at) => Tell($"clock {at:O}");

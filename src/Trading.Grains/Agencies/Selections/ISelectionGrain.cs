@@ -1,9 +1,10 @@
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Selections;
 
 /// <summary>One selection, by its <see cref="SelectionId"/>.</summary>
-public interface ISelectionGrain : IDecidingGrain<SelectionCommand>
+public interface ISelectionGrain : IDecidingGrain<SelectionCommand>, ITimedGrain
 {
     /// <summary>What anybody may see; null before it was published.</summary>
     [AlwaysInterleave]

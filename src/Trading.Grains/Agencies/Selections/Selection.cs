@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 
@@ -78,6 +79,9 @@ public sealed record Selection(SelectionId Id)
     /// <summary>报名截止 in the place of that of the terms, where a stop fell into the time to enter; null where none did.</summary>
     public DateTimeOffset? MovedTo { get; init; }
 
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+
     /// <summary>报名截止, exclusive; null before it was published.</summary>
     [JsonIgnore]
     public DateTimeOffset? Deadline => MovedTo ?? Terms?.Deadline;
@@ -153,6 +157,7 @@ public sealed record Selection(SelectionId Id)
         SelectionFailed e => selection with { Failed = e, Selected = null },
         SelectionHeld e => selection with { Holds = selection.Holds.SetItem(e.Stop, e), HeldSince = selection.HeldSince ?? e.At },
         SelectionResumed e => selection.Resume(e),
+        SelectionInterrupted e => e.Evolve(selection),
         _ => selection,
     };
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Agencies;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -77,6 +78,9 @@ public abstract record SelectionCommand
 
     /// <summary>恢复: the stop is over.</summary>
     public sealed record ResumeSelection(int Stop) : SelectionCommand;
+
+    /// <summary>Restores the time for entries or draw rounds that an outage took.</summary>
+    public sealed record InterruptSelection(ServiceOutage Outage) : SelectionCommand;
 
     /// <summary>投诉, by an agency that entered.</summary>
     public sealed record MakeComplaint(string Text) : SelectionCommand;

@@ -9,5 +9,8 @@ public sealed class SelectionGrain(GrainServices services)
 
     public Task<SelectionRoom?> View() => Task.FromResult(SelectionRoom.Of(State with { Law = Law }));
 
+    public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
+        Task.FromResult(SelectionInterrupted.Deadlines(State).Any(at => at > since && at <= until));
+
     public Task<SelectionActions?> ActionsOf(Actor actor) => Task.FromResult(SelectionActions.Of(State with { Law = Law }, actor, Services.Time.GetUtcNow()));
 }

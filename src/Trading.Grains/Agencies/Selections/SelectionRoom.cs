@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 
@@ -49,6 +50,9 @@ public sealed record SelectionRoom(
     /// <summary>暂停: the notice by which the tender is stopped, and this selection with it; null while it goes on.</summary>
     public string? Held { get; init; }
 
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+
     /// <summary>What is saved against the budget, in fen; null while nobody is selected.</summary>
     public long? SavingFen => Selected is { } selected ? Terms.BudgetFen - selected.PriceFen : null;
 
@@ -70,5 +74,6 @@ public sealed record SelectionRoom(
             Centre = published.Centre,
             Deadline = selection.Deadline ?? terms.Deadline,
             Held = selection.Holds.Values.FirstOrDefault()?.Notice,
+            Outages = selection.Outages,
         };
 }

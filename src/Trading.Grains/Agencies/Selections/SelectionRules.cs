@@ -62,6 +62,7 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             RateService c => Rate(state, act, c.Rating),
             MakeComplaint c => Complain(state, act, c.Text),
             DecideComplaint c => Decide(state, act, c),
+            InterruptSelection c => SelectionInterrupted.Decide(state, act, c.Outage),
             HoldSelection c => new SelectionHeld(c.Stop, c.Notice) { At = act.ReceivedAt, By = act.Actor },
             ResumeSelection c => !state.Holds.ContainsKey(c.Stop) ? SelectionRefusal.SelectionStageOther.With("stage", state.Stage)
                 : new SelectionResumed(c.Stop, DeadlineAfter(state, act.ReceivedAt)) { At = act.ReceivedAt, By = act.Actor },
@@ -89,7 +90,7 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
         RateService => ([SelectionStage.Rating], [Role.Tenderee, Role.Platform]),
         MakeComplaint => ([SelectionStage.Selected, SelectionStage.Serving, SelectionStage.Rating], Agencies),
         DecideComplaint => ([SelectionStage.Selected, SelectionStage.Serving, SelectionStage.Rating, SelectionStage.Done], [Role.Supervisor]),
-        HoldSelection or ResumeSelection => (Selecting, [Role.Platform]),
+        HoldSelection or ResumeSelection or InterruptSelection => (Selecting, [Role.Platform]),
         _ => throw new ArgumentOutOfRangeException(nameof(command), command, "An unknown command of a selection."),
     };
 

@@ -1,19 +1,30 @@
+using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Auctions;
 
-/// <summary>
-/// The machine runs again. Only the time in which nothing could happen is given back: an act since then shows that the centre ran. A timed auction has its whole
-/// timer again, whatever the rule for pauses: nobody knew when the door would open, and who comes back to it needs more than the last second.
-/// </summary>
+/// <summary>Applies an outage to an auction. A timed phase starts again in full, whatever the rule for pauses.</summary>
 /// <param name="Since">When it was last known to run.</param>
 [Act("记录系统中断", "Records a system outage and restores the time lost.", IsAutomatic = true)]
 [By(Role.Platform)]
 public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
 {
+    /// <summary>Null in events of earlier releases, which recorded only restarts.</summary>
+    public ServiceOutage? Outage { get; init; }
+
     internal override Decision<AuctionEvent> Decide(Auction auction, Act<AuctionCommand> act)
     {
+        if (Outage is { } outage)
+        {
+            return auction.Result is not null || auction.Announced!.At >= outage.Until ? ImmutableArray<AuctionEvent>.Empty
+                : new ServiceInterrupted(outage.Since, AuctionOutages.Restore(auction, outage, act.ReceivedAt))
+                {
+                    At = act.ReceivedAt, By = act.Actor, Outage = outage,
+                };
+        }
+
         var lost = auction.LostSince(Since, act.ReceivedAt);
         return !AuctionRules.Running.Contains(auction.StageAt(lost)) ? AuctionRefusal.AuctionStageOther.With("stage", auction.StageAt(lost))
             : Since > act.ReceivedAt || Since < auction.Top?.At ? AuctionRefusal.InterruptionUnknown
@@ -28,9 +39,21 @@ public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
 /// <param name="Since">When it was last known to run.</param>
 /// <param name="Moments">As they are from now on.</param>
 [Title("系统中断", "Service interrupted")]
-public sealed record ServiceInterrupted(DateTimeOffset Since, AuctionMoments Moments) : AuctionEvent
+public sealed record ServiceInterrupted(DateTimeOffset Since, AuctionMoments Moments) : AuctionEvent, IInterruption
 {
-    internal override Auction Evolve(Auction auction) => auction with { Interrupted = this, Moments = Moments };
+    /// <summary>Null in events of earlier releases, which recorded only restarts.</summary>
+    public ServiceOutage? Outage { get; init; }
 
-    internal override NoteInterruption Behind() => new(Since);
+    public ServiceOutage Period() => Outage ?? new(OutageCause.Down, Since, At);
+
+    internal override Auction Evolve(Auction auction) => auction with
+    {
+        // The room announces an outage only if it moved a time, or would have but for the notice.
+        Interrupted = Outage is null || Moments != auction.Moments || auction.Terms?.Times.PausesWhenDown == false
+            ? this : auction.Interrupted,
+        Moments = Moments,
+        Lottery = Outage is null ? auction.Lottery : auction.Lottery.After(new(Outage, At)),
+    };
+
+    internal override NoteInterruption Behind() => new(Since) { Outage = Outage };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Draws;
@@ -81,6 +82,9 @@ public sealed record Draw(DrawId Id)
 
     /// <summary>When it last went on after a stop; null before.</summary>
     public DateTimeOffset? ResumedAt { get; init; }
+
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
 
     /// <summary>Whether the hour of the meeting passed in a stop, so that nobody is told of it until there is another one.</summary>
     public bool NeedsMeeting => Ended is null && Holds.IsEmpty && Terms?.Meeting <= ResumedAt;
@@ -198,6 +202,7 @@ public sealed record Draw(DrawId Id)
         DrawEnded e => draw with { Ended = e },
         DrawHeld e => draw with { Holds = draw.Holds.SetItem(e.Stop, e) },
         DrawResumed e => draw.Resume(e),
+        DrawInterrupted e => e.Evolve(draw),
         MeetingMoved e => draw.Move(e.Meeting),
         _ => draw,
     };

@@ -10,6 +10,9 @@ public sealed class DrawGrain(GrainServices services)
 
     public Task<DrawRoom?> View() => Task.FromResult(DrawRoom.Of(State));
 
+    public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
+        Task.FromResult(InterruptDraw.Deadlines(State).Any(at => at > since && at <= until));
+
     public Task<Draw?> Dossier() => Task.FromResult(State.Opened is null ? null : State);
 
     public Task<DrawCalls?> CallsFor(Actor actor) => Task.FromResult(DrawCalls.Of(State, actor, Services.Time.GetUtcNow()));

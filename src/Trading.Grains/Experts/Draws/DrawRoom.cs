@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Grains.Experts;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
@@ -68,6 +69,9 @@ public sealed record DrawRoom(
     /// <summary>暂停: the notice by which the tender is stopped, and this draw with it; null while it goes on.</summary>
     public string? Held { get; init; }
 
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+
     /// <summary>Whether the hour of the meeting passed in a stop, and the centre has to set another one.</summary>
     public bool NeedsMeeting { get; init; }
 
@@ -101,6 +105,7 @@ public sealed record DrawRoom(
             Appointment = draw.Appointment is { } asked ? new AppointmentView(asked.Case, asked.Article, asked.Reason, asked.At) : null,
             Cancellation = draw.Cancellation?.Reason,
             Held = draw.Holds.Values.FirstOrDefault()?.Notice,
+            Outages = draw.Outages,
             NeedsMeeting = draw.NeedsMeeting,
         };
 }

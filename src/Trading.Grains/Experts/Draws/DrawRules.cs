@@ -122,6 +122,7 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             HoldDraw c => new DrawHeld(c.Stop, c.Notice) { At = act.ReceivedAt, By = act.Actor },
             ResumeDraw c => state.Holds.ContainsKey(c.Stop)
                 ? new DrawResumed(c.Stop) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawStageOther.With("stage", state.Stage),
+            InterruptDraw c => c.Decide(state, act),
             MoveMeeting c => Move(state, act, c.Meeting),
             EndDraw c => new DrawEnded(c.Cause) { At = act.ReceivedAt, By = act.Actor },
             _ => throw new ArgumentOutOfRangeException(nameof(act), act.Command, "An unknown command of a draw."),
@@ -152,7 +153,7 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         AgreeToAppointment or RefuseAppointment => ([DrawStage.Sealed, DrawStage.Unsealed], [Role.Supervisor]),
         CancelMeeting => ([DrawStage.Rounds, DrawStage.Sealed], NamesKeepers.Roles),
         NoteDismissed => ([DrawStage.Sealed, DrawStage.Unsealed, DrawStage.Void], [Role.Notifier]),
-        HoldDraw or ResumeDraw => (Running, [Role.Platform]),
+        HoldDraw or ResumeDraw or InterruptDraw => (Running, [Role.Platform]),
         MoveMeeting => (Running, [Role.Organisation]),
         EndDraw { Cause: LotFailed } => (Running, [Role.Platform]),
         EndDraw => ([DrawStage.Freezing, DrawStage.Rounds, DrawStage.Sealing], [Role.Platform]),

@@ -1,10 +1,11 @@
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Draws;
 
 /// <summary>One draw, by its <see cref="DrawId"/>.</summary>
-public interface IDrawGrain : IDecidingGrain<DrawCommand>
+public interface IDrawGrain : IDecidingGrain<DrawCommand>, ITimedGrain
 {
     /// <summary>What the draw room shows to anybody; null before the draw was opened.</summary>
     [AlwaysInterleave]

@@ -3,6 +3,7 @@ using Trading.Evaluation;
 using Trading.Grains.Acts;
 using Trading.Grains.Auctions;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Frameworks;
@@ -14,6 +15,9 @@ public sealed record SecondRound(ImmutableArray<Invitee> Invited, Money Step, Da
 {
     /// <summary>All offers in their order.</summary>
     public ImmutableList<RoundStep> Offers { get; init; } = [];
+
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
 
     /// <summary>It begins at the highest agreed price, and any price counts that is a step below the last.</summary>
     internal PriceLadder Ladder => new(Invited.Max(one => one.Cap), Step, WholeSteps: false);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Outages;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
@@ -27,6 +28,12 @@ public sealed record DrawRounds
 
     /// <summary>The rounds as they go on after a stop: nobody was late in it.</summary>
     public DrawRounds Resume(DateTimeOffset at) => LastStep is null ? this : this with { LastStep = at };
+
+    /// <summary>The time from which a party can be said to withhold its step; null if no round is running.</summary>
+    internal DateTimeOffset? Deadline => IsDone ? null : LastStep + RoundRules.Patience;
+
+    internal DrawRounds After(NotedOutage outage) =>
+        Deadline is { } deadline ? this with { LastStep = outage.Extend(deadline) - RoundRules.Patience } : this;
 
     public bool IsRevealing => Envelopes.Count == DrawParties.Names.Length;
 

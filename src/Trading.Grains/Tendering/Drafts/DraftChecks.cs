@@ -31,6 +31,8 @@ public static class DraftChecks
         var counted = new DraftClocks(registered.Law.Calendar);
         var clocks = draft.Kind == DraftKind.Notice
             ? counted.OfNotice(pack, content.Times, now)
+            // An extension after an outage needs no notice period. The rules still demand one for changed documents.
+            : TenderOutages.IsDeadlineHeld(registered) ? []
             : counted.OfChange(pack, content.Times, registered.Notice?.Schedule.Deadline ?? now, now);
         return
         [
@@ -139,7 +141,7 @@ public static class DraftChecks
                 ? Register(content.Registration, centre, now)
                     ?? NoticeRules.CheckNotice(tender, content.Documents, policy, schedule, now)
             : tender.Notice is not { } notice ? TenderRefusal.NotPublished
-            : now >= notice.Schedule.Deadline ? TenderRefusal.DeadlinePassed
+            : NoticeRules.IsPastAmendment(tender, now) ? TenderRefusal.DeadlinePassed
             : NoticeRules.CheckChange(tender, notice, content.Documents, schedule, content.Explanation, now);
         // DraftOptionChecks reports these two.
         if (refusal?.Code == nameof(TermsRefusal.TermNotAllowed)

@@ -49,7 +49,8 @@ internal static class ReportRules
 
     /// <summary>Until when nobody's silence counts; null while there is no report.</summary>
     public static DateTimeOffset? SigningEnds(Tender tender, Lot lot) => lot.Evaluation is { Report: { } report } evaluation
-        ? report.At + CommitteeRules.Pack(tender, lot).SigningTime + evaluation.SigningPaused : null;
+        ? TenderOutages.Extend(lot, report.At, report.At + CommitteeRules.Pack(tender, lot).SigningTime + evaluation.SigningPaused)
+        : null;
 
     public static bool IsHeard(Seat seat) => seat.Signed is not null || seat.Silence is not null;
 }

@@ -63,7 +63,7 @@ internal static class CustodyGapRules
         var again = lot.Gap.Decided.LastOrDefault(one => one.Way == CustodyWay.Successor)?.At;
         var from = again > since ? again.Value : since;
         return new CustodyWait(
-            since, lot.Gap.WaivedAt is null ? from.AddMinutes(minutes) : since,
+            since, lot.Gap.WaivedAt is null ? TenderOutages.Extend(lot, from, from.AddMinutes(minutes)) : since,
             notice.Documents.CustodyWaitMinutes is null ? EvaluationLaw.PlatformDefault : "招标文件");
     }
 

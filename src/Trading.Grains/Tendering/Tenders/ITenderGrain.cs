@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -9,7 +10,7 @@ namespace Trading.Grains.Tenders;
 /// <summary>
 /// One tender. Its invariant: no bid counts after the deadline, and nothing is readable before the opening.
 /// </summary>
-public interface ITenderGrain : IDecidingGrain<TenderCommand>
+public interface ITenderGrain : IDecidingGrain<TenderCommand>, ITimedGrain
 {
     /// <summary>The public view from durable state; before the opening: nothing about bids.</summary>
     [AlwaysInterleave]

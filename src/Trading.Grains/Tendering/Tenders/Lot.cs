@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -103,6 +104,9 @@ public sealed record Lot
 
     /// <summary>What was decided of custodians who did not come.</summary>
     public CustodyGap Gap { get; init; } = new();
+
+    /// <summary>The outages that extend the lot's computed time limits.</summary>
+    public ImmutableArray<NotedOutage> Outages { get; init; } = [];
 
     public LotId Id => Plan.Id;
 

@@ -22,6 +22,10 @@ internal static class NoticeRules
         ?? NoticeTerms.CheckOpening(tender, schedule)
         ?? NoticeTerms.CheckClocks(tender, schedule, at);
 
+    /// <summary>Whether the deadline has passed, and neither a suspension nor an outage allows a new one.</summary>
+    public static bool IsPastAmendment(Tender tender, DateTimeOffset at) =>
+        at >= tender.Notice!.Schedule.Deadline && !StopRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender);
+
     /// <summary>The same of a change, against the notice in force.</summary>
     public static Refusal? CheckChange(
         Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, string explanation, DateTimeOffset at) =>
@@ -46,9 +50,12 @@ internal static class NoticeRules
     private static Refusal? CheckAmendedClocks(Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, DateTimeOffset at)
     {
         var isAnew = at >= notice.Schedule.Deadline && StopRules.IsDeadlineSuspended(tender);
+        var isHeld = TenderOutages.IsDeadlineHeld(tender);
         return isAnew && schedule.Deadline < StopRules.EarliestDeadline(tender, at)
             ? TenderRefusal.DeadlineAfterStop.With("not_before", UtcText.Of(StopRules.EarliestDeadline(tender, at)))
-            : (isAnew && Notice.DigestOf(documents) == notice.DocumentsSm3 ? null : TenderLaw.Refuse(
+            : isHeld && TenderOutages.EarliestDeadline(tender, at) is var earliest && schedule.Deadline < earliest
+            ? TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest))
+            : ((isAnew || isHeld) && Notice.DigestOf(documents) == notice.DocumentsSm3 ? null : TenderLaw.Refuse(
                 TenderLaw.Pack(tender).Check(RuleIds.Clarification, at, schedule.Deadline, tender.Law.Calendar),
                 TenderRefusal.ClarificationTooLate))
             ?? NoticeTerms.CheckObjections(tender, schedule, at);

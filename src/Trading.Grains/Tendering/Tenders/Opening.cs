@@ -13,6 +13,11 @@ public sealed record Opening(OpeningBegan Begun)
 
     public bool IsExtended { get; init; }
 
+    /// <summary>Since when time has stood still because the session key is missing; null while it runs.</summary>
+    public DateTimeOffset? SuspendedAt { get; init; }
+
+    internal bool IsSuspended => SuspendedAt is not null && Verdicts is null;
+
     public ImmutableDictionary<PartyId, BidRelease> Releases { get; init; } = ImmutableDictionary<PartyId, BidRelease>.Empty;
 
     /// <summary>The window-shut/1 text that custodians sign; null until the window is closed.</summary>
@@ -58,6 +63,8 @@ public sealed record Opening(OpeningBegan Begun)
     public DateTimeOffset WindowEndsFor(PartyId bidder) =>
         ReleaseOf(bidder).WindowEnds is { } own && own > WindowEnds ? own : WindowEnds;
 
+    public bool IsWindowOver(PartyId bidder, DateTimeOffset now) => (SuspendedAt ?? now) >= WindowEndsFor(bidder);
+
     /// <summary>The opening as it goes on after a stop: windows that ran then have what was left of them.</summary>
     internal Opening Resume(DateTimeOffset stopped, DateTimeOffset lifted) => this with
     {
@@ -80,6 +87,9 @@ public sealed record BidRelease
     /// <summary>Whether the bidder's client took what it needs to release; a reset forgets it.</summary>
     public bool IsFetched { get; init; }
 
+    /// <summary>Whether an outage came between the bidder's fetch and its release, so that the server may have refused it.</summary>
+    public bool WasInterrupted { get; init; }
+
     public BidReleased? Released { get; init; }
 
     public ReleaseFailed? LastFailure { get; init; }
@@ -101,11 +111,11 @@ public sealed record BidRelease
     /// <summary>Whether the bid can be opened as far as its bidder is concerned.</summary>
     public bool IsReleased => Released is not null || Copy is not null;
 
-    /// <summary>Never fetched and nobody decided whose failure it is.</summary>
-    public bool IsUndecided => !IsReleased && !IsFetched && Decided is null;
+    /// <summary>Never fetched or interrupted, and nobody decided whose failure it is.</summary>
+    public bool IsUndecided => !IsReleased && (!IsFetched || WasInterrupted) && Decided is null;
 
     public BidRelease Decide(FailureDecided e) => e.Attribution == Attribution.Reset
-        ? this with { IsFetched = false, Proposals = Proposals.Clear(), WindowEnds = e.WindowEnds ?? e.At }
+        ? this with { IsFetched = false, WasInterrupted = false, Proposals = Proposals.Clear(), WindowEnds = e.WindowEnds ?? e.At }
         : this with { Decided = e };
 }
 

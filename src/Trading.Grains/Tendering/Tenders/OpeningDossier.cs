@@ -30,6 +30,9 @@ public sealed record OpeningDossier(
     /// <summary>The end of the bidders' window; null before there is one.</summary>
     public DateTimeOffset? WindowEnds { get; init; }
 
+    /// <summary>Since when time has stood still because the session key is missing; null while it runs.</summary>
+    public DateTimeOffset? SuspendedAt { get; init; }
+
     /// <summary>Whether the host has ended the waiting for shares.</summary>
     public bool AreSharesClosed { get; init; }
 }

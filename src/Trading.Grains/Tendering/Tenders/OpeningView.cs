@@ -26,6 +26,9 @@ public sealed record OpeningView(
     /// <summary>What it opens: all, or one of the two envelopes.</summary>
     public OpeningStage Stage { get; init; }
 
+    /// <summary>Since when time has stood still because the session key is missing; null while it runs.</summary>
+    public DateTimeOffset? SuspendedAt { get; init; }
+
     /// <summary>Every line since the opening began, for those who page through them; no frame carries it.</summary>
     [JsonIgnore]
     public ImmutableList<FeedEntry> Lines { get; init; } = [];

@@ -28,6 +28,7 @@ internal static class OpeningViews
             [.. opening.Feed.Skip(opening.Feed.Count - OpeningFeed.Length)])
         {
             Stage = opening.Stage,
+            SuspendedAt = opening.IsSuspended ? opening.SuspendedAt : null,
             Lines = opening.Feed,
             RecordSm3 = opening.Verdicts is null || tender.Notice is null ? null : OpeningSheet.Of(tender, lot).ToDigest(),
             Confirmations =

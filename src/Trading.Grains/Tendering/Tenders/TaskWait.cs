@@ -20,6 +20,7 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
         return task.Command switch
         {
             "submit_bid" or "confirm_amendment" => Before(notice.Schedule.SaleFrom, TenderRefusal.SaleNotBegun),
+            "begin_opening" when TenderOutages.IsDeadlineHeld(tender) => By(TenderRefusal.DeadlineHeld),
             "begin_opening" => Before(task.Due, TenderRefusal.OpeningNotDue) ?? By(UpheldRules.Check(tender, lot)),
             "close_window" => Of(tender, actor, new CloseWindow(id), now) is { } wait ? wait with { From = LastWindowEnd(lot, now) } : null,
             "publish_candidates" => By(AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)),

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -39,6 +40,15 @@ public sealed record Tender
 
     /// <summary>暂停, in their order.</summary>
     public ImmutableArray<TenderStop> Stops { get; init; } = [];
+
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+
+    /// <summary>The bid deadline that an outage endangered. The hold ends when the notice names another one.</summary>
+    public DateTimeOffset? HeldDeadline { get; init; }
+
+    /// <summary>The tenderee's reason for keeping the bid deadline after an outage; null if it gave none.</summary>
+    public string? DeadlineKeptReason { get; init; }
 
     /// <summary>Decisions on complaints that are to be carried out, in their order.</summary>
     public ImmutableArray<RulingBound> Rulings { get; init; } = [];

@@ -22,6 +22,9 @@ public sealed class TenderGrain(GrainServices services)
 
     public Task<TenderView?> View() => Task.FromResult(TenderViews.Of(Current));
 
+    public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
+        Task.FromResult(TenderOutages.Deadlines(State).Any(at => at > since && at <= until));
+
     public Task<TenderViewForActor?> ViewFor(Actor actor) => Task.FromResult(
         State.Registration is null && actor.Role != Role.Reception
             ? null

@@ -47,6 +47,10 @@ public static class TenderRefusal
     public static readonly Refusal DeadlineSuspended = Is(
         "The deadline passed during a suspension. Bids are accepted until a newly published deadline.",
         "投标截止时间在暂停期间届满：重新公布之前继续接收投标文件。", "docs/specification.md 暂停");
+    public static readonly Refusal DeadlineHeld = Is(
+        "An outage endangered the bid deadline. The bids stay sealed until the tenderee extends or keeps it.",
+        "投标截止前发生系统中断：招标人决定顺延或者维持截止时间之前，暂不开标。");
+    public static readonly Refusal DeadlineNotHeld = Is("No outage is holding the bid deadline.", "投标截止时间没有因系统中断而待定。");
     public static readonly Refusal WrongStage = Is("This action is not available at the lot's current stage.", "标段不在该操作的阶段。");
     public static readonly Refusal Stopped = Is(
         "The authority has suspended this tender. Only bids, withdrawals, questions, objections and refunds are accepted.",
@@ -189,6 +193,9 @@ public static class TenderRefusal
     public static readonly Refusal DeadlineAfterStop = Is(
         "The new deadline must restore the bidding time that remained when the tender was suspended.",
         "暂停时剩余的投标时间应当补足。", "docs/specification.md 暂停");
+    public static readonly Refusal DeadlineAfterOutage = Is(
+        "A deadline that is extended after an outage must give bidders at least one more hour.",
+        "因系统中断顺延投标截止时间的，应当再给投标人至少一小时。");
     public static readonly Refusal SupersedesOther = Is(
         "The schedule does not supersede the one in force.", "时间表未取代现行时间表。", "docs/sealing.md schedule/1");
     public static readonly Refusal DeadlineAdvanced = Is(
@@ -263,6 +270,9 @@ public static class TenderRefusal
     public static readonly Refusal AlreadyDecided = Is(
         "Responsibility for this bid's failure is already decided, or its decryption window was already reset once.",
         "该投标的失败责任已认定，或已重置过一次。");
+    public static readonly Refusal BidderWasInterrupted = Is(
+        "An outage interrupted this bidder's decryption. Reset its window, or attribute the failure to the platform.",
+        "该投标人解密期间发生系统中断，不能认定为投标人原因：请重置其时限，或者认定为非投标人原因。", "电子招标投标办法 第三十一条");
     public static readonly Refusal Undecided = Is(
         "A bidder never retrieved its decryption data. The host and the supervisor must decide responsibility first.",
         "有投标人未取得解密数据，须由主持人与监督人先行认定。", "电子招标投标办法 第三十一条");

@@ -55,6 +55,11 @@ public static class TenderTasks
             yield return new(null, "publish_tender", null, null, null);
         }
 
+        if (actor.Role == Role.Tenderee && TenderOutages.IsDeadlineHeld(tender))
+        {
+            yield return new(tender.LotsInOrder.First(lot => lot.Failed is null).Id, "keep_deadline", null, null, null);
+        }
+
         foreach (var stop in tender.Stops.Where(stop => stop.Lifted is null))
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
@@ -205,7 +210,7 @@ public static class TenderTasks
         if (lot is { Stage: LotStage.CustodianRelease, Opening: { SharesClosed: null } opening }
             && CustodyGapRules.IsQuorum(tender.Notice!, lot, opening.Shares.Count)
             && lot.BidsInOpening.Any(bid => VerdictLaw.LacksShares(tender, lot, bid))
-            && now >= VerdictRules.WaitEnds(tender.Notice!, lot))
+            && (lot.Opening!.SuspendedAt ?? now) >= VerdictRules.WaitEnds(tender.Notice!, lot))
         {
             yield return new(lot.Id, "close_shares", null, null, "电子招标投标办法 第三十一条");
         }
@@ -291,7 +296,7 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> OfFailures(Lot lot, DateTimeOffset now) =>
         lot.Stage == LotStage.BidderRelease && lot.BidsInOpening.Any(bid =>
-            lot.Opening!.ReleaseOf(bid.Bidder).IsUndecided && now >= lot.Opening.WindowEndsFor(bid.Bidder))
+            lot.Opening!.ReleaseOf(bid.Bidder).IsUndecided && lot.Opening.IsWindowOver(bid.Bidder, now))
             ? [new(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条")]
             : [];
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Evaluation;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -53,6 +54,15 @@ public sealed record TenderView(
 
     /// <summary>Whether the deadline passed in a stop, or will unless that ends before: bids are taken until a new one that is published.</summary>
     public bool IsDeadlineSuspended { get; init; }
+
+    /// <summary>The outages that affected it, oldest first; null if there were none.</summary>
+    public ImmutableArray<ServiceOutage>? Outages { get; init; }
+
+    /// <summary>True while the lots stay unopened after an outage, until the tenderee extends or keeps the deadline.</summary>
+    public bool? IsDeadlineHeld { get; init; }
+
+    /// <summary>The tenderee's reason for keeping the bid deadline after an outage; null if it gave none.</summary>
+    public string? DeadlineKeptReason { get; init; }
 
     /// <summary>The centre's legal settings at publication, such as <c>question_days=5</c>; null for the defaults.</summary>
     public string? LawParameters { get; init; }

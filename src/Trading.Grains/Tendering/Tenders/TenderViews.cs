@@ -35,6 +35,9 @@ public static class TenderViews
         Custodians = [.. (tender.Notice?.Policy.Custodians ?? []).Select(custodian => Of(tender, custodian))],
         Stops = [.. tender.Stops.Reverse().Select(stop => Of(tender, stop))],
         IsDeadlineSuspended = StopRules.IsDeadlineSuspended(tender),
+        Outages = tender.Outages,
+        IsDeadlineHeld = TenderOutages.IsDeadlineHeld(tender) ? true : null,
+        DeadlineKeptReason = tender.DeadlineKeptReason,
         Enquiries = EnquiryViews.Of(tender),
         Lengthened = TenderLaw.Lengthened(tender),
         Centre = registration.Centre,
@@ -79,6 +82,7 @@ public static class TenderViews
                        from part in bid.Parts
                        select lot.LiveSet().PathOf(new LiveFile(bid.Bidder.Value, bid.Version, part.Part, part.File))!,
                 ],
+                SuspendedAt = lot.Opening?.SuspendedAt,
                 AreSharesClosed = lot.Opening?.SharesClosed is not null,
                 LiveSetSignatures = [.. lot.LiveSetSignatures.Values.Select(one => one.Signature)],
                 WindowEnds = lot.Opening?.WindowEnds,

@@ -10,8 +10,12 @@ namespace Trading.Grains.Tenders;
 internal static class VerdictRules
 {
     /// <summary>From when on the host may end the waiting for shares; some custodian has released, or none is waited for.</summary>
-    public static DateTimeOffset WaitEnds(Notice notice, Lot lot) => lot.Opening!.Shares.Values.Select(shares => shares.At)
-        .Concat(lot.Gap.WaivedAt is { } waived ? [waived, lot.Opening.Shut!.At] : []).Max().AddMinutes(notice.Schedule.ReleaseWindowMinutes);
+    public static DateTimeOffset WaitEnds(Notice notice, Lot lot)
+    {
+        var start = lot.Opening!.Shares.Values.Select(shares => shares.At)
+            .Concat(lot.Gap.WaivedAt is { } waived ? [waived, lot.Opening.Shut!.At] : []).Max();
+        return TenderOutages.Extend(lot, start, start.AddMinutes(notice.Schedule.ReleaseWindowMinutes));
+    }
 
     public static Refusal TooFewCustodians(Notice notice, Opening opening) => TenderRefusal.QuorumMissing
         .With("needed", notice.Policy.Threshold.Needed).With("found", opening.Shares.Count);

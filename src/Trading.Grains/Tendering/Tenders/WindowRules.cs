@@ -23,7 +23,7 @@ internal static class WindowRules
     /// <summary>What every act of a bidder in its window meets: a live bid, its window, not released yet.</summary>
     public static Refusal? CheckBidder(LotAct act) =>
         act.Lot.BidInOpening(act.Actor.Party) is null ? TenderRefusal.NoLiveBid
-        : act.At >= act.Opening.WindowEndsFor(act.Actor.Party) ? TenderRefusal.WindowOver
+        : act.Opening.IsWindowOver(act.Actor.Party, act.At) ? TenderRefusal.WindowOver
             .With("window_ended", UtcText.Of(act.Opening.WindowEndsFor(act.Actor.Party)))
         : act.Opening.ReleaseOf(act.Actor.Party).IsReleased ? TenderRefusal.AlreadyReleased
         : null;

@@ -27,6 +27,9 @@ public sealed record RoomView(
     /// <summary>The notices by which the authority stopped the opening; null where it goes on.</summary>
     public string? Stopped { get; init; }
 
+    /// <summary>The effect of an outage on the opening: <c>held</c>, <c>suspended</c> or <c>restored</c>; null for none.</summary>
+    public string? Outage { get; init; }
+
     public string NameOf(PartyId party) => Names.GetValueOrDefault(party.Value, party.Value);
 }
 

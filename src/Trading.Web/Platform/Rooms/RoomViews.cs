@@ -27,6 +27,10 @@ internal static class RoomViews
         {
             Stopped = tender.Stops.Where(stop => stop.Holds(lot.Id, TenderPhase.Opening)).Select(stop => stop.Notice).ToArray() is [_, ..] notices
                 ? string.Join('、', notices) : null,
+            Outage = tender.IsDeadlineHeld == true ? "held"
+                : lot.Opening?.SuspendedAt is not null ? "suspended"
+                : tender.Outages?.Any(one => one.Until > lot.Opening?.Began && one.Since < lot.Opening?.WindowEnds) == true ? "restored"
+                : null,
         };
     }
 

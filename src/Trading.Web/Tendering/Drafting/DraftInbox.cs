@@ -49,7 +49,8 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
     {
         var isOwn = row.State == DraftState.Signed ? actor.Role == Role.Organisation : row.State == DraftState.Writing && actor.Role is Role.Tenderee or Role.Agency;
         var now = clock.GetUtcNow();
-        if (!isOwn || await View(row) is not { Schedule: { } schedule } tender || (now >= schedule.Deadline && !tender.IsDeadlineSuspended)
+        if (!isOwn || await View(row) is not { Schedule: { } schedule } tender
+            || (now >= schedule.Deadline && !tender.IsDeadlineSuspended && tender.IsDeadlineHeld != true)
             || await grains.GetGrain<IDraftGrain>(row.Id.Value).ViewFor(actor) is not { Started.Basis: { } basis } draft
             // It is published, or another one is that was begun from the same notice.
             || ScheduleRecord.Parse(basis.Schedule.Text).Number < schedule.Number)

@@ -40,7 +40,7 @@ internal static class RoomWords
     public static DateTimeOffset? CountsTo(OpeningView? opening, ScheduleView? schedule) => opening switch
     {
         null => schedule?.Opening,
-        { Phase: OpeningPhase.BidderRelease } => opening.WindowEnds,
+        { Phase: OpeningPhase.BidderRelease, SuspendedAt: null } => opening.WindowEnds,
         _ => null,
     };
 

@@ -115,6 +115,10 @@ export class Board {
     this.drawStages(view);
     show(this.root, 'stopped', (view.stopped ?? null) !== null);
     fill(this.root, 'stopped', view.stopped ?? '');
+    for (const effect of ['held', 'suspended', 'restored']) {
+      show(this.root, `outage-${effect}`, view.outage === effect);
+    }
+
     show(this.root, 'waiting', opening === null);
     show(this.root, 'opening', opening !== null);
     show(this.root, 'first-envelopes', opening?.stage === 'first');
@@ -243,7 +247,8 @@ export class Board {
   }
 
   private released(opening: Opening): string {
-    const waiting = opening.rows.filter((row) => ['waiting', 'fetched', 'release_bad', 'not_released'].includes(row.state));
+    const waiting = opening.rows.filter((row) => ['waiting', 'fetched', 'release_bad', 'not_released'].includes(row.state)
+      || (row.state === 'not_opened' && (row.way ?? null) === null));
     const taking = opening.rows.filter((row) => row.state !== 'sealed');
     return `${taking.length - waiting.length} / ${taking.length}`;
   }

@@ -13,6 +13,7 @@ export interface View {
   readonly lot: Lot;
   /** The notices by which the authority stopped the opening. */
   readonly stopped?: string | null;
+  readonly outage?: string | null;
   readonly columns: readonly Column[];
   readonly names: Readonly<Record<string, string>>;
   readonly amounts_in_words: Readonly<Record<string, string>>;

@@ -65,7 +65,7 @@ function start(root: HTMLElement): void {
     panel?.follow(lines.at(-1) ?? null);
     const phase = Board.phase(view);
     const ends = phase === 'before' ? view.schedule?.opening : phase === 'bidder_release' ? view.lot.opening?.window_ends : null;
-    deadline = Date.parse(ends ?? '');
+    deadline = view.outage === 'suspended' ? Number.NaN : Date.parse(ends ?? '');
     if (before !== null && before !== phase) {
       announced = Number.POSITIVE_INFINITY;
       announce(word(words, `phase:${phase}`));

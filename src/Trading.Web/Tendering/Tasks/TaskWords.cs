@@ -67,6 +67,8 @@ internal static class TaskWords
             { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
+        new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标，也没有人知道谁已投标。")
+            { Page = task => $"{task.LotAddress}/trouble#keep_deadline" },
         new("lift_stop", "恢复招标投标活动", "去办理", "暂停的事由处理完毕的，以书面通知恢复。")
             { Page = task => $"/tenders/{task.Tender}/stops", IsOptional = _ => true },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")

@@ -136,7 +136,7 @@ internal sealed class TenderInbox(
             yield return Later("begin_opening", host, InboxWait.Of(TenderRefusal.OpeningNotDue, opening));
         }
 
-        if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended)
+        if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended && view.IsDeadlineHeld != true)
         {
             yield return new InboxItem("begin_opening", host, matter, TaskWords.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
             {

@@ -85,7 +85,7 @@ internal sealed class TendereeTenderModel(
     /// <summary>Whether a request can still affect the draw: the centre has not entered its conditions yet.</summary>
     public bool MayRequestDraw(LotView lot) => PreparationOf(lot)?.MayRequestDraw == true && draws.AwaitsDraw(Tender.Id, lot.Id);
 
-    public bool MayChange => Tender.Schedule is { } schedule && (Now < schedule.Deadline || Tender.IsDeadlineSuspended);
+    public bool MayChange => Tender.Schedule is { } schedule && (Now < schedule.Deadline || Tender.IsDeadlineSuspended || Tender.IsDeadlineHeld == true);
 
     public OpenTask? Task(LotView lot, string command) => Tasks.FirstOrDefault(task => task.Lot == lot.Id && task.Command == command);
 

@@ -53,6 +53,11 @@ internal sealed class TroubleModel(IGrainFactory grains, IPartyNames names, Time
             }
         }
 
+        if (Tender.IsDeadlineHeld == true && visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
+        {
+            Offered = Offered.Add("keep_deadline", Role.Tenderee);
+        }
+
         await Learn(Validities.Select(one => one.Bidder), cancellation);
         Party = visitor.Id.Value;
         Writer = Lot.Failure is null ? null

@@ -25,7 +25,7 @@ if (root !== null) {
     }
 
     const words = (card.querySelector('h2')?.textContent ?? '').trim();
-    return finalTenderAct(box!, words, tender, command, { lot, ...withNames(await contentOf(card)) }, role);
+    return finalTenderAct(box!, words, tender, command, { ...(lot === '' ? {} : { lot }), ...withNames(await contentOf(card)) }, role);
   });
   root.addEventListener('submit', (event) => {
     event.preventDefault();

@@ -2,6 +2,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Agencies;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Support;
@@ -57,6 +58,10 @@ public sealed class SelectionEventTests
             new ComplaintDecided(1, false, "不属实") { At = Deadline, By = by },
             new SelectionHeld(1, "测试监〔2026〕3号") { At = Deadline, By = Actor.Platform },
             new SelectionResumed(1, Deadline.AddDays(1)) { At = Deadline, By = Actor.Platform },
+            new SelectionInterrupted(new(OutageCause.Down, Deadline.AddHours(-1), Deadline), Deadline.AddHours(1))
+            {
+                At = Deadline, By = Actor.Platform,
+            },
             new SelectionFailed(SelectionRules.TermsRefused, "预算超出批复") { At = Deadline, By = by },
         ];
     }

@@ -1,4 +1,5 @@
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Tenders;
 using static Trading.Grains.Selections.SelectionCommand;
@@ -10,6 +11,16 @@ namespace Trading.Grains.Tests.Selections;
 public sealed class SelectionStopTests
 {
     private const string Notice = "测试监〔2026〕3号";
+
+    [Fact]
+    public void An_outage_across_the_deadline_restores_the_time_to_enter()
+    {
+        var outage = new ServiceOutage(OutageCause.Store, Deadline.AddMinutes(-20), Deadline.AddHours(1));
+        var open = Open(TermsOf(SelectionMode.Draw)).Done(ByMachine(new InterruptSelection(outage), outage.Until));
+
+        open.Done(Agency(1, Entry(open.State, 1, 0), outage.Until.AddMinutes(19)));
+        Assert.Equal(outage.Until.AddMinutes(20), SelectionRoom.Of(open.State)!.Deadline);
+    }
 
     [Fact]
     public void A_stop_in_the_time_to_enter_moves_its_end()

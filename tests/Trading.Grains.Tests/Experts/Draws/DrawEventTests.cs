@@ -2,6 +2,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Journal;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Support;
@@ -92,6 +93,7 @@ public sealed class DrawEventTests
         yield return new SeatDismissed(3) { At = Noon, By = Actor.Platform };
         yield return new DrawHeld(1, "测试监〔2026〕3号") { At = Noon, By = Actor.Platform };
         yield return new DrawResumed(1) { At = Noon, By = Actor.Platform };
+        yield return new DrawInterrupted(new(OutageCause.Down, Noon.AddHours(-1), Noon), [new(1, Meeting)]) { At = Noon, By = Actor.Platform };
         yield return new MeetingMoved(Meeting) { At = Noon, By = Actor.Platform };
         yield return Countersigned.Event(ByMachine(new FreezePool(1, Pool.Root, 0, null)));
     }

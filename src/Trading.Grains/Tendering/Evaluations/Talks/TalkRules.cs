@@ -27,7 +27,9 @@ internal static class TalkRules
 
     /// <summary>Until when suppliers release their last offers: they have the time that the documents gave for their first responses.</summary>
     public static DateTimeOffset? ReleaseEnds(Tender tender, Lot lot) => lot.Evaluation is { Stage: EvaluationStage.OfferRelease, Talks: { } talks } evaluation
-        ? evaluation.Since.AddMinutes(tender.Notice!.Schedule.ReleaseWindowMinutes) + talks.ReleasePaused : null;
+        ? TenderOutages.Extend(
+            lot, evaluation.Since, evaluation.Since.AddMinutes(tender.Notice!.Schedule.ReleaseWindowMinutes) + talks.ReleasePaused)
+        : null;
 
     /// <summary>Whose secrets are awaited.</summary>
     public static IEnumerable<PartyId> Unreleased(Tender tender, Lot lot) =>

@@ -29,6 +29,11 @@ public sealed record CloseBidding(LotId Lot) : LotCommand(Lot)
             return TenderRefusal.DeadlineSuspended;
         }
 
+        if (TenderOutages.IsDeadlineHeld(act.Tender))
+        {
+            return TenderRefusal.DeadlineHeld;
+        }
+
         var bids = act.Lot.LiveBids.ToImmutableArray();
         var minimum = TenderLaw.Pack(act.Tender).Check(RuleIds.MinimumBidders, new Rational(bids.Length, 1));
         return minimum.IsKept || SupplierGates.AreEnoughByGround(act.Tender, act.Lot, bids.Length)

@@ -26,7 +26,8 @@ public sealed record AmendDocuments(
         }
 
         // A change that was stamped in time and comes after a lot closed is late too: its live set is frozen.
-        if ((act.ReceivedAt >= notice.Schedule.Deadline && !StopRules.IsDeadlineSuspended(tender)) || tender.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding && !(lot.Failed?.At < notice.Schedule.Deadline)))
+        if (NoticeRules.IsPastAmendment(tender, act.ReceivedAt)
+            || tender.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding && !(lot.Failed?.At < notice.Schedule.Deadline)))
         {
             return TenderRefusal.DeadlinePassed;
         }

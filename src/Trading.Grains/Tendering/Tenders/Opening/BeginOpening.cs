@@ -20,6 +20,7 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
         var schedule = act.Notice.Schedule;
         var refusal = act.Lot.Stage == LotStage.Evaluating && !act.Lot.AwaitsSecondOpening
                 ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
+            : TenderOutages.IsDeadlineHeld(act.Tender) ? TenderRefusal.DeadlineHeld
             : (act.Lot.AwaitsSecondOpening && act.Lot.Called is null) || StopRules.NeedsCall(act.Tender, act.Lot) ? TenderRefusal.OpeningNotCalled
             : act.Lot.Called is { Opening: var called } && act.At < called ? TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(called))
             : act.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding) ? TenderRefusal.LotsStillOpen

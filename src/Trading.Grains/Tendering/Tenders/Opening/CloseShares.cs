@@ -25,7 +25,7 @@ public sealed record CloseShares(LotId Lot) : LotCommand(Lot)
         var isQuorum = CustodyGapRules.IsQuorum(act.Notice, act.Lot, act.Opening.Shares.Count);
         var refusal = act.Opening.SharesClosed is { } closed
                 ? TenderRefusal.WindowOver.With("window_ended", UtcText.Of(closed.At))
-            : isQuorum && act.At < VerdictRules.WaitEnds(act.Notice, act.Lot)
+            : isQuorum && (act.Opening.SuspendedAt ?? act.At) < VerdictRules.WaitEnds(act.Notice, act.Lot)
                 ? TenderRefusal.WindowRunning.With("window_ends", UtcText.Of(VerdictRules.WaitEnds(act.Notice, act.Lot)))
             : !isQuorum ? VerdictRules.TooFewCustodians(act.Notice, act.Opening)
             : null;

@@ -20,7 +20,7 @@ public sealed record CloseWindow(LotId Lot) : LotCommand(Lot)
     {
         var bids = act.Lot.BidsInOpening.ToImmutableArray();
         var waiting = bids.Where(bid => !act.Opening.ReleaseOf(bid.Bidder).IsReleased).ToImmutableArray();
-        var refusal = waiting.Any(bid => act.At < act.Opening.WindowEndsFor(bid.Bidder)) ? TenderRefusal.WindowRunning
+        var refusal = waiting.Any(bid => !act.Opening.IsWindowOver(bid.Bidder, act.At)) ? TenderRefusal.WindowRunning
             : waiting.FirstOrDefault(bid => act.Opening.ReleaseOf(bid.Bidder).IsUndecided) is { } undecided
                 ? TenderRefusal.Undecided.With("bidder", undecided.Bidder)
             : null;

@@ -15,11 +15,12 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     {
         var release = act.Opening.ReleaseOf(Bidder);
         var refusal = act.Lot.BidInOpening(Bidder) is null ? TenderRefusal.NoLiveBid
-            : act.At < act.Opening.WindowEndsFor(Bidder) ? TenderRefusal.WindowRunning
+            : !act.Opening.IsWindowOver(Bidder, act.At) ? TenderRefusal.WindowRunning
             : release.IsReleased ? TenderRefusal.AlreadyReleased
             : !WindowRules.IsReason(Reason) || !Enum.IsDefined(Attribution) ? TenderRefusal.ReasonMissing
             : release.Decided is not null || (Attribution == Attribution.Reset && release.WindowEnds is not null)
                 ? TenderRefusal.AlreadyDecided
+            : Attribution == Attribution.Bidder && release.WasInterrupted ? TenderRefusal.BidderWasInterrupted
             : null;
         if (refusal is not null)
         {

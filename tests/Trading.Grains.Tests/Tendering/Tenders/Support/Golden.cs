@@ -3,8 +3,9 @@ using System.Text.Json;
 using Trading.Evaluation;
 using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
-using Trading.Grains.Law;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -33,6 +34,10 @@ internal static class Golden
         new StopOrdered(
             1, "财采停〔2026〕3号", "投诉处理期间暂停", [Terms.Lot], [TenderPhase.Opening, TenderPhase.Award], new DateOnly(2026, 4, 10), _at.AddDays(18),
             Digest.OfUtf8("notice")) { At = _at, By = _host with { Role = Role.Supervisor } },
+        new TenderInterrupted(new(OutageCause.Reported, _at.AddHours(-1), _at, "光缆中断"), true) { At = _at, By = Actor.Platform },
+        new DeadlineKept("中断短暂，未影响投标") { At = _at, By = _host with { Role = Role.Tenderee } },
+        new OpeningSuspended(Terms.Lot) { At = _at, By = Actor.Platform },
+        new OpeningResumed(Terms.Lot, _at.AddHours(-1)) { At = _at, By = Actor.Platform },
         new StopLifted(
             1, "财采复〔2026〕3号", "投诉已处理", [new MovedEnd(Terms.Lot, StoppedClock.Publicity, _at.AddDays(5)), new MovedEnd(Terms.Lot, StoppedClock.Window, _at.AddDays(5))])
             {
@@ -242,6 +247,10 @@ internal static class Golden
         new AnswerValidityExtension(Terms.Lot, new DateOnly(2026, 7, 31), Agrees: true),
         new NoteContractRefusal(Terms.Lot, ContractSide.Winner, "理由"),
         new PostponeOpening(Terms.Lot, _at, "理由"),
+        new InterruptTender(new(OutageCause.Down, _at.AddHours(-1), _at)),
+        new KeepDeadline("理由"),
+        new SuspendOpening(Terms.Lot),
+        new ResumeOpening(Terms.Lot),
         new DecideCustody(Terms.Lot, CustodyWay.Retender, "理由"),
         new BindRuling("1号", null, [RulingRemedy.TenderAgain]),
         new OrderStop("1号", "理由"),

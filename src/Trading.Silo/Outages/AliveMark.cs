@@ -1,12 +1,11 @@
 using Trading.Proofs.Records;
 using Trading.Silo.Storage;
 
-namespace Trading.Silo.Auctions;
+namespace Trading.Silo.Outages;
 
 /// <summary>
-/// When this centre was last known to run, by the clock that auctions are stamped by: written anew every second while an auction runs. Without it
-/// nobody could say how long bidders stood before a closed door. It is a small file, and beside it a row of the database where other machines may
-/// take the lead.
+/// The last time the platform was known to be available. It is stored in a file, and also in a shared database, where a
+/// standby can read it.
 /// </summary>
 /// <param name="path">The file.</param>
 /// <param name="databases">The centre's.</param>
@@ -18,7 +17,7 @@ internal sealed class AliveMark(string path, IDatabases databases)
 
     private readonly Database? _shared = databases is SqliteFiles ? null : databases.Open(Store, Steps);
 
-    /// <summary>Null where no auction ever ran, or nothing can be read.</summary>
+    /// <summary>Returns null if the mark is missing or unreadable.</summary>
     public DateTimeOffset? Read()
     {
         try

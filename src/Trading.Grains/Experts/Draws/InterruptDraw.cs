@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Outages;
+using Trading.Grains.Rounds;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Draws;
+
+/// <summary>Gives the parties of a draw and the notified experts the time that an outage took.</summary>
+public sealed record InterruptDraw(ServiceOutage Outage) : DrawCommand
+{
+    internal static IEnumerable<DateTimeOffset?> Deadlines(Draw draw) =>
+        [draw.Rounds.Deadline, .. draw.Awaited.Select(one => (DateTimeOffset?)one.Until)];
+
+    internal Decision<DrawEvent> Decide(Draw draw, Act<DrawCommand> act) => Deadlines(draw).Any(at => at > Outage.Since)
+        ? new DrawInterrupted(Outage, [.. draw.Awaited.Select(one => one with { Until = Outage.Extend(one.Until, act.ReceivedAt) })])
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        }
+        : ImmutableArray<DrawEvent>.Empty;
+}
+
+/// <param name="Answers">The new deadline of each awaited answer.</param>
+[Title("系统中断，抽取时限顺延", "Draw extended after an outage")]
+public sealed record DrawInterrupted(ServiceOutage Outage, ImmutableArray<AwaitedAnswer> Answers) : DrawEvent, IInterruption
+{
+    public ServiceOutage Period() => Outage;
+
+    internal Draw Evolve(Draw draw) => draw with
+    {
+        Outages = [.. draw.Outages ?? [], Outage],
+        Rounds = draw.Rounds.After(new(Outage, At)),
+        Told = draw.Told.SetItems(
+            from one in Answers
+            where draw.Told.ContainsKey(one.Place)
+            select KeyValuePair.Create(one.Place, draw.Told[one.Place] with { At = one.Until - DrawRules.AnswerTime })),
+    };
+}

@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Outages;
+
+public static class OutageRefusal
+{
+    public static readonly Refusal OutageMalformed = new(
+        nameof(OutageMalformed),
+        "An outage must have begun within the last 72 hours, end after it began and at most 24 hours from now, and have a "
+        + "one-line reason of up to 500 characters.",
+        "中断的开始时间须在过去 72 小时之内，结束时间须晚于开始时间且不迟于 24 小时之后；原因为一行，不超过 500 字。");
+
+    public static readonly Refusal OutageRecordedAlready = new(
+        nameof(OutageRecordedAlready), "The period overlaps an outage that was already confirmed.", "该时段与已确认的中断重叠。");
+
+    public static readonly Refusal OutageReportUnknown = new(
+        nameof(OutageReportUnknown), "This outage report was already decided or replaced.", "该中断报告已经处理或者已被替换。");
+
+    public static ImmutableArray<Refusal> All { get; } = [OutageMalformed, OutageRecordedAlready, OutageReportUnknown];
+}

@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+
+namespace Trading.Grains.Outages;
+
+/// <summary>The installation's record of outages, from which every procedure gets its lost time.</summary>
+public sealed record OutageRegister
+{
+    /// <summary>The number of outages that the state lists. The journal keeps all.</summary>
+    public const int RecentLimit = 100;
+
+    /// <summary>The latest outages, newest first.</summary>
+    public ImmutableArray<OutageRecorded> Recent { get; init; } = [];
+
+    /// <summary>The outages that have not reached every running procedure yet, oldest first.</summary>
+    public ImmutableArray<OutageRecorded> Pending { get; init; } = [];
+
+    /// <summary>A detected outage that has not ended.</summary>
+    public OutageBegan? Ongoing { get; init; }
+
+    /// <summary>The end of the last detected outage.</summary>
+    public DateTimeOffset? RecoveredAt { get; init; }
+
+    /// <summary>The report that awaits the supervisor.</summary>
+    public OutageReported? Report { get; init; }
+
+    public int Reports { get; init; }
+
+    internal int NextNumber => Recent is [var last, ..] ? last.Number + 1 : 1;
+}

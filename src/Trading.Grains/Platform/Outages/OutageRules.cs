@@ -1,0 +1,33 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Outages;
+
+public abstract record OutageCommand
+{
+    internal abstract Decision<OutageEvent> Decide(OutageRegister register, Act<OutageCommand> act);
+}
+
+public abstract record OutageEvent : IActEvent
+{
+    public required DateTimeOffset At { get; init; }
+
+    public required Actor By { get; init; }
+
+    internal abstract OutageRegister Evolve(OutageRegister register);
+}
+
+/// <summary>An outage affects every centre of an installation, so only the first centre, which runs it, reports one.</summary>
+public sealed class OutageRules : IDecider<OutageRegister, OutageCommand, OutageEvent>
+{
+    public static OutageRegister Initial(string key) => new();
+
+    public static OutageRegister Evolve(OutageRegister state, OutageEvent @event) => @event.Evolve(state);
+
+    public static Decision<OutageEvent> Decide(OutageRegister state, Act<OutageCommand> act) =>
+        !ActDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role)
+            ? SettingsRefusal.NotThisActor.With("role", act.Actor.Role)
+            : CentreRefusal.Check(null, act.Actor) is { } elsewhere ? elsewhere
+            : act.Command.Decide(state, act);
+}

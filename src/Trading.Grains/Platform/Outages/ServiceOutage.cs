@@ -1,0 +1,63 @@
+namespace Trading.Grains.Outages;
+
+public enum OutageCause
+{
+    /// <summary>The server was not running.</summary>
+    Down,
+
+    /// <summary>The process did not respond.</summary>
+    Frozen,
+
+    /// <summary>The database, disk or document store failed.</summary>
+    Store,
+
+    /// <summary>The centre's signing key or certificate was unusable.</summary>
+    SigningKey,
+
+    /// <summary>The system clock was not trusted.</summary>
+    Clock,
+
+    /// <summary>An opening waited for its session key after a restart.</summary>
+    Session,
+
+    /// <summary>Staff and supervisor recorded an outage that the server could not detect.</summary>
+    Reported,
+}
+
+/// <summary>A period in which participants could not use the platform.</summary>
+/// <param name="Until">The end, exclusive. For a reported outage it may be an expected end.</param>
+/// <param name="Reason">The public explanation of a reported outage.</param>
+public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, DateTimeOffset Until, string? Reason = null)
+{
+    /// <summary>The least time that participants have after an outage, to notice its end and log in again.</summary>
+    public static readonly TimeSpan Grace = TimeSpan.FromMinutes(5);
+
+    /// <summary>Returns a deadline with the lost time added.</summary>
+    /// <param name="notedAt">When the procedure records the outage.</param>
+    public DateTimeOffset Extend(DateTimeOffset deadline, DateTimeOffset notedAt)
+    {
+        var (resumed, lost) = (Later(Until, notedAt), (deadline < Until ? deadline : Until) - Since);
+        return deadline <= Since ? deadline : Later(Later(deadline, resumed) + lost, resumed + Grace);
+    }
+
+    /// <summary>
+    /// Whether the outage endangers a deadline that was announced days ahead: it touches the last five minutes, or
+    /// lasts at least a minute and touches the last hour.
+    /// </summary>
+    public bool Endangers(DateTimeOffset deadline) =>
+        Since < deadline && deadline - Until < (Until - Since < TimeSpan.FromMinutes(1) ? Grace : TimeSpan.FromHours(1));
+
+    internal static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset? other) => other > one ? other.Value : one;
+}
+
+/// <summary>An outage as one procedure recorded it.</summary>
+public sealed record NotedOutage(ServiceOutage Outage, DateTimeOffset At)
+{
+    public DateTimeOffset Extend(DateTimeOffset deadline) => Outage.Extend(deadline, At);
+}
+
+/// <summary>An event that applies an outage to a procedure.</summary>
+public interface IInterruption
+{
+    ServiceOutage Period();
+}

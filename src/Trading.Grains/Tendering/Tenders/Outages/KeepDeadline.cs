@@ -1,0 +1,24 @@
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>Ends the hold after an outage without an extension. To extend the deadline, amend the documents instead.</summary>
+/// <param name="Reason">Public; up to 2,000 characters.</param>
+[Act("维持投标截止时间", "Keeps the bid deadline after an outage, with a public reason, so that the lots can be opened.", IsFinal = true)]
+[By(Role.Tenderee)]
+public sealed record KeepDeadline(string Reason) : TenderCommand
+{
+    internal override Decision<TenderEvent> Decide(Tender tender, Act<TenderCommand> act) =>
+        !TenderOutages.IsDeadlineHeld(tender) ? TenderRefusal.DeadlineNotHeld
+        : !WindowRules.IsReason(Reason) ? TenderRefusal.ReasonMissing
+        : new DeadlineKept(Reason) { At = act.ReceivedAt, By = act.Actor };
+}
+
+[Title("维持投标截止时间", "Bid deadline kept after an outage")]
+public sealed record DeadlineKept(string Reason) : TenderEvent
+{
+    internal override Tender Evolve(Tender tender) => tender with { HeldDeadline = null, DeadlineKeptReason = Reason };
+
+    internal override TenderCommand Behind(IGrounds grounds) => new KeepDeadline(Reason);
+}

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using Trading.Grains.Acts;
+using Trading.Grains.Outages;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+[Act("暂停解密计时", "Stops an opening's time limits while its session key is missing after a restart.", IsAutomatic = true)]
+[By(Role.Platform), During(LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease)]
+public sealed record SuspendOpening(LotId Lot) : LotCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act) => act.Opening.IsSuspended
+        ? ImmutableArray<TenderEvent>.Empty
+        : new OpeningSuspended(Lot) { At = act.At, By = act.Actor };
+}
+
+[Title("暂停解密计时", "Decryption time stopped")]
+public sealed record OpeningSuspended(LotId Lot) : LotEvent(Lot)
+{
+    internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { SuspendedAt = At });
+
+    internal override TenderCommand Behind(IGrounds grounds) => new SuspendOpening(Lot);
+}
+
+[Act("恢复解密计时", "Restores the time that an opening lost while its session key was missing.", IsAutomatic = true)]
+[By(Role.Platform), During(LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease)]
+public sealed record ResumeOpening(LotId Lot) : LotCommand(Lot)
+{
+    internal override Decision<TenderEvent> Decide(LotAct act) => act.Opening.SuspendedAt is { } since
+        ? new OpeningResumed(Lot, since) { At = act.At, By = act.Actor }
+        : ImmutableArray<TenderEvent>.Empty;
+}
+
+[Title("恢复解密计时", "Decryption time restored")]
+public sealed record OpeningResumed(LotId Lot, DateTimeOffset Since) : LotEvent(Lot), IInterruption
+{
+    public ServiceOutage Period() => new(OutageCause.Session, Since, At);
+
+    internal override Lot Evolve(Lot lot) =>
+        TenderOutages.Apply(lot.InOpening(this, opening => opening with { SuspendedAt = null }), new(Period(), At));
+
+    internal override TenderCommand Behind(IGrounds grounds) => new ResumeOpening(Lot);
+}

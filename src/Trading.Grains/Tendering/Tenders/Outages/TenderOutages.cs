@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Outages;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>The deadlines of a tender, and the effect of an outage on each.</summary>
+internal static class TenderOutages
+{
+    /// <summary>The least time that bidders get when a held deadline is extended.</summary>
+    private static readonly TimeSpan LeastExtension = TimeSpan.FromHours(1);
+
+    /// <summary>Whether the lots stay unopened until the tenderee extends or keeps the bid deadline.</summary>
+    public static bool IsDeadlineHeld(Tender tender) =>
+        tender.HeldDeadline is { } held && held == tender.Notice?.Schedule.Deadline && IsUnopened(tender);
+
+    /// <summary>Uses public facts only, so that a hold reveals nothing and a public archive can check it.</summary>
+    public static bool IsUnopened(Tender tender) => !tender.OpeningBegan
+        && Confidentiality.PublicOf(tender).Lots.Values.Any(lot => lot.Stage is LotStage.Bidding or LotStage.Closed);
+
+    public static DateTimeOffset EarliestDeadline(Tender tender, DateTimeOffset now) =>
+        ServiceOutage.Later(ServiceOutage.Later(now, tender.HeldDeadline), tender.Outages?.Max(one => one.Until)) + LeastExtension;
+
+    public static IEnumerable<DateTimeOffset?> Deadlines(Tender tender) => tender.Notice is not { } notice
+        ? tender.Lots.Values.Select(lot => lot.Invitation.Draw.Rounds.Deadline)
+        : tender.Lots.Values.SelectMany(lot => Deadlines(tender, lot)).Append(notice.Schedule.Deadline);
+
+    /// <summary>Returns the end of a period that is computed from its start, extended by the outages since.</summary>
+    public static DateTimeOffset Extend(Lot lot, DateTimeOffset start, DateTimeOffset end) =>
+        lot.Outages.Where(one => one.Outage.Until > start).Aggregate(end, (until, one) =>
+            (one.Outage with { Since = ServiceOutage.Later(start, one.Outage.Since) }).Extend(until, one.At));
+
+    public static Lot Apply(Lot lot, NotedOutage outage) => lot with
+    {
+        // A suspended opening gets all its time back when it resumes.
+        Outages = lot.Opening is { IsSuspended: true } ? lot.Outages : lot.Outages.Add(outage),
+        Opening = lot.Opening is { IsSuspended: false } opening && opening.Begun.At < outage.Outage.Until
+            ? Apply(opening, outage) : lot.Opening,
+        Evaluation = lot is { Stage: LotStage.Evaluating, Evaluation: { Report: null } evaluation }
+            ? Apply(evaluation, outage) : lot.Evaluation,
+        Invitation = lot.Invitation with { Draw = lot.Invitation.Draw with { Rounds = lot.Invitation.Draw.Rounds.After(outage) } },
+        Award = lot.Award with { Draw = lot.Award.Draw with { Rounds = lot.Award.Draw.Rounds.After(outage) } },
+    };
+
+    private static Opening Apply(Opening opening, NotedOutage outage) => opening.Closed is null
+        ? opening with
+        {
+            WindowEnds = outage.Extend(opening.WindowEnds),
+            Releases = opening.Releases.ToImmutableDictionary(
+                pair => pair.Key,
+                pair => opening.WindowEndsFor(pair.Key) > outage.Outage.Since ? Apply(pair.Value, outage) : pair.Value),
+        }
+        : opening with
+        {
+            Draw = opening.Draw with { Rounds = opening.Draw.Rounds.After(outage) },
+            OrderDraw = opening.OrderDraw with { Rounds = opening.OrderDraw.Rounds.After(outage) },
+        };
+
+    private static BidRelease Apply(BidRelease release, NotedOutage outage) => release with
+    {
+        WindowEnds = release.WindowEnds is { } own ? outage.Extend(own) : null,
+        WasInterrupted = release is { IsFetched: true, IsReleased: false },
+    };
+
+    private static Evaluations.Evaluation Apply(Evaluations.Evaluation evaluation, NotedOutage outage) => evaluation with
+    {
+        Clarifications =
+        [
+            .. evaluation.Clarifications.Select(one => one.Answered is null && one.Asked.At < outage.Outage.Until
+                ? one with { Asked = one.Asked with { Until = outage.Extend(one.Asked.Until) } } : one),
+        ],
+        Talks = evaluation.Talks is not { IsClosed: false } talks ? evaluation.Talks : talks with
+        {
+            Rounds = talks.Rounds is [.. var before, var last] && talks.IsRunning(outage.Outage.Since)
+                ? before.Add(last with { Opened = last.Opened with { Until = outage.Extend(last.Opened.Until) } })
+                : talks.Rounds,
+            Called = talks.Called is { } called ? called with { Until = outage.Extend(called.Until) } : null,
+        },
+    };
+
+    private static IEnumerable<DateTimeOffset?> Deadlines(Tender tender, Lot lot) =>
+    [
+        CustodyGapRules.Of(tender, lot)?.Until,
+        lot.Opening?.WindowEnds,
+        .. lot.Opening?.Releases.Values.Select(one => one.WindowEnds) ?? [],
+        lot.Opening is { Shut: not null } opening && (!opening.Shares.IsEmpty || lot.Gap.WaivedAt is not null)
+            ? VerdictRules.WaitEnds(tender.Notice!, lot) : null,
+        lot.Opening?.Draw.Rounds.Deadline,
+        lot.Opening?.OrderDraw.Rounds.Deadline,
+        .. lot.Evaluation?.Clarifications.Select(one => (DateTimeOffset?)one.Asked.Until) ?? [],
+        lot.Evaluation?.Talks?.Rounds.LastOrDefault()?.Opened.Until,
+        lot.Evaluation?.Talks?.Called?.Until,
+        TalkRules.ReleaseEnds(tender, lot),
+        ReportRules.SigningEnds(tender, lot),
+        lot.Award.Draw.Rounds.Deadline,
+    ];
+}

@@ -1,0 +1,51 @@
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+using Trading.Grains.Supervision;
+using Trading.Silo.Journal;
+
+namespace Trading.Silo.Clocks;
+
+/// <summary>
+/// Accepts a jump of the clock once the operator or the time servers confirm it. The operator writes the time to a file,
+/// because nobody may be able to log in while the time is in doubt.
+/// </summary>
+internal sealed partial class ClockConfirmation(
+    SiloOptions options, SqlJournal journal, IClockWatch servers, ILogger<ClockConfirmation> log)
+{
+    public const string FileName = "clock.confirmed";
+
+    private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(5);
+
+    /// <exception cref="InvalidOperationException">The clock is not trusted.</exception>
+    public void Require(GuardedClock clock)
+    {
+        if (clock.IsTrusted)
+        {
+            return;
+        }
+
+        var (now, last, file) = (clock.Machine.GetUtcNow(), journal.LastRecordedAt(), Path.Combine(options.Data, FileName));
+        if (last - now > GuardedClock.LargestStep)
+        {
+            throw new InvalidOperationException($"The system clock shows {now:O}, before the journal's last event at {last:O}.");
+        }
+
+        var byServers = servers.Last is var (at, ahead) && (now - at).Duration() + ahead.Duration() < GuardedClock.LargestStep / 2;
+        if (!byServers && !Confirms(file, now))
+        {
+            throw new InvalidOperationException(
+                $"The system clock shows {now:O} instead of {clock.GetUtcNow():O}. Correct it, or write the true time to {FileName}.");
+        }
+
+        File.Delete(file);
+        clock.Confirm();
+        Confirmed(log, now, byServers ? "the time servers" : "the operator");
+    }
+
+    private static bool Confirms(string file, DateTimeOffset now) => new FileInfo(file) is { Exists: true, Length: <= 100 }
+        && DateTimeOffset.TryParse(File.ReadAllText(file), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var stated)
+        && (stated - now).Duration() <= Tolerance;
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The system time {Now:O} was confirmed by {Source}; deadlines resume.")]
+    private static partial void Confirmed(ILogger log, DateTimeOffset now, string source);
+}

@@ -1,0 +1,173 @@
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Trading.Grains.Outages;
+using Trading.Silo.Clocks;
+using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
+
+namespace Trading.Silo.Outages;
+
+/// <summary>The monitor's knowledge at one instant.</summary>
+/// <param name="VerifiedAt">Every outage before this time is in the register.</param>
+/// <param name="Failure">The cause of the outage since then; null if none is known.</param>
+internal sealed record Availability(DateTimeOffset VerifiedAt, OutageCause? Failure, OutageRegister Register)
+{
+    public bool Covers(DateTimeOffset at) => Failure is null && at - VerifiedAt < AvailabilityMonitor.ShortestOutage;
+}
+
+/// <summary>
+/// Tests the platform every second and records each gap between two successful tests as an outage. A demo's or test's
+/// clock jumps on purpose, so without a <see cref="GuardedClock"/> only restarts are recorded.
+/// </summary>
+internal sealed partial class AvailabilityMonitor : BackgroundService
+{
+    /// <summary>Shorter gaps are left to the clients' retries. A restart counts however short it is.</summary>
+    public static readonly TimeSpan ShortestOutage = TimeSpan.FromSeconds(5);
+
+    /// <summary>A longer downtime with procedures still running suggests a wrong clock.</summary>
+    public static readonly TimeSpan LongestDowntime = TimeSpan.FromDays(30);
+
+    private readonly SemaphoreSlim _checking = new(1);
+    private readonly OutageLog _outages;
+    private readonly AliveMark _mark;
+    private readonly TimeProvider _time;
+    private readonly AvailabilityProbe[] _probes;
+    private readonly ILogger _log;
+    private volatile Availability _current;
+    private DateTimeOffset? _marked;
+    private OutageCause? _logged;
+    private long _checks;
+
+    public AvailabilityMonitor(
+        OutageLog outages, AliveMark mark, SqlJournal journal, RunningProcedures procedures,
+        IEnumerable<AvailabilityProbe> probes, TimeProvider time, ILogger<AvailabilityMonitor> log)
+    {
+        (_outages, _mark, _time, _log) = (outages, mark, time, log);
+        _probes = time is GuardedClock ? [.. probes] : [];
+        var last = journal.LastRecordedAt();
+        if (last == DateTimeOffset.UnixEpoch)
+        {
+            _current = new(Now, null, new());
+            return;
+        }
+
+        // The mark is preferred, because the last event's time could reveal a submission.
+        var since = mark.Read() is { } marked && last - marked < ShortestOutage ? marked : last;
+        (time as GuardedClock)?.Expect(since, procedures.Streams.Any() ? LongestDowntime : TimeSpan.MaxValue);
+        _current = new(since, OutageCause.Down, new());
+    }
+
+    public Availability Current => _current;
+
+    private DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(_time.GetUtcNow().ToUnixTimeMilliseconds());
+
+    /// <summary>Updates <see cref="Current"/> by a test that starts after this call. Concurrent callers share it.</summary>
+    public async Task Check()
+    {
+        var before = Interlocked.Read(ref _checks);
+        await _checking.WaitAsync();
+        try
+        {
+            if (Interlocked.CompareExchange(ref _checks, before + 1, before) == before)
+            {
+                await Test();
+            }
+        }
+        finally
+        {
+            _checking.Release();
+        }
+    }
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken);
+        if (_time is not GuardedClock && _current.Failure is null)
+        {
+            // A jump since the last heartbeat must not count as downtime.
+            await Check().WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // The heartbeat has its own scheduler, because waiting behind long jobs would look like an outage.
+        await using var jobs = new QuartzJobs(new SteadyClock(TimeProvider.System), new NudgeOptions { AtOnce = 1 });
+        await Beat();
+        await jobs.Repeat("heartbeat", TimeSpan.FromSeconds(1), Beat, stoppingToken);
+
+        async Task Beat() => await Check().WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task Test()
+    {
+        var cause = OutageCause.Store;
+        try
+        {
+            var register = await _outages.Read();
+            var since = register.Ongoing?.Since ?? ServiceOutage.Later(_current.VerifiedAt, register.RecoveredAt);
+            _current = _current with { VerifiedAt = since, Register = register };
+            foreach (var probe in _probes)
+            {
+                cause = probe.Cause;
+                await probe.Run();
+            }
+
+            cause = OutageCause.Store;
+            await MarkAvailable(since);
+            _logged = null;
+        }
+        catch (Exception e)
+        {
+            await MarkUnavailable(cause, e);
+        }
+    }
+
+    private async Task MarkAvailable(DateTimeOffset since)
+    {
+        var (now, failure, register) = (ServiceOutage.Later(Now, since), _current.Failure, _current.Register);
+        var isOutage = _time is GuardedClock
+            ? now - since >= ShortestOutage || failure is OutageCause.Down or OutageCause.Clock || register.Ongoing is not null
+            : failure == OutageCause.Down && now > since;
+        if (isOutage)
+        {
+            // Rewriting the old mark tests the disk. The mark advances only after the outage is in the journal.
+            await _mark.Write(since);
+            var outage = new ServiceOutage(failure ?? OutageCause.Frozen, since, now);
+            await _outages.Send(new RecordOutage(outage));
+            register = await _outages.Read();
+            Recorded(_log, outage.Cause, since, now);
+        }
+
+        if (_marked != now)
+        {
+            await _mark.Write(now);
+            _marked = now;
+        }
+
+        _current = new(now, null, register);
+    }
+
+    private async Task MarkUnavailable(OutageCause cause, Exception error)
+    {
+        var current = _current = _current with { Failure = _current.Failure ?? cause };
+        if (_logged != cause)
+        {
+            _logged = cause;
+            Unavailable(_log, cause, error.Message);
+        }
+
+        if (_time is GuardedClock && current.Register.Ongoing is null && Now - current.VerifiedAt >= ShortestOutage)
+        {
+            // If the journal itself is failing, the mark alone preserves the start.
+            await _outages.Send(new BeginOutage(cause, current.VerifiedAt)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The platform is unavailable ({Cause}), and no deadline takes effect: {Detail}")]
+    private static partial void Unavailable(ILogger log, OutageCause cause, string detail);
+
+    [LoggerMessage(Level = LogLevel.Information,
+        Message = "Recorded an outage ({Cause}) from {Since:O} to {Until:O}; running procedures get the time back.")]
+    private static partial void Recorded(ILogger log, OutageCause cause, DateTimeOffset since, DateTimeOffset until);
+}

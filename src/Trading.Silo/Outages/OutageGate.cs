@@ -1,0 +1,76 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using Trading.Grains.Journal;
+using Trading.Grains.Outages;
+using Trading.Grains.Shell;
+using Trading.Silo.Clocks;
+
+namespace Trading.Silo.Outages;
+
+/// <summary>
+/// Ensures that no command, from a person or a timer, is decided against a deadline that an outage has yet to move.
+/// A command that was received during an outage, with no deadline passed, goes first and keeps its receive time.
+/// </summary>
+internal sealed class OutageGate(AvailabilityMonitor monitor, TimedGrains grains, IStampDesk stamps, IJournal journal, TimeProvider time)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>The streams that each pending outage has reached. It only saves repeated calls.</summary>
+    private readonly ConditionalWeakTable<OutageRecorded, ConcurrentDictionary<string, bool>> _reached = [];
+
+    public void RequireTrustedClock(string stream)
+    {
+        if (time is GuardedClock { IsTrusted: false } && grains.Find(stream) is not null)
+        {
+            throw new RetryCommandException("The system clock is not trusted, so no receive time can be assigned.");
+        }
+    }
+
+    /// <exception cref="RetryCommandException">A deadline has passed during an outage that has not ended.</exception>
+    public Task Admit(string stream, DateTimeOffset receivedAt) =>
+        (monitor.Current is { Register.Pending.IsEmpty: true } current && current.Covers(receivedAt))
+        || grains.Find(stream) is not { } grain
+            ? Task.CompletedTask
+            : Admit(stream, grain, receivedAt);
+
+    /// <summary>Applies the pending outages that a command with this receive time must see, in order.</summary>
+    public async Task Apply(string stream, ImmutableArray<OutageRecorded> pending, DateTimeOffset receivedAt)
+    {
+        var grain = grains.Find(stream)!;
+        foreach (var recorded in pending.Where(one => !_reached.GetOrCreateValue(one).ContainsKey(stream)))
+        {
+            var at = receivedAt < recorded.At ? receivedAt : recorded.At;
+            if (at < recorded.At && !await grain.HasDeadlineBetween(recorded.Outage.Since, at))
+            {
+                continue;
+            }
+
+            await stamps.Outstanding(stream, at).WaitAsync(Timeout);
+            if ((await journal.Head(new StreamId(stream))).Version > 0)
+            {
+                await grains.Interrupt(grain, recorded, at);
+                _reached.GetOrCreateValue(recorded)[stream] = true;
+            }
+        }
+    }
+
+    private async Task Admit(string stream, ITimedGrain grain, DateTimeOffset receivedAt)
+    {
+        // During a known failure, a command that is in time does not wait for another test.
+        var current = monitor.Current;
+        if (!current.Covers(receivedAt) && (current.Failure is null or OutageCause.Down || await IsBlocked()))
+        {
+            await monitor.Check().WaitAsync(Timeout);
+            current = monitor.Current;
+        }
+
+        await Apply(stream, current.Register.Pending, receivedAt);
+        if (current.Failure is not null && await IsBlocked())
+        {
+            throw new RetryCommandException("A deadline passed during an outage. The lost time is restored when the outage ends.");
+        }
+
+        Task<bool> IsBlocked() => grain.HasDeadlineBetween(current.VerifiedAt, receivedAt);
+    }
+}

@@ -1,0 +1,32 @@
+using Trading.Grains.Journal;
+using Trading.Grains.Outages;
+using Trading.Grains.Shell;
+using Trading.Silo.Journal;
+
+namespace Trading.Silo.Outages;
+
+/// <summary>Reads and writes the stream of outages for the platform.</summary>
+internal sealed class OutageLog(SqlJournal journal, IGrainFactory grains, IStampDesk stamps)
+{
+    private OutageRegister _register = new();
+    private long _version;
+
+    /// <summary>Reads from the database, which also tests it. Calls must not overlap.</summary>
+    public async Task<OutageRegister> Read()
+    {
+        await foreach (var recorded in journal.Read(OutageGrain.Stream, _version + 1))
+        {
+            _register = OutageRules.Evolve(_register, EventCodec<OutageEvent>.Instance.Decode(recorded));
+            _version = recorded.Version;
+        }
+
+        return _register;
+    }
+
+    public async Task Send(OutageCommand command)
+    {
+        using var ticket = stamps.Take(OutageGrain.Stream.Value);
+        await grains.GetGrain<IOutageGrain>(IOutageGrain.Key)
+            .Send(ticket, CommandId.Create($"{Guid.NewGuid():N}"), Actor.Platform, command);
+    }
+}

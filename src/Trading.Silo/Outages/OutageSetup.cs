@@ -1,0 +1,35 @@
+using Microsoft.Extensions.DependencyInjection;
+using Trading.Grains.Documents;
+using Trading.Grains.Outages;
+using Trading.Proofs.Primitives;
+using Trading.Silo.Clocks;
+using Trading.Silo.Journal;
+using Trading.Silo.Storage;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Outages;
+
+public static class OutageSetup
+{
+    /// <summary>Detects outages and restores the lost time. Add it after the grain engine.</summary>
+    /// <param name="signer">The key that signs receipts.</param>
+    public static IServiceCollection AddOutages(this IServiceCollection services, ISm2PrivateKey signer) => services
+        .AddSingleton(node => new AliveMark(
+            Path.Combine(node.GetRequiredService<SiloOptions>().Data, "auctions.alive"), node.GetRequiredService<IDatabases>()))
+        .AddSingleton<ClockConfirmation>()
+        .AddProbe(OutageCause.Clock, node => Task.Run(() =>
+            node.GetRequiredService<ClockConfirmation>().Require((GuardedClock)node.GetRequiredService<TimeProvider>())))
+        .AddProbe(OutageCause.Store, node => node.GetRequiredService<SqlJournal>().ProbeWrite())
+        .AddProbe(OutageCause.Store, async node => await node.GetRequiredService<IDocumentStore>().Ask(CancellationToken.None))
+        .AddProbe(OutageCause.SigningKey, _ => Task.FromResult(signer.Sign("availability probe"u8)))
+        .AddSingleton<OutageLog>()
+        .AddSingleton<TimedGrains>()
+        .AddSingleton<AvailabilityMonitor>()
+        .AddHostedService(node => node.GetRequiredService<AvailabilityMonitor>())
+        .AddSingleton(node => node.GetRequiredService<StampDesk>().Outages = ActivatorUtilities.CreateInstance<OutageGate>(node))
+        .AddSubscriber<RunningProcedures>()
+        .AddSubscriber<OutageWorkflow>();
+
+    private static IServiceCollection AddProbe(this IServiceCollection services, OutageCause cause, Func<IServiceProvider, Task> test) =>
+        services.AddSingleton(node => new AvailabilityProbe(cause, () => test(node)));
+}

@@ -1,0 +1,135 @@
+using System.Collections.Immutable;
+using Trading.Grains.Journal;
+using Trading.Grains.Outages;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Silo.Clocks;
+
+namespace Trading.Grains.Tests.Outages;
+
+public sealed class AvailabilityTests : IAsyncLifetime
+{
+    private static readonly DateTimeOffset Start = Terms.Deadline.AddMinutes(-10);
+
+    private readonly FaultyNode _node = new(Start);
+
+    private bool IsTrusted => ((GuardedClock)_node.Get<TimeProvider>()).IsTrusted;
+
+    public async Task InitializeAsync()
+    {
+        await _node.Start();
+        await _node.Seed(TenderPhases.Stream, TenderPhases.TwoBids.Events, one => one.At);
+        await _node.Check();
+    }
+
+    public async Task DisposeAsync() => await _node.DisposeAsync();
+
+    [Theory]
+    [InlineData(4_999, 0)]
+    [InlineData(5_000, 1)]
+    public async Task A_gap_of_five_seconds_is_an_outage(int milliseconds, int outages)
+    {
+        _node.Clock.Advance(TimeSpan.FromMilliseconds(milliseconds));
+        Assert.Equal(outages, (await _node.Check()).Register.Recent.Length);
+    }
+
+    [Fact]
+    public async Task A_bid_received_during_an_outage_keeps_its_time_and_the_public_event_does_not_reveal_it()
+    {
+        IStampTicket ticket = null!;
+        await _node.Suffer(Fault.Database, TimeSpan.FromMinutes(1), () =>
+        {
+            ticket = _node.Get<IStampDesk>().Take(TenderPhases.Stream.Value);
+            _node.Clock.Advance(TimeSpan.FromHours(1));
+            return _node.Check();
+        });
+        await _node.Check();
+        using (ticket)
+        {
+            await _node.Get<IGrainFactory>().GetGrain<ITenderGrain>(Terms.Id.Value)
+                .Send(ticket, CommandId.Create("bid"), Stages.B(2), Bids.Submit(Cast.Bidders[2]));
+        }
+
+        var events = await Settled();
+        Assert.Equal(Start.AddMinutes(1), Assert.IsType<BidSubmitted>(events[^2]).At);
+        Assert.Equal(_node.Clock.Now, Assert.IsType<TenderInterrupted>(events[^1]).At);
+    }
+
+    [Fact]
+    public async Task A_restart_that_renews_the_key_keeps_the_start_of_its_outage()
+    {
+        await _node.Suffer(Fault.SigningKey, TimeSpan.FromMinutes(5), async () =>
+        {
+            await _node.Check();
+            await _node.Stop();
+        });
+        await _node.Start();
+
+        Assert.Equal(Start, Assert.Single((await _node.Check()).Register.Recent).Outage.Since);
+    }
+
+    [Fact]
+    public async Task A_confirmed_report_reaches_a_tender_that_nobody_touches()
+    {
+        await _node.Send<OutageCommand>(OutageGrain.Stream, Stages.Host, new ReportOutage(Start, Start.AddHours(1), "光缆中断"));
+        Assert.Empty((await _node.Check()).Register.Recent);
+        await _node.Send<OutageCommand>(OutageGrain.Stream, Cast.Supervisor.As(Role.Supervisor), new DecideOutage(1, true));
+
+        Assert.True(Assert.IsType<TenderInterrupted>((await Settled())[^1]).HoldsDeadline);
+    }
+
+    [Theory]
+    [InlineData(60, true)]
+    [InlineData(61, false)]
+    [InlineData(-60, true)]
+    [InlineData(-61, false)]
+    public void A_step_of_more_than_a_minute_is_ignored(int seconds, bool isTrusted)
+    {
+        _node.Clock.SetError(TimeSpan.FromSeconds(seconds));
+        Assert.Equal((isTrusted, Start.AddSeconds(isTrusted ? seconds : 0)), (IsTrusted, _node.Get<TimeProvider>().GetUtcNow()));
+    }
+
+    [Theory]
+    [InlineData(9, true, true)]
+    [InlineData(30, true, true)]
+    [InlineData(31, false, true)]
+    [InlineData(-365, false, false)]
+    public async Task An_implausible_start_needs_the_operator_who_cannot_confirm_a_time_before_the_journal(
+        int days, bool isPlausible, bool isConfirmable)
+    {
+        await _node.Stop();
+        _node.Clock.SetError(TimeSpan.FromDays(days));
+        await _node.Start();
+
+        await Confirm(_node.Clock.GetUtcNow().AddMinutes(6));
+        Assert.Equal(isPlausible, IsTrusted);
+        await Confirm(_node.Clock.GetUtcNow());
+        Assert.Equal(isConfirmable, IsTrusted);
+
+        async Task Confirm(DateTimeOffset time)
+        {
+            await File.WriteAllTextAsync(Path.Combine(_node.Data, "stated"), $"{time:O}\n");
+            File.Move(Path.Combine(_node.Data, "stated"), Path.Combine(_node.Data, ClockConfirmation.FileName), overwrite: true);
+            await _node.Check();
+        }
+    }
+
+    [Fact]
+    public async Task An_old_directory_without_a_list_of_running_procedures_needs_no_operator()
+    {
+        await _node.Stop();
+        Array.ForEach(Directory.GetFiles(_node.Data, "subscriptions.db*"), File.Delete);
+        _node.Clock.Advance(TimeSpan.FromDays(700));
+        await _node.Start();
+
+        Assert.True(IsTrusted);
+        Assert.True(Assert.IsType<TenderInterrupted>((await Settled())[^1]).HoldsDeadline);
+    }
+
+    private async Task<ImmutableArray<TenderEvent>> Settled()
+    {
+        await _node.Get<IJournal>().Tail(0).FirstAsync(one => one.Type == "outage_settled").AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+        return await _node.Events<TenderEvent>(TenderPhases.Stream);
+    }
+}

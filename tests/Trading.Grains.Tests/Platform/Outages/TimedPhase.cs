@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Trading.Grains.Journal;
+using Trading.Grains.Outages;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tests.Outages;
+
+internal interface ITimedPhase
+{
+    Task Run(Fault fault, Random random);
+}
+
+/// <summary>A phase whose outcome depends on a participant who acts just before its deadline.</summary>
+/// <param name="Before">The events that lead into the phase.</param>
+/// <param name="Closing">The command that ends the phase against the participant.</param>
+/// <param name="Attempt">The participant's command in a state and at a time.</param>
+/// <param name="Outcome">Plays the procedure to its end by the rules, and describes the result.</param>
+internal sealed record TimedPhase<TState, TCommand, TEvent, TRules>(
+    StreamId Stream, ImmutableArray<TEvent> Before, Func<TEvent, DateTimeOffset> TimeOf, DateTimeOffset Deadline,
+    (Actor By, TCommand Command) Closing, Func<TState, DateTimeOffset, (Actor By, TCommand Command)> Attempt,
+    Func<TState, DateTimeOffset, string> Outcome) : ITimedPhase
+    where TCommand : class
+    where TEvent : class
+    where TRules : IDecider<TState, TCommand, TEvent>
+{
+    public Func<FaultyNode, Task> Prepare { get; init; } = _ => Task.CompletedTask;
+
+    /// <summary>A step that somebody else must take before the participant can retry.</summary>
+    public Func<FaultyNode, Task> Remedy { get; init; } = _ => Task.CompletedTask;
+
+    public async Task Run(Fault fault, Random random)
+    {
+        var left = TimeSpan.FromMilliseconds(random.Next(1, 60_000));
+        var start = Deadline - left;
+        var undisturbed = Outcome(Fold(Before.AddRange(Decide(Attempt(Fold(Before), start), start))), start);
+
+        // Without the restored time, the closing command would succeed.
+        Assert.NotEmpty(Decide(Closing, Deadline.AddMinutes(15)));
+
+        await using var node = new FaultyNode(start);
+        await node.Start();
+        await Prepare(node);
+        await node.Seed(Stream, Before, TimeOf);
+        await node.Suffer(fault, left + TimeSpan.FromSeconds(random.Next(5, 3_600)), async () =>
+        {
+            await Assert.ThrowsAsync<RetryCommandException>(Close);
+            await Assert.ThrowsAsync<RetryCommandException>(Retry);
+        });
+
+        Assert.NotNull((await Close()).Refusal);
+        await Remedy(node);
+        Assert.Null((await Retry()).Refusal);
+        var events = await node.Events<TEvent>(Stream);
+        var outage = Assert.Single(events.OfType<IInterruption>()).Period();
+        Assert.Equal((start, node.Clock.Now), (outage.Since, outage.Until));
+        Assert.Equal(undisturbed, Outcome(Fold(events), node.Clock.Now));
+
+        Task<Answer> Close() => node.Send(Stream, Closing.By, Closing.Command);
+
+        async Task<Answer> Retry()
+        {
+            var (by, command) = Attempt(Fold(await node.Events<TEvent>(Stream)), node.Clock.Now);
+            return await node.Send(Stream, by, command);
+        }
+    }
+
+    private TState Fold(IEnumerable<TEvent> events) => events.Aggregate(TRules.Initial(Stream.Value.Split('-', 2)[1]), TRules.Evolve);
+
+    private ImmutableArray<TEvent> Decide((Actor By, TCommand Command) step, DateTimeOffset at)
+    {
+        var decision = TRules.Decide(Fold(Before), new Act<TCommand>(CommandId.Create("c"), step.By, at, step.Command));
+        Assert.Null((decision as Decision<TEvent>.Refused)?.Refusal);
+        return ((Decision<TEvent>.Accepted)decision).Events;
+    }
+}
