@@ -112,6 +112,7 @@ internal static class Acts
             "Returns the node's status, excluding values that change with submissions.",
             SettingsApi.House) with { Answer = typeof(NodeStatus) },
         .. JobsApi.All,
+        .. Outages.OutageEndpoints.All,
 
         // ---- 信用
         .. CreditListsApi.All,

@@ -31,7 +31,7 @@ internal static class ApiContract
         new("portal", "公告公示: public lists.", "notices", "awards", "records"),
         new("exchange", "数据报送: deal codes, reports, OCDS and monthly figures.", "codes", "exchange", "practice-hub", "ocds", "figures"),
         new("proofs", "公开日志: the log, and the certificates by which it is checked.", "log", "revocations", "issuers", "centre"),
-        new("centre", "系统: settings, calendars, rooms, the law's clocks, health.", "settings", "calendars", "venues", "guests", "recordings", "doors", "law", "house", "centres", "health"),
+        new("centre", "系统: settings, calendars, rooms, the law's clocks, health.", "settings", "calendars", "outages", "venues", "guests", "recordings", "doors", "law", "house", "centres", "health"),
         new("demo", "演示: only where a centre runs as a demo.", "demo"),
     ];
 

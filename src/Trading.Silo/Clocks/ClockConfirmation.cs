@@ -1,7 +1,9 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
+using Trading.Grains.Outages;
 using Trading.Grains.Supervision;
 using Trading.Silo.Journal;
+using Trading.Silo.Outages;
 
 namespace Trading.Silo.Clocks;
 
@@ -10,7 +12,7 @@ namespace Trading.Silo.Clocks;
 /// because nobody may be able to log in while the time is in doubt.
 /// </summary>
 internal sealed partial class ClockConfirmation(
-    SiloOptions options, SqlJournal journal, IClockWatch servers, ILogger<ClockConfirmation> log)
+    SiloOptions options, SqlJournal journal, AliveMark mark, IClockWatch servers, ILogger<ClockConfirmation> log)
 {
     public const string FileName = "clock.confirmed";
 
@@ -24,10 +26,11 @@ internal sealed partial class ClockConfirmation(
             return;
         }
 
-        var (now, last, file) = (clock.Machine.GetUtcNow(), journal.LastRecordedAt(), Path.Combine(options.Data, FileName));
+        var (now, file) = (clock.Machine.GetUtcNow(), Path.Combine(options.Data, FileName));
+        var last = ServiceOutage.Later(journal.LastRecordedAt(), mark.Read());
         if (last - now > GuardedClock.LargestStep)
         {
-            throw new InvalidOperationException($"The system clock shows {now:O}, before the journal's last event at {last:O}.");
+            throw new InvalidOperationException($"The system clock shows {now:O}, before the last recorded time, {last:O}.");
         }
 
         var byServers = servers.Last is var (at, ahead) && (now - at).Duration() + ahead.Duration() < GuardedClock.LargestStep / 2;

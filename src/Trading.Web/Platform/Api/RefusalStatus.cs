@@ -58,7 +58,7 @@ internal static class RefusalStatus
         "RoleDoesNotFit", "KeeperUnfit", "HalfWrong", "EnvelopeUnreadable", "CopyMissing", "DigestDiffers", "CertifyMalformed",
         "CertifySignatureInvalid", "TendereeInvalid", "TemplateUnknown", "FieldUnknown", "FieldMalformed", "FileMalformed",
         "CustodianUnfit", "RemarksMissing", "DraftIncomplete", "RegistrationDiffers", "TextDiffers",
-        "NoticeMalformed", "PeriodMalformed", "PeriodOver", "ContactMalformed", "LookNeedsReason",
+        "OutageMalformed", "NoticeMalformed", "PeriodMalformed", "PeriodOver", "ContactMalformed", "LookNeedsReason",
         "DrawTermsMalformed", "DrawTermsOther", "RoomNamed", "NamesHalfWrong", "ExpertMalformed", "ExpertTwice", "TooManyExperts", "TimeMalformed", "ReasonNeeded",
         "SelectionTermsMalformed", "SelectionTermsOther", "EntryTooShort", "KeeperCertificateNeeded", "QuoteWrong", "QuoteHalfWrong", "SelectionReasonNeeded",
         "FrameworkMalformed", "FrameworkGroundUnknown", "FrameworkTermTooLong", "OpenFrameworkIsDirect", "FrameworkStopTooLong",

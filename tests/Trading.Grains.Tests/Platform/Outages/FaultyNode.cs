@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Trading.Grains.Clearings;
 using Trading.Grains.Deposits;
 using Trading.Grains.Journal;
 using Trading.Grains.Outages;
@@ -9,12 +10,14 @@ using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Silo;
 using Trading.Silo.Auctions;
+using Trading.Silo.Clearings;
 using Trading.Silo.Clocks;
 using Trading.Silo.Engines;
 using Trading.Silo.Evaluations;
 using Trading.Silo.Faults;
 using Trading.Silo.Openings;
 using Trading.Silo.Outages;
+using Trading.Silo.Revocations;
 
 namespace Trading.Grains.Tests.Outages;
 
@@ -50,6 +53,8 @@ internal sealed class FaultyNode(DateTimeOffset start) : FaultPoints, ISm2Privat
             .AddTradingSilo(new SiloOptions { Data = Data });
         builder.AddGrainEngine();
         builder.Services.AddOutages(this).AddAuctions().AddOpenings(new OpeningOptions(this, Cast.Entropy("node"))).AddEvaluations();
+        builder.Services.AddSingleton<IClearingFiles, ClearingFiles>()
+            .AddRevocations(_ => new NamedRevocationSources(new RevocationOptions(), []));
         _host = builder.Build();
         await _host.StartAsync();
     }

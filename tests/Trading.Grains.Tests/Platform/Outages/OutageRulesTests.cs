@@ -1,4 +1,5 @@
 using Trading.Grains.Auctions;
+using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -74,14 +75,17 @@ public sealed class OutageRulesTests
     [InlineData(true)]
     public void The_archive_replays_outages_and_rejects_an_invented_hold(bool restricted)
     {
-        var kept = Interrupt(TenderPhases.TwoBids.When(Stages.B(2), Bids.Submit(Cast.Bidders[2])), -60, 0).When(Tenderee, new KeepDeadline("不顺延"));
+        var bidding = TenderPhases.TwoBids.Acts.Aggregate(
+            Play.Empty with { Law = LawInForce.OfRelease }, (one, step) => one.At(step.Act.ReceivedAt).When(step.Act.Actor, step.Act.Command));
+        var kept = Interrupt(bidding.When(Stages.B(2), Bids.Submit(Cast.Bidders[2])), -60, 0).When(Tenderee, new KeepDeadline("不顺延"));
         var resumed = Interrupt(Stages.Begin(Stages.Close(kept)), 60, 3_600).When(Actor.Platform, new SuspendOpening(Terms.Lot))
             .After(TimeSpan.FromHours(1)).When(Actor.Platform, new ResumeOpening(Terms.Lot));
         var evaluated = TenderPhases.FromReleased(Enumerable.Range(0, 3).Aggregate(resumed, (one, n) => one.When(Stages.B(n), Stages.Release(one, n))));
         var until = Terms.Beijing(2026, 3, 27, 0, 0);
         var play = Interrupt(evaluated, 8_000, 9_000).When(Tenderee, new PublishCandidates(Terms.Lot, until)).At(until);
-        play = play.When(Tenderee, Stages.Award(play));
-        play = Stages.Recorded.Acts[^2..].Aggregate(play, (one, step) => one.When(step.Act.Actor, step.Act.Command));
+        play = play.When(Tenderee, Stages.Award(play)).After(TimeSpan.FromDays(60))
+            .When(Stages.Host, Stages.Recorded.Acts[^2].Act.Command)
+            .When(Cast.Officer.As(Role.Attestation), new CloseRecord(Terms.Lot, "合同线下签订"));
 
         ModelArchives.Verify(play, restricted);
         var hold = play.Events.OfType<TenderInterrupted>().First();

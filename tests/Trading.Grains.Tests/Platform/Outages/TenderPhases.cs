@@ -17,7 +17,7 @@ internal static class TenderPhases
     public static readonly StreamId Stream = StreamId.Of(TenderGrain.Kind, Terms.Id.Value);
 
     private static readonly Lazy<Panel> Negotiation = new(() => Talking.Begin(Talking.Negotiation, Talking.Lowest, 3));
-    private static readonly long[] Prices = [59_000, 58_000, 57_000];
+    private static readonly long[] Prices = [5_900_000, 5_800_000, 5_700_000];
 
     public static Play TwoBids => Published.When(B(0), Bids.Submit(Cast.Bidders[0]))
         .After(TimeSpan.FromHours(1)).When(B(1), Bids.Submit(Cast.Bidders[1]));

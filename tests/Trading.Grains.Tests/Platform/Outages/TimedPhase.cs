@@ -35,7 +35,7 @@ internal sealed record TimedPhase<TState, TCommand, TEvent, TRules>(
         var undisturbed = Outcome(Fold(Before.AddRange(Decide(Attempt(Fold(Before), start), start))), start);
 
         // Without the restored time, the closing command would succeed.
-        Assert.NotEmpty(Decide(Closing, Deadline.AddMinutes(15)));
+        Assert.NotEmpty(Decide(Closing, Deadline.AddHours(2)));
 
         await using var node = new FaultyNode(start);
         await node.Start();

@@ -241,7 +241,7 @@ public sealed class TroublePlayTests
     private static async Task<LotView> LotOf(TenderPlay play) => (await play.Tenderee.Client.Tender(TenderPlay.Id)).Lots[0];
 
     /// <summary>Fills a card, and signs its confirmation.</summary>
-    private static async Task Do(Desk desk, string command, string? choice, params (string Field, string Text)[] fields)
+    internal static async Task Do(Desk desk, string command, string? choice, params (string Field, string Text)[] fields)
     {
         var card = desk.Page.Locator($"#{command}");
         if (choice is not null)
