@@ -71,6 +71,8 @@ internal sealed class StoryCentre : IPartyNames, IDisposable
 
     private sealed class FoldedTender(SqlJournal journal, string key) : ITenderGrain
     {
+        public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) => throw new NotSupportedException();
+
         public Task<OpeningDossier?> BidderDossier(LotId lot, PartyId bidder) => throw new NotSupportedException();
 
         public Task<bool> IsBlindContent(Proofs.Primitives.Digest content) => throw new NotSupportedException();
