@@ -8,7 +8,7 @@ namespace Trading.Silo.Clocks;
 /// <summary>
 /// Compares the system clock with time servers. It never sets the clock.
 /// </summary>
-internal sealed partial class ClockWatch(SiloOptions options, TimeProvider time, QuartzJobs jobs, ILogger<ClockWatch> log)
+internal sealed partial class ClockWatch(SiloOptions options, TimeProvider time, JobScheduler jobs, ILogger<ClockWatch> log)
     : BackgroundService, IClockWatch
 {
     private ClockReading? _last;
@@ -20,8 +20,7 @@ internal sealed partial class ClockWatch(SiloOptions options, TimeProvider time,
         var servers = options.Clock.Servers.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         if (servers.Length > 0)
         {
-            await Compare();
-            await jobs.Repeat("time-servers", options.Clock.AskEvery, Compare, stoppingToken);
+            await jobs.Every("time-servers", options.Clock.AskEvery, _ => Compare(), stoppingToken, startNow: true);
         }
 
         async Task Compare()

@@ -31,6 +31,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService
     private readonly OutageLog _outages;
     private readonly AliveMark _mark;
     private readonly TimeProvider _time;
+    private readonly JobScheduler _jobs;
     private readonly AvailabilityProbe[] _probes;
     private readonly ILogger _log;
     private volatile Availability _current;
@@ -40,9 +41,9 @@ internal sealed partial class AvailabilityMonitor : BackgroundService
 
     public AvailabilityMonitor(
         OutageLog outages, AliveMark mark, SqlJournal journal, RunningProcedures procedures,
-        IEnumerable<AvailabilityProbe> probes, TimeProvider time, ILogger<AvailabilityMonitor> log)
+        IEnumerable<AvailabilityProbe> probes, TimeProvider time, JobScheduler jobs, ILogger<AvailabilityMonitor> log)
     {
-        (_outages, _mark, _time, _log) = (outages, mark, time, log);
+        (_outages, _mark, _time, _jobs, _log) = (outages, mark, time, jobs, log);
         _probes = time is GuardedClock ? [.. probes] : [];
         var last = journal.LastRecordedAt();
         if (last == DateTimeOffset.UnixEpoch)
@@ -89,15 +90,8 @@ internal sealed partial class AvailabilityMonitor : BackgroundService
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        // The heartbeat has its own scheduler, because waiting behind long jobs would look like an outage.
-        await using var jobs = new QuartzJobs(new SteadyClock(TimeProvider.System), new NudgeOptions { AtOnce = 1 });
-        await Beat();
-        await jobs.Repeat("heartbeat", TimeSpan.FromSeconds(1), Beat, stoppingToken);
-
-        async Task Beat() => await Check().WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        _jobs.Every("heartbeat", TimeSpan.FromSeconds(1), cancellation => Check().WaitAsync(cancellation), stoppingToken, startNow: true);
 
     private async Task Test()
     {

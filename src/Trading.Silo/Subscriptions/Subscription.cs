@@ -3,7 +3,9 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
 using Trading.Grains.Journal;
+using Trading.Grains.Shell;
 using Trading.Silo.Faults;
+using Trading.Silo.Projections;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
@@ -65,6 +67,12 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <summary>Whether a long rebuild is known to be running, so that a request need not wait for it.</summary>
     internal virtual bool IsRebuilding => _rebuildPercent >= 0;
 
+    /// <summary>Whether pages show this subscription's data, so that users must find their own writes in it.</summary>
+    internal virtual bool IsShown => this is IReadModel or ProjectionRunner;
+
+    /// <summary>Whether its jobs analyze files, for which no response waits.</summary>
+    internal virtual bool HasSlowJobs => false;
+
     protected IJournal Journal => Runtime.Shared;
 
     protected internal ILogger Log { get; }
@@ -79,6 +87,29 @@ public abstract partial class Subscription : BackgroundService, ISubscribedModel
     /// <summary>Completes when every event that is durable now has been handled and committed.</summary>
     public virtual async Task CatchUp(CancellationToken cancellation = default) =>
         await CaughtUp(await Runtime.Journal.LastPositionAsync(cancellation), cancellation);
+
+    /// <summary>Waits a limited time until queries reflect every event that is durable now.</summary>
+    /// <exception cref="ReadModelBehindException">The subscription is rebuilding, or did not catch up in time.</exception>
+    internal async Task RequireCurrent(CancellationToken cancellation)
+    {
+        Runtime.Faults.BeforeWait(Name);
+        if (IsRebuilding)
+        {
+            throw new ReadModelBehindException(Name);
+        }
+
+        var position = await Runtime.Journal.LastPositionAsync(cancellation);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(Runtime.QueryTimeout);
+        try
+        {
+            await Reflects(position, timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new ReadModelBehindException(Name);
+        }
+    }
 
     /// <summary>Completes when the events up to a position have been committed.</summary>
     internal async Task CaughtUp(long position, CancellationToken cancellation)

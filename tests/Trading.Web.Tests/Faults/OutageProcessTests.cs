@@ -93,8 +93,8 @@ public sealed class OutageProcessTests
             await using var centre = await GuardedProcess.Start(host, url);
             await centre.SetClockError(TimeSpan.FromDays(365));
             await centre.Advance(TimeSpan.FromSeconds(20));
-            await Eventually.Is("health reports the clock", async () => JsonNode.Parse(await Get(url, "api/health"))!["parts"]!.AsArray()
-                .FirstOrDefault(one => $"{one!["part"]} {one["state"]}" == "clock down"));
+            await Eventually.Is("health reports the clock", async () =>
+                (string?)JsonNode.Parse(await Get(url, "api/health"))!["parts"]!["clock"] is "down" and var state ? state : null);
             await centre.SetClockError(TimeSpan.Zero);
 
             Assert.Equal(host.Clock.GetUtcNow(), (await bids[0].Submit()).Record.Received);

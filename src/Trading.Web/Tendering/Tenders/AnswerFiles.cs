@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
+using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Records;
 using Trading.Web.Api;
-using Trading.Web.Refusals;
 
 namespace Trading.Web.Tenders;
 
@@ -13,44 +11,13 @@ namespace Trading.Web.Tenders;
 /// Files that go with a bidder's answer to the committee, such as evidence of its costs: restricted documents, which are given to the lot's
 /// committee, the supervisor and the bidder itself, and never published.
 /// </summary>
-internal static class AnswerFiles
+internal sealed class AnswerFiles(IGrainFactory grains, IDocumentStore documents) : IApiService
 {
-    public static ApiEndpoint Endpoint => TenderEndpoints.Of<AnswerClarification, AnswerClarification>(Find);
-
-    /// <summary>Adds what the platform finds of the files that an answer names; whether they can go with it the rules decide.</summary>
-    public static async Task<AnswerClarification> Find(ApiCall call, AnswerClarification answer)
-    {
-        return answer with { Files = await FilesOf(call, AnswerFile.NamedIn(answer.Statement)) };
-    }
-
-    /// <summary>The same for a response in a round of talks.</summary>
-    public static async Task<AnswerRound> Find(ApiCall call, AnswerRound response) => response with
-    {
-        Files = await FilesOf(call, AnswerFile.NamedIn(response.Statement)),
-    };
-
-    /// <summary>Describes the caller's uploads that a statement names.</summary>
-    public static async Task<ImmutableArray<AnswerFile>?> FilesOf(ApiCall call, ImmutableArray<AttachedFile> named)
-    {
-        var found = ImmutableArray.CreateBuilder<AnswerFile>(named.Length);
-        foreach (var file in named)
-        {
-            var document = await OwnFiles.Find(call, file.Sm3) ?? throw new RefusedException(Problems.NotFound.With("file", file.Name));
-
-            // It stays while the act is decided. The recorded act claims it (DocumentRetentionService); after a refusal it expires.
-            await call.Get<IDocumentStore>().Hold(file.Sm3, call.Aborted);
-            found.Add(new AnswerFile(
-                file.Sm3, document.Size, document.Size > AnswerFile.MaximumBytes ? "bin" : await call.Get<BidPapers>().KindOf(file.Sm3, call.Aborted)));
-        }
-
-        return found.Count == 0 ? null : found.ToImmutable();
-    }
-
     /// <summary>For whom the answer itself is open in the evaluation room, and for whose it is.</summary>
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var tender = call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value);
+        var tender = grains.GetGrain<ITenderGrain>(call.Tender.Value);
         var room = await tender.EvaluationFor(call.Lot, call.Actor);
         var own = call.Roles.Contains(Role.Bidder) ? await tender.ViewFor(call.Actor with { Role = Role.Bidder }) : null;
         var talking = (room?.Talks?.Suppliers ?? []).Concat(own?.Talks.Where(one => one.Lot == call.Lot).Select(one => one.Own) ?? []);
@@ -60,9 +27,9 @@ internal static class AnswerFiles
     }
 
     /// <summary>Logs the access and returns a file that the caller may read; refuses if it is null.</summary>
-    public static async Task<IResult> Send(ApiCall call, LotId? lot, AnsweredFile? file)
+    public async Task<IResult> Send(ApiCall call, LotId? lot, AnsweredFile? file)
     {
-        var content = file is null ? null : await call.Get<IDocumentStore>().Open(file.Sm3, call.Aborted);
+        var content = file is null ? null : await documents.Open(file.Sm3, call.Aborted);
         if (content is null)
         {
             throw new RefusedException(Problems.NotFound);

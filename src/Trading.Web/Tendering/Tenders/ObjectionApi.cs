@@ -4,19 +4,14 @@ using Trading.Web.Api;
 
 namespace Trading.Web.Tenders;
 
-/// <summary>Accepts and serves the attachments of objections to a result.</summary>
-internal static class ObjectionApi
+/// <summary>Serves the attachments of objections to a result.</summary>
+internal sealed class ObjectionApi(IGrainFactory grains, AnswerFiles answerFiles) : IApiService
 {
-    public static ApiEndpoint Endpoint => TenderEndpoints.Of<ObjectToResult, ObjectToResult>(async (call, command) => command with
-    {
-        Files = await AnswerFiles.FilesOf(call, ObjectionFiles.NamedIn(command.Statement)),
-    });
-
-    public static async Task<IResult> Download(ApiCall call)
+    public async Task<IResult> Download(ApiCall call)
     {
         var digest = call.RouteDigest("digest");
-        var files = await Readable(call.Get<IGrainFactory>(), call.Tender, call.InEachRole);
-        return await AnswerFiles.Send(call, null, files.FirstOrDefault(one => one.File.Sm3 == digest)?.File);
+        var files = await Readable(grains, call.Tender, call.InEachRole);
+        return await answerFiles.Send(call, null, files.FirstOrDefault(one => one.File.Sm3 == digest)?.File);
     }
 
     public static async Task<IEnumerable<ObjectionFile>> Readable(IGrainFactory grains, TenderId tender, IEnumerable<Actor> roles) =>

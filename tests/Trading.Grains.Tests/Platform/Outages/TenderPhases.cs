@@ -44,13 +44,16 @@ internal static class TenderPhases
     public static ITimedPhase Clarification()
     {
         var (bidder, until) = (Cast.Bidders[0], Committee.Reviewed.Now.AddHours(1));
+        var fault = new ReviewFault(bidder.Party.Value, "law.qualification", "缺少许可证");
+        var accused = Committee.All(Committee.Reviewing, (one, n) => one.When(Committee.M(n), Committee.Review(one, n, fault)));
+        var competition = new Competition(true, "仍具有竞争性");
         return Phase(
-            Committee.Reviewed.When(Committee.M(0), new AskClarification(Terms.Lot, bidder.Party, "请说明工期", until)), until,
-            (Committee.M(0), new CloseReview(Terms.Lot, null)),
+            accused.When(Committee.M(0), new AskClarification(Terms.Lot, bidder.Party, "请说明许可证", until)), until,
+            (Committee.M(0), new CloseReview(Terms.Lot, competition)),
             play => (B(0), new AnswerClarification(
-                Terms.Lot, bidder.Signs(new ClarificationRecord(Terms.Id.Value, Terms.Lot.Value, bidder.Party.Value, 1, ["300 天"], play.Now)),
+                Terms.Lot, bidder.Signs(new ClarificationRecord(Terms.Id.Value, Terms.Lot.Value, bidder.Party.Value, 1, ["正在换证"], play.Now)),
                 bidder.Pem)),
-            FromReviewed);
+            play => FromReviewed(play, competition));
     }
 
     public static ITimedPhase NegotiationRound() => Negotiating(
@@ -80,9 +83,9 @@ internal static class TenderPhases
         return FromReviewed(Committee.All(play, (one, n) => one.When(Committee.M(n), Committee.Review(one, n))));
     }
 
-    private static Play FromReviewed(Play play)
+    private static Play FromReviewed(Play play, Competition? competition = null)
     {
-        play = play.When(Committee.M(0), new CloseReview(Terms.Lot, null));
+        play = play.When(Committee.M(0), new CloseReview(Terms.Lot, competition));
         play = Committee.All(play, (one, n) => one.When(Committee.M(n), Committee.Commit(one, n)));
         play = play.When(Actor.Platform, Committee.Reveal(play)).When(Committee.M(0), new FileReport(Terms.Lot, null));
         return Committee.All(play, (one, n) => one.When(Committee.M(n), Committee.Sign(one, n)));

@@ -6,6 +6,7 @@ using System.Text.RegularExpressions;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
+using Trading.Web.Tenders;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Api;
@@ -657,7 +658,8 @@ public sealed partial class EndpointRoleTests
     ];
 
     /// <summary>Only the platform itself sends these: no person has an endpoint for them.</summary>
-    private static readonly string[] PlatformOnly = ["bind_ruling", "close_bidding", "keep_contract", "note_absence", "note_contract_end", "note_place", "record_clearing", "record_findings", "record_verdicts", "reveal_sheets"];
+    private static readonly string[] PlatformOnly = ["bind_ruling", "close_bidding", "keep_contract", "note_absence", "note_contract_end", "note_place", "record_clearing", "record_findings", "record_verdicts", "reveal_sheets",
+        "interrupt_tender", "resume_opening", "suspend_opening"];
 
     [Fact]
     public void The_list_of_endpoints_is_the_one_written_here() =>
@@ -671,7 +673,7 @@ public sealed partial class EndpointRoleTests
     public void Every_command_of_a_tender_is_an_endpoint_or_the_platforms_own() =>
         Assert.Equal(
             GrainJson.MembersOf(typeof(TenderCommand)).Select(GrainJson.NameOf).Order(StringComparer.Ordinal),
-            Acts.All.Where(e => e.Path.StartsWith(ApiEndpoint.TenderActs, StringComparison.Ordinal)).Select(e => e.Name)
+            Acts.All.Where(e => e.Path.StartsWith(TenderEndpoints.Commands.Path, StringComparison.Ordinal)).Select(e => e.Name)
                 .Concat(PlatformOnly).Order(StringComparer.Ordinal));
 
     [Fact]

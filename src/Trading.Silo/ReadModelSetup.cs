@@ -1,0 +1,86 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Trading.Grains.Collusion;
+using Trading.Grains.Draws;
+using Trading.Grains.Journal;
+using Trading.Grains.OfficeScores;
+using Trading.Grains.Parties;
+using Trading.Grains.Plans;
+using Trading.Grains.Tenders;
+using Trading.Silo.Clearings;
+using Trading.Silo.Collusion;
+using Trading.Silo.Draws;
+using Trading.Silo.OfficeScores;
+using Trading.Silo.Parties;
+using Trading.Silo.Plans;
+using Trading.Silo.Subscriptions;
+using Trading.Silo.Tenders;
+
+namespace Trading.Silo;
+
+/// <summary>Registers the subscriptions that pages and live rooms read through ports.</summary>
+public static class ReadModelSetup
+{
+    public static IServiceCollection AddPageReadModels(this IServiceCollection services) => services
+        .Add<IRunningTenders, RunningTenders>()
+        .Add<ISupervisedTenders, SupervisedTenders>()
+        .Add<IBoundCertificates, BoundCertificates>()
+        .Add<IRegisteredExperts, RegisteredExperts>()
+        .Add<INewPeople, NewPeople>()
+        .Add<IPoolFigures, PoolFigures>()
+        .Add<IOtherDraws, OtherDraws>()
+        .Add<IPlans, PlanProjection>()
+        .Add<ISourcePublicities, SourcePublicities>();
+
+    /// <summary>Adds the collusion evidence and history, which also need the document store.</summary>
+    public static IServiceCollection AddEvidenceReadModels(this IServiceCollection services) => services
+        .Add<IOpenedLots, OpenedLots>()
+        .AddSingleton<IBidComparisons, BidComparisons>();
+
+    /// <summary>Registers the source of office scores, which needs the alerts.</summary>
+    public static IServiceCollection AddOfficeFacts(this IServiceCollection services) => services.Add<IOfficeFacts, OfficeFactsReader>();
+
+    /// <summary>Passes the public events of one short stream to a service, from the first event at every start.</summary>
+    public static IServiceCollection AddStreamObserver<T>(
+        this IServiceCollection services, string name, StreamId stream, Func<T, Action<RecordedEvent>> handler)
+        where T : notnull => services.AddSingleton<IHostedService>(provider => new StreamObserver(
+            provider.GetRequiredService<SubscriptionRuntime>(), name, stream, handler(provider.GetRequiredService<T>())));
+
+    /// <summary>Passes new visible tender events to a service.</summary>
+    public static IServiceCollection AddTenderObserver<T>(
+        this IServiceCollection services, string name, Func<T, Func<MaskedItem, CancellationToken, ValueTask>> handler)
+        where T : notnull => services.AddSingleton<IHostedService>(provider => new TenderObserver(
+            provider.GetRequiredService<SubscriptionRuntime>(), name, handler(provider.GetRequiredService<T>())));
+
+    private static IServiceCollection Add<TPort, T>(this IServiceCollection services)
+        where TPort : class
+        where T : Subscription, TPort => services.AddSubscriber<T>().AddSingleton<TPort>(provider => provider.GetRequiredService<T>());
+
+    private sealed class StreamObserver(SubscriptionRuntime runtime, string name, StreamId stream, Action<RecordedEvent> handle)
+        : JournalSubscriber(runtime, name, version: 1, EventFilter.Stream(stream))
+    {
+        internal override bool IsShown => true;
+
+        protected override SubscriptionStart Start => SubscriptionStart.Beginning;
+
+        protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
+        {
+            if (recorded.Visibility == Visibility.Public)
+            {
+                handle(recorded);
+            }
+
+            return ValueTask.CompletedTask;
+        }
+    }
+
+    private sealed class TenderObserver(SubscriptionRuntime runtime, string name, Func<MaskedItem, CancellationToken, ValueTask> handle)
+        : MaskedSubscriber(runtime, name, version: 1, EventFilter.Kind(TenderGrain.Kind))
+    {
+        internal override bool IsShown => true;
+
+        protected override SubscriptionStart Start => SubscriptionStart.End;
+
+        protected override ValueTask Handle(MaskedItem item, CancellationToken cancellation) => handle(item, cancellation);
+    }
+}

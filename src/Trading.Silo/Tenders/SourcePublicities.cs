@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Tenders;
+
+/// <summary>The publicities of single sources, which come before any notice and so stand in no list of notices. Made of public events alone.</summary>
+public sealed class SourcePublicities : VisibleEventProjection, ISourcePublicities
+{
+    /// <summary>Of those that are over, so many are kept; each stays on its tender's page for good.</summary>
+    public const int Kept = 100;
+
+    private readonly ReadTable<Entry> _entries;
+
+    public SourcePublicities(SubscriptionRuntime runtime)
+        : base(runtime, "single-sources", version: 1, EventFilter.Kind(TenderGrain.Kind, typeof(SourceStated))) =>
+        _entries = Table<Entry>("publicities", isOpen: _ => true);
+
+    /// <summary>Newest first.</summary>
+    public ImmutableList<(TenderId Tender, SourceStated Stated)> All =>
+        [.. _entries.Open.Values.OrderByDescending(one => one.Position).Select(one => (one.Tender, one.Stated))];
+
+    protected override void Apply(RecordedEvent recorded)
+    {
+        var tender = TenderId.Create(recorded.Stream.KeyOf(TenderGrain.Kind)!);
+        var stated = (SourceStated)EventCodec<TenderEvent>.Instance.Decode(recorded);
+        foreach (var old in All.Skip(Kept).Where(one => one.Stated.Until <= stated.At).Append((Tender: tender, Stated: stated)))
+        {
+            _entries.Delete($"{old.Tender}/{old.Stated.Lot}");
+        }
+
+        if (stated.Until is not null)
+        {
+            _entries.Put($"{tender}/{stated.Lot}", new Entry(tender, stated, recorded.Position));
+        }
+    }
+
+    private sealed record Entry(TenderId Tender, SourceStated Stated, long Position);
+}

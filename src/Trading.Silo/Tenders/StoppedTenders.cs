@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Tenders;
+
+/// <summary>暂停: which tenders their authorities have stopped, for what is done for a tender in streams of its own.</summary>
+internal sealed class StoppedTenders : JournalSubscriber, IReadModel
+{
+    public static readonly EventFilter Events = EventFilter.Kind(TenderGrain.Kind, typeof(StopOrdered), typeof(StopLifted));
+
+    private readonly ReadTable<ImmutableSortedDictionary<int, StopOrdered>> _stops;
+
+    public StoppedTenders(SubscriptionRuntime runtime)
+        : base(runtime, "suspensions", 1, Events) =>
+        _stops = Table<ImmutableSortedDictionary<int, StopOrdered>>("stops", isOpen: stops => !stops.IsEmpty);
+
+    protected override bool IsUrgent => true;
+
+    /// <summary>The stops that hold the evaluation of a lot now, or of any where none is named, and with it whoever is looked for for it.</summary>
+    public IEnumerable<StopOrdered> Holding(TenderId tender, LotId? lot) =>
+        Of(tender.Value).Values.Where(stop => new TenderStop(stop, null).Covers(lot, TenderPhase.Evaluation));
+
+    protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
+    {
+        var tender = recorded.Stream.KeyOf(TenderGrain.Kind)!;
+        var @event = EventCodec<TenderEvent>.Instance.Decode(recorded);
+        _stops.Put(tender, @event is StopOrdered stop ? Of(tender).SetItem(stop.Number, stop) : Of(tender).Remove(((StopLifted)@event).Stop));
+        return default;
+    }
+
+    private ImmutableSortedDictionary<int, StopOrdered> Of(string tender) =>
+        _stops.Open.GetValueOrDefault(tender, ImmutableSortedDictionary<int, StopOrdered>.Empty);
+}

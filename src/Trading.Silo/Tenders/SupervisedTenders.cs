@@ -1,0 +1,104 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Silo.Subscriptions;
+
+namespace Trading.Silo.Tenders;
+
+/// <summary>
+/// Every tender in which something is still to come, folded from its visible events with the grain's own Evolve: what a
+/// supervisor sees is what anybody may know, computed at once for all tenders (招标投标法 第二十二条).
+/// </summary>
+public sealed class SupervisedTenders(SubscriptionRuntime runtime, RunningTenders running, IMaskedTail tail, ILawBook law)
+    : MaskedSubscriber(runtime, "supervised-tenders", version: 1, EventFilter.Kind(TenderGrain.Kind)), ISupervisedTenders
+{
+    private readonly ConcurrentDictionary<StreamId, Folded> _tenders = new();
+    private readonly SemaphoreSlim _folding = new(1);
+    private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Beats with visible changes; never with submissions.</summary>
+    public ChangeCount Changes { get; } = new();
+
+    /// <summary>The tenders as they are, by number; what is due in them is counted by the calendars in force.</summary>
+    public ImmutableArray<Tender> All =>
+        [.. _tenders.Values.Select(one => one.Tender with { Law = law.InForce }).OrderBy(tender => tender.Id.Value, StringComparer.Ordinal)];
+
+    /// <summary>Nothing is stored: each start reads the streams of the running tenders.</summary>
+    protected override SubscriptionStart Start => SubscriptionStart.End;
+
+    internal override Task Reflects(long position, CancellationToken cancellation) =>
+        Task.WhenAll(CaughtUp(position, cancellation), _loaded.Task.WaitAsync(cancellation));
+
+    protected override Task RunAfterCatchUp(CancellationToken cancellation) => RetryUntilSuccess(
+        async () =>
+        {
+            await running.CatchUp(cancellation);
+            foreach (var tender in running.All)
+            {
+                await Change(StreamId.Of(TenderGrain.Kind, tender.Id.Value), known => known, cancellation);
+            }
+
+            _loaded.SetResult();
+        },
+        cancellation);
+
+    protected override ValueTask Handle(MaskedItem item, CancellationToken cancellation) => item switch
+    {
+        MaskedItem.Happened { Event: var e } =>
+            Change(e.Stream, known => (known ?? (e.Version == 1 ? Initial(e.Stream) : null))?.Take(e), cancellation),
+        MaskedItem.Opened opened when opened.Stream.KeyOf(TenderGrain.Kind) is not null => Change(opened.Stream, _ => null, cancellation),
+        _ => ValueTask.CompletedTask,
+    };
+
+    private static Folded Initial(StreamId stream) => new(Tender.Initial(stream.KeyOf(TenderGrain.Kind)!), 0);
+
+    /// <param name="next">Returns the new state, or null to read the whole stream.</param>
+    private async ValueTask Change(StreamId stream, Func<Folded?, Folded?> next, CancellationToken cancellation)
+    {
+        await _folding.WaitAsync(cancellation);
+        try
+        {
+            var before = _tenders.GetValueOrDefault(stream);
+            var after = next(before) ?? await FoldAgain(stream, cancellation);
+            if (!IsOver(after.Tender) && !ReferenceEquals(after, before))
+            {
+                _tenders[stream] = after;
+                Changes.Beat();
+            }
+            else if (IsOver(after.Tender) && _tenders.TryRemove(stream, out _))
+            {
+                Changes.Beat();
+            }
+        }
+        finally
+        {
+            _folding.Release();
+        }
+    }
+
+    /// <summary>What was masked so far lies before what is known: only the whole stream tells the whole story.</summary>
+    private async Task<Folded> FoldAgain(StreamId stream, CancellationToken cancellation)
+    {
+        var folded = Initial(stream);
+        await foreach (var recorded in tail.Read(stream, cancellation: cancellation))
+        {
+            folded = folded.Take(recorded);
+        }
+
+        return folded;
+    }
+
+    private static bool IsOver(Tender tender) =>
+        tender.Registration is not null && tender.LotsInOrder.All(lot => lot.Stage == LotStage.RecordClosed);
+
+    /// <summary>A tender and the last version it was folded to, so that an event that comes twice is taken once.</summary>
+    private sealed record Folded(Tender Tender, long Version)
+    {
+        public Folded Take(RecordedEvent recorded) => recorded.Version <= Version
+            ? this
+            : new Folded(Tender.Evolve(Tender, EventCodec<TenderEvent>.Instance.Decode(recorded)), recorded.Version);
+    }
+}
