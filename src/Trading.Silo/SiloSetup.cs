@@ -144,6 +144,7 @@ public static class SiloSetup
             provider.GetRequiredService<IMeterFactory>(), provider.GetRequiredService<IHealth>(), provider.GetRequiredService<INodeStatus>(),
             provider.GetRequiredService<IClockWatch>(), provider.GetRequiredService<LogPublisher>()));
         services.AddSubscriber<TimerScheduler>();
+        services.AddSingleton<FollowUpTimers>();
         services.AddSingleton<ITimerScheduler>(provider => provider.GetRequiredService<TimerScheduler>());
         return services;
     }

@@ -5,6 +5,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Calendars;
 using Trading.Grains.House;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Parties;
 using Trading.Grains.Revocations;
 using Trading.Grains.Settings;
@@ -118,6 +119,7 @@ internal static class Acts
             "Returns the node's status, excluding values that change with submissions.",
             Use<SettingsApi>(api => api.House)) with { Answer = typeof(NodeStatus) },
         .. JobsApi.All,
+        .. new CommandRoute("/api/outages/acts/", _ => IOutageGrain.Key).ForAll<OutageCommand>(),
 
         // ---- 信用
         .. CreditListsApi.All,

@@ -50,6 +50,7 @@ using Trading.Silo.Log;
 using Trading.Silo.Notifications;
 using Trading.Silo.Openings;
 using Trading.Silo.Origins;
+using Trading.Silo.Outages;
 using Trading.Silo.Recordings;
 using Trading.Silo.Records;
 using Trading.Silo.Revocations;
@@ -193,14 +194,15 @@ public static class Centre
         });
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = NodeEnd.Shutdown);
         var options = OptionsOf(builder.Configuration);
-        var time = clock(options);
+        var joins = isJoined ?? options.Join is not null;
+        var given = clock(options);
+        var time = given == TimeProvider.System && !joins ? new GuardedClock(given) : given;
         builder.Services.AddSingleton(time);
         var silo = StoresOf(builder.Configuration, options);
 
         // Opening the keys needs the rules before the container exists; the container then keeps them installed for the node's lifetime.
         using var startupRules = new OperatorCodeRules(options);
         builder.Services.AddSingleton(_ => new OperatorCodeRules(options));
-        var joins = isJoined ?? options.Join is not null;
         if (!joins)
         {
             AddCentre(builder, time, options, silo);
@@ -318,6 +320,7 @@ public static class Centre
         builder.Services.AddRevocations(_ => keys.TestCa is { } ca && !silo.Revocations.HasSources()
             ? new TestRevocationSources(ca, options.KeyFolder, keys.Issuers, time) : new NamedRevocationSources(silo.Revocations, keys.Issuers));
         builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
+        builder.Services.AddOutages(keys.Signer);
         builder.Services.AddEvaluations();
         builder.Services.AddClearings();
         builder.Services.AddOpeningReadiness(keys.Centre.Encryption);

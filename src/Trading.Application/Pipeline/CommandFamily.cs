@@ -22,6 +22,7 @@ using Trading.Grains.KeptPapers;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Notifications;
 using Trading.Grains.OfficeScores;
+using Trading.Grains.Outages;
 using Trading.Grains.Outbox;
 using Trading.Grains.Papers;
 using Trading.Grains.Particulars;
@@ -73,6 +74,7 @@ internal sealed record CommandFamily(Type Type, string Kind, CommandFamily.Dispa
         Define<KeptPaperCommand, IKeptPapersGrain>(IKeptPapersGrain.Kind),
         Define<LedgerCommand, ILedgerGrain>(ILedgerGrain.Kind),
         Define<OfficeScoreCommand, IOfficeScoreGrain>(IOfficeScoreGrain.Kind),
+        Define<OutageCommand, IOutageGrain>(IOutageGrain.Kind),
         Define<OutboxCommand, IOutboxGrain>(IOutboxGrain.Kind),
         Define<PaperCommand, IPapersGrain>(IPapersGrain.Kind),
         Define<ParticularsCommand, IParticularsGrain>(IParticularsGrain.Kind),

@@ -1,35 +1,37 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Supervision;
-using Trading.Silo.Journal;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Clocks;
 
 /// <summary>
-/// Asks time servers how far the clock is off by which acts are stamped. It only tells: nothing is moved by it, and an auction goes on.
+/// Compares the system clock with time servers. It never sets the clock.
 /// </summary>
-internal sealed partial class ClockWatch(SiloOptions options, SqlJournal journal, TimeProvider time, ILogger<ClockWatch> log) : BackgroundService, IClockWatch
+internal sealed partial class ClockWatch(SiloOptions options, TimeProvider time, JobScheduler jobs, ILogger<ClockWatch> log)
+    : BackgroundService, IClockWatch
 {
-    /// <summary>How far the clock may lie behind the last act without a word.</summary>
-    private static readonly TimeSpan Unseen = TimeSpan.FromMinutes(1);
-
     private ClockReading? _last;
 
     public ClockReading? Last => Volatile.Read(ref _last);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        CheckAgainstJournal();
-
         var servers = options.Clock.Servers.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        while (servers.Length > 0)
+        if (servers.Length > 0)
+        {
+            await jobs.Every("time-servers", options.Clock.AskEvery, _ => Compare(), stoppingToken, startNow: true);
+        }
+
+        async Task Compare()
         {
             var readings = new List<TimeSpan>();
+            var machine = (time as GuardedClock)?.Machine ?? time;
             foreach (var server in servers)
             {
                 try
                 {
-                    readings.Add(await TimeServer.AskAhead(server, time, stoppingToken));
+                    readings.Add(await TimeServer.AskAhead(server, machine, stoppingToken));
                 }
                 catch (Exception e) when (!stoppingToken.IsCancellationRequested)
                 {
@@ -41,36 +43,10 @@ internal sealed partial class ClockWatch(SiloOptions options, SqlJournal journal
             {
                 // The middle one: a single server that is wrong itself does not decide.
                 readings.Sort();
-                Volatile.Write(ref _last, new ClockReading(time.GetUtcNow(), readings[readings.Count / 2]));
-            }
-
-            await Task.Delay(options.Clock.AskEvery, options.MachineTime, stoppingToken);
-        }
-    }
-
-    /// <summary>Stamps wait for the clock and never run backwards: deadlines would stand still unseen.</summary>
-    private void CheckAgainstJournal()
-    {
-        try
-        {
-            if (journal.LastRecordedAt() is var last && last - time.GetUtcNow() > Unseen)
-            {
-                SetBack(log, last);
+                Volatile.Write(ref _last, new ClockReading(machine.GetUtcNow(), readings[readings.Count / 2]));
             }
         }
-        catch (IOException e)
-        {
-            NotCompared(log, e.Message);
-        }
     }
-
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Could not compare the clock with the last recorded event: {Cause}")]
-    private static partial void NotCompared(ILogger log, string cause);
-
-    [LoggerMessage(Level = LogLevel.Error,
-        Message = "The clock was set back: commands get the last event's time, {Last:O}, until the clock passes it.")]
-    private static partial void SetBack(ILogger log, DateTimeOffset last);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Time server {Server} returned no usable time.")]
     private static partial void NoAnswer(ILogger log, string server, Exception exception);

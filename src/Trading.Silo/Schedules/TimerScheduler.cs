@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Trading.Grains.Journal;
 using Trading.Grains.Schedules;
+using Trading.Silo.Clocks;
+using Trading.Silo.Outages;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Schedules;
@@ -21,14 +23,17 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
     private readonly NudgeOptions _options;
     private readonly ReadTable<Subject> _subjects;
     private readonly JobRetries _retries;
+    private readonly AvailabilityMonitor? _availability;
     private readonly Channel<Trigger> _changed = Channel.CreateUnbounded<Trigger>();
 
     public TimerScheduler(
-        SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, NudgeOptions options)
-        : base(runtime, "timers", 1, EventFilter.AnyOf(plans.Select(FilterOf)))
+        SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, NudgeOptions options,
+        AvailabilityMonitor? availability = null)
+        : base(runtime, "timers", 2, EventFilter.AnyOf(plans.Select(FilterOf)))
     {
         _plans = [.. plans.Select(plan => (plan, FilterOf(plan)))];
         (_handlers, _time, _options) = (handlers.ToDictionary(handler => handler.Kind), time, options);
+        _availability = availability;
         _subjects = Table<Subject>("subjects", isOpen: _ => true);
         _retries = runtime.Jobs.Track(Name, Log, Reschedule);
     }
@@ -154,8 +159,7 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
 
         if (due.At > _time.GetUtcNow())
         {
-            // The timer was moved, or Quartz fired a moment early.
-            await Task.Delay(TimeSpan.FromMilliseconds(20), cancellation);
+            // The timer was moved, or the clock was set back.
             _changed.Writer.TryWrite(trigger);
         }
         else if (await Try(subject, () => Update(Remove), cancellation) is { } delay)
@@ -187,6 +191,14 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
         try
         {
             cancellation.ThrowIfCancellationRequested();
+
+            // A failure that began just before the deadline must be known before the handler acts.
+            await (_availability?.Check().WaitAsync(cancellation) ?? Task.CompletedTask);
+            if (_time is GuardedClock { IsTrusted: false })
+            {
+                return _options.Look;
+            }
+
             await _handlers[subject.Kind].OnTimer(subject.Key, cancellation).WaitAsync(cancellation);
             await then();
             _retries.Clear(subject.Id);
