@@ -53,6 +53,7 @@ public static class ApplicationSetup
             .AddSingleton<RefusedOffers>()
             .AddSingleton<RegisteredCustodians>()
             .AddSingleton<RenewedCertificates>()
+            .AddSingleton<ReviewFlagReader>()
             .AddSingleton<SeatedNow>()
             .AddSingleton<SecretReuseCheck>()
             .AddSingleton<StatementFiles>()

@@ -11,14 +11,19 @@ public static class DemoReview
 {
     public static async Task<ActAnswer> Review(this CentreClient member, TenderId tender, LotId lot, params ReviewFault[] faults)
     {
-        try
+        var (judge, seen) = (Judge(faults), new HashSet<(string Row, string Bidder)>());
+        while (true)
         {
-            return await member.ReviewMatrix(tender, lot, Judge(faults));
-        }
-        catch (CentreRefusedException refused) when (refused.Problem.Code == nameof(EvaluationRefusal.PassReasonMissing))
-        {
-            // Bid checking flagged a cell after the matrix was read.
-            return await member.ReviewMatrix(tender, lot, Judge(faults));
+            try
+            {
+                return await member.ReviewMatrix(tender, lot, judge);
+            }
+            catch (CentreRefusedException refused) when (
+                refused.Problem is { Code: nameof(EvaluationRefusal.PassReasonMissing), Facts: { } facts }
+                && seen.Add((facts["row"], facts["bidder"])))
+            {
+                // This cell was flagged after the matrix was read. The next reading must show it.
+            }
         }
     }
 

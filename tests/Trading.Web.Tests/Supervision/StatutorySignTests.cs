@@ -1,7 +1,9 @@
 using System.Net;
 using AngleSharp.Dom;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
+using Trading.Web.Demo;
 using Trading.Web.Tests.Api;
 using Trading.Web.Tests.Secrecy;
 using Trading.Web.Tests.Support;
@@ -44,6 +46,17 @@ public sealed class StatutorySignTests
         await Shows(host, play.Supervisor, "supervision", "等待：1、2、3、4、5 号评委");
         await IsRefused(host, committee[0], $"{Lot}/evidence?handler=Export");
         await IsRefused(host, play.Tenderee, $"{Lot}/evidence");
+
+        // The API shows the sign as a flag, and the server replaces the flags that a client sends.
+        var member = committee[0].Identity;
+        var matrix = (await committee[0].Client.Evaluation(TenderPlay.Id, TenderPlay.Lot)).Matrix!;
+        var collusion = matrix.Rows.Single(row => row.Checks.Contains(ReviewChecks.Collusion));
+        var review = new MatrixReviewRecord(
+            TenderPlay.Id.Value, TenderPlay.Lot.Value, member.Certificate.Id,
+            matrix.Judge((row, _) => new(true, row == collusion ? null : "已核对")), host.Clock.GetUtcNow());
+        Assert.Contains(bidders[0].Party, collusion.Flagged);
+        await DemoTender.Refused("PassReasonMissing", () => committee[0].Client.Execute(
+            TenderPlay.Id, new ReviewBids(TenderPlay.Lot, member.Sign(review), member.Certificate.ToPem()) { Flags = new([], []) }));
 
         await award.ToResult(bidders[0], committee);
         var warned = await Shows(host, play.Tenderee, $"tenderee/tenders/{TenderPlay.Id}", "尚未排除的串通投标迹象");

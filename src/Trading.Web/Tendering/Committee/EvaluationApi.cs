@@ -1,4 +1,6 @@
 using Trading.Application.Platform;
+using Trading.Application.Tendering.Evaluations;
+using Trading.Grains.Collusion;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Api;
@@ -13,7 +15,7 @@ internal static class EvaluationApi
     {
         await call.Get<SeatWatch>().Note(call.Http, call.Actor, call.Tender, call.Lot);
         return await call.Get<IGrainFactory>().GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
-            ? Answers.Json(room.WithoutSources())
+            ? Answers.Json((await call.Get<ReviewFlagReader>().AddTo(call.Tender, room, call.Get<IOpenedLots>())).WithoutSources())
             : throw new RefusedException(Problems.NotFound);
     }
 }

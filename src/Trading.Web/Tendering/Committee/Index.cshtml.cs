@@ -5,6 +5,7 @@ using Trading.Application.Tendering.Evaluations;
 using Trading.Evaluation;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Clearings;
+using Trading.Grains.Collusion;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
@@ -30,7 +31,7 @@ namespace Trading.Web.Committee;
 internal sealed class CommitteeModel(
     Visitors visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, CommitteePeople people, ReportAccess reports,
     SeatWatch seats, Attendance attendance, IParties parties, Texts texts, IRoomHints hints, BidTexts bidTexts, BlindBidCheck blindCheck,
-    IClearingDesk clearing)
+    IClearingDesk clearing, ReviewFlagReader flags, IOpenedLots openedLots)
     : TenderPage(grains, names, clock)
 {
     /// <summary>The number of bidders that are named under one hint.</summary>
@@ -166,7 +167,7 @@ internal sealed class CommitteeModel(
         }
 
         Item = Room.ByItem is null ? null : Room.Items!.Items[0];
-        Room = Room.OfItem(Item?.Id);
+        Room = (await flags.AddTo(Tender.Id, Room, openedLots)).OfItem(Item?.Id);
         Deposits = await DepositsOf(Room.Bids);
         Cards = RoomCard.Of(this);
         People = Cards.Any(card => card.Name == "replace_member") ? await Spare(cancellation) : [];

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Issuing;
+using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Issuing;
+using Trading.Grains.Tests.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -94,6 +97,44 @@ public sealed class ReviewMatrixTests
         Issued.Says(text, "已按要求签字、盖章|评委1、评委2", Reason);
     }
 
+    [Theory]
+    [InlineData(true, "terms:deposit")]
+    [InlineData(false, "law.unlawful")]
+    public void An_external_flag_needs_a_reason_and_replay_checks_it(bool isDeposit, string flaggedRow)
+    {
+        var flags = isDeposit ? new ExternalFlags([First], []) : new ExternalFlags([], [First]);
+        var reasoned = flags.AddTo(Reviewing.RoomOf(1).Matrix!).Judge((row, bidder) => new(true, row.Flagged.Contains(bidder) ? Reason : null));
+        var unreasoned = Sign(Reviewing, 1, AllPass(Reviewing)) with { Flags = flags };
+
+        Assert.Equal(new CellReason(First.Value, flaggedRow, Reason), Assert.Single(reasoned.Passed));
+        Reviewing.Refuses(EvaluationRefusal.PassReasonMissing, 1, unreasoned);
+
+        var recorded = (BidsReviewed)Reviewing.When(1, Sign(Reviewing, 1, reasoned) with { Flags = flags }).Play.Events[^1];
+        Assert.Equal(Visibility.Restricted, EventCodec<TenderEvent>.Instance.VisibilityOf(recorded));
+        Reviewing.Play.ReplayRefuses(EvaluationRefusal.PassReasonMissing, recorded with { Statement = unreasoned.Statement });
+    }
+
+    [Fact]
+    public void Unread_files_flag_only_their_own_bid()
+    {
+        var reports = Stages.Reports(Reviewing.Play, ClearingBasis.CoefficientOf(Reviewing.Lot));
+        var panel = Reviewing.When(Actor.Platform, reports with { Failures = [new(First, "bill", default), new(null, "bill", default)] });
+
+        Assert.Equal([("law.response", First), ("law.correction", First)], FlaggedIn(panel));
+        panel.Refuses(EvaluationRefusal.PassReasonMissing, 1, Sign(panel, 1, AllPass(panel)));
+    }
+
+    [Fact]
+    public void A_failed_credit_check_flags_the_bid()
+    {
+        var now = Terms.Beijing(2027, 1, 4, 9, 0);
+        var panel = (Reviewing with { Play = Reviewing.Play.At(now) })
+            .When(1, new LookUpCredit(Terms.Lot, [new CreditAnswer(First, now, null, null, [], "网站无法访问")]));
+
+        Assert.Equal([("law.credit", First)], FlaggedIn(panel));
+        panel.Refuses(EvaluationRefusal.PassReasonMissing, 1, Sign(panel, 1, AllPass(panel)));
+    }
+
     /// <summary>Archives hold these digests, so the rows of a released tender must not change.</summary>
     [Fact]
     public void The_rows_keep_their_ids_order_and_wording()
@@ -116,6 +157,9 @@ public sealed class ReviewMatrixTests
         Assert.Equal(Rows, string.Concat(matrix.Rows.Select(row => $"{row.Id} {row.Requirement}\n")));
         Assert.Equal(Digest.OfUtf8(Rows), matrix.RowsSm3);
     }
+
+    private static IEnumerable<(string Row, PartyId Bidder)> FlaggedIn(Panel panel) =>
+        panel.RoomOf(1).Matrix!.Rows.SelectMany(row => row.Flagged, (row, bidder) => (row.Id, bidder));
 
     private static MatrixVerdicts AllPass(Panel panel) => panel.RoomOf(1).Matrix!.Judge((_, _) => new(true));
 

@@ -11,21 +11,28 @@ namespace Trading.Grains.Evaluations;
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record ReviewBids(LotId Lot, SignedText Statement, string Certificate) : CommitteeCommand(Lot)
 {
+    /// <summary>Set by the server: the flags from the ledger and from signs of collusion; null if there are none.</summary>
+    public ExternalFlags? Flags { get; init; }
+
+    /// <summary>Whether the statement gives a verdict on each cell, so that flags apply to it.</summary>
+    public bool HasMatrix() => Statement?.Text is not null && MatrixRules.Is(MatrixReviewRecord.Layout, Statement);
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         var member = MemberAct.Of<LineRecord>(
-            act, Statement, Certificate, text => MatrixRules.Is(MatrixReviewRecord.Layout, Statement) ? MatrixReviewRecord.Parse(text) : ReviewRecord.Parse(text),
+            act, Statement, Certificate, text => HasMatrix() ? MatrixReviewRecord.Parse(text) : ReviewRecord.Parse(text),
             EvaluationStage.Review);
         var refusal = member.Refusal ?? (member.Record is MatrixReviewRecord { Verdicts: var verdicts }
             ? Check(act, member.Seat, verdicts) : MatrixRules.CheckOmission(act.Lot) ?? Check(act, member.Seat, ((ReviewRecord)member.Record).Faults));
         return refusal is not null ? refusal
-            : new BidsReviewed(act.Id, member.Seat.Number, Statement, Certificate) { At = act.At, By = act.Actor };
+            : new BidsReviewed(act.Id, member.Seat.Number, Statement, Certificate) { At = act.At, By = act.Actor, Flags = Flags };
     }
 
-    private static Refusal? Check(LotAct act, Seat seat, MatrixVerdicts verdicts)
+    private Refusal? Check(LotAct act, Seat seat, MatrixVerdicts verdicts)
     {
         var matrix = MatrixRules.OfCommittee(act.Tender, act.Lot);
-        return MatrixRules.Check(matrix, verdicts) ?? Check(act, seat, MatrixRules.FaultsOf(matrix.Rows, verdicts));
+        return MatrixRules.Check(Flags?.AddTo(matrix) ?? matrix, verdicts)
+            ?? Check(act, seat, MatrixRules.FaultsOf(matrix.Rows, verdicts));
     }
 
     private static Refusal? Check(LotAct act, Seat seat, ImmutableArray<ReviewFault> faults)
@@ -46,7 +53,10 @@ public sealed record ReviewBids(LotId Lot, SignedText Statement, string Certific
 [Title("初步评审", "Bids reviewed")]
 public sealed record BidsReviewed(LotId Lot, int Member, SignedText Statement, string Certificate) : CommitteeEvent(Lot)
 {
+    /// <inheritdoc cref="ReviewBids.Flags"/>
+    public ExternalFlags? Flags { get; init; }
+
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.Of(Member, seat => seat with { Reviewed = this });
 
-    internal override TenderCommand Behind(IGrounds grounds) => new ReviewBids(Lot, Statement, Certificate);
+    internal override TenderCommand Behind(IGrounds grounds) => new ReviewBids(Lot, Statement, Certificate) { Flags = Flags };
 }

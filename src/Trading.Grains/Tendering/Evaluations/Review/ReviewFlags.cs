@@ -10,22 +10,25 @@ internal sealed class ReviewFlags(Tender tender, Lot lot)
 {
     public IEnumerable<PartyId> Of(ReviewRow row) => row.Checks.SelectMany(check => check switch
     {
-        ReviewChecks.Credit => Barred(),
+        ReviewChecks.Credit => BarredOrUnchecked(),
         _ when lot.Evaluation is null => [],
         ReviewChecks.Duration => TooLong(row),
-        ReviewChecks.Bill => Findings(areSignals: false),
+        ReviewChecks.Bill => Findings(areSignals: false).Concat(WithUnreadFiles()),
         ReviewChecks.Collusion => Findings(areSignals: true),
-        ReviewChecks.Correction => CorrectedBids.Of(tender, lot).Where(bid => bid.Answer != CorrectionAnswer.Accepted).Select(bid => bid.Bidder),
+        ReviewChecks.Correction => CorrectedBids.Of(tender, lot)
+            .Where(bid => bid.Answer != CorrectionAnswer.Accepted).Select(bid => bid.Bidder).Concat(WithUnreadFiles()),
         _ when lot.Evaluation.HidesLastOffers => [],
         ReviewChecks.Ceiling => AboveCeiling(),
         ReviewChecks.LowPrice => LowPrices.InReview(tender, lot).SelectMany(low => low.Bidders),
         _ => [],
     });
 
-    private IEnumerable<PartyId> Barred() =>
+    private IEnumerable<PartyId> WithUnreadFiles() => (lot.Cleared?.Failures ?? []).Select(one => one.Bidder).OfType<PartyId>();
+
+    private IEnumerable<PartyId> BarredOrUnchecked() =>
         from bidder in lot.Credit.IsEmpty ? [] : lot.LiveBids.Select(bid => bid.Bidder)
         let answer = CreditRules.AnswerOf(lot, bidder, ofCommittee: lot.Evaluation is not null)
-        where answer?.BarredAt(TenderLaw.Pack(tender).Kind, answer.At) is not null
+        where answer?.Missing is not null || answer?.BarredAt(TenderLaw.Pack(tender).Kind, answer.At) is not null
         select bidder;
 
     private IEnumerable<PartyId> TooLong(ReviewRow row) =>

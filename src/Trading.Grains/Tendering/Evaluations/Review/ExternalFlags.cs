@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Evaluations;
+
+/// <summary>The bids that records outside the tender call into question. It names bidders only, never the evidence.</summary>
+/// <param name="Deposit">The bidders whose deposit the ledger shows as not valid.</param>
+/// <param name="Collusion">The bidders in a statutory sign of collusion that the member can see.</param>
+public sealed record ExternalFlags(ImmutableArray<PartyId> Deposit, ImmutableArray<PartyId> Collusion)
+{
+    public ReviewMatrix AddTo(ReviewMatrix matrix) => matrix with
+    {
+        Rows = [.. matrix.Rows.Select(row => row with { Flagged = [.. matrix.Bidders.Intersect(Of(row))] })],
+    };
+
+    private IEnumerable<PartyId> Of(ReviewRow row) => row.Flagged
+        .Concat(row.Checks.Contains(ReviewChecks.Deposit) ? Deposit : [])
+        .Concat(row.Checks.Contains(ReviewChecks.Collusion) ? Collusion : []);
+}

@@ -1,0 +1,14 @@
+using Trading.Grains.Records;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+
+namespace Trading.Grains.Tests.Tenders;
+
+internal static class ReplayAssertions
+{
+    /// <summary>Asserts that the verifier refuses the event if an archive holds it next.</summary>
+    public static void ReplayRefuses(this Play play, Refusal expected, TenderEvent recorded) => Assert.Equal(
+        expected.Code,
+        Assert.IsType<Decision<TenderEvent>.Refused>(TenderReplay.Decide(play.State, recorded, recorded.Behind(null!)!)).Refusal.Code);
+}
