@@ -32,6 +32,7 @@ internal static class EvaluationFindings
             .. PartialReevaluation.Findings(lot),
             .. Recorded(tender, lot),
             .. LowPrices.Of(tender, lot),
+            .. OffersBetweenRates.Findings(lot),
             .. FarMarks(pack, lot.Terms!.Evaluation.Marking, marks, AbnormalScores.Decided(evaluation)).Select(one => one.Finding),
             .. CommitteeValues.Findings(tender, lot),
             .. ReasonThresholds.Findings(tender, lot),

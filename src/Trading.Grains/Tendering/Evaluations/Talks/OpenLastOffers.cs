@@ -31,14 +31,20 @@ public sealed record OpenLastOffers(LotId Lot) : CommitteeCommand(Lot)
                join released in act.Lot.Evaluation!.Talks!.Released on supplier equals released.Bidder
                select new LastOffer(supplier, released.Price),
         ];
-        var counted = offers.Where(one => one.Price <= BudgetRules.CeilingOf(act.Tender, act.Lot)).Select(one => one.Bidder);
-        return new LastOffersOpened(act.Id, offers, TalkRules.AreTooFew(act, counted)) { At = act.At, By = act.Actor };
+        var counted = offers.Where(one => one.Price <= BudgetRules.CeilingOf(act.Tender, act.Lot)).ToArray();
+        return new LastOffersOpened(act.Id, offers, TalkRules.AreTooFew(act, counted.Select(one => one.Bidder)))
+        {
+            At = act.At, By = act.Actor, BetweenRates = OffersBetweenRates.Find(act, counted),
+        };
     }
 }
 
 [Title("一并开启最后报价", "Last offers opened together")]
 public sealed record LastOffersOpened(LotId Lot, ImmutableArray<LastOffer> Offers, bool AreTooFew) : TalkEvent(Lot)
 {
+    /// <summary>The valid offers that no permitted rate gives; null if there are none.</summary>
+    public ImmutableArray<LastOffer>? BetweenRates { get; init; }
+
     internal override Talks Evolve(Talks talks) => talks with { Opened = this, AreTooFew = AreTooFew };
 
     internal override TenderCommand Behind(IGrounds grounds) => new OpenLastOffers(Lot);

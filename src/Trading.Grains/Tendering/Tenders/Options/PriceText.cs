@@ -32,5 +32,5 @@ public static class PriceText
 
     /// <summary>A final offer sent through the API is an amount, which may lie between two rates.</summary>
     internal static string Percent(Pricing pricing, Money price) =>
-        (pricing.AmountOf(pricing.RateOf(price)) == price ? "" : "约") + pricing.RateOf(price).ToFixed(pricing.Decimals!.Value);
+        (pricing.HasRateFor(price) ? "" : "约") + pricing.RateOf(price).ToFixed(pricing.Decimals!.Value);
 }

@@ -70,6 +70,9 @@ public sealed record Pricing(PriceForm Form)
         return (Form == PriceForm.PercentOff ? 100 - share : share).HalfUp(Decimals!.Value);
     }
 
+    /// <summary>Whether a rate with the permitted decimals gives exactly this amount.</summary>
+    internal bool HasRateFor(Money amount) => AmountOf(RateOf(amount)) == amount;
+
     /// <summary>Returns the dearest rate whose amount does not exceed the ceiling.</summary>
     public Rational LimitOf(Money ceiling)
     {
