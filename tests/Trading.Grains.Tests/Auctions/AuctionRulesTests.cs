@@ -1,6 +1,7 @@
 using System.Globalization;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Draws;
@@ -191,6 +192,21 @@ public sealed class AuctionRulesTests
 
         IEnumerable<DepositFate> Fates(Auction state) => state.Bidders.Values.Select(bidder => DepositFates.Of(state, bidder, due));
     }
+
+    [Fact]
+    public void A_priority_holder_needs_a_valid_credit_code_from_revision_8()
+    {
+        var code = Bidder(1).Party.Value;
+        var mistyped = ByHost(new AnnounceAuction(Sale with { Priority = [new(code[..^1] + (code[^1] == '0' ? '1' : '0'))] }), Noon);
+
+        Assert.Equal("priority", Nothing.Refused(mistyped with { Law = LawInForce.OfRelease }, AuctionRefusal.AuctionTermsMalformed).Facts["field"]);
+        Assert.IsType<AuctionAnnounced>(Nothing.Event(mistyped with { Law = LawInForce.OfRelease with { Rules = 7 } }));
+        Assert.True(Admitted(Sale with { Priority = [new(code)] }, bidders: 0, LawInForce.OfRelease).State.HasPriority(new(code)));
+    }
+
+    [Fact]
+    public void An_unlisted_auction_firm_is_refused() =>
+        Nothing.Refused(ByHost(new AnnounceAuction(Sale) { IsHostUnlisted = true }, Noon), AuctionRefusal.AuctionFirmUnavailable);
 
     [Fact]
     public void Until_it_is_over_the_room_names_no_bidder()

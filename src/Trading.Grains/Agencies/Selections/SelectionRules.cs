@@ -132,6 +132,9 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     private static Decision<SelectionEvent> Publish(Selection state, Act<SelectionCommand> act, SelectionTerms terms, CentreId? centre) =>
         terms.Fault() is { } field ? SelectionRefusal.SelectionTermsMalformed.With("field", field)
         : terms.Chosen == act.Actor.Party ? SelectionRefusal.SelectionTermsMalformed.With("field", "chosen")
+        // A mistyped code would silently admit the agency that it was meant to exclude.
+        : state.Law.Rules >= 8 && !terms.Recused.All(one => CreditCode.IsValid(one.Value))
+            ? SelectionRefusal.SelectionTermsMalformed.With("field", "recused")
         : CheckEntry(state, terms, act.ReceivedAt) is { } refusal ? refusal
         : new SelectionPublished(terms, centre) { At = act.ReceivedAt, By = act.Actor };
 

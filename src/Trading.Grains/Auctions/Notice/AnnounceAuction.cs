@@ -2,6 +2,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Documents;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
+using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Grains.Auctions;
@@ -31,6 +32,12 @@ public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null
         if ((terms.Fault() ?? (terms.ListingStart < act.ReceivedAt ? "listing_start" : null)) is { } field)
         {
             return AuctionRefusal.AuctionTermsMalformed.With("field", field);
+        }
+
+        // No bidder can register under a mistyped code, so its holder would silently lose the pre-emptive right.
+        if (auction.Law.Rules >= 8 && !terms.Priority.All(holder => CreditCode.IsValid(holder.Value)))
+        {
+            return AuctionRefusal.AuctionTermsMalformed.With("field", "priority");
         }
 
         if (AuctioneerRules.CheckTerms(terms) is { } unfit)

@@ -24,6 +24,7 @@ public sealed record LawInForce(WorkingCalendar Calendar, int Rules)
     /// 7: awards, contracts and deposits follow one state machine after the evaluation.
     /// 8: published scores carry no seat numbers, and a new centre countersigns the cover of an absence. A filed report can be corrected
     /// until its first signature, and a correction records whether it changed the order.
+    /// Priority holders and recused agencies need valid credit codes, and final offers between two permitted rates are reported.
     /// </summary>
     public const int CurrentRules = 8;
 

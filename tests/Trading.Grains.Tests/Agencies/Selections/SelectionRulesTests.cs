@@ -257,6 +257,15 @@ public sealed class SelectionRulesTests
         SelectionRules.Decide(Nothing.State, By(2, new PublishSelection(TermsOf(SelectionMode.CreditChoice) with { ShortList = count }))));
 
     [Fact]
+    public void A_recused_agency_needs_a_valid_credit_code_from_revision_8()
+    {
+        var mistyped = By(2, new PublishSelection(ByLot with { Recused = [new(Cast.Bidders[0].Party.Value[..^1] + "Z")] }));
+
+        Assert.Equal("recused", Nothing.Refused(mistyped, SelectionRefusal.SelectionTermsMalformed).Facts["field"]);
+        Assert.NotNull(Nothing.Done(mistyped with { Law = LawInForce.OfRelease with { Rules = 7 } }).State.Terms);
+    }
+
+    [Fact]
     public void Each_does_its_own_part()
     {
         var published = Nothing.Done(By(2, new PublishSelection(Lowest)));
