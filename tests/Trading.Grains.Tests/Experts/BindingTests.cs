@@ -38,6 +38,7 @@ public sealed class BindingTests
         entered.Refused(Act(Person, Bind()), ExpertRefusal.InvitationOver);
 
         var invited = entered.Done(Reception(Invite()));
+        invited.Refused(Act(Person, Bind() with { IsCompany = true }), ExpertRefusal.PersonNeeded);
         invited.Refused(Act(Person, Bind("测试专家2")), ExpertRefusal.InvitationOfOther);
         invited.Refused(Act(Person, Bind(), Until), ExpertRefusal.InvitationOver);
         invited.Refused(Act(Person with { Party = Expert(2).Party }, Bind()), ExpertRefusal.ExpertTwice);

@@ -346,6 +346,18 @@ public sealed class FrameworkRulesTests
     }
 
     [Fact]
+    public void A_suspended_or_used_tender_admits_nobody()
+    {
+        var (nothing, begin) = (Story.Nothing("F-T1"), Begin(Closed, Three));
+        var (reduced, supplement) = (Direct.Remove(A.Party), new SupplementFramework(Printer, "供货不及", Shortlist("T2", Later, (D.Party, 970))));
+
+        nothing.Refused(ByOrganiser(begin with { IsTenderSuspended = true }), FrameworkHeld);
+        nothing.Refused(ByOrganiser(begin with { IsTenderUsed = true }), FrameworkBegunAlready);
+        reduced.Refused(ByOrganiser(supplement with { IsTenderSuspended = true }, Later), FrameworkHeld);
+        Assert.IsType<FrameworkSupplemented>(reduced.Event(ByOrganiser(supplement, Later)));
+    }
+
+    [Fact]
     public void Every_event_is_pinned_has_a_title_and_is_taken_in_every_state()
     {
         var events = Whole.Events.AddRange(Awarded.Events);

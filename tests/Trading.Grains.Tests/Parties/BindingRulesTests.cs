@@ -76,6 +76,10 @@ public sealed class BindingRulesTests
         Assert.False(PartyView.Of(OtherRegistered.State)!.With(PartyView.Of(Bound.Done(By(Company.Actor, Register)).State)!).IsPerson(Codeless.Id));
 
     [Fact]
+    public void A_certificate_that_another_party_holds_is_not_bound() =>
+        Unknown.Refused(By(Reception, Bind with { IsHeldElsewhere = true }), PartyRefusal.BindingConflict);
+
+    [Fact]
     public void One_key_signs_and_encrypts_only_under_a_certificate_that_allows_both()
     {
         var register = Company.Register(Company.Statement() with { Encrypt = [Company.Signing.Id] });

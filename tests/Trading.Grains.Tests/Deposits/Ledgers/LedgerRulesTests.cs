@@ -211,6 +211,29 @@ public sealed class LedgerRulesTests
     }
 
     [Fact]
+    public void A_payment_that_is_contested_or_needed_again_is_not_refunded()
+    {
+        var held = Open.Paid("1", "2026-11-16 10:00:00", 200_000, A);
+        var prepared = held.Done(By(First, Refund("1") with { Contested = [new("2", "T-2")] }));
+        var release = new ReleaseRefunds(1) { Contested = [new("2", "T-2")], Bidders = [new(A, false, true, null), new(B, true, true, null)] };
+
+        held.Refused(By(First, Refund("1") with { Contested = [new("1", "T-2")] }), LedgerRefusal.PaymentBookedTwice);
+        prepared.Refused(By(Second, release with { Contested = [new("1", "T-2")] }), LedgerRefusal.PaymentBookedTwice);
+        prepared.Refused(By(Second, release with { Bidders = [new(A, true, true, null)] }), LedgerRefusal.DepositIsNeeded);
+        Assert.IsType<RefundsReleased>(prepared.Event(By(Second, release)));
+    }
+
+    [Fact]
+    public void A_ledger_needs_a_deposit_and_keeps_a_shared_account_that_has_a_statement()
+    {
+        var open = (OpenLedger)Open.Acts[0].Act.Command with { Needed = Needed, HasSharedStatement = true };
+
+        Open.Refused(By(First, open with { Needed = Money.Zero }), LedgerRefusal.LotAsksNoDeposit);
+        Open.Refused(By(First, open with { Account = Own with { Number = "2100159999" } }), LedgerRefusal.LedgerInUse);
+        Assert.Equal(Own, Open.Done(By(First, open)).State.Account);
+    }
+
+    [Fact]
     public void Every_event_ever_written_is_still_read_and_has_a_name()
     {
         var tenderee = Cast.Tenderee.As(Role.Tenderee);

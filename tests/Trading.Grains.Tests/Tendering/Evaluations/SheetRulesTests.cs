@@ -142,6 +142,15 @@ public sealed class SheetRulesTests
             mark => mark is { Expert: "5", Item: "plan" } && mark.Mark == 19);
     }
 
+    [Fact]
+    public void A_sheet_is_refused_while_a_blind_file_cannot_be_shown()
+    {
+        var sheet = Committee.Commit(Committee.Scoring, 0) with { Unread = new(2, 3, "plan") };
+        var refusal = Assert.IsType<Decision<TenderEvent>.Refused>(Committee.Scoring.Decide(Committee.M(0), sheet)).Refusal;
+
+        Assert.Equal(("PaperUnread", "2", "3", "plan"), (refusal.Code, refusal.Facts["bid"], refusal.Facts["paper"], refusal.Facts["item"]));
+    }
+
     /// <summary>The documents give the team's item to the machine: up to 200 days 10, up to 300 days 6, else 0.</summary>
     [Fact]
     public void Objective_items_are_marked_by_the_machine_alike_for_all()

@@ -3,7 +3,9 @@ using Trading.Grains.Law;
 using Trading.Grains.Plans;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Grains.Tests.AwardModel;
 using Trading.Grains.Tests.Support;
+using Trading.Grains.Tests.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
 
 namespace Trading.Grains.Tests.Plans;
@@ -55,6 +57,24 @@ public sealed class PlanRulesTests
             Decide(_published, new PublishPlan(_content)),
             Decide(_published, new WithdrawPlan("项目取消"), Cast.Stranger),
         }.Select(one => Assert.IsType<Decision<PlanEvent>.Refused>(one).Refusal.Code));
+
+    [Fact]
+    public void The_rules_and_replay_refuse_a_link_that_the_plan_does_not_support()
+    {
+        var (play, link) = (Lists.Registered("works/2026").At(Terms.Published), _link with { PublishedOn = new DateOnly(2026, 1, 5) });
+        var notice = Terms.Publish(Terms.Documents with { Plan = link, Lots = [Options.Works] });
+        var plan = new PlanFacts(Cast.TendereeCode, link.PublishedOn, PlanKind.Works);
+        var recorded = Assert.IsType<TenderPublished>(Assert.Single(play.Then(Stages.Host, notice with { LinkedPlan = plan })));
+
+        Assert.Equal(plan, recorded.LinkedPlan);
+        ModelArchives.Replay(play.State, [recorded]);
+        ModelArchives.Replay(play.State, [recorded with { LinkedPlan = null }]);
+        foreach (var other in new[] { new PlanFacts(), plan with { Tenderee = Cast.AgencyCode }, plan with { PublishedOn = new(2026, 3, 1) } })
+        {
+            play.Refuses(TermsRefusal.PlanUnknown, Stages.Host, notice with { LinkedPlan = other });
+            play.ReplayRefuses(TermsRefusal.PlanUnknown, recorded with { LinkedPlan = other });
+        }
+    }
 
     [Fact]
     public void Stored_events_are_read_and_written_unchanged()

@@ -277,6 +277,19 @@ public sealed class BiddingRulesTests
     }
 
     [Fact]
+    public void A_lot_limited_to_former_bidders_refuses_others_also_in_replay()
+    {
+        var first = Stages.Published.When(Stages.B(0), Bids.Submit(Cast.Bidders[0]) with { HadValidBid = true });
+        var second = first.When(Stages.B(0), Bids.Submit(Cast.Bidders[0], 2, replaces: true) with { HadValidBid = true });
+        var (submitted, replaced) = ((BidSubmitted)first.Events[^1], (BidReplaced)second.Events[^1]);
+
+        Assert.Equal((true, true), (submitted.HadValidBid, replaced.HadValidBid));
+        first.Refuses(TenderRefusal.NotInvited, Stages.B(1), Bids.Submit(Cast.Bidders[1]) with { HadValidBid = false });
+        Stages.Published.ReplayRefuses(TenderRefusal.NotInvited, submitted with { HadValidBid = false });
+        first.ReplayRefuses(TenderRefusal.NotInvited, replaced with { HadValidBid = false });
+    }
+
+    [Fact]
     public void The_live_set_is_signed_by_custodians_each_once_and_word_for_word()
     {
         var custodian = Cast.Custodians[0];

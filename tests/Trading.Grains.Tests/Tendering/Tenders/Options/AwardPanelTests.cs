@@ -134,6 +134,16 @@ public sealed class AwardPanelTests
     }
 
     [Fact]
+    public void Members_are_the_tenderees_staff_under_their_registered_names()
+    {
+        var (due, form) = (AfterPublicity(_published), Voting.Form(Lists.LotOf(_published)));
+        var renamed = form with { Members = [.. form.Members.Select(one => one with { Name = "别名" })], Staff = form.Members };
+
+        due.Refuses(TermsRefusal.PanelMalformed, Lists.Tenderee, form with { Staff = form.Members[1..] });
+        Assert.Equal(form.Members, Lists.LotOf(due.When(Lists.Tenderee, renamed)).Award.Panel!.Seats.Select(seat => seat.Member));
+    }
+
+    [Fact]
     public void The_result_and_the_report_name_a_candidate_that_won_an_earlier_lot()
     {
         var opened = Opened(
