@@ -101,6 +101,12 @@ internal static class WarningMeasures
         ["confirmation_waiting_minutes"] = facts => facts.Lot.Stage == LotStage.Opened
             ? Minutes(facts, facts.Opening?.Verdicts?.At) : null,
         ["few_opened"] = FewOpened,
+        ["notice_gaps"] = facts => IsFirst(facts) && HasContentRules(facts) && facts.Notice is { } notice && facts.Now < notice.Schedule.Deadline
+            && facts.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding)
+            ? new Measure(NoticeGaps.Of(facts.Tender, notice.Documents).Count(), notice.Schedule.Issued) : null,
+        ["result_gaps"] = facts => HasContentRules(facts)
+            && facts.Lot is { Stage: LotStage.CandidatesPublished or LotStage.Awarded, Award.Published: { } published }
+            ? new Measure(NoticeGaps.Of(facts.Tender, facts.Lot, published).Count(), published.At) : null,
         ["publicity_late"] = facts => facts.Lot.Award.Published is { IsLate: true } published ? new Measure(1, published.At) : null,
         ["award_days"] = facts => facts.Lot is { Stage: LotStage.CandidatesPublished, Award.Published.Until: var until } && facts.Now >= until
             ? new Measure(Days(facts.Now - until), until) : null,
@@ -272,6 +278,9 @@ internal static class WarningMeasures
             ? new Measure(Days((TenderLaw.AnswerDue(facts.Tender, lot, waiting.Min())?.At ?? waiting.Min()) - facts.Now), waiting.Min())
             : null;
     }
+
+    /// <summary>Excludes tenders that have been idle since an earlier revision, so that an upgrade raises no alerts.</summary>
+    private static bool HasContentRules(Facts facts) => facts.Tender.NotedLaw?.Rules >= 8 && TenderLaw.IsKnown(facts.Tender);
 
     private static bool IsFirst(Facts facts) => facts.Tender.LotsInOrder.First().Id == facts.Lot.Id;
 

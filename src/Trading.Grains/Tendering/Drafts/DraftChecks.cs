@@ -141,6 +141,16 @@ public static class DraftChecks
             : tender.Notice is not { } notice ? TenderRefusal.NotPublished
             : now >= notice.Schedule.Deadline ? TenderRefusal.DeadlinePassed
             : NoticeRules.CheckChange(tender, notice, content.Documents, schedule, content.Explanation, now);
+        if (NoticeGaps.Check(tender, content.Documents) is { } gap)
+        {
+            // Reported beside any other refusal, because submitting a draft ignores PolicyMalformed.
+            yield return new DraftCheck(gap.Code, [gap.Facts["field"]], CheckOutcome.Open, gap.Chinese, gap.English, gap.Article);
+            if (refusal is null)
+            {
+                yield break;
+            }
+        }
+
         // DraftOptionChecks reports these two.
         if (refusal?.Code == nameof(TermsRefusal.TermNotAllowed)
             || (refusal is null && content.Documents.Plan?.Check(TenderLaw.Pack(tender), now) is not null))

@@ -29,6 +29,9 @@ public abstract record DraftCommand
 
         /// <summary>Put in by the platform: those of that tender's custodians who still hold their role and keys; null for a first tender.</summary>
         public ImmutableArray<DraftCustodian>? FormerCustodians { get; init; }
+
+        /// <summary>Whether the tender's notices and results must have their statutory content. The pages set it.</summary>
+        public bool? RequiresCompleteNotices { get; init; }
     }
 
     /// <summary>新建澄清修改 of a published tender.</summary>

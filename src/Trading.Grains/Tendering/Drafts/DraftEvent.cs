@@ -35,7 +35,11 @@ public abstract record DraftEvent
     public sealed record DraftStarted(
         DraftKind Kind, PartyId Tenderee, PartyId? Agency, string? Template, string RulePack, TenderId? Tender, DraftBasis? Basis,
         ImmutableSortedDictionary<string, string> Fields, ImmutableArray<DraftFile> Files, CentreId? Centre = null,
-        FollowedLot? Follows = null) : DraftEvent;
+        FollowedLot? Follows = null) : DraftEvent
+    {
+        /// <inheritdoc cref="DraftCommand.StartDraft.RequiresCompleteNotices"/>
+        public bool? RequiresCompleteNotices { get; init; }
+    }
 
     /// <summary>填写.</summary>
     [Visible(Visibility.Restricted)]

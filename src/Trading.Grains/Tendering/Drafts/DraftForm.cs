@@ -77,6 +77,7 @@ public static class DraftForm
                 Authority = AuthorityOf(reader),
                 IsGenerated = reader.Raw("generated").Length > 0 && reader.Choice("generated", ("yes", true), ("no", false)) ? true : null,
                 Particulars = DraftNotice.Read(reader),
+            RequiresCompleteNotices = started.RequiresCompleteNotices ?? basis?.Documents.RequiresCompleteNotices,
                 CustodyWaitMinutes = reader.Raw("custody_wait").Length == 0 ? null
                     : reader.Number("custody_wait", CustodyGapRules.LeastMinutes, CustodyGapRules.MostMinutes),
             };

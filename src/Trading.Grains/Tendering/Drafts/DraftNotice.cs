@@ -42,27 +42,32 @@ internal static class DraftNotice
         return Fields.Zip(values).Where(one => one.Second is not null).Select(one => (one.First, one.Second!));
     }
 
-    /// <summary>A note that names the empty fields, and no refusal: programs that do not know them go on. The page asks for them before it hands in.</summary>
+    public static string ArticleOf(bool isProcurement) =>
+        isProcurement ? "政府采购货物和服务招标投标管理办法 第十三条" : "招标公告和公示信息发布管理办法 第五条";
+
+    /// <summary>Returns the mandatory fields that are empty or hold a placeholder. Replay depends on it (<see cref="NoticeGaps"/>).</summary>
+    /// <param name="isOnsite">Whether to include the fields that the on-site regulation adds.</param>
+    public static IEnumerable<string> Missing(IReadOnlyDictionary<string, string> fields, bool hasAgency, bool isProcurement, bool isOnsite) =>
+        from field in Fields.Append("authority")
+        where hasAgency || !IsOfAgency(field)
+        // In procurement the needs and the budget stand in their place.
+        where !isProcurement || field is not ("size" or "funding" or "site")
+        // Not every project is an investment in fixed assets.
+        where field is not CodeField
+        where field is not ("period" or "agency_leader") || (!isProcurement && isOnsite)
+        where string.IsNullOrWhiteSpace(fields.GetValueOrDefault(field)) || IsPlaceholder(fields, field)
+        select field;
+
+    /// <summary>Returns a note that names all missing fields.</summary>
     public static DraftCheck Check(IReadOnlyDictionary<string, string> fields, bool hasAgency, bool isProcurement, DateTimeOffset now)
     {
-        ImmutableArray<string> empty =
-        [
-            .. from field in Fields.Append("authority")
-               where hasAgency || !IsOfAgency(field)
-               // In procurement the needs and the budget stand in their place.
-               where !isProcurement || field is not ("size" or "funding" or "site")
-               // Not every project is an investment in fixed assets.
-               where field is not CodeField
-               where field is not ("period" or "agency_leader") || (!isProcurement && FindingPack.Current.HoldsAt(now))
-               where string.IsNullOrWhiteSpace(fields.GetValueOrDefault(field)) || IsPlaceholder(fields, field)
-               select field,
-        ];
+        ImmutableArray<string> empty = [.. Missing(fields, hasAgency, isProcurement, FindingPack.Current.HoldsAt(now))];
         return new DraftCheck(
             "notice", empty, empty.IsEmpty ? CheckOutcome.Passed : CheckOutcome.Note,
             empty.IsEmpty ? "公告载明了项目概况、资格要求、联系方式和受理投诉的部门。" : "公告应当载明项目概况、资格要求、联系方式和受理投诉的部门，还没有填全。",
             empty.IsEmpty ? "The notice states the scope, bidder qualifications, contacts and where to complain."
                 : "The notice must state the scope, bidder qualifications, contacts and where to complain. Some of these are missing.",
-            isProcurement ? "政府采购货物和服务招标投标管理办法 第十三条" : "招标公告和公示信息发布管理办法 第五条");
+            ArticleOf(isProcurement));
     }
 
     /// <summary>A note for each project code that cannot be right; published so, it is reminded of.</summary>

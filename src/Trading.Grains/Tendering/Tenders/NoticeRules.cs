@@ -28,6 +28,7 @@ internal static class NoticeRules
         NoticeTerms.CheckTerms(tender, documents, at)
         ?? FairReview.Check(documents, at)
         ?? (NoticeTerms.HasParts(notice.Policy, documents) ? null : TenderRefusal.TermsMalformed.With("field", "is_blind"))
+        ?? CheckSafeguards(notice.Documents, documents)
         ?? (string.IsNullOrWhiteSpace(explanation) ? TenderRefusal.TermsMalformed.With("field", "explanation") : null)
         ?? NoticeTerms.CheckSchedule(schedule, at)
         ?? (schedule.SaleFrom != notice.Schedule.SaleFrom ? TenderRefusal.ScheduleMalformed.With("field", "sale_from") : null)
@@ -38,6 +39,15 @@ internal static class NoticeRules
             : schedule.Deadline < notice.Schedule.Deadline || schedule.SaleTo < notice.Schedule.SaleTo
             ? TenderRefusal.DeadlineAdvanced
             : null);
+
+    /// <summary>An amendment may add a term that makes the rules stricter, but cannot remove one.</summary>
+    private static Refusal? CheckSafeguards(TenderDocuments published, TenderDocuments amended) =>
+        published.RequiresCompleteNotices == true && amended.RequiresCompleteNotices != true
+            ? TenderRefusal.TermsMalformed.With("field", "requires_complete_notices")
+            : (from before in published.Lots
+               join after in amended.Lots on before.Lot equals after.Lot
+               where before.RequiresReviewMatrix == true && after.RequiresReviewMatrix != true
+               select TenderRefusal.TermsMalformed.With("lot", after.Lot).With("field", "requires_review_matrix")).FirstOrDefault();
 
     /// <summary>
     /// The preparation runs from the first offer, and a deadline that only moves away keeps it. Where the last one passed in a stop, bidders have the

@@ -326,6 +326,9 @@ public static class TenderRefusal
     public static readonly Refusal CandidateDetailsMalformed = Is(
         "Give details only for the candidates of a works tender: each candidate once, each value one line of up to 200 characters.",
         "只为工程招标的中标候选人填写公示内容：每名候选人一次，每项一行，不超过 200 字。", CandidateDetails.Article);
+    public static readonly Refusal NoticeIncomplete = Is(
+        "The notice lacks statutory content, or its telephone number is a placeholder.",
+        "公告或者公示缺少应当载明的内容，或者联系电话无效。", "招标公告和公示信息发布管理办法 第五条、第六条");
     public static readonly Refusal PublicityTooLate = Is(
         "The public notice period begins later than the law allows after the report.", "公示开始晚于法定期限。", "招标投标法实施条例 第五十四条");
     public static readonly Refusal PublicityTooShort = Is(

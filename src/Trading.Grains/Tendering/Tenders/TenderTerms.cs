@@ -62,6 +62,9 @@ public sealed record TenderDocuments(ImmutableArray<PublishedFile> Files, Immuta
 
     /// <summary>Scope, funding, qualifications and contacts as the notice words them; null where it says none of them.</summary>
     public NoticeParticulars? Particulars { get; init; }
+
+    /// <summary>Whether a notice or result without its statutory content is refused; null if the supervisor is only warned.</summary>
+    public bool? RequiresCompleteNotices { get; init; }
 }
 
 /// <summary>行政监督部门, in procurement 财政部门.</summary>

@@ -36,7 +36,7 @@ if (form !== null) {
       const centre = centres?.value ?? '';
       const { copies: tender, tenderee } = chosen();
       await act(`/api/drafts/${id}/acts/start_draft`, {
-        ...parties, template: template.value, ...(centre === '' ? {} : { centre }),
+        ...parties, template: template.value, requires_complete_notices: true, ...(centre === '' ? {} : { centre }),
         ...(tender === undefined ? {} : { copies: { tender, is_whole: tenderee === parties.tenderee } }),
       }, role);
       window.location.href = `/drafts/${id}`;

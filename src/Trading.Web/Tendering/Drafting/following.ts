@@ -8,7 +8,8 @@ export async function startFollowing(card: HTMLElement, template: string): Promi
   const { tender = '', lot = '', role = '', tenderee = '', agency = '', centre = '' } = card.dataset;
   const id = hex(draw(systemEntropy, 8));
   await act(`/api/drafts/${id}/acts/start_draft`, {
-    tenderee, template, follows: { tender, lot }, ...(agency === '' ? {} : { agency }), ...(centre === '' ? {} : { centre }),
+    tenderee, template, follows: { tender, lot }, requires_complete_notices: true,
+    ...(agency === '' ? {} : { agency }), ...(centre === '' ? {} : { centre }),
   }, role);
   window.location.href = `/drafts/${id}`;
   // The page is left: the card stays busy until then.

@@ -1,4 +1,5 @@
 using Trading.Grains.Drafts;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using static Trading.Grains.Tests.Drafts.DraftScene;
 
@@ -87,6 +88,23 @@ public sealed class DraftNoticeTests
         var documents = content.Documents with { Particulars = new NoticeParticulars(scope, Tenderee: new NoticeContact(Phone: phone)) };
         Assert.Null(NoticeTerms.CheckTerms(tender, content.Documents, Now));
         Assert.Equal(field, NoticeTerms.CheckTerms(tender, documents, Now)?.Facts["field"]);
+    }
+
+    [Fact]
+    public void A_draft_that_requires_complete_notices_is_submitted_only_complete_and_amendments_keep_the_term()
+    {
+        var start = new DraftCommand.StartDraft(Tenderee.Id, Agency.Id, "works-comprehensive") { RequiresCompleteNotices = true };
+        var draft = Filled.Acts.Skip(1).Aggregate(Nothing.Done(Act(Tenderee, start)), (story, one) => story.Done(one.Act));
+        Act<DraftCommand> Submit() => Act(Tenderee, new DraftCommand.HandInDraft(draft.State.Revision));
+
+        Assert.Equal("scope", draft.Refused(Submit(), DraftRefusal.DraftIncomplete).Facts["field"]);
+
+        draft = draft.Done(Act(Tenderee, Change([.. DraftNotice.Fields.Append("authority").Select(field => (field, "000-00000001"))])));
+        var content = DraftForm.Read(draft.Done(Submit()).State);
+        var basis = new DraftBasis(content.Registration, content.Documents, Signed.State.Signed!.Schedule);
+        var amendment = Nothing.Done(Act(Tenderee, new DraftCommand.StartAmendment(Number, basis)));
+
+        Assert.True(DraftForm.Read(amendment.State).Documents.RequiresCompleteNotices);
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public sealed record AwardLot(
             ?? (renewal is null ? null
                 : renewal.NotBefore is null ? ClockRefusal.Beyond(renewal)
                 : Notice?.Fault() is { } field ? TenderRefusal.NameMissing.With("field", field)
-                : null);
+                : NoticeGaps.Check(act, Notice));
         return refusal is not null ? refusal : new LotAwarded(
             act.Id, new PartyId(read.Record.Winner), ranked!.Bid.Price, Statement, Certificate, Committee, Credit)
             {

@@ -51,11 +51,15 @@ public sealed record PublishCandidates(
                 ?? AwardRules.CheckNames(pack, NamesNotice.Result, Committee)
                 ?? (Notice?.Fault() is { } field ? TenderRefusal.NameMissing.With("field", field) : null);
         refusal ??= AwardLifecycle.Check(act, AwardStep.Publish);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
 
         // A public archive withholds the evaluation, and its replay starts from the published result.
         var result = act.Tender.Law.Rules >= 8 && act.Lot.Evaluation is not null
             ? AnonymousResult.Of(act.Lot, completed.Result) : completed.Result;
-        return refusal is not null ? refusal : WinnerDetermined.Of(act, new CandidatesPublished(
+        var published = new CandidatesPublished(
             act.Id, result, TieRules.CandidatesOf(act.Tender, act.Lot, completed.Result, Ties), Until, Committee, Ties, determined, Notice)
             {
                 IsLate = isLate ? true : null,
@@ -63,7 +67,8 @@ public sealed record PublishCandidates(
                 At = act.At,
                 By = act.Actor,
                 Details = Details,
-            });
+            };
+        return NoticeGaps.Check(act, published) is { } gap ? gap : WinnerDetermined.Of(act, published);
     }
 }
 

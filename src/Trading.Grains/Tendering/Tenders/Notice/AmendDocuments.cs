@@ -38,7 +38,8 @@ public sealed record AmendDocuments(
                 : Statements.Differs(
                     ("schedule.tender", schedule.Tender == tender.Id.Value),
                     ("schedule.documents", schedule.Documents == documents)))
-            ?? NoticeRules.CheckChange(tender, notice, Documents, schedule!, Explanation, act.ReceivedAt);
+            ?? NoticeRules.CheckChange(tender, notice, Documents, schedule!, Explanation, act.ReceivedAt)
+            ?? NoticeGaps.Check(tender, Documents);
         return refusal is not null ? refusal : new DocumentsAmended(
             Documents, documents, Schedule!, Explanation, Certificates,
             TenderLaw.Deadlines(tender, act.ReceivedAt, schedule!), AsRead)

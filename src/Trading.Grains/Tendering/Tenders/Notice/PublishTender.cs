@@ -48,7 +48,8 @@ public sealed record PublishTender(
                     ("schedule.documents", schedule.Documents == documents)))
             ?? NoticeRules.CheckNotice(tender, Documents, policy!, schedule!, act.ReceivedAt)
             ?? InvitationRules.CheckNotice(tender)
-            ?? Documents.Plan?.Check(TenderLaw.Pack(tender), act.ReceivedAt);
+            ?? Documents.Plan?.Check(TenderLaw.Pack(tender), act.ReceivedAt)
+            ?? NoticeGaps.Check(tender, Documents);
         return refusal is not null ? refusal : new TenderPublished(
             Documents, documents, Policy!, Schedule!, Certificates,
             TenderLaw.Deadlines(tender, act.ReceivedAt, schedule!), AsRead)

@@ -1,0 +1,53 @@
+using Trading.Grains.Drafts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Tenders;
+
+/// <summary>
+/// Finds the statutory content that a notice or a result lacks. A gap is refused under
+/// <see cref="TenderDocuments.RequiresCompleteNotices"/>; otherwise the supervisor is warned.
+/// </summary>
+internal static class NoticeGaps
+{
+    private const string ResultArticle = "政府采购货物和服务招标投标管理办法 第六十九条";
+
+    /// <summary>Returns the missing parts by the names of their draft fields.</summary>
+    public static IEnumerable<string> Of(Tender tender, TenderDocuments documents)
+    {
+        var fields = DraftNotice.Write(documents.Particulars).Append(("authority", documents.Authority?.Name ?? "")).ToDictionary();
+
+        // The on-site regulation's fields depend on the date, and a registered draft could no longer add them.
+        return DraftNotice.Missing(fields, tender.Registration!.Agency is not null, TenderLaw.Pack(tender).IsProcurement, isOnsite: false)
+            .Concat(documents.Files.IsEmpty ? ["files"] : []);
+    }
+
+    /// <summary>Returns the missing parts by their names in <see cref="PublishCandidates"/>.</summary>
+    public static IEnumerable<string> Of(Tender tender, Lot lot, CandidatesPublished result) =>
+        TenderLaw.Pack(tender).HasClock(RuleIds.Determination) ? Of(tender, result.Notice)
+        : TenderLaw.Pack(tender).IsProcurement ? []
+        : from party in result.Candidates
+          let read = lot.Opening?.Verdicts?.VerdictOf(party)?.OpeningList is { } list
+              ? OpeningListForm.ReadOut(lot.Terms!.OpeningList, list) : []
+          from row in CandidateDetails.RowsOf(party, read.RemoveAll(field => field.Value.Length == 0), result.Details)
+          where row.Value.Length == 0
+          select $"details.{party}.{row.Name}";
+
+    public static Refusal? Check(Tender tender, TenderDocuments documents) =>
+        Refuse(documents, Of(tender, documents), DraftNotice.ArticleOf(TenderLaw.Pack(tender).IsProcurement));
+
+    public static Refusal? Check(LotAct act, CandidatesPublished result) => Refuse(
+        act.Notice.Documents, Of(act.Tender, act.Lot, result),
+        TenderLaw.Pack(act.Tender).IsProcurement ? MethodPlan.Of(act.Tender).Cite(ResultArticle) : CandidateDetails.Article);
+
+    /// <summary>Checks the new result notice for a successor.</summary>
+    public static Refusal? Check(LotAct act, ResultNotice? notice) => Refuse(act.Notice.Documents, Of(act.Tender, notice), ResultArticle);
+
+    private static IEnumerable<string> Of(Tender tender, ResultNotice? notice) =>
+        notice is null ? ["notice"] : tender.Registration!.Agency is not null && notice.Agency is null ? ["notice.agency"] : [];
+
+    private static Refusal? Refuse(TenderDocuments documents, IEnumerable<string> gaps, string article) =>
+        documents.RequiresCompleteNotices == true && gaps.FirstOrDefault() is { } field
+            ? (TenderRefusal.NoticeIncomplete with { Article = article }).With("field", field)
+            : null;
+}
