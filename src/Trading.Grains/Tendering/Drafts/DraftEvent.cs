@@ -39,6 +39,9 @@ public abstract record DraftEvent
     {
         /// <inheritdoc cref="DraftCommand.StartDraft.RequiresCompleteNotices"/>
         public bool? RequiresCompleteNotices { get; init; }
+
+        /// <summary>True for a new notice; null in drafts of earlier releases, whose documents may already be signed.</summary>
+        public bool? RequiresReviewMatrix { get; init; }
     }
 
     /// <summary>填写.</summary>

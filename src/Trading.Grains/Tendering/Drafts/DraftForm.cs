@@ -70,7 +70,8 @@ public static class DraftForm
         var documents = new TenderDocuments(
             [.. draft.Files.Select(file => new PublishedFile(file.Name, file.Digest, file.Size, file.MediaType))],
             [
-                .. lots.Select(lot => DraftTerms.Read(reader, lot, basis?.Documents.Lots.FirstOrDefault(terms => terms.Lot == lot)))
+                .. lots.Select(lot => DraftTerms.Read(
+                        reader, lot, basis?.Documents.Lots.FirstOrDefault(terms => terms.Lot == lot), started.RequiresReviewMatrix))
                     .Select(terms => DraftClearing.WithColumns(terms, draft.ConfirmedColumns)),
             ])
             {

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Trading.Grains.Drafts;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -105,6 +106,16 @@ public sealed class DraftNoticeTests
         var amendment = Nothing.Done(Act(Tenderee, new DraftCommand.StartAmendment(Number, basis)));
 
         Assert.True(DraftForm.Read(amendment.State).Documents.RequiresCompleteNotices);
+    }
+
+    [Fact]
+    public void A_draft_of_an_earlier_release_gains_no_term_that_would_change_its_signed_digest()
+    {
+        var draft = Started.State;
+        var stored = draft with { Started = draft.Started! with { RequiresReviewMatrix = null } };
+
+        Assert.True(DraftForm.Read(draft).Documents.Lots[0].RequiresReviewMatrix);
+        Assert.DoesNotContain("requires_", JsonSerializer.Serialize(DraftForm.Read(stored).Documents, GrainJson.Options), StringComparison.Ordinal);
     }
 
     [Fact]
