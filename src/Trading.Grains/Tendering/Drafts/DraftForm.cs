@@ -70,13 +70,15 @@ public static class DraftForm
         var documents = new TenderDocuments(
             [.. draft.Files.Select(file => new PublishedFile(file.Name, file.Digest, file.Size, file.MediaType))],
             [
-                .. lots.Select(lot => DraftTerms.Read(reader, lot, basis?.Documents.Lots.FirstOrDefault(terms => terms.Lot == lot)))
+                .. lots.Select(lot => DraftTerms.Read(
+                        reader, lot, basis?.Documents.Lots.FirstOrDefault(terms => terms.Lot == lot), started.RequiresReviewMatrix))
                     .Select(terms => DraftClearing.WithColumns(terms, draft.ConfirmedColumns)),
             ])
             {
                 Authority = AuthorityOf(reader),
                 IsGenerated = reader.Raw("generated").Length > 0 && reader.Choice("generated", ("yes", true), ("no", false)) ? true : null,
                 Particulars = DraftNotice.Read(reader),
+            RequiresCompleteNotices = started.RequiresCompleteNotices ?? basis?.Documents.RequiresCompleteNotices,
                 CustodyWaitMinutes = reader.Raw("custody_wait").Length == 0 ? null
                     : reader.Number("custody_wait", CustodyGapRules.LeastMinutes, CustodyGapRules.MostMinutes),
             };
