@@ -9,7 +9,7 @@ using Trading.Grains.Shell;
 namespace Trading.Application.Tendering.Evaluations;
 
 /// <summary>Reads a member's <see cref="ExternalFlags"/> for the page, the API and the rules.</summary>
-public sealed class ReviewFlagReader(IGrainFactory grains)
+public sealed class ReviewFlagReader(IGrainFactory grains, ICards cards)
 {
     /// <summary>Completes the room's matrix for display. The index may lag, because signing reads the flags again.</summary>
     public async Task<EvaluationView> AddTo(TenderId tender, EvaluationView room, IOpenedLots lots) =>
@@ -25,7 +25,7 @@ public sealed class ReviewFlagReader(IGrainFactory grains)
         var withClues = new List<CheckedSign>();
         foreach (var sign in signs)
         {
-            withClues.Add(new(sign, await grains.GetGrain<ICardGrain>(sign.Card.Value).Read()));
+            withClues.Add(new(sign, await cards.Find(sign.Card, CancellationToken.None)));
         }
 
         var suspected = CommitteeHints.SignsIn(room, Role.Expert, withClues).SelectMany(shown => shown.Sign.Sign.Bidders);

@@ -29,7 +29,7 @@ internal sealed class BeginOpeningHandler(
         await readiness.CheckOpening(context.Tender, request.Lot, context.Actor, request.AcceptDamage == true, cancellation);
         await AwaitLog(context.Key, cancellation);
         var session = await openings.Begin(context.Tender, request.Lot, attestation, supervisor, clock.GetUtcNow(), cancellation);
-        return new BeginOpening(request.Lot, session, await NewBlindKeys(context, request.Lot));
+        return new BeginOpening(request.Lot, session, await NewBlindKeys(context, request.Lot)) { AcceptDamage = request.AcceptDamage };
     }
 
     /// <summary>Returns keys only at the first opening of a lot that is scored blind, item by item.</summary>

@@ -15,6 +15,9 @@ namespace Trading.Grains.Tenders;
 [By(Role.Organisation, Role.Agency), During(LotStage.Closed, LotStage.Evaluating)]
 public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys? BlindKeys = null) : LotCommand(Lot)
 {
+    /// <summary>True if the host waived the check of the stored bids, because damage could not be repaired.</summary>
+    public bool? AcceptDamage { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotAct act)
     {
         var schedule = act.Notice.Schedule;
@@ -35,7 +38,10 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
             return refusal;
         }
 
-        var began = new OpeningBegan(act.Id, Session!, act.At.AddMinutes(schedule.ReleaseWindowMinutes)) { At = act.At, By = act.Actor };
+        var began = new OpeningBegan(act.Id, Session!, act.At.AddMinutes(schedule.ReleaseWindowMinutes))
+        {
+            At = act.At, By = act.Actor, AcceptDamage = AcceptDamage,
+        };
         return BlindKeys is not { Last: { } last } ? began : ImmutableArray.Create<TenderEvent>(
             began, new BlindKeyCommitted(act.Id, BlindKeys.Commitment) { At = act.At, By = act.Actor }, new BlindKeyKept(act.Id, last) { At = act.At, By = act.Actor });
     }
@@ -46,6 +52,9 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
 [BeginsOpening]
 public sealed record OpeningBegan(LotId Lot, OpeningSession Session, DateTimeOffset WindowEnds) : LotEvent(Lot)
 {
+    /// <inheritdoc cref="BeginOpening.AcceptDamage"/>
+    public bool? AcceptDamage { get; init; }
+
     internal override Lot Evolve(Lot lot) => lot with
     {
         Stage = LotStage.BidderRelease,
@@ -54,5 +63,6 @@ public sealed record OpeningBegan(LotId Lot, OpeningSession Session, DateTimeOff
         Opening = OpeningFeed.Append(new Opening(this) { Stage = lot.NextOpening, Feed = lot.Opening?.Feed ?? [] }, this),
     };
 
-    internal override TenderCommand Behind(IGrounds grounds) => new BeginOpening(Lot, Session, grounds.BlindKeysAfter());
+    internal override TenderCommand Behind(IGrounds grounds) =>
+        new BeginOpening(Lot, Session, grounds.BlindKeysAfter()) { AcceptDamage = AcceptDamage };
 }
