@@ -1,5 +1,6 @@
 using Trading.Application.Pipeline;
 using Trading.Grains.Selections;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Agencies;

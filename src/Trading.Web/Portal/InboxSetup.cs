@@ -4,7 +4,7 @@ using Trading.Web.Calendars;
 using Trading.Web.Complaints;
 using Trading.Web.Contracts;
 using Trading.Web.Deposits;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Draws;
 using Trading.Web.Exchange;
 using Trading.Web.Experts;

@@ -5,7 +5,7 @@ using Trading.Grains.Collusion;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
-using Trading.Web.Clearing;
+using Trading.Web.Clearings;
 using Trading.Web.Resources;
 
 namespace Trading.Web.Supervision;

@@ -3,7 +3,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
-using Trading.Web.Opening;
+using Trading.Web.Openings;
 using Trading.Web.Resources;
 using Trading.Web.Rooms;
 

@@ -1,7 +1,7 @@
 using Trading.Grains.Cards;
 using Trading.Grains.Collusion;
 using Trading.Grains.Shell;
-using Trading.Web.Clearing;
+using Trading.Web.Clearings;
 using Trading.Web.Identity;
 using Trading.Web.Inboxes;
 

@@ -3,6 +3,7 @@ using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using Trading.Application.Pipeline;
 using Trading.Grains.Shell;
+using Trading.Web.Tests.Manual;
 
 namespace Trading.Web.Tests.Application;
 
@@ -30,5 +31,14 @@ public sealed class ApplicationLayerTests
 
         Assert.Contains(nameof(CommandPipeline), used);
         Assert.Empty(used.Intersect([nameof(SendingCommands), nameof(IStampedActs), typeof(IDecidingGrain<>).Name]));
+    }
+
+    [Fact]
+    public void The_application_layer_names_its_features_as_the_grains_do()
+    {
+        static IEnumerable<string?> Folders(string project) =>
+            Directory.GetDirectories(Path.Combine(ManualPage.Root, "src", project)).Select(Path.GetFileName);
+
+        Assert.Equal("Pipeline", Assert.Single(Folders("Trading.Application").Except(Folders("Trading.Grains"))));
     }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { decimalOf } from '@web/Tendering/Committee/decimals';
+import { decimalOf } from '@web/Tendering/Evaluations/decimals';
 import { Certificate } from '@client/proofs/certificates/certificate';
 import { readKey } from '@client/proofs/certificates/key-file';
 import { drawCommitment, drawPlaces, drawSeed } from '@client/proofs/draws/draw-core';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { DraftSync, type DraftServer, type StoredDraft } from '../../../src/Trading.Web/Tendering/Committee/draft-sync';
-import { Typed } from '../../../src/Trading.Web/Tendering/Committee/typed';
+import { DraftSync, type DraftServer, type StoredDraft } from '../../../src/Trading.Web/Tendering/Evaluations/draft-sync';
+import { Typed } from '../../../src/Trading.Web/Tendering/Evaluations/typed';
 
 const [score, reason, verdict] = ['commit_sheet s plan A', 'commit_sheet s plan A reason', 'review_bids s law.signed A'];
 const plain = { encrypt: (json: string) => Promise.resolve(json), decrypt: (content: string) => Promise.resolve(content) };

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ReviewSheet } from '../../../src/Trading.Web/Tendering/Committee/review';
-import type { Typed } from '../../../src/Trading.Web/Tendering/Committee/typed';
-import type { Row, WorksheetData } from '../../../src/Trading.Web/Tendering/Committee/worksheet-data';
+import { ReviewSheet } from '../../../src/Trading.Web/Tendering/Evaluations/review';
+import type { Typed } from '../../../src/Trading.Web/Tendering/Evaluations/typed';
+import type { Row, WorksheetData } from '../../../src/Trading.Web/Tendering/Evaluations/worksheet-data';
 
 const digest = '00'.repeat(32);
 const row: Row = { id: 'unsigned', group: '', label: '', find: '', notes: [], flags: [], facts: [] };

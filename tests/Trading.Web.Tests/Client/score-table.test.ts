@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { pointsOf, problemOf, totalOf } from '@web/Tendering/Committee/score-rules';
-import { cellsOfText } from '@web/Tendering/Drafting/pasted-cells';
-import { appendPasted } from '@web/Tendering/Drafting/score-paste';
-import { outline, readRows, tableOf, templateRows, writeRows, type ScoreRow } from '@web/Tendering/Drafting/score-rows';
+import { pointsOf, problemOf, totalOf } from '@web/Tendering/Evaluations/score-rules';
+import { cellsOfText } from '@web/Tendering/Drafts/pasted-cells';
+import { appendPasted } from '@web/Tendering/Drafts/score-paste';
+import { outline, readRows, tableOf, templateRows, writeRows, type ScoreRow } from '@web/Tendering/Drafts/score-rows';
 
 describe('the scoring table', () => {
   test('applies rates, floors, weights and rounding as the server does', () => {

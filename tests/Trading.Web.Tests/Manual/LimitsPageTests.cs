@@ -225,9 +225,9 @@ public sealed class LimitsPageTests
         versions of a held/1 statement | Grains.Guests.HeldRecord.MostVersions | no further version is created
         days after a booking for which its records are sent again | Silo.Guests.GuestOutbox.DaysSent | they stay in the journal
         ## Help by machine
-        documents searched per bid | Web.Committee.BidTexts.MostPapers | the page shows how many were skipped
-        size of a searched document | Web.Committee.BidTexts.MostPaperBytes:B | the page shows how many were skipped
-        characters per bid after which further documents are skipped | Web.Committee.BidTexts.MostCharacters | the page shows how many were skipped
+        documents searched per bid | Web.Evaluations.BidTexts.MostPapers | the page shows how many were skipped
+        size of a searched document | Web.Evaluations.BidTexts.MostPaperBytes:B | the page shows how many were skipped
+        characters per bid after which further documents are skipped | Web.Evaluations.BidTexts.MostCharacters | the page shows how many were skipped
         pages searched per document | Evaluation.Papers.PagedPaper.MaximumPages | later pages are not searched
         characters in a bid search | Web.Assist.ReadingModel.MostTyped | the query is truncated
         characters of page text per model request | Grains.Assist.AssistInput.MostCharacters | the best-matching pages are sent

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using Trading.Evaluation.Clearing;
-using Trading.Web.Clearing;
+using Trading.Web.Clearings;
 using Trading.Web.Tests.OpenApi;
 
 namespace Trading.Web.Tests.Released;

@@ -1,4 +1,4 @@
-using Trading.Web.Committee;
+using Trading.Web.Evaluations;
 using Trading.Web.Report;
 
 namespace Trading.Web.Assist;

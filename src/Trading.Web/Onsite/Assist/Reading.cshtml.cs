@@ -6,7 +6,7 @@ using Trading.Grains.Assist;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Committee;
+using Trading.Web.Evaluations;
 using Trading.Web.Identity;
 using Trading.Web.Resources;
 using Trading.Web.Rooms;

@@ -7,7 +7,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Api;
-using Trading.Web.Committee;
+using Trading.Web.Evaluations;
 
 namespace Trading.Web.Findings;
 

@@ -4,8 +4,8 @@ using Trading.Grains.Collusion;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Findings;
 using Trading.Grains.Shell;
-using Trading.Web.Clearing;
-using Trading.Web.Committee;
+using Trading.Web.Clearings;
+using Trading.Web.Evaluations;
 using Trading.Web.Resources;
 
 namespace Trading.Web.Findings;

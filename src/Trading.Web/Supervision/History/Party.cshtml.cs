@@ -6,7 +6,7 @@ using Trading.Grains.Cards;
 using Trading.Grains.Collusion;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
-using Trading.Web.Clearing;
+using Trading.Web.Clearings;
 using Trading.Web.Identity;
 using Trading.Web.Resources;
 

@@ -6,7 +6,7 @@ import { centreTime, find } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { finalTenderAct } from '../../Client/pages/step-up';
 import type { Json } from '../../Client/proofs/records/canonical';
-import { startFollowing } from '../Drafting/following';
+import { startFollowing } from '../Drafts/following';
 import { inviteesOf } from './invitees';
 
 const root = document.querySelector<HTMLElement>('#invitations');

@@ -1,12 +1,12 @@
 using System.Globalization;
-using Microsoft.AspNetCore.Mvc;
 using System.Text.Json;
+using Microsoft.AspNetCore.Mvc;
 using Trading.Evaluation;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Packages;
 using Trading.Grains.Tenders;
 using Trading.Web.Bidder;
-using Trading.Web.Committee;
+using Trading.Web.Evaluations;
 using Trading.Web.Identity;
 using Trading.Web.Resources;
 using Trading.Web.Rooms;

@@ -4,7 +4,7 @@ using Trading.Grains.Drafts;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
 using Trading.Web.Tendering;

@@ -4,8 +4,8 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Papers;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Committee;
 using Trading.Web.Components;
+using Trading.Web.Evaluations;
 using Trading.Web.Identity;
 using Trading.Web.Papers;
 using Trading.Web.Resources;
@@ -75,7 +75,7 @@ internal sealed class QualificationModel(
                 fact with { Evidence = $"{LotAddress}/viewer?bid={fact.Bidders[0]}&find={Uri.EscapeDataString(row.Find)}" }),
             _ => [],
         });
-        return new Committee.Worksheet(
+        return new Evaluations.Worksheet(
             "check_qualifications", matrix.RowsSm3.ToString()[..8], string.Join(' ', matrix.Bidders), Bids.Offset, ListPage.Size,
             bids.Select(bid => NameOf(bid.Bidder)), ReviewWorksheet.RowsOf(matrix, bids.Select(bid => bid.Bidder), texts, FactsOf, _ => []),
             ReviewWorksheet.Of(matrix), Decimals: null, IsByItem: false, Added: null, Sections: null).ToJson();

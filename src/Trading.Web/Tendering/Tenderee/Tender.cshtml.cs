@@ -10,7 +10,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Identity;
 using Trading.Web.Rooms;
 using Trading.Web.Tasks;

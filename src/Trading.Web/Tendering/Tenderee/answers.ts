@@ -7,7 +7,7 @@ import { act, tenderAct } from '../../Client/pages/centre';
 import { busy, centreTime, fault, find, sentenceOf } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
-import { Typed } from '../Committee/typed';
+import { Typed } from '../Evaluations/typed';
 
 const form = document.querySelector<HTMLFormElement>('#answers');
 if (form !== null) {

@@ -7,12 +7,12 @@ import { KeyBox } from '../../Client/pages/key-box';
 import { Sentence } from '../../Client/pages/say';
 import { qualificationText } from '../../Client/proofs/records/evaluation';
 import { SignedText } from '../../Client/proofs/records/signed-text';
-import { entries } from '../Committee/entries';
-import { matrix, type OpenCell } from '../Committee/matrix';
-import { ReviewSheet } from '../Committee/review';
-import { Typed } from '../Committee/typed';
-import type { Control } from '../Committee/worksheet';
-import type { WorksheetData } from '../Committee/worksheet-data';
+import { entries } from '../Evaluations/entries';
+import { matrix, type OpenCell } from '../Evaluations/matrix';
+import { ReviewSheet } from '../Evaluations/review';
+import { Typed } from '../Evaluations/typed';
+import type { Control } from '../Evaluations/worksheet';
+import type { WorksheetData } from '../Evaluations/worksheet-data';
 
 const work = find<HTMLElement>(document, '[data-task]');
 const [table, side] = [find<HTMLElement>(work, '[data-matrix]'), find<HTMLElement>(document, '[data-entries]')];

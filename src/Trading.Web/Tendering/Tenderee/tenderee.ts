@@ -12,7 +12,7 @@ import { busy, countDown, fault, find, sentenceOf } from '../../Client/pages/for
 import { KeyBox } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
 import { finalTenderAct } from '../../Client/pages/step-up';
-import { Typed } from '../Committee/typed';
+import { Typed } from '../Evaluations/typed';
 import { sendMandated } from './mandate';
 
 countDown();

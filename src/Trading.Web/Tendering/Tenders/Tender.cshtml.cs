@@ -3,7 +3,7 @@ using Trading.Grains.Codes;
 using Trading.Grains.Draws;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Rooms;
 using Trading.Web.Tendering;
 

@@ -6,7 +6,7 @@ import { KeyBox } from '../../Client/pages/key-box';
 import { Sentence } from '../../Client/pages/say';
 import { finalTenderAct } from '../../Client/pages/step-up';
 import type { Json } from '../../Client/proofs/records/canonical';
-import { startFollowing } from '../Drafting/following';
+import { startFollowing } from '../Drafts/following';
 
 const root = document.querySelector<HTMLElement>('#trouble');
 if (root !== null) {

@@ -1,4 +1,4 @@
-using Trading.Web.Committee;
+using Trading.Web.Evaluations;
 
 namespace Trading.Web.Viewer;
 

@@ -1,0 +1,42 @@
+using Trading.Application.Parties;
+using Trading.Application.Platform;
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Tables;
+using Trading.Grains.Shell;
+using Trading.Web.Api;
+using Trading.Web.Identity;
+using static Trading.Web.Api.ApiEndpoint;
+
+namespace Trading.Web.Clearings;
+
+/// <summary>The reports of a lot's clearing (清标) as JSON and as a workbook.</summary>
+internal sealed class ClearingApi(CentreOptions options, ClearingAccess clearingAccess) : IApiService
+{
+    private const string Path = "/api/tenders/{tender}/lots/{lot}/clearing";
+
+    private static readonly Access Readers = Access.Of(Role.Supervisor, Role.Auditor, Role.Expert, Role.Tenderee);
+
+    public static IEnumerable<ApiEndpoint> All =>
+    [
+        Get("clearing", Path, Readers, "清标报告", "Returns a lot's bid checking reports: per bid, across bids, and the spread of prices.",
+            Use<ClearingApi>(api => api.Json)) with { Answer = typeof(ClearedLot) },
+        Get("clearing_workbook", Path + ".xlsx", Readers, "清标报告（Excel）", "Returns the bid checking reports as one workbook.",
+            Use<ClearingApi>(api => api.Workbook))
+            with { MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" },
+    ];
+
+    private async Task<IResult> Json(ApiCall call) => Results.Bytes(
+        ReleasedClearing.ToJson(await Find(call), call.Http.Request, options.SecondReleaseClients), "application/json");
+
+    private async Task<IResult> Workbook(ApiCall call) => Results.Bytes(
+        ClearingTables.Workbook(await Find(call), ClearingPack.Works2026), TableFile.WorkbookMedia, $"clearing-{call.Tender}-{call.Lot}.xlsx");
+
+    private async Task<ClearedLot> Find(ApiCall call)
+    {
+        var (door, person) = (clearingAccess, new Person(call.Actor.Party, call.Actor.Certificate));
+        return await door.RoleOf(person, call.Roles, call.Tender, call.Lot) is { } role
+            && await door.Read(call.Http, person, role, call.Tender, call.Lot) is { } found
+                ? found.Lot
+                : throw new RefusedException(Problems.NotFound);
+    }
+}

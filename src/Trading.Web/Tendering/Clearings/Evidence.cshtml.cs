@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.AspNetCore.Http.Extensions;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Papers;
+using Trading.Evaluation.Similarity;
+using Trading.Grains.Cards;
+using Trading.Grains.Collusion;
+using Trading.Grains.Shell;
+using Trading.Web.Identity;
+using Trading.Web.Resources;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Clearings;
+
+/// <summary>Shows a lot's signs and indicators of collusion, and compares two of the bids that they name.</summary>
+internal sealed class EvidenceModel(
+    Visitors visitors, ClearingAccess access, IOpenedLots lots, IBidComparisons comparisons, ICards cards, AccessLog accessLog,
+    IPartyNames names, IGrainFactory grains, TimeProvider clock) : TenderPage(grains, names, clock)
+{
+    private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(15);
+
+    public Actor Viewer { get; private set; } = null!;
+
+    public bool IsOfficial => Viewer.Role is Role.Supervisor or Role.Auditor;
+
+    public ImmutableArray<CheckedSign> Signs { get; private set; } = [];
+
+    /// <summary>Null until the bids are checked.</summary>
+    public ClearedLot? Cleared { get; private set; }
+
+    public ImmutableArray<Signal> Signals => Cleared?.Report.Signals ?? [];
+
+    /// <summary>The bidders that a sign or indicator names. Only they can be compared.</summary>
+    public ImmutableArray<PartyId> Named { get; private set; } = [];
+
+    /// <summary>The two compared bidders; empty if nothing was found.</summary>
+    public ImmutableArray<PartyId> Pair { get; private set; } = [];
+
+    /// <summary>Null while the lot is blind or the comparison is running.</summary>
+    public BidComparison? Comparison { get; private set; }
+
+    public bool IsComparing { get; private set; }
+
+    public PricePattern? Prices { get; private set; }
+
+    public string Here => SignWords.EvidenceOf(Tender.Id, Lot.Id, Pair);
+
+    public static string PlaceOf(ComparedFile file, int? page, Texts texts) => page is not { } number ? ""
+        : file.HasPages ? texts["第 {0} 页", number] : texts["第 {0} 段", number];
+
+    /// <summary>Returns the viewer's address for a place in a bid; null for auditors, who read bids in the archive.</summary>
+    public string? ViewerOf(PartyId bidder, ComparedFile file, int? page, string? text = null)
+    {
+        var query = new QueryBuilder { { "bid", bidder.Value }, { "file", $"{file.Part.Content}-{file.Paper.Number}" } };
+        if (file.HasPages && page is { } number)
+        {
+            query.Add("page", number.ToString(CultureInfo.InvariantCulture));
+        }
+        else if (text is not null)
+        {
+            query.Add("search", SearchedText.Cut(text, 0, 12));
+        }
+
+        return Viewer.Role == Role.Auditor ? null : $"{LotAddress}/viewer{query}";
+    }
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot) =>
+        await Gather(tender, lot, "evidence", PageTimeout) ? Page() : NotFound();
+
+    public async Task<IActionResult> OnGetPictureAsync(string tender, string lot, string? hash, bool right) =>
+        await Gather(tender, lot, "evidence", Timeout.InfiniteTimeSpan)
+        && (right ? Comparison?.Right : Comparison?.Left)?.Pictures.FirstOrDefault(one => one.Picture.Hash == hash)
+            is { Picture: { Format: { } format } picture }
+            ? File(picture.Preview.ToArray(), $"image/{format}") : NotFound();
+
+    public async Task<IActionResult> OnGetExportAsync(string tender, string lot) =>
+        await Gather(tender, lot, "evidence_export", Timeout.InfiniteTimeSpan) && IsOfficial && !Pair.IsEmpty
+            ? File(EvidenceExport.Write(this), "application/zip", $"evidence-{Tender.Id}-{Lot.Id}.zip") : NotFound();
+
+    private async Task<bool> Gather(string tender, string lot, string purpose, TimeSpan timeout)
+    {
+        var (visitor, cancellation) = ((await visitors.Find())!, HttpContext.RequestAborted);
+        if (!await Load(tender, lot, cancellation)
+            || await access.RoleOf(visitor.Person, visitor.Roles, Tender.Id, Lot.Id) is not { } role
+            || lots.Find(Tender.Id, Lot.Id) is not { } opened)
+        {
+            return false;
+        }
+
+        await accessLog.Record(
+            HttpContext, visitor.Person, new AccessEvent.ContentViewed(role, purpose, Tender.Id.Value, Lot.Id.Value) { At = default });
+        Viewer = visitor.As(role);
+        Signs = [.. (await CheckedSign.Of(opened, cards, cancellation)).Where(one => IsOfficial || one.State != SignState.Dismissed)];
+        Cleared = (await access.Read(HttpContext, visitor.Person, role, Tender.Id, Lot.Id))?.Lot;
+        Named = [.. Signs.SelectMany(one => one.Sign.Bidders).Union(Signals.SelectMany(one => one.Bidders, (_, id) => new PartyId(id)))];
+        await Learn(opened.Bids.Select(bid => bid.Bidder), cancellation);
+        if (Named.Length > 1)
+        {
+            var asked = Request.Query["bidders"].ToString().Split(',').Join(Named, id => id, party => party.Value, (_, party) => party);
+            Pair = [.. asked.Union(Named).Take(2)];
+            await Compare(timeout, cancellation);
+        }
+
+        return true;
+    }
+
+    private async Task Compare(TimeSpan timeout, CancellationToken cancellation)
+    {
+        var order = Cleared?.Report.Bidders.Select(one => new PartyId(one.Bidder)).ToList() ?? [];
+        Prices = Pair.All(order.Contains) ? new PricePattern(Cleared!.Spreads, order.IndexOf(Pair[0]), order.IndexOf(Pair[1])) : null;
+        var pictures = Signals.Where(one => one is { Rule: "S12", Case: not "camera" } && Pair.All(id => one.Bidders.Contains(id.Value)))
+            .SelectMany(one => one.Evidence);
+        try
+        {
+            Comparison = await comparisons.Compare(Tender.Id, Lot.Id, Pair[0], Pair[1], [.. pictures], cancellation)
+                .WaitAsync(timeout, cancellation);
+        }
+        catch (TimeoutException)
+        {
+            IsComparing = true;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Similarity;
+using Trading.Grains.Clearings;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Clearings;
+
+/// <summary>The reports of a lot's clearing (清标): what was found of whom, chosen by filters that stand in the address.</summary>
+internal sealed class ClearingModel(
+    Visitors visitors, ClearingAccess access, IClearingDesk desk, IPartyNames names, IGrainFactory grains, TimeProvider clock)
+    : TenderPage(grains, names, clock)
+{
+    /// <summary>Findings, and items, that one page shows.</summary>
+    private const int PageSize = 50;
+
+    private ImmutableArray<ClearedBid> _bills = [];
+
+    public ClearingProgress Progress { get; private set; } = null!;
+
+    /// <summary>Null until the first reports are recorded.</summary>
+    public ClearedLot? Cleared { get; private set; }
+
+    /// <summary>The rules that anybody met, and how often each bidder did.</summary>
+    public ClearingMatrix Matrix { get; private set; } = null!;
+
+    public FindingFilter Filter { get; private set; } = new();
+
+    public ImmutableArray<LotFinding> Findings { get; private set; } = [];
+
+    public ImmutableArray<Signal> Signals { get; private set; } = [];
+
+    public ImmutableArray<PriceSpread> Spreads { get; private set; } = [];
+
+    public int FindingCount { get; private set; }
+
+    public int Number { get; private set; } = 1;
+
+    public int Items { get; private set; } = 1;
+
+    /// <summary>The file of a bid that was read as its priced bill; null where it is the whole part, or there is none.</summary>
+    public string? BillOf(string bidder) => _bills.FirstOrDefault(one => one.Bidder.Value == bidder)?.Bill is { } bill && bill.Contains('.') ? bill : null;
+
+    public string Here => $"{LotAddress}/clearing";
+
+    public bool HasMoreFindings => Number * PageSize < FindingCount;
+
+    public bool HasMoreItems => Items * ItemsPerPage < Cleared!.Spreads.Length;
+
+    /// <summary>Each item plots a page of bidders, so a large lot shows fewer items.</summary>
+    private int ItemsPerPage => Cleared!.Bids.Length > ListPage.Size ? 10 : PageSize;
+
+    /// <summary>Who may not see it learns not even whether there is such a report.</summary>
+    public async Task<IActionResult> OnGetAsync(
+        string tender, string lot, string? part, string? bidder, string? rule, string? severity, string? page, string? items)
+    {
+        var visitor = (await visitors.Find())!;
+        if (!await Load(tender, lot, HttpContext.RequestAborted)
+            || await access.RoleOf(visitor.Person, visitor.Roles, Tender.Id, Lot.Id) is not { } role
+            || desk.ProgressOf(Tender.Id, Lot.Id) is not { } progress)
+        {
+            return NotFound();
+        }
+
+        Progress = progress;
+        if (part == "progress")
+        {
+            return Partial("_Progress", this);
+        }
+
+        var read = await access.Read(HttpContext, visitor.Person, role, Tender.Id, Lot.Id);
+        (Cleared, _bills) = (read?.Lot, read?.Recorded.Bids ?? []);
+        if (Cleared is not null)
+        {
+            (Number, Items) = (Count(page), Count(items));
+            await Learn(Cleared.Report.Bidders.Select(one => new PartyId(one.Bidder)), HttpContext.RequestAborted);
+            Choose(Cleared, bidder, rule, severity);
+        }
+
+        return Page();
+    }
+
+    /// <summary>The page with another filter; null takes one away.</summary>
+    public string With(string? bidder, string? rule, Severity? severity, int page = 1, int items = 1)
+    {
+        var query = new QueryString();
+        void Add(string name, string? value) => query = string.IsNullOrEmpty(value) ? query : query.Add(name, value);
+        Add("bidder", bidder);
+        Add(ListPage.Bids, Request.Query[ListPage.Bids]);
+        Add("rule", rule);
+        Add("severity", severity?.ToString().ToLowerInvariant());
+        Add("page", page > 1 ? page.ToString(CultureInfo.InvariantCulture) : null);
+        Add("items", items > 1 ? items.ToString(CultureInfo.InvariantCulture) : null);
+        return Here + query;
+    }
+
+    private void Choose(ClearedLot lot, string? bidder, string? rule, string? severity)
+    {
+        var matrix = ClearingMatrix.Of(lot, ClearingPack.Works2026);
+        var met = Enumerable.Range(0, matrix.Rules.Length).Where(i => matrix.Rows.Any(row => row.Cells[i] != default)).ToArray();
+        Matrix = new ClearingMatrix(
+            [.. met.Select(i => matrix.Rules[i])],
+            [.. matrix.Rows.Select(row => row with { Cells = [.. met.Select(i => row.Cells[i])] })]);
+
+        // What the address asks for and the report does not know is left out.
+        Filter = new FindingFilter(
+            lot.Report.Bidders.Any(one => one.Bidder == bidder) ? bidder : null,
+            rule is not null && matrix.Rules.Contains(rule) ? rule : null,
+            severity switch { "red" => Severity.Red, "yellow" => Severity.Yellow, _ => null });
+        var findings = Filter.Of(lot.Findings()).OrderByDescending(one => one.Finding.Severity).ToArray();
+        FindingCount = findings.Length;
+        Findings = [.. findings.Skip((Number - 1) * PageSize).Take(PageSize)];
+        Signals = [.. Filter.Of(lot.Report.Signals)];
+        Spreads = [.. lot.Spreads.Skip((Items - 1) * ItemsPerPage).Take(ItemsPerPage)];
+    }
+
+    private static int Count(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number is > 0 and < 100_000 ? number : 1;
+}

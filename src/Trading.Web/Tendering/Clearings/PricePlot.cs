@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Trading.Evaluation.Clearing;
+
+namespace Trading.Web.Clearings;
+
+/// <summary>Where the marks of one item's prices stand on a line: drawn by the server, read by people and by readers of the screen.</summary>
+internal sealed record PricePlot(ImmutableArray<PriceMark> Marks, int Mean, int? Ceiling)
+{
+    public const int Width = 240;
+
+    public const int Height = 28;
+
+    private const int Margin = 10;
+
+    public static PricePlot Of(PriceSpread spread)
+    {
+        var from = Math.Min(spread.Lowest, spread.Ceiling ?? spread.Lowest);
+        var to = Math.Max(spread.Highest, spread.Ceiling ?? spread.Highest);
+        int At(decimal price) => to == from ? Width / 2 : Margin + (int)((Width - (2 * Margin)) * (price - from) / (to - from));
+        return new PricePlot(
+            [.. spread.Prices.Select((price, bid) => (price, bid)).Where(one => one.price is not null)
+                .Select(one => new PriceMark(one.bid, one.price!.Value, At(one.price.Value)))],
+            At(spread.Mean), spread.Ceiling is { } ceiling ? At(ceiling) : null);
+    }
+}
+
+/// <param name="Bid">Whose price it is, by its place in the report.</param>
+/// <param name="At">Its place on the line.</param>
+internal sealed record PriceMark(int Bid, decimal Price, int At);

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Evaluation.Clearing;
+using Trading.Grains.Clearings;
+using Trading.Grains.Shell;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Clearings;
+
+/// <summary>按清单项目比价: every bidder's unit price of each item in one table, for those who may read the lot's clearing. Filters stand in the address.</summary>
+internal sealed class PricesModel(Visitors visitors, ClearingAccess access, IClearingDesk desk, IPartyNames names, IGrainFactory grains, TimeProvider clock)
+    : TenderPage(grains, names, clock)
+{
+    /// <summary>Items of one page.</summary>
+    public const int PageSize = 50;
+
+    /// <summary>Bidders beside each other.</summary>
+    public const int MaximumColumns = 30;
+
+    /// <summary>Characters that are searched for.</summary>
+    public const int MaximumWords = 100;
+
+    /// <summary>Null until the first reports are recorded.</summary>
+    public ClearedLot? Cleared { get; private set; }
+
+    public ItemFilter Filter { get; private set; } = new();
+
+    /// <summary>The bids that were ticked, by their places in the report; none stands for all.</summary>
+    public ImmutableArray<int> Chosen { get; private set; } = [];
+
+    /// <summary>The bids that are compared, likewise.</summary>
+    public ImmutableArray<int> Columns { get; private set; } = [];
+
+    public ImmutableArray<string> Units { get; private set; } = [];
+
+    public ImmutableArray<ComparedItem> Items { get; private set; } = [];
+
+    /// <summary>How many items the filter leaves.</summary>
+    public int Count { get; private set; }
+
+    public int Number { get; private set; } = 1;
+
+    public int Pages => Math.Max(1, (Count + PageSize - 1) / PageSize);
+
+    public decimal Threshold { get; private set; }
+
+    /// <summary>Whether the visitor came from the evaluation room, or can go there.</summary>
+    public bool HasRoom { get; private set; }
+
+    /// <summary>Whose bids the committee has rejected, as far as the visitor sees it.</summary>
+    public ImmutableArray<PartyId> Rejected { get; private set; } = [];
+
+    public string Here => $"{LotAddress}/prices";
+
+    /// <summary>Who may not see it learns not even whether there is such a table.</summary>
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
+    {
+        var visitor = (await visitors.Find())!;
+        if (!await Load(tender, lot, cancellation)
+            || await access.RoleOf(visitor.Person, visitor.Roles, Tender.Id, Lot.Id) is not { } role
+            || desk.ProgressOf(Tender.Id, Lot.Id) is null)
+        {
+            return NotFound();
+        }
+
+        HasRoom = role is Role.Expert or Role.Tenderee;
+        Rejected = [.. ((await Grain.EvaluationFor(Lot.Id, visitor.As(role)))?.Rejections ?? []).Select(one => one.Bidder)];
+        Cleared = (await access.Read(HttpContext, visitor.Person, role, Tender.Id, Lot.Id))?.Lot;
+        if (Cleared is not null)
+        {
+            await Learn(Cleared.Report.Bidders.Select(one => new PartyId(one.Bidder)), cancellation);
+            Choose(Cleared, Request.Query);
+        }
+
+        return Page();
+    }
+
+    public string BidderAt(int place) => NameOf(new PartyId(Cleared!.Report.Bidders[place].Bidder));
+
+    public bool IsRejected(int place) => Rejected.Any(one => one.Value == Cleared!.Report.Bidders[place].Bidder);
+
+    /// <summary>Another page of the same items.</summary>
+    public string PageOf(int number) => Here + QueryString.Create(Request.Query.Where(one => one.Key != "at")).Add("at", number.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Two decimals at least, and all that the bid states.</summary>
+    public static string Yuan(decimal price) => price.ToString("#,##0.00######", CultureInfo.InvariantCulture);
+
+    public static string Percent(decimal share) => (Math.Abs(share) * 100).ToString("#,##0.#", CultureInfo.InvariantCulture);
+
+    /// <summary>What the address asks for and the report does not know is left out.</summary>
+    private void Choose(ClearedLot lot, IQueryCollection query)
+    {
+        var (words, unit, places) = (query["q"].ToString(), query["unit"].ToString(), Enumerable.Range(0, lot.Report.Bidders.Length).ToArray());
+        Units = [.. lot.Spreads.Select(spread => spread.Unit).Distinct().Order(StringComparer.Ordinal)];
+        Filter = new ItemFilter(
+            words[..Math.Min(words.Length, MaximumWords)].Trim(), unit.Length > 0 && Units.Contains(unit) ? unit : null, query["only"] == "marked", query["order"] == "worth");
+        var asked = query["bidder"].ToHashSet(StringComparer.Ordinal);
+        Chosen = [.. places.Where(place => asked.Contains(lot.Report.Bidders[place].Bidder))];
+        Columns = [.. places.Where(place => Chosen.IsEmpty || Chosen.Contains(place)).Take(MaximumColumns)];
+
+        var comparison = new ItemComparison(lot, Columns);
+        var found = comparison.Find(Filter);
+        (Count, Threshold) = (found.Length, comparison.Threshold);
+        Number = int.TryParse(query["at"], NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 1, Pages) : 1;
+        Items = [.. found.Skip((Number - 1) * PageSize).Take(PageSize).Select(comparison.Compare)];
+    }
+}

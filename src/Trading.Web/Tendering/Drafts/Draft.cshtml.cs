@@ -1,0 +1,166 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Tendering.Drafts;
+using Trading.Grains.Drafts;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Identity;
+using Trading.Web.Resources;
+using Trading.Web.Rooms;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>
+/// One draft: written by tenderee and agency with the law's checks beside it, registered by reception, signed by the tenderee,
+/// published by the organisation department.
+/// </summary>
+internal sealed class DraftModel(
+    Visitors visitors, IGrainFactory grains, IMaskedTail tail, CentreKeys keys, IPartyNames names, TimeProvider clock, ILawBook law,
+    InstalledCentres centres, Texts texts) : PageModel
+{
+    private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
+
+    public Visitor Visitor { get; private set; } = null!;
+
+    /// <summary>The role in which this person looks at it.</summary>
+    public Role Role { get; private set; }
+
+    public Draft Draft { get; private set; } = null!;
+
+    public DraftView View { get; private set; } = null!;
+
+    public ImmutableArray<DraftCheck> Checks { get; private set; } = [];
+
+    public DateTimeOffset Now { get; private set; }
+
+    public string TendereeName { get; private set; } = "";
+
+    public string? AgencyName { get; private set; }
+
+    /// <summary>Whether the tender says what this draft says: it was published.</summary>
+    public bool IsPublished { get; private set; }
+
+    public bool IsWriter => Role is Role.Tenderee or Role.Agency;
+
+    /// <summary>Whether 政府采购法 rules it: then no review for fair competition is asked of the documents.</summary>
+    public bool IsProcurement => RulePacks.Find(View.RulePack)?.IsProcurement == true;
+
+    public bool IsAmendment => View.Kind == DraftKind.Amendment;
+
+    /// <summary>Whether this person may change fields now: all of them, or times and place alone.</summary>
+    public bool MayWrite => IsWriter && !IsPublished && View.State is DraftState.Writing or DraftState.Accepted or DraftState.Signed;
+
+    public bool MayWriteAll => MayWrite && View.State == DraftState.Writing || IsAmendment && MayWrite && View.State == DraftState.Signed;
+
+    /// <summary>Whether the agency may sign for the tenderee.</summary>
+    public bool IsMandated { get; private set; }
+
+    /// <summary>Whether a centre in production has no telephone number that bidders could call in an emergency.</summary>
+    public bool LacksPhone => !IsAmendment && !keys.AllowTestOnly && PhoneNumber.IsPlaceholder(texts.Phone)
+        && PhoneNumber.IsPlaceholder(centres.Of(View.Registration.Centre).Phone);
+
+    /// <summary>The credit codes of the usual custodians, apart from the supervisory authority.</summary>
+    public string UsualCustodians => $"{View.Tenderee} {keys.Party}";
+
+    public bool MustRegister => Role == Role.Reception && View.State == DraftState.HandedIn;
+
+    public bool MustSign => (Role == Role.Tenderee || (Role == Role.Agency && IsMandated)) && !IsPublished && View.ToSign.Length > 0;
+
+    public bool MustPublish => Role == Role.Organisation && View.State == DraftState.Signed && !IsPublished;
+
+    /// <summary>Its times were lawful when they were written, and are too short by now: publishing would be refused, and refusals count against who tries.</summary>
+    public bool IsTooLate => Checks.Any(check =>
+        check.Id is nameof(TenderRefusal.PreparationTooShort) or nameof(TenderRefusal.SaleTooShort) or nameof(TenderRefusal.ClarificationTooLate));
+
+    /// <summary>Whether this person decides if the centre offers its terms as a template.</summary>
+    public bool MayOffer => Role == Role.Organisation && IsPublished && !IsAmendment;
+
+    /// <summary>The fields that are empty or wrong, each once.</summary>
+    public IEnumerable<(string Field, bool IsWrong)> ToDo => Checks.OrderBy(check => check.Outcome != CheckOutcome.Failed)
+        .SelectMany(check => check.Fields.Take(check.Outcome is CheckOutcome.Failed or CheckOutcome.Open ? 1 : check.Id == "notice" && MayWriteAll ? check.Fields.Length : 0)
+            .Select(name => (Field: name, IsWrong: check.Outcome == CheckOutcome.Failed)))
+        .DistinctBy(one => one.Field);
+
+    public bool MayReturn => MustRegister || Role == Role.Organisation && !IsPublished && View.State is DraftState.Accepted or DraftState.Signed;
+
+    public bool MayHandIn => IsWriter && View is { Kind: DraftKind.Notice, State: DraftState.Writing };
+
+    /// <summary>Registered, but another desk has the tender still: the signed hand-over comes first.</summary>
+    public Role? Desk { get; private set; }
+
+    public string Name => View.Registration.Name.Length > 0 ? View.Registration.Name : "（未命名）";
+
+    public IEnumerable<string> Lots => View.Documents.Lots.Select(lot => lot.Lot.Value);
+
+    /// <summary>A number for reception to keep or to change: the day, and what of the draft's own id is enough.</summary>
+    public string NumberToBe => string.Create(
+        System.Globalization.CultureInfo.InvariantCulture,
+        $"GC{View.Registration.Centre}{(View.Registration.Centre is null ? "" : "-")}{Now.ToOffset(TimeSpan.FromHours(8)):yyyyMMdd}-{View.Id.Value[..Math.Min(6, View.Id.Value.Length)].ToUpperInvariant()}");
+
+    public async Task<IActionResult> OnGetAsync(string draft, CancellationToken cancellation)
+    {
+        (Visitor, Now) = ((await visitors.Find())!, clock.GetUtcNow());
+        if (await Find(draft) is not { } found)
+        {
+            return NotFound();
+        }
+
+        if (Request.Query is var query && query["part"] == "trial")
+        {
+            var lot = query["lot"].ToString();
+            return Partial("_Trial", (lot, PriceTrial.Of(found, lot, query["prices"].ToString(), query["drawn"].ToString())));
+        }
+
+        (Draft, View) = (found, DraftView.Of(found, Now)!);
+        var tender = Draft.Tender is { } id && (IsAmendment || View.State is DraftState.Accepted or DraftState.Signed)
+            ? await PublishedTenders.Read(tail, id, cancellation)
+            : null;
+        IsPublished = tender?.Notice is { } notice && (IsAmendment
+            ? View.Schedule is { } signed && notice.Schedules.Any(one => one.Text == signed.Text)
+            : true);
+        var registered = tender is null ? null : await grains.GetGrain<ITenderGrain>(tender.Id.Value).View();
+        (Desk, IsMandated) = (IsAmendment ? null : registered?.Desk, registered?.Delegates(MandatePower.Notice) == true);
+        Checks = IsPublished ? [] : DraftChecks.Of(Draft, null, IsAmendment ? tender : null, keys.Party, Now, law.InForce);
+        TendereeName = await names.NameOf(View.Tenderee, cancellation);
+        AgencyName = View.Agency is { } agency ? await names.NameOf(agency, cancellation) : null;
+        return Page();
+    }
+
+    /// <summary>The last version under each name, one that was taken away too: the next upload says which it follows.</summary>
+    public string VersionsJson => System.Text.Json.JsonSerializer.Serialize(
+        View.Versions.GroupBy(file => file.Name, StringComparer.Ordinal).ToDictionary(group => group.Key, group => group.Last().Version));
+
+    public string Value(string field) => View.Fields.GetValueOrDefault(field, "");
+
+    /// <summary>What the text to sign says of itself, shown above it.</summary>
+    public static string TitleOf(string text) => text.StartsWith(PolicyRecord.Layout.Type, StringComparison.Ordinal) ? "开标规则" : "招标日程";
+
+    private async Task<Draft?> Find(string text)
+    {
+        DraftId id;
+        try
+        {
+            id = DraftId.Create(text);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+
+        foreach (var role in Roles.Where(Visitor.Is))
+        {
+            if (await grains.GetGrain<IDraftGrain>(id.Value).ViewFor(Visitor.As(role)) is { } draft)
+            {
+                Role = role;
+                return draft;
+            }
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using Trading.Application.Parties;
+using Trading.Application.Platform;
+using Trading.Application.Tendering.Drafts;
+using Trading.Client.Messages;
+using Trading.Grains.Documents;
+using Trading.Grains.Drafts;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Web.Api;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>Drafts: whoever may not open one learns nothing, not even that it exists.</summary>
+internal sealed class DraftApi(
+    IDrafts drafts, TimeProvider clock, IMaskedTail tail, CentreKeys keys, ILawBook law, IDocumentStore documents,
+    People people, IGrainFactory grains)
+    : IApiService
+{
+    public Task<IResult> List(ApiCall call)
+    {
+        return Task.FromResult(Answers.Json<ImmutableArray<DraftRow>>(
+        [
+            .. drafts.ActiveFor(call.Actor).UnionBy(drafts.FinishedFor(call.Actor, 1, int.MaxValue).Rows, row => row.Id)
+                .OrderByDescending(row => row.ChangedAt).ThenBy(row => row.Id.Value, StringComparer.Ordinal),
+        ]));
+    }
+
+    public async Task<IResult> View(ApiCall call) =>
+        Answers.Json(DraftView.Of(await Find(call), clock.GetUtcNow())!);
+
+    /// <summary>What the rules say of the fields on somebody's screen; nothing is kept.</summary>
+    public async Task<IResult> Check(ApiCall call)
+    {
+        var request = await call.Body<DraftCheckRequest>();
+        var draft = await Find(call);
+        if (request.Fields.Count > DraftFields.MaximumFields
+            || request.Fields.FirstOrDefault(field => !DraftFields.IsKnown(field.Key) || !DraftFields.IsValue(field.Key, field.Value)) is { Key: not null })
+        {
+            throw new RefusedException(DraftRefusal.FieldMalformed);
+        }
+
+        var now = clock.GetUtcNow();
+        var fields = draft.Fields.SetItems(request.Fields);
+        var tender = draft.Kind == DraftKind.Amendment ? await PublishedTenders.Read(tail, draft.Tender!.Value, call.Aborted) : null;
+        var checks = DraftChecks.Of(draft, fields, tender, keys.Party, now, law.InForce);
+        return Answers.Json(new DraftCheckAnswer(now, draft.Revision, draft.State, DraftChecks.IsComplete(checks), checks));
+    }
+
+    /// <summary>A file of the draft, in any of its versions.</summary>
+    public async Task<IResult> File(ApiCall call)
+    {
+        var digest = call.RouteDigest("digest");
+        var draft = await Find(call);
+        var file = draft.Versions.FirstOrDefault(one => !one.IsRemoval && one.Digest == digest)
+            ?? throw new RefusedException(Problems.NotFound);
+        var content = await documents.Open(digest, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+        await call.Viewed(draft.Tender, lot: null, digest);
+        return Answers.File(call.Http, content, "application/octet-stream", file.Name);
+    }
+
+    /// <summary>Who of a party may keep a share: a person with the role, and each key of the party to seal to.</summary>
+    public async Task<IResult> Candidates(ApiCall call)
+    {
+        var party = call.Route("party", PartyId.Create);
+        var view = await people.View(party, call.Aborted) ?? throw new RefusedException(Problems.NotFound);
+
+        // The centre's own pair keeps nothing: its key is on the server (People.IsKeeper).
+        var own = keys.Centre.Encryption.Id;
+        var now = clock.GetUtcNow();
+        var candidates = from person in view.Holders(Role.Custodian, now)
+                     from key in view.EncryptionKeysOf(person, now).OrderBy(c => c.AddedAt)
+                     where key.Id != own
+                     select new CustodianCandidate(person.Name, person.Id, key.Id);
+        return Answers.Json(new CustodianCandidates(view.Id, view.Name, view.Kind, [.. candidates]));
+    }
+
+    private static DraftId IdOf(ApiCall call) => call.Route("draft", DraftId.Create);
+
+    public async Task<Draft> Find(ApiCall call) => await TryFind(call) ?? throw new RefusedException(Problems.NotFound);
+
+    public Task<Draft?> TryFind(ApiCall call) => grains.GetGrain<IDraftGrain>(IdOf(call).Value).ViewFor(call.Actor);
+}

@@ -1,0 +1,47 @@
+using Trading.Application.Tendering.Drafts;
+using Trading.Grains.Drafts;
+using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>What a draft would be as a notice, for those for whom it is open.</summary>
+internal sealed class DraftPreviews(IServiceProvider services)
+{
+    private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
+
+    /// <summary>The view; null where there is no such draft for this visitor, whom the door let in.</summary>
+    public async Task<TenderView?> Find(string text, CancellationToken cancellation)
+    {
+        if (await FindDraft(text) is not { } draft)
+        {
+            return null;
+        }
+
+        var tender = draft is { Kind: DraftKind.Amendment, Tender: { } id }
+            ? await PublishedTenders.Read(services.GetRequiredService<IMaskedTail>(), id, cancellation) : null;
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+        return DraftPreview.Of(draft, tender, services.GetRequiredService<CentreKeys>().Party, now, services.GetRequiredService<ILawBook>().InForce);
+    }
+
+    /// <summary>Returns the draft if the visitor may read it.</summary>
+    public async Task<Draft?> FindDraft(string text)
+    {
+        var visitor = (await services.GetRequiredService<Visitors>().Find())!;
+        foreach (var role in IsId(text) ? Roles.Where(visitor.Is) : [])
+        {
+            if (await services.GetRequiredService<IGrainFactory>().GetGrain<IDraftGrain>(text).ViewFor(visitor.As(role)) is { } draft)
+            {
+                return draft;
+            }
+        }
+
+        return null;
+    }
+
+    private static bool IsId(string text) =>
+        text.Length is >= 1 and <= 40 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
+}

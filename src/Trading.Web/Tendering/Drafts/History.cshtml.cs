@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
+using Trading.Grains.Drafts;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>What was changed in a draft, by whom and when.</summary>
+internal sealed class HistoryModel(Visitors visitors, IGrainFactory grains, People people) : PageModel
+{
+    private const int MostLines = 500;
+
+    private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
+
+    private readonly Dictionary<Digest, string> _persons = [];
+
+    public Draft Draft { get; private set; } = null!;
+
+    public ImmutableArray<DraftHistory> Lines { get; private set; } = [];
+
+    public async Task<IActionResult> OnGetAsync(string draft, CancellationToken cancellation)
+    {
+        var visitor = (await visitors.Find())!;
+        if (draft.Length > 40 || !draft.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-'))
+        {
+            return NotFound();
+        }
+
+        foreach (var role in Roles.Where(visitor.Is))
+        {
+            Draft ??= (await grains.GetGrain<IDraftGrain>(draft).ViewFor(visitor.As(role)))!;
+        }
+
+        if (Draft is null)
+        {
+            return NotFound();
+        }
+
+        Lines = [.. Draft.History.Reverse().Take(MostLines)];
+        foreach (var party in Draft.History.Select(line => line.By.Party).Distinct())
+        {
+            foreach (var certificate in (await people.View(party, cancellation))?.Certificates ?? [])
+            {
+                _persons[certificate.Id] = certificate.Name;
+            }
+        }
+
+        return Page();
+    }
+
+    /// <summary>The name in the certificate with which it was done.</summary>
+    public string PersonOf(Actor by) => _persons.GetValueOrDefault(by.Certificate, by.Party.Value);
+}

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Grains.Drafts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Identity;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>The drafts of one person's party, or those that have come to its department: what is next, and since when.</summary>
+internal sealed class DraftsModel(Visitors visitors, IDrafts drafts, ICentreTemplates templates, IGrainFactory grains, IMaskedTail tail, TimeProvider clock) : PageModel
+{
+    private const int PageSize = 20;
+
+    private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
+
+    public Visitor Visitor { get; private set; } = null!;
+
+    public DateTimeOffset Now { get; private set; }
+
+    public ImmutableArray<DraftLine> Lines { get; private set; } = [];
+
+    /// <summary>The finished drafts of the person's role that has most. Active drafts precede them on the first page.</summary>
+    public Paged<DraftRow> Finished { get; private set; } = null!;
+
+    public int Total { get; private set; }
+
+    public bool MayStart => Visitor.Is(Role.Tenderee) || Visitor.Is(Role.Agency);
+
+    /// <summary>中心范本.</summary>
+    public ImmutableArray<DraftStart> OfCentre => DraftStarts.OfCentre(templates);
+
+    /// <summary>Tenders of the visitor's party to copy.</summary>
+    public ImmutableArray<DraftStart> Earlier { get; private set; } = [];
+
+    /// <summary>The tender that is chosen to be copied when the page opens.</summary>
+    public string? Copied => Request.Query["copy"];
+
+    /// <param name="tender">Leads on to the draft of this tender, where there is one.</param>
+    public async Task<IActionResult> OnGetAsync(string? tender, int number, CancellationToken cancellation)
+    {
+        (Visitor, Now) = ((await visitors.Find())!, clock.GetUtcNow());
+        var actors = Roles.Where(Visitor.Is).Select(Visitor.As).ToArray();
+        if (!string.IsNullOrEmpty(tender) && actors.SelectMany(actor => drafts.FindFor(actor, new TenderId(tender))).MaxBy(row => row.StartedAt) is { } found)
+        {
+            return RedirectToPage("Draft", new { draft = found.Id.Value });
+        }
+
+        var lists = Array.ConvertAll(actors, actor => (actor.Role, Active: drafts.ActiveFor(actor), Finished: drafts.FinishedFor(actor, number, PageSize)));
+        Finished = lists.MaxBy(list => list.Finished.Total).Finished;
+        Total = lists.SelectMany(list => list.Active).DistinctBy(row => row.Id).Count() + Finished.Total;
+        var rows = lists.Where(list => list.Finished.Page == Finished.Page)
+            .SelectMany(list => (Finished.Page == 1 ? list.Active : []).Concat(list.Finished.Rows).Select(row => (list.Role, Row: row)))
+            .DistinctBy(one => one.Row.Id);
+        var lines = ImmutableArray.CreateBuilder<DraftLine>();
+        foreach (var (role, row) in rows)
+        {
+            lines.Add(new DraftLine(row, role, await IsPublished(row).WaitAsync(cancellation)
+                || await DraftedChanges.IsPublished(grains, tail, row, Visitor.As(role), cancellation)));
+        }
+
+        Lines = [.. lines.OrderBy(line => line.IsMine ? 0 : 1).ThenByDescending(line => line.Row.ChangedAt)];
+        Earlier = !MayStart ? [] : await DraftStarts.Earlier(grains, Visitor, Copied, Lines.Where(line => line.IsPublished).Select(line => line.Row.Tender!.Value));
+        return Page();
+    }
+
+    /// <summary>Whether what was drafted is in force: the tender itself says so, no second place.</summary>
+    private async Task<bool> IsPublished(DraftRow row) =>
+        row is { Kind: DraftKind.Notice, Tender: { } tender }
+        && await grains.GetGrain<ITenderGrain>(tender.Value).View() is { Documents: not null };
+}
+
+/// <summary>One draft for one person: what it has to do with it next.</summary>
+internal sealed record DraftLine(DraftRow Row, Role Role, bool IsPublished)
+{
+    /// <summary>Whether the next act is this person's.</summary>
+    public bool IsMine => !IsPublished && (Row.State switch
+    {
+        DraftState.Writing or DraftState.Accepted => Role is Role.Tenderee or Role.Agency,
+        DraftState.HandedIn => Role == Role.Reception,
+        DraftState.Signed => Role == Role.Organisation,
+        _ => false,
+    });
+
+    public string Next => IsPublished ? "已发布" : Row.State switch
+    {
+        DraftState.Writing => Row.IsReturned ? "按退回意见修改" : "继续编制",
+        DraftState.HandedIn => "受理登记",
+        DraftState.Accepted => "招标人签名",
+        DraftState.Signed => "发布",
+        _ => "无",
+    };
+}

@@ -1,0 +1,31 @@
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Grains.Issuing;
+using Trading.Web.Issuing;
+
+namespace Trading.Web.Drafts;
+
+/// <summary>Previews the notice and the tender document that a draft would issue.</summary>
+internal sealed class DraftIssuedModel(DraftIssuing issuing, DraftPreviews previews, IDocumentIssuer issuer) : PageModel
+{
+    public List<DocumentSheet> Sheets { get; } = [];
+
+    public async Task<IActionResult> OnGetAsync(string draft, CancellationToken cancellation)
+    {
+        if (await previews.FindDraft(draft) is not { } found)
+        {
+            return NotFound();
+        }
+
+        if (await issuing.Of(found, HttpContext.RequestAborted) is var (plan, added))
+        {
+            foreach (var document in added)
+            {
+                var sheet = await DocumentSheet.Read(issuer, plan, document, cancellation);
+                Sheets.Add(sheet with { IsDraft = true, Files = $"/api/drafts/{draft}/issued/{document.Id}" });
+            }
+        }
+
+        return Page();
+    }
+}

@@ -1,0 +1,60 @@
+using Trading.Evaluation;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>One of the visitor's scores that may be corrected after the summary.</summary>
+/// <param name="Code">The bid's name on the member's sheet.</param>
+/// <param name="Dispute">The members' differing entries; null if the criterion is subjective or all agree.</param>
+internal sealed record CorrectableScore(string Finding, ScoreItem Item, PartyId Bidder, string Code, Rational Mark, DisputedValue? Dispute)
+{
+    public string Cause => Dispute is null ? "abnormal" : "objective_differs";
+
+    /// <summary>Whether the report is blocked until a majority agrees.</summary>
+    public bool IsUndecided => Dispute is { Majority: null };
+
+    /// <summary>Returns the scores on which the visitor can vote: those that others have challenged, then its own that it cannot correct yet.</summary>
+    public static IEnumerable<ExpertMark> Challengeable(CommitteeModel page)
+    {
+        if (page.Room is not { Own: { } own, ChallengeableItems: { } items } room)
+        {
+            return [];
+        }
+
+        var (challenged, shown) = (room.Challenged ?? [], page.Bids.Items.Select(bid => bid.Bidder.Value).ToHashSet());
+        var correctable = page.Correctable.Select(one => (one.Bidder.Value, one.Item.Id)).ToHashSet();
+        var differing =
+            from cell in room.Marks.Where(mark => shown.Contains(mark.Bidder) && items.Contains(mark.Item)).GroupBy(mark => (mark.Bidder, mark.Item))
+            from mark in cell
+            where mark.Expert == SheetForm.Number(own) && mark.Mark != AbnormalScores.Median(cell) && !correctable.Contains(cell.Key)
+            select mark;
+        return challenged.Where(one => !one.Voters.Contains(own)).Select(one => one.Score).Concat(differing.Except(challenged.Select(one => one.Score)));
+    }
+
+    public static IEnumerable<CorrectableScore> In(EvaluationView room, MarkMethod? method)
+    {
+        if (room.Own is not { } own || room.HasDecidedFirst || method is null)
+        {
+            return [];
+        }
+
+        var disputes = DisputedValue.In(method, room.Marks).ToDictionary(one => (one.Bidder, one.Item.Id));
+        var findings = room.Findings.ToLookup(one => one.Finding.Id, one => one.Finding);
+        var (scope, final) = (room.Reevaluation?.Scope, (room.ScoredBefore ?? []).ToHashSet());
+        var absent = (room.Demonstrations ?? []).Where(one => one.Outcome is { IsAbsent: true }).Select(one => one.Bidder.Value).ToHashSet();
+        return
+            from mark in room.Marks
+            where mark.Expert == SheetForm.Number(own)
+            join item in method.Items on mark.Item equals item.Id
+            let id = EvaluationFinding.OfMark(mark.Expert, mark.Bidder, mark.Item)
+            let dispute = disputes.GetValueOrDefault((mark.Bidder, mark.Item))
+            where scope?.Covers(mark.Bidder, mark.Item) == true || dispute is { Majority: null } || !final.Contains(mark.Bidder)
+                && (item.DecidedBy == ScoreDecider.Committee || findings[id].Any(finding => room.MayChange(finding, item)))
+            where item.Demonstration is null || !absent.Contains(mark.Bidder)
+            // Where blind scores are final, the scores that can change are on the sheet with names.
+            let code = room.IsBlindLater ? null : room.Codes.FirstOrDefault(one => one.Bidder.Value == mark.Bidder)?.Code
+            select new CorrectableScore(id, item, new PartyId(mark.Bidder), code ?? mark.Bidder, mark.Mark, dispute);
+    }
+}

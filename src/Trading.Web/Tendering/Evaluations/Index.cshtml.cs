@@ -1,0 +1,297 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Tendering.Evaluations;
+using Trading.Evaluation;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Clearings;
+using Trading.Grains.Collusion;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Parties;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
+using Trading.Web.Components;
+using Trading.Web.Consortia;
+using Trading.Web.Identity;
+using Trading.Web.Report;
+using Trading.Web.Resources;
+using Trading.Web.Rooms;
+using Trading.Web.Tasks;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>
+/// The evaluation room (评标室): stages and progress, bids side by side, and the work of the stage. Members work in it; the supervisor
+/// watches, and sees marks when the members do; the centre's staff see how far it is.
+/// </summary>
+internal sealed class CommitteeModel(
+    Visitors visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, CommitteePeople people, ReportAccess reports,
+    SeatWatch seats, Attendance attendance, IParties parties, Texts texts, IRoomHints hints, BidTexts bidTexts, BlindBidCheck blindCheck,
+    IClearingDesk clearing, ReviewFlagReader flags, IOpenedLots openedLots)
+    : TenderPage(grains, names, clock)
+{
+    /// <summary>The number of bidders that are named under one hint.</summary>
+    public const int NamesPerHint = 20;
+
+    private static readonly ImmutableArray<Role> Watching = [Role.Supervisor, Role.Organisation, Role.Attestation];
+
+    private static readonly ImmutableArray<Role> Roles = [Role.Expert, Role.Tenderee, .. Watching];
+
+    /// <summary>By the very view: what nobody changed is not digested again.</summary>
+    private static readonly ConditionalWeakTable<EvaluationView, string> _versions = [];
+
+    private readonly IGrainFactory _grains = grains;
+
+    public Visitor Visitor { get; private set; } = null!;
+
+    /// <summary>In which role the visitor is here: its seat first.</summary>
+    public Role Role { get; private set; }
+
+    /// <summary>What the visitor may see of it; null before there is a committee.</summary>
+    public EvaluationView Room { get; private set; } = null!;
+
+    /// <summary>逐项暗评: the first item; null where one order serves all items, and once names are known.</summary>
+    public ScoreItem? Item { get; private set; }
+
+    public ImmutableArray<OpenTask> Tasks { get; private set; } = [];
+
+    /// <summary>信用查询; null where the visitor has no part in it.</summary>
+    public CreditLookUpView? Credit { get; private set; }
+
+    public ImmutableArray<RoomHint> Hints { get; private set; } = [];
+
+    public BlindWarnings BlindWarnings { get; private set; } = new([], 0);
+
+    public ImmutableArray<RoomCard> Cards { get; private set; } = [];
+
+    /// <summary>The statutory signs of collusion among the hints.</summary>
+    public IEnumerable<RoomHint> Signs => Hints.Where(hint => hint.IsStatutory);
+
+    /// <summary>The highest valid price. In government procurement, the budget limits it too.</summary>
+    public Money Ceiling => Rules.IsProcurement && Lot.Estimate < Terms!.Ceiling ? Lot.Estimate : Terms!.Ceiling;
+
+    public QualificationSearch Search { get; } = new();
+
+    /// <summary>Known from the first check, whereas findings wait for the check that follows the coefficient draw.</summary>
+    public ImmutableArray<PartyId> BiddersWithUnreadFiles =>
+        [.. clearing.FailuresOf(Tender.Id, Lot.Id).Select(failure => failure.Bidder).OfType<PartyId>().Distinct()];
+
+    public ConsortiaTable Consortia => ConsortiaTable.Of(Lot.Opening, NameOf);
+
+    /// <summary>The name under which the browser stores this visitor's drafts for this committee.</summary>
+    public string DraftKey => $"evaluation {Tender.Id} {Lot.Id} {Visitor.Person.Certificate}";
+
+    /// <summary>Who could take a seat; empty but for the department that replaces members.</summary>
+    public ImmutableArray<CommitteeChoice> People { get; private set; } = [];
+
+    /// <summary>The report as filed; null where there is none, or the visitor sees no marks yet.</summary>
+    public NamedReport? Report { get; private set; }
+
+    /// <summary>The bids on this page.</summary>
+    public ListPage<MarkedBid> Bids => Request.PageOf(Room.Bids);
+
+    /// <summary>The findings on this page. In a large lot, those that the visitor must still answer come first.</summary>
+    public ListPage<ReportFinding> Findings => !Bids.IsPartial ? Request.PageOf(Room.Findings, size: int.MaxValue) : Request.PageOf(
+        Room.Findings.OrderBy(one => one.Answer is not null || (one.Finding.Member ?? Room.Leader) != Room.Own)
+            .ThenByDescending(one => one.Finding.Weight),
+        "findings");
+
+    public string Here => $"{LotAddress}/evaluation";
+
+    public ImmutableArray<RoomStep> Steps => RoomStep.Of(Room, Terms, MethodPlan.Of(Rules).HasTalks);
+
+    /// <summary>Since the stage began; never nothing, so that it has words.</summary>
+    public TimeSpan Elapsed => TimeSpan.FromTicks(Math.Max(1, (Now - Room.Since).Ticks));
+
+    /// <summary>All items of the sheet, those that the machine marks included.</summary>
+    public ImmutableArray<ScoreItem> Items => Terms?.Evaluation.Marking?.Items ?? [];
+
+    /// <summary>Changes with whatever this visitor sees or has to do: an open page asks for it.</summary>
+    public string Version { get; private set; } = "";
+
+    /// <summary>Identifies the bids and the round, so that an earlier round's verdicts and open documents are not reused.</summary>
+    public string Readable =>
+        Digest.OfUtf8($"{Room.Began:O} {Room.HasDecidedFirst} {string.Join(' ', Room.Bids.Select(bid => bid.Bidder))}").ToString()[..8];
+
+    /// <summary>Whether so few bids would be left that the committee must say whether they still compete (评标委员会和评标方法暂行规定 第二十七条).</summary>
+    public bool MustArgue => Room.Talks is { } talks ? Room.Bids.Select(bid => bid.Bidder).Except(Room.Rejections.Select(one => one.Bidder)).Count() < talks.Fewest
+        : Room.Entering is not { IsEmpty: false }
+            && !Pack.Check(EvaluationLaw.CompetingBids, Room.Bids.ExceptBy(Room.Rejections.Select(one => one.Bidder), bid => bid.Bidder).Count()).IsKept;
+
+    private EvaluationPack Pack => EvaluationPack.For(Rules.Kind);
+
+    /// <summary>Who has no business here learns not even whether there is such a committee.</summary>
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, string? part, CancellationToken cancellation)
+    {
+        Visitor = (await visitors.Find())!;
+        if (!await Load(tender, lot, cancellation))
+        {
+            return NotFound();
+        }
+
+        // An open page asks for its progress again and again, whoever sits before it.
+        foreach (var role in part is null ? Roles.Where(Visitor.Is) : [])
+        {
+            await seats.Note(HttpContext, Visitor.As(role), Tender.Id, Lot.Id);
+        }
+
+        if (!await Enter())
+        {
+            // Who watches evaluations comes here before there is a committee; nobody else learns that there is none.
+            return Lot.Stage == LotStage.Evaluating && Visitor.Roles.Any(Watching.Contains) && Visitor.Serves(Tender.Centre) ? Page() : NotFound();
+        }
+
+        Version = _versions.GetValue(Room, room => room.ToVersion().ToString()[..16]) + Digest.OfUtf8(string.Join(' ', Tasks.Select(task => task.Command).Concat(Credit?.Bidders.Select(one => $"{one.Answer?.At:O}") ?? []))).ToString()[..8];
+        Hints = await hints.Of(Tender.Id, Room, Role, cancellation);
+        // Polling compares only the deposits of the bids on this page.
+        var deposits = Room.Stage == EvaluationStage.Review ? await DepositsOf(Bids.Items) : null;
+        var standings = string.Join(' ', deposits?.Standings.Select(one => $"{one.State} {one.Paid}") ?? []);
+        if (Room.Matrix is { } matrix)
+        {
+            await Search.Run(bidTexts, matrix, Room.Bids);
+        }
+
+        Version += Digest.OfUtf8($"{Hints.Length} {Hints.Count(hint => hint.IsUnverified)} {standings} {Search.Pending}").ToString()[..8];
+        BlindWarnings = await blindCheck.Of(this);
+        Version += $"-{BlindWarnings.Files.Length}-{Math.Sign(BlindWarnings.Pending)}";
+        await attendance.See(Tender.Id, Room);
+        // Who is away for a moment is no matter for anybody.
+        Room = Room with { Signs = Room.Signs.RemoveAll(one => one.Rule == "member_absent_minutes" && Now - one.Since < SeatView.AwayAfter) };
+        if (part == "progress")
+        {
+            return Partial("_Progress", this);
+        }
+
+        Item = Room.ByItem is null ? null : Room.Items!.Items[0];
+        Room = (await flags.AddTo(Tender.Id, Room, openedLots)).OfItem(Item?.Id);
+        Deposits = await DepositsOf(Room.Bids);
+        Cards = RoomCard.Of(this);
+        People = Cards.Any(card => card.Name == "replace_member") ? await Spare(cancellation) : [];
+        Report = Room.Report is null ? null : await reports.Read(HttpContext, Visitor.Person, Visitor.Roles, Tender.Id, Lot.Id);
+        await Learn(Spoken().Distinct(), cancellation);
+        // The document viewer is shown in frames.
+        SecurityHeaders.AllowFrames(Response);
+        return part == "marks" ? Partial("_Marks", this) : Page();
+    }
+
+    /// <summary>保证金缴纳情况; null before the first statement, and while bids are marked without names: who paid would tell them.</summary>
+    public DepositReport? Deposits { get; private set; }
+
+    /// <summary>Who bids here, with the people whom the opening named and the companies that control it: by them a member knows whether it must withdraw.</summary>
+    public IEnumerable<(PartyId Bidder, ImmutableArray<RowField> People, ImmutableArray<PartyId> Group, ImmutableArray<ConsortiumMember> Members)> Competitors =>
+        from row in Lot.Opening?.Rows ?? []
+        let texts = Terms!.OpeningList.Fields.Where(one => one.Kind == OpeningListFieldKind.Text).Select(one => one.Name).ToHashSet()
+        select (row.Bidder, row.Fields.Where(one => texts.Contains(one.Name)).ToImmutableArray(), ControllersOf(row.Bidder), row.Members ?? []);
+
+    /// <summary>A bidder by name, or by its number while bids are marked without names.</summary>
+    public string BidderOf(PartyId bidder)
+    {
+        var at = Room.IsBlind ? Room.Bids.Select(bid => bid.Bidder).ToImmutableArray().IndexOf(bidder) : -1;
+        return at < 0 ? NameOf(bidder) : texts["暗标 {0}", at + 1];
+    }
+
+    /// <summary>Under which code the visitor had marked a bid before names were known; null where it had none, or another for each item.</summary>
+    public BlindCode? CodeOf(PartyId bidder) => Room.MarkedAs.FirstOrDefault(code => code.Bidder == bidder && code.Item is null);
+
+    /// <summary>What a finding says, with bidders by their names; those of whom it says nothing come first.</summary>
+    public string WordsOf(EvaluationFinding finding)
+    {
+        var words = texts.IsEnglish ? finding.English : finding.Chinese;
+        var unsaid = finding.Bidders.Where(bidder => !words.Contains(bidder.Value, StringComparison.Ordinal)).Select(BidderOf).ToArray();
+        return (unsaid.Length == 0 ? "" : $"{texts.ListBidders(unsaid)} · ") + finding.Bidders.Aggregate(
+            words, (text, bidder) => text.Replace(bidder.Value, BidderOf(bidder), StringComparison.Ordinal));
+    }
+
+    /// <summary>The last question to a bidder about its price; null where there was none.</summary>
+    public AskedClarification? PriceQuestionTo(PartyId bidder) =>
+        Room.Clarifications.LastOrDefault(one => one.AboutPrice == true && one.Bidder == bidder);
+
+    /// <summary>The last question to a bidder whether it accepts its corrected price; null where there was none.</summary>
+    public AskedClarification? CorrectionQuestionTo(PartyId bidder) =>
+        Room.Clarifications.LastOrDefault(one => one.Corrected is not null && one.Bidder == bidder);
+
+    /// <summary>What a ground of law or documents says.</summary>
+    public string GroundOf(string id) =>
+        Pack.Grounds.Concat(Room.Grounds).Concat(Terms?.Review ?? []).FirstOrDefault(one => one.Id == id) is { } ground
+            ? texts.IsEnglish ? ground.En ?? ground.Zh : ground.Zh : id;
+
+    /// <summary>The visitor's scores that may be corrected.</summary>
+    public IReadOnlyList<CorrectableScore> Correctable => field ??= [.. CorrectableScore.In(Room, Terms?.Evaluation.Marking)];
+
+    public IReadOnlyList<ExpertMark> Challengeable => field ??= [.. CorrectableScore.Challengeable(this)];
+
+    /// <summary>Returns the correctable score that a finding is about, or null.</summary>
+    public CorrectableScore? OwnMarkOf(EvaluationFinding finding) => Correctable.FirstOrDefault(one => one.Finding == finding.Id);
+
+    /// <summary>Each member's own total for each bid, over the items that members enter.</summary>
+    public Dictionary<(string Member, string Bidder), Rational> OwnTotals()
+    {
+        var entered = Room.Marks.Select(mark => mark.Item).ToHashSet();
+        var table = Terms!.Evaluation.Marking! with { Items = Items.RemoveAll(item => !entered.Contains(item.Id)) };
+        table = table with { Sections = [.. table.Rows().Select(row => row.Section).OfType<ScoreSection>()] };
+        return (
+            from sheet in Room.Marks.GroupBy(mark => mark.Expert)
+            let complete = sheet.GroupBy(mark => mark.Bidder).Where(bid => bid.Count() == entered.Count).ToList()
+            from bid in table.Combine([sheet.Key], [.. complete.Select(one => one.Key)], [.. complete.SelectMany(one => one)])
+            select ((sheet.Key, bid.Bidder), bid.Technical + bid.Business)).ToDictionary();
+    }
+
+    /// <summary>Shows an entry, with its unit if it is a quantity.</summary>
+    public string EntryOf(string item, Rational entry) => ScoreRules.Show(Items.First(one => one.Id == item), entry);
+
+    /// <summary>Whether the page has each mark of this bidder now: where there are few marks, or somebody asked for them.</summary>
+    public bool ShowsMarksOf(string bidder) => Room.Marks.Length <= 50 * Room.Seats.Length || Request.Query["marks"] == bidder;
+
+    /// <summary>Whether the committee is waiting for the visitor to complete this card.</summary>
+    public bool IsDue(RoomCard card) => card.Name == "credit" ? Credit!.IsAwaited : card.IsAct && !card.CanWait;
+
+    /// <summary>What a scoring item is called.</summary>
+    public string ItemOf(string id) => Items.FirstOrDefault(item => item.Id == id)?.Label ?? id;
+
+    /// <summary>Who could take a seat and has none; first who was drawn, such as the next reserve.</summary>
+    private async Task<ImmutableArray<CommitteeChoice>> Spare(CancellationToken cancellation)
+    {
+        var members = (await _grains.GetGrain<ITenderGrain>(Tender.Id.Value).EvaluationDossier(Lot.Id))!.Members;
+        return [.. (await people.Of(Tender, Lot.Id, Role, "更换评标委员会成员", cancellation))
+            .Where(one => members.All(member => member.Certificate != one.Certificate))];
+    }
+
+    private async Task<DepositReport?> DepositsOf(ImmutableArray<MarkedBid> bids) => Room.IsBlind || bids.IsEmpty ? null
+        : await _grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(Tender.Id, Lot.Id)).Report([.. bids.Select(bid => bid.Bidder)]);
+
+    private async Task<bool> Enter()
+    {
+        var grain = _grains.GetGrain<ITenderGrain>(Tender.Id.Value);
+        foreach (var role in Roles.Where(Visitor.Is))
+        {
+            if (await grain.EvaluationFor(Lot.Id, Visitor.As(role)) is { } room)
+            {
+                (Role, Room) = (role, room);
+                var mine = await grain.ViewFor(Visitor.As(role));
+                Tasks = [.. (mine?.Tasks ?? []).Where(task => task.Lot == Lot.Id)];
+                Credit = Room.Own is null ? null : mine?.Credit.FirstOrDefault(one => one.Lot == Lot.Id);
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private ImmutableArray<PartyId> ControllersOf(PartyId bidder) => [.. parties.ControllersOf(bidder).Where(one => one != bidder)];
+
+    private IEnumerable<PartyId> Spoken() =>
+        (Room.Stage == EvaluationStage.Recusal ? (Lot.Opening?.Rows ?? []).SelectMany(row => new[] { row.Bidder }.Concat(ControllersOf(row.Bidder))) : [])
+            .Concat(Room.Bids.Select(bid => bid.Bidder))
+            .Concat(Room.Demonstrations?.Select(one => one.Bidder) ?? [])
+            .Concat(Room.Reevaluation?.Scope?.Bidders ?? [])
+            .Concat(Room.Talks?.Suppliers.Select(one => one.Bidder) ?? [])
+        .Concat(Room.Rejections.Select(one => one.Bidder))
+            .Concat(Room.Clarifications.Select(one => one.Bidder))
+        .Concat(Hints.SelectMany(hint => hint.Bidders).Select(one => one.Bidder))
+            .Concat(Room.Findings.SelectMany(one => one.Finding.Bidders))
+            .Concat(Room.Marks.Select(mark => new PartyId(mark.Bidder)));
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Draws;
+using Trading.Grains.Experts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Components;
+using Trading.Web.Identity;
+using Trading.Web.Rooms;
+using Trading.Web.Specialties;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>录入抽取条件: the officer's form, with what the platform knows filled in.</summary>
+internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IDraws draws, Keepers keepers, SpecialtyNames specialties, CentreNotices centre, TimeProvider clock, Visitors visitors)
+    : TenderPage(grains, names, clock)
+{
+    /// <summary>Draws of this lot, the first one first.</summary>
+    public ImmutableArray<DrawRoom> Earlier { get; private set; } = [];
+
+    public IEnumerable<string> Pools => draws.Pools;
+
+    /// <summary>Names beside codes, to choose from; empty where no classification was entered.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Specialties => specialties.List.Names;
+
+    /// <summary>Agreements in force: who lends, and to whom what.</summary>
+    public ImmutableArray<(string Lender, PoolShare Share)> Lent { get; private set; } = [];
+
+    /// <summary>The regions among them.</summary>
+    public ImmutableArray<string> Lenders => [.. Lent.Select(one => one.Lender).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The draw whose missing seats are drawn now; null where this is a draw of its own.</summary>
+    public DrawRoom? Supplemented { get; private set; }
+
+    /// <summary>The conditions that the tenderee or its agency asked for; null if neither did.</summary>
+    public DrawRequest? Requested { get; private set; }
+
+    /// <summary>The first number that no draw of the lot has.</summary>
+    public string Number { get; private set; } = "";
+
+    /// <summary>Who may call the experts.</summary>
+    public ImmutableArray<Keeper> Notifiers { get; private set; } = [];
+
+    /// <summary>The law's times of a draw.</summary>
+    public EvaluationPack Law => EvaluationPack.For(Rules.Kind);
+
+    /// <summary>Where experts are told to come; null where the centre has not said its address.</summary>
+    public string? CentreAddress => centre.Contact?.Address;
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, string? supplements, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || !(await visitors.Find())!.As(Role.Organisation).Serves(Tender.Centre))
+        {
+            return NotFound();
+        }
+
+        Earlier = [.. draws.OfTender(Tender.Id).Where(room => room.Terms.Lot == Lot.Id).Reverse()];
+        Supplemented = Earlier.FirstOrDefault(room => room.Id.Value == supplements && DrawSupplements.IsDue(draws, room));
+        var shares = await Task.WhenAll(Pools.Select(async pool => (Lender: pool, Shares: await Grains.GetGrain<IExpertPoolGrain>(pool).Shares())));
+        Lent = [.. from one in shares from share in one.Shares where share.IsInForce(Now) select (one.Lender, share)];
+        var own = await Grains.GetGrain<ITenderGrain>(Tender.Id.Value).ViewFor((await visitors.Find())!.As(Role.Organisation));
+        Requested = own?.Preparations?.FirstOrDefault(one => one.Lot == Lot.Id)?.Draw;
+        Number = $"{Tender.Id}-{Lot.Id}-E{Earlier.Length + 1}";
+        Notifiers = await keepers.Notifiers(Tender.Centre, cancellation);
+        return Page();
+    }
+}

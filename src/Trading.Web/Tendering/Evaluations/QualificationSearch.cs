@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Resources;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>Searches the bids for the name of each required qualification. A match does not prove the qualification.</summary>
+internal sealed class QualificationSearch
+{
+    private readonly Dictionary<(string Row, PartyId Bidder), Mention?> _mentions = [];
+    private ImmutableArray<MarkedBid> _bids = [];
+
+    /// <summary>The number of cells whose bid is still being read.</summary>
+    public int Pending => _mentions.Values.Count(mention => mention is null);
+
+    /// <summary>Whether anything is searched. Lots with more than one page of bids are not.</summary>
+    public static bool Covers(ReviewMatrix matrix) => matrix.Bidders.Length <= ListPage.Size && matrix.Rows.Any(row => row.Checks.Contains(ReviewChecks.Search));
+
+    public async Task Run(BidTexts texts, ReviewMatrix matrix, ImmutableArray<MarkedBid> bids)
+    {
+        _bids = bids;
+        foreach (var row in matrix.Rows.Where(row => row.Checks.Contains(ReviewChecks.Search) && Covers(matrix)))
+        {
+            foreach (var bid in bids)
+            {
+                _mentions[(row.Id, bid.Bidder)] = await texts.Mentions(bid, row.Find);
+            }
+        }
+    }
+
+    public IEnumerable<ReviewFact> FactsOf(ReviewRow row, Texts texts) => _bids.Select(bid =>
+        !_mentions.TryGetValue((row.Id, bid.Bidder), out var mention) ? new ReviewFact([bid.Bidder], texts["未检索，请人工查阅"])
+        : mention switch
+        {
+            null => new ReviewFact([bid.Bidder], texts["正在检索文件"]),
+            { File: null } => new ReviewFact([bid.Bidder], texts["未找到“{0}”；扫描件和未能读取的文件请人工查阅", row.Find], true),
+            { Page: null } => new ReviewFact([bid.Bidder], texts["文件名含“{0}”：{1}", row.Find, mention.File]),
+            _ => new ReviewFact([bid.Bidder], texts["找到“{0}”（{1} 第 {2} 页）", mention.Excerpt, mention.File, mention.Page]),
+        });
+}
+
+/// <summary>The first place where a bid contains a term.</summary>
+/// <param name="File">Null if the bid does not contain it.</param>
+/// <param name="Page">Null if only the file's name contains it.</param>
+internal sealed record Mention(string? File, int? Page = null, string Excerpt = "");

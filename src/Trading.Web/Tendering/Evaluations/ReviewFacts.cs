@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using Trading.Grains.Clearings;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
+using Trading.Web.Resources;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>A fact about one or more bids, shown beside a criterion.</summary>
+/// <param name="IsFlagged">Whether each member must judge the cell individually.</param>
+internal sealed record ReviewFact(ImmutableArray<PartyId> Bidders, string Text, bool IsFlagged = false, string? Evidence = null);
+
+/// <summary>Collects the platform's facts for the preliminary review. A fact never decides a cell.</summary>
+internal sealed class ReviewFacts(CommitteeModel page, Texts texts)
+{
+    public IEnumerable<ReviewFact> Of(ReviewRow row) => row.Checks.SelectMany(check => check switch
+    {
+        ReviewChecks.Deposit => Deposits(),
+        ReviewChecks.Duration => Durations(row),
+        ReviewChecks.Ceiling => Prices(),
+        ReviewChecks.LowPrice => page.Room.LowPrices.Select(low => new ReviewFact(low.Bidders, texts["报价异常偏低"], true)),
+        ReviewChecks.Correction => page.Room.Corrected.Select(Of).Append(UnreadFiles()),
+        ReviewChecks.Credit => Credit(page.Credit, page, texts),
+        ReviewChecks.Bill => Findings(areSignals: false).Append(UnreadFiles()),
+        ReviewChecks.Collusion => Collusion(),
+        ReviewChecks.Consortium => Consortia(),
+        ReviewChecks.Declaration => Claims(row.Id),
+        ReviewChecks.Search or ReviewChecks.Unsearched => page.Search.FactsOf(row, texts),
+        _ => [],
+    });
+
+    public static IEnumerable<ReviewFact> Credit(CreditLookUpView? lookUps, TenderPage page, Texts texts) =>
+        (lookUps?.Bidders ?? []).Select(credit => credit.Answer switch
+        {
+            null => new ReviewFact([credit.Bidder], texts["尚未查询"]),
+            { Missing: not null } => new([credit.Bidder], texts["未能查询信用记录，请人工核对"], true),
+            var answer when answer.BarredAt(page.Rules.Kind, page.Now) is { } entry =>
+                new([credit.Bidder], $"{texts["有限制投标的信息"]} · {entry.Reference}", true),
+            _ => new([credit.Bidder], texts["没有限制投标的信息"]),
+        });
+
+    private IEnumerable<ReviewFact> Deposits()
+    {
+        var standings = (page.Deposits?.Standings ?? []).ToDictionary(one => one.Party);
+        return page.Terms!.Bond.Fen == 0 ? [] : page.Room.Bids.Select(bid => standings.GetValueOrDefault(bid.Bidder) is { } one
+            ? new ReviewFact(
+                [bid.Bidder],
+                $"{texts[DepositWords.Of(one.State)]} · {(one.Guarantee is null ? texts["到账 {0} 元", one.Paid] : texts["保函"])}",
+                one.State != DepositState.Valid)
+            : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]));
+    }
+
+    private IEnumerable<ReviewFact> Durations(ReviewRow requirement)
+    {
+        var name = ReviewCriteria.DurationField(page.Terms!)?.Name;
+        return from row in page.Lot.Opening?.Rows ?? []
+               from field in row.Fields
+               where field.Name == name
+               let isLong = ReviewCriteria.IsTooLong(requirement, field.Value)
+               select new ReviewFact([row.Bidder], isLong ? texts["{0}，超过 {1} 天", field.Value, ReviewCriteria.DaysAllowed(requirement)!] : $"{field.Label} {field.Value}", isLong);
+    }
+
+    private IEnumerable<ReviewFact> Prices() =>
+        from bid in page.Room.Bids
+        where bid.Price is not null
+        let isAbove = page.Ceiling.Fen > 0 && bid.Price!.Value.Fen > page.Ceiling.Fen
+        select new ReviewFact([bid.Bidder], isAbove ? texts["{0} 元，超过最高限价", bid.Price!] : $"{bid.Price} {texts["元"]}", isAbove);
+
+    private ReviewFact Of(CorrectedBid bid) => bid.Answer == CorrectionAnswer.Accepted
+        ? new([bid.Bidder], texts["已确认修正为 {0} 元", bid.Price])
+        : new([bid.Bidder], texts["未确认修正为 {0} 元", bid.Price], true);
+
+    private IEnumerable<ReviewFact> Findings(bool areSignals) =>
+        from finding in page.Room.Findings.Select(one => one.Finding)
+        where finding.Id.StartsWith("clearing S", StringComparison.Ordinal) == areSignals && !ClearingFindings.IsUnread(finding)
+        select new ReviewFact(finding.Bidders, texts.IsEnglish ? finding.English : finding.Chinese, finding.Weight == FindingWeight.Grave);
+
+    /// <summary>No check has covered these files, so confirming the whole row must not pass their bid.</summary>
+    private ReviewFact UnreadFiles() => new(
+        page.BiddersWithUnreadFiles, texts["有文件超出解析限额，请人工查看；这不是否决投标的理由"], true, $"{page.LotAddress}/clearing?unread=1");
+
+    /// <summary>Statutory signs, then the similarity findings that are not already among them.</summary>
+    private IEnumerable<ReviewFact> Collusion()
+    {
+        var signs = page.Signs.Select(sign => new ReviewFact(
+            [.. sign.Bidders.Select(one => one.Bidder)], sign.IsUnverified ? $"{sign.Fact} · {texts["未核查"]}" : sign.Fact, true, sign.Evidence)).ToArray();
+        var others = Findings(areSignals: true).Where(found => !signs.Any(sign =>
+            sign.Text.Contains(found.Text, StringComparison.Ordinal) && !found.Bidders.Except(sign.Bidders).Any()));
+        return signs.Concat(others).Select(fact => fact with { Text = $"{fact.Text} · {texts.ListBidders(fact.Bidders.Select(page.BidderOf))}" });
+    }
+
+    private IEnumerable<ReviewFact> Claims(string denial) =>
+        from row in page.Lot.Opening?.Rows ?? []
+        from field in row.Fields
+        where denial == $"law.deny_{field.Name}"
+        let shown = DeclarationChoices.Show(page.Terms, field)
+        select new ReviewFact([row.Bidder], $"{texts[field.Value == "0" ? "未申报扣除" : "已申报扣除"]} · {shown.Label}：{shown.Value}");
+
+    private IEnumerable<ReviewFact> Consortia() =>
+        from row in page.Lot.Opening?.Rows ?? []
+        where row.Members is not null
+        let isUnsigned = row.Members!.Value.Any(member => !member.HasSigned)
+        select new ReviewFact([row.Bidder], texts[isUnsigned ? "成员未签" : "联合体"], isUnsigned);
+}

@@ -1,0 +1,53 @@
+using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Proofs.Records;
+using Trading.Web.Resources;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>Converts a review matrix to worksheet rows, for the committee's review and the purchaser's qualification check.</summary>
+internal static class ReviewWorksheet
+{
+    public static WorksheetMatrix Of(ReviewMatrix matrix) =>
+        new(matrix.RowsSm3.ToString(), matrix.BidsSm3.ToString(), matrix.Signed?.Failed, matrix.Signed?.Passed);
+
+    /// <param name="shown">The bidders of the current page.</param>
+    public static IEnumerable<WorksheetRow> RowsOf(
+        ReviewMatrix matrix, IEnumerable<PartyId> shown, Texts texts, Func<ReviewRow, IEnumerable<ReviewFact>> factsOf, Func<ReviewRow, IEnumerable<string?>> notesOf)
+    {
+        var places = matrix.Bidders.Index().ToDictionary(one => one.Item, one => one.Index);
+        var onPage = shown.ToDictionary(bidder => bidder, bidder => places[bidder]);
+        static int[] In(Dictionary<PartyId, int> bids, ReviewFact fact) => [.. fact.Bidders.Where(bids.ContainsKey).Select(one => bids[one])];
+
+        foreach (var row in matrix.Rows)
+        {
+            var facts = factsOf(row).ToList();
+
+            // The rules refuse an unexplained pass of these cells, so the page must flag them even without a fact of its own.
+            facts.Add(new([.. row.Flagged.Except(facts.Where(fact => fact.IsFlagged).SelectMany(fact => fact.Bidders))], texts["系统记录有疑点，请核对"], true));
+            string?[] notes = [row.Notice is { } notice ? texts["招标公告：{0}", notice] : null, .. notesOf(row), row.Ground.Source];
+            yield return new WorksheetRow(row.Id, texts[GroupOf(row)], texts.IsEnglish ? row.RequirementEn ?? row.Requirement : row.Requirement, row.Find)
+            {
+                IsDeduction = ReviewCriteria.IsDeduction(row) ? true : null,
+                Notes = notes.OfType<string>(),
+                Flags = facts.Where(fact => fact.IsFlagged).SelectMany(fact => In(places, fact)),
+                Facts = from fact in facts
+                        from bid in In(onPage, fact)
+                        group bid by (fact.Text, fact.IsFlagged, fact.Evidence) into alike
+                        orderby alike.Key.IsFlagged descending
+                        select new WorksheetFact(alike.Key.Text, alike.Key.IsFlagged ? true : null, alike.Key.Evidence, [.. alike]),
+            };
+        }
+    }
+
+    private static string GroupOf(ReviewRow row) => ReviewCriteria.IsDeduction(row) ? "价格扣除" : ReviewCriteria.IsStarred(row) ? "★ 条款" : row.Ground.Kind switch
+    {
+        GroundKind.Form => "形式",
+        GroundKind.Qualification => "资格",
+        _ => "响应性",
+    };
+}
+
+/// <summary>The digests to sign, in hexadecimal, and the cells of the reviewer's last signed statement.</summary>
+internal sealed record WorksheetMatrix(string Rows, string Bids, IEnumerable<CellReason>? Failed, IEnumerable<CellReason>? Passed);

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Tenders;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>One stage of an evaluation as the room's bar has it.</summary>
+/// <param name="Name">Chinese, looked up in the texts.</param>
+/// <param name="State">Class of the bar's item: done, now, or empty.</param>
+internal sealed record RoomStep(string Name, string State)
+{
+    private static readonly ImmutableArray<string> ByName = ["回避", "初步评审", "澄清", "评分", "汇总", "报告", "签署"];
+
+    /// <summary>Where bids are marked under codes, names come after the marks, and the review with them.</summary>
+    private static readonly ImmutableArray<string> ByCode = ["回避", "评分", "初步评审", "澄清", "汇总", "报告", "签署"];
+
+    /// <summary>双信封: between the two rounds the committee waits, and in the second it marks nothing.</summary>
+    private const string PriceOpening = "第二信封开标";
+
+    public static ImmutableArray<RoomStep> Of(EvaluationView room, LotTerms? terms, bool hasTalks = false)
+    {
+        var names = terms is { Evaluation.Marking: null } ? ByName.Remove("评分") : terms?.IsBlind == true ? ByCode : ByName;
+        names = terms?.Evaluation.HasTwoOpenings != true ? names
+            : room.HasDecidedFirst ? names.Remove("评分").Insert(1, PriceOpening) : names.Add(PriceOpening);
+        if (hasTalks)
+        {
+            names = names.InsertRange(names.IndexOf("澄清") + 1, "谈判", "最后报价");
+            names = names.Insert(names.IndexOf("汇总"), "报价解密");
+        }
+
+        var now = room.Stage switch
+        {
+            EvaluationStage.Recusal => "回避",
+            // Questions are part of the review: while one is open, the answer is what the committee waits for.
+            EvaluationStage.Review => room.Clarifications.Any(one => one.Answer is null) ? "澄清" : "初步评审",
+            EvaluationStage.Talks => "谈判",
+            EvaluationStage.LastOffers => "最后报价",
+            EvaluationStage.OfferRelease => "报价解密",
+            EvaluationStage.Scoring => "评分",
+            // Whoever sees no findings cannot tell whether any is left to answer.
+            EvaluationStage.Summary => SeesNothing(room) || Left(room).Any() ? "汇总" : "报告",
+            EvaluationStage.Signing => "签署",
+            EvaluationStage.PriceOpening => PriceOpening,
+            _ => null,
+        };
+        var at = now is null ? names.Length : names.IndexOf(now);
+        return [.. names.Select((name, i) => new RoomStep(name, i < at ? "done" : i == at ? "now" : ""))];
+    }
+
+    /// <summary>Whether a member did its part of the present stage; null where the stage asks nothing of it.</summary>
+    public static bool? IsDone(EvaluationView room, SeatView seat) => room.Stage switch
+    {
+        EvaluationStage.Recusal => seat.HasDeclared && !seat.HasWithdrawn,
+        EvaluationStage.Review => seat.HasReviewed,
+        EvaluationStage.Scoring => seat.HasCommitted,
+        EvaluationStage.Summary when SeesNothing(room) => null,
+        EvaluationStage.Summary => Left(room).All(finding => (finding.Finding.Member ?? room.Leader) != seat.Number),
+        EvaluationStage.Signing => seat.HasSigned,
+        // The committee waits for bidders and custodians.
+        EvaluationStage.PriceOpening or EvaluationStage.Talks or EvaluationStage.LastOffers or EvaluationStage.OfferRelease => null,
+        _ => true,
+    };
+
+    /// <summary>Neither a member nor who watches with them; where prices alone rank, members see findings without marks.</summary>
+    private static bool SeesNothing(EvaluationView room) => room.Own is null && room.Marks.IsEmpty;
+
+    private static IEnumerable<ReportFinding> Left(EvaluationView room) =>
+        room.Findings.Where(one => one.Answer is null && one.Finding.Weight == FindingWeight.Grave);
+}

@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Unicode;
+using Trading.Evaluation.Scoring;
+using Trading.Grains.Evaluations;
+using Trading.Grains.Shell;
+using Trading.Web.Components;
+using Trading.Web.Resources;
+
+namespace Trading.Web.Evaluations;
+
+/// <summary>
+/// The criteria and bids of a review or score sheet, for the room's script; worksheet-data.ts describes the fields.
+/// One signature covers all bids, so all are listed, but only those of the current page have names and facts.
+/// </summary>
+internal sealed record Worksheet(
+    string Command, string Scope, string Bidders, int Offset, int PageSize, IEnumerable<string> Names, IEnumerable<WorksheetRow> Rows,
+    WorksheetMatrix? Matrix, int? Decimals, bool IsByItem, ImmutableArray<PartyId>? Added, IEnumerable<ScoreSection>? Sections)
+{
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
+    };
+
+    /// <summary>Returns null if the member has no sheet to fill in.</summary>
+    public static string? JsonOf(CommitteeModel page, Texts texts)
+    {
+        if (page.Cards.FirstOrDefault(card => card.Name is "review_bids" or "commit_sheet") is not { Name: var command })
+        {
+            return null;
+        }
+
+        var (room, bids, isReview) = (page.Room, page.Bids, command == "review_bids");
+        return new Worksheet(
+            command, page.Readable, string.Join(' ', room.Bids.Select(bid => bid.Bidder)), bids.Offset, ListPage.Size,
+            bids.Items.Select(bid => page.BidderOf(bid.Bidder)),
+            isReview ? ReviewRows(page, texts) : ScoreRows(page, texts),
+            isReview ? ReviewWorksheet.Of(room.Matrix!) : null, room.Items?.MarkDecimals, room.ByItem is not null, room.Added,
+            isReview ? null : room.Items!.Rows().Select(row => row.Section).OfType<ScoreSection>()).ToJson();
+    }
+
+    public string ToJson() => JsonSerializer.Serialize(this, Options);
+
+    /// <summary>An item's name and rule as score-rules.ts reads it.</summary>
+    public static string JsonOf(ScoreItem item) => JsonSerializer.Serialize(item with { Standard = null }, Options);
+
+    private static ScoreItem RuleOf(ScoreItem item) => item with { Name = null, Standard = null };
+
+    private static IEnumerable<WorksheetRow> ScoreRows(CommitteeModel page, Texts texts)
+    {
+        var (rows, bids) = (page.Room.Items!.Rows(), page.Bids.Items);
+        var claims = (page.Room.Claims ?? []).ToDictionary(one => (one.Bidder, one.Item), one => (long?)one.Value);
+        string? Rule(ScoreRow row) => texts.IsEnglish ? ScoreRules.Of(row)?.En : ScoreRules.Of(row)?.Zh;
+
+        foreach (var row in rows.Where(one => one.Item is not null))
+        {
+            var sections = rows.RemoveAll(one => !row.Number.StartsWith($"{one.Number}.", StringComparison.Ordinal));
+            var group = sections.Select(one => one.Label).Prepend(texts[row.Group == ScoreGroup.Technical ? "技术" : "商务"]);
+            string?[] notes =
+            [
+                row.Maximum.Sign > 0 ? texts["满分 {0}", row.Item!.Maximum] : null, .. row.Standard?.Split('\n') ?? [], Rule(row),
+                .. sections.Select(one => $"{one.Label} · {one.Standard} {Rule(one)}"),
+            ];
+            yield return new WorksheetRow(row.Id, string.Join(" · ", group), row.Label, row.Label)
+            {
+                Notes = notes.OfType<string>(),
+                Rule = RuleOf(row.Item!),
+                Locks = DemonstrationLocks.Of(page.Room, row.Item!),
+                Claims = row.Item!.Claim is null ? null : bids.Select(bid => claims.GetValueOrDefault((bid.Bidder, row.Id))),
+            };
+        }
+    }
+
+    private static IEnumerable<WorksheetRow> ReviewRows(CommitteeModel page, Texts texts) => ReviewWorksheet.RowsOf(
+        page.Room.Matrix!, page.Bids.Items.Select(bid => bid.Bidder), texts, new ReviewFacts(page, texts).Of, row =>
+        [
+            row.Checks.Contains(ReviewChecks.Deposit) && page.Terms!.Bond.Fen > 0 ? texts["应缴 {0} 元", page.Terms.Bond] : null,
+            row.Checks.Contains(ReviewChecks.Ceiling) && page.Ceiling.Fen > 0 ? texts["最高限价 {0} 元", page.Ceiling] : null,
+            ReviewCriteria.IsDeduction(row) ? texts["不通过的，不予价格扣除，投标仍然有效。"] : null,
+        ]);
+}
+
+internal sealed record WorksheetRow(string Id, string Group, string Label, string Find)
+{
+    public IEnumerable<string> Notes { get; init; } = [];
+
+    public bool? IsDeduction { get; init; }
+
+    public ScoreItem? Rule { get; init; }
+
+    public IEnumerable<long?>? Claims { get; init; }
+
+    public Dictionary<string, string>? Locks { get; init; }
+
+    public IEnumerable<int> Flags { get; init; } = [];
+
+    public IEnumerable<WorksheetFact> Facts { get; init; } = [];
+}
+
+internal sealed record WorksheetFact(string Text, bool? IsFlagged, string? Evidence, int[] Bids);

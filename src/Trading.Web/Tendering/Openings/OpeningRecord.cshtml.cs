@@ -1,0 +1,28 @@
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Issuing;
+using Trading.Grains.Tenders;
+using Trading.Web.Issuing;
+using Trading.Web.Rooms;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Openings;
+
+/// <summary>The opening record (开标记录表): a preview until the host and the witness confirm it, then the issued document.</summary>
+internal sealed class OpeningRecordModel(IGrainFactory grains, IPartyNames names, TimeProvider clock) : DocumentPage(grains, names, clock)
+{
+    public OpeningStage Stage { get; private set; }
+
+    public DocumentSheet Sheet { get; private set; } = null!;
+
+    public async Task<IActionResult> OnGetAsync(string tender, string lot, bool first, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || (first ? Lot.FirstOpening : Lot.Opening) is not { RecordSm3: not null } opening)
+        {
+            return NotFound();
+        }
+
+        var issued = (await LoadDocuments()).Find(one => one.Basis == opening.RecordSm3 && !one.IsPending);
+        (Stage, Sheet) = (opening.Stage, await SheetOf(issued ?? OpeningContent.Preview(Plan, Lot.Id, opening)));
+        return Page();
+    }
+}

@@ -1,0 +1,120 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Mvc;
+using Trading.Grains.Ledgers;
+using Trading.Grains.Rounds;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Web.Components;
+using Trading.Web.Identity;
+using Trading.Web.Resources;
+using Trading.Web.Rooms;
+using Trading.Web.Tasks;
+using Trading.Web.Tendering;
+
+namespace Trading.Web.Openings;
+
+/// <summary>
+/// The opening room: the same view as the live one, drawn by the server, so that it works by refresh alone. Whoever takes part finds
+/// an own panel in it; and each frame that was ever shown can be looked at again.
+/// </summary>
+internal sealed class RoomModel(
+    IGrainFactory grains, IPartyNames names, TimeProvider clock, LiveRooms rooms, Texts texts, Visitors visitors, IServiceProvider services)
+    : TenderPage(grains, names, clock)
+{
+    private static readonly Role[] DepositReaders = [Role.Tenderee, Role.Agency, Role.Organisation, Role.Attestation, Role.Supervisor];
+
+    public RoomView View { get; private set; } = null!;
+
+    /// <summary>The page of the feed that is shown.</summary>
+    public RoomLines Lines { get; private set; } = null!;
+
+    public int Watchers { get; private set; }
+
+    public bool IsProjector { get; private set; }
+
+    /// <summary>The line that was the last one then; null where the page shows what is now.</summary>
+    public FeedEntry? Then { get; private set; }
+
+    /// <summary>How many frames there are until now.</summary>
+    public int Frames { get; private set; }
+
+    public RoomOwn? Own { get; private set; }
+
+    /// <summary>保证金缴纳情况, for the sides and staff; null for others, and before the first statement.</summary>
+    public DepositReport? Deposits { get; private set; }
+
+    public OpeningView? Opening => View.Lot.Opening;
+
+    /// <summary>Whether everybody may watch; else the room shows nothing, and each its own part.</summary>
+    public bool IsPublic => MethodPlan.Of(Rules).HasPublicOpening;
+
+    public async Task<IActionResult> OnGetAsync(
+        string tender, string lot, string? mode, string? part, int? frame, int? before, CancellationToken cancellation)
+    {
+        if (!await Load(tender, lot, cancellation) || await rooms.Find(Tender.Id, Lot.Id, cancellation) is not { } room)
+        {
+            return NotFound();
+        }
+
+        View = room.View;
+        Watchers = room.Watchers;
+        Frames = Opening?.Lines.Count ?? 0;
+        IsProjector = mode == "projector";
+        if (frame is { } number)
+        {
+            if (await rooms.Frame(Tender.Id, Lot.Id, number, cancellation) is not { } then)
+            {
+                return NotFound();
+            }
+
+            View = then;
+            Then = Opening?.Feed.LastOrDefault();
+        }
+        else if (!IsProjector && await visitors.Find() is { } visitor)
+        {
+            Own = await RoomOwn.Of(
+                visitor, services.GetRequiredService<DeskTasks>(), Tender, IsPublic ? View.Lot : Lot, Now, cancellation);
+            Own = Own is null ? null : await WithWaiting(Own, cancellation);
+            Deposits = Opening is { } opening && DepositReaders.Any(role => visitor.Is(role) && TenderAudience.Includes(Tender, visitor.As(role)))
+                ? await Grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(Tender.Id, Lot.Id)).Report([.. opening.Rows.Select(row => row.Bidder)]) : null;
+            await Learn((Deposits?.Standings ?? []).Select(one => one.Party), cancellation);
+        }
+
+        Lines = RoomViews.LinesBefore(View, before);
+        return part != "own" ? Page() : Own is null ? NotFound() : Partial("_RoomParts", this);
+    }
+
+    /// <summary>What the countdown of the running phase counts to; null where no clock runs.</summary>
+    public DateTimeOffset? CountsTo => Then is not null ? null : RoomWords.CountsTo(Opening, View.Schedule);
+
+    /// <summary>The words that the script needs, in the viewer's language.</summary>
+    public string WordsForScript() => JsonSerializer.Serialize(RoomWords.All(texts));
+
+    private async Task<RoomOwn> WithWaiting(RoomOwn own, CancellationToken cancellation)
+    {
+        var visitor = own.Visitor;
+        var offices = visitor.Roles.Where(role => TenderAudience.Includes(Tender, visitor.As(role))).ToArray();
+        var isOfficial = offices.Length > 0 || (visitor.Is(Role.Custodian) && Tender.Custodians.Any(one => one.Party == visitor.Id));
+        if ((!isOfficial && !IsPublic) || Lot.Failure is not null || View.Stopped is not null)
+        {
+            return own;
+        }
+
+        WaitingNote? waiting = null;
+        if ((isOfficial || Lot.Stage == LotStage.Opened) && await Grain.DrawOf(Lot.Id) is { } draw)
+        {
+            waiting = WaitingNote.OfDraw(draw.Parties, draw.OthersMayActAt, offices.FirstOrDefault(DrawParties.Roles.Contains), texts);
+        }
+        else if (own.Lot.Opening is { } opening)
+        {
+            await Learn(IsPublic ? [] : opening.Rows.Select(row => row.Bidder), cancellation);
+            waiting = OpeningWaits.During(opening, party => IsPublic ? View.NameOf(party) : NameOf(party), texts);
+        }
+        else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command is "begin_opening" or "call_opening"))
+        {
+            waiting = OpeningWaits.Before(Tender, Lot, Policy!.Threshold.Needed, texts);
+        }
+
+        return own with { Waiting = waiting, Polls = isOfficial && waiting is not null && Opening is null or { Phase: OpeningPhase.Confirmed } };
+    }
+}
