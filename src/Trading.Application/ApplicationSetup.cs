@@ -4,6 +4,7 @@ using Trading.Application.Auctions;
 using Trading.Application.Complaints;
 using Trading.Application.Deposits;
 using Trading.Application.Experts;
+using Trading.Application.Feeds;
 using Trading.Application.Notifications;
 using Trading.Application.Onsite.Guests;
 using Trading.Application.Onsite.Recordings;
@@ -14,6 +15,10 @@ using Trading.Application.Platform;
 using Trading.Application.Tendering.Drafts;
 using Trading.Application.Tendering.Evaluations;
 using Trading.Application.Tendering.Notices;
+using Trading.Grains.Feeds;
+using Trading.Grains.Guests;
+using Trading.Grains.Schedules;
+using Trading.Grains.Workstations;
 
 namespace Trading.Application;
 
@@ -62,6 +67,10 @@ public static class ApplicationSetup
             .AddSingleton<UseCases>()
             .AddSingleton<IKeyHolderCertificates, KeyHolderCertificates>()
             .AddSingleton(provider => new OfferReceipts(provider.GetRequiredService<ICentreKeys>().Signer))
+            .AddSingleton<IGuestSteps, GuestSteps>()
+            .AddSingleton<IFeedReaders, FeedReaders>()
+            .AddSingleton(provider => new Lazy<ITimerScheduler>(provider.GetRequiredService<ITimerScheduler>))
+            .AddSingleton(provider => new Lazy<IEntryAlerts>(provider.GetRequiredService<IEntryAlerts>))
             .AddHostedService<PendingCommandRecovery>();
     }
 }

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Options;
 using Trading.Application.Platform;
 using Trading.Grains.Evaluations;
-using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.National;
@@ -356,7 +355,6 @@ public static class Centre
         builder.Services.AddOfficeFacts();
         builder.Services.AddRecordings(RecordingsOf(configuration), options.Data, new RecordingCentre(keys.Centre.Encryption, keys.Centre.EncryptionKey));
         builder.Services.AddFeeds();
-        builder.Services.AddSingleton<IFeedReaders, FeedReaders>();
         builder.Services.AddSingleton<OwnSubscriptions>();
         builder.Services.AddMessages().AddTradingMessages(options);
         builder.Services.AddSingleton<ISearchSummaries, SearchSummaries>();

@@ -9,6 +9,9 @@ internal sealed class AddWebhookHandler(IWebhooks webhooks) : ICommandHandler<Ad
 {
     public bool HasFingerprint => false;
 
-    public Task<AddWebhook> Prepare(CommandContext context, AddWebhookRequest request, CancellationToken cancellation) =>
-        Task.FromResult(webhooks.Prepare(context.Actor, context.Id, request.Url));
+    public Task<AddWebhook> Prepare(CommandContext context, AddWebhookRequest request, CancellationToken cancellation)
+    {
+        var (id, secret) = webhooks.Prepare(context.Actor, context.Id, request.Url);
+        return Task.FromResult(new AddWebhook(id, request.Url, secret));
+    }
 }

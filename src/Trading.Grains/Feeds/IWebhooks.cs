@@ -10,7 +10,7 @@ public interface IWebhooks
     bool IsOn { get; }
 
     /// <summary>Validates the URL and derives the id and secret. The same command id gives the same webhook.</summary>
-    AddWebhook Prepare(Actor owner, CommandId command, string url);
+    (WebhookId Id, string Secret) Prepare(Actor owner, CommandId command, string url);
 
     /// <summary>What was sent to it and what waits, the newest first.</summary>
     Task<ImmutableArray<WebhookDelivery>> Deliveries(Actor owner, WebhookId webhook, CancellationToken cancellation);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Onsite.Assist;
 using Trading.Evaluation.Papers;
 using Trading.Grains.Assist;
 using Trading.Grains.Law;

@@ -11,17 +11,11 @@ public interface IDoorGrain : IDecidingGrain<DoorCommand>
     /// <summary>From durable state. It names members of committees: for whoever checked the right to see them.</summary>
     [AlwaysInterleave]
     Task<DoorDay> View();
-
-    /// <summary>The same for who has read the journal, which has an event a moment before the grain: null until the grain has this version.</summary>
-    [AlwaysInterleave]
-    Task<DoorDay?> ViewFrom(long version);
 }
 
 public sealed class DoorGrain(GrainServices services) : DecidingGrain<DoorDay, DoorCommand, DoorEvent, DoorRules>(services, IDoorGrain.Kind), IDoorGrain
 {
     public Task<DoorDay> View() => Task.FromResult(State);
-
-    public Task<DoorDay?> ViewFrom(long version) => Task.FromResult(Version >= version ? State : null);
 }
 
 /// <summary>Attestation keeps the doors of its own centre; the platform says what it sees of the seats.</summary>

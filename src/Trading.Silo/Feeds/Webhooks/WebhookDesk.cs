@@ -21,7 +21,7 @@ internal sealed class WebhookDesk(
 
     public bool IsOn => options.Enabled;
 
-    public AddWebhook Prepare(Actor owner, CommandId command, string url)
+    public (WebhookId Id, string Secret) Prepare(Actor owner, CommandId command, string url)
     {
         if ((!IsOn ? FeedRefusal.WebhooksOff : !addresses.Takes(url) ? FeedRefusal.WebhookAddressWrong : null) is { } refusal)
         {
@@ -30,9 +30,8 @@ internal sealed class WebhookDesk(
 
         // Both follow from the command's id and the data key: the same command again is the same command, and nobody can reckon them.
         Digest Derive(string what) => key.Blind(Encoding.UTF8.GetBytes($"webhook {what}\n{owner.Party}\n{owner.Certificate}\n{command}"));
-        var add = new AddWebhook(new WebhookId(Derive("id").ToString()[..24]), url, WebhookCaller.SecretPrefix + Derive("secret").ToBase64());
         keeper.Wake();
-        return add;
+        return (new WebhookId(Derive("id").ToString()[..24]), WebhookCaller.SecretPrefix + Derive("secret").ToBase64());
     }
 
     public async Task<ImmutableArray<WebhookDelivery>> Deliveries(Actor owner, WebhookId webhook, CancellationToken cancellation)

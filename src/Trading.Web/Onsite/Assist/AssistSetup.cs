@@ -1,5 +1,6 @@
+using Trading.Application.Onsite.Assist;
+using Trading.Application.Tendering.Evaluations;
 using Trading.Web.Evaluations;
-using Trading.Web.Report;
 
 namespace Trading.Web.Assist;
 
@@ -10,7 +11,7 @@ internal static class AssistSetup
         .AddSingleton(provider => AssistOptions.Of(provider.GetRequiredService<IConfiguration>()))
         .AddSingleton<BidTexts>()
         .AddSingleton<BlindBidCheck>()
-        .AddSingleton<ModelLine>()
+        .AddSingleton<ILanguageModel, ModelLine>()
         .AddSingleton<AssistDesk>()
         .AddSingleton<IMachineHelp>(provider => provider.GetRequiredService<AssistDesk>());
 }

@@ -1,12 +1,13 @@
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
+using Trading.Application.Onsite.Assist;
 using Trading.Grains.Assist;
 using Trading.Grains.Shell;
 
 namespace Trading.Web.Assist;
 
 /// <summary>The line to a model's server. Pages of bids go to the named address and nowhere else: through no proxy, and after no redirect.</summary>
-internal sealed partial class ModelLine(AssistOptions options, ILogger<ModelLine> log) : IDisposable
+internal sealed partial class ModelLine(AssistOptions options, ILogger<ModelLine> log) : ILanguageModel, IDisposable
 {
     public const int AnswerBytes = 256 * 1024;
 
@@ -15,7 +16,12 @@ internal sealed partial class ModelLine(AssistOptions options, ILogger<ModelLine
         Timeout = options.IsOn ? options.Patience : Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerBytes,
     };
 
-    /// <summary>The body of the answer, or why there is none.</summary>
+    public bool IsOn => options.IsOn;
+
+    public string Name => options.Model;
+
+    public string Version => options.Version;
+
     public async Task<(byte[] Reply, Refusal? Refusal)> Ask(byte[] body)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, EndpointOf(options.Url))

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
+using Trading.Application.Onsite.Assist;
 using Trading.Evaluation.Papers;
 using Trading.Grains.Assist;
 using Trading.Grains.Evaluations;

@@ -1,3 +1,4 @@
+using Trading.Application.Onsite.Assist;
 using Trading.Grains.Assist;
 
 namespace Trading.Web.Assist;

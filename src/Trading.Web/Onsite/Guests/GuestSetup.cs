@@ -9,6 +9,5 @@ internal static class GuestSetup
     public static IServiceCollection AddGuests(this IServiceCollection services) => services
         .AddSingleton<GuestDirectory>()
         .AddSingleton<IGuestStays>(provider => provider.GetRequiredService<GuestDirectory>())
-        .AddSingleton<IGuestSteps, GuestSteps>()
         .AddScoped<IInboxSource, GuestInbox>();
 }

@@ -39,6 +39,8 @@ internal sealed class SeatLines(TimeProvider clock) : ISeatConnections
 
     public bool IsOpenedBy(CentreId? centre, string seat, Digest certificate) => Find(new SeatKey(centre, seat))?.Person.Is(certificate) == true;
 
+    public (SeatSign Sign, DateTimeOffset Since) Shows(CentreId? centre, string seat) => Shows(new SeatKey(centre, seat));
+
     public (SeatSign Sign, DateTimeOffset Since) Shows(SeatKey seat)
     {
         lock (_gate)

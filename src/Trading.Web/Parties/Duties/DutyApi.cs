@@ -13,7 +13,7 @@ internal sealed class DutyApi(IGrainFactory grains) : IApiService
         Get("duties", "/api/duties", Access.Anybody, "权利义务告知清单", "Returns a centre's current rights-and-duties notices.",
             Use<DutyApi>(api => api.View))
             with { Answer = typeof(DutyNotices), Query = [("centre", "a division code; by default the caller's or the first centre")] },
-        new CommandRoute("/api/duties/acts/", _ => IDutyGrain.Key).For<ReviseDuties>(),
+        .. new CommandRoute("/api/duties/acts/", _ => IDutyGrain.Key).ForAll<DutyCommand>(),
     ];
 
     public static IDutyGrain Grain(IGrainFactory grains) => grains.GetGrain<IDutyGrain>(IDutyGrain.Key);

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using Trading.Grains.Shell;
 
-namespace Trading.Web.Report;
+namespace Trading.Application.Tendering.Evaluations;
 
 /// <summary>Which help by a model a committee had. It stands after the report, and is no part of what members sign.</summary>
-internal interface IMachineHelp
+public interface IMachineHelp
 {
     /// <summary>Whether the centre has connected a model.</summary>
     bool IsOn { get; }
@@ -18,4 +18,4 @@ internal interface IMachineHelp
 /// <param name="Shown">Answers that were shown.</param>
 /// <param name="Hidden">Answers that were not.</param>
 /// <param name="Dropped">Quotes that were not on their pages.</param>
-internal sealed record HelpUsed(string Chinese, string English, string Model, string Version, string Template, int Shown, int Hidden, int Dropped);
+public sealed record HelpUsed(string Chinese, string English, string Model, string Version, string Template, int Shown, int Hidden, int Dropped);

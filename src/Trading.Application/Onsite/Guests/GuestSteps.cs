@@ -1,15 +1,17 @@
-using Trading.Application.Onsite.Guests;
+using Trading.Application.Onsite.Seats;
+using Trading.Grains.Draws;
 using Trading.Grains.Guests;
 using Trading.Grains.Recordings;
 using Trading.Grains.Shell;
 using Trading.Grains.Venues;
 using Trading.Grains.Workstations;
-using Trading.Web.Workstations;
 
-namespace Trading.Web.Guests;
+namespace Trading.Application.Onsite.Guests;
 
 /// <summary>What follows for a booking from doors and recordings. It goes by what stands, so doing it twice, or after a restart, changes nothing.</summary>
-internal sealed class GuestSteps(Partners partners, GuestDesk desk, ISeats seats, DoorLists lists, IEntryAlerts cards, IGrainFactory grains)
+internal sealed class GuestSteps(
+    Partners partners, GuestDesk desk, ISeats seats, ExpectedPeople people, IConsistentQuery<IDraws> draws,
+    IEntryAlerts cards, IGrainFactory grains)
     : IGuestSteps
 {
     public Task Of(Stay stay, CancellationToken cancellation) => stay.Purpose is { } purpose ? AtHost(stay, purpose, cancellation) : AtGuest(stay);
@@ -25,7 +27,8 @@ internal sealed class GuestSteps(Partners partners, GuestDesk desk, ISeats seats
             return;
         }
 
-        var expected = await lists.Expected(new SeatBooking(0, [], stay.From, stay.Until, purpose.Tender, purpose.Lot, null));
+        var expected = await people.Of(
+            new SeatBooking(0, [], stay.From, stay.Until, purpose.Tender, purpose.Lot, null), await draws.Read(cancellation));
         var own = (await seats.Day(id.Centre, id.Day)).Bookings.FirstOrDefault(one => (one.Tender, one.Lot) == (purpose.Tender, purpose.Lot) && one.Overlaps(stay.From, stay.Until));
         foreach (var (arrival, member) in arrivals.Join(expected, one => one.Certificate, one => one.Certificate, (arrival, member) => (arrival, member)))
         {

@@ -3,7 +3,7 @@ using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
-namespace Trading.Web.Feeds;
+namespace Trading.Application.Feeds;
 
 /// <summary>Persons as a login finds them: a webhook goes on under a new key, and ends with its owner's certificate.</summary>
 internal sealed class FeedReaders(People people, TimeProvider clock) : IFeedReaders

@@ -1,39 +1,39 @@
 using System.Collections.Immutable;
 using Trading.Application.Pipeline;
+using Trading.Application.Tendering.Evaluations;
 using Trading.Grains.Assist;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
-using Trading.Web.Report;
 
-namespace Trading.Web.Assist;
+namespace Trading.Application.Onsite.Assist;
 
 /// <summary>An answer as it is kept, or why there is none.</summary>
-internal sealed record Asked(KeptAnswer? Answer, Refusal? Refusal = null);
+public sealed record Asked(KeptAnswer? Answer, Refusal? Refusal = null);
 
 /// <summary>The one way to the model: a question is asked once, its answer checked and kept, and shown again to whoever asks the same.</summary>
-internal sealed class AssistDesk(AssistOptions options, ModelLine line, IGrainFactory grains, CommandSender sender) : IMachineHelp
+public sealed class AssistDesk(ILanguageModel model, IGrainFactory grains, CommandSender sender) : IMachineHelp
 {
     /// <summary>Questions of one use that are under way: the public's never take a committee's turn.</summary>
     public const int MostUnderWay = 4;
 
     private readonly Dictionary<(AssistUse Use, string Matter, string Key), Task<Asked>> _underWay = [];
 
-    public bool IsOn => options.IsOn;
+    public bool IsOn => model.IsOn;
 
     /// <summary>What was answered before; the model is not asked.</summary>
-    public async Task<KeptAnswer?> Kept(AssistMatter matter, AssistInput input) => !options.IsOn ? null
-        : (await GrainOf(matter).Book()).Answers.GetValueOrDefault(KeptAnswer.KeyOf(Digest.Of(AssistTemplate.Request(input, options.Model)), options.Version))?.Answer;
+    public async Task<KeptAnswer?> Kept(AssistMatter matter, AssistInput input) => !model.IsOn ? null
+        : (await GrainOf(matter).Book()).Answers.GetValueOrDefault(KeptAnswer.KeyOf(Digest.Of(AssistTemplate.Request(input, model.Name)), model.Version))?.Answer;
 
     /// <summary>It goes on where who asked goes away: the answer is there at the next look.</summary>
     public Task<Asked> Ask(AssistMatter matter, AssistInput input)
     {
-        if (!options.IsOn || input.Pages.IsEmpty)
+        if (!model.IsOn || input.Pages.IsEmpty)
         {
-            return Task.FromResult(new Asked(null, options.IsOn ? AssistRefusal.NothingForModel : AssistRefusal.ModelOff));
+            return Task.FromResult(new Asked(null, model.IsOn ? AssistRefusal.NothingForModel : AssistRefusal.ModelOff));
         }
 
-        var request = AssistTemplate.Request(input, options.Model);
-        var question = (input.Use, Matter: matter.Key, Key: KeptAnswer.KeyOf(Digest.Of(request), options.Version));
+        var request = AssistTemplate.Request(input, model.Name);
+        var question = (input.Use, Matter: matter.Key, Key: KeptAnswer.KeyOf(Digest.Of(request), model.Version));
         lock (_underWay)
         {
             foreach (var done in _underWay.Where(one => one.Value.IsCompleted).Select(one => one.Key).ToArray())
@@ -68,13 +68,13 @@ internal sealed class AssistDesk(AssistOptions options, ModelLine line, IGrainFa
             return new Asked(before?.Answer, before is null ? AssistRefusal.TooManyModelAnswers : null);
         }
 
-        var (reply, refusal) = await line.Ask(request);
+        var (reply, refusal) = await model.Ask(request);
         if (refusal is not null || CheckedAnswer.Of(input, reply) is not { } found)
         {
             return new Asked(null, refusal ?? AssistRefusal.ModelAnswerWrong);
         }
 
-        var answer = new KeptAnswer(input.Use, AssistTemplate.Of(input.Use).Name, options.Model, options.Version, Digest.Of(request), Digest.Of(reply), found, matter.Tender, matter.Lot);
+        var answer = new KeptAnswer(input.Use, AssistTemplate.Of(input.Use).Name, model.Name, model.Version, Digest.Of(request), Digest.Of(reply), found, matter.Tender, matter.Lot);
         var kept = await sender.Send(matter.Key, Actor.Platform, new KeepAnswer(answer));
         return kept.IsAccepted ? new Asked((await grain.Book()).Answers.GetValueOrDefault(key)?.Answer ?? answer) : new Asked(null, kept.Refusal);
     }

@@ -5,15 +5,16 @@ using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Grains.Workstations;
 
-namespace Trading.Web.Workstations;
+namespace Trading.Application.Onsite.Seats;
 
 /// <summary>Looks at a door after each of its events, whenever a seat's picture comes or goes, and when a loss has lasted its time.</summary>
-internal sealed class DoorWatch(IServiceProvider services, TimeProvider clock) : ITimerPlan, ITimerHandler
+/// <remarks>The scheduler depends on its handlers, so it and its users are resolved late.</remarks>
+public sealed class DoorWatch(
+    IJournal journal, ISeats seats, ISeatConnections connections, CommandSender sender, Lazy<ITimerScheduler> timers,
+    Lazy<IEntryAlerts> alerts, TimeProvider clock) : ITimerPlan, ITimerHandler
 {
     /// <summary>Older check-ins set no timer in a rebuild.</summary>
     private static readonly TimeSpan Back = TimeSpan.FromDays(7);
-
-    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
 
     public string Kind => IDoorGrain.Kind;
 
@@ -35,14 +36,11 @@ internal sealed class DoorWatch(IServiceProvider services, TimeProvider clock) :
 
     public async Task OnTimer(string key, CancellationToken cancellation = default)
     {
-        // Asked for here: the nudges are made of those who receive them.
-        var (seats, lines) = (services.GetRequiredService<ISeats>(), services.GetRequiredService<SeatLines>());
-        var (stream, grain) = (StreamId.Of(Kind, key), services.GetRequiredService<IGrainFactory>().GetGrain<IDoorGrain>(key));
-        var head = await services.GetRequiredService<IJournal>().Head(stream, cancellation);
-        DoorDay? door;
-        while ((door = await grain.ViewFrom(head.Version)) is null)
+        // The grain's view can lag the event that set this timer.
+        var door = DoorRules.Initial(key);
+        await foreach (var recorded in journal.Read(StreamId.Of(Kind, key), cancellation: cancellation))
         {
-            await Task.Delay(Moment, cancellation);
+            door = DoorRules.Evolve(door, EventCodec<DoorEvent>.Instance.Decode(recorded));
         }
 
         var (id, now) = (DoorId.Parse(key), clock.GetUtcNow());
@@ -50,12 +48,12 @@ internal sealed class DoorWatch(IServiceProvider services, TimeProvider clock) :
         DateTimeOffset? next = null;
         foreach (var person in door.CheckIns.Where(one => standing.ContainsKey(one.Booking)))
         {
-            var (sign, since) = lines.Shows(new SeatKey(id.Centre, person.Seat.Code));
+            var (sign, since) = connections.Shows(id.Centre, person.Seat.Code);
             var presence = new NotePresence(person.Number, sign, since);
             var due = presence.DueFor(person);
             if (due <= now)
             {
-                await services.GetRequiredService<CommandSender>().Send(key, Actor.Platform, presence);
+                await sender.Send(key, Actor.Platform, presence);
             }
             else if (due is not null && !(next < due))
             {
@@ -65,10 +63,10 @@ internal sealed class DoorWatch(IServiceProvider services, TimeProvider clock) :
 
         if (next is not null)
         {
-            await services.GetRequiredService<ITimerScheduler>().At(Kind, key, "loss", next, cancellation);
+            await timers.Value.At(Kind, key, "loss", next, cancellation);
         }
 
-        await services.GetRequiredService<IEntryAlerts>().OfDoor(door, cancellation);
+        await alerts.Value.OfDoor(door, cancellation);
     }
 
     private static string NameOf(long version) => FormattableString.Invariant($"event {version}");

@@ -1,0 +1,17 @@
+using Trading.Grains.Shell;
+
+namespace Trading.Application.Onsite.Assist;
+
+/// <summary>The language model that the centre has connected, if any.</summary>
+public interface ILanguageModel
+{
+    bool IsOn { get; }
+
+    string Name { get; }
+
+    /// <summary>Stored answers are reused only for the same version.</summary>
+    string Version { get; }
+
+    /// <summary>Returns the response body, or the reason why there is none.</summary>
+    Task<(byte[] Reply, Refusal? Refusal)> Ask(byte[] body);
+}
