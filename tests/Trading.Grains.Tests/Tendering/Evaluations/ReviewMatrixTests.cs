@@ -118,7 +118,8 @@ public sealed class ReviewMatrixTests
     public void Unread_files_flag_only_their_own_bid()
     {
         var reports = Stages.Reports(Reviewing.Play, ClearingBasis.CoefficientOf(Reviewing.Lot));
-        var panel = Reviewing.When(Actor.Platform, reports with { Failures = [new(First, "bill", default), new(null, "bill", default)] });
+        var panel = Panel.Form(Stages.Evaluating, isCleared: false).Begins()
+            .When(Actor.Platform, reports with { Failures = [new(First, "bill", default), new(null, "bill", default)] });
 
         Assert.Equal([("law.response", First), ("law.correction", First)], FlaggedIn(panel));
         panel.Refuses(EvaluationRefusal.PassReasonMissing, 1, Sign(panel, 1, AllPass(panel)));

@@ -61,7 +61,8 @@ public sealed class PlanRulesTests
     [Fact]
     public void The_rules_and_replay_refuse_a_link_that_the_plan_does_not_support()
     {
-        var (play, link) = (Lists.Registered("works/2026").At(Terms.Published), _link with { PublishedOn = new DateOnly(2026, 1, 5) });
+        var play = Lists.Registered("works/2026").At(Terms.Published) with { Law = LawInForce.OfRelease };
+        var link = _link with { PublishedOn = new DateOnly(2026, 1, 5) };
         var notice = Terms.Publish(Terms.Documents with { Plan = link, Lots = [Options.Works] });
         var plan = new PlanFacts(Cast.TendereeCode, link.PublishedOn, PlanKind.Works);
         var recorded = Assert.IsType<TenderPublished>(Assert.Single(play.Then(Stages.Host, notice with { LinkedPlan = plan })));

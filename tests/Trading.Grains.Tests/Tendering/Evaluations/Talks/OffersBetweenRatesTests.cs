@@ -15,7 +15,8 @@ public sealed class OffersBetweenRatesTests
     [InlineData(8, "A")]
     public void An_offer_between_two_rates_counts_and_is_reported(int revision, string reported)
     {
-        var terms = OptionalTerms.WithFields(Talking.Lowest with { Pricing = Options.Rate(PriceForm.PercentPayable, 10_000_000) });
+        var terms = OptionalTerms.WithFields(
+            Talking.Lowest with { Bond = EvaluatedTenders.Deposit, Pricing = Options.Rate(PriceForm.PercentPayable, 10_000_000) });
         var opened = EvaluatedTenders.Opened(
             "negotiation", Terms.Documents with { Lots = [.. EvaluatedTenders.Lots.Select(lot => terms with { Lot = lot })] },
             lot => lot.Lot == Terms.Lot ? [.. Offers.Select(_ => Options.List(lot, 5_500_000))] : [], hasConsortia: false, revision);
