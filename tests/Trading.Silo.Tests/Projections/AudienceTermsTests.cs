@@ -69,7 +69,12 @@ public sealed partial class AudienceTermsTests
         });
     }
 
-    private static T[] Events<T>(string kind) => [.. Lines(kind).Select(line => JsonSerializer.Deserialize<T>(line, GrainJson.Options)!)];
+    /// <summary>A line without a type is the private part of an event, which the read models do not use.</summary>
+    private static T[] Events<T>(string kind) =>
+    [
+        .. Lines(kind).Select(line => JsonElement.Parse(line)).Where(json => json.TryGetProperty("type", out _))
+            .Select(json => json.Deserialize<T>(GrainJson.Options)!),
+    ];
 
     private static IEnumerable<string> Lines(string kind, [CallerFilePath] string source = "") =>
         Directory.GetFiles(Path.GetFullPath($"../../../Trading.Grains.Tests/Golden/{kind}", source)).SelectMany(File.ReadLines);
