@@ -49,8 +49,8 @@ internal sealed class StreamedCopy(IStoredFiles from, string folder, bool skipDa
     /// <summary>Adds or replaces one file. It has another name until it is complete, because the copy may be interrupted.</summary>
     public static async Task Put(Stream file, IStoredFiles to, string name)
     {
-        var aside = PartWriter.OwnId(name);
-        await to.Delete(aside).ConfigureAwait(false);
+        // A database stores pieces under the first name of their file, so that name must never repeat.
+        var aside = PartWriter.OwnId(PartWriter.NewId());
         await to.Create(aside).ConfigureAwait(false);
         using var writer = to.Write(aside, 0);
         var piece = new byte[81_920];
