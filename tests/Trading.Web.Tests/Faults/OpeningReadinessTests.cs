@@ -51,11 +51,12 @@ public sealed class OpeningReadinessTests
         host.Clock.MoveTo(end.AddMinutes(-29));
         await Refused("CentreCertificateExpires", () => Begin(play));
         Assert.Equal(
-            [HealthStatus.Unhealthy, HealthStatus.Unhealthy, HealthStatus.Healthy],
+            [HealthStatus.Unhealthy, HealthStatus.Healthy, HealthStatus.Healthy],
             await Health(host, HealthPart.Certificates, HealthPart.Custodians, HealthPart.Signing));
 
-        host.Clock.MoveTo(end.AddSeconds(1));
-        Assert.Equal([HealthStatus.Unhealthy], await Health(host, HealthPart.Signing));
+        // The test CA backdates the centre's certificates, so the custodians' expire later.
+        host.Clock.MoveTo(play.Custodians[^1].Identity.Certificate.NotAfter);
+        Assert.Equal([HealthStatus.Unhealthy, HealthStatus.Unhealthy], await Health(host, HealthPart.Signing, HealthPart.Custodians));
     }
 
     [Fact]
