@@ -28,7 +28,10 @@ public sealed class ArchitectureTests
 
         // These read the stream to its end, or only prompt a grain that checks the deadline itself.
         "ListCreditSource(ICreditLists)", "FrameworkWorkflow(FrameworkProjection)",
-        "AuctionClosingService(AuctionRooms)", "AuctionClosingService(AuctionIndex)",
+        "AuctionTimers(AuctionRooms)", "FrameworkTimers(FrameworkProjection)",
+
+        // The clock guard needs the rows as the last run left them, before any catching up.
+        "AvailabilityMonitor(RunningProcedures)",
     ];
 
     private static IEnumerable<(Type Service, Type Dependency)> Injections =>
@@ -67,7 +70,7 @@ public sealed class ArchitectureTests
             "FeedProjection", "PartyTenders", "ReadModelBarrier",
 
             // Once, at startup.
-            "DestinationQueue", "SupervisedTenders", "FrameworkWorkflow",
+            "DestinationQueue", "SupervisedTenders",
         ],
         FilesWith(@"(await|=>).*\bCatchUp\("));
 
@@ -82,9 +85,6 @@ public sealed class ArchitectureTests
 
             // One delay that merges a burst of changes.
             "FeedDesk", "StampedActs",
-
-            // Deadlines and the clock.
-            "TimerScheduler", "AuctionClosingService", "FrameworkWorkflow", "ClockWatch",
         ],
         FilesWith(@"Task\.Delay\((?!Timeout\.Infinite)|PeriodicTimer|new Timer\(|\.CreateTimer\((?!callback)"));
 

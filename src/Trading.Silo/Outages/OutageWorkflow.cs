@@ -1,5 +1,6 @@
 using Trading.Grains.Journal;
 using Trading.Grains.Outages;
+using Trading.Grains.Shell;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Outages;
@@ -8,13 +9,14 @@ namespace Trading.Silo.Outages;
 internal sealed class OutageWorkflow : JournalSubscriber
 {
     private readonly AvailabilityMonitor _monitor;
-    private readonly RunningProcedures _procedures;
+    private readonly IConsistentQuery<RunningProcedures> _procedures;
     private readonly OutageGate _gate;
     private readonly OutageLog _outages;
     private readonly WorkQueue _jobs;
 
     public OutageWorkflow(
-        SubscriptionRuntime runtime, AvailabilityMonitor monitor, RunningProcedures procedures, OutageGate gate, OutageLog outages)
+        SubscriptionRuntime runtime, AvailabilityMonitor monitor, IConsistentQuery<RunningProcedures> procedures,
+        OutageGate gate, OutageLog outages)
         : base(runtime, "outages", 1, EventFilter.Stream(OutageGrain.Stream))
     {
         (_monitor, _procedures, _gate, _outages) = (monitor, procedures, gate, outages);
@@ -41,11 +43,11 @@ internal sealed class OutageWorkflow : JournalSubscriber
             throw new IOException("The platform is still unavailable.");
         }
 
-        await _procedures.CatchUp(cancellation);
+        var procedures = await _procedures.Read(cancellation);
 
         // Auctions sort first, and are the most urgent. A failing stream does not keep the others waiting.
         var attempts = new List<Task>();
-        foreach (var streams in _procedures.Streams.Order(StringComparer.Ordinal).Chunk(4))
+        foreach (var streams in procedures.Streams.Order(StringComparer.Ordinal).Chunk(4))
         {
             cancellation.ThrowIfCancellationRequested();
             attempts.Add(Task.WhenAll(streams.Select(stream => _gate.Apply(stream, pending, DateTimeOffset.MaxValue))));

@@ -4,13 +4,14 @@ using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
 using Trading.Grains.Rounds;
 using Trading.Grains.Selections;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Outages;
 
 /// <summary>Lists the streams that may have a running time limit, so that an outage activates no finished procedure.</summary>
-internal sealed class RunningProcedures : JournalSubscriber
+internal sealed class RunningProcedures : JournalSubscriber, IReadModel
 {
     private static readonly EventFilter Events =
         EventFilter.Kind(TenderGrain.Kind, typeof(TenderRegistered), typeof(RecordClosed), typeof(LotFailed))
