@@ -26,9 +26,12 @@ public sealed class ArchitectureTests
         "FeedDesk(FeedProjection)", "Subscribers(FeedProjection)", "PartyTenders(FeedProjection)",
         "WebhookDesk(FeedProjection)", "WebhookOutbox(FeedProjection)",
 
-        // These read the stream to its end, or only prompt a grain that checks the deadline itself.
+        // These read the stream to its end.
         "ListCreditSource(ICreditLists)", "FrameworkWorkflow(FrameworkProjection)",
-        "AuctionClosingService(AuctionRooms)", "AuctionClosingService(AuctionIndex)",
+        "FrameworkTimers(FrameworkProjection)", "AuctionTimers(AuctionRooms)",
+
+        // The workflow calls RequireCurrent. The monitor reads the stored rows before any subscription runs.
+        "OutageWorkflow(RunningProcedures)", "AvailabilityMonitor(RunningProcedures)",
     ];
 
     private static IEnumerable<(Type Service, Type Dependency)> Injections =>
@@ -67,7 +70,7 @@ public sealed class ArchitectureTests
             "FeedProjection", "PartyTenders", "ReadModelBarrier",
 
             // Once, at startup.
-            "DestinationQueue", "SupervisedTenders", "FrameworkWorkflow",
+            "DestinationQueue", "SupervisedTenders",
         ],
         FilesWith(@"(await|=>).*\bCatchUp\("));
 
@@ -82,9 +85,6 @@ public sealed class ArchitectureTests
 
             // One delay that merges a burst of changes.
             "FeedDesk", "StampedActs",
-
-            // Deadlines and the clock.
-            "TimerScheduler", "AuctionClosingService", "FrameworkWorkflow", "ClockWatch",
         ],
         FilesWith(@"Task\.Delay\((?!Timeout\.Infinite)|PeriodicTimer|new Timer\(|\.CreateTimer\((?!callback)"));
 
@@ -92,7 +92,7 @@ public sealed class ArchitectureTests
 
     private static void AssertOnly(string[] allowed, IEnumerable<string> found)
     {
-        Assert.NotEmpty(found);
+        Assert.Empty(allowed.Except(found));
         Assert.Empty(found.Except(allowed));
     }
 

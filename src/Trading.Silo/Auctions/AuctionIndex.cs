@@ -39,9 +39,6 @@ internal sealed class AuctionIndex : JournalSubscriber, IAuctions
             newestFirst: true);
     }
 
-    /// <summary>Completes when <see cref="AuctionRooms.Running"/> is complete.</summary>
-    public Task Loaded => _loaded.Task;
-
     public IEnumerable<AuctionRoom> All => With(_finished.All());
 
     public IEnumerable<AuctionRoom> Recent => With(_finished.Open.Values);
@@ -56,7 +53,7 @@ internal sealed class AuctionIndex : JournalSubscriber, IAuctions
     internal override async Task Reflects(long position, CancellationToken cancellation)
     {
         await CaughtUp(position, cancellation);
-        await Loaded.WaitAsync(cancellation);
+        await _loaded.Task.WaitAsync(cancellation);
         await _rooms.Reflects(position, cancellation);
         await _views.Attempted(cancellation);
     }

@@ -19,7 +19,7 @@ internal sealed partial class AuctionRooms(SubscriptionRuntime runtime, TimeProv
     : JournalSubscriber(runtime, "auction-rooms", 1, EventFilter.Kind(AuctionGrain.Kind)), IAuctionRooms, IReadModel
 {
     /// <summary>The interval between checks of running auctions, in real time: a demonstration's clock may jump.</summary>
-    public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
 
     private static readonly TimeSpan IdleTime = TimeSpan.FromMinutes(2);
 

@@ -41,7 +41,7 @@ internal sealed class OutageWorkflow : JournalSubscriber
             throw new IOException("The platform is still unavailable.");
         }
 
-        await _procedures.CatchUp(cancellation);
+        await _procedures.RequireCurrent(cancellation);
 
         // Auctions sort first, and are the most urgent. A failing stream does not keep the others waiting.
         var attempts = new List<Task>();

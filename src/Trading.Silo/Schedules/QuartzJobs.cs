@@ -32,23 +32,6 @@ public sealed class QuartzJobs : IAsyncDisposable
         await (await _scheduler.Value).ScheduleTrigger(trigger, TriggerConflict.Replace);
     }
 
-    /// <summary>Runs a job after every interval until cancelled. Its runs never overlap.</summary>
-    public async Task Repeat(string name, TimeSpan interval, Func<Task> work, CancellationToken cancellation)
-    {
-        _work[name] = work;
-        var (scheduler, job) = (await _scheduler.Value, new JobKey(name));
-        await scheduler.AddJob(
-            JobBuilder.Create<ExclusiveJob>().WithIdentity(job).StoreDurably().Build(), new AddJobOptions(), cancellation);
-        var trigger = TriggerBuilder.Create(_time).WithIdentity(new TriggerKey(name)).ForJob(job)
-            .StartAt(_time.GetUtcNow() + interval)
-            .WithSchedule(SimpleScheduleBuilder.Create().WithInterval(interval).RepeatForever()
-                .WithMisfireInstruction(SimpleTriggerMisfireInstruction.FireNow))
-            .Build();
-        await scheduler.ScheduleTrigger(trigger, TriggerConflict.Replace, cancellation);
-        await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _work.TryRemove(name, out _);
-    }
-
     public async Task Cancel(string name)
     {
         if (_work.TryRemove(name, out _))
@@ -84,7 +67,7 @@ public sealed class QuartzJobs : IAsyncDisposable
         return scheduler;
     }
 
-    private class DelegateJob : IJob
+    private sealed class DelegateJob : IJob
     {
         public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken)
         {
@@ -95,7 +78,4 @@ public sealed class QuartzJobs : IAsyncDisposable
             }
         }
     }
-
-    [DisallowConcurrentExecution]
-    private sealed class ExclusiveJob : DelegateJob;
 }

@@ -131,19 +131,6 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
         Assert.Equal(("running", 2), (await _tenders.Next(), _tenders.Count));
     }
 
-    [Fact]
-    public async Task A_recurring_job_continues_after_a_failure()
-    {
-        await using var jobs = new QuartzJobs(TimeProvider.System, Options);
-        using var stop = new CancellationTokenSource();
-        _tenders.Failures = 1;
-        var running = jobs.Repeat("job", TimeSpan.FromMilliseconds(20), () => _tenders.OnTimer("tick"), stop.Token);
-
-        Assert.Equal(("tick", "tick"), (await _tenders.Next(), await _tenders.Next()));
-        await stop.CancelAsync();
-        await running;
-    }
-
     private async Task Restart(params string[] meanwhile)
     {
         await _timers.StopAsync(default);
