@@ -26,7 +26,7 @@ public sealed class ArchitectureTests
         "FeedDesk(FeedProjection)", "Subscribers(FeedProjection)", "PartyTenders(FeedProjection)",
         "WebhookDesk(FeedProjection)", "WebhookOutbox(FeedProjection)",
 
-        // These read the stream to its end, or only prompt a grain that checks the deadline itself.
+        // These read the stream to its end.
         "ListCreditSource(ICreditLists)", "FrameworkWorkflow(FrameworkProjection)",
         "AuctionTimers(AuctionRooms)", "FrameworkTimers(FrameworkProjection)",
 
@@ -92,7 +92,7 @@ public sealed class ArchitectureTests
 
     private static void AssertOnly(string[] allowed, IEnumerable<string> found)
     {
-        Assert.NotEmpty(found);
+        Assert.Empty(allowed.Except(found));
         Assert.Empty(found.Except(allowed));
     }
 

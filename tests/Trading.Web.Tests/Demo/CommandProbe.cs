@@ -31,7 +31,12 @@ internal sealed partial class CommandProbe : FaultPoints, IDemoWatcher
     /// <summary>Retries count against a bidder's rate limit, so repeating every offer would throttle the demo.</summary>
     private int _offersToRepeat = 3;
 
-    public void Configure(IServiceCollection services) => services.AddSingleton<FaultPoints>(this);
+    public void Configure(IServiceCollection services)
+    {
+        var barrier = services.Last(one => one.ServiceType == typeof(IReadModelBarrier)).ImplementationType!;
+        services.AddSingleton<FaultPoints>(this).AddSingleton<IReadModelBarrier>(
+            provider => new AfterDecision((IReadModelBarrier)ActivatorUtilities.CreateInstance(provider, barrier)));
+    }
 
     public HttpMessageHandler LineTo(IServiceProvider centre) => new Handler(this);
 
@@ -75,6 +80,16 @@ internal sealed partial class CommandProbe : FaultPoints, IDemoWatcher
 
     [GeneratedRegex("\"command_id\" *:")]
     private static partial Regex CommandId();
+
+    /// <summary>Ends the simulated rebuild once the command is committed, because the barrier reads the models' job queues.</summary>
+    private sealed class AfterDecision(IReadModelBarrier barrier) : IReadModelBarrier
+    {
+        public Task Wait(CancellationToken cancellation)
+        {
+            Current.HttpContext?.Request.Headers.Remove(RebuildHeader);
+            return barrier.Wait(cancellation);
+        }
+    }
 
     private sealed class Handler(CommandProbe probe) : DelegatingHandler(new SocketsHttpHandler())
     {
