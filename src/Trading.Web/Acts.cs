@@ -5,6 +5,7 @@ using Trading.Grains.Acts;
 using Trading.Grains.Calendars;
 using Trading.Grains.House;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Parties;
 using Trading.Grains.Revocations;
 using Trading.Grains.Settings;
@@ -18,20 +19,20 @@ using Trading.Web.Audit;
 using Trading.Web.Awards;
 using Trading.Web.Bidder;
 using Trading.Web.Calendars;
-using Trading.Web.Clearing;
-using Trading.Web.Committee;
+using Trading.Web.Clearings;
 using Trading.Web.Complaints;
 using Trading.Web.Contracts;
 using Trading.Web.CreditLists;
 using Trading.Web.Demo.Practice;
 using Trading.Web.Deposits;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Draws;
+using Trading.Web.Evaluations;
 using Trading.Web.Exchange;
 using Trading.Web.Feeds;
 using Trading.Web.Frameworks;
 using Trading.Web.Login;
-using Trading.Web.Opening;
+using Trading.Web.Openings;
 using Trading.Web.Papers;
 using Trading.Web.Parties;
 using Trading.Web.Portal;
@@ -118,6 +119,7 @@ internal static class Acts
             "Returns the node's status, excluding values that change with submissions.",
             Use<SettingsApi>(api => api.House)) with { Answer = typeof(NodeStatus) },
         .. JobsApi.All,
+        .. new CommandRoute("/api/outages/acts/", _ => IOutageGrain.Key).ForAll<OutageCommand>(),
 
         // ---- 信用
         .. CreditListsApi.All,

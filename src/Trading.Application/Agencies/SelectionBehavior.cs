@@ -1,5 +1,6 @@
 using Trading.Application.Pipeline;
 using Trading.Grains.Selections;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Agencies;
@@ -9,6 +10,6 @@ internal sealed class SelectionBehavior(IStoppedWithTender<SelectionId> suspensi
 {
     public Type Family => typeof(SelectionCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         command == typeof(SelectionCommand.EnterSelection) ? Task.CompletedTask : suspensions.NoteStops(SelectionId.Create(key), cancellation);
 }

@@ -1,5 +1,6 @@
 using Trading.Application.Pipeline;
 using Trading.Grains.Contracts;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Contracts;
@@ -9,6 +10,6 @@ internal sealed class ContractBehavior(IStoppedWithTender<ContractId> suspension
 {
     public Type Family => typeof(ContractCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         suspensions.NoteStops(ContractId.Create(key), cancellation);
 }

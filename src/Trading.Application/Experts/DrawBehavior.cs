@@ -1,5 +1,6 @@
 using Trading.Application.Pipeline;
 using Trading.Grains.Rounds;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Experts;
@@ -9,6 +10,6 @@ internal sealed class DrawBehavior(IStoppedWithTender<DrawId> suspensions) : ICo
 {
     public Type Family => typeof(DrawCommand);
 
-    public Task BeforeReceive(string key, Type command, CancellationToken cancellation) =>
+    public Task BeforeReceive(string key, Actor caller, Type command, CancellationToken cancellation) =>
         suspensions.NoteStops(DrawId.Create(key), cancellation);
 }

@@ -4,7 +4,7 @@ using Trading.Web.Calendars;
 using Trading.Web.Complaints;
 using Trading.Web.Contracts;
 using Trading.Web.Deposits;
-using Trading.Web.Drafting;
+using Trading.Web.Drafts;
 using Trading.Web.Draws;
 using Trading.Web.Exchange;
 using Trading.Web.Experts;
@@ -37,6 +37,7 @@ internal static class InboxSetup
         .AddScoped<IInboxSource, PartyInbox>()
         .AddScoped<IInboxSource, OfficeInbox>()
         .AddScoped<IInboxSource, HolidayInbox>()
+        .AddScoped<IInboxSource, Outages.OutageInbox>()
         .AddScoped<IInboxSource, OfficeScores.OfficeScoreInbox>()
         .AddScoped<IInboxSource, Dossiers.DossierPrompts>()
         .AddScoped<IInboxSource, Dossiers.DossierInbox>();

@@ -24,6 +24,7 @@ public sealed partial class WebAreasTests
         ("Platform/Connector", ["Platform/Components"]),
         ("Platform/Administration", ["Platform/Resources", "Platform/Identity", "Platform/Api", "Platform/Components"]),
         ("Platform/Calendars", ["Platform/Identity", "Platform/Api", "Platform/Components", "Platform/Inboxes"]),
+        ("Platform/Outages", ["Platform/Identity", "Platform/Components", "Platform/Inboxes"]),
         ("Startup", ["Platform"]),
         ("Parties", ["Platform"]),
         ("Experts", ["Platform"]),

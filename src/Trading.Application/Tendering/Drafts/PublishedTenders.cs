@@ -14,6 +14,7 @@ public static class PublishedTenders
         await foreach (var recorded in tail.Read(StreamId.Of("tender", id.Value), cancellation: cancellation))
         {
             if (EventCodec<TenderEvent>.Instance.Decode(recorded) is (TenderRegistered or TenderPublished or DocumentsAmended
+                or TenderInterrupted or DeadlineKept
                 or LotFailed or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver or WrittenReportNoted or ContractNoted or RefundNoted or RecordClosed
                 or ContractDrafted or ContractSigned or ContractPublished or ContractFilingNoted or ContractEndNoted or ShortlistNotified) and var happened)
             {

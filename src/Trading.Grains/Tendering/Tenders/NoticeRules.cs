@@ -22,12 +22,17 @@ internal static class NoticeRules
         ?? NoticeTerms.CheckOpening(tender, schedule)
         ?? NoticeTerms.CheckClocks(tender, schedule, at);
 
+    /// <summary>Whether the deadline has passed, and neither a suspension nor an outage allows a new one.</summary>
+    public static bool IsPastAmendment(Tender tender, DateTimeOffset at) =>
+        at >= tender.Notice!.Schedule.Deadline && !StopRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender);
+
     /// <summary>The same of a change, against the notice in force.</summary>
     public static Refusal? CheckChange(
         Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, string explanation, DateTimeOffset at) =>
         NoticeTerms.CheckTerms(tender, documents, at)
         ?? FairReview.Check(documents, at)
         ?? (NoticeTerms.HasParts(notice.Policy, documents) ? null : TenderRefusal.TermsMalformed.With("field", "is_blind"))
+        ?? CheckSafeguards(notice.Documents, documents)
         ?? (string.IsNullOrWhiteSpace(explanation) ? TenderRefusal.TermsMalformed.With("field", "explanation") : null)
         ?? NoticeTerms.CheckSchedule(schedule, at)
         ?? (schedule.SaleFrom != notice.Schedule.SaleFrom ? TenderRefusal.ScheduleMalformed.With("field", "sale_from") : null)
@@ -39,6 +44,15 @@ internal static class NoticeRules
             ? TenderRefusal.DeadlineAdvanced
             : null);
 
+    /// <summary>An amendment may add a term that makes the rules stricter, but cannot remove one.</summary>
+    private static Refusal? CheckSafeguards(TenderDocuments published, TenderDocuments amended) =>
+        published.RequiresCompleteNotices == true && amended.RequiresCompleteNotices != true
+            ? TenderRefusal.TermsMalformed.With("field", "requires_complete_notices")
+            : (from before in published.Lots
+               join after in amended.Lots on before.Lot equals after.Lot
+               where before.RequiresReviewMatrix == true && after.RequiresReviewMatrix != true
+               select TenderRefusal.TermsMalformed.With("lot", after.Lot).With("field", "requires_review_matrix")).FirstOrDefault();
+
     /// <summary>
     /// The preparation runs from the first offer, and a deadline that only moves away keeps it. Where the last one passed in a stop, bidders have the
     /// days again that were left; new times alone, without other documents, need no more.
@@ -46,9 +60,12 @@ internal static class NoticeRules
     private static Refusal? CheckAmendedClocks(Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, DateTimeOffset at)
     {
         var isAnew = at >= notice.Schedule.Deadline && StopRules.IsDeadlineSuspended(tender);
+        var isHeld = TenderOutages.IsDeadlineHeld(tender);
         return isAnew && schedule.Deadline < StopRules.EarliestDeadline(tender, at)
             ? TenderRefusal.DeadlineAfterStop.With("not_before", UtcText.Of(StopRules.EarliestDeadline(tender, at)))
-            : (isAnew && Notice.DigestOf(documents) == notice.DocumentsSm3 ? null : TenderLaw.Refuse(
+            : isHeld && TenderOutages.EarliestDeadline(tender, at) is var earliest && schedule.Deadline < earliest
+            ? TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest))
+            : ((isAnew || isHeld) && Notice.DigestOf(documents) == notice.DocumentsSm3 ? null : TenderLaw.Refuse(
                 TenderLaw.Pack(tender).Check(RuleIds.Clarification, at, schedule.Deadline, tender.Law.Calendar),
                 TenderRefusal.ClarificationTooLate))
             ?? NoticeTerms.CheckObjections(tender, schedule, at);

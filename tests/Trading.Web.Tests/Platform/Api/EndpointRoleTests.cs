@@ -202,6 +202,9 @@ public sealed partial class EndpointRoleTests
         ["close_record"] = "Attestation",
         ["order_stop"] = "Supervisor",
         ["lift_stop"] = "Supervisor",
+        ["keep_deadline"] = "Tenderee",
+        ["report_outage"] = "Organisation",
+        ["decide_outage"] = "Supervisor",
         ["tender_sources"] = "Supervisor Attestation",
         ["disqualified_experts"] = Anybody,
         ["note_unit_told"] = "Attestation",
@@ -643,8 +646,8 @@ public sealed partial class EndpointRoleTests
         "approve_list", "argue_source", "ask_appointment", "ask_replacement", "assess_agency", "assess_expert", "assign_cover", "begin_framework", "begin_opening", "bind_certificate", "buy_outside",
         "call_opening", "cancel_meeting", "change_contact", "change_method", "choose_agency", "claim_guarantee", "close_record", "close_shares", "close_window",
         "confirm_contract", "confirm_cover", "confirm_holidays", "confirm_replacement", "countersign_draw", "decide_complaint", "decide_contract", "decide_custody", "decide_failure",
-        "decide_penalty_appeal", "decline_selection", "determine_shortlist", "end_call_off", "end_contract", "end_cover", "enter_holidays", "extend_window", "form_award_panel", "form_committee",
-        "give_penalty", "grant_role", "issue_certificate", "issue_ruling", "join_complaint", "keep_deposit", "leave_framework", "lift_auction_stop", "lift_stop", "list_invitees",
+        "decide_outage", "decide_penalty_appeal", "decline_selection", "determine_shortlist", "end_call_off", "end_contract", "end_cover", "enter_holidays", "extend_window", "form_award_panel", "form_committee",
+        "give_penalty", "grant_role", "issue_certificate", "issue_ruling", "join_complaint", "keep_deadline", "keep_deposit", "leave_framework", "lift_auction_stop", "lift_stop", "list_invitees",
         "note_contract_refusal", "note_source_approval", "open_case", "open_draw", "open_second_round", "order_reevaluation", "order_stop", "pass_on_complaint",
         "pass_over_agency", "pass_over_candidate", "place_call_off", "postpone_opening", "print_sheet", "publish_candidates", "publish_contract", "publish_office_scores", "publish_ruling",
         "publish_selection", "publish_supplement", "put_up_notice", "record_change", "record_default", "refuse_complaint", "refuse_entrant", "refuse_terms", "release_refunds",
@@ -655,7 +658,8 @@ public sealed partial class EndpointRoleTests
     ];
 
     /// <summary>Only the platform itself sends these: no person has an endpoint for them.</summary>
-    private static readonly string[] PlatformOnly = ["bind_ruling", "close_bidding", "keep_contract", "note_absence", "note_contract_end", "note_place", "record_clearing", "record_findings", "record_verdicts", "reveal_sheets"];
+    private static readonly string[] PlatformOnly = ["bind_ruling", "close_bidding", "keep_contract", "note_absence", "note_contract_end", "note_place", "record_clearing", "record_findings", "record_verdicts", "reveal_sheets",
+        "interrupt_tender", "resume_opening", "suspend_opening"];
 
     [Fact]
     public void The_list_of_endpoints_is_the_one_written_here() =>

@@ -26,7 +26,8 @@ public sealed record AmendDocuments(
         }
 
         // A change that was stamped in time and comes after a lot closed is late too: its live set is frozen.
-        if ((act.ReceivedAt >= notice.Schedule.Deadline && !StopRules.IsDeadlineSuspended(tender)) || tender.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding && !(lot.Failed?.At < notice.Schedule.Deadline)))
+        if (NoticeRules.IsPastAmendment(tender, act.ReceivedAt)
+            || tender.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding && !(lot.Failed?.At < notice.Schedule.Deadline)))
         {
             return TenderRefusal.DeadlinePassed;
         }
@@ -38,7 +39,8 @@ public sealed record AmendDocuments(
                 : Statements.Differs(
                     ("schedule.tender", schedule.Tender == tender.Id.Value),
                     ("schedule.documents", schedule.Documents == documents)))
-            ?? NoticeRules.CheckChange(tender, notice, Documents, schedule!, Explanation, act.ReceivedAt);
+            ?? NoticeRules.CheckChange(tender, notice, Documents, schedule!, Explanation, act.ReceivedAt)
+            ?? NoticeGaps.Check(tender, Documents);
         return refusal is not null ? refusal : new DocumentsAmended(
             Documents, documents, Schedule!, Explanation, Certificates,
             TenderLaw.Deadlines(tender, act.ReceivedAt, schedule!), AsRead)

@@ -1,0 +1,124 @@
+using Trading.Grains.Evaluations;
+using Trading.Grains.Journal;
+using Trading.Grains.Openings;
+using Trading.Grains.Schedules;
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Silo.Schedules;
+
+namespace Trading.Silo.Openings;
+
+/// <summary>
+/// Wakes a tender at its deadline and at the end of its bidders' windows. The nudge is a command of the platform; the rule
+/// compares its stamp with the deadline, and an act stamped before the deadline and still on its way is waited for first.
+/// </summary>
+internal sealed class TenderTimers(
+    IGrainFactory grains, IStampDesk stamps, IOpeningDesk desk, IEvaluationDesk evaluations, FollowUpTimers timers,
+    TimeProvider time) : ITimerPlan, ITimerHandler
+{
+    private const string Deadline = "deadline";
+
+    public string Kind => TenderGrain.Kind;
+
+    public string StreamKind => Kind;
+
+    public IEnumerable<Type> EventTypes =>
+    [
+        typeof(TenderRegistered), typeof(TenderPublished), typeof(DocumentsAmended), typeof(OpeningBegan), typeof(WindowExtended),
+        typeof(FailureDecided), typeof(WindowClosed), typeof(StopOrdered), typeof(StopLifted), typeof(RecordClosed),
+        typeof(TenderInterrupted), typeof(DeadlineKept), typeof(SessionReopened), typeof(OpeningResumed),
+    ];
+
+    public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
+        Of(@event.Stream.KeyOf(Kind)!, EventCodec<TenderEvent>.Instance.Decode(@event));
+
+    public async Task OnTimer(string key, CancellationToken cancellation = default)
+    {
+        var grain = grains.GetGrain<ITenderGrain>(key);
+        if (await grain.View() is not { Schedule: { } schedule } view)
+        {
+            return;
+        }
+
+        // Nobody who was in time is made late by a queue (decision 0002).
+        var isPastDeadline = schedule.Deadline <= time.GetUtcNow();
+        if (isPastDeadline)
+        {
+            await stamps.Outstanding(StreamId.Of(TenderGrain.Kind, key).Value, schedule.Deadline, cancellation);
+        }
+
+        foreach (var stop in view.Stops.Where(stop => stop.LiftedAt is null && stop.Ends <= time.GetUtcNow()))
+        {
+            await Send(grain, key, $"lift-{stop.Number}", new LiftStop(stop.Number, null));
+        }
+
+        foreach (var lot in view.Lots)
+        {
+            // The public view hides what the deadline may show only later, so the rules are asked in any case: they refuse
+            // what is not due, and a refused nudge changes nothing.
+            if (await grain.Dossier(lot.Id) is not { } dossier)
+            {
+                if (isPastDeadline && view.IsDeadlineHeld != true)
+                {
+                    await Send(grain, key, $"close-{lot.Id}", new CloseBidding(lot.Id));
+                }
+            }
+            else if (dossier is { SuspendedAt: not null, Stage: < LotStage.Opened })
+            {
+                if (desk.HasKey(view.Id, lot.Id))
+                {
+                    await Send(grain, key, $"{Guid.NewGuid():N}", new ResumeOpening(lot.Id));
+                }
+            }
+            else if (dossier is { Stage: LotStage.BidderRelease, WindowEnds: { } ends } && ends > time.GetUtcNow())
+            {
+                await timers.Add(Kind, key, ends, cancellation);
+            }
+            else if (dossier.Stage == LotStage.BidderRelease)
+            {
+                // Before its end the host may close a window in which all have released; the platform does not.
+                await Send(grain, key, $"window-{lot.Id}{(dossier.Opens == OpeningStage.Second ? "-second" : "")}", new CloseWindow(lot.Id));
+            }
+            else if (dossier.Stage == LotStage.CustodianRelease)
+            {
+                desk.OpenWhenReady(view.Id, lot.Id);
+            }
+            else if (dossier.Stage == LotStage.Evaluating)
+            {
+                // Sheets that were all in when the tender was stopped.
+                evaluations.Look(view.Id, lot.Id);
+            }
+        }
+    }
+
+    private static IEnumerable<PlannedTimer> Of(string key, TenderEvent @event) => @event switch
+    {
+        // Closing the last lot cancels the timers, so that a rebuild activates no closed tender.
+        TenderRegistered e => e.Lots.Select(lot => At(key, lot.Id.Value, e.At.AddYears(100)) with { IsOpenWork = true }),
+        RecordClosed e => [At(key, e.Lot.Value, null) with { IsOpenWork = true }],
+        TenderPublished e => [At(key, Deadline, ScheduleRecord.Parse(e.Schedule.Text).Deadline)],
+        DocumentsAmended e => [At(key, Deadline, ScheduleRecord.Parse(e.Schedule.Text).Deadline)],
+        OpeningBegan e => [At(key, Window(e.Lot), e.WindowEnds)],
+        WindowExtended e => [At(key, Window(e.Lot), e.WindowEnds)],
+        FailureDecided { WindowEnds: { } ends } e => [At(key, Window(e.Lot), ends)],
+        WindowClosed e => [At(key, Window(e.Lot), null)],
+        TenderInterrupted or DeadlineKept or SessionReopened or OpeningResumed => [At(key, "outage", @event.At)],
+        StopOrdered { Ends: { } ends } e => [At(key, Stop(e.Number), ends)],
+        // What the machine was refused meanwhile it looks at again; windows have their new ends.
+        StopLifted e => [At(key, Stop(e.Stop), e.At), .. e.Moved.Where(moved => moved.Clock == StoppedClock.Window).Select(moved => At(key, Window(moved.Lot), moved.At))],
+        _ => [],
+    };
+
+    private static string Stop(int number) => $"stop-{number}";
+
+    private static string Window(LotId lot) => $"window-{lot}";
+
+    private static PlannedTimer At(string key, string name, DateTimeOffset? at) => new(TenderGrain.Kind, key, name, at);
+
+    private async Task Send(ITenderGrain grain, string key, string id, TenderCommand command)
+    {
+        using var ticket = stamps.Take(StreamId.Of(TenderGrain.Kind, key).Value);
+        await grain.Send(ticket, CommandId.Create(id), Actor.Platform, command);
+    }
+}
