@@ -153,7 +153,8 @@ internal static class Acts
             "All certificates with which the centre and its log ever signed.",
             Use<TestCaApi>(api => api.Former)) with { MediaType = "application/x-pem-file" },
         Get("centre_certificate", "/api/centre", Access.Anybody, "交易中心证书",
-            "The centre's signing and encryption certificates, PEM.", Use<TestCaApi>(api => api.Centre)) with { MediaType = "application/x-pem-file" },
+            "The centre's signing and encryption certificates, PEM.", Use<TestCaApi>(api => api.Centre))
+            with { IsTimeCritical = true, MediaType = "application/x-pem-file" },
         Post("issue_test_certificate", "/api/test-ca/certificates", Access.Anybody, "签发测试证书（仅供测试）",
             "Issues a TEST ONLY certificate for a key whose holder signed certify/1; only where the test CA is on.",
             Use<TestCaApi>(api => api.Issue))

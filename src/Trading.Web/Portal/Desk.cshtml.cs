@@ -116,7 +116,7 @@ internal sealed class DeskModel(
     /// <summary>我要投标: the party follows the tender, and is shown what it has to do there.</summary>
     /// <param name="lot">Continues to this lot's bid page instead.</param>
     public async Task<IActionResult> OnPostTakeUpAsync(
-        [FromForm] string? tender, [FromForm] string? lot, [FromServices] OwnSubscriptions subscriptions, FormCommands commands, CancellationToken cancellation)
+        [FromForm] string? tender, [FromForm] string? lot, [FromServices] FormCommands commands, CancellationToken cancellation)
     {
         TenderId id;
         try

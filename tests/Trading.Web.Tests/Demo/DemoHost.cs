@@ -27,7 +27,7 @@ internal sealed class DemoHost(WebApplication app, DemoTender stage, DirectoryIn
     {
         var (data, clock) = (Directory.CreateTempSubdirectory("trading-cast-"), new DemoClock(start ?? DemoRecords.Days.Start, TimeProvider.System));
         var (story, url) = (new DemoStory(TextWriter.Null, clock, TimeSpan.Zero), new Uri($"http://127.0.0.1:{DemoRecords.FreePort()}/"));
-        var app = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock);
+        var app = Centre.Build(DemoNodes.Settings(url.ToString().TrimEnd('/'), data.FullName), clock, builder => watcher?.Configure(builder.Services));
         await app.StartAsync();
         var door = new DemoDoor(url, RandomNumberGenerator.Fill, clock, Path.Combine(data.FullName, "keys"), watcher?.LineTo(app.Services));
         var cast = await DemoCast.Assemble(door, await door.Known("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), story);
