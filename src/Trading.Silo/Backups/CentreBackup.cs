@@ -105,11 +105,7 @@ public static class CentreBackup
         };
         note.Write(folder);
         FolderCopy.Flush();
-        if (note.KnownDamage().IsEmpty)
-        {
-            LastBackup.Record(options.Data, note.MadeAt);
-        }
-
+        LastBackup.Record(options.Data, note.MadeAt, foundDamage: !note.KnownDamage().IsEmpty);
         return note;
     }
 }

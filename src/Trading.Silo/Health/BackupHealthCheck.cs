@@ -4,11 +4,16 @@ using Trading.Silo.Storage;
 
 namespace Trading.Silo.House;
 
-/// <summary>Reports an overdue backup. A centre that has none counts from the creation of its data key.</summary>
+/// <summary>Reports an overdue or damaged backup. A centre that has none counts from the creation of its data key.</summary>
 internal sealed class BackupHealthCheck(SiloOptions silo, BackupOptions options) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
+        if (LastBackup.FoundDamage(silo.Data))
+        {
+            return Task.FromResult(HealthCheckResult.Degraded("The latest backup found damage. Repair it and back up again."));
+        }
+
         var since = LastBackup.Read(silo.Data) ?? File.GetLastWriteTimeUtc(StoredParts.DataKeyOf(silo.Data));
         return Task.FromResult(options.MaximumAge > TimeSpan.Zero && (silo.MachineTime.GetUtcNow() - since).Duration() > options.MaximumAge
             ? HealthCheckResult.Degraded($"No good backup has been made since {since:u}.")

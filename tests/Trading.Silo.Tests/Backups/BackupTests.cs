@@ -401,6 +401,7 @@ public sealed class SqliteBackupTests() : BackupTests(Kind.Sqlite)
 
         Assert.Contains(cause, Assert.Single(note.KnownDamage().Lines), StringComparison.Ordinal);
         Assert.Null(LastBackup.Read(_stores.Path));
+        Assert.True(LastBackup.FoundDamage(_stores.Path));
         using var place = new TestStores();
         Assert.Contains(cause, Assert.Throws<InvalidDataException>(
             () => CentreRestore.Run(Backup, _stores.Path, Options(place, "other/log"), LogKey, TimeProvider.System)).Message, StringComparison.Ordinal);
@@ -428,13 +429,16 @@ public sealed class SqliteBackupTests() : BackupTests(Kind.Sqlite)
         Assert.Equal(HealthStatus.Healthy, (await health.CheckHealthAsync(new())).Status);
         await File.WriteAllBytesAsync(archive, Flipped(archive));
         NextDay();
-        Assert.Equal([manual, good], NextDay()[..^1]);
         Assert.Equal(HealthStatus.Degraded, (await health.CheckHealthAsync(new())).Status);
+        Assert.Equal([manual, good], NextDay()[..^1]);
 
         Assert.Equal([("records/draws/D.1.zip", true)], await CentreRepair.Run(silo, good));
         File.Delete(Path.Combine(good, "records/draws/D.1.zip"));
         Assert.Equal("records/draws/D.1.zip", Assert.Single(BackupCheck.Run(good, _stores.Path).Damage.Files));
         Assert.Equal([manual], NextDay()[..^1]);
+        Assert.Equal(HealthStatus.Healthy, (await health.CheckHealthAsync(new())).Status);
+        clock.Advance(TimeSpan.FromDays(2));
+        Assert.Equal(HealthStatus.Degraded, (await health.CheckHealthAsync(new())).Status);
 
         string[] NextDay()
         {
