@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Silo.AtRest;
@@ -54,7 +55,7 @@ public sealed class SqlJournal : IJournal, IPrivateParts, IDisposable
 
     /// <summary>After a failed write, tests whether the journal can write again. It stores a command without events.</summary>
     internal Task ProbeWrite() => !_writer.IsFailing ? Task.CompletedTask : Append(new JournalEntry(
-        StreamId.Of("health", "probe"), 0, [], new StoredCommand(CommandId.Create($"{Guid.NewGuid():N}"), default, "{}"))).AsTask();
+        StreamId.Of("health", "probe"), 0, [], new StoredCommand(CommandId.Create(RandomNumberGenerator.GetHexString(32)), default, "{}"))).AsTask();
 
     public async IAsyncEnumerable<RecordedEvent> Read(
         StreamId stream, long fromVersion = 1, [EnumeratorCancellation] CancellationToken cancellation = default)

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Trading.Grains.Journal;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
@@ -27,6 +28,6 @@ internal sealed class OutageLog(SqlJournal journal, IGrainFactory grains, IStamp
     {
         using var ticket = stamps.Take(OutageGrain.Stream.Value);
         await grains.GetGrain<IOutageGrain>(IOutageGrain.Key)
-            .Send(ticket, CommandId.Create($"{Guid.NewGuid():N}"), Actor.Platform, command);
+            .Send(ticket, CommandId.Create(RandomNumberGenerator.GetHexString(32)), Actor.Platform, command);
     }
 }

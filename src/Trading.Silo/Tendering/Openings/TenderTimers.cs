@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Openings;
@@ -68,7 +69,7 @@ internal sealed class TenderTimers(
             {
                 if (desk.HasKey(view.Id, lot.Id))
                 {
-                    await Send(grain, key, $"{Guid.NewGuid():N}", new ResumeOpening(lot.Id));
+                    await Send(grain, key, RandomNumberGenerator.GetHexString(32), new ResumeOpening(lot.Id));
                 }
             }
             else if (dossier is { Stage: LotStage.BidderRelease, WindowEnds: { } ends } && ends > time.GetUtcNow())
