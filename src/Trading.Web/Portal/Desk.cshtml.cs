@@ -7,7 +7,6 @@ using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
 using Trading.Web.Api;
 using Trading.Web.Auctions;
-using Trading.Web.Feeds;
 using Trading.Web.Identity;
 using Trading.Web.Inboxes;
 using Trading.Web.Resources;

@@ -61,11 +61,14 @@ internal static class NoticeRules
     {
         var isAnew = at >= notice.Schedule.Deadline && StopRules.IsDeadlineSuspended(tender);
         var isHeld = TenderOutages.IsDeadlineHeld(tender);
+
+        // Every amendment repeats the fair competition review, whose date changes nothing for bidders.
+        var isUnchanged = FairReview.DigestOf(documents) == FairReview.DigestOf(notice.Documents);
         return isAnew && schedule.Deadline < StopRules.EarliestDeadline(tender, at)
             ? TenderRefusal.DeadlineAfterStop.With("not_before", UtcText.Of(StopRules.EarliestDeadline(tender, at)))
             : isHeld && TenderOutages.EarliestDeadline(tender, at) is var earliest && schedule.Deadline < earliest
             ? TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest))
-            : ((isAnew || isHeld) && Notice.DigestOf(documents) == notice.DocumentsSm3 ? null : TenderLaw.Refuse(
+            : ((isAnew || isHeld) && isUnchanged ? null : TenderLaw.Refuse(
                 TenderLaw.Pack(tender).Check(RuleIds.Clarification, at, schedule.Deadline, tender.Law.Calendar),
                 TenderRefusal.ClarificationTooLate))
             ?? NoticeTerms.CheckObjections(tender, schedule, at);

@@ -9,6 +9,7 @@ import { finalAct } from '../../Client/pages/step-up';
 
 const root = find<HTMLElement>(document, '#outages');
 const keys = root.querySelector<HTMLElement>('[data-keys]');
+const report = (): string => find<HTMLElement>(root, '#reported + p').innerText;
 root.addEventListener('done', () => {
   window.location.reload();
 });
@@ -19,6 +20,6 @@ startCards(root, keys === null ? null : new KeyBox(keys), () => new Date(), asyn
   const { command = '', role = '' } = card.dataset;
   const [path, content] = [`/api/outages/acts/${command}`, await contentOf(card)];
   return box !== null && command === 'decide_outage'
-    ? finalAct(box, say('核实系统中断', 'Decide on a reported outage'), path, content, role)
+    ? finalAct(box, say('核实系统中断：', 'Decide on a reported outage: ') + report(), path, content, role)
     : act(path, content, role);
 });

@@ -58,9 +58,10 @@ internal sealed class DraftInbox(IDrafts drafts, IRunningTenders running, IGrain
             return null;
         }
 
+        DateTimeOffset? due = tender.IsDeadlineHeld == true ? null : schedule.Deadline;
         return row.State == DraftState.Signed
-            ? Item(row, actor.Role, "amend_documents", "发布变更公告") with { Or = ["return_draft"], Due = schedule.Deadline, Sentence = "澄清修改已经签名。", Button = "去发布" }
-            : !DraftView.Of(draft, now)!.ToSign.IsEmpty ? ToSign(row, actor.Role, tender) with { Due = schedule.Deadline }
+            ? Item(row, actor.Role, "amend_documents", "发布变更公告") with { Or = ["return_draft"], Due = due, Sentence = "澄清修改已经签名。", Button = "去发布" }
+            : !DraftView.Of(draft, now)!.ToSign.IsEmpty ? ToSign(row, actor.Role, tender) with { Due = due }
             : ToWrite(row, actor.Role, "change_fields");
     }
 

@@ -16,6 +16,9 @@ internal static class OpeningWaits
         lot.NewOpening ?? tender.Schedule?.Opening,
         texts["请主持人电话联系保管人进入开标室。人数凑不齐的，由主持人与监督人员处理保管人缺席；有异议未答复的，须先答复。"]);
 
+    public static WaitingNote Held(Texts texts) =>
+        new(texts["等待招标人决定是否顺延投标截止时间"], null, texts["请主持人电话联系招标人。"]);
+
     /// <summary>Returns null once the record is confirmed.</summary>
     public static WaitingNote? During(OpeningView opening, Func<PartyId, string> nameOf, Texts texts) => opening.Phase switch
     {

@@ -112,7 +112,7 @@ internal sealed class RoomModel(
         }
         else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command is "begin_opening" or "call_opening"))
         {
-            waiting = OpeningWaits.Before(Tender, Lot, Policy!.Threshold.Needed, texts);
+            waiting = Tender.IsDeadlineHeld == true ? OpeningWaits.Held(texts) : OpeningWaits.Before(Tender, Lot, Policy!.Threshold.Needed, texts);
         }
 
         return own with { Waiting = waiting, Polls = isOfficial && waiting is not null && Opening is null or { Phase: OpeningPhase.Confirmed } };

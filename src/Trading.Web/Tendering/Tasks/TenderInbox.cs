@@ -136,11 +136,12 @@ internal sealed class TenderInbox(
             yield return Later("begin_opening", host, InboxWait.Of(TenderRefusal.OpeningNotDue, opening));
         }
 
-        if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended && view.IsDeadlineHeld != true)
+        if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended)
         {
             yield return new InboxItem("begin_opening", host, matter, TaskWords.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
             {
-                Due = opening, Wait = NotReady,
+                Due = view.IsDeadlineHeld == true ? null : opening,
+                Wait = view.IsDeadlineHeld == true ? InboxWait.Of(TenderRefusal.DeadlineHeld) : NotReady,
             };
         }
 

@@ -9,6 +9,7 @@ using Trading.Grains.Tests.AwardModel;
 using Trading.Grains.Tests.Support;
 using Trading.Grains.Tests.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tests.Outages;
 
@@ -49,6 +50,31 @@ public sealed class OutageRulesTests
         held.When(Stages.Host, StopRulesTests.NewTimes(held, held.Now.AddHours(1)))
             .Refuses(TenderRefusal.DeadlineNotHeld, Tenderee, new KeepDeadline("不顺延"));
         held.When(Tenderee, new KeepDeadline("不顺延")).When(Actor.Platform, new CloseBidding(Terms.Lot));
+    }
+
+    [Fact]
+    public void A_new_fair_competition_review_does_not_make_an_extension_a_change_of_the_documents()
+    {
+        var held = Interrupt(TenderPhases.TwoBids, -60, 600);
+        var notice = held.State.Notice!;
+        var schedule = ScheduleRecord.Parse(StopRulesTests.NewTimes(held, held.Now.AddHours(1)).Schedule.Text);
+        string? Check(TenderDocuments documents) => NoticeRules.CheckChange(
+            held.State, notice,
+            documents with { FairReview = new(FairResult.Passed, "法规科", "条例", BeijingDay.Of(held.Now), FairReview.DigestOf(documents)) },
+            schedule, "顺延", held.Now)?.Code;
+
+        Assert.Null(Check(notice.Documents));
+        Assert.Equal("ClarificationTooLate", Check(notice.Documents with { CustodyWaitMinutes = 45 }));
+    }
+
+    [Fact]
+    public void A_decryption_window_that_begins_during_a_reported_outage_runs_from_its_end()
+    {
+        var kept = TenderPhases.TwoBids.When(Stages.B(2), Bids.Submit(Cast.Bidders[2])).At(Deadline)
+            .When(Actor.Platform, new InterruptTender(Outage(-60, 3_600) with { Cause = OutageCause.Reported }))
+            .When(Tenderee, new KeepDeadline("不顺延"));
+
+        Assert.Equal(Deadline.AddMinutes(90), Stages.Begin(Stages.Close(kept)).State.Lots[Terms.Lot].Opening!.WindowEnds);
     }
 
     [Fact]

@@ -19,7 +19,11 @@ internal static class TenderOutages
         && Confidentiality.PublicOf(tender).Lots.Values.Any(lot => lot.Stage is LotStage.Bidding or LotStage.Closed);
 
     public static DateTimeOffset EarliestDeadline(Tender tender, DateTimeOffset now) =>
-        ServiceOutage.Later(ServiceOutage.Later(now, tender.HeldDeadline), tender.Outages?.Max(one => one.Until)) + LeastExtension;
+        ServiceOutage.Later(AvailableFrom(tender, now), tender.HeldDeadline) + LeastExtension;
+
+    /// <summary>Returns the given time, or the expected end of a reported outage that is still running.</summary>
+    public static DateTimeOffset AvailableFrom(Tender tender, DateTimeOffset now) =>
+        ServiceOutage.Later(now, tender.Outages?.Max(one => one.Until));
 
     public static IEnumerable<DateTimeOffset?> Deadlines(Tender tender) => tender.Notice is not { } notice
         ? tender.Lots.Values.Select(lot => lot.Invitation.Draw.Rounds.Deadline)
