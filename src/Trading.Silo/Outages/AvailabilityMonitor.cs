@@ -19,7 +19,7 @@ internal sealed record Availability(DateTimeOffset VerifiedAt, OutageCause? Fail
 /// Tests the platform every second and records each gap between two successful tests as an outage. A demo's or test's
 /// clock jumps on purpose, so without a <see cref="GuardedClock"/> only restarts are recorded.
 /// </summary>
-internal sealed partial class AvailabilityMonitor : BackgroundService
+internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLifecycleService
 {
     /// <summary>Shorter gaps are left to the clients' retries. A restart counts however short it is.</summary>
     public static readonly TimeSpan ShortestOutage = TimeSpan.FromSeconds(5);
@@ -79,6 +79,16 @@ internal sealed partial class AvailabilityMonitor : BackgroundService
             _checking.Release();
         }
     }
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>Records the restart before a demo's clock can jump, which would count as downtime.</summary>
+    public Task StartedAsync(CancellationToken cancellationToken) =>
+        _time is not GuardedClock && _current.Failure is not null ? Check().WaitAsync(cancellationToken) : Task.CompletedTask;
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {

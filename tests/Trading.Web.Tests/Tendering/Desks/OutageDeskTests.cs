@@ -64,7 +64,7 @@ public sealed class OutageDeskTests
     private static async Task Follow(Desk desk, Someone person, string task)
     {
         await desk.Go("/desk");
-        await desk.Go((await desk.Page.Locator($"[data-item={task}] .act").GetAttributeAsync("href"))!);
+        await desk.Go((await desk.Page.Locator($":is([data-item={task}], [data-command={task}]) a.act").GetAttributeAsync("href"))!);
         await desk.Choose(Desk.SigningKeyOf(person));
     }
 }
