@@ -4,7 +4,6 @@ using Trading.Grains.Draws;
 using Trading.Grains.Log;
 using Trading.Proofs.Log;
 using Trading.Proofs.Primitives;
-using Trading.Web.Identity;
 
 namespace Trading.Web.Draws;
 
