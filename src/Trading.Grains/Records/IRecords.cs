@@ -9,6 +9,9 @@ public interface IRecords
     /// <summary>The record in its public or restricted form; null while the tender's record is not closed, or not written yet.</summary>
     ValueTask<ClosedRecord?> Find(TenderId tender, bool restricted, CancellationToken cancellation = default);
 
+    /// <summary>Completes when a closed tender's archive has been written, or after the timeout.</summary>
+    Task WaitUntilWritten(TenderId tender, TimeSpan timeout, CancellationToken cancellation) => Task.CompletedTask;
+
     /// <summary>Whose public record has this digest; null where none of this centre has.</summary>
     ValueTask<TenderId?> OwnerOf(Digest digest, CancellationToken cancellation = default);
 }

@@ -14,6 +14,7 @@ public sealed class RecordIndex(RecordOptions options, RecordShelf shelf) : IRec
     /// <summary>Public records by their digests; read from the folder when the first one is asked for.</summary>
     private readonly ConcurrentDictionary<Digest, TenderId> owners = [];
     private readonly SemaphoreSlim reading = new(1, 1);
+    private readonly Pulse added = new();
     private bool isRead;
 
     public async ValueTask<ClosedRecord?> Find(TenderId tender, bool restricted, CancellationToken cancellation = default)
@@ -26,6 +27,16 @@ public sealed class RecordIndex(RecordOptions options, RecordShelf shelf) : IRec
 
         var pair = CanonicalJson.Deserialize<RecordPair>(await File.ReadAllBytesAsync(path, cancellation));
         return restricted ? pair.Restricted : pair.Public;
+    }
+
+    public async Task WaitUntilWritten(TenderId tender, TimeSpan timeout, CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout);
+        for (var next = added.Next; !Contains(tender) && !limit.IsCancellationRequested; next = added.Next)
+        {
+            await next.WaitAsync(limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     public async ValueTask<TenderId?> OwnerOf(Digest digest, CancellationToken cancellation = default)
@@ -66,6 +77,7 @@ public sealed class RecordIndex(RecordOptions options, RecordShelf shelf) : IRec
         File.Move(path + ".new", path, overwrite: true);
         Folders.Flush(options.Folder);
         owners[records.Public.Digest] = tender;
+        added.Beat();
     }
 
     private string PathOf(TenderId tender) => Path.Combine(options.Folder, $"{tender}.json");

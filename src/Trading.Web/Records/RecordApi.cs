@@ -2,6 +2,7 @@ using Trading.Application.Platform;
 using Trading.Grains.Documents;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Web.Api;
 
 namespace Trading.Web.Records;
@@ -9,6 +10,9 @@ namespace Trading.Web.Records;
 /// <summary>The closed record, record/1: the public form for anybody, the restricted one for supervisor and auditor.</summary>
 internal sealed class RecordApi(IGrainFactory grains, IRecords records, IDocumentStore documents) : IApiService
 {
+    /// <summary>How long a download waits for the archive of a tender that has just closed.</summary>
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(20);
+
     public Task<IResult> Public(ApiCall call) => Send(call, isRestricted: false);
 
     public async Task<IResult> Restricted(ApiCall call)
@@ -19,6 +23,13 @@ internal sealed class RecordApi(IGrainFactory grains, IRecords records, IDocumen
 
     private async Task<IResult> Send(ApiCall call, bool isRestricted)
     {
+        if (await records.Find(call.Tender, isRestricted, call.Aborted) is null
+            && await grains.GetGrain<ITenderGrain>(call.Tender.Value).View() is { Lots.IsEmpty: false } tender
+            && tender.Lots.All(lot => lot.Stage == LotStage.RecordClosed))
+        {
+            await records.WaitUntilWritten(call.Tender, WriteTimeout, call.Aborted);
+        }
+
         var record = await records.Find(call.Tender, isRestricted, call.Aborted)
             ?? throw new RefusedException(Problems.NotFound);
         var content = await documents.Open(record.Digest, call.Aborted)
