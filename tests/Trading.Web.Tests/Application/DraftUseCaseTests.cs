@@ -22,7 +22,7 @@ public sealed class DraftUseCaseTests
         Assert.Equal("CustodianUnfit", await UseCaseHost.RefusalOf(Name(bidder.Actor, bidder, CustodianRole.Notary)));
         Assert.Equal("CustodianUnfit", await UseCaseHost.RefusalOf(Name(custodian, bidder, CustodianRole.Tenderee)));
         await Name(custodian, tenderee, CustodianRole.Tenderee);
-        var draft = await host.Services.GetRequiredService<IGrainFactory>().GetGrain<IDraftGrain>(Key).ViewFor(tenderee.Actor);
+        var draft = await host.GrainFactory.GetGrain<IDraftGrain>(Key).ViewFor(tenderee.Actor);
         Assert.Equal("测试招标人1", draft!.Custodians.Single().Name);
         Assert.Equal("FieldMoved", await UseCaseHost.RefusalOf(Name(custodian, tenderee, CustodianRole.Tenderee)));
 

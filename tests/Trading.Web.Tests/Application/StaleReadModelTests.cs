@@ -119,25 +119,6 @@ public sealed class StaleReadModelTests
     }
 
     [Fact]
-    public async Task Every_read_model_refuses_a_consistent_query_until_it_has_caught_up()
-    {
-        await using var host = await CentreHost.StartNew(_subscriptions.AddTo);
-        var queries = typeof(IReadModel).Assembly.GetTypes()
-            .Where(type => type is { IsInterface: true, IsGenericType: false } && type.GetInterfaces().Contains(typeof(IReadModel)))
-            .Select(type => typeof(IConsistentQuery<>).MakeGenericType(type)).ToList();
-        Task Read(Type query) => (Task)query.GetMethod("Read")!.Invoke(host.App.Services.GetRequiredService(query), [CancellationToken.None])!;
-        Assert.Contains(typeof(IConsistentQuery<IPartyIndex>), queries);
-
-        await _subscriptions.RunWhileHeld(host, name: null, async () =>
-        {
-            await host.NewParty("测试公司", CentreHost.Code(1), PartyKind.Bidder);
-            await Task.WhenAll(queries.Select(query => Assert.ThrowsAsync<ReadModelBehindException>(() => Read(query))));
-        });
-
-        await Task.WhenAll(queries.Select(Read));
-    }
-
-    [Fact]
     public async Task While_read_models_lag_a_bid_is_accepted_at_once_and_only_its_senders_next_read_waits()
     {
         await using var host = await CentreHost.StartNew(_subscriptions.AddTo);

@@ -3,6 +3,7 @@ using Trading.Grains.Cards;
 using Trading.Grains.Compliance;
 using Trading.Grains.Dossiers;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Web.Tests.Support;
 
@@ -10,6 +11,21 @@ namespace Trading.Web.Tests.Application;
 
 public sealed class StaleServiceTests
 {
+    [Fact]
+    public async Task Every_read_model_refuses_a_consistent_query_until_it_has_caught_up()
+    {
+        await using var host = await UseCaseHost.Start();
+        var queries = typeof(IReadModel).Assembly.GetTypes()
+            .Where(type => type is { IsInterface: true, IsGenericType: false } && type.GetInterfaces().Contains(typeof(IReadModel)))
+            .Select(type => typeof(IConsistentQuery<>).MakeGenericType(type)).ToList();
+        Task Read(Type query) => (Task)query.GetMethod("Read")!.Invoke(host.Services.GetRequiredService(query), [CancellationToken.None])!;
+        Assert.Contains(typeof(IConsistentQuery<IPartyIndex>), queries);
+
+        await host.WhileReadModelsLag(() => Task.WhenAll(queries.Select(query => Assert.ThrowsAsync<ReadModelBehindException>(() => Read(query)))));
+
+        await Task.WhenAll(queries.Select(Read));
+    }
+
     [Fact]
     public async Task Services_refuse_instead_of_hanging_while_subscriptions_are_paused()
     {

@@ -23,13 +23,20 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
 {
     public IServiceProvider Services => centre.App.Services;
 
-    public static async Task<UseCaseHost> Start()
+    public IGrainFactory GrainFactory => Services.GetRequiredService<IGrainFactory>();
+
+    public TestClock Clock => centre.Clock;
+
+    /// <summary>Starts an empty centre.</summary>
+    /// <param name="configure">Adds or replaces services.</param>
+    public static async Task<UseCaseHost> Start(Action<IServiceCollection>? configure = null)
     {
         var held = new HeldSubscriptions();
         var started = await CentreHost.StartNew(builder =>
         {
             builder.Services.AddSingleton<IServer>(_ => new NullServer());
             held.AddTo(builder);
+            configure?.Invoke(builder.Services);
         });
         return new UseCaseHost(started, held);
     }
@@ -43,13 +50,19 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
 
     /// <summary>Sends a request and returns without waiting for the read models.</summary>
     /// <exception cref="RefusedException">The handler or the grain refused the request.</exception>
-    public async Task<CommandResult> Send<TRequest, TCommand>(string key, Actor? actor, TRequest request, CommandId? id = null)
+    public Task<CommandResult> Send<TRequest, TCommand>(string key, Actor? actor, TRequest request, CommandId? id = null)
+        where TRequest : class => SendThrough(
+            actor, request, source => Services.GetRequiredService<CommandPipeline>().Execute<TRequest, TCommand>(key, source, CancellationToken.None), id);
+
+    /// <summary>Sends a request through the given entry point, such as a service that chooses the target grain.</summary>
+    /// <exception cref="RefusedException">The handler or the grain refused the request.</exception>
+    public static async Task<CommandResult> SendThrough<TRequest>(
+        Actor? actor, TRequest request, Func<ICommandSource<TRequest>, Task<CommandResult>> execute, CommandId? id = null)
         where TRequest : class
     {
         var commandId = id ?? CommandId.Create(Guid.NewGuid().ToString("N"));
         var json = JsonSerializer.SerializeToUtf8Bytes(new ActRequest<TRequest>(commandId, request), GrainJson.Options);
-        var source = new Source<TRequest>(actor, new(commandId, request, json));
-        var result = await Services.GetRequiredService<CommandPipeline>().Execute<TRequest, TCommand>(key, source, CancellationToken.None);
+        var result = await execute(new Source<TRequest>(actor, new(commandId, request, json)));
         return result.Answer.Refusal is { } refusal ? throw new RefusedException(refusal) : result;
     }
 
@@ -75,7 +88,7 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
             await Grant(code, signing.Id, role);
         }
 
-        return new UseCaseUser(new Actor(identity.Party, signing.Id, roles is [var first, ..] ? first : Role.Bidder), encryption.Id);
+        return new UseCaseUser(new Actor(identity.Party, signing.Id, roles is [var first, ..] ? first : Role.Bidder), identity, encryption.Id);
     }
 
     /// <summary>Adds a user with the given role to an existing user's party.</summary>
@@ -126,8 +139,8 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
     }
 }
 
-/// <summary>A registered user and the id of the user's encryption certificate.</summary>
-internal sealed record UseCaseUser(Actor Actor, Digest Encryption)
+/// <summary>A registered user, with a signing key and the id of an encryption certificate.</summary>
+internal sealed record UseCaseUser(Actor Actor, ClientIdentity Identity, Digest Encryption)
 {
     public PartyId Party => Actor.Party;
 }

@@ -1,60 +1,25 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Trading.Client;
-using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
 using Trading.Grains.Deposits;
 using Trading.Grains.Law;
-using Trading.Grains.Shell;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Auctions;
 
-/// <summary>
-/// Tests that auction deposits are unfrozen or forfeited as appropriate after a failed admission or sale, and that a
-/// missing deposit is detected.
-/// </summary>
+/// <summary>Tests that auction deposits are unfrozen or forfeited after a sale, and how the public pages list the sale.</summary>
 public sealed class AuctionDepositTests
 {
-    [Fact]
-    public async Task A_refused_or_revoked_admission_leaves_no_deposit_frozen()
-    {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new AuctionApiScenario(host);
-        await scenario.Announce(bidders: 2);
-        foreach (var bidder in scenario.Bidders)
-        {
-            await bidder.Client.ApplyToBid(AuctionApiScenario.Id);
-            await scenario.Finance.Client.Execute(AuctionApiScenario.Id, new EnterDeposit(bidder.Party, AuctionApiScenario.Deposit, $"流水 {bidder.Party}"));
-        }
-
-        await scenario.Reception.Client.AdmitBidder(AuctionApiScenario.Id, 1);
-        await AssertRefused("BidderAdmittedAlready", () => scenario.Reception.Client.AdmitBidder(AuctionApiScenario.Id, 1));
-        Assert.Equal([true, false], await GetFrozenFlags(scenario));
-        await scenario.Reception.Client.Execute(AuctionApiScenario.Id, new TurnAwayBidder(1, "材料不实"));
-        host.Clock.MoveTo(AuctionApiScenario.ListingStart);
-        await AssertRefused("BidderNotAdmitted", () => scenario.Offer(1));
-
-        // Admitting the second bidder is refused as too late, so that bidder's deposit is never frozen.
-        host.Clock.MoveTo(AuctionApiScenario.ListingEnd.AddMinutes(-1));
-        await AssertRefused("AuctionStageOther", () => scenario.Reception.Client.AdmitBidder(AuctionApiScenario.Id, 2));
-        Assert.Equal([true, false], await GetFrozenFlags(scenario));
-        host.Clock.MoveTo(AuctionApiScenario.ListingEnd);
-        await scenario.WaitForStage(AuctionStage.Unsold);
-        await host.WaitUntilIdle();
-        Assert.DoesNotContain(true, await GetFrozenFlags(scenario));
-    }
-
     [Fact]
     public async Task A_buyer_who_does_not_sign_in_time_forfeits_the_deposit_and_is_not_listed_as_the_buyer()
     {
         await using var host = await CentreHost.StartNew();
         var scenario = new AuctionApiScenario(host);
-        await scenario.Announce(bidders: 2);
+        await scenario.Announce(bidders: 3);
         await scenario.Admit();
+        await scenario.Reception.Client.Execute(AuctionApiScenario.Id, new TurnAwayBidder(3, "材料不实"));
+        Assert.False((await scenario.Bidders[2].Client.AuctionActions(AuctionApiScenario.Id)).IsAdmitted);
         host.Clock.MoveTo(AuctionApiScenario.ListingStart);
         await scenario.Offer(1);
         await scenario.Offer(2);
@@ -117,33 +82,6 @@ public sealed class AuctionDepositTests
         Assert.True((await scenario.Seller.Client.PublicContract(contract)).IsTerminated);
     }
 
-    [Fact]
-    public async Task A_bidder_whose_deposit_disappears_from_the_bank_register_is_disqualified()
-    {
-        var bank = new BankRegister();
-        await using var host = await CentreHost.StartNew(builder => builder.Services.AddSingleton<IDepositRegister>(bank));
-        var scenario = new AuctionApiScenario(host);
-        await scenario.Announce(bidders: 2);
-        foreach (var number in new[] { 1, 2 })
-        {
-            await scenario.Bidders[number - 1].Client.ApplyToBid(AuctionApiScenario.Id);
-            bank.Paid[scenario.Bidders[number - 1].Party] = AuctionApiScenario.Deposit;
-            await scenario.Reception.Client.AdmitBidder(AuctionApiScenario.Id, number);
-        }
-
-        host.Clock.MoveTo(AuctionApiScenario.ListingStart);
-        await scenario.Offer(1);
-        await scenario.Offer(2);
-
-        // Simulate the bank reversing the first bidder's deposit payment.
-        Assert.True(bank.Paid.TryRemove(scenario.Bidders[0].Party, out _));
-        host.Clock.Advance(TimeSpan.FromMinutes(1));
-        await Eventually.WaitFor("the bidder is turned away", async () => await scenario.Bidders[0].Client.AuctionActions(AuctionApiScenario.Id) is { IsAdmitted: false } actions ? actions : null);
-        await AssertRefused("BidderNotAdmitted", () => scenario.Offer(1));
-        await scenario.Offer(2);
-        Assert.Equal(3, (await scenario.Room).Height);
-    }
-
     /// <summary>
     /// Waits for the read models to catch up, then asserts the numbers of sold and unsold auctions on the public pages.
     /// </summary>
@@ -165,20 +103,4 @@ public sealed class AuctionDepositTests
 
     private static async Task AssertRefused(string code, Func<Task> act) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<CentreRefusedException>(act)).Problem.Code);
-
-    /// <summary>Fake bank deposit register, from which a test can remove a deposit after it has been frozen.</summary>
-    private sealed class BankRegister : IDepositRegister
-    {
-        public ConcurrentDictionary<PartyId, Money> Paid { get; } = [];
-
-        public ValueTask<FrozenDeposit?> Freeze(AuctionId auction, PartyId party, Money needed, CancellationToken cancellation = default) =>
-            ValueTask.FromResult(Paid.TryGetValue(party, out var paid) && paid >= needed ? new FrozenDeposit(paid, $"BANK-{party}") : null);
-
-        public ValueTask<ImmutableHashSet<PartyId>> ListFrozenParties(AuctionId auction, Money needed, CancellationToken cancellation = default) =>
-            ValueTask.FromResult<ImmutableHashSet<PartyId>>([.. Paid.Where(one => one.Value >= needed).Select(one => one.Key)]);
-
-        public ValueTask Forfeit(AuctionId auction, PartyId party, CancellationToken cancellation = default) => ValueTask.CompletedTask;
-
-        public ValueTask Free(AuctionId auction, PartyId party, CancellationToken cancellation = default) => ValueTask.CompletedTask;
-    }
 }

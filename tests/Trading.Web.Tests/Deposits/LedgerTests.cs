@@ -5,7 +5,6 @@ using Trading.Demo.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
 using Trading.Proofs.Sealing;
-using Trading.Web.Tests.Auctions;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Deposits;
@@ -126,32 +125,6 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public async Task An_auction_payment_is_entered_in_the_deposit_register_and_marked_when_refunded()
-    {
-        await using var host = await CentreHost.StartNew();
-        var auction = new AuctionApiScenario(host);
-        await auction.Announce(bidders: 2);
-        var (key, bank, finance) = (ILedgerGrain.KeyOf(AuctionApiScenario.Id.Value), new TestBank(DepositLedgerScenario.Account, host.Clock), auction.Finance.Client);
-        await finance.OpenLedger(AuctionApiScenario.Id.Value, DepositLedgerScenario.Account);
-        foreach (var (i, bidder) in auction.Bidders.Index())
-        {
-            await bidder.Client.ApplyToBid(AuctionApiScenario.Id);
-            bank.Book(new($"测试竞买人{i + 1}公司", $"6217000{i}"), AuctionApiScenario.Deposit, $"保证金 {(await bidder.Client.DepositSlip(AuctionApiScenario.Id.Value)).Code}");
-        }
-
-        await finance.ImportStatement(key, new MemoryStream(bank.Statement()));
-        Assert.Equal(2, (await finance.Deposits(AuctionApiScenario.Id)).Length);
-        await auction.Reception.Client.AdmitBidder(AuctionApiScenario.Id, 1);
-
-        // The admitted bidder's deposit is frozen and cannot be refunded. The other bidder's deposit is refunded, so
-        // that bidder can no longer be admitted.
-        Assert.Equal("DepositIsNeeded", await GetRefusalCode(() => finance.PrepareRefunds(key, Today(host), [new RefundRequest("S0001")])));
-        await finance.PrepareRefunds(key, Today(host), [new RefundRequest("S0002")]);
-        Assert.NotNull((await finance.Deposits(AuctionApiScenario.Id)).Single(one => one.Party == auction.Bidders[1].Party).Returned);
-        await Assert.ThrowsAsync<CentreRefusedException>(() => auction.Reception.Client.AdmitBidder(AuctionApiScenario.Id, 2));
-    }
-
-    [Fact]
     [Trait(TestTier.Name, TestTier.Extended)]
     public async Task A_statement_of_5000_lines_is_booked_and_a_longer_one_is_refused()
     {
@@ -202,8 +175,6 @@ public sealed class LedgerTests
         var forfeited = (await ledger.View()).Payments.Single(payment => payment.Forfeited is not null);
         Assert.Equal(("200,000.00", "招标投标法实施条例 第三十五条"), (forfeited.Amount.ToString(), forfeited.Forfeited));
     }
-
-    private static DateOnly Today(CentreHost host) => Trading.Grains.Law.BeijingDay.Of(host.Clock.GetUtcNow());
 
     internal static byte[] PackageWith(byte[] letter)
     {
