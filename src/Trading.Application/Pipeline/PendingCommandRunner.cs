@@ -84,7 +84,7 @@ public sealed partial class PendingCommandRunner(IPendingCommandStore store, IHo
             }
             catch (Exception e)
             {
-                Failed(log, command.Endpoint, e);
+                PendingCommandFailed(log, command.Endpoint, e);
             }
 
             // Ignore a failure to remove the pending entry, because the store then removes the entry with its next
@@ -100,7 +100,7 @@ public sealed partial class PendingCommandRunner(IPendingCommandStore store, IHo
     /// </summary>
     internal ValueTask Discard(IPendingCommand entry, Exception cause)
     {
-        Failed(log, entry.Key, cause);
+        PendingCommandFailed(log, entry.Key, cause);
         return entry.MarkDecided(isRecorded: false);
     }
 
@@ -162,7 +162,7 @@ public sealed partial class PendingCommandRunner(IPendingCommandStore store, IHo
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Could not process pending command {Act}, which already had a receive time.")]
-    private static partial void Failed(ILogger log, string act, Exception e);
+    private static partial void PendingCommandFailed(ILogger log, string act, Exception e);
 }
 
 /// <summary>

@@ -191,7 +191,7 @@ internal sealed partial class LiveAuctionRegistry(SubscriptionRuntime runtime, T
                 if (!entry.HasFailed)
                 {
                     entry.HasFailed = true;
-                    ShowFailed(Log, entry.Auction.Id, e);
+                    LiveViewUpdateFailed(Log, entry.Auction.Id, e);
                 }
             }
         }
@@ -209,7 +209,7 @@ internal sealed partial class LiveAuctionRegistry(SubscriptionRuntime runtime, T
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Could not update the live view of auction {Auction}.")]
-    private static partial void ShowFailed(ILogger log, AuctionId auction, Exception exception);
+    private static partial void LiveViewUpdateFailed(ILogger log, AuctionId auction, Exception exception);
 
     private sealed class Entry(Auction initial)
     {

@@ -44,7 +44,7 @@ internal sealed partial class ScheduledBackups(SiloOptions silo, BackupOptions o
         catch (Exception e)
         {
             _failedAt = time.GetTimestamp();
-            Failed(log, e.Message, UnexpectedError.Of(e));
+            BackupFailed(log, e.Message, UnexpectedError.Of(e));
         }
     }
 
@@ -68,10 +68,10 @@ internal sealed partial class ScheduledBackups(SiloOptions silo, BackupOptions o
         {
             var manifest = CentreBackup.Make(silo, partial, silo.MachineTime, options.WithRecordings);
             Directory.Move(partial, folder);
-            Finished(log, folder);
+            BackupWritten(log, folder);
             foreach (var line in manifest.KnownDamage().Lines)
             {
-                Damaged(log, folder, line);
+                BackupDamaged(log, folder, line);
             }
         }
         finally
@@ -106,11 +106,11 @@ internal sealed partial class ScheduledBackups(SiloOptions silo, BackupOptions o
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Wrote the daily backup {Folder}.")]
-    private static partial void Finished(ILogger log, string folder);
+    private static partial void BackupWritten(ILogger log, string folder);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Folder} contains damage: {Damage}")]
-    private static partial void Damaged(ILogger log, string folder, string damage);
+    private static partial void BackupDamaged(ILogger log, string folder, string damage);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The daily backup failed and will be retried in an hour: {Cause}")]
-    private static partial void Failed(ILogger log, string cause, Exception? defect);
+    private static partial void BackupFailed(ILogger log, string cause, Exception? defect);
 }

@@ -42,7 +42,7 @@ internal sealed partial class ClockJumpConfirmation(
             if (new FileInfo(file) is { Exists: true, LastWriteTimeUtc: var written } && written != _rejectedFileTime)
             {
                 _rejectedFileTime = written;
-                Rejected(log, FileName, now);
+                ConfirmationFileIgnored(log, FileName, now);
             }
 
             throw new InvalidOperationException(
@@ -51,7 +51,7 @@ internal sealed partial class ClockJumpConfirmation(
 
         File.Delete(file);
         clock.Confirm();
-        Confirmed(log, now, byServers ? "the time servers" : "the operator");
+        SystemTimeConfirmed(log, now, byServers ? "the time servers" : "the operator");
     }
 
     private static bool Confirms(string file, DateTimeOffset now) => new FileInfo(file) is { Exists: true, Length: <= 100 }
@@ -59,8 +59,8 @@ internal sealed partial class ClockJumpConfirmation(
         && (stated - now).Duration() <= Tolerance;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The system time {Now:O} was confirmed by {Source}; deadlines resume.")]
-    private static partial void Confirmed(ILogger log, DateTimeOffset now, string source);
+    private static partial void SystemTimeConfirmed(ILogger log, DateTimeOffset now, string source);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{File} is ignored: it holds no time within 5 minutes of the system clock, {Now:O}.")]
-    private static partial void Rejected(ILogger log, string file, DateTimeOffset now);
+    private static partial void ConfirmationFileIgnored(ILogger log, string file, DateTimeOffset now);
 }

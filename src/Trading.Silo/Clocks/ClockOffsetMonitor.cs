@@ -35,7 +35,7 @@ internal sealed partial class ClockOffsetMonitor(SiloOptions options, TimeProvid
                 }
                 catch (Exception e) when (!stoppingToken.IsCancellationRequested)
                 {
-                    NoAnswer(log, server, e);
+                    TimeServerQueryFailed(log, server, e);
                 }
             }
 
@@ -49,5 +49,5 @@ internal sealed partial class ClockOffsetMonitor(SiloOptions options, TimeProvid
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Time server {Server} returned no usable time.")]
-    private static partial void NoAnswer(ILogger log, string server, Exception exception);
+    private static partial void TimeServerQueryFailed(ILogger log, string server, Exception exception);
 }

@@ -33,7 +33,7 @@ internal sealed partial class CreditListPrivacyMigration(
             if (await IsPublic(list.Rows, cancellationToken) && !await IsClean(list.Rows, cancellationToken))
             {
                 await documents.Restrict(list.Rows, cancellationToken);
-                Restricted(log, list.Rows, list.List);
+                CreditDocumentRestricted(log, list.Rows, list.List);
             }
         }
     }
@@ -70,5 +70,5 @@ internal sealed partial class CreditListPrivacyMigration(
 
     [LoggerMessage(EventId = 4201, Level = LogLevel.Warning, Message =
         "Document {Digest} of credit list {List} contains citizens' ID numbers or cannot be read; it is no longer public")]
-    private static partial void Restricted(ILogger log, Digest digest, string list);
+    private static partial void CreditDocumentRestricted(ILogger log, Digest digest, string list);
 }

@@ -95,7 +95,7 @@ internal sealed partial class CrashRepair(IFileStorage files, DocumentIndex inde
 
         if (missing.Count > 0)
         {
-            Missing(log, missing.Count, files.Name, missing[0]);
+            DocumentsMissing(log, missing.Count, files.Name, missing[0]);
         }
 
         return missing;
@@ -119,17 +119,17 @@ internal sealed partial class CrashRepair(IFileStorage files, DocumentIndex inde
 
         if (quarantined > 0)
         {
-            SetAside(log, quarantined, files.Quarantine);
+            UnindexedFilesQuarantined(log, quarantined, files.Quarantine);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "{Count} files are not in the document index and were quarantined in {Folder}. Restoring an index that lists them moves them back.")]
-    private static partial void SetAside(ILogger log, int count, string folder);
+    private static partial void UnindexedFilesQuarantined(ILogger log, int count, string folder);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "{Count} documents are missing from {Folder}, including {Digest}. Restore them from a backup.")]
-    private static partial void Missing(ILogger log, int count, string folder, Digest digest);
+    private static partial void DocumentsMissing(ILogger log, int count, string folder, Digest digest);
 }

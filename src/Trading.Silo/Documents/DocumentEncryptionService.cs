@@ -25,7 +25,7 @@ internal sealed partial class DocumentEncryptionService(
             }
             catch (InvalidDataException e)
             {
-                Skipped(log, e.Message);
+                DamagedDocumentSkipped(log, e.Message);
             }
         }
 
@@ -39,14 +39,14 @@ internal sealed partial class DocumentEncryptionService(
     {
         if (await Run(run.Cancellation).ConfigureAwait(false) is > 0 and var count)
         {
-            Finished(log, count);
+            EncryptionFinished(log, count);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Finished encrypting {Count} restricted documents.")]
-    private static partial void Finished(ILogger log, int count);
+    private static partial void EncryptionFinished(ILogger log, int count);
 
     [LoggerMessage(Level = LogLevel.Error,
         Message = "A damaged document was left unencrypted; restore it from a backup. {Cause}")]
-    private static partial void Skipped(ILogger log, string cause);
+    private static partial void DamagedDocumentSkipped(ILogger log, string cause);
 }

@@ -60,7 +60,7 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
         }
         else if (_damaged.Count < MaxTrackedDamaged ? _damaged.TryAdd(digest, true) : !_damaged.ContainsKey(digest))
         {
-            Found(_log, digest);
+            DocumentMissingOrDamaged(_log, digest);
         }
 
         return isIntact;
@@ -128,5 +128,5 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Document {Digest} is missing or damaged. Run --repair with a backup.")]
-    private static partial void Found(ILogger log, Digest digest);
+    private static partial void DocumentMissingOrDamaged(ILogger log, Digest digest);
 }

@@ -28,10 +28,10 @@ public sealed partial class ExpiredUploadCleanup(
     {
         if (await Run(cancellation).ConfigureAwait(false) is > 0 and var count)
         {
-            Expired(logger, count);
+            ExpiredUploadsDeleted(logger, count);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Deleted {Count} expired uploads that no command referred to.")]
-    private static partial void Expired(ILogger logger, int count);
+    private static partial void ExpiredUploadsDeleted(ILogger logger, int count);
 }

@@ -14,7 +14,7 @@ internal sealed partial class OrleansFatalErrorHandler(IHostApplicationLifetime 
 
     public void OnFatalException(object? sender = null, string? context = null, Exception? exception = null)
     {
-        Ends(log, context ?? exception?.Message ?? "");
+        StoppingAfterFatalError(log, context ?? exception?.Message ?? "");
         if (application.ApplicationStopping.IsCancellationRequested || HasLostLease())
         {
             application.StopApplication();
@@ -38,5 +38,5 @@ internal sealed partial class OrleansFatalErrorHandler(IHostApplicationLifetime 
 
     [LoggerMessage(Level = LogLevel.Critical,
         Message = "The cluster declared this node dead, or its Orleans silo failed: stopping. {Cause}")]
-    private static partial void Ends(ILogger log, string cause);
+    private static partial void StoppingAfterFatalError(ILogger log, string cause);
 }

@@ -115,7 +115,7 @@ internal sealed partial class DealCodeAssigner : JournalSubscriber
                 var key = uncoded.Subject.Key;
                 if (await Assign(key, uncoded) is { } refusal && refusal.Code != DealCodeRefusal.CodedAlready.Code)
                 {
-                    NoCode(Log, key, refusal.Code);
+                    DealCodeAssignmentFailed(Log, key, refusal.Code);
                     refused.Add(key);
                 }
                 else
@@ -143,7 +143,7 @@ internal sealed partial class DealCodeAssigner : JournalSubscriber
     private PartyId OperatorOf(CentreId? centre) => new(_centres?.Of(centre).Operator is { Length: > 0 } own ? own : _options.Operator);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Could not assign a unified deal code to {Subject}: {Code}")]
-    private static partial void NoCode(ILogger log, string subject, string code);
+    private static partial void DealCodeAssignmentFailed(ILogger log, string subject, string code);
 
     private sealed record SubjectAwaitingCode(DealSubject Subject, string Class, DateTimeOffset At, CentreId? Centre);
 }

@@ -120,7 +120,7 @@ internal sealed partial class ExchangeMessageSender(
             cancellation);
         if (answer.Refusal is { } refusal && refusal.Code != OutboxRefusal.NothingNew.Code)
         {
-            NotRecorded(log, subject.Value, refusal.Code);
+            ResponseNotRecorded(log, subject.Value, refusal.Code);
         }
     }
 
@@ -145,5 +145,5 @@ internal sealed partial class ExchangeMessageSender(
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Could not record the receiver's response for {Subject}: {Code}")]
-    private static partial void NotRecorded(ILogger log, string subject, string code);
+    private static partial void ResponseNotRecorded(ILogger log, string subject, string code);
 }

@@ -56,19 +56,19 @@ internal sealed partial class HealthMonitor(
         };
         if (state != before.State && state == ComponentHealthState.Good)
         {
-            Recovered(log, before.Part);
+            ComponentRecovered(log, before.Part);
         }
         else if (state != before.State)
         {
-            Failed(log, before.Part, state, entry.Description);
+            ComponentNotHealthy(log, before.Part, state, entry.Description);
         }
 
         return before with { State = state };
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Part} is {State}: {Cause}")]
-    private static partial void Failed(ILogger log, HealthComponent part, ComponentHealthState state, string? cause);
+    private static partial void ComponentNotHealthy(ILogger log, HealthComponent part, ComponentHealthState state, string? cause);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Part} works again.")]
-    private static partial void Recovered(ILogger log, HealthComponent part);
+    private static partial void ComponentRecovered(ILogger log, HealthComponent part);
 }

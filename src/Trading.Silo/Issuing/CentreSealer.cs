@@ -36,7 +36,7 @@ internal sealed partial class CentreSealer(
         var timestamp = seal.ExpectsTimestamp ? await timestamps.Timestamp(file.Signature, cancellation) : null;
         if (seal.ExpectsTimestamp && timestamp is not { Token.Length: <= OfficialDocumentLimits.TimestampBytes })
         {
-            Omitted(log, content.Title, "a timestamp", timestamp is null ? "no service responded" : "the token is too large");
+            DocumentPartOmitted(log, content.Title, "a timestamp", timestamp is null ? "no service responded" : "the token is too large");
             timestamp = null;
         }
 
@@ -55,7 +55,7 @@ internal sealed partial class CentreSealer(
             }
             else
             {
-                Omitted(log, content.Title, "a CRL", stored is null ? "it is not in the store" : "it is too large");
+                DocumentPartOmitted(log, content.Title, "a CRL", stored is null ? "it is not in the store" : "it is too large");
             }
         }
 
@@ -63,5 +63,5 @@ internal sealed partial class CentreSealer(
     }
 
     [LoggerMessage(EventId = 5101, Level = LogLevel.Warning, Message = "The document {Title} is issued without {Part}: {Cause}")]
-    private static partial void Omitted(ILogger log, string title, string part, string cause);
+    private static partial void DocumentPartOmitted(ILogger log, string title, string part, string cause);
 }

@@ -20,11 +20,11 @@ internal sealed partial class AccessHistoryFlush(IAccessHistory history, ILogger
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
-            NotWritten(log, e.Message);
+            AccessCountsNotSaved(log, e.Message);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Could not save the last window's access counts; they are lost: {Cause}")]
-    private static partial void NotWritten(ILogger log, string cause);
+    private static partial void AccessCountsNotSaved(ILogger log, string cause);
 }

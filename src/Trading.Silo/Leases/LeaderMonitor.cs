@@ -52,7 +52,7 @@ public sealed partial class LeaderMonitor(
 
                 if (options.Standby && seen is { IsOver: true } && machineTime.GetElapsedTime(since) > options.Beats)
                 {
-                    Vacant(logger, seen.Machine, seen.Ends);
+                    LeaderLeaseExpired(logger, seen.Machine, seen.Ends);
                     ClusterMembership.EvictLeaders(databases, seen.Number);
                     _isTakingOver = true;
                     application.StopApplication();
@@ -72,5 +72,5 @@ public sealed partial class LeaderMonitor(
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "The lease of leader {Machine} expired at {Ends:u}. This node is taking over.")]
-    private static partial void Vacant(ILogger logger, string machine, DateTimeOffset ends);
+    private static partial void LeaderLeaseExpired(ILogger logger, string machine, DateTimeOffset ends);
 }

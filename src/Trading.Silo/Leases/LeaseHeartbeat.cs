@@ -25,18 +25,18 @@ public sealed partial class LeaseHeartbeat(
             catch (IOException e)
             {
                 // A failed renewal is only logged, because the lease stays valid for several more heartbeats.
-                NotRenewed(logger, e.Message);
+                LeaseRenewalFailed(logger, e.Message);
             }
         }
 
-        Lost(logger, lease.Node);
+        LeaseTakenByAnotherNode(logger, lease.Node);
         application.StopApplication();
     }
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Could not renew this node's lease; the next heartbeat will retry: {Cause}")]
-    private static partial void NotRenewed(ILogger logger, string cause);
+    private static partial void LeaseRenewalFailed(ILogger logger, string cause);
 
     [LoggerMessage(Level = LogLevel.Critical, Message = "Another node took the lease of node {Node}: stopping.")]
-    private static partial void Lost(ILogger logger, string node);
+    private static partial void LeaseTakenByAnotherNode(ILogger logger, string node);
 }

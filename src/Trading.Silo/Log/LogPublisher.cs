@@ -47,7 +47,7 @@ public sealed partial class LogPublisher(
         await log.Publish(cancellation).ConfigureAwait(false);
         if (log.TileRepairs > repairsBefore)
         {
-            WasDamaged(logger);
+            CorruptTilesRebuilt(logger);
         }
 
         Volatile.Write(ref _last, machineTime.GetTimestamp());
@@ -55,5 +55,5 @@ public sealed partial class LogPublisher(
 
     [LoggerMessage(Level = LogLevel.Error,
         Message = "Corrupt tiles of the public log were rebuilt from its leaves before signing. Check the disk for other damage.")]
-    private static partial void WasDamaged(ILogger logger);
+    private static partial void CorruptTilesRebuilt(ILogger logger);
 }

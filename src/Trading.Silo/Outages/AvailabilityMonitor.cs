@@ -161,7 +161,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
             var outage = new ServiceOutage(failure ?? OutageCause.Frozen, since, now);
             await _outages.Send(new RecordOutage(outage));
             register = await _outages.Read();
-            Recorded(_log, outage.Cause, since, now);
+            OutageWasRecorded(_log, outage.Cause, since, now);
         }
         else if (failure is { } cause && now > since)
         {
@@ -199,5 +199,5 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
 
     [LoggerMessage(Level = LogLevel.Information,
         Message = "Recorded an outage ({Cause}) from {Since:O} to {Until:O}; running procedures get the time back.")]
-    private static partial void Recorded(ILogger log, OutageCause cause, DateTimeOffset since, DateTimeOffset until);
+    private static partial void OutageWasRecorded(ILogger log, OutageCause cause, DateTimeOffset since, DateTimeOffset until);
 }

@@ -208,7 +208,7 @@ public sealed partial class CrlRefreshService(
     {
         if (await DownloadAndRecord(reader, address, point, cancellation) is { } cause && !(await GetRegister()).Missed.ContainsKey(address.AbsoluteUri))
         {
-            NoList(logger, address.Host.Length > 0 ? address.Host : address.AbsoluteUri, cause);
+            CrlUpdateFailed(logger, address.Host.Length > 0 ? address.Host : address.AbsoluteUri, cause);
             await Send(new MissRevocationList(address.AbsoluteUri, cause.Length > CauseLimit ? cause[..CauseLimit] : cause));
         }
     }
@@ -246,7 +246,7 @@ public sealed partial class CrlRefreshService(
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested)
         {
-            NoList(logger, "", e.Message);
+            CrlUpdateFailed(logger, "", e.Message);
         }
     }
 
@@ -256,5 +256,5 @@ public sealed partial class CrlRefreshService(
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "CRL update from {Host} failed; using the previous CRL: {Cause}")]
-    private static partial void NoList(ILogger logger, string host, string cause);
+    private static partial void CrlUpdateFailed(ILogger logger, string host, string cause);
 }

@@ -71,7 +71,7 @@ internal sealed partial class TimestampClient(
         }
 
         _failedAt = machineTime.GetTimestamp();
-        NoStamp(logger, cause);
+        TimestampRequestFailed(logger, cause);
         if ((await Grain.View()).Missed is null)
         {
             await Send($"missed-{time.GetUtcNow().ToUnixTimeMilliseconds()}", new NoteMissed(cause.Length > 500 ? cause[..500] : cause));
@@ -86,7 +86,7 @@ internal sealed partial class TimestampClient(
         var answer = await Grain.Send(ticket, CommandId.Create(id), Actor.Platform, command);
         if (answer.Refusal is { } refusal)
         {
-            NotKept(logger, refusal.Code, refusal.Facts.GetValueOrDefault("cause") ?? "");
+            TimestampNotRecorded(logger, refusal.Code, refusal.Facts.GetValueOrDefault("cause") ?? "");
         }
     }
 
@@ -94,8 +94,8 @@ internal sealed partial class TimestampClient(
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "No timestamping service returned a valid timestamp; the log continues without one: {Cause}")]
-    public static partial void NoStamp(ILogger logger, string cause);
+    public static partial void TimestampRequestFailed(ILogger logger, string cause);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not record a timestamp ({Code}): {Cause}")]
-    private static partial void NotKept(ILogger logger, string code, string cause);
+    private static partial void TimestampNotRecorded(ILogger logger, string code, string cause);
 }

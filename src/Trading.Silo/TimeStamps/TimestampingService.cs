@@ -114,7 +114,7 @@ internal sealed class TimestampingService(
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested)
         {
-            TimestampClient.NoStamp(logger, e.Message);
+            TimestampClient.TimestampRequestFailed(logger, e.Message);
         }
         catch (OperationCanceledException)
         {

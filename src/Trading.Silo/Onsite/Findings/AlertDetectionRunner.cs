@@ -32,7 +32,7 @@ internal sealed partial class AlertDetectionRunner(AlertDetectionFactCollector f
         {
             if (await alerts.Raise(finding, cancellation) is { } refusal && refusal.Code != AlertRefusal.CluesOfProcurementOff.Code)
             {
-                NotRaised(log, finding.Row, tender, refusal.Code);
+                AlertCreationFailed(log, finding.Row, tender, refusal.Code);
             }
         }
 
@@ -61,5 +61,5 @@ internal sealed partial class AlertDetectionRunner(AlertDetectionFactCollector f
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Could not create an alert for the finding of rule {Row} in tender {Tender}: {Code}.")]
-    private static partial void NotRaised(ILogger log, string row, TenderId tender, string code);
+    private static partial void AlertCreationFailed(ILogger log, string row, TenderId tender, string code);
 }

@@ -30,7 +30,7 @@ internal sealed partial class RecordingMonitor(
         }));
         if (missing > 0 && missing != _missing)
         {
-            Missing(log, missing, folder);
+            SegmentsMissing(log, missing, folder);
         }
 
         _missing = missing;
@@ -48,5 +48,5 @@ internal sealed partial class RecordingMonitor(
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "{Count} recording segments are missing from {Folder}. Mount the folder or copy them from a backup.")]
-    private static partial void Missing(ILogger log, int count, string folder);
+    private static partial void SegmentsMissing(ILogger log, int count, string folder);
 }

@@ -94,7 +94,7 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
         }
         catch (Exception e) when (IsDiskError(e))
         {
-            NotWritten(log, e.Message);
+            SegmentWriteFailed(log, e.Message);
             UpdateState(State with { Room = StorageSpaceLevel.Away });
             return RecordingRefusal.RecordingStoreAway;
         }
@@ -170,7 +170,7 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
     {
         if (state.Room != State.Room && state.Room != StorageSpaceLevel.Enough)
         {
-            Changed(log, state.Room, state.Percent);
+            StorageStateChanged(log, state.Room, state.Percent);
         }
 
         return State = state;
@@ -186,9 +186,9 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "The recording store is {Room}, at {Percent} %. Other functions are not affected.")]
-    private static partial void Changed(ILogger log, StorageSpaceLevel room, int percent);
+    private static partial void StorageStateChanged(ILogger log, StorageSpaceLevel room, int percent);
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Could not store a recording segment; it remains at its source: {Cause}")]
-    private static partial void NotWritten(ILogger log, string cause);
+    private static partial void SegmentWriteFailed(ILogger log, string cause);
 }

@@ -111,12 +111,12 @@ internal sealed partial class BidCheckRunner(
         {
             // Only log the refusal. It can happen when, for example, the price coefficient was drawn during the check,
             // in which case another check is already queued.
-            Refused(log, tender, lot, refusal.Code);
+            BidCheckNotRecorded(log, tender, lot, refusal.Code);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Could not record the bid check of {Tender} {Lot}: {Code}.")]
-    private static partial void Refused(ILogger log, TenderId tender, LotId lot, string code);
+    private static partial void BidCheckNotRecorded(ILogger log, TenderId tender, LotId lot, string code);
 
     [LoggerMessage(Level = LogLevel.Information,
         Message = "Bid checking of {Tender} {Lot} gave up {Count} readings ({Reason}); its report lists the files as unread.")]

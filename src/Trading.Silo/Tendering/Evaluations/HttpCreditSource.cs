@@ -64,7 +64,7 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or InvalidDataException or FormatException or InvalidOperationException)
         {
-            NoAnswer(_log, e);
+            CreditLookupFailed(_log, e);
             return null;
         }
     }
@@ -72,7 +72,7 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
     public void Dispose() => _http.Dispose();
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The credit connector returned no usable response.")]
-    private static partial void NoAnswer(ILogger log, Exception exception);
+    private static partial void CreditLookupFailed(ILogger log, Exception exception);
 
     private sealed record CreditLookupRequest(string Protocol, string CreditCode);
 

@@ -38,7 +38,7 @@ internal sealed partial class LanguageModelHttpClient(AssistOptions options, ILo
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
-            NoAnswer(log, e.Message);
+            ModelRequestFailed(log, e.Message);
             return ([], e is HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } ? AssistRefusal.ModelAnswerWrong : AssistRefusal.ModelSilent);
         }
     }
@@ -60,5 +60,5 @@ internal sealed partial class LanguageModelHttpClient(AssistOptions options, ILo
     private static partial Regex VersionSuffix();
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The language model request failed: {Cause}")]
-    private static partial void NoAnswer(ILogger log, string cause);
+    private static partial void ModelRequestFailed(ILogger log, string cause);
 }

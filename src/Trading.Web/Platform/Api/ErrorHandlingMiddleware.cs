@@ -104,13 +104,13 @@ internal sealed partial class ErrorHandlingMiddleware(RequestDelegate next, Time
         var (now, due) = (time.GetTimestamp(), Volatile.Read(ref _nextOutageLogAt));
         if (now >= due && Interlocked.CompareExchange(ref _nextOutageLogAt, now + (long)(RetryAfter.Outage.TotalSeconds * time.TimestampFrequency), due) == due)
         {
-            NotServed(log, refusal.Code, e.Message);
+            RequestsFailing(log, refusal.Code, e.Message);
             SharedTelemetry.CountError(refusal.Code);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Requests are failing with {Code}: {Cause}")]
-    private static partial void NotServed(ILogger log, string code, string cause);
+    private static partial void RequestsFailing(ILogger log, string code, string cause);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A request failed.")]
     private static partial void Failed(ILogger log, Exception e);
