@@ -127,10 +127,10 @@ public sealed partial class CentreClient
     /// <exception cref="CentreNotTrustedException">The key cannot decrypt a share; nothing was sent.</exception>
     public async Task<ActAnswer> ReleasePrices(AuctionId auction, ISm2PrivateKey key, CancellationToken cancellation = default)
     {
-        var role = Role ?? throw new InvalidOperationException("Name the role in which you keep prices.");
+        var role = Role ?? throw new InvalidOperationException("Set Role to the role in which you hold key shares of the sealed prices.");
         var holderNumber = AuctionKeyShareHolders.Roles.IndexOf(role) + 1;
         var shares = ((await AuctionActions(auction, cancellation)).Headers ?? []).Select(header => KeyShareSealedFile.DecryptKeyShare(header, holderNumber, key)
-            ?? throw new CentreNotTrustedException("This key opens no half of a sealed price.")).Select(Convert.ToBase64String);
+            ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of a sealed price.")).Select(Convert.ToBase64String);
         return await Execute(auction, new ReleasePrices([.. shares]), cancellation: cancellation);
     }
 

@@ -88,7 +88,7 @@ public sealed partial class CentreClient
         var complete = receipt.With(proof);
         var centre = await Centre(cancellation);
         return complete.Check(centre.PublicKey, await LogKey(cancellation)) is { } fault
-            ? throw new CentreNotTrustedException($"The log's proof of the receipt does not hold: {fault}.")
+            ? throw new CentreNotTrustedException($"The receipt's log inclusion proof is invalid: {fault}.")
             : complete;
     }
 
@@ -108,7 +108,7 @@ public sealed partial class CentreClient
         var centre = await Centre(cancellation);
         if (receipt.Note.Check(new NoteKey(Receipt.KeyName, centre.PublicKey)) is { } fault)
         {
-            throw new CentreNotTrustedException($"The receipt's signature does not hold: {fault}.");
+            throw new CentreNotTrustedException($"The receipt's signature is invalid: {fault}.");
         }
 
         var stated = SubmitRecord.Parse(statement.Text);
@@ -119,7 +119,7 @@ public sealed partial class CentreClient
                 .SequenceEqual(stated.Parts.Select(p => (p.Part, p.FileSm3, p.FileSize)));
         if (!matches)
         {
-            throw new CentreNotTrustedException("The receipt is of something else than was handed in.");
+            throw new CentreNotTrustedException("The receipt does not match the submission.");
         }
     }
 

@@ -108,7 +108,7 @@ public sealed partial class CentreClient
     /// <summary>Generates the caller's secret for any kind of draw, and the command that commits to it.</summary>
     private (DrawSecret Secret, CommitSecret Commit) NewDrawSecret(string draw, Certificate encryption, IReadOnlyDictionary<int, Certificate> others)
     {
-        var role = Role ?? throw new InvalidOperationException("Name the role in which you draw.");
+        var role = Role ?? throw new InvalidOperationException("Set Role to the role in which you take part in the draw.");
         var secret = DrawSecret.Make(draw, DrawParties.NumberOf(role), others, _entropy);
         return (secret, new CommitSecret(
             Identity.Sign(secret.Commit(DrawParties.DrawRoleOf(role), Now)), Identity.Certificate.ToPem(), encryption.ToPem()));
@@ -134,7 +134,7 @@ public sealed partial class CentreClient
     {
         var actions = await DrawActions(draw, cancellation);
         var share = actions is { Header: { } header, Keeper: { } holderNumber } ? KeyShareSealedFile.DecryptKeyShare(header, holderNumber, key) : null;
-        return Convert.ToBase64String(share ?? throw new CentreNotTrustedException("This key opens no half of the list."));
+        return Convert.ToBase64String(share ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of the list."));
     }
 
     /// <summary>
@@ -184,7 +184,7 @@ public sealed partial class CentreClient
         var actions = await DrawActions(draw, cancellation);
         var share = actions is { Letter: { } letter, Keeper: { } holderNumber } ? KeyShareSealedFile.DecryptKeyShare(letter, holderNumber, key) : null;
         return await Execute(draw, new SendToPrinter(
-            printer.ToPem(), Convert.ToBase64String(SessionEnvelope.Seal(share ?? throw new CentreNotTrustedException("This key opens no half of the letter."), printer, _entropy)), reason),
+            printer.ToPem(), Convert.ToBase64String(SessionEnvelope.Seal(share ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of the letter."), printer, _entropy)), reason),
             cancellation: cancellation);
     }
 

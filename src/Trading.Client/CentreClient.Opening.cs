@@ -83,7 +83,7 @@ public sealed partial class CentreClient
         {
             var header = ParseHeader(part.Header);
             var record = records.FirstOrDefault(r => r.PlaintextDigest == header.Meta.PlaintextDigest)
-                ?? throw new InvalidOperationException($"No seal record is of part {part.Part}.");
+                ?? throw new InvalidOperationException($"No seal record matches part {part.Part}.");
             var message = SecretEnvelope.Message(StanzaRole.Custodian, 0, record.Secrets.T);
             parts.Add(new SecretPart(part.Part, Digest.Of(message), [.. SessionEnvelope.Seal(message, session, _entropy)]));
         }
@@ -143,7 +143,7 @@ public sealed partial class CentreClient
             tender, lot,
             (part, header) => records.FirstOrDefault(r => r.PlaintextDigest == header.Meta.PlaintextDigest) is { } record
                 ? SecretEnvelope.Message(StanzaRole.Bidder, 0, record.Secrets.B)
-                : throw new InvalidOperationException($"No seal record is of part {part}."),
+                : throw new InvalidOperationException($"No seal record matches part {part}."),
             cancellation);
 
     /// <summary>
@@ -216,7 +216,7 @@ public sealed partial class CentreClient
     {
         var kit = await Send<KeeperKit>(HttpMethod.Get, $"api/tenders/{tender}/lots/{lot}/keeper-kit", null, cancellation);
         var share = SessionEnvelope.Open(Convert.FromBase64String(kit.Envelope), key)
-            ?? throw new InvalidOperationException("This key does not open the half that was kept.");
+            ?? throw new InvalidOperationException("This key cannot decrypt the stored key share.");
         var sent = SessionEnvelope.Seal(share, Certificate.FromPem(kit.Certificate), _entropy);
         return await PostCommand($"api/tenders/{tender}/acts/reopen_session", new ReopenSessionRequest(lot, sent), null, cancellation);
     }
@@ -288,7 +288,7 @@ public sealed partial class CentreClient
     {
         if (!condition)
         {
-            throw new CentreNotTrustedException($"What the centre gave does not hold: {what}. Nothing was sent.");
+            throw new CentreNotTrustedException($"The centre's response failed verification: {what}. Nothing was sent.");
         }
     }
 }

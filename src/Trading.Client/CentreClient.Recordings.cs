@@ -94,7 +94,7 @@ public sealed partial class CentreClient
             ? RecordingKeyShares.RecoverSecret(take, kit.Keeper, key, RecordingKeyShares.Receive(shares, key)) : null;
         if (secret is null)
         {
-            throw new CentreNotTrustedException("The two keepers do not both have a share of this piece: it came after the second one joined, or its envelopes are not made anew yet.");
+            throw new CentreNotTrustedException("A key share of this recording segment is missing: the segment arrived after the second key-share holder joined, or its key shares have not been re-encrypted yet.");
         }
 
         using var response = await Send(HttpMethod.Get, $"api/tenders/{tender}/recordings/pieces/{piece}", null, cancellation);

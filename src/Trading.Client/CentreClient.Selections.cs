@@ -107,10 +107,10 @@ public sealed partial class CentreClient
     /// <exception cref="CentreNotTrustedException">The key cannot decrypt a share; nothing was sent.</exception>
     public async Task<ActAnswer> ReleaseQuotes(SelectionId selection, ISm2PrivateKey key, CancellationToken cancellation = default)
     {
-        var role = Role ?? throw new InvalidOperationException("Name the role in which you keep quotes.");
+        var role = Role ?? throw new InvalidOperationException("Set Role to the role in which you hold key shares of the quotes.");
         var holderNumber = SelectionKeyShareHolders.Roles.IndexOf(role) + 1;
         var shares = (await SelectionActions(selection, cancellation)).Headers.Select(header => KeyShareSealedFile.DecryptKeyShare(header, holderNumber, key)
-            ?? throw new CentreNotTrustedException("This key opens no half of a quote.")).Select(Convert.ToBase64String);
+            ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of a quote.")).Select(Convert.ToBase64String);
         return await Execute(selection, new SelectionCommand.ReleaseQuotes([.. shares]), cancellation: cancellation);
     }
 

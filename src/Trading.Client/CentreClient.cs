@@ -162,12 +162,12 @@ public sealed partial class CentreClient : IDisposable
         using var response = await Send(method, path, content, cancellation, configure);
         try
         {
-            return await Read<T>(response, cancellation) ?? throw new CentreNotTrustedException($"The centre answered nothing to {method} {path}.");
+            return await Read<T>(response, cancellation) ?? throw new CentreNotTrustedException($"The centre returned an empty response to {method} {path}.");
         }
         catch (JsonException e)
         {
             throw new JsonException(
-                $"The answer to {method} {path} has at {e.Path} what this program does not know. Where the centre is of a later release, take the program of that release.",
+                $"The response to {method} {path} has an unrecognized value at {e.Path}. If the centre runs a later release, upgrade this program to that release.",
                 e.Path, e.LineNumber, e.BytePositionInLine, e);
         }
     }

@@ -103,7 +103,7 @@ public sealed class SubmitCommandTests : IDisposable
 
         var error = await _cli.FailsAsync(1, Submit());
 
-        Assert.Contains("receipt's signature does not hold", error, StringComparison.Ordinal);
+        Assert.Contains("receipt's signature is invalid", error, StringComparison.Ordinal);
         Assert.False(File.Exists(_cli.PathOf("r.receipt")));
     }
 

@@ -55,7 +55,7 @@ internal sealed class DossierVerifyCommand : CliCommand
         Host.Out.WriteLine(manifest.Missing.IsEmpty ? "it says that nothing is missing" : $"it says that these are missing: {string.Join("; ", manifest.Missing.Select(gap => $"{gap.Text} ({gap.Code})"))}");
         if (arguments.GetValue(_before) is { } before)
         {
-            Host.Out.WriteLine(DigestOf(before) == manifest.Follows ? $"it follows {before}" : throw new CliException($"{path} does not follow {before}: it names another part, or none."));
+            Host.Out.WriteLine(DigestOf(before) == manifest.Follows ? $"it follows {before}" : throw new CliException($"{path} does not follow {before}: its manifest names a different previous part, or none."));
         }
 
         if (arguments.GetValue(_receipt) is { } receipt)
@@ -63,7 +63,7 @@ internal sealed class DossierVerifyCommand : CliCommand
             var (signed, copy) = await InputFileReader.ReadAsync(receipt, "a receipt for a copy", ReadReceipt, cancellation);
             var centre = arguments.GetValue(_centre) is { } other ? await InputFileReader.ReadAsync(other, "a certificate", Certificate.FromPem, cancellation) : dossier.CentreCertificate();
             Host.Out.WriteLine(
-                copy.Dossier != dossier.Signed.Sm3() ? throw new CliException($"{receipt} is the receipt for another part than {path}.")
+                copy.Dossier != dossier.Signed.Sm3() ? throw new CliException($"{receipt} is the receipt for a different part, not for {path}.")
                 : signed.Check(centre.PublicKey) is { } fault ? throw new CliException($"{receipt} is not signed by this key of the centre ({fault}); name a later one by --centre.")
                 : Invariant($"copied for {copy.Authority} by {copy.Paper}, {copy.Time:u}"));
         }

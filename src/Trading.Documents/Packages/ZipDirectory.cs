@@ -27,7 +27,7 @@ public static class ZipDirectory
         var at = FindEndRecord(tail);
         if (at < 0)
         {
-            throw new InvalidDataException("The record is no zip, or its end is missing.");
+            throw new InvalidDataException("The file is not a zip file, or it is truncated.");
         }
 
         ulong files = BinaryPrimitives.ReadUInt16LittleEndian(tail.AsSpan(at + 10));
@@ -41,12 +41,12 @@ public static class ZipDirectory
         zip.Position = 0;
         if (files > maximumFiles)
         {
-            throw new InvalidDataException($"The record holds more than {maximumFiles} files.");
+            throw new InvalidDataException($"The zip file contains more than {maximumFiles} files.");
         }
 
         if (bytes > Bytes)
         {
-            throw new InvalidDataException($"The record's directory is larger than {Bytes} bytes.");
+            throw new InvalidDataException($"The zip file's central directory is larger than {Bytes} bytes.");
         }
     }
 
@@ -68,13 +68,13 @@ public static class ZipDirectory
         var end = new byte[End64Bytes];
         if (offset > (ulong)Math.Max(0, zip.Length - End64Bytes))
         {
-            throw new InvalidDataException("The record's zip points beyond its end.");
+            throw new InvalidDataException("The Zip64 end record extends past the end of the file.");
         }
 
         zip.Position = (long)offset;
         zip.ReadExactly(end);
         return BinaryPrimitives.ReadUInt32LittleEndian(end) == End64Signature
             ? (BinaryPrimitives.ReadUInt64LittleEndian(end.AsSpan(32)), BinaryPrimitives.ReadUInt64LittleEndian(end.AsSpan(40)))
-            : throw new InvalidDataException("The record's zip points beside its end.");
+            : throw new InvalidDataException("The Zip64 locator does not point to a Zip64 end record.");
     }
 }

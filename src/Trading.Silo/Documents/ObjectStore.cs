@@ -41,7 +41,7 @@ internal sealed class ObjectStore
 
         if (address.UserInfo.Length > 0)
         {
-            throw new InvalidDataException("The address of the documents' bucket holds a key, which belongs into a file (Documents:Access). Nothing was changed.");
+            throw new InvalidDataException("The document bucket's URL must not contain credentials. Put them in the access key file (Documents:Access). Nothing was changed.");
         }
 
         (_bucket, _folder) = (bucket, folder is [] ? "" : $"{string.Join('/', folder).TrimEnd('/')}/");
@@ -169,7 +169,7 @@ internal sealed class ObjectStore
 
         return File.ReadAllLines(path).Select(line => line.Trim()).Where(line => line.Length > 0).ToArray() is [var id, var secret]
             ? new BasicAWSCredentials(id, secret)
-            : throw new InvalidDataException($"{path} is no access key: it has two lines, the id and the secret. Nothing was changed.");
+            : throw new InvalidDataException($"{path} is not a valid access key file: expected two lines, the id and the secret. Nothing was changed.");
     }
 
     private async Task<T> Execute<T>(Func<Task<T>> request)

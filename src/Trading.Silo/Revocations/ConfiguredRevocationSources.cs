@@ -12,7 +12,7 @@ public sealed class ConfiguredRevocationSources(RevocationOptions options, IRead
     [
         .. options.Lists.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(text =>
             AllowedCrlHosts.Parse(text)
-            ?? throw new InvalidDataException($"Revocations:Lists names {text}, which is no address of a CA's list.")),
+            ?? throw new InvalidDataException($"Revocations:Lists contains {text}, which is not a valid CRL URL.")),
     ];
 
     public IReadOnlyCollection<Certificate> Issuers => issuers;

@@ -50,9 +50,9 @@ public sealed record RevocationOptions
     {
         var hours = Hours.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(text =>
             TimeOnly.TryParseExact(text, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var hour) ? hour.ToTimeSpan()
-            : throw new InvalidDataException($"Revocations:Hours has {text}, which is no time such as 08:00.")).ToImmutableArray();
+            : throw new InvalidDataException($"Revocations:Hours contains {text}; expected a time such as 08:00.")).ToImmutableArray();
         var today = new DateTimeOffset(now.ToOffset(BeijingDay.Offset).Date, BeijingDay.Offset);
-        return hours.IsEmpty ? throw new InvalidDataException("Revocations:Hours names no hour.")
+        return hours.IsEmpty ? throw new InvalidDataException("Revocations:Hours must contain at least one time.")
             : hours.SelectMany(hour => new[] { today + hour, today.AddDays(-1) + hour }).Where(at => at <= now).Max();
     }
 }

@@ -15,11 +15,11 @@ internal sealed class ConfiguredTimestampAuthorities : ITimestampAuthorities
         [
             .. options.Services.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(text =>
                 Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address!
-                : throw new InvalidDataException($"Stamps:Services names {text}, which is no address of a time stamping service.")),
+                : throw new InvalidDataException($"Stamps:Services contains {text}, which is not an HTTP or HTTPS URL.")),
         ];
         Certificates = _addresses.IsEmpty ? []
             : options.Issuers.Length > 0 ? [File.ReadAllText(options.Issuers)]
-            : throw new InvalidDataException("Stamps:Services names services, and Stamps:Issuers does not say by which certificates their stamps count.");
+            : throw new InvalidDataException("Stamps:Services requires Stamps:Issuers, the file of certificates that are trusted for timestamps.");
     }
 
     public ImmutableArray<string> Certificates { get; }

@@ -34,7 +34,7 @@ internal static class OverloadBenchmark
 
         bench.Report.Add($"bids taken while {flood} come at three times the rate", "1/s", "the rate before", [(taken, rate)]);
         bench.Report.Add("a bidder's wait, p99", "s", [BenchmarkMeasurement.Percentile(waits, 0.99)]);
-        bench.Report.Add("times that somebody was told to come again", "", [handler.ThrottledLatencies.Count]);
+        bench.Report.Add("throttled requests (503 with Retry-After)", "", [handler.ThrottledLatencies.Count]);
         if (!handler.ThrottledLatencies.IsEmpty)
         {
             bench.Report.Add("until that was heard, p50", "ms", [BenchmarkMeasurement.Percentile([.. handler.ThrottledLatencies], 0.5)]);
@@ -76,7 +76,7 @@ internal static class OverloadBenchmark
             {
                 ThrottledLatencies.Add(answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter.Delta: not null }
                     ? Stopwatch.GetElapsedTime(sent).TotalMilliseconds
-                    : throw new InvalidOperationException($"{request.RequestUri} was answered with {answer.StatusCode}, and no time to come again."));
+                    : throw new InvalidOperationException($"{request.RequestUri} returned {answer.StatusCode}; expected 503 with Retry-After."));
             }
 
             return answer;

@@ -143,13 +143,13 @@ public sealed record OnsiteRulePack(
         }
         catch (JsonException e)
         {
-            throw new InvalidDataException($"The province's rows are no list of rows with id, kind, about, to, source, zh and en: {e.Message}", e);
+            throw new InvalidDataException($"The province's rows must be a JSON array of objects with id, kind, about, to, source, zh and en: {e.Message}", e);
         }
 
         var ids = Rows.Select(row => row.Id).ToHashSet(StringComparer.Ordinal);
         return added.Length > MostAddedRows ? throw new InvalidDataException($"A province adds at most {MostAddedRows} rows.")
             : Array.FindIndex(added, row => row is not { IsValid: true, Article: null } || !ids.Add(row.Id)) is >= 0 and var wrong
-                ? throw new InvalidDataException($"Row {wrong + 1} of the province needs an id of its own, its words in one line each, no article, and a kind that fits whom it is about and for.")
+                ? throw new InvalidDataException($"Row {wrong + 1} of the province must have a unique id, single-line texts, no article, and a kind that is valid for its subject and recipient.")
             : this with { Rows = [.. Rows, .. added.OfType<CardRow>()] };
     }
 }

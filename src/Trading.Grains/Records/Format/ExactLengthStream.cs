@@ -54,7 +54,7 @@ internal sealed class ExactLengthStream(Stream inner, long size, string name) : 
         _read += read;
         if (_read > size || (read == 0 && asked > 0 && _read != size))
         {
-            throw new InvalidDataException($"{name} is not of the size it says: {size} bytes.");
+            throw new InvalidDataException($"{name} does not have its declared size of {size} bytes.");
         }
 
         return read;

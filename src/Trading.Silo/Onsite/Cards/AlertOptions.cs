@@ -30,5 +30,5 @@ public sealed record AlertOptions
     /// <exception cref="InvalidDataException">The configured rules file cannot be used.</exception>
     internal OnsiteRulePack ReadPack() => Rows.Length == 0 ? OnsiteRulePack.National
         : new FileInfo(Rows) is { Exists: true, Length: <= RowsBytes } ? OnsiteRulePack.National.With(File.ReadAllText(Rows))
-        : throw new InvalidDataException($"Cards:Rows names a file of at most 1 MiB, and {Rows} is none.");
+        : throw new InvalidDataException($"Cards:Rows must name a file of at most 1 MiB, but {Rows} is missing or too large.");
 }

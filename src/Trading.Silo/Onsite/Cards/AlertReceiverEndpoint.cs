@@ -28,19 +28,19 @@ internal sealed record AlertReceiverEndpoint(string Authority, Uri Url, Sm2Publi
     public static ImmutableArray<AlertReceiverEndpoint> ReadAll(string setting)
     {
         ImmutableArray<AlertReceiverEndpoint> all = [.. setting.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read)];
-        return all.DistinctBy(one => one.Authority).Count() == all.Length ? all : throw new InvalidDataException("Cards:Receivers names each authority once.");
+        return all.DistinctBy(one => one.Authority).Count() == all.Length ? all : throw new InvalidDataException("Cards:Receivers must not list an authority more than once.");
     }
 
     private static AlertReceiverEndpoint Read(string entry)
     {
         if (entry.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var authority, var address, var key] || (authority != Others && !CreditCode.IsValid(authority)))
         {
-            throw new InvalidDataException("Each of Cards:Receivers is a credit code or *, an address and a public key, with spaces between them.");
+            throw new InvalidDataException("Each entry of Cards:Receivers must have a credit code or *, a URL and a public key, separated by spaces.");
         }
 
         if (!Uri.TryCreate(address, UriKind.Absolute, out var url) || !(url.Scheme == Uri.UriSchemeHttps || url is { IsLoopback: true, Scheme: "http" }))
         {
-            throw new InvalidDataException($"In Cards:Receivers the address of {authority} begins with https://, or with http:// on this machine.");
+            throw new InvalidDataException($"In Cards:Receivers the URL of {authority} must begin with https://, or with http:// for a loopback address.");
         }
 
         try
@@ -49,7 +49,7 @@ internal sealed record AlertReceiverEndpoint(string Authority, Uri Url, Sm2Publi
         }
         catch (FormatException e)
         {
-            throw new InvalidDataException($"In Cards:Receivers the key of {authority} is an SM2 public key as Base64 of its SubjectPublicKeyInfo.", e);
+            throw new InvalidDataException($"In Cards:Receivers the key of {authority} must be an SM2 public key, as a Base64-encoded SubjectPublicKeyInfo.", e);
         }
     }
 }

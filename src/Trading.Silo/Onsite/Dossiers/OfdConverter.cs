@@ -30,11 +30,11 @@ public sealed partial class OfdConverter(DossierOptions options, ILogger<OfdConv
             var ofd = await Run(pdf, timeout.Token);
             var hasRoot = await ParserQueue.Requests.Run(
                 new MemoryStream(ofd), "OFD.xml", static (zip, root) => new ZipArchive(zip).GetEntry(root) is not null, cancellation);
-            return hasRoot.Value ? ofd : throw new InvalidDataException("What it wrote has no OFD.xml.");
+            return hasRoot.Value ? ofd : throw new InvalidDataException("The converter's output contains no OFD.xml.");
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested && e is Win32Exception or IOException or InvalidDataException or OperationCanceledException)
         {
-            Failed(log, options.Converter, e is OperationCanceledException ? "It took longer than Dossier:ConverterTime." : e.Message);
+            Failed(log, options.Converter, e is OperationCanceledException ? "The converter took longer than Dossier:ConverterTime." : e.Message);
             return null;
         }
     }
@@ -64,11 +64,11 @@ public sealed partial class OfdConverter(DossierOptions options, ILogger<OfdConv
             var buffer = new byte[1 << 16];
             for (int read; (read = await program.StandardOutput.BaseStream.ReadAsync(buffer, cancellation)) > 0;)
             {
-                ofd.Write(buffer, 0, ofd.Length + read <= MaxOutputBytes ? read : throw new InvalidDataException($"It wrote more than {MaxOutputBytes} bytes."));
+                ofd.Write(buffer, 0, ofd.Length + read <= MaxOutputBytes ? read : throw new InvalidDataException($"The converter wrote more than {MaxOutputBytes} bytes."));
             }
 
             await program.WaitForExitAsync(cancellation);
-            return program.ExitCode == 0 ? ofd.ToArray() : throw new IOException($"It ended with {program.ExitCode}.");
+            return program.ExitCode == 0 ? ofd.ToArray() : throw new IOException($"The converter exited with code {program.ExitCode}.");
         }
         finally
         {

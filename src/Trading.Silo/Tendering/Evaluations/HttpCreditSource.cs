@@ -34,7 +34,7 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
     public HttpCreditSource(CreditConnectorOptions options, IHttpClientFactory clients, ILogger<HttpCreditSource> log)
     {
         _url = Uri.TryCreate(options.Url, UriKind.Absolute, out var url) && (url.Scheme == Uri.UriSchemeHttps || url is { IsLoopback: true, Scheme: "http" }) ? url
-            : throw new InvalidDataException("Credit:Url is an address that begins with https://, or with http:// on this machine.");
+            : throw new InvalidDataException("Credit:Url must be a URL that begins with https://, or with http:// for a loopback address.");
         _log = log;
         _http = clients.CreateClient(Client);
         if (options.Token.Length > 0)
@@ -60,7 +60,7 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
             return answer is { Protocol: Protocol } && answer.CreditCode == company.Value
                 && answer.Entries.Length <= CreditAnswer.EntryLimit && answer.Entries.All(entry => entry is { IsValid: true })
                     ? (answer.Entries, text)
-                    : throw new InvalidDataException("The answer is not about the company that was asked for, or not of the form.");
+                    : throw new InvalidDataException("The credit connector's response is malformed or describes a different company.");
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or InvalidDataException or FormatException or InvalidOperationException)
         {

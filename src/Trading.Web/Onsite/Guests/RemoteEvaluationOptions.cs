@@ -28,9 +28,9 @@ public sealed record RemoteEvaluationOptions
         ImmutableArray<PartnerCentre> all = [.. Partners.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(ReadOne)];
         var own = OriginOf(origin);
         return all.IsEmpty ? new PartnerCentreRegistry("", [])
-            : own is null ? throw new InvalidDataException("With Guests:Partners, Centre:Origin says the address by which the others know this centre.")
+            : own is null ? throw new InvalidDataException("Guests:Partners requires a valid Centre:Origin, the URL that partner centres use for this centre.")
             : all.Length > Grains.Guests.PartnerCentreRegistry.MaxPartners || all.Select(one => one.Address).Append(own).Distinct().Count() <= all.Length
-                ? throw new InvalidDataException("Guests:Partners names at most 100 centres, each once, and not this one.")
+                ? throw new InvalidDataException("Guests:Partners must list at most 100 centres, without duplicates and without this centre.")
             : new PartnerCentreRegistry(own, all);
     }
 
@@ -38,7 +38,7 @@ public sealed record RemoteEvaluationOptions
     {
         if (entry.Split(' ', 2, StringSplitOptions.TrimEntries) is not [var address, var file] || OriginOf(address) is not { } origin)
         {
-            throw new InvalidDataException("Guests:Partners has for each centre an address without a path that begins with https://, or with http:// on this machine, a space, and a file.");
+            throw new InvalidDataException("Each entry of Guests:Partners must have a URL and a certificate file, separated by a space. The URL must have no path and begin with https://, or with http:// for a loopback address.");
         }
 
         try

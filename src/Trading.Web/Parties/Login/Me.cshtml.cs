@@ -33,11 +33,11 @@ internal sealed class MyAccountModel(CurrentUserAccessor visitors, AccessLog acc
             : entry.Door;
 
     private SessionTicket Ticket =>
-        SessionTicket.Of(User) ?? throw new InvalidOperationException("The door lets in persons only.");
+        SessionTicket.Of(User) ?? throw new InvalidOperationException("This page requires a logged-in user.");
 
     public async Task OnGetAsync()
     {
-        (Visitor, Now) = (await visitors.Find() ?? throw new InvalidOperationException("The door lets in persons only."), clock.GetUtcNow());
+        (Visitor, Now) = (await visitors.Find() ?? throw new InvalidOperationException("This page requires a logged-in user."), clock.GetUtcNow());
         Formers = Visitor.Company is null ? parties.PredecessorsOf(Visitor.Id) : [];
         History = await accessLog.HistoryOf(Visitor.Person, HttpContext.RequestAborted);
         Sessions = await sessions.Of(Ticket, HttpContext.RequestAborted);

@@ -152,8 +152,8 @@ public sealed partial class CommandDefinitionTests(ITestOutputHelper output)
 
     private static string DescribeRoles(CommandDefinition command) => command.Words.IsAutomatic ? "the platform by itself" : string.Join(", ",
     [
-        .. command.By.Roles.Select(role => role == Role.Public ? "anybody, for itself" : role.ToString()),
-        .. command.By.IsForItself ? ["whoever is logged in, for itself"] : Array.Empty<string>(),
+        .. command.By.Roles.Select(role => role == Role.Public ? "anyone, on their own behalf" : role.ToString()),
+        .. command.By.IsForItself ? ["any logged-in user, on their own behalf"] : Array.Empty<string>(),
     ]) + (command.By.IsOfDesk ? ", whichever has the tender" : "");
 
     private static string DescribeStages(CommandDefinition command) => command is TenderCommandDefinition { IsUntilDeadline: true } ? "the sale, until the deadline"

@@ -80,10 +80,10 @@ public sealed partial class AlertScenarioTests
     }
 
     [Theory]
-    [InlineData("* https://authority.example/cards", "a public key, with spaces")]
+    [InlineData("* https://authority.example/cards", "a public key, separated by spaces")]
     [InlineData("123 https://authority.example/cards AAAA", "a credit code")]
-    [InlineData("* http://authority.example/cards AAAA", "begins with https://")]
-    [InlineData("* https://authority.example/cards AAAA", "is an SM2 public key")]
+    [InlineData("* http://authority.example/cards AAAA", "must begin with https://")]
+    [InlineData("* https://authority.example/cards AAAA", "must be an SM2 public key")]
     public void An_invalid_alert_receiver_setting_is_reported_at_startup(string setting, string sentence) => Assert.Contains(
         sentence, Assert.Throws<InvalidDataException>(() => new ServiceCollection().AddAlerts(new AlertOptions { Receivers = setting }, Sm2PrivateKey.Generate(CentreHost.Entropy))).Message,
         StringComparison.Ordinal);

@@ -61,7 +61,7 @@ public sealed class OldAndLateClientTests
 
         handler.Rewrite = answer => answer["desk"] = "of_a_later_release";
         var failure = await Assert.ThrowsAsync<JsonException>(() => client.Tender(TenderApiScenario.Id));
-        Assert.Contains("at $.desk what this program does not know. Where the centre is of a later release", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("unrecognized value at $.desk. If the centre runs a later release", failure.Message, StringComparison.Ordinal);
     }
 
     /// <summary>Records a tender's commands and responses, and can rewrite responses.</summary>

@@ -18,12 +18,12 @@ public static class DossierVerifier
 
     private static readonly ImmutableArray<(string Id, string Chinese, string English, Func<DossierZipReader, CancellationToken, Task<string>> Run)> Checks =
     [
-        ("paths", "没有路径越出卷宗", "no path leaves the dossier, and none stands twice", (dossier, _) => Task.FromResult(VerifyPaths(dossier))),
+        ("paths", "没有路径越出卷宗", "all paths are unique and stay inside the dossier", (dossier, _) => Task.FromResult(VerifyPaths(dossier))),
         ("files-listed", "目录列明全部文件，不多不少", "the manifest lists every file, and no other", (dossier, _) => Task.FromResult(VerifyFileList(dossier))),
         ("files-digests", "每个文件的大小与摘要与目录一致", "each file has the size and SM3 the manifest says", VerifyFileDigests),
         ("centre-signed", "目录由交易中心签名", "the centre signed the manifest", (dossier, _) => Task.FromResult(VerifyCentreSignature(dossier))),
-        ("countersigned", "目录经见证人员会签", "a person of the centre countersigned it", (dossier, _) => Task.FromResult(VerifyCountersignature(dossier))),
-        ("records", "卷内档案通过全部核验", "the records inside hold, and are of this tender", VerifyArchives),
+        ("countersigned", "目录经见证人员会签", "a member of the centre's staff countersigned the manifest", (dossier, _) => Task.FromResult(VerifyCountersignature(dossier))),
+        ("records", "卷内档案通过全部核验", "the enclosed archives are valid and belong to this tender", VerifyArchives),
     ];
 
     /// <summary>Runs all checks. An exception caused by a malformed zip fails only the current check.</summary>
@@ -54,7 +54,7 @@ public static class DossierVerifier
         AssertNoErrors(
         [
             .. dossier.Entries.Where(entry => !DossierRecord.IsPlainPath(entry.FullName)).Select(entry => $"not plain and relative: {entry.FullName}"),
-            .. dossier.ByPath.Where(same => same.Count() > 1).Select(same => $"twice: {same.Key}"),
+            .. dossier.ByPath.Where(same => same.Count() > 1).Select(same => $"duplicate: {same.Key}"),
         ]);
         return Invariant($"{dossier.Entries.Length} paths");
     }
@@ -99,14 +99,14 @@ public static class DossierVerifier
     }
 
     private static string VerifyCentreSignature(DossierZipReader dossier) => VerifySignature(dossier, 0, DossierPaths.Certificates) + (dossier.Pinned is null
-        ? "; the issuers are those in the dossier, which its maker chose: give the CA's own certificate to be sure of them"
-        : "; under the CA the reader gave");
+        ? "; the issuer certificates come from the dossier itself: supply the CA's own certificate to verify them"
+        : "; verified against the supplied CA certificate");
 
     private static string VerifyCountersignature(DossierZipReader dossier) => dossier.Signed.Signatures switch
     {
-        [] or [_] => throw new CheckDeferredException("nobody had countersigned when this copy was taken"),
+        [] or [_] => throw new CheckDeferredException("the manifest was not yet countersigned when this copy was made"),
         [var centre, var person] when centre.Certificate != person.Certificate => VerifySignature(dossier, 1, DossierPaths.Countersigner),
-        _ => throw new CheckFailedException("expected the centre's signature and one of another key"),
+        _ => throw new CheckFailedException("expected the centre's signature and one countersignature made with a different key"),
     };
 
     /// <summary>
@@ -145,9 +145,9 @@ public static class DossierVerifier
         }
 
         return summaries.Count > 0 ? string.Join(", ", summaries)
-            : dossier.Manifest.Missing.Any(gap => gap.Code == DossierGaps.Record.Code) ? throw new CheckDeferredException("the tender's record was not closed: it follows in a supplement")
-            : dossier.Manifest.Number > 1 ? throw new CheckNotApplicableException("the records are in an earlier part")
-            : throw new CheckFailedException("the volume neither holds the tender's record nor says that it is missing");
+            : dossier.Manifest.Missing.Any(gap => gap.Code == DossierGaps.Record.Code) ? throw new CheckDeferredException("the tender's archive was not yet closed; it will be in a supplement")
+            : dossier.Manifest.Number > 1 ? throw new CheckNotApplicableException("the archives are in an earlier part")
+            : throw new CheckFailedException("the volume neither contains the tender's archive nor lists it as missing");
     }
 
     private static async Task<int> VerifyArchive(DossierZipReader dossier, string path, CancellationToken cancellation)
@@ -168,7 +168,7 @@ public static class DossierVerifier
 
         ArchiveAssert.Same(dossier.Manifest.Tender, record.Manifest.Head.Project, "its tender");
         ArchiveAssert.Same(dossier.Manifest.Centre, record.Centre, "its centre");
-        ArchiveAssert.That(!record.IsOfficer(dossier.CentreCertificate().Id), () => "who acted in it has signed the dossier in the centre's place");
+        ArchiveAssert.That(!record.IsOfficer(dossier.CentreCertificate().Id), () => "the dossier was signed by an officer who acted in this archive, not by the centre");
         return checks;
     }
 

@@ -58,7 +58,7 @@ public sealed class DossierZipReader : IDisposable
             ArchiveVersion.RequireKnown(archive.Comment);
             return archive.Entries.Any(entry => entry.Length > ArchiveLimits.FileBytes || entry.CompressedLength > zip.Length || entry.Length > Math.Max(entry.CompressedLength, 64) * ArchiveLimits.Ratio)
                 || archive.Entries.Sum(entry => entry.CompressedLength) > zip.Length
-                    ? throw new InvalidDataException("Its files unpack to more than a dossier of its size can hold.")
+                    ? throw new InvalidDataException("The dossier's entries exceed the size or compression ratio limit, or declare more compressed data than the zip file contains.")
                     : new DossierZipReader(archive, spool, pinned);
         }
         catch
@@ -82,7 +82,7 @@ public sealed class DossierZipReader : IDisposable
     /// </summary>
     internal Certificate Signer(int signature, string path) =>
         CertificatesIn(path).FirstOrDefault(one => one.Id == Signed.Signatures.ElementAtOrDefault(signature)?.Certificate)
-        ?? throw new CheckFailedException($"{path} has no certificate of who signed");
+        ?? throw new CheckFailedException($"{path} does not contain the signer's certificate");
 
     internal Certificate[] CertificatesIn(string path) => [.. Certificate.ReadAll(ReadText(path))];
 
