@@ -32,8 +32,8 @@ public sealed record AgencyMember(PartyId Party)
     public string? Suspension { get; init; }
 
     /// <summary>
-    /// A manual suspension that an automatic suspension has overridden. It resumes if the automatic suspension is
-    /// lifted.
+    /// The shorter of a manual and an automatic suspension that overlap. It applies again if the longer one is lifted
+    /// or shortened.
     /// </summary>
     public AgencySuspension? Covered { get; init; }
 
@@ -84,24 +84,38 @@ public sealed record AgencyMember(PartyId Party)
     internal int SuspensionsByRule(DateTimeOffset now) => RuledOut.Count(one => now < one.At.AddYears(1)
         && (one.Reason != AgencyRules.CreditLow || CreditOf(Assessments.Where(points => points.At <= one.At), one.At) < AgencyMarketRulePack.Current.Credit.Least));
 
-    internal AgencyMember Suspend(AgencySuspension next)
+    /// <summary>Returns the running automatic suspension, even if a longer manual one covers it; null if there is none.</summary>
+    internal AgencySuspension? AutomaticSuspension(DateTimeOffset now) =>
+        new[] { CurrentSuspension(now), Covered }.FirstOrDefault(one => one is { IsByRule: true } && now < one.Until);
+
+    internal AgencyMember Suspend(AgencySuspension next, bool keepsAutomatic)
     {
-        var last = IsSuspended(next.At) ? new AgencySuspension(next.At, SuspendedUntil!.Value, Suspension!) : null;
+        var (last, automatic) = (CurrentSuspension(next.At), AutomaticSuspension(next.At));
+        if (keepsAutomatic && automatic is not null)
+        {
+            var (longer, shorter) = next.Until > automatic.Until ? (next, automatic) : (automatic, next);
+            return this with { SuspendedUntil = longer.Until, Suspension = longer.Reason, Covered = shorter };
+        }
+
         return this with
         {
             SuspendedUntil = next.Until, Suspension = next.Reason,
             Covered = !next.IsByRule ? null : last is { IsByRule: false } ? last : Covered,
-            RuledOut = next.IsByRule && last is not { IsByRule: true } ? RuledOut.Add(next) : RuledOut,
+            RuledOut = next.IsByRule && automatic is null ? RuledOut.Add(next) : RuledOut,
         };
     }
 
-    internal AgencyMember Reinstate(bool fromSuspension, bool fromRemoval) => this with
+    internal AgencyMember Reinstate(bool fromSuspension, bool fromRemoval, DateTimeOffset now)
     {
-        SuspendedUntil = fromSuspension ? Covered?.Until : SuspendedUntil,
-        Suspension = fromSuspension ? Covered?.Reason : Suspension,
-        Covered = fromSuspension ? null : Covered,
-        Removed = fromRemoval ? null : Removed,
-    };
+        var manual = CurrentSuspension(now) is { IsByRule: false } current ? current : Covered;
+        return this with
+        {
+            SuspendedUntil = fromSuspension ? manual?.Until : SuspendedUntil,
+            Suspension = fromSuspension ? manual?.Reason : Suspension,
+            Covered = fromSuspension ? null : Covered,
+            Removed = fromRemoval ? null : Removed,
+        };
+    }
 
     internal AgencyMember Change(int assessment, Func<Assessment, Assessment> change) =>
         this with { Assessments = [.. Assessments.Select(one => one.Number == assessment ? change(one) : one)] };
@@ -111,6 +125,9 @@ public sealed record AgencyMember(PartyId Party)
 
     private static int CreditOf(IEnumerable<Assessment> assessments, DateTimeOffset now) =>
         Math.Max(0, AgencyMarketRulePack.Current.Credit.Full - assessments.Sum(one => one.CostsAt(now)));
+
+    private AgencySuspension? CurrentSuspension(DateTimeOffset now) =>
+        IsSuspended(now) ? new AgencySuspension(now, SuspendedUntil!.Value, Suspension!) : null;
 
     private IEnumerable<int> RatingsOf(DateTimeOffset now) =>
         Orders.Where(order => order.Rating is not null && now < order.EndedAt!.Value.AddYears(1)).Select(order => order.Score!.Value);

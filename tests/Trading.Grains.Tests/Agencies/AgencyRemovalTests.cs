@@ -81,6 +81,40 @@ public sealed class AgencyRemovalTests
     }
 
     [Fact]
+    public void A_manual_suspension_does_not_shorten_an_automatic_one()
+    {
+        var end = Monday.AddMonths(AgencyMarketRulePack.Current.Credit.SuspendedMonths);
+        var automatic = Admitted.When(Officer(new AssessAgency(AgencyParty, 41, "超期")));
+        var extended = automatic.When(Officer(new SuspendAgency(AgencyParty, end.AddDays(1), "接受调查")));
+        Assert.Equal(end.AddDays(1), extended.State.Find(AgencyParty)!.SuspendedUntil);
+
+        foreach (var pool in new[] { automatic, extended })
+        {
+            var member = pool.When(Officer(new SuspendAgency(AgencyParty, TwoWeeksLater, "接受调查"))).State.Find(AgencyParty)!;
+            Assert.Equal((AgencyRules.CreditLow, end), (member.Suspension, member.SuspendedUntil));
+            Assert.Single(member.RuledOut);
+        }
+    }
+
+    [Fact]
+    public void An_appeal_lifts_an_automatic_suspension_that_a_longer_manual_one_covers()
+    {
+        var lifted = Admitted.When(Officer(new AssessAgency(AgencyParty, 41, "超期"))).When(Officer(new SuspendAgency(AgencyParty, Monday.AddYears(1), "接受调查")))
+            .When(Agency(new AppealAgency(AgencyParty, 1, "已按期提交")))
+            .When(By(TestParticipants.Supervisor, Role.Supervisor, new DecideAgencyAppeal(AgencyParty, 1, false, "已核实")));
+        Assert.Equal(Monday.AddYears(1), lifted.State.Find(AgencyParty)!.SuspendedUntil);
+        Assert.Equal(TwoWeeksLater, lifted.When(Officer(new SuspendAgency(AgencyParty, TwoWeeksLater, "调查结束"))).State.Find(AgencyParty)!.SuspendedUntil);
+    }
+
+    [Fact]
+    public void A_legacy_manual_suspension_event_still_replaces_an_automatic_suspension()
+    {
+        var automatic = Admitted.When(Officer(new AssessAgency(AgencyParty, 41, "超期")));
+        var legacy = new AgencySuspended(AgencyParty, TwoWeeksLater, "接受调查") { At = Monday, By = TestParticipants.Officer.As(Role.Attestation) };
+        Assert.Equal(TwoWeeksLater, AgencyRules.Evolve(automatic.State, legacy).Find(AgencyParty)!.SuspendedUntil);
+    }
+
+    [Fact]
     public void A_second_suspension_within_a_year_removes_the_agency_unless_an_appeal_reverses_one()
     {
         var rule = AgencyMarketRulePack.Current.Credit;

@@ -7,5 +7,12 @@ namespace Trading.Grains.Agencies;
 [Title("暂停机构", "Agency suspended")]
 public sealed record AgencySuspended(PartyId Party, DateTimeOffset Until, string Reason) : AgencyEvent
 {
-    internal override AgencyPool Evolve(AgencyPool pool) => pool.Change(Party, member => member.Suspend(new AgencySuspension(At, Until, Reason)));
+    /// <summary>
+    /// True if this manual suspension runs alongside an automatic one. A manual suspension recorded without this
+    /// property replaces any earlier suspension.
+    /// </summary>
+    public bool? KeepsAutomatic { get; init; }
+
+    internal override AgencyPool Evolve(AgencyPool pool) =>
+        pool.Change(Party, member => member.Suspend(new AgencySuspension(At, Until, Reason), KeepsAutomatic is true));
 }

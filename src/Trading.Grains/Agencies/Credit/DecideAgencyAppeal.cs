@@ -26,7 +26,7 @@ public sealed record DecideAgencyAppeal(PartyId Party, int Assessment, bool Stan
     {
         var (now, rule) = (act.ReceivedAt, AgencyMarketRulePack.Current.Credit);
         var member = decided.Evolve(pool).Find(decided.Party)!;
-        var fromSuspension = member.IsSuspended(now) && member.Suspension == AgencyRules.CreditLow && member.Credit(now) >= rule.Least;
+        var fromSuspension = member.AutomaticSuspension(now)?.Reason == AgencyRules.CreditLow && member.Credit(now) >= rule.Least;
         var fromRemoval = member.Removed is { Reason: AgencyRules.RuledOutAgain } removed && member.SuspensionsByRule(removed.At) < rule.RemovingSuspensions;
         return decided.Stands || !(fromSuspension || fromRemoval) ? decided
             : ImmutableArray.Create<AgencyEvent>(decided, new AgencyReinstated(decided.Party, fromSuspension, fromRemoval) { At = now, By = act.Actor });
@@ -47,5 +47,5 @@ public sealed record AgencyAppealDecided(PartyId Party, int Assessment, bool Sta
 [Title("恢复机构资格", "Agency reinstated")]
 public sealed record AgencyReinstated(PartyId Party, bool FromSuspension, bool FromRemoval) : AgencyEvent
 {
-    internal override AgencyPool Evolve(AgencyPool pool) => pool.Change(Party, member => member.Reinstate(FromSuspension, FromRemoval));
+    internal override AgencyPool Evolve(AgencyPool pool) => pool.Change(Party, member => member.Reinstate(FromSuspension, FromRemoval, At));
 }

@@ -13,5 +13,9 @@ public sealed record SuspendAgency(PartyId Party, DateTimeOffset Until, string R
     internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
         AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
         : Until <= act.ReceivedAt || Until > act.ReceivedAt + MaxDuration ? AgencyRefusal.TimeMalformed
-        : new AgencySuspended(Party, Until, Reason) { At = act.ReceivedAt, By = act.Actor };
+        : new AgencySuspended(Party, Until, Reason)
+        {
+            At = act.ReceivedAt, By = act.Actor,
+            KeepsAutomatic = pool.Find(Party)!.AutomaticSuspension(act.ReceivedAt) is null ? null : true,
+        };
 }
