@@ -29,6 +29,8 @@ internal sealed class LiveTenderProjection(
 
     public static StreamId StreamOf(TenderId tender) => StreamId.Of("tender", tender.Value);
 
+    public TenderId Id => id;
+
     public bool IsRegistered => !rooms.IsEmpty;
 
     public int Watchers => rooms.Values.Sum(room => room.Watchers);

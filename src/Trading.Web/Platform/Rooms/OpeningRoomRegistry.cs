@@ -12,10 +12,26 @@ namespace Trading.Web.Platform.Rooms;
 internal sealed class OpeningRoomRegistry(
     IVisibleEventReader reader, Func<TenderId, ITenderStateReducer> createReducer, IPartyNames names, TimeProvider clock, UpdateThrottle throttle)
 {
-    /// <summary>Once this many tenders are loaded, the tenders that have no viewers are evicted.</summary>
+    /// <summary>Once this many tenders are loaded, the tenders that have no viewers and are not pinned are evicted.</summary>
     public const int MaxTenders = 256;
 
     private readonly ConcurrentDictionary<StreamId, LiveTenderProjection> projections = new();
+    private readonly Lock gate = new();
+    private readonly Dictionary<TenderId, int> pinCounts = [];
+
+    /// <summary>
+    /// Prevents a tender's eviction until the returned object is disposed. An evicted room gets no updates, so pin the
+    /// tender before calling <see cref="Find"/>, and keep it pinned at least until the viewer has entered the room.
+    /// </summary>
+    public IDisposable Pin(TenderId tender)
+    {
+        lock (gate)
+        {
+            pinCounts[tender] = pinCounts.GetValueOrDefault(tender) + 1;
+        }
+
+        return new TenderPin(this, tender);
+    }
 
     /// <summary>Returns a lot's up-to-date opening room; null if the lot does not exist.</summary>
     public async ValueTask<LiveRoom?> Find(TenderId tender, LotId lot, CancellationToken cancellation)
@@ -43,10 +59,13 @@ internal sealed class OpeningRoomRegistry(
     /// Returns the view of a lot's bid opening as it was at the given line number of the event feed; null if there is
     /// no such line. Objections refer to these line numbers.
     /// </summary>
-    public async ValueTask<RoomView?> ViewAtFrame(TenderId tender, LotId lot, int number, CancellationToken cancellation) =>
-        await Find(tender, lot, cancellation) is not null && projections.TryGetValue(LiveTenderProjection.StreamOf(tender), out var known)
+    public async ValueTask<RoomView?> ViewAtFrame(TenderId tender, LotId lot, int number, CancellationToken cancellation)
+    {
+        using var pin = Pin(tender);
+        return await Find(tender, lot, cancellation) is not null && projections.TryGetValue(LiveTenderProjection.StreamOf(tender), out var known)
             ? await known.ViewAtFrame(lot, number, cancellation)
             : null;
+    }
 
     /// <summary>
     /// Updates the live views of the tender that a journal item belongs to, if that tender is loaded.
@@ -69,10 +88,29 @@ internal sealed class OpeningRoomRegistry(
     {
         foreach (var (stream, tender) in projections.Count < MaxTenders ? [] : projections.ToArray())
         {
-            if (tender.Watchers == 0)
+            lock (gate)
             {
-                projections.TryRemove(new(stream, tender));
+                if (!pinCounts.ContainsKey(tender.Id) && tender.Watchers == 0)
+                {
+                    projections.TryRemove(new(stream, tender));
+                }
             }
         }
+    }
+
+    private void Unpin(TenderId tender)
+    {
+        lock (gate)
+        {
+            if (--pinCounts[tender] == 0)
+            {
+                pinCounts.Remove(tender);
+            }
+        }
+    }
+
+    private sealed class TenderPin(OpeningRoomRegistry registry, TenderId tender) : IDisposable
+    {
+        public void Dispose() => registry.Unpin(tender);
     }
 }

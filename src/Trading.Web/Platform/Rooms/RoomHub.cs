@@ -14,6 +14,7 @@ internal sealed class RoomHub(OpeningRoomRegistry rooms, CentreOrigin origin, Ti
     public async IAsyncEnumerable<RoomFrame> Watch(
         string tender, string lot, long after, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        using var pin = rooms.Pin(new TenderId(tender));
         var room = await Find(tender, lot, cancellation) ?? throw new HubException("NoSuchRoom");
         await foreach (var frame in room.Watch(after, cancellation))
         {

@@ -46,6 +46,8 @@ internal static class RoomRoutes
     private static async Task<IResult> Watch(
         string tender, string lot, long? after, OpeningRoomRegistry rooms, HttpContext context, CancellationToken cancellation)
     {
+        // The viewer enters the room only after this method has returned.
+        context.Response.RegisterForDispose(rooms.Pin(new TenderId(tender)));
         if (await Find(rooms, tender, lot, cancellation) is not { } room)
         {
             return TypedResults.Problem(statusCode: StatusCodes.Status404NotFound, title: "NoSuchRoom");

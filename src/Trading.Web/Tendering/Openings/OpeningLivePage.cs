@@ -17,7 +17,9 @@ internal sealed class OpeningLivePage(OpeningRoomRegistry rooms) : ILivePage
 
     public async ValueTask<LiveTopic?> Open(LivePageRequest visit, CancellationToken cancellation)
     {
-        if (await rooms.Find(TenderId.Create(visit["tender"]), LotId.Create(visit["lot"]), cancellation) is not { } room)
+        var tender = TenderId.Create(visit["tender"]);
+        using var pin = rooms.Pin(tender);
+        if (await rooms.Find(tender, LotId.Create(visit["lot"]), cancellation) is not { } room)
         {
             return null;
         }
