@@ -98,12 +98,11 @@ internal sealed class AuditModel(AuditHistoryReader history, IJournalIntegrityCh
         return Faults.IsEmpty ? AuditHistoryReader.LimitTo(Visitor.InEachRole, query) : null;
     }
 
-    private FileContentResult FileOf(ImmutableArray<ActRow> rows, string? file)
+    private FileContentResult FileOf((ImmutableArray<ActRow> Rows, bool IsComplete) export, string? file)
     {
-        var isWhole = rows.Length < AuditHistoryReader.ExportLimit;
         var name = $"acts-{clock.GetUtcNow():yyyyMMdd'T'HHmmss'Z'}";
         return file == "json"
-            ? File(AuditHistoryExport.Json(rows, isWhole), "application/json", $"{name}.json")
-            : File(AuditHistoryExport.Csv(rows, isWhole), "text/csv; charset=utf-8", $"{name}.csv");
+            ? File(AuditHistoryExport.Json(export.Rows, export.IsComplete), "application/json", $"{name}.json")
+            : File(AuditHistoryExport.Csv(export.Rows, export.IsComplete), "text/csv; charset=utf-8", $"{name}.csv");
     }
 }

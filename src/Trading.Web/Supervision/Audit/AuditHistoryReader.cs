@@ -37,28 +37,28 @@ internal sealed class AuditHistoryReader(IAuditTrail auditTrail, IAccessHistory 
         return page;
     }
 
-    /// <summary>Returns all rows of a search, up to the export limit.</summary>
-    public ImmutableArray<ActRow> Export(AuditTrailQuery query, AuditTrailScope scope)
+    /// <summary>Returns the rows of a search up to the export limit, and whether they are all of its rows.</summary>
+    public (ImmutableArray<ActRow> Rows, bool IsComplete) Export(AuditTrailQuery query, AuditTrailScope scope)
     {
         var rows = ImmutableArray.CreateBuilder<ActRow>();
-        var page = query with { Scope = scope, Before = null, Count = AuditTrailQuery.MaximumCount };
+        var page = query with { Scope = scope, Before = null };
         do
         {
-            var found = auditTrail.Find(page);
-            rows.AddRange(found.Rows.Take(ExportLimit - rows.Count));
+            var found = auditTrail.Find(page with { Count = Math.Min(AuditTrailQuery.MaximumCount, ExportLimit - rows.Count) });
+            rows.AddRange(found.Rows);
             page = page with { Before = found.Next };
         }
         while (page.Before is not null && rows.Count < ExportLimit);
 
-        return rows.ToImmutable();
+        return (rows.ToImmutable(), page.Before is null);
     }
 
-    public async Task<ImmutableArray<ActRow>> Export(
+    public async Task<(ImmutableArray<ActRow> Rows, bool IsComplete)> Export(
         AuditTrailQuery query, Actor actor, string reason, HttpContext http, CancellationToken cancellation)
     {
-        var rows = Export(query, AuditTrailScope.Audit);
-        await Record(rows, actor, reason, http, cancellation);
-        return rows;
+        var export = Export(query, AuditTrailScope.Audit);
+        await Record(export.Rows, actor, reason, http, cancellation);
+        return export;
     }
 
     private ValueTask Record(
