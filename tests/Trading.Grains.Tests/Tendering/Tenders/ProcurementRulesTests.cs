@@ -106,6 +106,16 @@ public sealed class ProcurementRulesTests
         DateTimeOffset.Parse(end, null), TenderDeadlines.ResultObjectionsEnd(Procured(TenderStageFixture.Published).State, DateTimeOffset.Parse(until, null))!.At);
 
     [Fact]
+    public void The_deadline_after_a_result_notice_that_ends_at_midnight_reports_its_day_of_grace()
+    {
+        var (tender, midnight) = (Procured(TenderStageFixture.Published).State, TestTenderTerms.Beijing(2026, 6, 16, 0, 0));
+
+        Assert.Equal(TestTenderTerms.Beijing(2026, 6, 27, 0, 0), TenderDeadlines.ResultObjectionsEnd(tender, midnight)!.TakenUntil);
+        Assert.Null(TenderDeadlines.ResultObjectionsEnd(tender, midnight.AddMilliseconds(-1))!.TakenUntil);
+        Assert.Null(TenderDeadlines.ResultObjectionsEnd(TenderStageFixture.Published.State, midnight)!.TakenUntil);
+    }
+
+    [Fact]
     public void A_works_tender_accepts_objections_to_the_result_until_the_candidate_notice_period_ends()
     {
         var until = TestTenderTerms.Beijing(2026, 3, 29, 0, 0);

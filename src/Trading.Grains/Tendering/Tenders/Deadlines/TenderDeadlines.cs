@@ -55,10 +55,19 @@ public static class TenderDeadlines
     /// <summary>
     /// Returns the statutory deadline for objecting to a published result, as shown to users. If the notice period ends
     /// at midnight, the deadline is counted from the day that just ended. In that case objections are still accepted
-    /// for one more day, so that no bidder loses its right to object.
+    /// for one more working day (<see cref="LegalTime.TakenUntil"/>), so that no bidder loses its right to object.
     /// </summary>
     /// <param name="until">The end of the notice period.</param>
     /// <returns>Null if the deadline cannot be computed; objections are then accepted.</returns>
-    public static LegalTime? ResultObjectionsEnd(Tender tender, DateTimeOffset until) =>
-        TenderTimeLimitCalculator.ResultObjectionsEnd(tender, until.AddTicks(-1)) is { } end ? end with { At = end.At < until ? until : end.At } : null;
+    public static LegalTime? ResultObjectionsEnd(Tender tender, DateTimeOffset until)
+    {
+        if (TenderTimeLimitCalculator.ResultObjectionsEnd(tender, until.AddTicks(-1)) is not { } stated)
+        {
+            return null;
+        }
+
+        var enforced = TenderTimeLimitCalculator.ResultObjectionsEnd(tender, until) ?? stated;
+        var (at, acceptedUntil) = (stated.At < until ? until : stated.At, enforced.TakenUntil ?? enforced.At);
+        return stated with { At = at, TakenUntil = acceptedUntil > at ? acceptedUntil : null };
+    }
 }
