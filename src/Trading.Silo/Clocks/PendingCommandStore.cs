@@ -121,7 +121,7 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
     {
         foreach (var (id, box) in connection.ReadRows("select id, act from stamped", row => (row.GetInt64(0), row.Bytes(1)!)))
         {
-            if (IsEncryptedWith(to, id, box))
+            if (to.CanDecrypt(box, Context(id)))
             {
                 // This row already uses the new key, because an earlier key rotation was interrupted after
                 // re-encrypting it.
@@ -129,18 +129,6 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
             }
 
             connection.Run("update stamped set act = @act where id = @id", ("@act", to.Encrypt(from.Decrypt(box, Context(id)), Context(id))), ("@id", id));
-        }
-    }
-
-    private static bool IsEncryptedWith(IAtRestKey key, long id, byte[] box)
-    {
-        try
-        {
-            return key.Decrypt(box, Context(id)).Length > 0;
-        }
-        catch (InvalidDataException)
-        {
-            return false;
         }
     }
 

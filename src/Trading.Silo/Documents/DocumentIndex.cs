@@ -520,18 +520,8 @@ internal sealed class DocumentIndex
     /// Whether the given key can decrypt a document's row. An interrupted key rotation uses this on resuming, to skip a
     /// store that it has already re-encrypted.
     /// </summary>
-    private static bool IsEncryptedWith(DbConnection connection, Digest digest, IAtRestKey key)
-    {
-        try
-        {
-            return key.Decrypt(
-                connection.ReadRow("select owner from document where digest = @digest", row => row.Bytes(0), ("@digest", digest.ToArray())), OwnerContext(digest)).Length > 0;
-        }
-        catch (InvalidDataException)
-        {
-            return false;
-        }
-    }
+    private static bool IsEncryptedWith(DbConnection connection, Digest digest, IAtRestKey key) => key.CanDecrypt(
+        connection.ReadRow("select owner from document where digest = @digest", row => row.Bytes(0), ("@digest", digest.ToArray())), OwnerContext(digest));
 
     private string? ReadClaimant(DbConnection connection, Digest digest) => connection.ReadRow(
         "select claimant from document where digest = @digest and claimant is not null",

@@ -156,7 +156,7 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     {
         foreach (var (id, ciphertext) in connection.ReadRows("select id, box from object_file", row => (row.GetString(0), row.Bytes(1)!)))
         {
-            if (IsEncryptedWith(to, id, ciphertext))
+            if (to.CanDecrypt(ciphertext, ContextOf(id)))
             {
                 // An earlier key rotation already re-encrypted this store before it was interrupted.
                 return;
@@ -279,18 +279,6 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
                 _pendingDeletions.Enqueue(file);
                 throw;
             }
-        }
-    }
-
-    private static bool IsEncryptedWith(IAtRestKey key, string id, byte[] ciphertext)
-    {
-        try
-        {
-            return key.Decrypt(ciphertext, ContextOf(id)).Length > 0;
-        }
-        catch (InvalidDataException)
-        {
-            return false;
         }
     }
 
