@@ -44,11 +44,7 @@ public sealed class LotContractWorkflowTests : IDisposable
         var (sequencer, id) = (new CommandSequencer(clock), ContractId.Of(TestTenderTerms.Id, TestTenderTerms.Lot));
         using var workflow = new LotContractWorkflow(runtime, host.Grains, sequencer);
         await workflow.StartAsync(default);
-        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (await Alerts(id) is [])
-        {
-            await Task.Delay(10, timeout.Token);
-        }
+        await runtime.WaitUntilIdle(TimeSpan.FromMinutes(1));
 
         Assert.Equal([(alert, WarningLevel.Red)], await Alerts(id));
         using (var ticket = sequencer.IssueTicket(StreamId.Of(ContractGrain.Kind, id.Value).Value))

@@ -47,8 +47,8 @@ public sealed class AuctionServiceTests : IDisposable
         async Task Check(IHost node, string later)
         {
             await AppendEvents(node, AuctionId.Create(later), new AuctionAnnounced(Sale) { At = Now, By = Actor.Platform });
-            Assert.Equal(Sale.Ladder.Start, (await WaitForAuction(node, AuctionId.Create(later))).Next);
-            var room = await WaitForAuction(node, id);
+            Assert.Equal(Sale.Ladder.Start, RequireRoom(node, AuctionId.Create(later)).Next);
+            var room = RequireRoom(node, id);
             Assert.Equal((new Money(fen), null), (room.Top!.Price, room.Next));
             await node.StopAsync();
         }
@@ -61,13 +61,13 @@ public sealed class AuctionServiceTests : IDisposable
         {
             await AppendEvents(node, AuctionId.Create("BROKEN"), new AuctionAnnounced(Sale with { Ladder = null! }) { At = Now, By = Actor.Platform });
             await AppendEvents(node, AuctionId.Create("WHOLE"), new AuctionAnnounced(Sale) { At = Now, By = Actor.Platform });
-            await WaitForAuction(node, AuctionId.Create("WHOLE"));
+            RequireRoom(node, AuctionId.Create("WHOLE"));
             await node.StopAsync();
         }
 
         using (var node = await Start())
         {
-            await WaitForAuction(node, AuctionId.Create("WHOLE"));
+            RequireRoom(node, AuctionId.Create("WHOLE"));
             Assert.Null(node.Services.GetRequiredService<IAuctionIndex>().Find(AuctionId.Create("BROKEN")));
             await node.StopAsync();
         }
@@ -79,9 +79,9 @@ public sealed class AuctionServiceTests : IDisposable
         var (heartbeatFile, blockingFolder) = (_folder.File("auctions.alive"), Directory.CreateDirectory(_folder.File("auctions.alive.new")));
         using var node = await Start();
         await AppendEvents(node, AuctionId.Create("FIRST"), new AuctionAnnounced(Sale) { At = Now, By = Actor.Platform });
-        await WaitForAuction(node, AuctionId.Create("FIRST"));
+        RequireRoom(node, AuctionId.Create("FIRST"));
         await AppendEvents(node, AuctionId.Create("LATER"), new AuctionAnnounced(Sale) { At = Now, By = Actor.Platform });
-        await WaitForAuction(node, AuctionId.Create("LATER"));
+        RequireRoom(node, AuctionId.Create("LATER"));
         blockingFolder.Delete();
         ((TestClock)node.Services.GetRequiredService<TimeProvider>()).Advance(TimeSpan.FromSeconds(1));
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
@@ -99,20 +99,12 @@ public sealed class AuctionServiceTests : IDisposable
         Assert.True(await node.Services.GetRequiredService<IJournal>().Append(streamBuilder.Entry(null, [.. events.Select(streamBuilder.Next)])));
     }
 
-    /// <summary>Waits for the auction to appear in the projection. Fails if the node stops or a minute passes.</summary>
-    private static async Task<AuctionRoom> WaitForAuction(IHost node, AuctionId auction)
+    /// <summary>Returns an auction's room, which the index loads from the journal on demand. Fails if there is none.</summary>
+    private static AuctionRoom RequireRoom(IHost node, AuctionId auction)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(node.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
-        timeout.CancelAfter(TimeSpan.FromMinutes(1));
-        while (true)
-        {
-            if (node.Services.GetRequiredService<IAuctionIndex>().Find(auction) is { } live)
-            {
-                return live.Shown.Room;
-            }
-
-            await Task.Delay(10, timeout.Token);
-        }
+        var live = node.Services.GetRequiredService<IAuctionIndex>().Find(auction);
+        Assert.NotNull(live);
+        return live.Shown.Room;
     }
 
     private async Task<IHost> Start()

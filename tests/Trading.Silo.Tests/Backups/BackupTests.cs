@@ -70,10 +70,8 @@ public abstract class BackupTests : IDisposable
             await node.StartAsync();
             using var stop = new CancellationTokenSource();
             var work = Task.WhenAll(Enumerable.Range(0, 4).Select(one => WriteLoad(node, one, done, stop.Token)));
-            while (done.Count < 40)
-            {
-                await Task.WhenAny(work, Task.Delay(10));
-            }
+            var appended = node.Services.GetRequiredService<IJournal>().Tail(0, stop.Token);
+            await await Task.WhenAny(work, appended.AnyAsync(_ => done.Count >= 40, stop.Token).AsTask());
 
             before = [.. done];
             var manifest = CentreBackup.Make(Options(_stores, Log.Origin), Backup, TimeProvider.System);

@@ -16,6 +16,7 @@ using Trading.Grains.Traders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
+using Trading.Silo.Projections;
 using Trading.Silo.Records;
 using Trading.Silo.Tendering.Clearings;
 using Trading.Silo.Tests.Journal;
@@ -40,7 +41,8 @@ public sealed class BidderFactCollectorTests : IDisposable
         await RegisterBidder(node, 0, new("测试甲", "138 0000 0001"), OfficeAddress);
         await RegisterBidder(node, 1, new("测试乙", "+86 13800000001"), $"::ffff:{OfficeAddress}");
         await RegisterBidder(node, 2, new("测试丙", "13800000003"), "203.0.113.8", Submitted[0].Bidder);
-        await WaitUntil(() => node.Services.GetRequiredService<IPartyIndex>().GroupOf(Submitted[2].Bidder).Length == 2);
+        await WaitForProjections(node);
+        Assert.Equal(2, node.Services.GetRequiredService<IPartyIndex>().GroupOf(Submitted[2].Bidder).Length);
 
         var (cleared, signals) = await RunBidCheck(node);
         Assert.Equal(["S14 02", "S5 01", "S6 01"], signals.Select(NameOf).Order(StringComparer.Ordinal));
@@ -126,7 +128,8 @@ public sealed class BidderFactCollectorTests : IDisposable
         }
 
         var credit = node.Services.GetRequiredService<ICompanyTrackRecords>();
-        await WaitUntil(() => credit.PastTendersOf([.. Submitted.Select(one => one.Bidder)]).Length == lots);
+        await WaitForProjections(node);
+        Assert.Equal(lots, credit.PastTendersOf([.. Submitted.Select(one => one.Bidder)]).Length);
 
         Assert.Equal(signals, (await RunBidCheck(node)).Signals.Count(signal => signal.Rule == "S15"));
         await node.StopAsync();
@@ -214,13 +217,6 @@ public sealed class BidderFactCollectorTests : IDisposable
     private static string NameOf(Signal signal) =>
         $"{signal.Rule} {string.Concat(signal.Bidders.Select(bidder => Array.FindIndex(Submitted, one => one.Bidder.Value == bidder)))}";
 
-    /// <summary>Polls the condition, because read models lag behind the journal.</summary>
-    private static async Task WaitUntil(Func<bool> condition)
-    {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!condition())
-        {
-            await Task.Delay(10, timeout.Token);
-        }
-    }
+    private static Task WaitForProjections(IHost node) =>
+        node.Services.GetRequiredService<ProjectionRunner>().CatchUp().WaitAsync(TimeSpan.FromMinutes(1));
 }

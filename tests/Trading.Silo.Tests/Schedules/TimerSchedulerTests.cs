@@ -7,7 +7,6 @@ using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 using Trading.Silo.Tests.Journal;
-using Trading.Silo.Tests.Subscriptions;
 
 namespace Trading.Silo.Tests.Schedules;
 
@@ -109,13 +108,13 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
         await _timers.ScheduleAt("tender", "pending", "deadline", _clock.GetUtcNow().AddHours(1));
         await Append("set spent");
         Assert.Equal("spent", await _handler.Next());
-        await EventCountingSubscriber.WaitUntil(() => _timers.Pending == 1);
+        await WaitForPending(1);
         await _timers.StopAsync(default);
         _clock.Advance(TimeSpan.FromHours(hoursDown));
 
         await InitializeAsync();
 
-        await EventCountingSubscriber.WaitUntil(() => _timers.Pending == 0);
+        await WaitForPending(0);
         Assert.Equal(("pending", 2), (await _handler.Next(), _handler.Count));
     }
 
@@ -123,12 +122,20 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
     public async Task Timer_handlers_run_at_startup_for_open_tenders_but_not_for_closed_ones()
     {
         await Restart("open running", "set running", "open finished", "set finished", "close finished");
-        await EventCountingSubscriber.WaitUntil(() => _timers.Pending == 0);
+        await WaitForPending(0);
         Assert.Equal(("running", 1), (await _handler.Next(), _handler.Count));
 
         await Restart();
 
         Assert.Equal(("running", 2), (await _handler.Next(), _handler.Count));
+    }
+
+    private async Task WaitForPending(int count)
+    {
+        for (var changed = _timers.NextChange; _timers.Pending != count; changed = _timers.NextChange)
+        {
+            await changed.WaitAsync(WaitTimeout);
+        }
     }
 
     private async Task Restart(params string[] meanwhile)

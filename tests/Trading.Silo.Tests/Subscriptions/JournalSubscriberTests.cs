@@ -39,13 +39,18 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
     public async Task WaitUntilAttempted_keeps_waiting_while_a_job_is_blocked_by_a_lagging_read_model()
     {
         var (runs, isBehind) = (0, true);
+        var retried = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var subscriber = await Start(runtime => new EventCountingSubscriber(runtime, job: _ =>
         {
-            Interlocked.Increment(ref runs);
+            if (Interlocked.Increment(ref runs) == 2)
+            {
+                retried.SetResult();
+            }
+
             return Volatile.Read(ref isBehind) ? throw new ReadModelBehindException("other") : Task.CompletedTask;
         }));
         await Append(_tender, 1, "closed");
-        await EventCountingSubscriber.WaitUntil(() => Volatile.Read(ref runs) > 1);
+        await retried.Task.WaitAsync(TimeSpan.FromMinutes(1));
 
         var attempted = subscriber.Jobs.WaitUntilAttempted(default);
         Assert.False(attempted.IsCompleted);
@@ -231,11 +236,13 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
         await Append(new EventStreamBuilder("tender-A"), 1, "closed");
         await Append(new EventStreamBuilder("tender-B"), 1, "closed");
         var subscriber = await Start(runtime => new EventCountingSubscriber(runtime, job: key => key == "tender-A" ? throw new IOException() : Task.CompletedTask));
-        await EventCountingSubscriber.WaitUntil(() => subscriber.HasCaughtUp && !subscriber.Jobs.Contains("tender-B"));
+        await subscriber.CatchUp().WaitAsync(TimeSpan.FromMinutes(1));
+        await subscriber.Jobs.WaitUntilAttempted(default).WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.False(subscriber.Jobs.Contains("tender-B"));
 
         var done = new ConcurrentQueue<string>();
         subscriber = await Start(runtime => new EventCountingSubscriber(runtime, job: key => Task.Run(() => done.Enqueue(key))));
-        await EventCountingSubscriber.WaitUntil(() => !subscriber.Jobs.Contains("tender-A"));
+        await subscriber.Jobs.Drained(default).WaitAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(["tender-A"], done);
     }

@@ -57,7 +57,7 @@ public sealed class SubscriberKillTests
             }
         });
         await subscriber.StartAsync(default);
-        await EventCountingSubscriber.WaitUntil(() => subscriber.HasCaughtUp && !"ABC".Any(name => subscriber.Jobs.Contains($"tender-{name}")));
+        await subscriber.Runtime.WaitUntilIdle(TimeSpan.FromMinutes(1));
         await subscriber.StopAsync(default);
 
         Assert.Equal([2, 2, 2], subscriber.Rows.Find("closed").Select(row => row.Count));

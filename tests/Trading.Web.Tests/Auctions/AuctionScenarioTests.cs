@@ -179,21 +179,17 @@ public sealed class AuctionScenarioTests
         Assert.Equal(2, (await scenario.Room).Top!.Number);
     }
 
-    internal static Task<byte[]> WaitForArchive(CentreHost host, Func<AuctionStage, bool> condition, AuctionId? id = null) => Eventually.WaitFor("the auction's record", async () =>
+    internal static async Task<byte[]> WaitForArchive(CentreHost host, Func<AuctionStage, bool> condition, AuctionId? id = null)
     {
-        try
-        {
-            using var zip = new MemoryStream();
-            await using var content = await host.Client().AuctionRecord(id ?? AuctionApiScenario.Id);
-            await content.CopyToAsync(zip);
-            using var record = Assert.IsType<AuctionArchive>(ArchiveKinds.Open(new MemoryStream(zip.ToArray())));
-            return condition(record.Auction.StageAt(host.Clock.GetUtcNow())) ? zip.ToArray() : null;
-        }
-        catch (CentreRefusedException e) when (e.Problem.Status == 404)
-        {
-            return null;
-        }
-    });
+        await host.WaitUntilIdle();
+        using var zip = new MemoryStream();
+        await using var content = await host.Client().AuctionRecord(id ?? AuctionApiScenario.Id);
+        await content.CopyToAsync(zip);
+        using var record = Assert.IsType<AuctionArchive>(ArchiveKinds.Open(new MemoryStream(zip.ToArray())));
+        var stage = record.Auction.StageAt(host.Clock.GetUtcNow());
+        Assert.True(condition(stage), $"The auction's archive ends at stage {stage}.");
+        return zip.ToArray();
+    }
 
     private static async Task AssertRefused(string code, Func<Task> act) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<CentreRefusedException>(act)).Problem.Code);

@@ -218,6 +218,7 @@ internal sealed class LandAndLeaseScenario(AuctionApiScenario scenario, SharedBr
         }
 
         await _session.AssertNoOverflow("land-letter");
+        await Eventually.WaitFor($"{Third} to end", async () => (await BidderA.Client.Auction(Third)).Outcome);
         foreach (var id in new[] { First, Second, Third, Shop })
         {
             var bytes = await AuctionScenarioTests.WaitForArchive(scenario.Host, stage => stage != AuctionStage.Sold, id);

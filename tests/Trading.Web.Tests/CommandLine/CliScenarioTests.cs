@@ -53,7 +53,7 @@ public sealed class CliScenarioTests
         Assert.Contains(
             "The opening is at", await first.AssertFails(Release(first, "--encrypt-key", "keys/encrypt.key")), StringComparison.Ordinal);
         host.Clock.MoveTo(TenderApiScenario.Deadline);
-        await Eventually.WaitFor("the closing", () => scenario.Custodians[0].Client.FindTask(TenderApiScenario.Id, TenderApiScenario.Lot, "sign_live_set"));
+        await scenario.WaitForTender("the closing", () => scenario.Custodians[0].Client.FindTask(TenderApiScenario.Id, TenderApiScenario.Lot, "sign_live_set"));
         await RunCustodyCommand("sign-live-set", tenderee, centreCustodian);
         await scenario.Organiser.Client.BeginOpening(
             TenderApiScenario.Id, TenderApiScenario.Lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
@@ -80,7 +80,7 @@ public sealed class CliScenarioTests
         await scenario.Organiser.Client.Execute(TenderApiScenario.Id, new CloseWindow(TenderApiScenario.Lot));
         await RunCustodyCommand("sign-window-shut", tenderee, centreCustodian);
         await RunCustodyCommand("release", tenderee, centreCustodian);
-        await AssertOpenedPrices(centre);
+        await AssertOpenedPrices(scenario, centre);
 
         // The archive proves that the opened content is what was sealed.
         var record = await new AwardApiScenario(scenario).Finish(fourth);
@@ -148,11 +148,9 @@ public sealed class CliScenarioTests
             "receipt", path, "--centre-cert", bidder.PathOf("centre.crt"), "--file", bidder.PathOf("summary-v2.bidseal"),
             "--file", bidder.PathOf("all-v2.bidseal"),
         ];
-        await Eventually.WaitFor("the receipt's proof", async () =>
-        {
-            await bidder.AssertSucceeds([.. check, "--server", host.Url.ToString()]);
-            return Receipt.Parse(await File.ReadAllTextAsync(path)).Proof;
-        });
+        await host.WaitForPublicLog();
+        await bidder.AssertSucceeds([.. check, "--server", host.Url.ToString()]);
+        Assert.NotNull(Receipt.Parse(await File.ReadAllTextAsync(path)).Proof);
         await bidder.AssertSucceeds([.. check, "--log-key", bidder.PathOf("log.vkey")]);
         Assert.Contains("holds: the log ", bidder.Out, StringComparison.Ordinal);
         Assert.Contains("summary-v2.bidseal is part summary", bidder.Out, StringComparison.Ordinal);
@@ -186,9 +184,9 @@ public sealed class CliScenarioTests
         }
     }
 
-    private static async Task AssertOpenedPrices(CentreClient centre)
+    private static async Task AssertOpenedPrices(TenderApiScenario scenario, CentreClient centre)
     {
-        var room = await Eventually.WaitFor("the opening", async () =>
+        var room = await scenario.WaitForTender("the opening", async () =>
             await centre.Opening(TenderApiScenario.Id, TenderApiScenario.Lot) is { Phase: OpeningPhase.PriceReading } open ? open : null);
         Assert.Equal(
             [(1, 800_000_000), (3, 900_000_003), (4, 900_000_004)],

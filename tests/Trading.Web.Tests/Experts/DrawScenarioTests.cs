@@ -30,7 +30,7 @@ public sealed class DrawScenarioTests
         var room = await scenario.Room;
         var record = DrawRecord.Parse(room.Record!);
         Assert.Equal(new DrawOutcome(room.Indices, room.Reserves), DrawCore.Draw(record, [.. room.Parties.Select(party => party.Reveal!.Value)]));
-        await WaitForArchive("the sealed draw's record", () => host.Client().DrawRecord(ExpertDrawScenario.Id));
+        await WaitForArchive(host, () => host.Client().DrawRecord(ExpertDrawScenario.Id));
         await scanner.AssertNothingIsShown(people);
         scanner.AssertNothingIsWritten();
         await AssertRefused("NotFound", () => tender.Organiser.Client.DrawnNames(ExpertDrawScenario.Id, "测试"));
@@ -49,7 +49,7 @@ public sealed class DrawScenarioTests
         var names = await tender.Organiser.Client.DrawnNames(ExpertDrawScenario.Id, "组建评标委员会");
         Assert.Null(names.Fault(record, new DrawOutcome(room.Indices, room.Reserves)));
         Assert.Subset(scanner.Experts.Select(expert => expert.Number).ToHashSet(), names.Names.Select(name => ExpertEntry.Parse(name.Entry).Number).ToHashSet());
-        await WaitForArchive("the opened draw's record", () => host.Client().DrawRecord(ExpertDrawScenario.Id), record => record.IsUnsealed);
+        await WaitForArchive(host, () => host.Client().DrawRecord(ExpertDrawScenario.Id), record => record.IsUnsealed);
         await scanner.AssertNothingIsShown(people);
         scanner.AssertNothingIsWritten();
     }
@@ -66,7 +66,7 @@ public sealed class DrawScenarioTests
         await scenario.Open();
         await scenario.Draw();
 
-        await File.WriteAllBytesAsync(cli.PathOf("sealed.zip"), await WaitForArchive("the sealed draw's record", () => host.Client().DrawRecord(ExpertDrawScenario.Id)));
+        await File.WriteAllBytesAsync(cli.PathOf("sealed.zip"), await WaitForArchive(host, () => host.Client().DrawRecord(ExpertDrawScenario.Id)));
         await cli.AssertSucceeds("draw", "--verify", cli.PathOf("sealed.zip"));
         Assert.Contains("0 failed, 6 not applicable to this record, 5 not yet checkable", cli.Out, StringComparison.Ordinal);
 
@@ -75,11 +75,11 @@ public sealed class DrawScenarioTests
         await scenario.Release(1);
         await scenario.WaitForStage(DrawStage.Unsealed);
         await File.WriteAllBytesAsync(cli.PathOf("opened.zip"), await WaitForArchive(
-            "the opened draw's record", () => tender.Supervisor.Client.DrawRecord(ExpertDrawScenario.Id, "监督核验"), record => record.IsUnsealed));
+            host, () => tender.Supervisor.Client.DrawRecord(ExpertDrawScenario.Id, "监督核验"), record => record.IsUnsealed));
         await cli.AssertSucceeds("verify", cli.PathOf("opened.zip"));
         Assert.Contains("35 checks: 29 hold, 0 failed", cli.Out, StringComparison.Ordinal);
 
-        await File.WriteAllBytesAsync(cli.PathOf("public.zip"), await WaitForArchive("the public record", () => host.Client().DrawRecord(ExpertDrawScenario.Id), record => record.IsUnsealed));
+        await File.WriteAllBytesAsync(cli.PathOf("public.zip"), await WaitForArchive(host, () => host.Client().DrawRecord(ExpertDrawScenario.Id), record => record.IsUnsealed));
         await cli.AssertSucceeds("verify", cli.PathOf("public.zip"));
         Assert.Contains("24 hold, 0 failed, 11 not applicable", cli.Out, StringComparison.Ordinal);
 
@@ -99,21 +99,16 @@ public sealed class DrawScenarioTests
     }
 
     /// <summary>Waits until an archive is published.</summary>
-    internal static Task<byte[]> WaitForArchive(string what, Func<Task<Stream>> download, Func<ExpertDrawArchive, bool>? condition = null) => Eventually.WaitFor(what, async () =>
+    internal static async Task<byte[]> WaitForArchive(CentreHost host, Func<Task<Stream>> download, Func<ExpertDrawArchive, bool>? condition = null)
     {
-        try
-        {
-            using var zip = new MemoryStream();
-            await using var content = await download();
-            await content.CopyToAsync(zip);
-            using var record = Assert.IsType<ExpertDrawArchive>(ArchiveKinds.Open(new MemoryStream(zip.ToArray())));
-            return condition?.Invoke(record) == false ? null : zip.ToArray();
-        }
-        catch (CentreRefusedException e) when (e.Problem.Status == 404)
-        {
-            return null;
-        }
-    });
+        await host.WaitUntilIdle();
+        using var zip = new MemoryStream();
+        await using var content = await download();
+        await content.CopyToAsync(zip);
+        using var record = Assert.IsType<ExpertDrawArchive>(ArchiveKinds.Open(new MemoryStream(zip.ToArray())));
+        Assert.True(condition?.Invoke(record) ?? true, "The draw's archive is out of date.");
+        return zip.ToArray();
+    }
 
     [Fact]
     public async Task A_restart_during_a_draws_commit_phase_freezes_the_expert_pool_again_and_the_draw_completes()

@@ -4,6 +4,7 @@ using Trading.Client;
 using Trading.Client.Messages;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
+using Trading.Grains.Journal;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
@@ -127,7 +128,7 @@ internal sealed class ExpertDrawScenario(TenderApiScenario tender)
     }
 
     public Task WaitForNewPool(Digest before) =>
-        Eventually.WaitFor("a new pool", async () => (await Room).Pool is { } pool && pool.Root != before ? pool : null);
+        WaitForRoom("a new pool", room => room.Pool is { } pool && pool.Root != before);
 
     public async Task RecoverPool(int party)
     {
@@ -138,5 +139,8 @@ internal sealed class ExpertDrawScenario(TenderApiScenario tender)
 
     public Task Release(int party) => Parties[party - 1].Client.ReleaseNames(Number, Parties[party - 1].EncryptionKey);
 
-    public Task WaitForStage(DrawStage stage) => Eventually.WaitFor($"the draw to become {stage}", async () => (await Room) is { } room && room.Stage == stage ? room : null);
+    public Task WaitForStage(DrawStage stage) => WaitForRoom($"the draw to become {stage}", room => room.Stage == stage);
+
+    public Task WaitForRoom(string description, Func<DrawRoom, bool> condition) =>
+        tender.WaitForGrain(StreamId.Of(DrawGrain.Kind, Number.Value), description, async () => await Room is { } room && condition(room) ? room : null);
 }

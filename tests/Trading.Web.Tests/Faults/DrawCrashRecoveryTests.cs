@@ -33,6 +33,7 @@ public sealed class DrawCrashRecoveryTests
             Number = DrawId.Create($"SZ2026-001-K{number}"), Parties = [.. parties], Notifier = notifier,
         };
         var url = host.Url.ToString().TrimEnd('/');
+        tender.UsesAnotherServer = true;
         await host.Restart(async () =>
         {
             await using (_centre = new AutoRestartingCentre(SimulatedCrashCentre.Start, url, host.Data, host.Clock))
@@ -52,7 +53,7 @@ public sealed class DrawCrashRecoveryTests
         Assert.Equal(DrawStage.Unsealed, (await anonymous.Draw(CreateDraw(9).Number)).Stage);
         foreach (var number in new[] { 2, 4 })
         {
-            var archive = await DrawScenarioTests.WaitForArchive("the archive", () => anonymous.DrawRecord(CreateDraw(number).Number));
+            var archive = await DrawScenarioTests.WaitForArchive(host, () => anonymous.DrawRecord(CreateDraw(number).Number));
             using var record = ArchiveKinds.Open(new MemoryStream(archive));
             Assert.DoesNotContain(await ArchiveVerifier.VerifyAsync(record).ToListAsync(), check => check.IsFailed);
         }

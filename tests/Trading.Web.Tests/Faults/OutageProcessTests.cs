@@ -53,6 +53,7 @@ public sealed class OutageProcessTests
         var (url, bids) = (host.Url, await Seal(scenario, 3));
         await Task.WhenAll(bids.Select(bid => bid.Submit()));
         await scenario.Close();
+        scenario.UsesAnotherServer = true;
         await host.Restart(async () =>
         {
             await using (await ClockGuardedCentreProcess.Start(host, url))

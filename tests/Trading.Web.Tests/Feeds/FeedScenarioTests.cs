@@ -58,7 +58,7 @@ public sealed class FeedScenarioTests
         var asked = Assert.Single(await ReadFeed(scenario.Tenderee), item => item.Kind == FeedKind.Enquiry);
         Assert.Equal(("工期能否延长？", 0), (asked.Text, asked.At.ToOffset(TimeSpan.FromHours(8)).Hour));
         await scenario.Tenderee.Client.Answer(Tender, [new AnswerItem(Enquiry.Question, 1, ["工期能否延长？"], ["不能。"])]);
-        var calls = await Task.WhenAll(new[] { hanging, ofBidding, ofFollower }.Select(webhook => WaitForCall(receiver, webhook, FeedKind.Answers)));
+        var calls = await Task.WhenAll(new[] { hanging, ofBidding, ofFollower }.Select(webhook => receiver.WaitForCall(webhook, FeedKind.Answers)));
         Assert.Single(calls.Select(call => (call.Id, call.Body)).Distinct());
         Assert.Equal([true, false], new[] { ofBidding, ofFollower }.Select(calls[1].IsSignedFor));
         ledger.Pay("2026-03-20 10:00:00", "200000", "测试投标人2公司", "62170002", $"保证金{await ledger.CodeOf(silent)}");
@@ -75,7 +75,7 @@ public sealed class FeedScenarioTests
         // Once the bid opening begins, a bidder's tasks are pushed by webhook even if it does not follow the tender. A
         // clarification request from the committee must also complete the bidder's pending long poll.
         await scenario.Organiser.Client.BeginOpening(Tender, Lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
-        Assert.Equal("release_bid", (await WaitForCall(receiver, ofSilent, FeedKind.Task)).Item!.Command);
+        Assert.Equal("release_bid", (await receiver.WaitForCall(ofSilent, FeedKind.Task)).Item!.Command);
         await scenario.RunToPriceReading(bidders);
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidding, next: "review_bids");
@@ -86,7 +86,7 @@ public sealed class FeedScenarioTests
         var news = await waiting;
         Assert.Equal(["clarification clarification_asked", "task answer_clarification"], Describe(news.Items));
         Assert.Equal(("请说明工期", 1, until, until), (news.Items[0].Text, news.Items[0].Number, news.Items[0].Due, news.Items[1].Due));
-        Assert.Equal(news.Items[0], (await WaitForCall(receiver, ofSilent, FeedKind.Clarification)).Item);
+        Assert.Equal(news.Items[0], (await receiver.WaitForCall(ofSilent, FeedKind.Clarification)).Item);
 
         // The task to answer the clarification expires at its deadline. The feed must report it as closed even though
         // no event is recorded.
@@ -103,7 +103,7 @@ public sealed class FeedScenarioTests
 
         Assert.Equal(bidders.Select(bidder => bidder.Party == letters[0].Winner ? OwnLetterKind.Award : OwnLetterKind.Result), letters.Select(letter => letter.Kind));
         Assert.Equal([1, 2, 3], letters.Select(letter => letter.Rank ?? 0).Order());
-        await WaitForCall(receiver, ofSilent, FeedKind.Letter);
+        await receiver.WaitForCall(ofSilent, FeedKind.Letter);
         Assert.DoesNotContain(await ReadFeed(bidding), item => item.Kind == FeedKind.Clarification);
         Assert.Equal(
             ["announcement tender_published", "task submit_bid", "answers answers_published", "announcement opening_began", "announcement candidates_published",
@@ -131,9 +131,6 @@ public sealed class FeedScenarioTests
 
     internal static IEnumerable<string> Describe(IEnumerable<FeedItem> items) =>
         items.Select(item => $"{JsonNamingPolicy.SnakeCaseLower.ConvertName(item.Kind.ToString())} {item.Event ?? item.Command}");
-
-    private static Task<MockWebhookReceiver.Call> WaitForCall(MockWebhookReceiver receiver, Webhook webhook, FeedKind kind) =>
-        Eventually.WaitFor($"a call with {kind}", () => Task.FromResult(receiver.CallsOf(webhook).FirstOrDefault(call => call.Item?.Kind == kind)));
 
     private static Task<string[]> Pages(IEnumerable<TestUser> readers) => Task.WhenAll(readers.Select(async reader => Json(await reader.Client.Feed())));
 

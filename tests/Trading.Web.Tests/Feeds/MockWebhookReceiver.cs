@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -7,6 +6,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Trading.Grains.Feeds;
 using Trading.Grains.Shell;
+using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Feeds;
 
@@ -21,7 +21,7 @@ internal sealed class MockWebhookReceiver : IAsyncDisposable
     /// </summary>
     public const string HangingPath = "hanging";
 
-    private readonly ConcurrentQueue<Call> _calls = new();
+    private readonly ReceivedMessages<Call> _calls = new();
     private readonly WebApplication _app;
 
     private MockWebhookReceiver()
@@ -44,7 +44,10 @@ internal sealed class MockWebhookReceiver : IAsyncDisposable
 
     public string Url(string path) => $"{_app.Urls.First()}/{path}";
 
-    public Call[] CallsOf(Webhook webhook) => [.. _calls.Where(call => Url(call.Path) == webhook.Url)];
+    public Call[] CallsOf(Webhook webhook) => [.. _calls.All.Where(call => Url(call.Path) == webhook.Url)];
+
+    public Task<Call> WaitForCall(Webhook webhook, FeedKind kind) =>
+        _calls.WaitFor($"a call with {kind}", call => Url(call.Path) == webhook.Url && call.Item?.Kind == kind);
 
     public async ValueTask DisposeAsync()
     {
@@ -57,7 +60,7 @@ internal sealed class MockWebhookReceiver : IAsyncDisposable
         using var body = new StreamReader(http.Request.Body);
         var (headers, path) = (http.Request.Headers, http.Request.Path.Value![1..]);
         http.Response.StatusCode = Status;
-        _calls.Enqueue(new Call(path, headers["webhook-id"]!, headers["webhook-timestamp"]!, headers["webhook-signature"]!, await body.ReadToEndAsync()));
+        _calls.Add(new Call(path, headers["webhook-id"]!, headers["webhook-timestamp"]!, headers["webhook-signature"]!, await body.ReadToEndAsync()));
         if (path == HangingPath)
         {
             await Task.Delay(Timeout.Infinite, http.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

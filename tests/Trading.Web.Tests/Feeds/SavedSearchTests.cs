@@ -91,8 +91,9 @@ public sealed class SavedSearchTests
 
         await new TenderApiScenario(host) { Tender = new TenderId("LATER"), Day = TenderApiScenario.Published.AddMinutes(5) }.Publish(first);
         var services = host.App.Services;
-        await Eventually.WaitFor("both notices and the searches", () => Task.FromResult(
-            services.GetRequiredService<INoticeIndex>().Find(new NoticeQuery()).Total == 2 && services.GetRequiredService<ISubscriberDirectory>().Mailed is [{ Searches.Length: 3 }] ? host : null));
+        await host.WaitUntilIdle();
+        Assert.Equal(2, services.GetRequiredService<INoticeIndex>().Find(new NoticeQuery()).Total);
+        Assert.True(services.GetRequiredService<ISubscriberDirectory>().Mailed is [{ Searches.Length: 3 }]);
         Assert.Single(services.GetServices<IHostedService>().OfType<SavedSearchMailer>());
         using var mailer = ActivatorUtilities.CreateInstance<SavedSearchMailer>(services, mails);
         var morning = TenderApiScenario.Published.AddHours(23);

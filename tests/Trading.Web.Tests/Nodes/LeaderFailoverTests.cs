@@ -37,6 +37,7 @@ public sealed class LeaderFailoverTests : IDisposable
         await Eventually.WaitFor("the standby joins", () => Started(standby, isLeader: false));
 
         // The old leader rejoins and finds the new leader through the lease.
+        scenario.UsesAnotherServer = true;
         await host.Restart(() => Eventually.WaitFor("the standby leads", () => Started(standby, isLeader: true)), "--join", "http://127.0.0.1:1");
 
         using (var visitor = BrowserLikeHttpClient.Of(host))

@@ -161,7 +161,7 @@ public sealed class PortalPagesTests
             await custodian.Client.ReleaseShares(TenderApiScenario.Id, TenderApiScenario.Lot, custodian.EncryptionKey);
         }
 
-        await Eventually.WaitFor("the opening", async () =>
+        await scenario.WaitForTender("the opening", async () =>
             await scenario.Tenderee.Client.Opening(TenderApiScenario.Id, TenderApiScenario.Lot) is { Phase: OpeningPhase.PriceReading } open ? open : null);
     }
 }

@@ -18,20 +18,23 @@ public sealed class SupervisionDashboardTests
         await using var host = scenario.Host;
         var http = await LogInAs(host, scenario.Supervisor);
 
-        var before = await WaitForDashboard(http, dashboard => dashboard.GetProperty("running").GetArrayLength() == 1);
+        var before = await ReadDashboard(host, http);
+        Assert.Equal(1, before.GetProperty("running").GetArrayLength());
         Assert.Equal("bidding", before.GetProperty("running")[0].GetProperty("stage").GetString());
         Assert.Equal(0, before.GetProperty("openings").GetArrayLength());
 
         host.Clock.MoveTo(TenderApiScenario.Deadline.AddDays(-7).AddMinutes(1));
         http = await LogInAs(host, scenario.Supervisor);
-        var tile = Assert.Single((await WaitForDashboard(http, _ => true)).GetProperty("openings").EnumerateArray());
+        var tile = Assert.Single((await ReadDashboard(host, http)).GetProperty("openings").EnumerateArray());
         Assert.False(tile.TryGetProperty("bids", out _));
         Assert.False(tile.TryGetProperty("phase", out _));
 
         // A lot with no bids fails at its deadline. The failure is public, so the dashboard may show it.
         host.Clock.MoveTo(TenderApiScenario.Deadline.AddMinutes(6));
         http = await LogInAs(host, scenario.Supervisor);
-        var failed = await WaitForDashboard(http, dashboard => dashboard.GetProperty("openings")[0].GetProperty("stage").GetString() == "failed");
+        await scenario.WaitForTender("the lot to fail", async () => (await scenario.Supervisor.Client.Tender(scenario.Tender)).Lots[0].Failure);
+        var failed = await ReadDashboard(host, http);
+        Assert.Equal("failed", failed.GetProperty("openings")[0].GetProperty("stage").GetString());
         Assert.DoesNotContain(
             failed.GetProperty("warnings").EnumerateArray(), card => card.GetProperty("rule").GetString() == "opening_waiting_minutes");
     }
@@ -42,7 +45,7 @@ public sealed class SupervisionDashboardTests
         var scenario = await TenderApiScenario.Start();
         await using var host = scenario.Host;
         using var http = await LogInAs(host, scenario.Supervisor);
-        await WaitForDashboard(http, dashboard => dashboard.GetProperty("running").GetArrayLength() == 1);
+        Assert.Equal(1, (await ReadDashboard(host, http)).GetProperty("running").GetArrayLength());
 
         var page = await http.GetStringAsync("supervision");
         var part = await http.GetStringAsync("supervision?part=live");
@@ -94,12 +97,11 @@ public sealed class SupervisionDashboardTests
         await host.NewParty("测试投标人一公司", CentreHost.Code(3), PartyKind.Bidder),
     ];
 
-    private static async Task<JsonElement> WaitForDashboard(HttpClient http, Func<JsonElement, bool> condition) =>
-        (await Eventually.WaitFor("the desk", async () =>
-        {
-            var dashboard = JsonDocument.Parse(await http.GetStringAsync("api/supervision"));
-            return condition(dashboard.RootElement) ? dashboard : null;
-        })).RootElement;
+    private static async Task<JsonElement> ReadDashboard(CentreHost host, HttpClient http)
+    {
+        await host.WaitUntilIdle();
+        return JsonElement.Parse(await http.GetStringAsync("api/supervision"));
+    }
 
     private static async Task<HttpClient> LogInAs(CentreHost host, TestUser user)
     {

@@ -1,9 +1,9 @@
 namespace Trading.Web.Tests.Support;
 
-/// <summary>Polls for work that <c>CentreHost.WaitUntilIdle</c> does not cover. On timeout, the error names what was expected.</summary>
+/// <summary>Polls for work that no barrier covers. On timeout, the error names what was expected.</summary>
 internal static class Eventually
 {
-    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(3);
+    public static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(3);
 
     public static async Task<T> WaitFor<T>(string description, Func<Task<T?>> poll) where T : class
     {

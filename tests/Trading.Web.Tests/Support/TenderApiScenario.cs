@@ -7,6 +7,7 @@ using Trading.Evaluation;
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Documents;
+using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
@@ -24,6 +25,9 @@ internal sealed class TenderApiScenario(CentreHost host)
     public static readonly DateTimeOffset Deadline = Beijing(3, 23, 10);
 
     public CentreHost Host => host;
+
+    /// <summary>Whether another server has taken over from the host. Waits then poll, because its signals are out of reach.</summary>
+    public bool UsesAnotherServer { get; set; }
 
     /// <summary>
     /// The tender's id. To run a second tender on the same server, set a different id and pass the first scenario to
@@ -274,7 +278,7 @@ internal sealed class TenderApiScenario(CentreHost host)
         AdvanceClockTo(BidDeadline);
         foreach (var custodian in Custodians.Take(2))
         {
-            await Eventually.WaitFor("the closing", () => custodian.Client.FindTask(Tender, Lot, "sign_live_set"));
+            await WaitForTender("the closing", () => custodian.Client.FindTask(Tender, Lot, "sign_live_set"));
             await custodian.Client.SignLiveSet(Tender, Lot);
         }
     }
@@ -320,9 +324,17 @@ internal sealed class TenderApiScenario(CentreHost host)
             await custodian.Client.ReleaseShares(Tender, Lot, custodian.EncryptionKey);
         }
 
-        await Eventually.WaitFor("the prices", async () =>
+        await WaitForTender("the prices", async () =>
             await Tenderee.Client.Opening(Tender, Lot) is { Phase: OpeningPhase.PriceReading or OpeningPhase.Objections } open ? open : null);
     }
+
+    /// <summary>Waits until a view of the tender's grain returns a value.</summary>
+    public Task<T> WaitForTender<T>(string description, Func<Task<T?>> read) where T : class =>
+        WaitForGrain(StreamId.Of(TenderGrain.Kind, Tender.Value), description, read);
+
+    /// <summary>Waits until a view of the given grain returns a value.</summary>
+    public Task<T> WaitForGrain<T>(StreamId stream, string description, Func<Task<T?>> read) where T : class =>
+        UsesAnotherServer ? Eventually.WaitFor(description, read) : host.WaitForGrain(stream, description, read);
 
     public async Task<PublishTender> Notice()
     {

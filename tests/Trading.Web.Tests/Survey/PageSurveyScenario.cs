@@ -114,7 +114,7 @@ internal sealed class PageSurveyScenario(CentreHost host)
             await custodian.Client.ReleaseShares(TenderApiScenario.Id, TenderApiScenario.Lot, custodian.EncryptionKey);
         }
 
-        await Eventually.WaitFor("the opening", async () =>
+        await scenario.WaitForTender("the opening", async () =>
             await scenario.Tenderee.Client.Opening(TenderApiScenario.Id, TenderApiScenario.Lot) is { Phase: OpeningPhase.PriceReading } open ? open : null);
         yield return "prices";
 

@@ -100,7 +100,7 @@ public sealed class EntryControlTests
         await scenario.Admit(EvaluationSeatScenario.ArrivalOf(experts[2]) with { KeepsDevice = true });
         await scenario.Admit(EvaluationSeatScenario.ArrivalOf(experts[3]));
         Assert.Equal(["A-2", "A-1", "A-3", "A-4"], (await scenario.GetCheckInGroup()).People.SelectMany(one => one.CheckIns).Select(one => one.Seat.Code));
-        await Eventually.WaitFor("the draw's own sheet", async () => await scenario.Draw.Room is { CheckedIn: 4 } room ? room : null);
+        await scenario.Draw.WaitForRoom("four check-ins", room => room is { CheckedIn: 4 });
 
         Assert.Equal(("RoleNotYours", "RoleNotYours"), (await host.Call("Watch", "first", "A-2"), await other.Call("Watch", "first", "A-2")));
         foreach (var watcher in connections[4..8])

@@ -62,7 +62,7 @@ internal sealed class EvaluationSeatScenario(TenderApiScenario tender, ExpertDra
         (tender.Organiser.Client.Role, tender.Supervisor.Client.Role) = (Role.Organisation, Role.Supervisor);
         await draw.Begin();
         await draw.Draw();
-        await Eventually.WaitFor("the calls", async () => (await draw.Room).Calls);
+        await draw.WaitForRoom("the calls", room => room.Calls is not null);
         while ((await notifier.Client.DrawCalls(ExpertDrawScenario.Id)).Waiting is [var place, ..])
         {
             await notifier.Client.Execute(ExpertDrawScenario.Id, new NoteAnswer(place, SeatAnswer.Accepts));

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
@@ -13,7 +12,7 @@ internal sealed class SeatHubConnection : IDisposable
     private const char RecordSeparator = '\u001e';
 
     private readonly ClientWebSocket _socket = new();
-    private readonly ConcurrentQueue<JsonElement> _received = new();
+    private readonly ReceivedMessages<JsonElement> _received = new();
     private int _calls;
 
     public static async Task<SeatHubConnection> Connect(BrowserLikeHttpClient client)
@@ -42,8 +41,8 @@ internal sealed class SeatHubConnection : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    private async Task<JsonElement> Find(string what, string name, string value) => (await Eventually.WaitFor(what, () =>
-        Task.FromResult(_received.Where(one => one.TryGetProperty(name, out var property) && property.GetString() == value).ToArray() is { Length: > 0 } found ? found : null)))[0];
+    private Task<JsonElement> Find(string what, string name, string value) =>
+        _received.WaitFor(what, one => one.TryGetProperty(name, out var property) && property.GetString() == value);
 
     private Task Send(object message) => _socket.SendAsync(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(message) + RecordSeparator), WebSocketMessageType.Text, true, CancellationToken.None);
 
@@ -57,7 +56,7 @@ internal sealed class SeatHubConnection : IDisposable
             {
                 foreach (var text in Encoding.UTF8.GetString(buffer, 0, got.Count).Split(RecordSeparator, StringSplitOptions.RemoveEmptyEntries))
                 {
-                    _received.Enqueue(JsonElement.Parse(text));
+                    _received.Add(JsonElement.Parse(text));
                 }
 
                 await Send(new { type = 6 });

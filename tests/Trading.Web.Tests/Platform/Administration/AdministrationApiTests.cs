@@ -84,16 +84,13 @@ public sealed partial class AdministrationApiTests(SharedCentreFixture centre) :
         await using var host = await CentreHost.StartNew();
         var bidder = await host.NewParty("测试投标人一公司", CentreHost.Code(3), PartyKind.Bidder);
         var ends = bidder.Identity.Certificate.NotAfter;
+        await host.WaitUntilIdle();
+
+        // Move the clock to exactly 30 days before the certificate expires, because the list counts from the current
+        // time to the exact expiry time.
+        host.Clock.MoveTo(ends.AddDays(-30));
         using var http = await LogInAs(host, Role.SecurityAdministrator);
-        await Eventually.WaitFor("the certificate in the list", async () =>
-        {
-            // Move the clock to exactly 30 days before the certificate expires, because the list counts from the
-            // current time to the exact expiry time.
-            host.Clock.MoveTo(ends.AddDays(-30));
-            using var again = await LogInAs(host, Role.SecurityAdministrator);
-            var text = await again.GetStringAsync("api/certificates/ending");
-            return text.Contains(bidder.Party.Value, StringComparison.Ordinal) ? text : null;
-        });
+        Assert.Contains(bidder.Party.Value, await http.GetStringAsync("api/certificates/ending"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -185,7 +182,8 @@ public sealed partial class AdministrationApiTests(SharedCentreFixture centre) :
             await http.GetStringAsync("api/journal/checks") is var text && text.Contains("ended_at", StringComparison.Ordinal) ? text : null);
         Assert.DoesNotContain("fault", ended, StringComparison.Ordinal);
         Assert.DoesNotContain("events", ended, StringComparison.Ordinal);
-        await Eventually.WaitFor("the check in the history", () => Search(http, RestrictedSearchPath, "{\"type\":\"journal_checked\",\"reason\":\"复核\"}", "journal_checked"));
+        await _shared.WaitUntilIdle();
+        Assert.NotNull(await Search(http, RestrictedSearchPath, "{\"type\":\"journal_checked\",\"reason\":\"复核\"}", "journal_checked"));
         Assert.Contains("全部成立", await http.GetStringAsync("admin/audit"), StringComparison.Ordinal);
     }
 

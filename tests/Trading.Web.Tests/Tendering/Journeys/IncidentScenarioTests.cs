@@ -224,7 +224,7 @@ public sealed class IncidentScenarioTests
         await bidders[0].Client.Object(TenderApiScenario.Id, null, ["资质条件超出实际需要。"]);
         await scenario.Tenderee.Client.Answer(TenderApiScenario.Id, [new AnswerItem(Enquiry.Objection, 1, ["资质条件是否过高。"], ["资质条件与工程规模相符。"])]);
         host.Clock.MoveTo(TenderApiScenario.Deadline);
-        await Eventually.WaitFor("the failure", async () => (await LotOf(scenario)).Failure);
+        await scenario.WaitForTender("the failure", async () => (await LotOf(scenario)).Failure);
 
         using var record = await new AwardApiScenario(scenario).Archive(isRestricted: false);
         using (var zip = new ZipArchive(record, ZipArchiveMode.Read, leaveOpen: true))

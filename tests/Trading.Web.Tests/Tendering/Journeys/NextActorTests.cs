@@ -156,13 +156,21 @@ public sealed class NextActorTests
         await person.Client.Execute(scenario.Tender, new ConfirmOpening(TenderApiScenario.Lot, person.Identity.Sign(task!.Text!), person.Identity.Certificate.ToPem()));
     }
 
-    private static Task<IDocument> WaitForNextStep(TenderApiScenario scenario, TestUser reader, string step) => Eventually.WaitFor(step, async () =>
-        await Read(scenario, reader, $"tenders/{scenario.Tender}") is var page
-        && page.QuerySelector("[data-next-steps] li")?.TextContent.Trim().StartsWith(step, StringComparison.Ordinal) == true ? page : null);
+    private static async Task<IDocument> WaitForNextStep(TenderApiScenario scenario, TestUser reader, string step)
+    {
+        await scenario.Host.WaitUntilIdle();
+        var page = await Read(scenario, reader, $"tenders/{scenario.Tender}");
+        Assert.StartsWith(step, page.QuerySelector("[data-next-steps] li")?.TextContent.Trim(), StringComparison.Ordinal);
+        return page;
+    }
 
-    private static Task<string> WaitForTask(TenderApiScenario scenario, TestUser person, string title, bool isListed = true) => Eventually.WaitFor($"{title}: {isListed}", async () =>
-        ((await Read(scenario, person, $"tenders/{scenario.Tender}")).QuerySelector("[data-own-tasks]")?.TextContent ?? "") is var tasks
-        && tasks.Contains(title, StringComparison.Ordinal) == isListed ? tasks : null);
+    private static async Task<string> WaitForTask(TenderApiScenario scenario, TestUser person, string title, bool isListed = true)
+    {
+        await scenario.Host.WaitUntilIdle();
+        var tasks = (await Read(scenario, person, $"tenders/{scenario.Tender}")).QuerySelector("[data-own-tasks]")?.TextContent ?? "";
+        Assert.True(tasks.Contains(title, StringComparison.Ordinal) == isListed, $"{title} must be {(isListed ? "listed" : "absent")}. The tasks are: {tasks}");
+        return tasks;
+    }
 
     private static async Task<IDocument> Read(TenderApiScenario scenario, TestUser person, string address)
     {

@@ -55,9 +55,9 @@ public sealed class OwnTendersPageTests
     private static async Task AssertTenderPage(CentreHost host, TestUser person, string? section, string next, string? task = null)
     {
         using var client = await BrowserLikeHttpClient.Of(host, person);
-        var page = await Eventually.WaitFor(next, async () =>
-            new HtmlParser().ParseDocument(await client.Http.GetStringAsync($"tenders/{TenderApiScenario.Id}")) is var shown
-            && shown.QuerySelector("[data-next-steps]")?.TextContent.Contains(next, StringComparison.Ordinal) == true ? shown : null);
+        await host.WaitUntilIdle();
+        var page = new HtmlParser().ParseDocument(await client.Http.GetStringAsync($"tenders/{TenderApiScenario.Id}"));
+        Assert.Contains(next, page.QuerySelector("[data-next-steps]")?.TextContent, StringComparison.Ordinal);
         string[] sections = ["#tender", "[data-staff]", "[data-bid-receipt]"];
         Assert.Equal(section, sections.SingleOrDefault(one => page.QuerySelector(one) is not null));
         Assert.True(task is null || page.QuerySelector($"[data-own-tasks] a[href$='{task}']") is not null, task);
