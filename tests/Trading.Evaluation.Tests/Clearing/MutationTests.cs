@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Evaluation.Bills;
@@ -15,6 +16,8 @@ namespace Trading.Evaluation.Tests.Clearing;
 public sealed class MutationTests(ITestOutputHelper output)
 {
     private const int SeedsPerKind = 10;
+
+    private static readonly ConcurrentDictionary<int, ProjectBill> TendersByItemCount = new();
 
     /// <summary>
     /// The generated workbooks for each mutation. All tests share them, because writing and reading them takes far
@@ -81,7 +84,8 @@ public sealed class MutationTests(ITestOutputHelper output)
         var random = new SeededRandom((BidMutations.All.IndexOf(kind) * 1_000) + seed);
         var items = random.Between(4, 14);
         var (bad, subject) = kind.Inject(SampleBillBuilder.Priced(items, random.Between(80, 120), bidder: random.Between(1, 1_000)), random);
-        return new Workbooks(SampleBillBuilder.RoundTrip(SampleBillBuilder.Tender(items)), SampleBillBuilder.Read(SampleBillBuilder.Bytes(bad)), subject);
+        var tender = TendersByItemCount.GetOrAdd(items, count => SampleBillBuilder.RoundTrip(SampleBillBuilder.Tender(count)));
+        return new Workbooks(tender, SampleBillBuilder.Read(SampleBillBuilder.Bytes(bad)), subject);
     }
 
     private static string Name(Finding finding) => $"{finding.Rule}/{finding.Case}";

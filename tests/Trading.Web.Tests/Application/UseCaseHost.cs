@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Mvc.Abstractions;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Trading.Application.Pipeline;
 using Trading.Client;
 using Trading.Client.Messages;
@@ -35,6 +37,9 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
         var started = await CentreHost.StartNew(builder =>
         {
             builder.Services.AddSingleton<IServer>(_ => new NullServer());
+
+            // Skip the discovery of Razor pages, which is the slowest part of building the application.
+            builder.Services.RemoveAll<IActionDescriptorProvider>();
             held.AddTo(builder);
             configure?.Invoke(builder.Services);
         });

@@ -28,15 +28,17 @@ public sealed partial class ParserIsolationTests
     public void The_server_and_the_cli_reach_parsers_only_through_workers()
     {
         var callers = ReadCalls().ToLookup(call => call.Callee);
+        var parsers = callers.Select(one => one.Key)
+            .Where(method => Parser().IsMatch($"{method.DeclaringType.Name}::{method.Name}({method.Parameters.Count})")).ToList();
 
-        var paths = PathsToParsers(callers, withoutWorkers: null);
+        var paths = PathsToParsers(parsers, callers, withoutWorkers: null);
         Assert.True(paths.Count == 0, $"Use ParserQueue.Run in:\n{string.Join('\n', paths)}");
 
         // Check that the analysis can detect a violation: each of these types must be reported when its worker jobs are
         // treated as direct parser calls.
         Assert.All(
             ["TechnicalBidText", "ViewerPage", "ExpertPoolFileApi", "CreditListParser", "BidPackageInspector"],
-            type => Assert.NotEmpty(PathsToParsers(callers, withoutWorkers: type)));
+            type => Assert.NotEmpty(PathsToParsers(parsers, callers, withoutWorkers: type)));
     }
 
     private static List<Call> ReadCalls()
@@ -57,11 +59,9 @@ public sealed partial class ParserIsolationTests
         ];
     }
 
-    private static List<string> PathsToParsers(ILookup<MethodReference, Call> callers, string? withoutWorkers)
+    private static List<string> PathsToParsers(List<MethodReference> parsers, ILookup<MethodReference, Call> callers, string? withoutWorkers)
     {
-        var paths = callers.Select(one => one.Key)
-            .Where(method => Parser().IsMatch($"{method.DeclaringType.Name}::{method.Name}({method.Parameters.Count})"))
-            .ToDictionary(method => method, NameOf);
+        var paths = parsers.ToDictionary(method => method, NameOf);
         for (var open = new Queue<MethodReference>(paths.Keys); open.TryDequeue(out var callee);)
         {
             foreach (var (caller, _, isJob) in callers[callee])

@@ -20,7 +20,7 @@ internal static class SharedHostingServices
     private static readonly Type[] SharedTypes =
     [
         typeof(IModelMetadataProvider), typeof(IViewCompilerProvider), typeof(IRazorViewEngine), typeof(IRazorPageActivator), typeof(ITagHelperFactory),
-        typeof(TypeResolver), typeof(IEnvironmentStatisticsProvider),
+        typeof(TypeResolver), typeof(TypeConverter), typeof(IEnvironmentStatisticsProvider),
     ];
 
     private static readonly Lazy<IServiceProvider> Owner = new(() =>
