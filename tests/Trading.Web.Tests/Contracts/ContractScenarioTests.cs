@@ -63,6 +63,11 @@ public sealed class ContractScenarioTests
                 return null;
             }
         });
+
+        // A contract has a signing date but no time. Showing midnight would place it before an award on the same day.
+        await user.GoTo($"/tenders/{scenario.Tender}");
+        Assert.Equal($"签订 {BeijingDay.Of(host.Clock.GetUtcNow()):MM-dd}", (await user.Page.Locator(".stages .due").Last.TextContentAsync())?.Trim());
+
         await user.GoTo($"/contracts/{Id}");
         await user.Page.GetByText("提交补充协议").First.ClickAsync();
         await user.Page.FillAsync("#draft_paper-supplement_paper-text", "增加一处路灯");

@@ -18,6 +18,7 @@ public sealed class TimeTag : TagHelper
         output.Attributes.SetAttribute("datetime", BeijingTime.HtmlDateTime(At));
         output.Content.SetContent(To switch
         {
+            Precision.Day => BeijingTime.Day(At),
             Precision.Short => BeijingTime.Short(At),
             Precision.Millisecond => BeijingTime.Millisecond(At),
             _ => BeijingTime.Second(At),
@@ -29,5 +30,6 @@ public sealed class TimeTag : TagHelper
         Short,
         Second,
         Millisecond,
+        Day,
     }
 }

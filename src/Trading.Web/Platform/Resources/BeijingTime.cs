@@ -17,6 +17,9 @@ internal static class BeijingTime
     /// <summary>Formats a time briefly for the progress bar: <c>11-20 09:30</c>.</summary>
     public static string Short(DateTimeOffset at) => Format(at, "MM-dd HH:mm");
 
+    /// <summary>Formats the month and day, for an event whose time of day is not known.</summary>
+    public static string Day(DateTimeOffset at) => Format(at, "MM-dd");
+
     /// <summary>
     /// Formats the exclusive end of a period. Midnight is shown as 24:00 on the last day (<c>2027年1月11日24时</c>), and
     /// other times as in <see cref="Second"/>.
