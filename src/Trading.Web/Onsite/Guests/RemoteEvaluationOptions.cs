@@ -38,7 +38,7 @@ public sealed record RemoteEvaluationOptions
     {
         if (entry.Split(' ', 2, StringSplitOptions.TrimEntries) is not [var address, var file] || OriginOf(address) is not { } origin)
         {
-            throw new InvalidDataException("Each entry of Guests:Partners must have a URL and a certificate file, separated by a space. The URL must have no path and begin with https://, or with http:// for a loopback address.");
+            throw new InvalidDataException("Guests:Partners must give each centre a URL and a certificate file, separated by a space. The URL must have no path and begin with https://, or with http:// for a loopback address.");
         }
 
         try
