@@ -88,7 +88,7 @@ public sealed record AgencyMember(PartyId Party)
     internal AgencySuspension? AutomaticSuspension(DateTimeOffset now) =>
         new[] { CurrentSuspension(now), Covered }.FirstOrDefault(one => one is { IsByRule: true } && now < one.Until);
 
-    internal AgencyMember Suspend(AgencySuspension next, bool keepsAutomatic)
+    internal AgencyMember Suspend(AgencySuspension next, bool keepsAutomatic, bool keepsManual)
     {
         var (last, automatic) = (CurrentSuspension(next.At), AutomaticSuspension(next.At));
         if (keepsAutomatic && automatic is not null)
@@ -97,11 +97,11 @@ public sealed record AgencyMember(PartyId Party)
             return this with { SuspendedUntil = longer.Until, Suspension = longer.Reason, Covered = shorter };
         }
 
-        return this with
+        var counted = this with { RuledOut = next.IsByRule && automatic is null ? RuledOut.Add(next) : RuledOut };
+        return keepsManual ? counted with { Covered = next } : counted with
         {
             SuspendedUntil = next.Until, Suspension = next.Reason,
             Covered = !next.IsByRule ? null : last is { IsByRule: false } ? last : Covered,
-            RuledOut = next.IsByRule && automatic is null ? RuledOut.Add(next) : RuledOut,
         };
     }
 

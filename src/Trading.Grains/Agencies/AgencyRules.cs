@@ -56,18 +56,24 @@ public sealed class AgencyRules : IDecider<AgencyPool, AgencyCommand, AgencyEven
             : member.BadRatings(now) > state.Find(party)!.BadRatings(now) && member.BadRatings(now) >= rule.BadRatings ? RatedBadly
             : null;
         var until = now.AddMonths(rule.SuspendedMonths);
-        if (cause is null || member.SuspendedUntil >= until || member.Removed is not null)
+        if (cause is null || member.AutomaticSuspension(now)?.Until >= until || member.Removed is not null)
         {
             return events;
         }
 
-        var suspended = new AgencySuspended(party, until, cause) { At = now, By = act.Actor };
+        var suspended = new AgencySuspended(party, until, cause) { At = now, By = act.Actor, KeepsManual = member.SuspendedUntil >= until ? true : null };
         return suspended.Evolve(after).Find(party)!.SuspensionsByRule(now) < rule.RemovingSuspensions
             ? events.Add(suspended) : events.Add(suspended).Add(CreateRemovedEvent(act, party, RuledOutAgain));
     }
 
     internal static AgencyRemoved CreateRemovedEvent(CommandEnvelope<AgencyCommand> act, PartyId party, string reason) =>
         new(party, reason, act.ReceivedAt.AddMonths(AgencyMarketRulePack.Current.Credit.RemovedMonths)) { At = act.ReceivedAt, By = act.Actor };
+
+    /// <summary>
+    /// Returns an official's reason as it is stored. A reason that equals a cause code is put in quotation marks, so that
+    /// the rules do not treat the official's sanction as an automatic one.
+    /// </summary>
+    internal static string EscapeReason(string reason) => reason is CreditLow or RatedBadly or OrderDeclined or RuledOutAgain ? $"“{reason}”" : reason;
 
     internal static Assessment? Find(AgencyPool state, PartyId party, int assessment) =>
         state.Find(party)!.Assessments.FirstOrDefault(one => one.Number == assessment);

@@ -107,6 +107,36 @@ public sealed class AgencyRemovalTests
     }
 
     [Fact]
+    public void Low_credit_during_a_longer_manual_suspension_starts_an_automatic_one_that_outlasts_a_shortened_manual_one()
+    {
+        var end = Monday.AddMonths(AgencyMarketRulePack.Current.Credit.SuspendedMonths);
+        var both = Admitted.When(Officer(new SuspendAgency(AgencyParty, Monday.AddYears(1), "接受调查"))).When(Officer(new AssessAgency(AgencyParty, 41, "超期")));
+        var member = both.State.Find(AgencyParty)!;
+        Assert.Equal(("接受调查", Monday.AddYears(1), end), (member.Suspension, member.SuspendedUntil, member.Covered?.Until));
+
+        var shortened = both.When(Officer(new SuspendAgency(AgencyParty, TwoWeeksLater, "调查结束"))).State.Find(AgencyParty)!;
+        Assert.Equal((AgencyRules.CreditLow, end), (shortened.Suspension, shortened.SuspendedUntil));
+
+        var extended = both.When(Officer(new AssessAgency(AgencyParty, 1, "未到场"), TwoWeeksLater)).State.Find(AgencyParty)!;
+        Assert.Equal((1, null), (extended.RuledOut.Length, extended.Removed));
+
+        var restored = DecideAppeal(both.When(Agency(new AppealAgency(AgencyParty, 1, "已按期提交"))), 1, deductionUpheld: false);
+        Assert.Equal(("接受调查", Monday.AddYears(1), null), (restored.Suspension, restored.SuspendedUntil, restored.Covered));
+    }
+
+    [Fact]
+    public void An_appeal_does_not_lift_a_manual_sanction_whose_reason_equals_a_cause_code()
+    {
+        var appealed = Admitted.When(Officer(new AssessAgency(AgencyParty, 1, "超期"))).When(Agency(new AppealAgency(AgencyParty, 1, "已按期提交")));
+
+        var suspended = DecideAppeal(appealed.When(Officer(new SuspendAgency(AgencyParty, TwoWeeksLater, AgencyRules.CreditLow))), 1, deductionUpheld: false);
+        Assert.Equal((TwoWeeksLater, 0), (suspended.SuspendedUntil, suspended.RuledOut.Length));
+
+        var removed = DecideAppeal(appealed.When(Officer(new RemoveAgency(AgencyParty, AgencyRules.RuledOutAgain))), 1, deductionUpheld: false);
+        Assert.Equal("“SUSPENDED_AGAIN”", removed.Removed?.Reason);
+    }
+
+    [Fact]
     public void A_legacy_manual_suspension_event_still_replaces_an_automatic_suspension()
     {
         var automatic = Admitted.When(Officer(new AssessAgency(AgencyParty, 41, "超期")));

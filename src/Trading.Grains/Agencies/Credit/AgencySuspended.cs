@@ -13,6 +13,9 @@ public sealed record AgencySuspended(PartyId Party, DateTimeOffset Until, string
     /// </summary>
     public bool? KeepsAutomatic { get; init; }
 
+    /// <summary>True if this automatic suspension runs alongside a manual one that lasts at least as long.</summary>
+    public bool? KeepsManual { get; init; }
+
     internal override AgencyPool Evolve(AgencyPool pool) =>
-        pool.Change(Party, member => member.Suspend(new AgencySuspension(At, Until, Reason), KeepsAutomatic is true));
+        pool.Change(Party, member => member.Suspend(new AgencySuspension(At, Until, Reason), KeepsAutomatic is true, KeepsManual is true));
 }

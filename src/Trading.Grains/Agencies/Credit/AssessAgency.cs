@@ -16,5 +16,5 @@ public sealed record AssessAgency(PartyId Party, int Points, string Reason, Dige
         : pool.Find(Party)!.Agency?.Offers.Select(offer => AgencyRules.FindScoringBan(offer.Service, act)).FirstOrDefault(found => found is not null) is { } article
             ? AgencyRefusal.AgencyNotScored with { Article = article }
         : Points is < 1 || Points > AgencyMarketRulePack.Current.Credit.Full ? AgencyRefusal.CreditPointsMalformed
-        : AgencyRules.WithSuspension(pool, act, Party, [AgencyRules.CreateAssessedEvent(pool, act, Party, Points, Reason, Evidence)]);
+        : AgencyRules.WithSuspension(pool, act, Party, [AgencyRules.CreateAssessedEvent(pool, act, Party, Points, AgencyRules.EscapeReason(Reason), Evidence)]);
 }

@@ -14,5 +14,5 @@ public sealed record RemoveAgency(PartyId Party, string Reason) : AgencyCommand
     internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
         AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
         : pool.Find(Party)!.Removed is not null ? AgencyRefusal.AgencyUnknown
-        : AgencyRules.CreateRemovedEvent(act, Party, Reason);
+        : AgencyRules.CreateRemovedEvent(act, Party, AgencyRules.EscapeReason(Reason));
 }

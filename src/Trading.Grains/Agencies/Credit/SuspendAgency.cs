@@ -13,7 +13,7 @@ public sealed record SuspendAgency(PartyId Party, DateTimeOffset Until, string R
     internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
         AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
         : Until <= act.ReceivedAt || Until > act.ReceivedAt + MaxDuration ? AgencyRefusal.TimeMalformed
-        : new AgencySuspended(Party, Until, Reason)
+        : new AgencySuspended(Party, Until, AgencyRules.EscapeReason(Reason))
         {
             At = act.ReceivedAt, By = act.Actor,
             KeepsAutomatic = pool.Find(Party)!.AutomaticSuspension(act.ReceivedAt) is null ? null : true,
