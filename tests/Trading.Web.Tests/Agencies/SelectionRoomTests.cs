@@ -148,6 +148,9 @@ public sealed class SelectionRoomTests
         await page.CheckAsync("[data-offer]:has-text('工程造价咨询') input[type=checkbox]");
         await user.AssertNoOverflow("market-apply");
         await user.DoubleClick("#apply [data-do]");
+        var summary = page.Locator("dialog.step-up .signed-summary");
+        await summary.AssertContainsText("服务：工程造价咨询");
+        Assert.DoesNotMatch("代理机构|监督人|cost_consulting|supervision", await summary.InnerTextAsync());
         await user.Confirm();
         await page.GetByText("等待受理科审核").WaitForAsync();
 

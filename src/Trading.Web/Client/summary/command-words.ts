@@ -9,6 +9,9 @@ export const amounts: readonly string[] = [
 /** Members that the statement repeats, or that hold only protocol data. They appear in the raw text alone. */
 export const unlisted: readonly string[] = ['lot', 'media_type', 'revision', 'signed'];
 
+/** Objects that hold a command's main content. Their members are listed without the object's label. */
+export const wrappers: readonly string[] = ['agency', 'notice', 'terms'];
+
 /** The label of each member. An unknown member is shown under its JSON name. */
 export const members: Labels = {
   absent: ['缺勤人员', 'Absent officer'],

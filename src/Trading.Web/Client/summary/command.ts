@@ -1,7 +1,7 @@
 // Summarises the JSON of a command, member by member.
 import { say } from '../pages/say';
 import { Certificate } from '../proofs/certificates/certificate';
-import { amounts, members, unlisted } from './command-words';
+import { amounts, members, unlisted, wrappers } from './command-words';
 import { choices } from './statement-words';
 import { beijingTime, labelOf, named, yuan, type NameOf, type Row } from './values';
 
@@ -17,7 +17,7 @@ export function commandRows(command: object, nameOf: NameOf): readonly Row[] {
     }
 
     if (isObject(value) && !Array.isArray(value)) {
-      return commandRows(value, nameOf).map(([inner, text]) => [key === 'terms' || key === 'notice' ? inner : `${label} · ${inner}`, text]);
+      return commandRows(value, nameOf).map(([inner, text]) => [wrappers.includes(key) ? inner : `${label} · ${inner}`, text]);
     }
 
     const text = textOf(key, value, nameOf);
