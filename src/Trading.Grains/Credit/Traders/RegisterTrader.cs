@@ -5,7 +5,6 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Grains.Typing;
-using Trading.Proofs.Primitives;
 
 namespace Trading.Grains.Traders;
 
@@ -38,7 +37,7 @@ public sealed record RegisterTrader(string Name, string Identity, ImmutableArray
             return refusal;
         }
 
-        var person = new TraderPersonalData(Name.Trim(), Digest.OfUtf8($"trader {number}"), number[^4..]);
+        var person = new TraderPersonalData(Name.Trim(), TraderPersonalData.IdentityOf(number), number[^4..]);
         var current = register.Traders.Where(trader => trader.IsInForce(now)).ToList();
         var replaced = current.Find(trader => trader.Person?.Identity == person.Identity);
         if ((replaced is null && current.Count >= Limit) || register.Traders.Count(one => one.From > now.AddYears(-1)) >= YearlyLimit)

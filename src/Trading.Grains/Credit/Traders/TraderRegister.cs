@@ -19,7 +19,11 @@ public enum TraderScope
 /// by guessing.
 /// </param>
 /// <param name="Ending">The last four characters of the number.</param>
-public sealed record TraderPersonalData(string Name, Digest Identity, string Ending);
+public sealed record TraderPersonalData(string Name, Digest Identity, string Ending)
+{
+    /// <summary>Returns the digest by which identity numbers are compared.</summary>
+    internal static Digest IdentityOf(string number) => Digest.OfUtf8($"trader {number}");
+}
 
 /// <summary>One authorization of a person as a company's trader (交易员).</summary>
 /// <param name="Person">The trader's personal data; null once the data has been erased.</param>

@@ -54,10 +54,12 @@ public static partial class CitizenIdNumber
     public static bool IsIn(Certificate certificate) =>
         IsEmbeddedIn(Encoding.Latin1.GetString(certificate.Der).Replace("\0", "", StringComparison.Ordinal));
 
+    internal static bool IsEmbeddedIn(string text) => FindEmbedded(text) is not null;
+
     /// <summary>Finds an ID number as text or base64, even inside a longer number: CAs put a type code before it.</summary>
-    internal static bool IsEmbeddedIn(string text) => Embedded().Matches(text).Select(match => match.Groups[1].Value)
+    internal static string? FindEmbedded(string text) => Embedded().Matches(text).Select(match => match.Groups[1].Value)
         .Select(found => found.Length == 18 ? found : Encoding.Latin1.GetString(Convert.FromBase64String(found)))
-        .Any(found => IsValid(found.ToUpperInvariant()));
+        .Select(found => found.ToUpperInvariant()).FirstOrDefault(IsValid);
 
     /// <summary>
     /// Whether the text is an institution's credit code rather than a citizen's ID number. It looks for a known

@@ -39,13 +39,19 @@ internal sealed class BidderFactCollector(
         var limits = (lot.Terms!.Clearing?.Parameters ?? ClearingPack.Works2026.Parameters).Similarity;
         var mask = new PersonalDataMasker(entropy);
         var bidders = BidCheckInputs.OpenedBids(lot).Select(verdict => verdict.Bidder).ToImmutableArray();
-        var traders = await TradersOf(bidders, submissions, cancellation);
+        var people = new List<BidRepresentatives>();
+        foreach (var bidder in bidders)
+        {
+            people.Add(new BidRepresentatives(
+                bidder, await TradersOf(bidder, submissions[bidder], cancellation), [.. submissions[bidder].Select(one => Certificate.FromPem(one.Signed))]));
+        }
+
+        var representatives = BidRepresentativeFacts.Of(people);
         var known = ImmutableArray.CreateBuilder<PackageFacts>(bidders.Length);
         foreach (var bidder in bidders)
         {
-            var facts = submissions[bidder].Select(one => new PackageFact(FactKind.Agent, Certificate.FromPem(one.Signed).CommonName))
+            var facts = representatives[bidder]
                 .Concat(await AddressesOf(bidder, [.. submissions[bidder]], addresses, cancellation)).Concat(await ReadContactFacts(bidder, cancellation))
-                .Concat(traders[bidder])
                 .Concat(companies.ControllersOf(bidder).Select(company => new PackageFact(FactKind.Controller, company.Value)));
             known.Add(new PackageFacts(
                 bidder.Value, [.. facts.Where(fact => fact.Value.Length > 0 && !limits.Ignores(fact)).Select(mask.Mask).Distinct()]));
@@ -54,30 +60,13 @@ internal sealed class BidderFactCollector(
         return new PlatformFacts(known.MoveToImmutable(), earlierBids.PastTendersOf(bidders));
     }
 
-    /// <summary>
-    /// Returns each bidder's traders: the staff authorised to bid for it at the time of submission. They are compared
-    /// by identity number, so that people who share a name do not match. A bid may also be signed by someone whom its
-    /// bidder has not registered as a trader. A trader with the same name as such a signer is listed by name too.
-    /// </summary>
-    private async Task<ILookup<PartyId, PackageFact>> TradersOf(
-        ImmutableArray<PartyId> bidders, ILookup<PartyId, Submission> submissions, CancellationToken cancellation)
+    /// <summary>Returns the staff authorised to bid for a bidder at the time of any of its submissions.</summary>
+    private async Task<IReadOnlyList<TraderPersonalData>> TradersOf(PartyId bidder, IEnumerable<Submission> submissions, CancellationToken cancellation)
     {
-        var traders = new List<(PartyId Bidder, TraderPersonalData Person)>();
-        var unregistered = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var bidder in bidders)
-        {
-            var register = await journal.Read(StreamId.Of(ITraderGrain.Kind, bidder.Value), cancellation: cancellation)
-                .Select(EventCodec<TraderEvent>.Instance.Decode)
-                .AggregateAsync(TraderRules.Initial(bidder.Value), TraderRules.Evolve, cancellation);
-            var people = register.BiddingAt(submissions[bidder].Select(one => one.At));
-            traders.AddRange(people.Select(person => (bidder, person)));
-            unregistered.UnionWith(submissions[bidder].Select(one => Certificate.FromPem(one.Signed).CommonName)
-                .Except(people.Select(person => person.Name)));
-        }
-
-        return traders.Select(one => (one.Bidder, Value: one.Person.Identity.ToString()))
-            .Concat(traders.Where(one => unregistered.Contains(one.Person.Name)).Select(one => (one.Bidder, Value: one.Person.Name)))
-            .ToLookup(one => one.Bidder, one => new PackageFact(FactKind.Agent, one.Value));
+        var register = await journal.Read(StreamId.Of(ITraderGrain.Kind, bidder.Value), cancellation: cancellation)
+            .Select(EventCodec<TraderEvent>.Instance.Decode)
+            .AggregateAsync(TraderRules.Initial(bidder.Value), TraderRules.Evolve, cancellation);
+        return [.. register.BiddingAt(submissions.Select(one => one.At))];
     }
 
     /// <summary>
