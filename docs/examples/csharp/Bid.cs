@@ -11,13 +11,13 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
     private const string Version = "1";
     private const int ChunkBytes = 4 * 1024 * 1024;
 
-    /// <summary>Seals the parts, uploads them and hands them in.</summary>
-    /// <returns>The receipt, which is checked and saved.</returns>
+    /// <summary>Encrypts and uploads the parts, then submits the bid.</summary>
+    /// <returns>The verified receipt, which is also saved in the company's folder.</returns>
     public async Task<string> Submit(Dictionary<string, string> contents)
     {
         var terms = (await centre.Api.Tenders[tender].SealingTerms.GetAsync())!;
         var policy = terms.Policy!.Text!;
-        await company.Keep("policy.txt", policy);
+        await company.Save("policy.txt", policy);
 
         List<(string, object)> parts = [];
         foreach (var part in Statement.ValuesOf(policy, "part"))
@@ -48,15 +48,15 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
         });
 
         var receipt = answer!.Receipts!.Single();
-        await company.Keep("bid.receipt", receipt);
-        Check(receipt, text, await CentreCertificate());
+        await company.Save("bid.receipt", receipt);
+        VerifyReceipt(receipt, text, await CentreCertificate());
         return receipt;
     }
 
-    /// <summary>The tool <c>trading</c> seals: a bid's secrets never pass through this program.</summary>
+    /// <summary>Encrypts a part with the <c>trading</c> CLI, so that this program never handles the part's keys.</summary>
     private async Task<byte[]> Seal(string part, string content)
     {
-        await company.Keep(part, content);
+        await company.Save(part, content);
         string[] arguments =
         [
             "seal", part, "--part", part, "--tender", tender, "--lot", lot, "--bidder", company.Code, "--version", Version,
@@ -69,7 +69,7 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
             : throw new InvalidOperationException($"The part {part} was not sealed.");
     }
 
-    /// <summary>The centre says how much it has, and the next chunk begins there: so an upload that broke off goes on.</summary>
+    /// <summary>Uploads a file in chunks. Each chunk starts at the offset that the server reports, so an interrupted upload resumes.</summary>
     private async Task Upload(byte[] file)
     {
         var state = await centre.Api.Uploads.PostAsync(
@@ -85,7 +85,7 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
         await upload.Complete.PostAsync();
     }
 
-    /// <summary>Against a real centre, take it once from where the centre publishes it, and keep it.</summary>
+    /// <summary>Downloads the centre's certificate. In production, obtain it once from the centre's official publication and pin it.</summary>
     private async Task<byte[]> CentreCertificate()
     {
         await using var answer = await centre.Api.Centre.GetAsync();
@@ -94,10 +94,10 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
         return pem.ToArray();
     }
 
-    /// <summary>A receipt counts where the centre signed it, and it names this very statement, which names the files.</summary>
-    private static void Check(string receipt, string submission, byte[] centreCertificate)
+    /// <summary>Verifies that the centre signed the receipt and that it has the digest of this submission, which lists the files.</summary>
+    private static void VerifyReceipt(string receipt, string submission, byte[] centreCertificate)
     {
-        // Four bytes that name the key stand before the signature.
+        // A four-byte key id precedes the signature.
         if (receipt.Split("\n— centre ") is not [var text, var rest] || !text.StartsWith("receipt/1 SM\n", StringComparison.Ordinal)
             || !Key.IsSigned(text, Convert.FromBase64String(rest.Split('\n')[0])[4..], centreCertificate))
         {
@@ -106,10 +106,10 @@ internal sealed class Bid(CentreClient centre, Company company, string tender, s
 
         if (Statement.ValuesOf(text, "submission-sm3").Single() != Convert.ToBase64String(Key.Sm3(submission)))
         {
-            throw new InvalidOperationException("The receipt is of another bid.");
+            throw new InvalidOperationException("The receipt belongs to another bid.");
         }
     }
 
-    /// <summary>Up to the end of the line that begins with three hyphens.</summary>
+    /// <summary>Returns a sealed file's header, which ends with the line that begins with three hyphens.</summary>
     private static byte[] HeaderOf(byte[] file) => file[..(Array.IndexOf(file, (byte)'\n', file.AsSpan().IndexOf("\n--- "u8) + 1) + 1)];
 }

@@ -4,13 +4,13 @@ using FirstBid.Generated;
 
 namespace FirstBid;
 
-/// <param name="Code">统一社会信用代码</param>
+/// <param name="Code">The unified social credit code (统一社会信用代码).</param>
 internal sealed record Company(string Name, string Code, Key Signing, string SigningCertificate, Key Encryption, string EncryptionCertificate)
 {
-    /// <summary>Holds its keys, sealed files and receipt.</summary>
+    /// <summary>The folder for the company's keys, sealed files and receipt.</summary>
     public string Folder => $"bid-{Code}";
 
-    /// <summary>A new company with TEST ONLY certificates.</summary>
+    /// <summary>Creates a company with TEST ONLY certificates.</summary>
     public static async Task<Company> Certify(CentreClient centre, string name)
     {
         var (code, signing, encryption) = (TestCode(), new Key(), new Key());
@@ -22,10 +22,10 @@ internal sealed record Company(string Name, string Code, Key Signing, string Sig
         _ = OperatingSystem.IsWindows()
             ? Directory.CreateDirectory(company.Folder)
             : Directory.CreateDirectory(company.Folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        await company.Keep("sign.key", signing.ToPem());
-        await company.Keep("sign.crt", company.SigningCertificate);
-        await company.Keep("encrypt.key", encryption.ToPem());
-        await company.Keep("encrypt.crt", company.EncryptionCertificate);
+        await company.Save("sign.key", signing.ToPem());
+        await company.Save("sign.crt", company.SigningCertificate);
+        await company.Save("encrypt.key", encryption.ToPem());
+        await company.Save("encrypt.crt", company.EncryptionCertificate);
         return company;
     }
 
@@ -55,7 +55,7 @@ internal sealed record Company(string Name, string Code, Key Signing, string Sig
     {
         var challenge = (await centre.Api.Login.Challenge.PostAsync())!;
 
-        // Signed for another origin, the text would log whoever asked in there.
+        // A server could use a login signed for another origin to log in there as this company.
         if (challenge.Origin != url.GetLeftPart(UriPartial.Authority))
         {
             throw new InvalidOperationException($"{url} asks for a login at {challenge.Origin}.");
@@ -68,9 +68,9 @@ internal sealed record Company(string Name, string Code, Key Signing, string Sig
         return login!.Token!;
     }
 
-    public Task Keep(string file, string text) => File.WriteAllTextAsync(Path.Combine(Folder, file), text);
+    public Task Save(string file, string text) => File.WriteAllTextAsync(Path.Combine(Folder, file), text);
 
-    /// <summary>A code of the region 000000, which is nobody's, with its check character (GB 32100).</summary>
+    /// <summary>Generates a credit code in the unassigned region 000000, with its check character (GB 32100).</summary>
     private static string TestCode()
     {
         var first = $"91000000{RandomNumberGenerator.GetInt32(100_000_000, 1_000_000_000)}";

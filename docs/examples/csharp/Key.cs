@@ -11,7 +11,7 @@ using Org.BouncyCastle.X509;
 
 namespace FirstBid;
 
-/// <summary>An SM2 key pair made on this machine. A company's real keys lie in a USB key or a security module.</summary>
+/// <summary>An SM2 key pair generated in software. A company's real keys are stored in a USB key or an HSM.</summary>
 internal sealed class Key
 {
     private readonly AsymmetricCipherKeyPair _pair;
@@ -26,12 +26,12 @@ internal sealed class Key
     /// <summary>The public key as SubjectPublicKeyInfo.</summary>
     public byte[] Spki => SubjectPublicKeyInfoFactory.CreateSubjectPublicKeyInfo(_pair.Public).GetDerEncoded();
 
-    /// <summary>The certid, by which statements name a key and its certificate.</summary>
+    /// <summary>The certid, which identifies a key and its certificate in statements.</summary>
     public byte[] Id => Sm3(Spki);
 
     public string ToPem() => PemEncoding.WriteString("PRIVATE KEY", PrivateKeyInfoFactory.CreatePrivateKeyInfo(_pair.Private).GetDerEncoded()) + "\n";
 
-    /// <summary>DER. The identity 1234567812345678 is the signer's default.</summary>
+    /// <summary>Returns a DER signature, made with SM2's default user id 1234567812345678.</summary>
     public byte[] Sign(string text) => Signer(signs: true, _pair.Private, text).GenerateSignature();
 
     /// <summary>Whether the key of the first certificate in <paramref name="pem"/> signed the text.</summary>

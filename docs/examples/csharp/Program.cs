@@ -1,4 +1,4 @@
-// Registers a company at a demo centre, hands in a bid and checks its receipt. docs/integration/integrating.md explains each step.
+// Registers a company at a demo centre, submits a bid and verifies its receipt. docs/integration/integrating.md explains each step.
 using FirstBid;
 using FirstBid.Generated;
 using FirstBid.Generated.Models;
@@ -8,7 +8,7 @@ using Microsoft.Kiota.Http.HttpClientLibrary;
 
 var url = new Uri(Environment.GetEnvironmentVariable("CENTRE") ?? "http://localhost:5080");
 
-// Kiota's own client waits out 429 and 503 by Retry-After, and sends the same command again.
+// Kiota's default client retries the same command after a 429 or 503, as Retry-After specifies.
 using var http = KiotaClientFactory.Create();
 using var adapter = new DefaultRequestAdapter(new AnonymousAuthenticationProvider(), httpClient: http) { BaseUrl = url.GetLeftPart(UriPartial.Authority) };
 var centre = new CentreClient(adapter);
@@ -35,7 +35,7 @@ catch (Problem refusal)
     return 1;
 }
 
-// Only a demo centre has this. Real software finds its tenders in /api/notices.
+// Only a demo centre has this endpoint. A production client finds tenders in /api/notices.
 async Task<(string Tender, string Lot)> PracticeLot()
 {
     while (true)
