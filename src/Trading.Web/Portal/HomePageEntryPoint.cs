@@ -22,7 +22,7 @@ internal sealed record HomePageEntryPoint(string Id, BilingualText Title, Biling
 
     public static ImmutableArray<HomePageEntryPoint> All { get; } =
     [
-        new("bidder", new("我要投标", "I want to bid"), new("找项目，在自己的电脑上加密，递交", "Find a tender, seal on your own machine, hand in"), Role.Bidder, Register, Tenders, Tenders),
+        new("bidder", new("我要投标", "I want to bid"), new("找项目，在自己的电脑上加密，递交", "Find a tender, encrypt your bid on your own computer, submit it"), Role.Bidder, Register, Tenders, Tenders),
         new("auctions", new("我要竞买", "I want to buy"), new("土地与资产：报名，交保证金，报价", "Land and assets: apply, pay the deposit, make offers"), Role.Bidder, Register, Auctions, Auctions),
         new("expert", new("我是专家", "I am an expert"), new("绑定证书，在任何地方评标", "Bind your certificate, evaluate from anywhere"), Role.Expert,
             (new("第一次来：绑定证书", "New here: bind a certificate"), "/invitation"), (new("我的评标任务", "My evaluations"), "/expert"), null),

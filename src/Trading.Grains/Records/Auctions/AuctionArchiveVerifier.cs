@@ -13,25 +13,25 @@ public static class AuctionArchiveVerifier
     public static ImmutableArray<ArchiveCheck<AuctionArchive>> Checks { get; } =
     [
         .. Of<AuctionArchive>(),
-        CreateExtendedReplayCheck<AuctionArchive>(13, "notice", "公告内容完整，期限符合规定", "the notice was whole, and kept its legal times", ConsentChecks.OfAuction, "auction_announced", "auction_amended", "terms_signed"),
+        CreateExtendedReplayCheck<AuctionArchive>(13, "notice", "公告内容完整，期限符合规定", "the notice was complete and met its statutory time limits", ConsentChecks.OfAuction, "auction_announced", "auction_amended", "terms_signed"),
         CreateReplayCheck<AuctionArchive>(14, "admissions", "竞买人报名、资格与保证金依规则确认", "bidders applied and were admitted by the rules, with their deposits",
             "bidder_applied", "bid_joined", "certificate_presented", "bidder_admitted", "bidder_turned_away"),
         new(15, "signatures", "报价的签名即当时所收", "the signatures of the offers are those that were recorded", AuctionArchiveChecks.SignaturesAreAsRecorded),
-        CreateReplayCheck<AuctionArchive>(16, "offers", "每次报价有效，且按规则移动结束时间", "each offer was valid, and moved the end by the rule", "offer_accepted", "bidder_went_on",
+        CreateReplayCheck<AuctionArchive>(16, "offers", "每次报价有效，且按规则移动结束时间", "each offer was valid and extended the end time under the rules", "offer_accepted", "bidder_went_on",
             "offer_void_proposed", "offer_voided"),
-        CreateReplayCheck<AuctionArchive>(17, "time", "中止、恢复与系统中断依规则计时", "pauses and interruptions left the time that the notice says",
+        CreateReplayCheck<AuctionArchive>(17, "time", "中止、恢复与系统中断依规则计时", "pauses and outages left the time that the notice specifies",
             "auction_paused", "auction_resumed", "service_interrupted", "room_told", "auction_stopped", "auction_stop_lifted"),
         CreateReplayCheck<AuctionArchive>(18, "lottery", "摇号可由各方随机数重算", "the lottery follows from the parties' secrets", "lottery_moved", "lot_drawn"),
         CreateReplayCheck<AuctionArchive>(19, "result", "结果可由报价重算", "the result follows from the offers", "asset_sold", "asset_unsold", "auction_terminated"),
-        CreateReplayCheck<AuctionArchive>(20, "letter", "成交确认书由买卖双方签署", "buyer and seller signed the letter of confirmation", "letter_signed", "price_paid", "default_recorded",
+        CreateReplayCheck<AuctionArchive>(20, "letter", "成交确认书由买卖双方签署", "buyer and seller signed the sale confirmation", "letter_signed", "price_paid", "default_recorded",
             "buyer_reviewed", "forfeiture_decided", "performance_demanded"),
         new(21, "replay", "重放事件得到竞价结果", "replaying the events ends with a result", AuctionArchiveChecks.ReplayEnds),
-        new(22, "places", "档案中没有来历不明的文件", "every file has its place in the record, and none stands beside", AuctionArchiveChecks.HasNoUnexpectedFiles),
+        new(22, "places", "档案中没有来历不明的文件", "the archive contains no unexplained file", AuctionArchiveChecks.HasNoUnexpectedFiles),
         CreateReplayCheck<AuctionArchive>(23, "sealed", "底价与一次报价依规则密封、启封", "reserve price and final offers were sealed and opened by the rules",
             "reserve_sealed", "final_offer_sealed", "prices_released", "reserve_released", "prices_opened", "reserve_read"),
-        new(24, "prices-opened-again", "密封的价格重新开启，与公布的一致", "the sealed prices open again to what was published", AuctionArchiveChecks.PricesDecryptAsRecorded),
+        new(24, "prices-opened-again", "密封的价格重新开启，与公布的一致", "the sealed prices decrypt to the published prices", AuctionArchiveChecks.PricesDecryptAsRecorded),
         new(25, "calendars", CalendarChecks.Chinese, CalendarChecks.English, CalendarChecks.CompareWithBuiltIn),
-        new(26, "end-countersigned", "竞买人见证了最后一次报价", "bidders countersigned that the last offer was the last", AuctionArchiveChecks.EndWasCountersigned)
+        new(26, "end-countersigned", "竞买人见证了最后一次报价", "bidders countersigned the last offer", AuctionArchiveChecks.EndWasCountersigned)
         {
             Types = ["end_countersigned"],
         },

@@ -9,7 +9,7 @@ internal static class CalendarChecks
 {
     public const string Chinese = "期限所依据的放假安排在档案中，法定节假日无缺，与本程序所知不同的逐日列出";
 
-    public const string English = "the holidays by which times were counted are in the record, lack no statutory day, and are named where this program knows others";
+    public const string English = "the archive's calendars include every statutory holiday, and differences from this program's are listed";
 
     /// <summary>The maximum number of differing days listed; the rest are only counted.</summary>
     private const int MaxListedDays = 10;

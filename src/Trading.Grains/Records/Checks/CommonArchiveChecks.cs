@@ -17,14 +17,14 @@ internal static class CommonArchiveChecks
         new(1, "files-listed", "清单列明全部文件，不多不少", "the manifest lists every file, and no other", ArchiveManifestChecks.ManifestListsTheFiles),
         new(2, "files-digests", "每个文件的大小与摘要与清单一致", "each file has the size and SM3 the manifest says", ArchiveManifestChecks.FilesAreAsListed),
         new(3, "manifest-signed", "清单由交易中心签名", "the centre signed the manifest", ArchiveManifestChecks.ManifestIsSignedByTheCentre),
-        new(4, "certificates", "行为与封标所用证书可追溯至签发机构", "every certificate acted or sealed with leads to an issuer", CertificateChecks.CertificatesChain),
-        new(5, "versions", "事件版本连续", "the events are numbered without gap", HashChainChecks.VersionsHaveNoGap),
+        new(4, "certificates", "行为与封标所用证书可追溯至签发机构", "every certificate used for a command or a sealed bid chains to an issuer", CertificateChecks.CertificatesChain),
+        new(5, "versions", "事件版本连续", "the events are numbered consecutively", HashChainChecks.VersionsHaveNoGap),
         new(6, "chain", "每个事件记有前一事件的摘要", "each event holds the digest of the one before", HashChainChecks.VerifyLinks),
-        new(7, "bodies", "公开的内容与事件摘要一致", "each shown body is the one its event covers", HashChainChecks.BodiesMatchDigests),
+        new(7, "bodies", "公开的内容与事件摘要一致", "each published body matches its event's digest", HashChainChecks.BodiesMatchDigests),
         new(8, "withheld", "仅依法保密的内容未公开", "only what the law keeps secret is withheld", HashChainChecks.OnlySecretsAreWithheld),
         new(9, "last-event", "清单记有最后一个事件", "the manifest names the last event", HashChainChecks.LastEventMatchesManifest),
         new(10, "log-leaves", "每个事件都在透明日志中", "every event's leaf is in the log", HashChainChecks.LeavesAreInTheLog),
-        new(11, "log-checkpoint", "检查点由中心的日志密钥签名", "the log's key, which is the centre's, signed the checkpoint", HashChainChecks.CheckpointIsSigned),
+        new(11, "log-checkpoint", "检查点由中心的日志密钥签名", "the centre's log key signed the checkpoint", HashChainChecks.CheckpointIsSigned),
         new(12, "times", "时间不倒流", "recorded times never run backwards", HashChainChecks.TimesNeverRunBackwards),
     ];
 
