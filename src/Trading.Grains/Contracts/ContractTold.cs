@@ -50,7 +50,7 @@ public sealed record ContractFacts(
 /// <summary>
 /// The contract's public facts (合同公开信息) changed. Each change is recorded, so that exports need only public events.
 /// </summary>
-[Title("合同公开信息变动", "What is public of a contract changed")]
+[Title("合同公开信息变动", "Public contract details changed")]
 public sealed record ContractTold(ContractFacts Facts) : ContractEvent
 {
     internal override Contract Evolve(Contract contract) => contract with { Told = Facts };

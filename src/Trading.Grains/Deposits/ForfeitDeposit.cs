@@ -21,7 +21,7 @@ public sealed record ForfeitDeposit(PartyId Party) : DepositCommand
 }
 
 /// <summary>A deposit was forfeited (保证金不予退还).</summary>
-[Title("保证金不予退还", "Deposit kept")]
+[Title("保证金不予退还", "Deposit forfeited")]
 [Visible(Visibility.Restricted)]
 public sealed record DepositForfeited(PartyId Party) : DepositEvent
 {

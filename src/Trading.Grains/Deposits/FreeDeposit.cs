@@ -14,7 +14,7 @@ public sealed record FreeDeposit(PartyId Party) : DepositCommand
 }
 
 /// <summary>A frozen deposit was released (解冻保证金).</summary>
-[Title("解冻保证金", "Deposit freed")]
+[Title("解冻保证金", "Deposit unfrozen")]
 [Visible(Visibility.Restricted)]
 public sealed record DepositFreed(PartyId Party) : DepositEvent
 {

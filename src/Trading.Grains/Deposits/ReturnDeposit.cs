@@ -17,7 +17,7 @@ public sealed record ReturnDeposit(PartyId Party, string Reference) : DepositCom
 }
 
 /// <summary>A deposit was refunded (退还).</summary>
-[Title("退还保证金", "Deposit given back")]
+[Title("退还保证金", "Deposit refunded")]
 [Visible(Visibility.Restricted)]
 public sealed record DepositReturned(PartyId Party, string Reference) : DepositEvent
 {

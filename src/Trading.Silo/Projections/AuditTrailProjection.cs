@@ -17,7 +17,7 @@ public sealed class AuditTrailProjection : IProjection
 {
     public string Name => "acts";
 
-    public int Version => 4;
+    public int Version => 5;
 
     public IReadOnlyList<string> Tables => ["act", "act_word", "act_name"];
 
@@ -83,7 +83,7 @@ public sealed class AuditTrailProjection : IProjection
         connection.Run(
             "insert into act_word (rowid, words) values ((select max(number) from act), $words)",
             ("$words", FullTextTokenizer.Index(
-                title.Chinese, title.English, entry.About, entry.Result, entry.Tender, entry.Lot, entry.Party,
+                title.Chinese, title.English, AuditTrailTitles.InDossier(@event.Type), entry.About, entry.Result, entry.Tender, entry.Lot, entry.Party,
                 NameOf("tender", entry.Tender, connection), NameOf("party", entry.Party, connection),
                 NameOf("person", entry.Certificate, connection))));
     }

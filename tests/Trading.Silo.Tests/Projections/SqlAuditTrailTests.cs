@@ -1,6 +1,8 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
@@ -81,6 +83,23 @@ public sealed class SqlAuditTrailTests : IDisposable
         await runner.Rebuild();
 
         Assert.Equal("add_venue", Assert.Single(new SqlAuditTrail(runner).Find(new AuditTrailQuery(AuditTrailScope.Audit)).Rows).About);
+    }
+
+    [Theory]
+    [InlineData("解密", "bid_released shares_released")]
+    [InlineData("decrypted", "bid_released shares_released")]
+    [InlineData("保管人解封", "shares_released")]
+    public async Task Decryptions_are_found_by_the_term_on_the_pages_and_by_their_title_in_dossiers(string words, string expected)
+    {
+        var builder = new EventStreamBuilder($"tender-{TestTenderTerms.Id}");
+        Assert.True(await _journal.Append(builder.Entry(null, [.. TenderStageFixture.Opened.Events.Select(builder.Next<TenderEvent>)])));
+        using var runner = CreateRunner();
+        await runner.Rebuild();
+
+        var rows = new SqlAuditTrail(runner).Find(new AuditTrailQuery(AuditTrailScope.Supervision, Words: words)).Rows;
+
+        Assert.Superset(expected.Split(' ').ToHashSet(), rows.Select(row => row.Type).ToHashSet());
+        Assert.DoesNotContain(rows, row => row.Type == "bid_submitted");
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed record EndOrder(PartyId Party, SelectionId Selection, AgencyRating
 }
 
 /// <summary>A service awarded to an agency has ended (中选服务结束).</summary>
-[Title("中选服务结束", "Order ended")]
+[Title("中选服务结束", "Service order ended")]
 public sealed record OrderEnded(PartyId Party, SelectionId Selection, AgencyRating? Rating) : AgencyEvent
 {
     internal override AgencyPool Evolve(AgencyPool pool) =>

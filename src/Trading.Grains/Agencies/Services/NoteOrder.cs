@@ -13,7 +13,7 @@ public sealed record NoteOrder(PartyId Party, AgencyOrder Order) : AgencyCommand
 }
 
 /// <summary>A service was awarded to an agency (中选服务).</summary>
-[Title("登记中选服务", "Order noted")]
+[Title("登记中选服务", "Service order recorded")]
 public sealed record OrderNoted(PartyId Party, AgencyOrder Order) : AgencyEvent
 {
     internal override AgencyPool Evolve(AgencyPool pool) => pool.Change(Party, member => member with { Orders = member.Orders.Add(Order) });

@@ -20,7 +20,7 @@ public sealed record DrawLots(DrawCommand Step) : AuctionCommand
 /// <summary>
 /// A party completed a step in one of the three commit-reveal rounds that randomly choose the auction's winner.
 /// </summary>
-[Title("摇号步骤", "Lottery moved")]
+[Title("摇号步骤", "Lottery step recorded")]
 public sealed record LotteryMoved(RoundEvent Step) : AuctionEvent
 {
     internal override Auction Evolve(Auction auction) => Step is RoundsVoided
@@ -33,7 +33,7 @@ public sealed record LotteryMoved(RoundEvent Step) : AuctionEvent
 /// <summary>The lottery drew the winning bidder (摇号结果).</summary>
 /// <param name="Seed">Derived from the parties' secrets.</param>
 /// <param name="Number">The bidder that was drawn.</param>
-[Title("摇号结果", "Lot drawn")]
+[Title("摇号结果", "Lottery result drawn")]
 public sealed record LotDrawn(Digest Seed, int Number) : AuctionEvent
 {
     internal override Auction Evolve(Auction auction) => auction with { Lot = this };

@@ -46,7 +46,7 @@ public sealed record StopAuction(string Notice, string Reason, Digest? File = nu
 /// An authority suspended the auction. The suspension also blocks automatic steps, such as recording the result.
 /// </summary>
 /// <param name="Number">The suspension's number within this auction, from 1.</param>
-[Title("责令暂停竞价", "Auction stopped by the authority")]
+[Title("责令暂停竞价", "Auction suspended by the authority")]
 public sealed record AuctionStopped(int Number, string Notice, string Reason, Digest? File) : AuctionEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => File is { } file ? [file] : [];

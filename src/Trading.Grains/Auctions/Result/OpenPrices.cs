@@ -94,7 +94,7 @@ public sealed record PricesOpened(ImmutableArray<ReadPrice> Prices, ImmutableArr
 /// Records a reserve price (底价) that the best offer did not meet. Only the seller, the centre and the supervisor can
 /// see it.
 /// </summary>
-[Title("未达到的底价", "Reserve price that was not met")]
+[Title("未达到的底价", "Reserve price not met")]
 [Visible(Visibility.Restricted)]
 public sealed record ReserveRead(ReadPrice Price) : AuctionEvent
 {

@@ -49,7 +49,7 @@ public sealed record ReleasePrices(ImmutableArray<string> Halves) : AuctionComma
 /// One base64 key share for each sealed price. The first entry is for the reserve price, if there is one, and is left
 /// empty because <see cref="ReserveReleased"/> stores that share. The final offers follow in order of bidder number.
 /// </param>
-[Title("保管方启封价格", "Keeper opened its half of the prices")]
+[Title("保管方启封价格", "Key share for the prices released")]
 [Visible(Visibility.AtOpening)]
 public sealed record PricesReleased(int Keeper, ImmutableArray<string> Halves) : AuctionEvent
 {
@@ -63,7 +63,7 @@ public sealed record PricesReleased(int Keeper, ImmutableArray<string> Halves) :
 /// The centre or the supervisor submitted its key share for decrypting the reserve price (启封底价). The share stays secret
 /// unless the reserve is met, because the seller may auction the asset again with the same reserve.
 /// </summary>
-[Title("保管方启封底价", "Keeper opened its half of the reserve price")]
+[Title("保管方启封底价", "Key share for the reserve price released")]
 [Visible(Visibility.Restricted)]
 public sealed record ReserveReleased(int Keeper, string Half) : AuctionEvent
 {

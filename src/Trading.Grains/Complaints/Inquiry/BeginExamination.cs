@@ -17,7 +17,7 @@ public sealed record BeginExamination(string Text) : ComplaintCommand
         !EnquiryRules.IsValidText(Text) ? ComplaintRefusal.CaseTextMalformed : new ExaminationBegun(Text) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("开始检验、鉴定或者专家评审", "Examination begun")]
+[Title("开始检验、鉴定或者专家评审", "Examination started")]
 [Visible(Visibility.Restricted)]
 public sealed record ExaminationBegun(string Text) : ComplaintEvent
 {

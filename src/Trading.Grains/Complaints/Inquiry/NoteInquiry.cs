@@ -22,7 +22,7 @@ public sealed record NoteInquiry(string Text, ImmutableArray<AnsweredFile>? File
         : new InquiryNoted(Text, Files) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("记录调查或者质证", "Inquiry noted")]
+[Title("记录调查或者质证", "Investigation recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record InquiryNoted(string Text, ImmutableArray<AnsweredFile>? Files) : ComplaintEvent, IReferencesDocuments
 {

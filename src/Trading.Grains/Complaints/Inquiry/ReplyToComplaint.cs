@@ -25,7 +25,7 @@ public sealed record ReplyToComplaint(SignedText Statement, string Certificate, 
         : new ReplyMade(Statement, Certificate, Files) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("提交答复或者证据", "Reply to a complaint")]
+[Title("提交答复或者证据", "Reply to a complaint submitted")]
 [Visible(Visibility.Restricted)]
 public sealed record ReplyMade(SignedText Statement, string Certificate, ImmutableArray<AnswerFile>? Files) : ComplaintEvent, IReferencesDocuments
 {

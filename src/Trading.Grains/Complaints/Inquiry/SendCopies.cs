@@ -21,7 +21,7 @@ public sealed record SendCopies(ImmutableArray<PartyId> Parties) : ComplaintComm
             : new CopiesSent(Parties) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("发送投诉书副本并要求答复", "Copies sent, replies asked")]
+[Title("发送投诉书副本并要求答复", "Complaint copies sent and replies requested")]
 [Visible(Visibility.Restricted)]
 public sealed record CopiesSent(ImmutableArray<PartyId> Parties) : ComplaintEvent
 {

@@ -14,7 +14,7 @@ public sealed record AcceptComplaint : ComplaintCommand
         : new ComplaintAccepted { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("受理投诉", "Complaint taken up")]
+[Title("受理投诉", "Complaint accepted")]
 [Visible(Visibility.Restricted)]
 public sealed record ComplaintAccepted : ComplaintEvent
 {

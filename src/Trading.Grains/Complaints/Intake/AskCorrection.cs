@@ -21,7 +21,7 @@ public sealed record AskCorrection(string Text, DateOnly Until) : ComplaintComma
         : new CorrectionAsked(Text, Until) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("要求补正", "Correction asked")]
+[Title("要求补正", "Correction requested")]
 [Visible(Visibility.Restricted)]
 public sealed record CorrectionAsked(string Text, DateOnly Until) : ComplaintEvent
 {

@@ -48,7 +48,7 @@ public sealed record EnterLetter(
 /// <param name="SenderName">
 /// The name of an unregistered sender. It is stored as private data, so that it can be erased.
 /// </param>
-[Title("登记投诉来函", "Letter of complaint entered")]
+[Title("登记投诉来函", "Complaint letter recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record LetterEntered(
     DateOnly ReceivedOn, string Summary, AnsweredFile Scan, ComplaintMatter Matter, PartyId? Sender, DateOnly? PostedOn, bool IsAnonymous,

@@ -16,7 +16,7 @@ public sealed record PassOnComplaint(string Authority, string Reason) : Complain
         : new ComplaintPassedOn(Authority, Reason) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("移送其他部门", "Complaint passed on")]
+[Title("移送其他部门", "Complaint transferred")]
 [Visible(Visibility.Restricted)]
 public sealed record ComplaintPassedOn(string Authority, string Reason) : ComplaintEvent
 {

@@ -20,7 +20,7 @@ public sealed record RefuseComplaint(string Ground, string Reason) : ComplaintCo
 
 /// <summary>The authority declined to accept the complaint.</summary>
 /// <param name="Article">The legal article under which the complaint was declined.</param>
-[Title("不予受理", "Complaint refused")]
+[Title("不予受理", "Complaint not accepted")]
 [Visible(Visibility.Restricted)]
 public sealed record ComplaintRefused(string Ground, string Article, string Reason) : ComplaintEvent
 {

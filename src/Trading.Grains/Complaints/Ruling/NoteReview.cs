@@ -18,7 +18,7 @@ public sealed record NoteReview(DateOnly Day, string Text) : ComplaintCommand
         : new ReviewNoted(Day, Text) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("登记行政复议或者行政诉讼", "Review of a decision noted")]
+[Title("登记行政复议或者行政诉讼", "Administrative review or lawsuit recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record ReviewNoted(DateOnly Day, string Text) : ComplaintEvent
 {

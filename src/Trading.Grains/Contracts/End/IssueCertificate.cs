@@ -21,7 +21,7 @@ public sealed record IssueCertificate : ContractCommand
 }
 
 /// <summary>The transaction certificate of a sale was issued (出具交易凭证).</summary>
-[Title("出具交易凭证", "Certificate of a sale issued")]
+[Title("出具交易凭证", "Sale certificate issued")]
 [Visible(Visibility.Restricted)]
 public sealed record CertificateIssued : ContractEvent
 {

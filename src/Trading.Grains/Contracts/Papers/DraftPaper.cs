@@ -23,7 +23,7 @@ public sealed record DraftPaper(ContractPaper Paper) : ContractCommand
 
 /// <summary>A contract document was submitted for signing (提交合同文书).</summary>
 /// <param name="Number">The document's number within the contract, starting at 1.</param>
-[Title("提交合同文书", "Paper of a contract handed in")]
+[Title("提交合同文书", "Contract document submitted")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperDrafted(int Number, ContractPaper Paper, System.Collections.Immutable.ImmutableArray<PaperSigner> Signers) : ContractEvent, IReferencesDocuments
 {

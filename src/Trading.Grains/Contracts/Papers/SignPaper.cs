@@ -43,7 +43,7 @@ public sealed record SignPaper(int Number, SignedText Statement, string Certific
 
 /// <summary>A signatory signed a contract document (签署合同文书).</summary>
 /// <param name="IsComplete">Whether this is the last signature.</param>
-[Title("签署合同文书", "Paper of a contract signed")]
+[Title("签署合同文书", "Contract document signed")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperSigned(int Number, SignedText Statement, string Certificate, bool IsComplete) : ContractEvent
 {

@@ -16,7 +16,7 @@ public sealed record WithdrawPaper(int Number, string Reason) : ContractCommand
 }
 
 /// <summary>A contract document was withdrawn (撤回合同文书).</summary>
-[Title("撤回合同文书", "Paper of a contract withdrawn")]
+[Title("撤回合同文书", "Contract document withdrawn")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperWithdrawn(int Number, string Reason) : ContractEvent
 {

@@ -18,7 +18,7 @@ public sealed record StateFirm(bool IsSmall) : ContractCommand
 /// <summary>
 /// The winner declared whether it is a small or medium firm (告知中小企业身份). The latest declaration applies.
 /// </summary>
-[Title("告知中小企业身份", "Size of the winner stated")]
+[Title("告知中小企业身份", "Winner's SME status declared")]
 [Visible(Visibility.Restricted)]
 public sealed record FirmStated(bool IsSmall) : ContractEvent
 {

@@ -48,7 +48,7 @@ public sealed record LoadCreditList(string List, DateOnly Taken, Digest File, Di
 }
 
 /// <summary>A public list was loaded. Its rows are a public document, so anyone can repeat a lookup.</summary>
-[Title("载入信用名单", "List of public credit loaded")]
+[Title("载入信用名单", "Public credit list loaded")]
 public sealed record CreditListLoaded(string List, DateOnly Taken, Digest File, Digest Rows, int Count, int Skipped) : CreditEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => [File, Rows];

@@ -17,7 +17,7 @@ public sealed record AppealPenalty(int Number, string Reason) : CreditCommand
         : new PenaltyAppealed(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("对处罚决定提出申诉", "Appeal against a penalty")]
+[Title("对处罚决定提出申诉", "Penalty appealed")]
 public sealed record PenaltyAppealed(int Number, string Reason) : CreditEvent
 {
     internal override CreditBook Evolve(CreditBook book) => book.Change(Number, one => one with { Appeal = Reason });

@@ -126,7 +126,7 @@ public sealed record InterestCredited(string Line, Money Amount, BankTime Credit
 }
 
 /// <summary>A debit that matches no refund was booked, and awaits an explanation (待查支出).</summary>
-[Title("账户有待查支出", "Money left for no known reason")]
+[Title("账户有待查支出", "Unexplained outgoing payment found")]
 [Visible(Visibility.Restricted)]
 public sealed record MoneyLeft(string Line, Money Amount, BankTime Paid, BankAccount To, string Text) : LedgerEvent
 {
@@ -156,7 +156,7 @@ public sealed record RefundPaid(int Batch, int Place, string Line, BankTime Paid
 }
 
 /// <summary>The bank sent a refund transfer back (退汇), so the money is in the deposit account again.</summary>
-[Title("退款被退回", "Refund sent back by the bank")]
+[Title("退款被退回", "Refund returned by the bank")]
 [Visible(Visibility.Restricted)]
 public sealed record RefundCameBack(int Batch, int Place, string Line, BankTime Credited, BankAccount From, string Text) : LedgerEvent
 {

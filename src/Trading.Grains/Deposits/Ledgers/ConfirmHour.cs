@@ -22,7 +22,7 @@ public sealed record ConfirmHour(string Payment, DateTimeOffset At, string Reaso
 }
 
 /// <summary>The exact time at which a payment was credited was confirmed (确认入账时刻).</summary>
-[Title("确认入账时刻", "Hour of a payment confirmed")]
+[Title("确认入账时刻", "Payment time confirmed")]
 [Visible(Visibility.Restricted)]
 public sealed record HourConfirmed(string Payment, BankTime Credited, string Reason) : LedgerEvent
 {

@@ -16,7 +16,7 @@ public sealed record DropRefunds(int Number, string Reason) : LedgerCommand
 }
 
 /// <summary>An unreleased refund batch was cancelled (退回退款批次).</summary>
-[Title("退回退款批次", "Refunds sent back")]
+[Title("退回退款批次", "Refund batch returned")]
 [Visible(Visibility.Restricted)]
 public sealed record RefundsDropped(int Number, string Reason) : LedgerEvent
 {

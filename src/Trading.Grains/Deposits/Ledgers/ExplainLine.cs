@@ -30,7 +30,7 @@ public sealed record ExplainLine(string Line, string? Payment, string Reason) : 
 /// <summary>
 /// A finance officer recorded the reason for an outgoing bank payment that matched no deposit refund (查明支出).
 /// </summary>
-[Title("查明支出", "Reason of an outgoing line entered")]
+[Title("查明支出", "Outgoing payment explained")]
 [Visible(Visibility.Restricted)]
 public sealed record LineExplained(string Line, string? Payment, string Reason) : LedgerEvent
 {

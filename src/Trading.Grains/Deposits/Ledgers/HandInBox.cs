@@ -26,7 +26,7 @@ public sealed record HandInBox(Digest Box) : LedgerCommand
 }
 
 /// <summary>Finance submitted an encrypted bank statement (递交密封流水).</summary>
-[Title("递交密封流水", "Sealed statement handed in")]
+[Title("递交密封流水", "Sealed bank statement submitted")]
 [Visible(Visibility.Restricted)]
 public sealed record BoxHandedIn(Digest Box) : LedgerEvent, IReferencesDocuments
 {

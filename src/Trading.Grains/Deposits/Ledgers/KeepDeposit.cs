@@ -74,7 +74,7 @@ public sealed record KeptPart(string Payment, Money Amount)
 }
 
 /// <summary>A bid deposit was forfeited (投标保证金不予退还) under the cited legal article.</summary>
-[Title("投标保证金不予退还", "Bid deposit kept")]
+[Title("投标保证金不予退还", "Bid deposit forfeited")]
 [Visible(Visibility.Restricted)]
 public sealed record DepositKept(PartyId Party, string Ground, string Article, string Reason, ImmutableArray<KeptPart> Parts)
     : LedgerEvent, IReferencesDocuments

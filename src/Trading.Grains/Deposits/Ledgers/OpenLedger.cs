@@ -45,7 +45,7 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
 /// The bank account for deposits was set (设立收款账户). The account is public. <c>Codes</c>, the secret from which the
 /// bidders' payment codes are derived, is private.
 /// </summary>
-[Title("设立保证金收款账户", "Account for deposits named")]
+[Title("设立保证金收款账户", "Deposit account set up")]
 public sealed record LedgerOpened(TenderId? Tender, LotId? Lot, string? Auction, BankAccount Account, [property: Private] Digest? Codes, CentreId? Centre = null) : LedgerEvent
 {
     internal override Ledger Evolve(Ledger ledger) => ledger with

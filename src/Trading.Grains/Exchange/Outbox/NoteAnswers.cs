@@ -53,7 +53,7 @@ public sealed record NoteAnswers(ImmutableArray<SentMessage> Messages, int Seen,
 }
 
 /// <summary>The receiver accepted or rejected the sent messages (报送结果).</summary>
-[Title("报送结果", "Messages answered by their receiver")]
+[Title("报送结果", "Data report delivery recorded")]
 public sealed record MessagesAnswered(ImmutableArray<SentMessage> Messages, int Seen) : OutboxEvent
 {
     internal override OutboxState Evolve(OutboxState state) => state.WithResponses(Messages, Seen);
@@ -63,7 +63,7 @@ public sealed record MessagesAnswered(ImmutableArray<SentMessage> Messages, int 
 /// A receiver of confidential messages accepted or rejected the messages sent to it. The event is visible only to the
 /// system.
 /// </summary>
-[Title("发送结果", "Private messages answered by their receiver")]
+[Title("发送结果", "Notification delivery recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record PrivatelyAnswered(ImmutableArray<SentMessage> Messages, int Seen) : OutboxEvent
 {

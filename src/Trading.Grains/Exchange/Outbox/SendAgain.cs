@@ -21,7 +21,7 @@ public sealed record SendAgain(string Key) : OutboxCommand
 }
 
 /// <summary>Staff requested that a message be resent (重新报送).</summary>
-[Title("重新报送", "Message to be sent again")]
+[Title("重新报送", "Data report queued again")]
 public sealed record AskedAgain(string Key) : OutboxEvent
 {
     internal override OutboxState Evolve(OutboxState state) => state with { Again = state.Again.Add(Key) };

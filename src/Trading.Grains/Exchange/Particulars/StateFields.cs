@@ -35,7 +35,7 @@ public sealed record StateFields(ImmutableSortedDictionary<string, string> Field
 }
 
 /// <summary>Staff entered or corrected an auction's reporting fields (填报标的报送信息).</summary>
-[Title("填报标的报送信息", "Fields of an auction stated")]
+[Title("填报标的报送信息", "Auction reporting details entered")]
 public sealed record FieldsStated(AuctionId Auction, ImmutableSortedDictionary<string, string> Fields) : ParticularsEvent
 {
     internal override ProjectParticularsState Evolve(ProjectParticularsState book) => book with { Fields = Fields };

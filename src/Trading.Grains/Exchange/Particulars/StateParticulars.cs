@@ -44,7 +44,7 @@ public sealed record StateParticulars(ProjectParticulars Particulars) : Particul
 }
 
 /// <summary>Staff entered or corrected a project's reporting details (填报项目信息).</summary>
-[Title("填报项目报送信息", "Particulars of the project stated")]
+[Title("填报项目报送信息", "Project reporting details entered")]
 public sealed record ParticularsStated(ProjectParticulars Particulars) : ParticularsEvent
 {
     internal override ProjectParticularsState Evolve(ProjectParticularsState book) => book with { Stated = Particulars };

@@ -7,7 +7,7 @@ namespace Trading.Grains.Experts;
 
 /// <summary>A login certificate was linked to an expert (绑定), either by the expert or automatically.</summary>
 /// <param name="Person">The party id that identifies the expert on the platform from now on.</param>
-[Title("专家绑定证书", "Expert bound its certificate")]
+[Title("专家绑定证书", "Expert's certificate bound")]
 [Visible(Visibility.Restricted)]
 public sealed record ExpertBound(ExpertNumber Number, PartyId Person, Digest Certificate) : ExpertEvent
 {

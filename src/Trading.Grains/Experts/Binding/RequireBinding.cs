@@ -16,7 +16,7 @@ public sealed record RequireBinding(DateTimeOffset From) : ExpertCommand
 }
 
 /// <summary>Draws were restricted to experts with a linked certificate, from a given time.</summary>
-[Title("只抽取已绑定的专家", "Only bound experts are drawn")]
+[Title("只抽取已绑定的专家", "Draws limited to experts with a bound certificate")]
 [Visible(Visibility.Restricted)]
 public sealed record BindingRequired(DateTimeOffset From) : ExpertEvent
 {

@@ -17,7 +17,7 @@ public sealed record AgreeToShare(int Share) : ExpertCommand
 }
 
 /// <summary>The borrowing region accepted an offer to share experts (同意共享).</summary>
-[Title("同意专家共享", "Share of experts agreed")]
+[Title("同意专家共享", "Expert sharing agreed")]
 [Visible(Visibility.Restricted)]
 public sealed record ShareAgreed(int Share) : ExpertEvent
 {

@@ -19,7 +19,7 @@ public sealed record EndShare(int Share, string Reason) : ExpertCommand
 }
 
 /// <summary>An expert-sharing agreement was terminated (终止共享).</summary>
-[Title("终止专家共享", "Share of experts ended")]
+[Title("终止专家共享", "Expert sharing ended")]
 [Visible(Visibility.Restricted)]
 public sealed record ShareEnded(int Share, string Reason) : ExpertEvent
 {

@@ -21,7 +21,7 @@ public sealed record OfferShare(string To, ImmutableArray<string> Specialties, D
 
 /// <summary>The lending region offered to share its experts (提出共享).</summary>
 /// <param name="Share">The agreement's number within the pool, starting at 1.</param>
-[Title("提出专家共享", "Share of experts offered")]
+[Title("提出专家共享", "Expert sharing proposed")]
 [Visible(Visibility.Restricted)]
 public sealed record ShareOffered(int Share, string To, ImmutableArray<string> Specialties, DateTimeOffset From, DateTimeOffset Until) : ExpertEvent
 {

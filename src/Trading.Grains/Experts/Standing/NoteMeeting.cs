@@ -15,7 +15,7 @@ public sealed record NoteMeeting(ExpertNumber Number, HeldMeeting Meeting) : Exp
 }
 
 /// <summary>An expert's service on an evaluation committee was recorded (参加评审).</summary>
-[Title("记载参加评审", "Meeting noted")]
+[Title("记载参加评审", "Attendance at an evaluation recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record MeetingNoted(ExpertNumber Number, HeldMeeting Meeting) : ExpertEvent
 {

@@ -21,7 +21,7 @@ public sealed record NoteUnitTold(int Notice, string Unit, DateOnly Day) : Exper
         : new UnitTold(Notice, Unit, Day) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("已通报推荐单位", "Recommending unit told")]
+[Title("已通报推荐单位", "Recommending organisation notified")]
 [Visible(Visibility.Restricted)]
 public sealed record UnitTold(int Notice, string Unit, DateOnly Day) : ExpertEvent
 {

@@ -32,7 +32,7 @@ public sealed record UnfollowTender(TenderId Tender) : SubscriptionCommand
         : new TenderUnfollowed(Tender) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("取消关注", "Tender followed no more")]
+[Title("取消关注", "Tender unfollowed")]
 [Visible(Visibility.Restricted)]
 public sealed record TenderUnfollowed(TenderId Tender) : SubscriptionEvent
 {

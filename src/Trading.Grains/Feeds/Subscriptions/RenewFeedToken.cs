@@ -17,7 +17,7 @@ public sealed record RenewFeedToken(string Token) : SubscriptionCommand
         new FeedTokenRenewed(Token) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("生成订阅地址", "Feed addresses renewed")]
+[Title("生成订阅地址", "Feed URLs generated")]
 [Visible(Visibility.Restricted)]
 public sealed record FeedTokenRenewed([property: Private] string? Token) : SubscriptionEvent
 {
@@ -37,7 +37,7 @@ public sealed record RevokeFeedToken : SubscriptionCommand
         subscriptions.TokenOf(act.Actor) is null ? Nothing : new FeedTokenRevoked { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("停用订阅地址", "Feed addresses ended")]
+[Title("停用订阅地址", "Feed URLs revoked")]
 [Visible(Visibility.Restricted)]
 public sealed record FeedTokenRevoked : SubscriptionEvent
 {

@@ -49,7 +49,7 @@ public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : Framew
 /// ends.
 /// </summary>
 /// <param name="Until">The round's end time, including any extension that this offer caused.</param>
-[Title("二次竞价报价", "Offer in a second round")]
+[Title("二次竞价报价", "Second-round offer made")]
 public sealed record RoundOfferMade(int Number, Money Price, DateTimeOffset Until, SignedTerms Signed) : CallOffEvent(Number)
 {
     internal override CallOff? Change(CallOff? callOff) =>

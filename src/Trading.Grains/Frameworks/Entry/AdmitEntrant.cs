@@ -24,7 +24,7 @@ public sealed record AdmitEntrant(PartyId Supplier, SignedTerms Signed) : Framew
 public sealed record EntryAsked(DateTimeOffset At, Actor By, SignedTerms Signed);
 
 /// <summary>A supplier was admitted (入围公告). Holds the agreement with both signatures.</summary>
-[Title("签订框架协议并公告入围", "Entrant admitted")]
+[Title("签订框架协议并公告入围", "Supplier admitted to a framework agreement")]
 public sealed record EntrantAdmitted(Agreement Agreement, EntryAsked Asked, SignedTerms Signed) : FrameworkEvent
 {
     internal override Framework Evolve(Framework framework) => framework.With(Agreement.Supplier, one => one with { Applied = null, Admitted = this, Filed = null, Gone = null });

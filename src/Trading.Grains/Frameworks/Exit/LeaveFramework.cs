@@ -25,7 +25,7 @@ public sealed record LeaveFramework(string Reason) : FrameworkCommand
 /// 申请退出: a supplier asked to leave a framework agreement of the closed type, which it may leave only with the
 /// organiser's consent.
 /// </summary>
-[Title("申请退出框架协议", "Entrant asked to leave")]
+[Title("申请退出框架协议", "Request to leave a framework agreement submitted")]
 public sealed record ExitAsked(string Reason) : FrameworkEvent
 {
     internal override Framework Evolve(Framework framework) => framework.With(By.Party, one => one with { Leaving = this, Kept = null });

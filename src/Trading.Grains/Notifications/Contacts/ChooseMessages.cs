@@ -15,7 +15,7 @@ public sealed record ChooseMessages(NotificationPreferences Choice) : ContactCom
         : new MessagesChosen(Choice) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("选择通知方式", "Messages chosen")]
+[Title("选择通知方式", "Notification preferences changed")]
 [Visible(Visibility.Restricted)]
 public sealed record MessagesChosen(NotificationPreferences Choice) : ContactEvent
 {

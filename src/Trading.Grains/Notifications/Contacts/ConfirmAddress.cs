@@ -28,7 +28,7 @@ public sealed record AddressConfirmed(MessageChannel Channel) : ContactEvent
     internal override UserContactSettings Evolve(UserContactSettings contacts) => contacts.Change(Channel, address => address with { IsConfirmed = true });
 }
 
-[Title("接收地址的验证码不对", "Wrong code for an address")]
+[Title("接收地址的验证码不对", "Wrong verification code entered for an address")]
 [Visible(Visibility.Restricted)]
 public sealed record AddressCodeMissed(MessageChannel Channel) : ContactEvent
 {

@@ -46,7 +46,7 @@ public sealed record KeepAnswer(StoredModelAnswer Answer) : AssistCommand
         : new ModelAnswerKept(Answer) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("留存机器答复", "Answer of a model kept")]
+[Title("留存机器答复", "Language model response stored")]
 [Visible(Visibility.Restricted)]
 public sealed record ModelAnswerKept(StoredModelAnswer Answer) : AssistEvent
 {

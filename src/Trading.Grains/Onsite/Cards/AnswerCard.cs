@@ -54,7 +54,7 @@ public sealed record CorrectCard(Wording Fact) : CardCommand
         : act.Does(new CardCorrected(Fact), card.Pushes.IsEmpty ? null : AlertRules.Push(card));
 }
 
-[Title("已改正", "Card corrected")]
+[Title("已改正", "Alert resolved by a correction")]
 [Visible(Visibility.Restricted)]
 public sealed record CardCorrected(Wording Fact) : CardEvent
 {
@@ -74,7 +74,7 @@ public sealed record TakeCardToPool : CardCommand
     internal override Decision<CardEvent> Decide(Card card, CardAct act) => act.Does(new CardTakenToPool());
 }
 
-[Title("专家库组建单位已收悉", "Reminder taken by the pool's keeper")]
+[Title("专家库组建单位已收悉", "Reminder acknowledged by the expert pool's owner")]
 [Visible(Visibility.Restricted)]
 public sealed record CardTakenToPool : CardEvent
 {
@@ -127,7 +127,7 @@ public sealed record RespondToCard(AuthorityWord Word, bool IsOrdered = false) :
         : act.Does(new AuthorityResponded(Word.Response, Word.Text), Word.Response == CardResponse.Refused ? new CardDecided(CardOutcome.Refused, Word.Text!) : null);
 }
 
-[Title("监督部门反馈", "Card answered by the authority")]
+[Title("监督部门反馈", "Alert answered by the authority")]
 [Visible(Visibility.Restricted)]
 public sealed record AuthorityResponded(CardResponse Response, string? Text) : CardEvent
 {

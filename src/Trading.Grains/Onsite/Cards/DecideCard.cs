@@ -27,7 +27,7 @@ public sealed record DecideCard(CardOutcome Outcome, string Reason) : CardComman
         : act.Does(new CardDecided(Outcome, Reason));
 }
 
-[Title("办结", "Card concluded")]
+[Title("办结", "Alert closed")]
 [Visible(Visibility.Restricted)]
 public sealed record CardDecided(CardOutcome Outcome, string Reason) : CardEvent
 {

@@ -108,7 +108,7 @@ public sealed record SeatedMember(PartyId Party, Digest? Person);
 /// </param>
 /// <param name="SeenAt">When staff observed the conduct; null if an automatic rule raised the alert.</param>
 /// <param name="Recording">The room or seat whose recording shows the conduct at <c>SeenAt</c>, if any.</param>
-[Title("发现异常行为或线索", "Card raised")]
+[Title("发现异常行为或线索", "Alert raised")]
 [Visible(Visibility.Restricted)]
 public sealed record CardRaised(CardFinding Finding, CardRow Row, CardMatter Matter, DateTimeOffset? SeenAt, string? Recording) : CardEvent
 {
@@ -127,7 +127,7 @@ public sealed record UnsealCard : CardCommand
 /// A hidden alert was made visible, because its lot was opened or failed. For a suspected violation, the ten working
 /// days for reporting it start at this event.
 /// </summary>
-[Title("开标后启封", "Card unsealed")]
+[Title("开标后启封", "Alert unsealed after the opening")]
 [Visible(Visibility.Restricted)]
 public sealed record CardUnsealed : CardEvent
 {

@@ -28,7 +28,7 @@ public sealed record SendClueUnchecked : CardCommand
 /// <param name="IsUnchecked">
 /// Whether the suspected violation was reported without being verified by the centre (未核查).
 /// </param>
-[Title("报告违法线索", "Clue reported")]
+[Title("报告违法线索", "Suspected violation reported")]
 [Visible(Visibility.Restricted)]
 public sealed record ClueReported(bool IsUnchecked, string? Text) : CardEvent
 {
@@ -53,7 +53,7 @@ public sealed record ProposeStop(string Reason) : CardCommand
 /// The reason for the proposal. Null if the alert was marked as serious when raised, in which case the finding itself
 /// is the reason.
 /// </param>
-[Title("建议暂停招标投标活动", "Stop proposed")]
+[Title("建议暂停招标投标活动", "Suspension proposed")]
 [Visible(Visibility.Restricted)]
 public sealed record StopProposed(string? Reason) : CardEvent
 {
@@ -80,7 +80,7 @@ public sealed record DismissCard(string Reason) : CardCommand
         : act.Does(card is { Row.Kind: CardKind.Clue, Doubted: null } ? new ClueDoubted(Reason) : new CardDecided(CardOutcome.Unfounded, Reason));
 }
 
-[Title("第一人认为不成立", "Clue found unfounded by a first person")]
+[Title("第一人认为不成立", "Suspected violation dismissed by the first reviewer")]
 [Visible(Visibility.Restricted)]
 public sealed record ClueDoubted(string Reason) : CardEvent
 {

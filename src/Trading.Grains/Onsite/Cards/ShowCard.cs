@@ -15,7 +15,7 @@ public sealed record ConfirmCard : CardCommand
     internal override Decision<CardEvent> Decide(Card card, CardAct act) => act.Does([new CardConfirmed(), .. AlertRules.EventsOnRelease(card with { IsProposed = false })]);
 }
 
-[Title("见证人员查看属实", "Card confirmed by attestation")]
+[Title("见证人员查看属实", "Alert confirmed by attestation staff")]
 [Visible(Visibility.Restricted)]
 public sealed record CardConfirmed : CardEvent
 {
@@ -30,7 +30,7 @@ public sealed record ShowCard : CardCommand
         card is { Row.Kind: CardKind.Hint, ShownAt: null, IsProposed: false, IsSealed: false } ? act.Does(new CardShown()) : Nothing;
 }
 
-[Title("已提醒或提示", "Card shown")]
+[Title("已提醒或提示", "Alert shown")]
 [Visible(Visibility.Restricted)]
 public sealed record CardShown : CardEvent
 {
@@ -50,7 +50,7 @@ public sealed record LookAtCard(Actor Viewer) : CardCommand
         : (act with { By = Viewer }).Does(new CardLookedAt());
 }
 
-[Title("查看", "Card looked at")]
+[Title("查看", "Alert viewed")]
 [Visible(Visibility.Restricted)]
 public sealed record CardLookedAt : CardEvent
 {
@@ -67,7 +67,7 @@ public sealed record CardLookedAt : CardEvent
 /// <param name="Receiver">
 /// The outbox for the authority's own system, or null if it has none (see <see cref="CardMatter.Receiver"/>).
 /// </param>
-[Title("推送行政监督部门", "Card pushed to the authority")]
+[Title("推送行政监督部门", "Alert sent to the authority")]
 [Visible(Visibility.Restricted)]
 public sealed record CardPushed(int Number, string? Receiver) : CardEvent
 {
@@ -82,7 +82,7 @@ public sealed record KeepPushReceipt(PushReceipt Receipt) : CardCommand
         card.Pushes.Any(push => push.Number == Receipt.Version && push.ReceivedAt is null) ? act.Does(new PushReceived(Receipt)) : Nothing;
 }
 
-[Title("监督部门系统已签收", "Push received by the authority's system")]
+[Title("监督部门系统已签收", "Alert received by the authority's system")]
 [Visible(Visibility.Restricted)]
 public sealed record PushReceived(PushReceipt Receipt) : CardEvent
 {

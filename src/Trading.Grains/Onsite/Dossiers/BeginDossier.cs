@@ -38,7 +38,7 @@ public sealed record BeginDossier(LotId Lot, string Name, DateOnly Ended, Dossie
         : new DossierBegun(Lot, Name, Ended, Matter) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("开始立卷", "Dossier begun")]
+[Title("开始立卷", "Dossier started")]
 [Visible(Visibility.Restricted)]
 public sealed record DossierBegun(LotId Lot, string Name, DateOnly Ended, DossierMatter Matter) : DossierEvent(Lot)
 {

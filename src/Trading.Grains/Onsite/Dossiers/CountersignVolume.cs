@@ -24,7 +24,7 @@ public sealed record CountersignVolume(LotId Lot, int Number, SignedText Stateme
     }
 }
 
-[Title("会签卷宗", "Volume countersigned")]
+[Title("会签卷宗", "Dossier volume countersigned")]
 [Visible(Visibility.Restricted)]
 public sealed record VolumeCountersigned(LotId Lot, int Number, RecordSignature Signature, string Certificate) : DossierEvent(Lot)
 {

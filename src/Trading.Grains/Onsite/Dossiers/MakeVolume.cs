@@ -26,7 +26,7 @@ public sealed record MakeVolume(LotId Lot, int Number, DossierStock Stock, Volum
         : DossierRefusal.NothingToFile;
 }
 
-[Title("形成卷宗", "Volume of the dossier made")]
+[Title("形成卷宗", "Dossier volume created")]
 [Visible(Visibility.Restricted)]
 public sealed record VolumeMade(LotId Lot, int Number, DossierStock Stock, VolumeContent Content, [property: Private] Digest? Key = null) : DossierEvent(Lot)
 {
@@ -35,7 +35,7 @@ public sealed record VolumeMade(LotId Lot, int Number, DossierStock Stock, Volum
 }
 
 /// <summary>The tender changed, but nothing needed adding to this lot's dossier.</summary>
-[Title("核对卷宗，无需补充", "Dossier compared, nothing to add")]
+[Title("核对卷宗，无需补充", "Dossier checked and found complete")]
 [Visible(Visibility.Restricted)]
 public sealed record DossierReviewed(LotId Lot, DossierStock Stock) : DossierEvent(Lot)
 {

@@ -19,7 +19,7 @@ public sealed record RemindOfDossier(LotId Lot) : DossierCommand(Lot)
 
 /// <summary>Attestation staff were reminded to compile a lot's dossier.</summary>
 /// <param name="Day">The day for which the reminder was scheduled, in days after the lot ended.</param>
-[Title("立卷提醒", "Reminded of the dossier")]
+[Title("立卷提醒", "Dossier reminder sent")]
 [Visible(Visibility.Restricted)]
 public sealed record DossierReminded(LotId Lot, int Day) : DossierEvent(Lot)
 {

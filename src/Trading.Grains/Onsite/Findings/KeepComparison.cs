@@ -37,7 +37,7 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
     private static bool IsValidLine(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= RegistryComparison.LineCharacters && !text.Any(char.IsControl);
 }
 
-[Title("留存比对记录", "Comparison with a registry kept")]
+[Title("留存比对记录", "Registry comparison stored")]
 [Visible(Visibility.Restricted)]
 public sealed record ComparisonKept(RegistryComparison Comparison) : FindingEvent, IReferencesDocuments
 {

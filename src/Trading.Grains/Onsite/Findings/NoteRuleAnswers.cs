@@ -31,7 +31,7 @@ public sealed record NoteRuleAnswers(int Revision, ImmutableArray<FindingRuleRes
 /// <param name="Answers">
 /// The results that changed. Each lists only the findings (hits) that were not recorded before.
 /// </param>
-[Title("记录自动核查结果", "Rules answered")]
+[Title("记录自动核查结果", "Automatic check results recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record RulesAnswered(int Revision, ImmutableArray<FindingRuleResult> Answers, ImmutableArray<Digest> Read) : FindingEvent
 {

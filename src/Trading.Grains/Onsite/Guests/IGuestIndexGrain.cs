@@ -111,7 +111,7 @@ public sealed record NoteGuestDay(DateOnly Day, TenderId? Tender) : GuestIndexCo
         : new GuestDayNoted(Day, Tender) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("异地评标的日期", "Day with a booking between centres")]
+[Title("异地评标的日期", "Cross-centre evaluation date recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record GuestDayNoted(DateOnly Day, TenderId? Tender) : RemoteBookingIndexEvent
 {

@@ -99,7 +99,7 @@ public sealed record NoteGuestReceipt(RemoteBookingId Stay, Digest Record, strin
         ? new GuestReceiptNoted(Stay, Record, Refused) { At = act.ReceivedAt, By = act.Actor } : Nothing;
 }
 
-[Title("往来记录已送达", "Record answered by the other centre")]
+[Title("往来记录已送达", "Record acknowledged by the other centre")]
 [Visible(Visibility.Restricted)]
 public sealed record GuestReceiptNoted(RemoteBookingId Stay, Digest Record, string? Refused) : RemoteBookingEvent
 {

@@ -59,7 +59,7 @@ public sealed record KeepPaper(PaperEntry Paper, string? Project, string Extensi
 /// <summary>A lot of a tender registered on this platform, and whether its bids have been opened.</summary>
 public sealed record PaperLot(LotId Id, bool IsOpened);
 
-[Title("保存招标投标资料", "Paper kept")]
+[Title("保存招标投标资料", "Tender material stored")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperKept(int Number, PaperEntry Paper, string Extension, string Project, CentreId? Centre) : DocumentFilingEvent, IReferencesDocuments
 {

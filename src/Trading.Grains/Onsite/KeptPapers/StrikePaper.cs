@@ -17,7 +17,7 @@ public sealed record StrikePaper(int Number, string Reason) : KeptPaperCommand
         : new PaperStruck(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("标记误存的资料", "Paper marked as kept by mistake")]
+[Title("标记误存的资料", "Tender material marked as stored by mistake")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperStruck(int Number, string Reason) : DocumentFilingEvent
 {

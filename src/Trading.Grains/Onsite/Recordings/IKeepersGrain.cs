@@ -89,7 +89,7 @@ public sealed record AppointKeepers(RecordingKeyShareHolders Keepers) : KeepingC
         : new RecordingKeepersAppointed(Keepers) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("指定录音录像保管人", "Keepers of recordings appointed")]
+[Title("指定录音录像保管人", "Key-share holders for recordings appointed")]
 [Visible(Visibility.Restricted)]
 public sealed record RecordingKeepersAppointed(RecordingKeyShareHolders Keepers) : RecordingCustodyEvent
 {

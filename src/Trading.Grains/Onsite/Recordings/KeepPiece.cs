@@ -36,14 +36,14 @@ public sealed record KeepPiece(CentreId? Centre, RecordingSource Source, int Boo
     }
 }
 
-[Title("开始一段录音录像", "Take of a recording begun")]
+[Title("开始一段录音录像", "Recording started")]
 [Visible(Visibility.Restricted)]
 public sealed record TakeBegun(CentreId? Centre, RecordingKeyEnvelopes Key) : RecordingEvent
 {
     internal override TenderRecordings Evolve(TenderRecordings state) => state with { Centre = Centre, Takes = state.Takes.SetItem(Key.Take, Key) };
 }
 
-[Title("登记录音录像片段", "Piece of a recording kept")]
+[Title("登记录音录像片段", "Recording segment stored")]
 [Visible(Visibility.Restricted)]
 public sealed record PieceKept(RecordingSource Source, int Booking, KeptPiece Kept) : RecordingEvent
 {
@@ -70,7 +70,7 @@ public sealed record PublishRecordingRoot(ImmutableArray<BookedRecordingPeriod> 
         : new RecordingRootPublished(sum) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("公布录音录像摘要", "Root of recordings published")]
+[Title("公布录音录像摘要", "Digest of recordings published")]
 public sealed record RecordingRootPublished(RecordingSum Sum) : RecordingEvent
 {
     internal override TenderRecordings Evolve(TenderRecordings state) => state with { Published = new PublishedRoot(Sum, At) };

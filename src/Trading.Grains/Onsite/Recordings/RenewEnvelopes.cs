@@ -57,7 +57,7 @@ public sealed record OfferShares(string Shares) : RecordingKeeperCommand
         : new SharesOffered(new KeyShareHandover(step.Keys, Keepers.Keys, step.To, Shares)) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("为换封交出份额", "Shares handed over for new envelopes")]
+[Title("为换封交出份额", "Key shares submitted for re-encryption")]
 [Visible(Visibility.Restricted)]
 public sealed record SharesOffered(KeyShareHandover Offer) : RecordingEvent
 {
@@ -88,7 +88,7 @@ public sealed record TakeEnvelope(string Take, string Envelope);
 
 /// <summary>Encrypted key shares for the existing recordings were created for a newly appointed key holder.</summary>
 /// <param name="Keeper">The new holder's number.</param>
-[Title("为新保管人换封", "Envelopes made for a new keeper")]
+[Title("为新保管人换封", "Key shares re-encrypted for a new holder")]
 [Visible(Visibility.Restricted)]
 public sealed record EnvelopesRenewed(KeeperKeys Was, KeeperKeys Keys, int Keeper, ImmutableArray<TakeEnvelope> Envelopes) : RecordingEvent
 {

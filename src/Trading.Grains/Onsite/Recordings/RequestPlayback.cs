@@ -77,7 +77,7 @@ public sealed record PlayPiece(int Number, Digest Piece) : RecordingKeeperComman
         : new PiecePlayed(Number, Piece) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("查看录音录像片段", "Piece of a recording played")]
+[Title("查看录音录像片段", "Recording segment played")]
 [Visible(Visibility.Restricted)]
 public sealed record PiecePlayed(int Number, Digest Piece) : RecordingEvent
 {

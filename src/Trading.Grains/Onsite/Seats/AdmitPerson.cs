@@ -87,7 +87,7 @@ public sealed record LockDevice(int Number, string Locker) : DoorCommand
         : new DeviceLocked(Number, Locker) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("寄存通讯设备", "Telephone handed in")]
+[Title("寄存通讯设备", "Phone deposited")]
 [Visible(Visibility.Restricted)]
 public sealed record DeviceLocked(int Number, string Locker) : DoorEvent
 {

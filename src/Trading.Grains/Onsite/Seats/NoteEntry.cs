@@ -36,7 +36,7 @@ public sealed record NoteEntry(AreaEntry Entry, SeatBooking? Booking, PartyId? A
 /// <param name="IsAgency">
 /// Whether the visitor represents the tender's agency, which needs permission (发改委令第43号 第三十四条).
 /// </param>
-[Title("登记进入评标区", "Entry into the evaluation area noted")]
+[Title("登记进入评标区", "Entry into the evaluation area recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record EntryNoted(AreaEntry Entry, TenderId? Tender, LotId? Lot, bool IsAgency) : DoorEvent
 {

@@ -37,14 +37,14 @@ public sealed record NotePresence(int Number, SeatSign Sign, DateTimeOffset Sinc
     private DateTimeOffset AbsenceStart(SeatCheckIn checkIn) => Since > checkIn.At ? Since : checkIn.At;
 }
 
-[Title("工位五分钟无人", "A seat showed nobody")]
+[Title("工位五分钟无人", "Seat unattended for five minutes")]
 [Visible(Visibility.Restricted)]
 public sealed record PresenceLost(int Number, DateTimeOffset Since, SeatSign Cause) : DoorEvent
 {
     internal override DoorDay Evolve(DoorDay door) => door.With(Number, one => one with { Losses = one.Losses.Add(new SeatLoss(Since, Cause)) });
 }
 
-[Title("工位恢复画面", "A seat shows somebody again")]
+[Title("工位恢复画面", "Seat attended again")]
 [Visible(Visibility.Restricted)]
 public sealed record PresenceRegained(int Number) : DoorEvent
 {
@@ -69,7 +69,7 @@ public sealed record InspectSeat(int Number, SeatFinding Finding, string? Note =
         : new SeatInspected(Number, Finding, Note) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("查看工位", "Seat looked at")]
+[Title("查看工位", "Seat viewed")]
 [Visible(Visibility.Restricted)]
 public sealed record SeatInspected(int Number, SeatFinding Finding, string? Note) : DoorEvent
 {

@@ -44,7 +44,7 @@ public sealed record AskReplacement(Role Office, string Reason, Digest? Former =
 /// <param name="Until">The request's expiry time, exclusive.</param>
 /// <param name="Former">The certificate to revoke.</param>
 /// <param name="Successor">The new holder.</param>
-[Title("申请更换管理员", "Change of administrator asked for")]
+[Title("申请更换管理员", "Change of administrator requested")]
 [Visible(Visibility.Restricted)]
 public sealed record ReplacementAsked(
     int Number, Role Office, string Reason, DateTimeOffset Until, Digest? Former = null, Digest? Successor = null) : PartyEvent

@@ -31,7 +31,7 @@ public sealed record EnterPaper(PaperKind Kind, Digest File, PaperWords Words, D
 }
 
 /// <summary>A credential was added. Its details may name a person and are erasable.</summary>
-[Title("录入企业资料", "Company's paper entered")]
+[Title("录入企业资料", "Company credential added")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperEntered(int Number, PaperKind Kind, Digest File, long Size, DateOnly? Until) : CredentialEvent, IReferencesDocuments
 {

@@ -16,7 +16,7 @@ public sealed record RemovePaper(int Number) : PaperCommand
         : new PaperRemoved(Number) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("删除企业资料", "Company's paper removed")]
+[Title("删除企业资料", "Company credential removed")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperRemoved(int Number) : CredentialEvent
 {

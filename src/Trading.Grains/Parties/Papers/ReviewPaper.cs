@@ -17,7 +17,7 @@ public sealed record ReviewPaper(int Number, bool IsConfirmed, string? Reason = 
         : new PaperReviewed(Number, IsConfirmed, IsConfirmed ? null : Reason) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("核验企业资料", "Company's paper reviewed")]
+[Title("核验企业资料", "Company credential reviewed")]
 [Visible(Visibility.Restricted)]
 public sealed record PaperReviewed(int Number, bool IsConfirmed, string? Reason = null) : CredentialEvent
 {

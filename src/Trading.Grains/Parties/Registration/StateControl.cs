@@ -28,7 +28,7 @@ public sealed record StateControl(ImmutableArray<PartyId> Controllers, string He
 /// A company declared which parties control it and which person heads it. The controlling parties are public, as in the
 /// company registry. The person's name is personal data that can be erased.
 /// </summary>
-[Title("申报控股、管理关系", "Control stated")]
+[Title("申报控股、管理关系", "Controlling companies declared")]
 public sealed record ControlStated(ImmutableArray<PartyId> Controllers, [property: Private] string? Head = null) : PartyEvent
 {
     internal override Party Evolve(Party party) => party with { Controllers = Controllers };

@@ -52,7 +52,7 @@ public sealed record AskSuccession(SignedText Statement, string Certificate, Tru
 /// <param name="Number">The request's sequence number, starting at 1.</param>
 /// <param name="IsSitting">Whether the person is on an active committee.</param>
 /// <param name="Until">The request's expiry time, exclusive.</param>
-[Title("申请密钥接替", "New key asked for")]
+[Title("申请密钥接替", "Key replacement requested")]
 [Visible(Visibility.Restricted)]
 public sealed record SuccessionAsked(
     int Number, Digest Former, TakenCertificate Certificate, SignedText Statement, ImmutableArray<Digest> Issuers, DateTimeOffset Until,

@@ -73,7 +73,7 @@ public sealed record ConfirmSuccession(int Number, RecordSignature Signature, st
 /// <summary>An officer confirmed a key succession request (确认密钥接替).</summary>
 /// <param name="Signature">The signature on the request's statement.</param>
 /// <param name="Certificate">The confirming officer's certificate, in PEM format.</param>
-[Title("确认密钥接替", "New key confirmed")]
+[Title("确认密钥接替", "Key replacement confirmed")]
 [Visible(Visibility.Restricted)]
 public sealed record SuccessionConfirmed(int Number, RecordSignature Signature, string Certificate) : PartyEvent
 {

@@ -12,7 +12,7 @@ namespace Trading.Grains.Parties;
 /// officers who verified the person.
 /// </param>
 /// <param name="Offices">The confirming officers' certificates, PEM; null if the old key signed.</param>
-[Title("密钥接替", "New key succeeded")]
+[Title("密钥接替", "Key replaced")]
 public sealed record KeySucceeded(
     Digest Former, Digest Successor, SignedText Statement, ImmutableArray<string>? Offices = null) : PartyEvent
 {

@@ -6,7 +6,7 @@ namespace Trading.Grains.Parties;
 /// <summary>
 /// A key succession request ended: all required officers confirmed it, or it was rejected with a reason.
 /// </summary>
-[Title("密钥接替申请办结", "Request for a new key ended")]
+[Title("密钥接替申请办结", "Key replacement request closed")]
 [Visible(Visibility.Restricted)]
 public sealed record SuccessionEnded(int Number, string? Reason = null) : PartyEvent
 {

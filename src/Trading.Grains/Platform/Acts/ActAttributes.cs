@@ -62,11 +62,19 @@ public abstract class StagesAttribute<TStage>(params TStage[] stages) : StagesAt
     public sealed override ImmutableArray<string> Names => [.. Stages.Select(stage => JsonNamingPolicy.SnakeCaseLower.ConvertName(stage.ToString()))];
 }
 
-/// <summary>Declares an event's title, for display and text search.</summary>
+/// <summary>
+/// Declares an event's title, for display and text search. When you change a Chinese title, keep the released one in
+/// <see cref="InDossier"/>.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class TitleAttribute(string chinese, string english) : Attribute
 {
     public string Chinese { get; } = chinese;
 
     public string English { get; } = english;
+
+    /// <summary>
+    /// The Chinese title in dossiers. It never changes, because a filed document is recognised by its digest.
+    /// </summary>
+    public string InDossier { get; set; } = chinese;
 }

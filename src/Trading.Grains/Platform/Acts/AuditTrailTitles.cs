@@ -7,6 +7,12 @@ namespace Trading.Grains.Acts;
 /// <summary>Titles by event or command type, for display and text search.</summary>
 public static class AuditTrailTitles
 {
+    private static readonly FrozenDictionary<string, TitleAttribute> Declared = (
+        from type in typeof(AuditTrailTitles).Assembly.GetTypes()
+        let title = type.GetCustomAttribute<TitleAttribute>()
+        where title is not null
+        select KeyValuePair.Create(GrainJson.NameOf(type), title)).ToFrozenDictionary(StringComparer.Ordinal);
+
     private static readonly FrozenDictionary<string, (string Chinese, string English)> Titles =
         new Dictionary<string, (string, string)>
         {
@@ -16,45 +22,45 @@ public static class AuditTrailTitles
             ["pool_frozen"] = ("冻结备选名单", "Pool frozen"),
             ["party_committed"] = ("抽取承诺", "Draw committed"),
             ["record_fixed"] = ("抽取记录锁定", "Draw record fixed"),
-            ["envelope_handed_in"] = ("递交抽取信封", "Draw envelope handed in"),
+            ["envelope_handed_in"] = ("递交抽取信封", "Draw envelope submitted"),
             ["share_opened"] = ("恢复抽取揭示", "Draw share opened"),
             ["secret_revealed"] = ("抽取揭示", "Draw revealed"),
-            ["rounds_voided"] = ("抽取作废", "Draw void"),
-            ["places_drawn"] = ("抽出序号", "Places drawn"),
+            ["rounds_voided"] = ("抽取作废", "Draw voided"),
+            ["places_drawn"] = ("抽出序号", "Positions drawn"),
             ["names_sealed"] = ("密封名单", "Names sealed"),
-            ["places_passed_over"] = ("同一单位只取一人", "Places passed over"),
+            ["places_passed_over"] = ("同一单位只取一人", "Positions skipped for a shared employer"),
             ["contacts_sealed"] = ("密封通知名单", "Contacts sealed"),
-            ["seat_told"] = ("已通知专家", "Expert told"),
+            ["seat_told"] = ("已通知专家", "Expert notified"),
             ["seat_answered"] = ("专家应答", "Expert answered"),
             ["sheet_printed"] = ("密封打印", "Sheet printed"),
-            ["reprint_asked"] = ("提出加印", "Further copy asked for"),
-            ["half_released"] = ("启封一半", "Half released"),
+            ["reprint_asked"] = ("提出加印", "Reprint requested"),
+            ["half_released"] = ("启封一半", "Key share released"),
             ["names_unsealed"] = ("启封名单", "Names unsealed"),
             ["letter_sealed"] = ("密封专家函", "Letter sealed"),
-            ["letter_half_sent"] = ("密封打印：交出一半", "Half sent to the printer"),
-            ["letter_noted"] = ("记录密封函", "Letter noted"),
-            ["seat_tried"] = ("无人接听", "Call not taken"),
-            ["answer_undone"] = ("撤销应答记录", "Answer taken back"),
+            ["letter_half_sent"] = ("密封打印：交出一半", "Key share sent to the printer"),
+            ["letter_noted"] = ("记录密封函", "Sealed letter recorded"),
+            ["seat_tried"] = ("无人接听", "Call not answered"),
+            ["answer_undone"] = ("撤销应答记录", "Recorded answer undone"),
             ["seat_reminded"] = ("已提醒专家", "Expert reminded"),
             ["expert_checked_in"] = ("专家签到", "Expert checked in"),
-            ["party_joined"] = ("参加抽取", "Takes part in the draw"),
-            ["appointment_asked"] = ("提出直接确定专家", "Appointment of experts asked for"),
+            ["party_joined"] = ("参加抽取", "Party joined the draw"),
+            ["appointment_asked"] = ("提出直接确定专家", "Appointment of experts requested"),
             ["appointment_agreed"] = ("会签直接确定专家", "Appointment of experts countersigned"),
             ["appointment_refused"] = ("不同意直接确定专家", "Appointment of experts refused"),
-            ["cancellation_asked"] = ("提出取消评审", "Meeting to be called off"),
-            ["seat_dismissed"] = ("已告知专家取消", "Expert told not to come"),
-            ["draw_held"] = ("抽取暂停", "Draw stopped with its tender"),
-            ["draw_resumed"] = ("抽取恢复", "Draw goes on"),
-            ["meeting_moved"] = ("另定评审时间", "Evaluation at another time"),
-            ["selection_held"] = ("选取暂停", "Selection stopped with its tender"),
-            ["selection_resumed"] = ("选取恢复", "Selection goes on"),
+            ["cancellation_asked"] = ("提出取消评审", "Cancellation of the evaluation requested"),
+            ["seat_dismissed"] = ("已告知专家取消", "Expert notified of the cancellation"),
+            ["draw_held"] = ("抽取暂停", "Draw suspended with its tender"),
+            ["draw_resumed"] = ("抽取恢复", "Draw resumed"),
+            ["meeting_moved"] = ("另定评审时间", "Evaluation rescheduled"),
+            ["selection_held"] = ("选取暂停", "Selection suspended with its tender"),
+            ["selection_resumed"] = ("选取恢复", "Selection resumed"),
             ["draw_ended"] = ("抽取终止", "Draw ended"),
             ["selection_published"] = ("发布选取公告", "Selection published"),
             ["selection_approved"] = ("审核选取公告", "Selection approved"),
             ["agency_entered"] = ("机构报名", "Agency entered"),
-            ["agency_left"] = ("撤回报名", "Agency left"),
+            ["agency_left"] = ("撤回报名", "Agency withdrew its entry"),
             ["entries_closed"] = ("报名截止", "Entries closed"),
-            ["round_taken"] = ("选取抽取步骤", "Round taken"),
+            ["round_taken"] = ("选取抽取步骤", "Draw step recorded"),
             ["agencies_drawn"] = ("抽出机构", "Agencies drawn"),
             ["agencies_listed"] = ("形成入围名单", "Agencies listed"),
             ["quotes_released"] = ("启封报价", "Quotes released"),
@@ -71,25 +77,25 @@ public static class AuditTrailTitles
             ["selection_failed"] = ("选取未成交", "Selection failed"),
 
             // Trusted timestamps (时间戳)
-            ["checkpoint_stamped"] = ("日志加盖时间戳", "Log stamped by a time stamping service"),
-            ["stamp_renewed"] = ("续盖时间戳", "Time stamp renewed"),
-            ["stamps_missed"] = ("时间戳服务无应答", "No time stamping service answers"),
+            ["checkpoint_stamped"] = ("日志加盖时间戳", "Log timestamped"),
+            ["stamp_renewed"] = ("续盖时间戳", "Timestamp renewed"),
+            ["stamps_missed"] = ("时间戳服务无应答", "Timestamping services unavailable"),
 
             // Certificate revocation lists (吊销列表)
-            ["revocation_list_taken"] = ("取得证书吊销列表", "List of revoked certificates taken"),
-            ["revocation_list_missed"] = ("未取得证书吊销列表", "No list of revoked certificates"),
+            ["revocation_list_taken"] = ("取得证书吊销列表", "Certificate revocation list downloaded"),
+            ["revocation_list_missed"] = ("未取得证书吊销列表", "Certificate revocation list unavailable"),
 
             // System administration (系统)
-            ["holidays_entered"] = ("录入放假安排", "Notice of holidays entered"),
-            ["holidays_confirmed"] = ("放假安排经复核生效", "Notice of holidays confirmed"),
-            ["holidays_returned"] = ("退回放假安排", "Notice of holidays returned"),
-            ["notice_put_up"] = ("发布系统公告", "System notice put up"),
-            ["notice_taken_down"] = ("撤下系统公告", "System notice taken down"),
+            ["holidays_entered"] = ("录入放假安排", "Holiday notice entered"),
+            ["holidays_confirmed"] = ("放假安排经复核生效", "Holiday notice confirmed"),
+            ["holidays_returned"] = ("退回放假安排", "Holiday notice returned"),
+            ["notice_put_up"] = ("发布系统公告", "System notice published"),
+            ["notice_taken_down"] = ("撤下系统公告", "System notice removed"),
             ["contact_changed"] = ("更改联系方式", "Contact changed"),
 
             // Refused commands (拒绝)
-            ["act_refused"] = ("操作被拒绝", "Act refused"),
-            ["acts_refused"] = ("多次操作被拒绝", "Acts refused, counted"),
+            ["act_refused"] = ("操作被拒绝", "Command refused"),
+            ["acts_refused"] = ("多次操作被拒绝", "Repeated refusals counted"),
 
             // Logins and access control
             ["logged_in"] = ("登录", "Logged in"),
@@ -99,10 +105,10 @@ public static class AuditTrailTitles
             ["second_factor_used"] = ("验证动态口令", "One-time code accepted"),
             ["access_denied"] = ("访问被拒绝", "Access denied"),
             ["content_viewed"] = ("查阅受限内容", "Restricted content viewed"),
-            ["step_up_signed"] = ("签署办理确认书", "Final act confirmed by signature"),
+            ["step_up_signed"] = ("签署办理确认书", "Irreversible command confirmed by signature"),
             ["journal_checked"] = ("核验日志链", "Journal checked"),
-            ["access_counted"] = ("频繁访问计数", "Fast accesses, counted"),
-        }.Concat(ReadAttributeTitles()).ToFrozenDictionary(StringComparer.Ordinal);
+            ["access_counted"] = ("频繁访问计数", "Frequent accesses counted"),
+        }.Concat(Declared.Select(one => KeyValuePair.Create(one.Key, (one.Value.Chinese, one.Value.English)))).ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>All types that have a title, in ordinal order.</summary>
     public static IEnumerable<string> Types => Titles.Keys.Order(StringComparer.Ordinal);
@@ -110,10 +116,6 @@ public static class AuditTrailTitles
     /// <summary>Returns a type's titles, or the type name itself if it is unknown.</summary>
     public static (string Chinese, string English) Of(string type) => Titles.GetValueOrDefault(type, (type, type));
 
-    /// <summary>Returns the titles that event classes declare with an attribute.</summary>
-    private static IEnumerable<KeyValuePair<string, (string Chinese, string English)>> ReadAttributeTitles() =>
-        from type in typeof(AuditTrailTitles).Assembly.GetTypes()
-        let title = type.GetCustomAttribute<TitleAttribute>()
-        where title is not null
-        select KeyValuePair.Create(GrainJson.NameOf(type), (title.Chinese, title.English));
+    /// <summary>Returns a type's Chinese title in dossiers, which stays as first released.</summary>
+    public static string InDossier(string type) => Declared.GetValueOrDefault(type)?.InDossier ?? Of(type).Chinese;
 }

@@ -11,7 +11,7 @@ public sealed record BeginOutage(OutageCause Cause, DateTimeOffset Since) : Outa
         new OutageBegan(Cause, Since) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("系统中断开始", "Outage began")]
+[Title("系统中断开始", "Outage started")]
 public sealed record OutageBegan(OutageCause Cause, DateTimeOffset Since) : OutageEvent
 {
     internal override OutageRegister Evolve(OutageRegister register) => register with { Ongoing = this };

@@ -79,7 +79,7 @@ public sealed record RecordClearing(
 /// The bids whose price needs correction, as in <see cref="RecordClearing"/>; null in events from releases that did not
 /// correct prices.
 /// </param>
-[Title("清标", "Bids cleared")]
+[Title("清标", "Bids checked")]
 [Visible(Visibility.Restricted)]
 public sealed record BidsCleared(
     LotId Lot, string Pack, Rational? Coefficient, Digest Report, Digest Spreads, ImmutableArray<ClearedBid> Bids, int? Findings = null,

@@ -59,7 +59,7 @@ public sealed record SeatsBooked(SeatBooking Booking) : VenueEvent
     }
 }
 
-[Title("延长工位预约", "Booking of seats extended")]
+[Title("延长工位预约", "Seat booking extended")]
 [Visible(Visibility.Restricted)]
 public sealed record SeatsExtended(DateOnly Day, int Number, DateTimeOffset Until) : VenueEvent
 {
@@ -78,7 +78,7 @@ public sealed record ReleaseSeats(DateOnly Day, int Number) : VenueCommand
         : new SeatsReleased(Day, Number) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("释放工位", "Seats given up")]
+[Title("释放工位", "Seats released")]
 [Visible(Visibility.Restricted)]
 public sealed record SeatsReleased(DateOnly Day, int Number) : VenueEvent
 {

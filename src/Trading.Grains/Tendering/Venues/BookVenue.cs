@@ -48,7 +48,7 @@ public sealed record CancelBooking(DateOnly Day, int Number) : VenueCommand
         : new BookingCancelled(Day, Number) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("取消场地预约", "Booking of a room cancelled")]
+[Title("取消场地预约", "Room booking cancelled")]
 [Visible(Visibility.Restricted)]
 public sealed record BookingCancelled(DateOnly Day, int Number) : VenueEvent
 {

@@ -16,7 +16,7 @@ public sealed record CloseCase : CaseCommand
         : new CaseClosed { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("结束调阅", "Case of an authority closed")]
+[Title("结束调阅", "Authority's access case closed")]
 [Visible(Visibility.Restricted)]
 public sealed record CaseClosed : CaseEvent
 {

@@ -25,7 +25,7 @@ public sealed record LookAtDossier(LotId Lot, int Volume, string? Path, Digest S
         : new DossierLookedAt(Lot, Volume, Path, Sm3) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("查阅、复制卷宗", "Dossier looked at or copied")]
+[Title("查阅、复制卷宗", "Dossier viewed or copied")]
 [Visible(Visibility.Restricted)]
 public sealed record DossierLookedAt(LotId Lot, int Volume, string? Path, Digest Sm3) : CaseEvent
 {

@@ -52,7 +52,7 @@ public sealed record OpenCase(CaseTerms Terms, string Name, CentreId? Centre, An
 /// <summary>An authority's request to access a dossier was registered.</summary>
 /// <param name="Name">The tender's name.</param>
 /// <param name="ScanKind">The file type of the scanned request, such as <c>pdf</c> or <c>png</c>.</param>
-[Title("登记调阅", "Case of an authority opened")]
+[Title("登记调阅", "Authority's access case opened")]
 [Visible(Visibility.Restricted)]
 public sealed record CaseOpened(CaseTerms Terms, string Name, CentreId? Centre, string ScanKind) : CaseEvent, IReferencesDocuments
 {

@@ -38,7 +38,7 @@ public static class OnsiteDocumentFiler
                         null, ("编号", card.Id.ToString()), ("情形", card.Row.Zh), ("依据", card.Row.Source), ("涉及", string.Join('、', card.Concerned.Select(collector.NameOf))),
                         ("事实", card.Finding.Fact.Chinese), ("发现时间", Time(card.FoundAt))),
                     new("经过", ["时间", "事项", "办理", "内容"],
-                        [.. history.Select(one => new[] { Time(one.At), AuditTrailTitles.Of(GrainJson.NameOf(one.GetType())).Chinese, RoleOf(one.By.Role), TextOf(one) ?? "" })]),
+                        [.. history.Select(one => new[] { Time(one.At), AuditTrailTitles.InDossier(GrainJson.NameOf(one.GetType())), RoleOf(one.By.Role), TextOf(one) ?? "" })]),
                 ],
                 history.Select(one => JsonSerializer.Serialize(one, GrainJson.Options)));
         }
@@ -111,7 +111,7 @@ public static class OnsiteDocumentFiler
         [
             .. rows.Select(row => new[]
             {
-                Time(row.At), AuditTrailTitles.Of(row.Type).Chinese, string.Join('\n', new[] { RoleOf(row.Role), row.PartyName, row.Person }.OfType<string>().Distinct()), row.Address ?? "",
+                Time(row.At), AuditTrailTitles.InDossier(row.Type), string.Join('\n', new[] { RoleOf(row.Role), row.PartyName, row.Person }.OfType<string>().Distinct()), row.Address ?? "",
                 row.IsUnread == true ? "投标文件未能读取" : string.Join('\n', row.FileIds.Concat(row.MachineCodes)),
             }),
         ]);

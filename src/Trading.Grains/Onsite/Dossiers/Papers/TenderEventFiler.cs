@@ -28,7 +28,7 @@ public static class TenderEventFiler
             }
 
             var folder = FolderOf(tenderEvent, stage);
-            if (EventDocumentRenderer.Of(collector, tender, tenderEvent, AuditTrailTitles.Of(recorded.Type).Chinese) is var (title, tables))
+            if (EventDocumentRenderer.Of(collector, tender, tenderEvent, AuditTrailTitles.InDossier(recorded.Type)) is var (title, tables))
             {
                 var eventFacts = DossierDocumentCollector.Facts(null, ("时间", DossierDocumentCollector.Time(tenderEvent.At)), ("办理", collector.DescribeActor(tenderEvent.By)), ("事件摘要", EventHashChain.DigestOf(recorded).ToString()));
                 collector.AddSheet(folder, title, tenderEvent.At, ResponsiblePartyOf(tenderEvent), tables.Prepend(eventFacts), recorded.Body);
@@ -45,7 +45,7 @@ public static class TenderEventFiler
         {
             var table = new TextTable(null, ["时间", "事项", "办理", "事件摘要"],
             [
-                .. log.Select(one => new[] { DossierDocumentCollector.Time(one.Happened.At), AuditTrailTitles.Of(one.Recorded.Type).Chinese, collector.DescribeActor(one.Happened.By), EventHashChain.DigestOf(one.Recorded).ToString() }),
+                .. log.Select(one => new[] { DossierDocumentCollector.Time(one.Happened.At), AuditTrailTitles.InDossier(one.Recorded.Type), collector.DescribeActor(one.Happened.By), EventHashChain.DigestOf(one.Recorded).ToString() }),
             ]);
             collector.AddSheet(log.Key, ["办理记录", DossierFolders.TitleOf(log.Key)], log.Last().Happened.At, DossierDocumentCollector.Centre, [table], log.Select(one => one.Recorded.Body));
         }

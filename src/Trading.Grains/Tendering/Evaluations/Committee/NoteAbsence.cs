@@ -20,7 +20,7 @@ public sealed record NoteAbsence(LotId Lot, int Member, DateTimeOffset? Since) :
 
 /// <summary>A member left the evaluation room or returned.</summary>
 /// <param name="Since">When the member was last seen; null on return.</param>
-[Title("记载评委离开", "A member's absence noted")]
+[Title("记载评委离开", "Committee member's absence recorded")]
 public sealed record AbsenceNoted(LotId Lot, int Member, DateTimeOffset? Since) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.UpdateSeat(Member, seat => seat with { AwaySince = Since });

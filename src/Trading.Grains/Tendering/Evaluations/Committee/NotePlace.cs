@@ -24,7 +24,7 @@ public sealed record NotePlace(LotId Lot, SeatPlace Place) : CommitteeCommand(Lo
 /// The member's seat number on the committee. An expert can have several certificates, so the one in
 /// <see cref="TenderEvent.By"/> may not be the one recorded for that seat.
 /// </param>
-[Title("记载评委的评审地点", "A member's place noted")]
+[Title("记载评委的评审地点", "Committee member's location recorded")]
 public sealed record PlaceNoted(LotId Lot, int Member, SeatPlace Place) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.UpdateSeat(Member, seat => seat with { Places = seat.Places.Add(this) });

@@ -40,7 +40,7 @@ public sealed record VoteForLeader(LotId Lot, int Leader) : CommitteeCommand(Lot
     }
 }
 
-[Title("推举组长", "Vote for the leader")]
+[Title("推举组长", "Vote for the chair cast")]
 public sealed record LeaderVoted(LotId Lot, int Member, int Leader) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => Election.Count(evaluation.UpdateSeat(Member, seat => seat with { Vote = Leader }));
@@ -48,7 +48,7 @@ public sealed record LeaderVoted(LotId Lot, int Member, int Leader) : CommitteeE
     internal override TenderCommand ToCommand(IReplayContext replay) => new VoteForLeader(Lot, Leader);
 }
 
-[Title("选出组长", "Leader elected")]
+[Title("选出组长", "Chair elected")]
 public sealed record LeaderElected(LotId Lot, int Leader) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation with { Leader = Leader };

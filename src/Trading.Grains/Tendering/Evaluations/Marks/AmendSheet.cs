@@ -133,7 +133,7 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
 /// <param name="Reason">
 /// The member's reason for the change; null under editions of the rules that required none.
 /// </param>
-[Title("修改评分", "Marks changed")]
+[Title("修改评分", "Scores changed")]
 public sealed record SheetAmended(
     LotId Lot, int Member, AmendmentCause Cause, SignedText Statement, string Certificate, string? Reason = null) : CommitteeEvent(Lot)
 {

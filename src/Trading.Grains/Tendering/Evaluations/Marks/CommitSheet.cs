@@ -44,7 +44,7 @@ public sealed record CommitSheet(LotId Lot, SignedText Statement, string Certifi
 /// A member submitted an encrypted score sheet. It is unreadable, even in the journal, until all members have submitted
 /// theirs.
 /// </summary>
-[Title("密封提交评分表", "Sheet committed")]
+[Title("密封提交评分表", "Score sheet sealed")]
 public sealed record SheetCommitted(LotId Lot, int Member, SignedText Statement, string Certificate, string Envelope) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.UpdateSeat(Member, seat => seat with

@@ -61,7 +61,7 @@ public sealed record RevealSheets(LotId Lot, ImmutableArray<RevealedSheet> Sheet
         marks.Tender == act.Tender.Id.Value && marks.Lot == act.Id.Value && marks.Member == committed.Member;
 }
 
-[Title("一并开启评分表", "Sheets opened together")]
+[Title("一并开启评分表", "Score sheets opened")]
 public sealed record SheetsRevealed(LotId Lot, ImmutableArray<RevealedSheet> Sheets) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.Open(this);
@@ -73,7 +73,7 @@ public sealed record SheetsRevealed(LotId Lot, ImmutableArray<RevealedSheet> She
 /// <param name="Key">
 /// The key that shuffled the bids for each criterion; null if all criteria shared one bid order.
 /// </param>
-[Title("揭示暗标编号", "Codes of blind bids opened")]
+[Title("揭示暗标编号", "Blind codes revealed")]
 public sealed record BidsUnblinded(LotId Lot, ImmutableArray<BlindCode> Codes, ShownKey? Key = null) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation with

@@ -59,7 +59,7 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
     }
 }
 
-[Title("提交评标报告", "Report filed")]
+[Title("提交评标报告", "Evaluation report submitted")]
 public sealed record ReportFiled(LotId Lot, EvaluationReport Report) : CommitteeEvent(Lot)
 {
     /// <summary>

@@ -32,7 +32,7 @@ public sealed record NoteSilence(LotId Lot, int Member, string Explanation) : Co
     }
 }
 
-[Title("记载拒签", "Silence noted")]
+[Title("记载拒签", "Refusal to sign recorded")]
 public sealed record SilenceNoted(LotId Lot, int Member, string Explanation) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.UpdateSeat(Member, seat => seat with { Silence = this });

@@ -30,7 +30,7 @@ public sealed record SignReport(LotId Lot, SignedText Statement, string Certific
     private static bool CanStillSign(Evaluation evaluation, Seat seat) => evaluation.Edition >= Election.PersonalVotesEdition && seat.Signed is null;
 }
 
-[Title("签署评标报告", "Report signed")]
+[Title("签署评标报告", "Evaluation report signed")]
 public sealed record ReportSigned(LotId Lot, int Member, SignedText Statement, string Certificate) : CommitteeEvent(Lot)
 {
     // A signature cancels a recorded refusal to sign.

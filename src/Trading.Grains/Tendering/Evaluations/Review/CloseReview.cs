@@ -97,7 +97,7 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
 /// <summary>The chair closed the preliminary review.</summary>
 /// <param name="Conforming">The number of compliant bids.</param>
 /// <param name="Corrections">The stated prices of bids with a confirmed correction; null if none.</param>
-[Title("结束初步评审", "Review closed")]
+[Title("结束初步评审", "Preliminary review closed")]
 public sealed record ReviewClosed(
     LotId Lot, ImmutableArray<Rejection> Rejections, int Conforming, Competition? Competition,
     ImmutableArray<ContradictoryPrice>? Corrections = null) : CommitteeEvent(Lot)

@@ -55,7 +55,7 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
 /// result is published.
 /// </summary>
 /// <param name="Member">The checking member's seat; null for the tenderee or agency.</param>
-[Title("查询投标人信用", "Public credit looked up")]
+[Title("查询投标人信用", "Bidders' credit checked")]
 public sealed record CreditLookedUp(LotId Lot, int? Member, ImmutableArray<CreditAnswer> Answers) : CommitteeEvent(Lot), IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => Answers.Select(answer => answer.Page).OfType<Digest>();

@@ -33,7 +33,7 @@ public sealed record QuestionReview(LotId Lot, string Reason) : CommitteeCommand
 }
 
 /// <summary>A member asked to reopen the review, stating the new ground.</summary>
-[Title("提出重新初步评审", "Review questioned")]
+[Title("提出重新初步评审", "New preliminary review proposed")]
 public sealed record ReviewQuestioned(LotId Lot, int Member, string Reason) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation with { Questioned = evaluation.Questioned.Add(this) };
@@ -42,7 +42,7 @@ public sealed record ReviewQuestioned(LotId Lot, int Member, string Reason) : Co
 }
 
 /// <summary>A majority of members reopened the review.</summary>
-[Title("重新初步评审", "Review opened again")]
+[Title("重新初步评审", "Preliminary review reopened")]
 public sealed record ReviewReopened(LotId Lot) : CommitteeEvent(Lot)
 {
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.ReviewAgain();

@@ -64,7 +64,7 @@ public sealed record ReviewBids(LotId Lot, SignedText Statement, string Certific
     }
 }
 
-[Title("初步评审", "Bids reviewed")]
+[Title("初步评审", "Preliminary review submitted")]
 public sealed record BidsReviewed(LotId Lot, int Member, SignedText Statement, string Certificate) : CommitteeEvent(Lot)
 {
     /// <inheritdoc cref="ReviewBids.Flags"/>

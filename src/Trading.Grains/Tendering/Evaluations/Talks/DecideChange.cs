@@ -19,7 +19,7 @@ public sealed record DecideChange(LotId Lot, int Number, bool IsConfirmed) : Com
         : new ChangeDecided(act.Id, Number, IsConfirmed) { At = act.At, By = act.Actor };
 }
 
-[Title("确认实质性变动", "Change of needs decided")]
+[Title("确认实质性变动", "Substantive change decided")]
 public sealed record ChangeDecided(LotId Lot, int Number, bool IsConfirmed) : TalkEvent(Lot)
 {
     internal override Talks Evolve(Talks talks) => talks with

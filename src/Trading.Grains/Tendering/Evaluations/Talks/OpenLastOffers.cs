@@ -42,7 +42,7 @@ public sealed record OpenLastOffers(LotId Lot) : CommitteeCommand(Lot)
     }
 }
 
-[Title("一并开启最后报价", "Last offers opened together")]
+[Title("一并开启最后报价", "Final offers opened")]
 public sealed record LastOffersOpened(LotId Lot, ImmutableArray<LastOffer> Offers, bool AreTooFew) : TalkEvent(Lot)
 {
     /// <summary>

@@ -8,7 +8,7 @@ namespace Trading.Grains.Tenders;
 /// The published result was withdrawn (撤回公示的结果) because an objection or complaint led to a re-evaluation. The reason is
 /// public, and the earlier result stays in the archive.
 /// </summary>
-[Title("撤回公示，重新评审", "Result withdrawn, evaluated again")]
+[Title("撤回公示，重新评审", "Result withdrawn for re-evaluation")]
 public sealed record ResultWithdrawn(LotId Lot, ReevaluationOrder Order) : LotEvent(Lot)
 {
     /// <summary>True if the only evidence for the withdrawal is the tenderee's statement; otherwise null.</summary>

@@ -135,7 +135,7 @@ public sealed record SubmitBid(
     }
 }
 
-[Title("递交投标文件", "Bid handed in")]
+[Title("递交投标文件", "Bid submitted")]
 [Visible(Visibility.AtOpening)]
 public sealed record BidSubmitted(
     LotId Lot, PartyId Bidder, long Version, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,

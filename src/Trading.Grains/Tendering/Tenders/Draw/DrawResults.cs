@@ -19,7 +19,7 @@ namespace Trading.Grains.Tenders;
 /// <param name="Reveal">
 /// The revealed secret that does not match the secret in the party's envelope; null for other causes.
 /// </param>
-[Title("抽取作废", "Draw void")]
+[Title("抽取作废", "Draw voided")]
 public sealed record DrawVoided(LotId Lot, int Party, string Cause, SignedText? Envelope = null, Digest? Reveal = null)
     : LotEvent(Lot)
 {
@@ -52,7 +52,7 @@ public sealed record CoefficientDrawn(LotId Lot, Digest Seed, int Index, Rationa
 /// <param name="Order">
 /// All tied bidders in the order drawn. The order applies only among bidders of the same rank.
 /// </param>
-[Title("并列抽取", "Order of ties drawn")]
+[Title("并列抽取", "Tie broken by a draw")]
 public sealed record TiesDrawn(LotId Lot, Digest Seed, ImmutableArray<PartyId> Order) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot with { Award = lot.Award with { Draw = lot.Award.Draw with { Result = this } } };

@@ -50,7 +50,7 @@ public sealed record BindRuling(string Decision, LotId? Lot, ImmutableArray<Ruli
 /// A ruling on a complaint now binds the tender. The award and the contract must wait until the ruling is carried out.
 /// The event's visibility is restricted, because a complaint is confidential until its decision is published.
 /// </summary>
-[Title("投诉处理决定须执行", "Decision on a complaint to be carried out")]
+[Title("投诉处理决定须执行", "Complaint decision awaiting implementation")]
 [Visible(Visibility.Restricted)]
 public sealed record RulingBound(string Decision, LotId? Lot, ImmutableArray<RulingRemedy> Remedies) : TenderEvent
 {

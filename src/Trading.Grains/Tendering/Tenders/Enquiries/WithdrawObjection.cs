@@ -31,7 +31,7 @@ public sealed record WithdrawObjection(int Number) : TenderCommand
 /// <param name="Lot">
 /// The lot of the contested result; null for an objection to the documents and in older events.
 /// </param>
-[Title("撤回书面异议", "Objection taken back")]
+[Title("撤回书面异议", "Written objection withdrawal submitted")]
 [Visible(Visibility.AtOpening)]
 public sealed record WrittenObjectionTakenBack(int Number, LotId? Lot = null) : TenderEvent
 {

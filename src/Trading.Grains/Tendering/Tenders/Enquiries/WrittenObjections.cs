@@ -11,7 +11,7 @@ namespace Trading.Grains.Tenders;
 
 /// <summary>A signed objection, hidden until the opening because it names a potential bidder.</summary>
 /// <param name="Lot">The lot of the contested result; null for an objection to the documents.</param>
-[Title("提出书面异议", "Objection stated")]
+[Title("提出书面异议", "Written objection drafted")]
 [Visible(Visibility.AtOpening)]
 public sealed record WrittenObjectionStated(
     int Number, LotId? Lot, PartyId Objector, SignedText Statement, string Certificate) : TenderEvent, IReferencesDocuments
@@ -28,7 +28,7 @@ public sealed record WrittenObjectionStated(
 }
 
 /// <summary>The public notice that an objection was lodged, which pauses the procedure.</summary>
-[Title("收到书面异议", "Objection lodged")]
+[Title("收到书面异议", "Written objection received")]
 public sealed record WrittenObjectionLodged(int Number, LotId? Lot) : TenderEvent
 {
     internal override Tender Evolve(Tender tender) => tender with { Enquiries = tender.Enquiries.Of(Number, one => one with { Lodged = this }) };

@@ -44,7 +44,7 @@ public sealed record AcceptCustody(SignedText Statement, string Certificate) : T
 /// A custodian proved that it holds its decryption key. The event is public, so that bidders can check it before
 /// encrypting their bids.
 /// </summary>
-[Title("承诺保管", "Custody accepted")]
+[Title("保管人承诺保管", "Custody accepted", InDossier = "承诺保管")]
 public sealed record CustodyAccepted(int Custodian, SignedText Statement, string Certificate) : TenderEvent
 {
     internal override Tender Evolve(Tender tender) =>

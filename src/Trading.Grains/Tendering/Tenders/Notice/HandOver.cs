@@ -40,7 +40,7 @@ public sealed record HandOver(SignedText Statement, Role To, string Certificate)
     };
 }
 
-[Title("科室移交", "Handed over")]
+[Title("科室移交", "Tender handed over")]
 public sealed record HandedOver(Role From, Role To, SignedText Statement) : TenderEvent
 {
     internal override Tender Evolve(Tender tender) => tender with { Desk = To };

@@ -57,7 +57,7 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
 }
 
 /// <summary>The bid opening (开标) began. The bidding events that were hidden become visible.</summary>
-[Title("开始开标", "Opening began")]
+[Title("开始开标", "Opening started")]
 [BeginsOpening]
 public sealed record OpeningBegan(LotId Lot, OpeningSession Session, DateTimeOffset WindowEnds) : LotEvent(Lot)
 {

@@ -39,7 +39,7 @@ public sealed record CloseShares(LotId Lot) : LotCommand(Lot)
 /// The bid opening stopped accepting custodians' key shares. A bid with too few shares cannot be decrypted, and its
 /// bidder is not at fault.
 /// </summary>
-[Title("不再等待保管人", "Shares closed")]
+[Title("不再等待保管人解密", "Custodians' decryption closed", InDossier = "不再等待保管人")]
 public sealed record SharesClosed(LotId Lot) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { SharesClosed = this });

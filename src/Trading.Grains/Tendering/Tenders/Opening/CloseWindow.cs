@@ -64,7 +64,7 @@ public sealed record CloseWindow(LotId Lot) : LotCommand(Lot)
 /// The decryption window closed, so bidders can no longer submit their decryption secrets. <paramref name="Text"/> is
 /// the closing statement (<c>window-shut/1</c>) that the custodians must sign next.
 /// </summary>
-[Title("截止解密", "Window closed")]
+[Title("截止解密", "Decryption window closed")]
 public sealed record WindowClosed(LotId Lot, string Text) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { Closed = this }) with { Stage = LotStage.WindowShutting };

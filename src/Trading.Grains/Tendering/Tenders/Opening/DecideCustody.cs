@@ -52,7 +52,7 @@ public sealed record DecideCustody(LotId Lot, CustodyWay Way, string Reason) : L
     }
 }
 
-[Title("提出保管人缺席的处理意见", "Opinion on missing custodians")]
+[Title("提出保管人缺席的处理意见", "Opinion on absent custodians submitted")]
 public sealed record CustodyProposed(LotId Lot, CustodyWay Way, string Reason) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot with { Gap = lot.Gap with { Proposals = lot.Gap.Proposals.SetItem(By.Role, this) } };
@@ -60,7 +60,7 @@ public sealed record CustodyProposed(LotId Lot, CustodyWay Way, string Reason) :
     internal override TenderCommand ToCommand(IReplayContext replay) => new DecideCustody(Lot, Way, Reason);
 }
 
-[Title("处理保管人缺席", "Missing custodians decided")]
+[Title("处理保管人缺席", "Decision on absent custodians recorded")]
 public sealed record CustodyDecided(LotId Lot, CustodyWay Way, string Reason) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot with

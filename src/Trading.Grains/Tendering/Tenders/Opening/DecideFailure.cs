@@ -50,7 +50,7 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     }
 }
 
-[Title("提出责任意见", "Opinion on a failure")]
+[Title("提出责任意见", "Opinion on a failed decryption submitted")]
 public sealed record FailureProposed(LotId Lot, PartyId Bidder, Attribution Attribution, string Reason) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) =>
@@ -59,7 +59,7 @@ public sealed record FailureProposed(LotId Lot, PartyId Bidder, Attribution Attr
     internal override TenderCommand ToCommand(IReplayContext replay) => new DecideFailure(Lot, Bidder, Attribution, Reason);
 }
 
-[Title("认定解密失败责任", "Failure decided")]
+[Title("认定解密失败责任", "Responsibility for a failed decryption decided")]
 public sealed record FailureDecided(
     LotId Lot, PartyId Bidder, Attribution Attribution, string Reason, DateTimeOffset? WindowEnds) : LotEvent(Lot)
 {

@@ -19,7 +19,7 @@ public sealed record FetchForRelease(LotId Lot) : LotCommand(Lot)
         : new ReleaseFetched(act.Id, act.Actor.Party) { At = act.At, By = act.Actor };
 }
 
-[Title("取得解密数据", "Release data taken")]
+[Title("取得解密数据", "Decryption data downloaded")]
 public sealed record ReleaseFetched(LotId Lot, PartyId Bidder) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening.Of(Bidder, release => release with { IsFetched = true }));

@@ -60,7 +60,7 @@ public sealed record HandInSecret(
 /// The bidder supplied, for every part of its bid, the decryption secret that the custodians' key shares failed to
 /// recover. The bidder had saved that secret when encrypting the bid.
 /// </summary>
-[Title("补交保管密钥", "Secret handed in")]
+[Title("补交保管密钥", "Custodians' key submitted by the bidder")]
 public sealed record SecretHandedIn(
     LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, ImmutableArray<ReleaseCheck> Checks) : LotEvent(Lot)
 {

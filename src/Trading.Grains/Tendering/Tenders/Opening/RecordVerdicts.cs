@@ -108,7 +108,7 @@ public sealed record BidsOpened(
 /// Stores the bidder's and the custodians' decryption secrets for the non-public bid parts. They are kept for the
 /// supervisor, the auditor and the bidder itself.
 /// </summary>
-[Title("留存开启秘密", "Secrets kept")]
+[Title("留存开启秘密", "Opening secrets stored")]
 [Visible(Visibility.Restricted)]
 public sealed record SecretsKept(LotId Lot, ImmutableArray<KeptSecret> Secrets) : LotEvent(Lot)
 {

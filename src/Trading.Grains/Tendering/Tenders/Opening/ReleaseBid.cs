@@ -47,7 +47,7 @@ public sealed record ReleaseBid(
     }
 }
 
-[Title("投标人解密", "Bid released")]
+[Title("投标人解密", "Bid decrypted by the bidder")]
 public sealed record BidReleased(
     LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, ImmutableArray<ReleaseCheck> Checks) : LotEvent(Lot)
 {
@@ -66,7 +66,7 @@ public sealed record BidReleased(
 /// instead.
 /// </param>
 /// <param name="Certificate">The certificate that signed the statement, as PEM.</param>
-[Title("解密未通过核验", "Release failed its check")]
+[Title("解密未通过核验", "Decryption failed verification")]
 public sealed record ReleaseFailed(
     LotId Lot, PartyId Bidder, ImmutableArray<ReleaseCheck> Checks, SignedText? Statement = null, string? Certificate = null)
     : LotEvent(Lot)

@@ -63,7 +63,7 @@ public sealed record ReleaseShares(
         check.Bidder.Value == share.Bidder && check.Part == share.Part && (check.Cause is not null || check.Sm3 == share.ShareSm3);
 }
 
-[Title("保管人解封", "Shares released")]
+[Title("保管人解密", "Bids decrypted by a custodian", InDossier = "保管人解封")]
 public sealed record SharesReleased(
     LotId Lot, int Custodian, SignedText Statement, ImmutableArray<ShareCheck> Checks) : LotEvent(Lot)
 {

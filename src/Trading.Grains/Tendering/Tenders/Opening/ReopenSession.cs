@@ -14,7 +14,7 @@ public sealed record ReopenSession(LotId Lot) : LotCommand(Lot)
             : TenderRefusal.NoSuchHalf;
 }
 
-[Title("恢复开标会话", "Session restored")]
+[Title("恢复开标会话", "Opening session restored")]
 public sealed record SessionReopened(LotId Lot, Role Half) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot switch

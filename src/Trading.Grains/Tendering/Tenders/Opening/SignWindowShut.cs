@@ -42,7 +42,7 @@ public sealed record SignWindowShut(LotId Lot, SignedText Statement, string Cert
     }
 }
 
-[Title("签署解密截止", "Shutting signed")]
+[Title("签署解密截止", "Closing of the decryption window signed")]
 public sealed record WindowShutSigned(LotId Lot, int Custodian, RecordSignature Signature) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) =>
@@ -55,7 +55,7 @@ public sealed record WindowShutSigned(LotId Lot, int Custodian, RecordSignature 
 /// <summary>
 /// A quorum of custodians signed the decryption window's closing, so they may now release their key shares.
 /// </summary>
-[Title("解密截止生效", "Window shut")]
+[Title("解密截止生效", "Closing of the decryption window confirmed")]
 public sealed record WindowShut(LotId Lot, Digest TextSm3) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { Shut = this }) with { Stage = LotStage.CustodianRelease };

@@ -14,7 +14,7 @@ public sealed record SuspendOpening(LotId Lot) : LotCommand(Lot)
         : new OpeningSuspended(Lot) { At = act.At, By = act.Actor };
 }
 
-[Title("暂停解密计时", "Decryption time stopped")]
+[Title("暂停解密计时", "Decryption timer paused")]
 public sealed record OpeningSuspended(LotId Lot) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { SuspendedAt = At });
@@ -31,7 +31,7 @@ public sealed record ResumeOpening(LotId Lot) : LotCommand(Lot)
         : ImmutableArray<TenderEvent>.Empty;
 }
 
-[Title("恢复解密计时", "Decryption time restored")]
+[Title("恢复解密计时", "Decryption timer resumed")]
 public sealed record OpeningResumed(LotId Lot, DateTimeOffset Since) : LotEvent(Lot), IInterruptionEvent
 {
     public ServiceOutage Period() => new(OutageCause.Session, Since, At);

@@ -61,7 +61,7 @@ public sealed record ReleaseBallot(LotId Lot, PanelBallot Ballot, Digest Salt) :
 /// An award panel member revealed their ballot, with the salt needed to verify it against the digest that they signed
 /// earlier.
 /// </summary>
-[Title("开启定标选票", "Ballot released")]
+[Title("开启定标选票", "Ballot decrypted")]
 public sealed record BallotReleased(LotId Lot, PanelBallot Ballot, Digest Salt) : PanelEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => InSeat(lot, seat => seat with { Ballot = Ballot });

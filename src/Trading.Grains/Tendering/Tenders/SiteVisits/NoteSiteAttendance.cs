@@ -29,7 +29,7 @@ public sealed record NoteSiteAttendance(LotId Lot, int Visit, string Representat
 /// A company's attendance at a site visit was recorded. The event is never public, because it names individuals and
 /// identifies a company that might never submit a bid.
 /// </summary>
-[Title("登记参加踏勘", "Site attendance noted")]
+[Title("登记参加踏勘", "Site visit attendance recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record SiteAttendanceNoted(LotId Lot, int Visit, string Representatives) : LotEvent(Lot)
 {

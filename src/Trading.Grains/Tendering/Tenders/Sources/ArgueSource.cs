@@ -41,7 +41,7 @@ public sealed record ArgueSource(LotId Lot, bool IsUpheld, string Conclusion, Im
 /// A further justification for buying from a single supplier (补充论证) was recorded in response to objections.
 /// </summary>
 /// <param name="Objections">The number of the last objection that this justification answers.</param>
-[Title("补充论证", "Single source argued anew")]
+[Title("补充论证", "Single source justification supplemented")]
 public sealed record SourceArgued(LotId Lot, int Objections, bool IsUpheld, string Conclusion, ImmutableArray<SourceOpinion> Opinions) : SourceEvent(Lot)
 {
     internal override Source? Evolve(Source? source) => source is null ? null : source with { Arguments = source.Arguments.Add(this) };

@@ -39,7 +39,7 @@ public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) :
 /// The reference number of the written notice that lifted the suspension; null if the suspension expired.
 /// </param>
 /// <param name="Moved">The deadlines that the suspension extended.</param>
-[Title("恢复招标投标活动", "Tender goes on")]
+[Title("恢复招标投标活动", "Tender resumed")]
 public sealed record StopLifted(int Stop, string? Notice, string? Reason, ImmutableArray<MovedEnd> Moved) : TenderEvent
 {
     internal override Tender Evolve(Tender tender)

@@ -63,7 +63,7 @@ public sealed record OrderStop(
 /// The time at which the suspension expires automatically, at the end of a working day; null if only the authority can
 /// lift it.
 /// </param>
-[Title("暂停招标投标活动", "Tender stopped")]
+[Title("暂停招标投标活动", "Tender suspended")]
 public sealed record StopOrdered(
     int Number, string Notice, string Reason, ImmutableArray<LotId>? Lots, ImmutableArray<TenderPhase>? Phases, DateOnly? Until, DateTimeOffset? Ends, Digest? File)
     : TenderEvent, IReferencesDocuments
