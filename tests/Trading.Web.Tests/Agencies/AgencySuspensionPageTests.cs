@@ -27,4 +27,23 @@ public sealed class AgencySuspensionPageTests
         Assert.DoesNotContain(Reason, later, StringComparison.Ordinal);
         Assert.Contains("暂停至", later, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task The_end_of_a_suspended_agencys_public_notice_has_its_own_label()
+    {
+        await using var host = await CentreHost.StartNew(AgencyMarketScenario.Settings);
+        var scenario = new AgencyMarketScenario(host);
+        await scenario.CreateParticipants(agencies: 1);
+        var agency = scenario.Agencies[0];
+        await agency.Client.Execute(AgencyMarketScenario.Pool, new ApplyAgency(new Agency(agency.Party, "测试机构", [new AgencyOffer("cost_consulting")], 3, "")));
+        await scenario.Reception.Client.Execute(AgencyMarketScenario.Pool, new ReviewAgency(agency.Party, true));
+        await scenario.KeyHolders[1].Client.Execute(AgencyMarketScenario.Pool, new SuspendAgency(agency.Party, host.Clock.GetUtcNow().AddDays(90), "测试"));
+        await host.WaitUntilIdle();
+        using var visitor = BrowserLikeHttpClient.Of(host);
+
+        var page = await visitor.Http.GetStringAsync($"agencies/{AgencyMarketScenario.Pool}/{agency.Party}?lang=en");
+
+        Assert.Contains("Public notice of admission ends", page, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"Suspended</span>\s*until", page);
+    }
 }
