@@ -19,7 +19,7 @@ public sealed record CarryOutRuling(string Text) : ComplaintCommand
         : new RulingCarriedOut(Text) { At = act.ReceivedAt, By = act.Actor };
 }
 
-[Title("报告处理决定执行情况", "Complaint decision implemented")]
+[Title("报告处理决定执行情况", "Compliance with a complaint decision reported")]
 [Visible(Visibility.Restricted)]
 public sealed record RulingCarriedOut(string Text) : ComplaintEvent
 {

@@ -68,7 +68,7 @@ public static class AuditTrailTitles
             ["agency_selected"] = ("选定机构", "Agency selected"),
             ["selection_declined"] = ("放弃中选", "Selection declined"),
             ["agency_passed_over"] = ("逾期未确认，视为放弃中选", "Agency passed over"),
-            ["contract_recorded"] = ("登记服务合同", "Contract recorded"),
+            ["contract_recorded"] = ("登记服务合同", "Service contract recorded"),
             ["contract_confirmed"] = ("确认服务合同", "Contract confirmed"),
             ["service_reported"] = ("报告服务完成", "Service reported"),
             ["service_rated"] = ("服务评价", "Service rated"),

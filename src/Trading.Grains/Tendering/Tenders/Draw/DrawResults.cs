@@ -19,7 +19,7 @@ namespace Trading.Grains.Tenders;
 /// <param name="Reveal">
 /// The revealed secret that does not match the secret in the party's envelope; null for other causes.
 /// </param>
-[Title("抽取作废", "Draw voided")]
+[Title("抽取作废（招标项目）", "Draw voided (tender)", InDossier = "抽取作废")]
 public sealed record DrawVoided(LotId Lot, int Party, string Cause, SignedText? Envelope = null, Digest? Reveal = null)
     : LotEvent(Lot)
 {

@@ -14,7 +14,7 @@ public sealed record HandInDrawEnvelope(LotId Lot, SignedText Statement) : LotCo
         LotDrawRules.DecideStep(act, (round, _) => DrawRoundRules.SubmitEnvelope(round, Statement));
 }
 
-[Title("递交抽取信封", "Draw envelope submitted")]
+[Title("递交抽取信封（招标项目）", "Draw envelope submitted (tender)", InDossier = "递交抽取信封")]
 public sealed record DrawEnvelopeHandedIn(LotId Lot, int Party, SignedText Statement) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InDraw(this);

@@ -23,7 +23,7 @@ public sealed record RecoverDrawReveal(LotId Lot, int Party, string Share) : Lot
 /// <summary>
 /// A party disclosed its share of another party's unrevealed draw secret. Enough shares recover the secret.
 /// </summary>
-[Title("恢复抽取揭示", "Draw share opened")]
+[Title("恢复抽取揭示（招标项目）", "Draw share opened (tender)", InDossier = "恢复抽取揭示")]
 public sealed record DrawShareOpened(LotId Lot, int Party, int OpenedBy, string Share) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot.InDraw(this);

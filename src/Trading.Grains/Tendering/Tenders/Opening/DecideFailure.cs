@@ -50,7 +50,7 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     }
 }
 
-[Title("提出责任意见", "Opinion on a failed decryption submitted")]
+[Title("提出解密失败责任意见", "Opinion on a failed decryption submitted", InDossier = "提出责任意见")]
 public sealed record FailureProposed(LotId Lot, PartyId Bidder, Attribution Attribution, string Reason) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) =>

@@ -29,7 +29,7 @@ public sealed record InterruptTender(ServiceOutage Outage) : TenderCommand
 /// <param name="HoldsDeadline">
 /// Whether bid opening is blocked until the tenderee decides either to extend the bid deadline or to keep it.
 /// </param>
-[Title("系统中断", "Service interrupted")]
+[Title("系统中断（招标项目）", "Service interrupted (tender)", InDossier = "系统中断")]
 public sealed record TenderInterrupted(ServiceOutage Outage, bool HoldsDeadline) : TenderEvent, IInterruptionEvent
 {
     public ServiceOutage Period() => Outage;
