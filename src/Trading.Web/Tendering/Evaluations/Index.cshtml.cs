@@ -59,6 +59,9 @@ internal sealed class CommitteeModel(
     /// <summary>The visitor's view of the evaluation; null until there is a committee.</summary>
     public EvaluationView Room { get; private set; } = null!;
 
+    /// <summary>Whether the visitor is a member who declared a conflict of interest and awaits replacement.</summary>
+    public bool HasWithdrawn => Room.Seats.Any(seat => seat.Number == Room.Own && seat.HasWithdrawn);
+
     /// <summary>Whether a re-evaluation was ordered and its committee is not formed yet.</summary>
     public bool AwaitsReevaluation { get; private set; }
 

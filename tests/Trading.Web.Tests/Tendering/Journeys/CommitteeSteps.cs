@@ -65,6 +65,11 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
     {
         var spare = await scenario.Host.NewParty("测试专家九", "P00000000000000009", PartyKind.Expert, Role.Expert);
         await committee[1].Client.DeclareInterest(Target.Id, Target.Lot, "曾在投标人处任职");
+        using (var withdrawn = await BrowserLikeHttpClient.Of(scenario.Host, committee[1]))
+        {
+            Assert.Contains("您已回避，不再参加本标段的评标", await withdrawn.Http.GetStringAsync(Room), StringComparison.Ordinal);
+        }
+
         scenario.Host.Clock.Advance(SeatView.AwayAfter);
         var host = await UserBrowser.Open(browser, scenario.Host);
         await host.LogInAndOpen(UserBrowser.KeysOf(scenario.Organiser), Room);
