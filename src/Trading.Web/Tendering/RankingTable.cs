@@ -15,6 +15,9 @@ internal sealed record RankingTable(
 
     public LotTerms? Terms { get; init; }
 
+    /// <summary>The lot's result; null in the report, which shows the committee's own ranking.</summary>
+    public ResultView? Result { get; init; }
+
     /// <summary>
     /// Whether bids are shown in rank order. False if an award panel decides (评定分离); they are then listed by credit
     /// code.
@@ -23,6 +26,14 @@ internal sealed record RankingTable(
 
     public IEnumerable<RankedBid> Rows => !IsRanked ? Ranking.OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal)
         : Ranking.OrderBy(one => one.Rank).ThenBy(one => HasOpenTies ? 0 : CandidateNumber(one.Bid.Bidder) ?? int.MaxValue);
+
+    /// <summary>Whether a bid's row is highlighted: the winner, or else the best candidate that can still win.</summary>
+    public static bool IsLeading(RankedBid place, ResultView? result) =>
+        (result?.Winner ?? (result is { Ties: not { Order: null }, Order: [var first, ..] } ? first : null)) is { } leader
+            ? place.Bid.Bidder == leader.Value
+            : place.Rank == 1 && !IsPassedOver(place, result);
+
+    public static bool IsPassedOver(RankedBid place, ResultView? result) => result?.PassedOver.Any(one => one.Party.Value == place.Bid.Bidder) == true;
 
     public string NameOf(string bidder) => Name(new PartyId(bidder));
 

@@ -104,6 +104,8 @@ public sealed class IncidentScenarioTests
         await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new PassOverCandidate(TenderApiScenario.Lot, order[0], "来函放弃中标"));
         await bidder.GoTo($"{Lot}/results");
         Assert.Equal(0, await bidder.Page.Locator("[aria-labelledby=notice] dt:text-is('中标人')").CountAsync());
+        await bidder.Page.Locator("tr.first").AssertContainsText(second.Party.Value);
+        await bidder.Page.Locator("tr:has(.state.bad)").AssertContainsText(order[0].Value);
         await bidder.GoTo($"{Lot}/notices");
         await bidder.AssertNoOverflow("letters-withdrawn-phone");
         await tenderee.GoTo($"/tenders/{TenderApiScenario.Id}");
@@ -117,6 +119,7 @@ public sealed class IncidentScenarioTests
             scenario.Tenderee.Identity.Certificate.ToPem()));
         await tenderee.GoTo($"{Lot}/results");
         await tenderee.Page.Locator("main").AssertContainsText("递补或者抽取后重新公告");
+        await tenderee.Page.Locator("tr.first").AssertContainsText(second.Party.Value);
         await tenderee.GoTo($"{Lot}/results?withdrawn=1");
         await tenderee.Page.Locator("[data-withdrawn]").AssertContainsText("来函放弃中标");
         await tenderee.AssertNoOverflow("result-withdrawn");
