@@ -126,13 +126,21 @@ internal sealed class TendereeTenderModel(
         return
         [
             .. order
-                .Select((candidate, i) => (Candidate: candidate, Place: i + 1, Ranked: ranking.First(one => one.Bid.Bidder == candidate.Value)))
-                .Where(one => lot.Result?.Chosen is { } chosen ? one.Candidate == chosen : !mustAwardFirst || one.Place == 1)
+                .Select(candidate => (Candidate: candidate, Ranked: ranking.First(one => one.Bid.Bidder == candidate.Value)))
+                .Where(one => lot.Result?.Chosen is { } chosen ? one.Candidate == chosen : !mustAwardFirst || one.Candidate == order[0])
                 .Select(one => new AwardChoice(
-                    one.Candidate, one.Place, one.Ranked.Bid.Price,
+                    one.Candidate, PlaceOf(lot.Result!, one.Candidate), one.Ranked.Bid.Price,
                     new AwardRecord(Tender.Id.Value, lot.Id.Value, one.Candidate.Value, one.Ranked.Bid.Price.Fen, NowToMillisecond).ToText())),
         ];
     }
+
+    /// <summary>
+    /// Returns a candidate's number as published. If the notice names only the winner, its successors are numbered
+    /// after the candidates that were passed over.
+    /// </summary>
+    private static int PlaceOf(ResultView result, PartyId candidate) => (result.Ties?.Order ?? result.Candidates).IndexOf(candidate) is >= 0 and var index
+        ? index + 1
+        : result.PassedOver.Length + result.Order.IndexOf(candidate) + 1;
 
     /// <summary>
     /// Returns the bidders that can be skipped in favour of the next candidate. Before the award, any candidate can be
