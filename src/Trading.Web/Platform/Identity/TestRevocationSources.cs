@@ -12,8 +12,11 @@ namespace Trading.Web.Platform.Identity;
 /// </summary>
 internal sealed class TestRevocationSources : IRevocationSources, IAsyncDisposable
 {
-    /// <summary>The validity period of a CRL. A new one is generated for each request.</summary>
-    private static readonly TimeSpan CrlValidity = TimeSpan.FromDays(7);
+    /// <summary>
+    /// The validity period of a CRL. A new one is generated for each request. The period is long because a demo's clock can
+    /// jump by months during a download, and the CRL would then be reported as overdue.
+    /// </summary>
+    private static readonly TimeSpan CrlValidity = TimeSpan.FromDays(3650);
 
     private readonly LoopbackServer _server;
     private readonly string _file;

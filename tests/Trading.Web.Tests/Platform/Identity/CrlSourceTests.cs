@@ -43,4 +43,28 @@ public sealed class CrlSourceTests
         Assert.Empty(other.Requests);
         Directory.Delete(folder, recursive: true);
     }
+
+    [Fact]
+    public async Task The_test_CAs_list_is_not_overdue_when_the_clock_jumps_a_year_during_its_download()
+    {
+        await using var host = await CentreHost.StartNew(builder => builder.Services.ConfigureHttpClientDefaults(
+            client => client.AddHttpMessageHandler(services => new ClockJumpHandler((TestClock)services.GetRequiredService<TimeProvider>()))));
+        var crlService = host.App.Services.GetRequiredService<CrlRefreshService>();
+
+        await crlService.Fetch(default);
+
+        var register = await crlService.GetRegister();
+        Assert.Equal(365, (host.Clock.GetUtcNow() - Assert.Single(register.Lists.Values).ThisUpdate).Days);
+        Assert.Empty(register.Missed);
+    }
+
+    private sealed class ClockJumpHandler(TestClock clock) : DelegatingHandler
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var response = await base.SendAsync(request, cancellationToken);
+            clock.Advance(TimeSpan.FromDays(365));
+            return response;
+        }
+    }
 }
