@@ -50,7 +50,11 @@ public sealed class ProcurementMethodsFixture : IAsyncLifetime
     {
         var host = _host = await DemoHost.Start(new DateTimeOffset(2026, 12, 23, 1, 0, 0, TimeSpan.Zero), Inboxes);
         await using var browser = ChromiumLauncher.SkipReason is null ? await ChromiumLauncher.OpenScope() : null;
-        await (browser is null ? Task.CompletedTask : Survey.PrepareBrowser(browser));
+        if (browser is not null)
+        {
+            Survey.PrepareBrowser(browser);
+        }
+
         foreach (var method in DemoProcurementMethods.SelectByName(Environment.GetEnvironmentVariable("TRADING_WAYS") is { Length: > 0 } some ? some : null))
         {
             await host.RunDemo(method, () => browser is null ? Task.CompletedTask : Survey.SurveyPages(host, method));

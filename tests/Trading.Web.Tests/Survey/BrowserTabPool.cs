@@ -4,7 +4,8 @@ using Microsoft.Playwright;
 namespace Trading.Web.Tests.Survey;
 
 /// <summary>A pool of tabs, because each new tab starts a process and reloads all scripts. A tab is cleared between users.</summary>
-internal sealed class BrowserTabPool(IBrowserContext context)
+/// <param name="newContext">Creates a context for each tab. Tabs of one context would share a process and block each other.</param>
+internal sealed class BrowserTabPool(Func<Task<IBrowserContext>> newContext)
 {
     private readonly ConcurrentBag<IPage> _free = [];
     private readonly ConcurrentDictionary<IPage, EventHandler<string>> _errorHandlers = [];
@@ -14,7 +15,7 @@ internal sealed class BrowserTabPool(IBrowserContext context)
     /// <param name="onError">Receives script errors.</param>
     public async Task<IPage> Rent(string? token, Action<string> onError)
     {
-        var tab = _free.TryTake(out var free) ? free : await context.NewPageAsync();
+        var tab = _free.TryTake(out var free) ? free : await (await newContext()).NewPageAsync();
         await tab.SetExtraHTTPHeadersAsync(
             token is null ? [] : new Dictionary<string, string> { ["Authorization"] = $"Bearer {token}" });
         EventHandler<string> handler = (_, error) => onError(error);

@@ -63,7 +63,7 @@ public sealed class PageSurveyFixture : IAsyncLifetime
         }
 
         await using var browser = await ChromiumLauncher.OpenScope();
-        await PrepareBrowser(browser);
+        PrepareBrowser(browser);
         await using var host = await CentreHost.StartNew();
         url = host.Url;
         SurveyedPage[] pages = [.. SurveyedPage.AllOf(host.App.Services).Where(page => !page.IsOfWay)];
@@ -93,12 +93,8 @@ public sealed class PageSurveyFixture : IAsyncLifetime
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    internal async Task PrepareBrowser(SharedBrowserScope browser)
-    {
-        var context = await Context(browser, script: true);
-        await BrowserPageChecks.Install(context);
-        (tabs, scriptless) = (new BrowserTabPool(context), new BrowserTabPool(await Context(browser, script: false)));
-    }
+    internal void PrepareBrowser(SharedBrowserScope browser) =>
+        (tabs, scriptless) = (new BrowserTabPool(() => Context(browser, script: true)), new BrowserTabPool(() => Context(browser, script: false)));
 
     /// <summary>
     /// Checks the pages specific to a procurement method, at the current step of that method's demo scenario.
@@ -314,6 +310,11 @@ public sealed class PageSurveyFixture : IAsyncLifetime
             ReducedMotion = ReducedMotion.Reduce,
         });
         context.SetDefaultTimeout(PageTimeoutMs);
+        if (script)
+        {
+            await BrowserPageChecks.Install(context);
+        }
+
         return context;
     }
 
