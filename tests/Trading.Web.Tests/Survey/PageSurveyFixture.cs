@@ -125,12 +125,13 @@ public sealed class PageSurveyFixture : IAsyncLifetime
         }
 
         // Pages link to URLs that are not known in advance, so repeat until nothing new is found.
+        var requested = new Dictionary<(SurveyedPage Page, string Address), bool>();
         for (var open = pages.ToList(); ;)
         {
             var found = new List<(SurveyedPage Page, SurveyPageVisit[] Views)>();
             foreach (var page in open)
             {
-                if (await PlanVisits(page, visitors, tokens) is { Length: > 0 } views)
+                if (await PlanVisits(page, visitors, tokens, requested) is { Length: > 0 } views)
                 {
                     found.Add((page, views));
                 }
@@ -153,12 +154,24 @@ public sealed class PageSurveyFixture : IAsyncLifetime
     /// Picks a small set of users who together see all of the page's content that has not been checked yet, because
     /// many users see the same markup. Returns null if no user can open the page.
     /// </summary>
+    /// <param name="requested">The addresses already requested at this stage of the scenario, and whether any user could open them.</param>
     private async Task<SurveyPageVisit[]?> PlanVisits(
-        SurveyedPage page, IReadOnlyList<(string Name, TestUser? Person)> visitors, Dictionary<string, string?> tokens)
+        SurveyedPage page, IReadOnlyList<(string Name, TestUser? Person)> visitors, Dictionary<string, string?> tokens,
+        Dictionary<(SurveyedPage Page, string Address), bool> requested)
     {
         using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = url };
         foreach (var address in page.Addresses(links.Keys.Where(link => link.Contains(linkFilter, StringComparison.Ordinal))))
         {
+            if (requested.TryGetValue((page, address), out var wasOpened))
+            {
+                if (wasOpened)
+                {
+                    return [];
+                }
+
+                continue;
+            }
+
             var shown = new List<(string Visitor, HashSet<string> Parts)>();
             foreach (var (name, _) in page.For(visitors))
             {
@@ -180,6 +193,7 @@ public sealed class PageSurveyFixture : IAsyncLifetime
                 shown.Add((name, [.. head, .. content.Select(part => $"{page.Template} {part}")]));
             }
 
+            requested[(page, address)] = shown.Count > 0;
             if (shown.Count > 0)
             {
                 return [.. PickVisitors(shown).Select(visitor => new SurveyPageVisit(address, visitor, reached.Add(page.Template)))];
