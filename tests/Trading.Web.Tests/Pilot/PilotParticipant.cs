@@ -195,15 +195,9 @@ internal sealed class PilotParticipant
         await Click(button);
         await Eventually.WaitFor($"{command} by {Credentials.Name}", async () =>
         {
-            if (await Page.IsVisibleAsync(Confirmation))
+            if (await Page.IsVisibleAsync($"{Confirmation}:visible, .error:visible"))
             {
-                await Browser.SaveScreenshot($"pilot-confirm-{command}");
-                await Click(Confirmation);
-            }
-
-            if (await Page.IsVisibleAsync(".error:visible"))
-            {
-                Assert.Fail($"{command} by {Credentials.Name}: {await Page.InnerTextAsync(".error:visible")}");
+                await ConfirmOrFail(command);
             }
 
             return _accepted.Count(one => one == command) >= times ? this : null;
@@ -235,6 +229,20 @@ internal sealed class PilotParticipant
         {
             await Page.SetViewportSizeAsync(width, 768);
             await Browser.AssertNoOverflow($"pilot-{name}-{width}");
+        }
+    }
+
+    private async Task ConfirmOrFail(string command)
+    {
+        if (await Page.IsVisibleAsync(Confirmation))
+        {
+            await Browser.SaveScreenshot($"pilot-confirm-{command}");
+            await Click(Confirmation);
+        }
+
+        if (await Page.IsVisibleAsync(".error:visible"))
+        {
+            Assert.Fail($"{command} by {Credentials.Name}: {await Page.InnerTextAsync(".error:visible")}");
         }
     }
 }

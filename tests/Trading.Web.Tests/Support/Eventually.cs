@@ -10,7 +10,7 @@ internal static class Eventually
         using var timeout = new CancellationTokenSource(MaxWait);
 
         // Back off, because a poll may render a page and so slow down the work that it awaits.
-        for (var pause = 10; ; pause = Math.Min(pause + 10, 250))
+        for (var pause = 10; ; pause = Math.Min(pause * 2, 250))
         {
             if (await poll() is { } found)
             {
