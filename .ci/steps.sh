@@ -5,12 +5,20 @@ export TRADING_PROGRAM=$work/trading-linux-x64/program/Trading.Web
 
 step_dependencies() { tests/install-dependencies; }
 
+# "dotnet test" would run these two one after the other, and the first uses only one processor.
+step_page_scripts() { tune_compilers && Lint=true dotnet msbuild src/Trading.Web -t:BundleClient -nodeReuse:false; }
+
+step_libraries() { tune_compilers && Lint=true dotnet build src/Trading.Silo; }
+
 step_quick_tests() { check_tests dotnet test; }
 
 # Each project starts once its quick tests have ended, which uses the idle time while the web project compiles.
 step_extended_library_tests() { check_tests each_library_project -p:Tier=Extended --no-build; }
 
-step_extended_web_tests() { use_precompiled_assemblies && check_tests dotnet test tests/Trading.Web.Tests -p:Tier=Extended --no-build; }
+step_extended_web_tests() { check_web_tests 'Exclusive!=true'; }
+
+# These tests run one at a time and mostly wait, which leaves idle time for packaging.
+step_exclusive_web_tests() { check_web_tests 'Exclusive=true'; }
 
 # The libraries keep the public API of every release.
 step_api_compatibility() { tune_compilers && dotnet msbuild tests/api-compat; }
@@ -106,7 +114,7 @@ require_demo_data() { [ -f data/records/TEST-0001.zip ] || step_readme_demo; }
 
 tune_startup() { # saves work that pays off only in a long-running server; see tests/tests.runsettings
     export DOTNET_EnableWriteXorExecute=0 DOTNET_TC_CallCountThreshold=400 DOTNET_hostBuilder__reloadConfigOnChange=false
-    export DOTNET_GCConserveMemory=0 DOTNET_GCgen0size=4000000
+    export DOTNET_GCConserveMemory=0 DOTNET_GCgen0size=4000000 NODE_OPTIONS=--max-semi-space-size=64
 }
 
 tune_compilers() {
@@ -156,6 +164,10 @@ each_library_project() { # each_library_project OPTION...: tests all projects bu
         fi
     done
     return "$code"
+}
+
+check_web_tests() { # check_web_tests CONDITION: runs the extended web tests that meet the condition
+    use_precompiled_assemblies && check_tests dotnet test tests/Trading.Web.Tests --filter "Tier=Extended&$1" --no-build
 }
 
 check_tests() { # check_tests COMMAND...: runs with the analyzers on, and fails if a test is skipped

@@ -13,6 +13,9 @@ internal static class TestTier
 
     public const string Extended = "Extended";
 
+    /// <summary>The trait of extended web tests that run alone. CI runs them in a step of their own, and fills their idle time.</summary>
+    public const string Exclusive = "Exclusive";
+
     public const string Discoverer = "Trading.Testing." + nameof(ExtendedTierDiscoverer);
 }
 

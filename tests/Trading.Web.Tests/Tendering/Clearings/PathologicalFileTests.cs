@@ -26,6 +26,7 @@ public sealed class ExclusiveParserWorkersCollection;
 /// </summary>
 [Collection(nameof(ExclusiveParserWorkersCollection))]
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Exclusive, "true")]
 public sealed class PathologicalFileTests
 {
     [Fact]
