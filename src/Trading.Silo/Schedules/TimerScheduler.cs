@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Threading.Channels;
 using Trading.Grains.Journal;
@@ -29,6 +30,9 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
     private readonly JobRetries _retries;
     private readonly AvailabilityMonitor? _availability;
     private readonly Channel<Trigger> _changed = Channel.CreateUnbounded<Trigger>();
+
+    /// <summary>The timers whose handlers are running. Startup recovery and an operator's retry can schedule such a timer again.</summary>
+    private readonly ConcurrentDictionary<TimerDueTime, bool> _running = new(ReferenceEqualityComparer.Instance);
 
     public TimerScheduler(
         SubscriptionRuntime runtime, IEnumerable<ITimerPlan> plans, IEnumerable<ITimerHandler> handlers, TimeProvider time, TimerOptions options,
@@ -169,9 +173,30 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
             // The timer is not due yet, because it was moved or the clock was set back, so schedule it again.
             _changed.Writer.TryWrite(trigger);
         }
-        else if (await TryRunHandler(subject, () => Update(Remove), cancellation) is { } delay)
+        else if (await RunUnlessRunning(trigger, subject, due, cancellation) is { } delay)
         {
             _changed.Writer.TryWrite(trigger with { NotBefore = _time.GetUtcNow() + delay });
+        }
+    }
+
+    /// <summary>
+    /// Runs a timer's handler and removes the timer, unless another call is doing so or just has. Returns the delay before
+    /// the next attempt if the handler failed.
+    /// </summary>
+    private async Task<TimeSpan?> RunUnlessRunning(Trigger trigger, TimersOfGrain subject, TimerDueTime due, CancellationToken cancellation)
+    {
+        if (!_running.TryAdd(due, true))
+        {
+            return null;
+        }
+
+        try
+        {
+            return Find(trigger) is null ? null : await TryRunHandler(subject, () => Update(Remove), cancellation);
+        }
+        finally
+        {
+            _running.TryRemove(due, out _);
         }
 
         void Remove()

@@ -91,6 +91,24 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_timer_that_is_scheduled_again_while_its_handler_runs_fires_once()
+    {
+        var finish = new TaskCompletionSource();
+        (_handler.Failures, _handler.Completion) = (1, finish.Task);
+        await _timers.ScheduleAt("tender", "running", "deadline", _clock.GetUtcNow().AddHours(-1));
+        Assert.Equal("running", await _handler.Next());
+
+        // The timer has failed once, so this schedules it again.
+        _runtime.Jobs.RetryNow();
+        await _timers.ScheduleAt("tender", "later", "deadline", _clock.GetUtcNow());
+        Assert.Equal("later", await _handler.Next());
+
+        finish.SetResult();
+        await WaitForPending(0);
+        Assert.Equal(2, _handler.Count);
+    }
+
+    [Fact]
     public async Task Timers_are_set_from_the_journal_at_startup_and_then_from_new_events()
     {
         await Restart("set old", "set kept", "forget old");
@@ -177,6 +195,9 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
 
         public int Failures { get; set; }
 
+        /// <summary>The task that a successful call returns.</summary>
+        public Task Completion { get; set; } = Task.CompletedTask;
+
         public int Count => Volatile.Read(ref _count);
 
         public TaskCompletionSource Failed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -191,7 +212,7 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
 
             Interlocked.Increment(ref _count);
             _firedKeys.Writer.TryWrite(key);
-            return Task.CompletedTask;
+            return Completion;
         }
 
         public Task<string> Next() => _firedKeys.Reader.ReadAsync().AsTask().WaitAsync(WaitTimeout);
