@@ -56,15 +56,22 @@ public sealed class SupervisorJourneyTests
 
     private static ILocator TileOf(UserBrowser supervisor, TenderApiScenario scenario) => supervisor.Page.Locator($"[data-tile='{scenario.Tender}/{TenderApiScenario.Lot}']");
 
-    private static async Task<byte[]> SitePlan(IPage page)
-    {
-        await page.SetContentAsync("""
-            <svg width="480" height="240"><rect width="480" height="240" fill="#dde8d0"/>
-            <path d="M0 150H480M300 0V240" stroke="gray" stroke-width="40"/><rect x="40" y="60" width="150" height="50" fill="tan"/>
-            <text x="20" y="35" font-size="22">施工总平面图（测试）</text></svg>
-            """);
-        return await page.Locator("svg").ScreenshotAsync(new() { Type = ScreenshotType.Jpeg, Quality = 90 });
-    }
+    /// <summary>Returns a JPEG drawn on a canvas. A screenshot would be blank, because the tests' Chromium does not rasterize pages.</summary>
+    private static async Task<byte[]> SitePlan(IPage page) => Convert.FromBase64String(await page.EvaluateAsync<string>(
+        """
+        async (svg) => {
+          const plan = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}` });
+          await plan.decode();
+          const canvas = Object.assign(document.createElement('canvas'), { width: plan.width, height: plan.height });
+          canvas.getContext('2d').drawImage(plan, 0, 0);
+          return canvas.toDataURL('image/jpeg', 0.9).split(',')[1];
+        }
+        """,
+        """
+        <svg xmlns="http://www.w3.org/2000/svg" width="480" height="240"><rect width="480" height="240" fill="#dde8d0"/>
+        <path d="M0 150H480M300 0V240" stroke="gray" stroke-width="40"/><rect x="40" y="60" width="150" height="50" fill="tan"/>
+        <text x="20" y="35" font-size="22">施工总平面图（测试）</text></svg>
+        """));
 
     /// <summary>
     /// Sets up twelve tenders: six whose bid opening is in progress, one whose opening is overdue, and five that open
