@@ -26,6 +26,8 @@ internal sealed class PilotParticipant
 
     private const string Confirmation = "dialog.step-up .acts > .act:first-child:enabled";
 
+    private const string SignedConfirmation = "dialog.step-up .acts > .act:last-child:disabled";
+
     private readonly ConcurrentQueue<string> _accepted = new();
     private readonly Uri _baseUrl;
     private int _pages, _lastLoadedPage, _clicks, _fields, _keyFileSelections, _passphrases;
@@ -202,6 +204,9 @@ internal sealed class PilotParticipant
 
             return _accepted.Count(one => one == command) >= times ? this : null;
         });
+
+        // A signed confirmation stays open for half a second. Until it closes, the page's fields ignore input.
+        await Page.Locator(SignedConfirmation).AssertCount(0);
     }
 
     /// <summary>Sends a command after which the page reloads or moves on.</summary>
