@@ -28,7 +28,7 @@ internal sealed class AccessibilityCheckCache
             return [];
         }
 
-        var verdict = await BrowserPageChecks.CheckAccessibility(page, newIndexes, contrast: newIndexes.Any(index => !_legible.ContainsKey(fingerprints[index].Ink)));
+        var verdict = await BrowserPageChecks.CheckAccessibility(page, newIndexes, [.. newIndexes.Where(index => !_legible.ContainsKey(fingerprints[index].Ink))]);
         foreach (var contrastKey in verdict.Legible)
         {
             _legible[contrastKey] = true;

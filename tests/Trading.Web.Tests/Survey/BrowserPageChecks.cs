@@ -35,10 +35,11 @@ internal static class BrowserPageChecks
         [.. (await RunProbe(page, "forms")).Select(line => line.Split(' ')).Select(words => (words[0], words[1]))];
 
     /// <summary>Runs the automated checks for WCAG 2.1, levels A and AA.</summary>
-    public static async Task<string[]> CheckAccessibility(IPage page) => (await CheckAccessibility(page, [], contrast: true)).Faults;
+    public static async Task<string[]> CheckAccessibility(IPage page) => (await CheckAccessibility(page, [], [])).Faults;
 
     /// <summary>Checks the elements with these indexes in <see cref="ElementFingerprints"/>, or all elements if none is given.</summary>
-    public static async Task<AccessibilityResult> CheckAccessibility(IPage page, int[] indexes, bool contrast)
+    /// <param name="unmeasured">Those of the given indexes whose text contrast must be measured.</param>
+    public static async Task<AccessibilityResult> CheckAccessibility(IPage page, int[] indexes, int[] unmeasured)
     {
         // Load the axe accessibility checker only on demand, because it is half a megabyte and most pages have no
         // unchecked elements.
@@ -47,7 +48,7 @@ internal static class BrowserPageChecks
             await page.EvaluateAsync(Axe.Value);
         }
 
-        return await RunProbe<AccessibilityResult>(page, "rules", $"[{string.Join(',', indexes)}], {JsonSerializer.Serialize(contrast)}");
+        return await RunProbe<AccessibilityResult>(page, "rules", $"[{string.Join(',', indexes)}], [{string.Join(',', unmeasured)}]");
     }
 
     /// <summary>Checks the title, single heading, language, labels and horizontal overflow.</summary>

@@ -90,8 +90,18 @@ globalThis.probe = (() => {
     return elements.map(({ form, ink }) => `${form} ${ink}`);
   };
 
-  // `fresh` names elements of forms() by their place. What holds none of them is left out.
-  const rules = async (fresh, contrast) => {
+  // Restricts axe's contrast rule to the given elements; null lifts the restriction.
+  let contrastApplies;
+  const measureContrastOf = (measured) => {
+    const rule = axe.utils.getRule('color-contrast');
+    contrastApplies ??= rule.matches;
+    rule.matches = (element, ...rest) => (measured?.has(element) ?? true) && contrastApplies(element, ...rest);
+  };
+
+  // `fresh` and `unmeasured` are indexes into the result of forms(). Subtrees without a fresh element are skipped, and only the
+  // contrast of unmeasured elements is checked. Without fresh elements, the whole page is checked.
+  const rules = async (fresh, unmeasured) => {
+    measureContrastOf(fresh.length === 0 ? null : new Set(unmeasured.map((place) => elements[place].element)));
     const open = new Set();
     for (let element of fresh.map((place) => elements[place].element)) {
       for (; element && !open.has(element); element = element.parentElement) open.add(element);
@@ -100,7 +110,7 @@ globalThis.probe = (() => {
     const known = fresh.length === 0 ? [] : elements.map(({ element }) => element).filter((element) => !open.has(element) && open.has(element.parentElement));
     const found = await axe.run({ include: [document], exclude: known }, {
       runOnly: { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'] },
-      rules: { 'color-contrast': { enabled: contrast } },
+      rules: { 'color-contrast': { enabled: fresh.length === 0 || unmeasured.length > 0 } },
       elementRef: true,
       selectors: false,
       iframes: false,
