@@ -36,6 +36,11 @@ internal static class ChromiumLauncher
     /// </summary>
     private static readonly string[] OneRendererArgs = ["--renderer-process-limit=1", "--disable-site-isolation-trials", "--v8-cache-options=none"];
 
+    /// <summary>
+    /// V8 options for pages that live a few seconds: no mid-tier compilation, and no full collection of a small heap.
+    /// </summary>
+    private const string ShortLivedPagesArg = "--js-flags=--no-maglev --initial-old-space-size=256";
+
     public static readonly string Path = new[] { "/usr/bin/chromium-headless-shell", FullBrowserPath }.FirstOrDefault(File.Exists) ?? FullBrowserPath;
 
     /// <summary>
@@ -60,7 +65,8 @@ internal static class ChromiumLauncher
             Args =
             [
                 "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--in-process-gpu", "--enable-features=NetworkServiceInProcess2",
-                "--num-raster-threads=1", $"--disable-features={DisabledFeatures}", .. OneRendererArgs, .. ScreenshotOutput.Folder is null ? NoRasterArgs : [],
+                "--num-raster-threads=1", $"--disable-features={DisabledFeatures}", ShortLivedPagesArg, .. OneRendererArgs,
+                .. ScreenshotOutput.Folder is null ? NoRasterArgs : [],
             ],
         });
     }

@@ -34,6 +34,10 @@ internal static class PlaywrightDriver
         // Disable element previews: they only label a handle in a debugger, and would load the selector engine into the
         // page's own script context.
         ("this._initializePreview()", "Promise.resolve()"),
+
+        // Do not build an accessibility tree of the page each time a retrying assertion is not yet true. The failure message
+        // still has the expected and the received value.
+        ("this._ariaSnapshotForExpect(element, options, frameVisible)", "void 0"),
     ];
 
     public static void CacheSelectorEngine()
