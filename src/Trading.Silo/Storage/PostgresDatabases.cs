@@ -123,7 +123,7 @@ public sealed class PostgresDatabases : IDatabases
         }
 
         connection.Run("commit");
-        connection.RunLong("analyze");
+        connection.RunLong($"analyze {string.Join(", ", stores.SelectMany(stored => stored.Names))}");
     }
 
     public override string ToString() => _name;

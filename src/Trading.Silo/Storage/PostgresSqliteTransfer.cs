@@ -79,7 +79,7 @@ internal static class PostgresSqliteTransfer
         using var rows = query.ExecuteReader();
         var columns = Enumerable.Range(0, rows.FieldCount).Select(rows.GetName).ToArray();
         var bytes = to.ReadRows(
-            "select column_name from information_schema.columns where table_schema = current_schema() and table_name = @table and data_type = 'bytea'",
+            "select attname from pg_attribute where attrelid = to_regclass(@table) and atttypid = 'bytea'::regtype",
             row => row.GetString(0), ("@table", table)).ToHashSet();
         using var copy = to.BeginBinaryImport($"copy {table} ({string.Join(", ", columns)}) from stdin (format binary)");
         copy.Timeout = ImportTimeout;
