@@ -3,10 +3,15 @@
 # Once the server_package step has made this server, the demos, examples, cluster tests and chaos test run it.
 export TRADING_PROGRAM=$work/trading-linux-x64/program/Trading.Web
 
+# ESLint runs in the script_lint step instead of the build.
+export LintClientSeparately=true
+
 step_dependencies() { tests/install-dependencies; }
 
 # "dotnet test" would run these two one after the other, and the first uses only one processor.
-step_page_scripts() { tune_compilers && Lint=true dotnet msbuild src/Trading.Web -t:BundleClient -nodeReuse:false; }
+step_page_scripts() { tune_compilers && dotnet msbuild src/Trading.Web -t:BundleClient,InstallLinter -nodeReuse:false; }
+
+step_script_lint() { tune_compilers && dotnet msbuild src/Trading.Web -t:LintClient -nodeReuse:false; }
 
 step_libraries() { tune_compilers && Lint=true dotnet build src/Trading.Silo; }
 
@@ -17,11 +22,14 @@ step_extended_library_tests() { check_tests each_library_project -p:Tier=Extende
 
 step_extended_web_tests() { check_web_tests 'Exclusive!=true'; }
 
-# These tests run one at a time and mostly wait, which leaves idle time for packaging.
+# These tests run one at a time and mostly wait, which leaves idle time for linting and packaging.
 step_exclusive_web_tests() { check_web_tests 'Exclusive=true'; }
 
 # The libraries keep the public API of every release.
 step_api_compatibility() { tune_compilers && dotnet msbuild tests/api-compat; }
+
+# "dotnet test" does not build the benchmarks.
+step_benchmark_build() { tune_compilers && Lint=true dotnet build tests/Trading.Benchmarks --no-restore --no-dependencies --disable-build-servers; }
 
 step_alert_rules() { promtool test rules tests/prometheus-alerts.yml; }
 
@@ -47,10 +55,8 @@ step_onsite_demo() {
         dotnet run --no-build --project src/Trading.Cli -- dossier verify "$work"/onsite/copies/*.zip >/dev/null
 }
 
-step_future_demo() { with_postgresql demo future 5089 --demo --from "$(date -d '3 years' +%F)"; }
-
-# Two nodes run, and every user connects to the second.
-step_cluster_demo() { with_postgresql demo cluster 5093 --demo --joined; }
+# The demo starts three years from today. Two nodes run, and every user connects to the second.
+step_future_cluster_demo() { with_postgresql demo cluster 5093 --demo --joined --from "$(date -d '3 years' +%F)"; }
 
 # The CLI installs as a .NET tool and verifies the archive of readme_demo.
 step_dotnet_tool() {
