@@ -22,7 +22,7 @@ step_extended_library_tests() { check_tests each_library_project -p:Tier=Extende
 
 step_extended_web_tests() { check_web_tests 'Exclusive!=true'; }
 
-# These tests run one at a time and mostly wait, which leaves idle time for linting and packaging.
+# These tests run one at a time and mostly wait, which leaves idle time for packaging.
 step_exclusive_web_tests() { check_web_tests 'Exclusive=true'; }
 
 # The libraries keep the public API of every release.
