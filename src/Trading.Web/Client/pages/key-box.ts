@@ -59,7 +59,7 @@ export class KeyBox {
   private readonly state: KeyState | null = null;
   /** The passphrase that was typed on this page; empty while the keys are locked. */
   private unlockedWith = '';
-  /** Set while the open keys come from another page's sitting. */
+  /** Set while a bidder's open keys come from another page's sitting. */
   private resumed: RecordLock | null = null;
   private opened: { readonly source: string; readonly connector: ICaConnector; readonly keys: OpenKeys } | null = null;
 
@@ -195,8 +195,9 @@ export class KeyBox {
     }
 
     this.state?.show('restoring');
-    this.resumed = await resumeSitting(this.worker);
-    if (this.resumed !== null) {
+    const sitting = await resumeSitting(this.worker);
+    this.resumed = sitting?.lock ?? null;
+    if (sitting !== null) {
       this.passphraseField.value = '';
       this.forgive();
       await this.use(this.sourceKey, this.worker);

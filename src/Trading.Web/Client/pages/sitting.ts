@@ -13,16 +13,18 @@ export function hasSitting(certificate: string): boolean {
 /** If the sitting cannot be stored, the next page asks for the passphrase again. */
 export async function beginSitting(certificate: string, keys: KeyFileConnector, passphrase: string): Promise<void> {
   try {
-    remember('browser', unlocked_keys, `${certificate} ${await keys.wrap(await unlockKey(), passphrase)}`);
+    // Deriving a record lock takes half a second or more, and only a bidder needs one.
+    const [key, mayBid] = await Promise.all([unlockKey(), ask<boolean>('/login?handler=MayBid')]);
+    remember('browser', unlocked_keys, `${certificate} ${await keys.wrap(key, mayBid ? passphrase : null)}`);
   } catch {
     // The server is unreachable or gives this role no unlock key, or the page is not a secure context.
   }
 }
 
 /** Opens the stored keys. Returns null if the server is unreachable or the sitting belongs to an earlier session. */
-export async function resumeSitting(keys: KeyFileConnector): Promise<RecordLock | null> {
+export async function resumeSitting(keys: KeyFileConnector): Promise<{ readonly lock: RecordLock | null } | null> {
   try {
-    return await keys.unwrap(await unlockKey(), recall('browser', unlocked_keys)?.split(' ')[1] ?? '');
+    return { lock: await keys.unwrap(await unlockKey(), recall('browser', unlocked_keys)?.split(' ')[1] ?? '') };
   } catch {
     return null;
   }

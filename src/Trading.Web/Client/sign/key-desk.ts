@@ -55,9 +55,9 @@ export interface SignTasks {
     readonly progress: never;
     readonly output: { readonly file: string; readonly spki: Bytes };
   };
-  /** Encrypts the open keys, and a record lock derived from the passphrase, under the session's unlock key. */
+  /** Encrypts the open keys under the session's unlock key. A passphrase adds a record lock that is derived from it. */
   wrap: {
-    readonly input: { readonly unlockKey: Bytes; readonly certificates: readonly Bytes[]; readonly passphrase: string };
+    readonly input: { readonly unlockKey: Bytes; readonly certificates: readonly Bytes[]; readonly passphrase: string | null };
     readonly progress: never;
     readonly output: string;
   };
@@ -65,7 +65,7 @@ export interface SignTasks {
   unwrap: {
     readonly input: { readonly unlockKey: Bytes; readonly wrapped: string };
     readonly progress: never;
-    readonly output: { readonly certificates: readonly Bytes[]; readonly lock: RecordLock };
+    readonly output: { readonly certificates: readonly Bytes[]; readonly lock: RecordLock | null };
   };
   close: { readonly input: null; readonly progress: never; readonly output: null };
 }
@@ -119,7 +119,8 @@ export class KeyDesk implements Handlers<SignTasks> {
   };
 
   public readonly wrap: Handlers<SignTasks>['wrap'] = ({ unlockKey, certificates, passphrase }) => wrapKeys({
-    scalars: Array.from(this.held.values(), ({ key }) => key.exportScalar()), certificates, lock: recordLock(passphrase, this.entropy),
+    scalars: Array.from(this.held.values(), ({ key }) => key.exportScalar()), certificates,
+    lock: passphrase === null ? null : recordLock(passphrase, this.entropy),
   }, unlockKey);
 
   public readonly unwrap: Handlers<SignTasks>['unwrap'] = async ({ unlockKey, wrapped }) => {

@@ -47,11 +47,11 @@ export class KeyFileConnector implements ICaConnector {
     return this.ask(this.worker.run('restore_paper', { text, passphrase }));
   }
 
-  public wrap(unlockKey: Bytes, passphrase: string): Promise<string> {
+  public wrap(unlockKey: Bytes, passphrase: string | null): Promise<string> {
     return this.ask(this.worker.run('wrap', { unlockKey, passphrase, certificates: this.held.map(({ der }) => der) }));
   }
 
-  public async unwrap(unlockKey: Bytes, wrapped: string): Promise<RecordLock> {
+  public async unwrap(unlockKey: Bytes, wrapped: string): Promise<RecordLock | null> {
     await this.close();
     const { certificates, lock } = await this.ask(this.worker.run('unwrap', { unlockKey, wrapped }));
     this.take(certificates);

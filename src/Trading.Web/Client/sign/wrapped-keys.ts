@@ -5,8 +5,11 @@ import type { RecordLock } from '../proofs/sealing/seal-record';
 export interface UnlockedKeys {
   readonly scalars: readonly Bytes[];
   readonly certificates: readonly Bytes[];
-  /** Encrypts the seal records of this session. Its salt is fresh, so it opens no earlier record and no key file. */
-  readonly lock: RecordLock;
+  /**
+   * Encrypts the seal records of this session; null for a user who cannot bid. Its salt is fresh, so it opens no earlier record
+   * and no key file.
+   */
+  readonly lock: RecordLock | null;
 }
 
 const ivBytes = 12;

@@ -72,6 +72,13 @@ internal sealed class LoginModel(CurrentUserAccessor visitors, UserDirectory peo
             ? new JsonResult(isDisabled ? "" : Convert.ToBase64String(session.UnlockKey.Span)) : NotFound();
     }
 
+    /// <summary>Returns whether the user can bid, in which case the browser derives a key for seal records from the passphrase.</summary>
+    public async Task<IActionResult> OnGetMayBidAsync()
+    {
+        Response.Headers.CacheControl = "no-store";
+        return await visitors.Find() is { } visitor ? new JsonResult(visitor.Is(Role.Bidder)) : NotFound();
+    }
+
     /// <summary>
     /// Returns the company, tender and lot names that the page's script shows in the summary of a statement to sign.
     /// </summary>

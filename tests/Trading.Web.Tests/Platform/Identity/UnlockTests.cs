@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Microsoft.Playwright;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
@@ -39,12 +40,9 @@ public sealed class UnlockTests
         var stored = await page.EvaluateAsync<string>("JSON.stringify([localStorage, sessionStorage])");
         Assert.All([key, "correct horse", "BEGIN PRIVATE KEY"], secret => Assert.DoesNotContain(secret, stored, StringComparison.Ordinal));
 
-        var wrapped = Convert.FromBase64String(await page.EvaluateAsync<string>(
-            "Object.entries(localStorage).find(([name]) => name.endsWith('sitting'))[1].split(' ')[1]"));
-        var plaintext = new byte[wrapped.Length - 28];
-        using var cipher = new AesGcm(Convert.FromBase64String(key), 16);
-        cipher.Decrypt(wrapped.AsSpan(..12), wrapped.AsSpan(12..^16), wrapped.AsSpan(^16..), plaintext);
-        Assert.DoesNotMatch("correct horse|PRIVATE KEY", Encoding.UTF8.GetString(plaintext));
+        var unlocked = await DecryptStoredKeys(page);
+        Assert.DoesNotMatch("correct horse|PRIVATE KEY", unlocked);
+        Assert.Contains("\"lock\":{\"salt\":", unlocked, StringComparison.Ordinal);
 
         var tab = await userBrowser.NewTab();
         await tab.GoTo("/me/certificates");
@@ -78,5 +76,29 @@ public sealed class UnlockTests
         await page.WaitForKeyState("locked");
         Assert.NotEqual(key, await page.EvaluateAsync<string>(FetchUnlockKeyScript));
         Assert.Empty(userBrowser.Errors);
+    }
+
+    [ChromiumFact]
+    public async Task A_user_who_cannot_bid_stays_unlocked_without_a_key_for_seal_records()
+    {
+        await using var host = await CentreHost.StartNew();
+        var supervisor = await host.NewParty("测试住建局", CentreHost.Code(5), PartyKind.Supervisor, Role.Supervisor);
+        await using var browser = await ChromiumLauncher.OpenScope();
+        var userBrowser = await UserBrowser.Open(browser, host);
+
+        await userBrowser.LogIn(UserBrowser.ProtectedKeysOf(supervisor, BidderSteps.Passphrase), BidderSteps.Passphrase, "/me/certificates");
+
+        await userBrowser.Page.WaitForKeyState("unlocked");
+        Assert.Contains("\"lock\":null", await DecryptStoredKeys(userBrowser.Page), StringComparison.Ordinal);
+    }
+
+    private static async Task<string> DecryptStoredKeys(IPage page)
+    {
+        var wrapped = Convert.FromBase64String(await page.EvaluateAsync<string>(
+            "Object.entries(localStorage).find(([name]) => name.endsWith('sitting'))[1].split(' ')[1]"));
+        var plaintext = new byte[wrapped.Length - 28];
+        using var cipher = new AesGcm(Convert.FromBase64String(await page.EvaluateAsync<string>(FetchUnlockKeyScript)), 16);
+        cipher.Decrypt(wrapped.AsSpan(..12), wrapped.AsSpan(12..^16), wrapped.AsSpan(^16..), plaintext);
+        return Encoding.UTF8.GetString(plaintext);
     }
 }
