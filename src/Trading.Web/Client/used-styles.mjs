@@ -12,13 +12,16 @@ export const usedStyles = {
   name: 'used-styles',
   setup(build) {
     build.onLoad({ filter: /@tabler\/core\/.+\.css$/ }, async ({ path }) => {
-      const [used] = await new PurgeCSS().purge({
+      // Unused custom properties double the time of a style recalculation. Our own sheets come first, so that the properties
+      // they read count as used.
+      const sheets = await new PurgeCSS().purge({
         content: sources,
         skippedContentGlobs: others,
-        css: [{ raw: await readFile(path, 'utf8') }],
+        css: ['**/*.css', { raw: await readFile(path, 'utf8') }],
+        variables: true,
         defaultExtractor: (source) => source.match(/[\w-]+/g) ?? [],
       });
-      return { contents: used.css, loader: 'css' };
+      return { contents: sheets.at(-1).css, loader: 'css' };
     });
   },
 };
