@@ -41,7 +41,7 @@ try {
   } else {
     const files = (await readdir(here)).filter((file) => file.endsWith('.test.ts'))
       .filter((file) => wanted.length === 0 || wanted.includes(file));
-    process.exitCode = run(require.resolve('typescript/bin/tsc'), '--noEmit', '-p', here);
+    process.exitCode = run(join(web, 'node_modules/typescript-native/bin/tsc'), '--noEmit', '-p', here);
     if (process.exitCode === 0) {
       await bundle(files, out);
       process.exitCode = run(
