@@ -10,7 +10,6 @@ import { build } from 'esbuild';
 import { assembly } from '../Assembly/plugin.mjs';
 import { offlinePage } from '../Tendering/Sealing/offline/bundle.mjs';
 import { viewerFiles, viewerFrame } from '../Tendering/Viewer/bundle.mjs';
-import { newerThanFloor } from './browsers/check.mjs';
 import { forFloor, unchecked } from './browsers/floor.mjs';
 import { usedStyles } from './used-styles.mjs';
 
@@ -116,7 +115,9 @@ const browserCheck = await build({
 
 const frame = await viewerFrame();
 const scripts = Object.keys({ ...result.metafile.inputs, ...frame.inputs }).filter((path) => /\.(ts|m?js)$/.test(path) && !unchecked.test(path));
-const tooNew = newerThanFloor([...scripts, 'Tendering/Sealing/offline/offline.ts']);
+// The check takes half of the time and does not affect the output, so a rebuild that only compares bytes can skip it.
+const tooNew = process.argv.includes('--skip-browser-check') ? []
+  : (await import('./browsers/check.mjs')).newerThanFloor([...scripts, 'Tendering/Sealing/offline/offline.ts']);
 if (tooNew.length > 0) {
   console.error(`${tooNew.join('\n')}\nUse an older API, or add a polyfill or a fallback: see Client/browsers/floor.mjs.`);
   process.exit(1);
