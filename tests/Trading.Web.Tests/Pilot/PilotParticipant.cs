@@ -85,7 +85,7 @@ internal sealed class PilotParticipant
     }
 
     /// <summary>Closes the page, as people do when their work is done.</summary>
-    public Task Leave() => Page.GotoAsync("about:blank");
+    public Task Leave() => Page.Url == "about:blank" ? Task.CompletedTask : Page.GotoAsync("about:blank");
 
     /// <summary>Closes the page for the night, so that the key file must be chosen again the next day.</summary>
     public Task EndDay()
