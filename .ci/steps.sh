@@ -119,7 +119,7 @@ require_server_package() { [ -x "$TRADING_PROGRAM" ] || (step_server_package); }
 require_demo_data() { [ -f data/records/TEST-0001.zip ] || step_readme_demo; }
 
 tune_startup() { # saves work that pays off only in a long-running server; see tests/tests.runsettings
-    export DOTNET_EnableWriteXorExecute=0 DOTNET_TC_CallCountThreshold=400 DOTNET_hostBuilder__reloadConfigOnChange=false
+    export DOTNET_EnableWriteXorExecute=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_hostBuilder__reloadConfigOnChange=false
     export DOTNET_GCConserveMemory=0 DOTNET_GCgen0size=4000000 NODE_OPTIONS=--max-semi-space-size=64
 }
 
@@ -135,7 +135,7 @@ package() { # package SCRIPT RUNTIME [OPTION...]: packs the tested assemblies in
             mkdir -p "$folder" && cp -R "artifacts/obj/${project#src/}"/debug/{*.dll,*.pdb,*.xml,refint} "$folder" || return 1
         done
     done
-    nice -n 3 "deploy/$1" "$2" "$work/packages" -p:ArtifactsPath="$work/artifacts" -p:SkipCompilerExecution=true "${@:3}"
+    GZIP_LEVEL=1 nice -n 3 "deploy/$1" "$2" "$work/packages" -p:ArtifactsPath="$work/artifacts" -p:SkipCompilerExecution=true "${@:3}"
 }
 
 # The package has the same assemblies with native code added, which spares the tests and their parser workers most JIT compilation.
