@@ -1,28 +1,25 @@
 using System.Text;
+using Trading.IO;
 using Trading.Proofs.Sealing;
 
 namespace Trading.Cli.Files;
 
 /// <summary>
-/// Writes a file atomically, by flushing and renaming a temporary file beside it. Disposing it without
-/// <see cref="CommitAsync"/> deletes the temporary file.
+/// An <see cref="AtomicFile"/> at a path that the user named, with the CLI's overwrite checks and error messages.
 /// </summary>
 internal sealed class AtomicOutputFile : IAsyncDisposable
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
-    private readonly string _temporary;
+    private readonly AtomicFile _file;
     private readonly bool _replaces;
-    private bool _isCommitted;
 
-    private AtomicOutputFile(string path, string temporary, bool replaces, FileStream stream) =>
-        (Path, _temporary, _replaces, Stream) = (path, temporary, replaces, stream);
+    private AtomicOutputFile(string path, bool replaces, AtomicFile file) =>
+        (Path, _replaces, _file) = (path, replaces, file);
 
     /// <summary>The final path.</summary>
     public string Path { get; }
 
     /// <summary>The temporary file's stream.</summary>
-    public FileStream Stream { get; }
+    public FileStream Stream => _file.Stream;
 
     /// <summary>Creates the temporary file.</summary>
     /// <param name="host">Supplies randomness for the temporary name.</param>
@@ -35,21 +32,9 @@ internal sealed class AtomicOutputFile : IAsyncDisposable
         Span<byte> random = stackalloc byte[8];
         host.Entropy(random);
         var temporary = $"{path}.{Convert.ToHexStringLower(random)}.part";
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.ReadWrite,
-            Share = FileShare.None,
-            Options = FileOptions.Asynchronous,
-        };
-        if (isSecret && !OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerOnly;
-        }
-
         try
         {
-            return new AtomicOutputFile(path, temporary, replaces, new FileStream(temporary, options));
+            return new AtomicOutputFile(path, replaces, new AtomicFile(temporary, ownerOnly: isSecret));
         }
         catch (Exception e) when (e is DirectoryNotFoundException)
         {
@@ -105,7 +90,6 @@ internal sealed class AtomicOutputFile : IAsyncDisposable
     {
         await Stream.FlushAsync(cancellation);
         Stream.Flush(flushToDisk: true);
-        await Stream.DisposeAsync();
         cancellation.ThrowIfCancellationRequested();
 
         // Check the output path again, because another file may have been created there while this one was being
@@ -113,8 +97,7 @@ internal sealed class AtomicOutputFile : IAsyncDisposable
         CheckOutputPath(Path, _replaces);
         try
         {
-            File.Move(_temporary, Path, _replaces);
-            _isCommitted = true;
+            _file.Commit(Path, _replaces, flushToDisk: false);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -122,13 +105,10 @@ internal sealed class AtomicOutputFile : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
-        await Stream.DisposeAsync();
-        if (!_isCommitted)
-        {
-            File.Delete(_temporary);
-        }
+        _file.Dispose();
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Trading.IO;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.AtRest;
@@ -48,21 +49,8 @@ public static class DataKeyFile
 
     internal static void Create(string path)
     {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerOnly;
-        }
-
-        // Write a temporary file and rename it, so that a crash cannot leave a partial key.
-        var tempPath = path + ".new";
-        using (var file = new FileStream(tempPath, options))
-        {
-            file.Write(RandomNumberGenerator.GetBytes(SoftwareAtRestKey.KeySize));
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(tempPath, path);
+        var key = RandomNumberGenerator.GetBytes(SoftwareAtRestKey.KeySize);
+        AtomicFile.Write(path, key, ownerOnly: true, overwrite: false);
         Folders.Flush(Path.GetDirectoryName(path)!);
     }
 }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 
@@ -58,21 +59,19 @@ internal sealed class DatabasePointInTimeCopy(Database database, string folder) 
     private static void Write(DbConnection connection, string id, long length, string copy)
     {
         Folders.Create(Path.GetDirectoryName(copy)!);
-        var temporaryPath = copy + ".new";
+        using var to = AtomicFile.Beside(copy);
         try
         {
-            using var to = new FileStream(temporaryPath, FileMode.Create, FileAccess.Write);
             using var from = new ChunkedFileStream(length, (at, _) => new(FileChunkQueries.Read(connection, id, at)));
-            from.CopyTo(to);
+            from.CopyTo(to.Stream);
         }
         catch (FileNotFoundException)
         {
             // Skip a source file that has disappeared. It was either deleted or replaced by an encrypted copy, and the
             // backup's final pass picks up that copy.
-            File.Delete(temporaryPath);
             return;
         }
 
-        File.Move(temporaryPath, copy);
+        to.Commit(copy, overwrite: false, flushToDisk: false);
     }
 }

@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 
@@ -61,8 +63,7 @@ internal sealed class FolderFileStorage : IFileStorage
         if (mark is null)
         {
             mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-            File.WriteAllText(MarkFile + ".new", mark);
-            File.Move(MarkFile + ".new", MarkFile);
+            AtomicFile.Write(MarkFile, Encoding.UTF8.GetBytes(mark), overwrite: false);
         }
 
         if (_isShared)

@@ -1,3 +1,4 @@
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 
@@ -88,7 +89,7 @@ internal sealed class StreamedDocumentCopy(IFileStorage from, string folder, boo
             }
             catch (Exception e) when (skipDamaged && CorruptionErrors.IsCorruption(e))
             {
-                File.Delete(copy + ".new");
+                // The damaged document is left out of the copy.
             }
         }
 
@@ -102,19 +103,17 @@ internal sealed class StreamedDocumentCopy(IFileStorage from, string folder, boo
     private static async Task<bool> Write(Stream file, string copy)
     {
         Folders.Create(Path.GetDirectoryName(copy)!);
-        var temporary = copy + ".new";
+        using var to = AtomicFile.Beside(copy);
         try
         {
-            await using var to = new FileStream(temporary, FileMode.Create, FileAccess.Write);
-            await file.CopyToAsync(to).ConfigureAwait(false);
+            await file.CopyToAsync(to.Stream).ConfigureAwait(false);
         }
         catch (FileNotFoundException)
         {
-            File.Delete(temporary);
             return false;
         }
 
-        File.Move(temporary, copy);
+        to.Commit(copy, overwrite: false, flushToDisk: false);
         return true;
     }
 }

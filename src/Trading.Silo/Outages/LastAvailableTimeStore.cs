@@ -1,3 +1,5 @@
+using System.Text;
+using Trading.IO;
 using Trading.Proofs.Records;
 using Trading.Silo.Storage;
 
@@ -35,8 +37,9 @@ internal sealed class LastAvailableTimeStore(string path, IDatabases databases)
     /// <summary>Replaces the file atomically, so that a crash leaves the old or the new time.</summary>
     public async Task Write(DateTimeOffset at)
     {
-        File.WriteAllText(path + ".new", UtcTime.Format(at));
-        File.Move(path + ".new", path, overwrite: true);
+        using var file = AtomicFile.Beside(path);
+        file.Stream.Write(Encoding.UTF8.GetBytes(UtcTime.Format(at)));
+        file.Commit(path, flushToDisk: false);
         if (_shared is not null)
         {
             await _shared.WriteAsync(connection => connection.Run(

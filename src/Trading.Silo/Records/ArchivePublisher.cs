@@ -5,6 +5,7 @@ using Trading.Grains.Journal;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.IO;
 using Trading.Silo.Hosting;
 using Trading.Silo.Journal;
 using Trading.Silo.Storage;
@@ -153,36 +154,38 @@ internal sealed partial class ArchivePublisher : JournalSubscriber
     {
         using var step = NodeTelemetry.StartSpan("make record", tender.Value);
         Directory.CreateDirectory(options.Folder);
-        var restricted = await WriteArchive(tender, restricted: true, cancellation);
-        var publicArchive = await WriteArchive(tender, restricted: false, cancellation);
+        var restricted = await WriteRestrictedArchive(tender, cancellation);
+        var publicArchive = await WritePublicArchive(tender, cancellation);
         await index.Add(tender, new ArchivePair(publicArchive, restricted), cancellation);
         RecordPublished(Log, tender.Value, publicArchive.Digest.ToString());
     }
 
-    private async Task<StoredTenderArchive> WriteArchive(TenderId tender, bool restricted, CancellationToken cancellation)
+    private async Task<StoredTenderArchive> WriteRestrictedArchive(TenderId tender, CancellationToken cancellation)
     {
-        var path = index.PublicFile(tender) + (restricted ? ".restricted.new" : ".new");
-        try
-        {
-            await using Stream zip = restricted ? new AtRest.EncryptedTempFile(path) : new FileStream(path, FileMode.Create, FileAccess.ReadWrite);
-            await assembler.Write(await TenderArchiveCollector.Of(Journal, tender, ComplaintsOf(tender), restricted, cancellation), restricted, zip, cancellation);
-            (zip as FileStream)?.Flush(flushToDisk: true);
-            zip.Position = 0;
-            var stored = await documents.Put(
-                restricted ? DocumentClass.Restricted : DocumentClass.Public, PartyId.Platform, zip, cancellation);
-            await documents.Claim(stored.Digest, $"tender/{tender}", cancellation);
-            if (!restricted)
-            {
-                await store.MapPath(index.PublicFile(tender), stored.Digest);
-                File.Move(path, index.PublicFile(tender), overwrite: true);
-            }
+        await using var zip = new AtRest.EncryptedTempFile(index.PublicFile(tender) + ".restricted.new");
+        return await AssembleAndStore(tender, restricted: true, zip, cancellation);
+    }
 
-            return new StoredTenderArchive(stored.Digest, stored.Size);
-        }
-        finally
-        {
-            File.Delete(path);
-        }
+    private async Task<StoredTenderArchive> WritePublicArchive(TenderId tender, CancellationToken cancellation)
+    {
+        var path = index.PublicFile(tender);
+        using var zip = AtomicFile.Beside(path);
+        var stored = await AssembleAndStore(tender, restricted: false, zip.Stream, cancellation);
+        await store.MapPath(path, stored.Digest);
+        zip.Commit(path);
+        return stored;
+    }
+
+    private async Task<StoredTenderArchive> AssembleAndStore(
+        TenderId tender, bool restricted, Stream zip, CancellationToken cancellation)
+    {
+        var contents = await TenderArchiveCollector.Of(Journal, tender, ComplaintsOf(tender), restricted, cancellation);
+        await assembler.Write(contents, restricted, zip, cancellation);
+        zip.Position = 0;
+        var stored = await documents.Put(
+            restricted ? DocumentClass.Restricted : DocumentClass.Public, PartyId.Platform, zip, cancellation);
+        await documents.Claim(stored.Digest, $"tender/{tender}", cancellation);
+        return new StoredTenderArchive(stored.Digest, stored.Size);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Published the archive of tender {Tender}: {Digest}")]

@@ -1,5 +1,6 @@
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Documents;
@@ -72,13 +73,9 @@ public sealed class ArchiveStore(SiloOptions options, IDatabases databases, IAtR
             await using (content)
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-                await using (var file = new FileStream(path + ".new", FileMode.Create, FileAccess.Write))
-                {
-                    await content.CopyToAsync(file, cancellation).ConfigureAwait(false);
-                    file.Flush(flushToDisk: true);
-                }
-
-                File.Move(path + ".new", path, overwrite: true);
+                using var file = AtomicFile.Beside(path);
+                await content.CopyToAsync(file.Stream, cancellation).ConfigureAwait(false);
+                file.Commit(path);
             }
         }
     }

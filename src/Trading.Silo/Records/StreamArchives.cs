@@ -3,6 +3,7 @@ using System.Globalization;
 using Trading.Grains.Documents;
 using Trading.Grains.Journal;
 using Trading.Grains.Records;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
@@ -83,15 +84,11 @@ public abstract class StreamArchives(string kind, string name, ArchiveAssembler 
         Directory.CreateDirectory(_folder);
         var contents = await CollectContents(key, long.MaxValue, restricted: false, cancellation);
         var path = PathOf(key, contents.Events[^1].Version);
-        await using (var zip = new FileStream(path + ".new", FileMode.Create, FileAccess.ReadWrite))
-        {
-            await assembler.Write(contents, restricted: false, zip, cancellation);
-            zip.Flush(flushToDisk: true);
-            zip.Position = 0;
-            await assembler.Store.Save(path, zip, DocumentClass.Public, cancellation);
-        }
-
-        File.Move(path + ".new", path, overwrite: true);
+        using var zip = AtomicFile.Beside(path);
+        await assembler.Write(contents, restricted: false, zip.Stream, cancellation);
+        zip.Stream.Position = 0;
+        await assembler.Store.Save(path, zip.Stream, DocumentClass.Public, cancellation);
+        zip.Commit(path);
         Folders.Flush(_folder);
     }
 

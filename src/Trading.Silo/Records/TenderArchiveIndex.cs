@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Trading.Grains.Documents;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Silo.Storage;
@@ -76,8 +77,7 @@ public sealed class TenderArchiveIndex(ArchiveOptions options, ArchiveStore stor
         var path = PathOf(tender);
         var json = CanonicalJson.Serialize(archives);
         await store.Save(path, new MemoryStream(json), DocumentClass.Restricted, cancellation);
-        await File.WriteAllBytesAsync(path + ".new", json, cancellation);
-        File.Move(path + ".new", path, overwrite: true);
+        AtomicFile.Write(path, json);
         Folders.Flush(options.Folder);
         owners[archives.Public.Digest] = tender;
         added.Notify();

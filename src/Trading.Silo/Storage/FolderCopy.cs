@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Trading.IO;
 
 namespace Trading.Silo.Storage;
 
@@ -46,19 +47,17 @@ internal static class FolderCopy
     {
         using var from = file;
         Folders.Create(Path.GetDirectoryName(copy)!);
-        var tempPath = copy + ".new";
+        using var to = AtomicFile.Beside(copy);
         try
         {
-            using var to = new FileStream(tempPath, FileMode.Create, FileAccess.Write);
-            from.CopyTo(to);
+            from.CopyTo(to.Stream);
         }
         catch (IOException e) when (skipDamaged && CorruptionErrors.IsCorruption(e))
         {
-            File.Delete(tempPath);
             return;
         }
 
-        File.Move(tempPath, copy, overwrite: true);
+        to.Commit(copy, flushToDisk: false);
     }
 
     /// <summary>Flushes all file systems to disk. Does nothing on Windows.</summary>

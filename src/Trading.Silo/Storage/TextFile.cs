@@ -1,4 +1,5 @@
 using System.Text;
+using Trading.IO;
 
 namespace Trading.Silo.Storage;
 
@@ -10,14 +11,6 @@ internal static class TextFile
         : File.ReadAllText(path).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Replaces the file in one step, so that a crash leaves the old or the new text.</summary>
-    public static void Replace(string path, params IEnumerable<string> lines)
-    {
-        using (var file = new FileStream(path + ".new", FileMode.Create, FileAccess.Write))
-        {
-            file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines) + '\n'));
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(path + ".new", path, overwrite: true);
-    }
+    public static void Replace(string path, params IEnumerable<string> lines) =>
+        AtomicFile.Write(path, Encoding.UTF8.GetBytes(string.Join('\n', lines) + '\n'));
 }

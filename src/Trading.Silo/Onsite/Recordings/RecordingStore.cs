@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Recordings;
 using Trading.Grains.Shell;
+using Trading.IO;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Storage;
 
@@ -120,25 +121,13 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
 
     private async Task Write(string part, Func<Stream, Task<Digest>> write)
     {
-        try
-        {
-            string path;
-            await using (var file = new FileStream(part, FileMode.CreateNew, FileAccess.Write))
-            {
-                path = PathOf(await write(file));
-                file.Flush(flushToDisk: true);
-            }
-
-            var folder = Folders.Create(Path.GetDirectoryName(path)!);
-            File.Move(part, path, overwrite: true);
-            Folders.Flush(folder);
-            Folders.Flush(Path.GetDirectoryName(folder)!);
-            Folders.Flush(_folder);
-        }
-        finally
-        {
-            File.Delete(part);
-        }
+        using var file = new AtomicFile(part);
+        var path = PathOf(await write(file.Stream));
+        var folder = Folders.Create(Path.GetDirectoryName(path)!);
+        file.Commit(path);
+        Folders.Flush(folder);
+        Folders.Flush(Path.GetDirectoryName(folder)!);
+        Folders.Flush(_folder);
     }
 
     /// <summary>

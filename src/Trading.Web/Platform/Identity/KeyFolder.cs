@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using System.Text;
 using Trading.Grains.Parties;
+using Trading.IO;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -256,24 +258,6 @@ internal sealed class KeyFolder
     private static InvalidDataException MissingFileError(string file) =>
         new($"{file} is missing: restore all of keys/ from its backup. Nothing was changed.");
 
-    private static void Write(string path, string text, bool secret)
-    {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (secret && !OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        // Write to a temporary file and rename it, so that a crash leaves no partial key.
-        var temporaryPath = $"{path}.new";
-        File.Delete(temporaryPath);
-        using (var writer = new StreamWriter(temporaryPath, options))
-        {
-            writer.Write(text);
-            writer.Flush();
-            ((FileStream)writer.BaseStream).Flush(flushToDisk: true);
-        }
-
-        File.Move(temporaryPath, path, overwrite: true);
-    }
+    private static void Write(string path, string text, bool secret) =>
+        AtomicFile.Write(path, Encoding.UTF8.GetBytes(text), ownerOnly: secret);
 }
