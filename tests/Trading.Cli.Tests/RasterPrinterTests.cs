@@ -62,7 +62,7 @@ public sealed class RasterPrinterTests
         ];
         await using var printer = await SimulatedHttpService.Start(context => context.Response.Body.WriteAsync(attributes).AsTask());
         using var http = new HttpClient();
-        return await new IppPrinter(CliEnvironment.CreateDefault(), http, new Uri(printer.Url)).NewPage(ChineseFontLocator.Find(null), default);
+        return await new IppPrinter(CliEnvironment.CreateDefault(), http, new Uri(printer.Url)).NewPage(ChineseFontLocator.LoadBundled(), default);
     }
 
     private static byte[] Attribute(byte tag, string name, byte[] value) =>

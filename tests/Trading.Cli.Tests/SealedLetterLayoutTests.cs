@@ -19,14 +19,13 @@ public sealed class SealedLetterLayoutTests
     }
 
     [Fact]
-    [Trait(TestTier.Name, TestTier.Extended)]
     public void The_letter_for_the_largest_draw_lists_every_expert_and_has_no_personal_data_on_its_covers()
     {
         var count = DrawTerms.TakeLimit + DrawTerms.ReserveLimit;
         var content = Content([.. Enumerable.Range(0, count).Select(place => new LetterEntry(place, "A01", place < DrawTerms.TakeLimit))]);
         var page = new TextPage();
 
-        SealedLetterLayout.Write(page, ChineseFontLocator.Find(null), "E1 第 2 份", content, DateTimeOffset.UnixEpoch);
+        SealedLetterLayout.Write(page, "E1 第 2 份", content, DateTimeOffset.UnixEpoch);
 
         Assert.Contains("道路工程", page.Sheets[0], StringComparison.Ordinal);
         Assert.DoesNotMatch("测试|555|某单位", page.Sheets[0] + page.Sheets[^1]);
@@ -35,15 +34,34 @@ public sealed class SealedLetterLayoutTests
     }
 
     [Fact]
-    [Trait(TestTier.Name, TestTier.Extended)]
     public void Brackets_are_printed_upright()
     {
-        var font = ChineseFontLocator.Find(null).CreateFont(10);
+        var font = ChineseFontLocator.LoadBundled().CreateFont(10);
         Assert.All("（）〔〕【】", bracket =>
         {
             var points = GlyphOutlines.Of(font, $"{bracket}", default, 0).SelectMany(figure => figure).ToArray();
             Assert.True(points.Max(one => one.Y) - points.Min(one => one.Y) > points.Max(one => one.X) - points.Min(one => one.X));
         });
+    }
+
+    [Fact]
+    public void Uncommon_characters_of_names_are_printed_in_the_bundled_font()
+    {
+        var font = ChineseFontLocator.Choose(ChineseFontLocator.Find(null), Content() with { Project = "喆堃镕䶮·（）" });
+
+        Assert.Equal("Noto Serif SC", font.Name);
+    }
+
+    [Fact]
+    public void A_character_that_no_font_has_stops_the_letter_and_is_not_revealed()
+    {
+        const string Rare = "\U0002A6A5";
+
+        var refusal = Assert.Throws<CliException>(
+            () => ChineseFontLocator.Choose([ChineseFontLocator.LoadBundled()], Content() with { Project = Rare }));
+
+        Assert.Contains("--font", refusal.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain(Rare, refusal.Message, StringComparison.Ordinal);
     }
 
     private static LetterContent Content(params LetterEntry[] entries) => LetterContent.Of(

@@ -23,7 +23,7 @@ internal sealed class PrintSealedLetterCommand : ServerCommand
     private readonly Option<string?> _printer = CommonOptions.Text("--printer", "URL", "the printer, such as ipp://192.168.1.20/ipp/print");
     private readonly Option<string?> _folder = CommonOptions.Text("--folder", "FOLDER",
         "instead of --printer: a folder for sealed files that both key-share holders open together");
-    private readonly Option<string?> _font = CommonOptions.Text("--font", "FILE", "a font with Chinese characters, if the system font lacks some");
+    private readonly Option<string?> _font = CommonOptions.Text("--font", "FILE", "a font with Chinese characters, if the bundled font lacks some");
     private readonly Option<long?> _pause = CommonOptions.Number("--pause", "polling interval in seconds (default: 5)", 1, 3_600);
 
     public PrintSealedLetterCommand(CliEnvironment host)
@@ -45,11 +45,11 @@ internal sealed class PrintSealedLetterCommand : ServerCommand
 
         using var http = new HttpClient { MaxResponseContentBufferSize = IppPrinter.MaxResponseBytes, Timeout = TimeSpan.FromMinutes(1) };
         var printer = CreatePrinter(arguments, http);
-        var font = ChineseFontLocator.Find(arguments.GetValue(_font));
+        var fonts = ChineseFontLocator.Find(arguments.GetValue(_font));
         var identity = await Connection.IdentityAsync(arguments, cancellation);
         var key = await KeyFileReader.ReadKeyAsync(Host, arguments.GetRequiredValue(_key), await Connection.PassphrasesAsync(arguments, cancellation), cancellation);
         using var client = await Connection.OpenAsync(arguments, identity, Role.Attestation, cancellation);
-        var service = new SealedLetterPrintService(client, key, font, printer, Host.Time);
+        var service = new SealedLetterPrintService(client, key, fonts, printer, Host.Time);
         if ((draw ?? selection) is { } id)
         {
             var outcome = draw is null ? service.PrintApproved(SelectionId.Create(id), cancellation) : service.PrintApproved(DrawId.Create(id), cancellation);

@@ -1,6 +1,3 @@
-using SixLabors.Fonts;
-using Trading.Evaluation.Printing;
-
 namespace Trading.Cli.Letters;
 
 /// <summary>
@@ -17,15 +14,8 @@ internal static class SealedLetterLayout
     /// <param name="copy">
     /// The label printed on every sheet: the number of the draw or selection, followed by the copy number.
     /// </param>
-    /// <exception cref="CliException">The font lacks a character.</exception>
-    public static byte[] Write(ILetterPage page, FontFamily font, string copy, LetterContent letter, DateTimeOffset now)
+    public static byte[] Write(ILetterPage page, string copy, LetterContent letter, DateTimeOffset now)
     {
-        if (ChineseFont.Missing(font, letter.Project + string.Concat(letter.Rows.SelectMany(row => row.Cells))) is { Length: > 0 })
-        {
-            // Do not include the missing character in the error: it would reveal part of a confidential name.
-            throw new CliException("The font lacks a character in a name or employer; choose another font with --font.");
-        }
-
         var lists = letter.Rows.Chunk(RowsPerSheet).ToArray();
         DrawCover(page, copy, letter, lists.Length + 2);
         foreach (var (index, rows) in lists.Index())

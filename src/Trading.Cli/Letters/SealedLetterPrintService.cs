@@ -14,7 +14,8 @@ namespace Trading.Cli.Letters;
 /// Prints the confidential letters that were approved for printing on this computer. The decrypted names exist only in
 /// memory, never in a file or log.
 /// </summary>
-internal sealed class SealedLetterPrintService(CentreClient client, ISm2PrivateKey key, FontFamily font, ILetterPrinter printer, TimeProvider time)
+internal sealed class SealedLetterPrintService(
+    CentreClient client, ISm2PrivateKey key, IEnumerable<FontFamily> fonts, ILetterPrinter printer, TimeProvider time)
 {
     /// <summary>
     /// Whether a letter is approved and waiting for this computer to print it. A letter without a printer id also
@@ -69,8 +70,9 @@ internal sealed class SealedLetterPrintService(CentreClient client, ISm2PrivateK
             return $"{copy} was interrupted: destroy whatever came out, and ask for a further copy";
         }
 
-        var document = SealedLetterLayout.Write(
-            await printer.NewPage(font, cancellation), font, $"{letter.Id}  第 {letter.Number} 份", await letter.Read(), time.GetUtcNow());
+        var content = await letter.Read();
+        var page = await printer.NewPage(ChineseFontLocator.Choose(fonts, content), cancellation);
+        var document = SealedLetterLayout.Write(page, $"{letter.Id}  第 {letter.Number} 份", content, time.GetUtcNow());
         string? fault;
         try
         {

@@ -6,15 +6,14 @@ namespace Trading.Evaluation.Tests.Printing;
 
 public sealed class PdfTablesTests
 {
-    /// <summary>
-    /// If the host has no Chinese font installed, the case with <c>hasFont</c> set also runs without a font.
-    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void An_independent_PDF_reader_finds_all_text_within_the_page_margins(bool hasFont)
     {
-        var glyphs = hasFont && ChineseFont.Among(SystemFonts.Collection) is { } font ? new PdfGlyphs(font) : null;
+        var fonts = new FontCollection();
+        fonts.Add(Path.Combine(AppContext.BaseDirectory, "fonts", "NotoSerifSC_400Regular.ttf"));
+        var glyphs = hasFont ? new PdfGlyphs(Assert.NotNull(ChineseFont.Among(fonts))) : null;
         var many = string.Concat(Enumerable.Range(0x6100, 250).Select(char.ConvertFromUtf32));
         TextTable[] tables =
         [
