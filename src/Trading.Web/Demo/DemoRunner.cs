@@ -20,9 +20,13 @@ internal static class DemoRunner
 
     /// <summary>Starts a centre and runs the scenario. The centre then keeps running, unless <c>--exit</c> is given.</summary>
     /// <param name="systemClock">The real clock, which gives today's date.</param>
+    /// <param name="error">Receives the cause of a failure; null for standard error.</param>
     /// <returns>0 only if every step and check succeeded.</returns>
-    public static async Task<int> Run(DemoOptions options, TextWriter output, TimeProvider systemClock, IDemoObserver? observer = null)
+    public static async Task<int> Run(
+        DemoOptions options, TextWriter output, TimeProvider systemClock, IDemoObserver? observer = null,
+        TextWriter? error = null)
     {
+        error ??= Console.Error;
         DemoSchedule schedule;
         try
         {
@@ -32,7 +36,7 @@ internal static class DemoRunner
         }
         catch (InvalidOperationException e)
         {
-            await Console.Error.WriteLineAsync(e.Message);
+            await error.WriteLineAsync(e.Message);
             return 2;
         }
 
@@ -56,7 +60,7 @@ internal static class DemoRunner
         robots.InnerHandler = observer?.CreateHttpHandler(centre.Services) ?? robots.InnerHandler!;
         var userFactory = new DemoUserFactory(url, RandomNumberGenerator.Fill, clock, Path.Combine(options.Data, "keys"), robots);
         var started = Stopwatch.GetTimestamp();
-        var scenario = RunScenario(url, options, userFactory, clock, schedule, narrator, centre.Lifetime.ApplicationStopping);
+        var scenario = RunScenario(url, options, userFactory, clock, schedule, narrator, error, centre.Lifetime.ApplicationStopping);
         await Task.WhenAny(scenario, Task.Delay(Timeout.Infinite, centre.Lifetime.ApplicationStopping));
 
         // If the host stops during the scenario, do not wait for the simulated participants.
@@ -84,7 +88,8 @@ internal static class DemoRunner
     }
 
     private static async Task<(int Code, DemoParticipants? Cast)> RunScenario(
-        Uri url, DemoOptions options, DemoUserFactory userFactory, DemoClock clock, DemoSchedule schedule, DemoNarrator narrator, CancellationToken stopping)
+        Uri url, DemoOptions options, DemoUserFactory userFactory, DemoClock clock, DemoSchedule schedule, DemoNarrator narrator,
+        TextWriter error, CancellationToken stopping)
     {
         try
         {
@@ -119,7 +124,7 @@ internal static class DemoRunner
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
-            await Console.Error.WriteLineAsync($"The demo failed after {narrator.Steps} steps: {failure}");
+            await error.WriteLineAsync($"The demo failed after {narrator.Steps} steps: {failure}");
             return (1, null);
         }
     }

@@ -28,12 +28,6 @@ internal sealed partial class CommandConsistencyProbe : FaultInjectionPoints, ID
 
     private readonly ConcurrentQueue<string> _retryFaults = [], _rebuildFaults = [], _retried = [], _unavailable = [];
 
-    /// <summary>
-    /// How many more auction offers the probe will resend to test idempotency. It resends only a few, because retries
-    /// count against a bidder's rate limit and would throttle the demo.
-    /// </summary>
-    private int _offersToRepeat = 3;
-
     private IServiceProvider? _centre;
 
     public DemoDocumentTexts Documents { get; } = new();
@@ -117,7 +111,7 @@ internal sealed partial class CommandConsistencyProbe : FaultInjectionPoints, ID
 
             var name = request.RequestUri!.Segments[^1];
             var response = await SendDuringRebuild(name, request, cancellationToken) ?? await base.SendAsync(request, cancellationToken);
-            if (response.IsSuccessStatusCode && (name != "make_offer" || Interlocked.Decrement(ref probe._offersToRepeat) >= 0))
+            if (response.IsSuccessStatusCode)
             {
                 var original = await response.Content.ReadAsStringAsync(cancellationToken);
                 using var retry = await base.SendAsync(request, cancellationToken);

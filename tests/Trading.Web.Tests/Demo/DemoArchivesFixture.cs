@@ -30,8 +30,6 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
 
     public string Data { get; } = Path.Combine(Directory.CreateTempSubdirectory("trading-demo-").FullName, "data");
 
-    public int ExitCode { get; private set; } = -1;
-
     public string Output { get; private set; } = "";
 
     public byte[] Public { get; private set; } = [];
@@ -54,13 +52,17 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
     public async Task InitializeAsync()
     {
         using var output = new StringWriter();
-        ExitCode = await DemoRunner.Run(
-            DemoOptions.Read(["--demo", "--exit", "--limits", "--urls", $"http://127.0.0.1:{FreePort()}", "--data", Data]), output, new DemoClock(Day, TimeProvider.System), Inboxes);
+        using var error = new StringWriter();
+
+        // The low offer limit throttles the demo's bidders on a slow machine too.
+        var options = DemoOptions.Read(
+        [
+            "--demo", "--exit", "--limits", "--Limits:OffersPerSecond=3",
+            "--urls", $"http://127.0.0.1:{FreePort()}", "--data", Data,
+        ]);
+        var exitCode = await DemoRunner.Run(options, output, new DemoClock(Day, TimeProvider.System), Inboxes, error);
         Output = output.ToString();
-        if (ExitCode != 0)
-        {
-            return;
-        }
+        Assert.True(exitCode == 0, $"The demo exited with {exitCode}. {error}");
 
         Public = await File.ReadAllBytesAsync(Path.Combine(Data, "records", $"{Tender}.zip"));
         Restricted = await ReadRestricted();

@@ -15,7 +15,6 @@ public sealed partial class DemoRunnerTests(DemoArchivesFixture demo)
     [Fact]
     public void Every_step_of_the_demo_succeeds()
     {
-        Assert.True(demo.ExitCode == 0, demo.Output);
         Assert.InRange(int.Parse(Steps().Match(demo.Output).Groups[1].Value, null), 30, 100);
         Assert.Contains("one millisecond late and is refused", demo.Output, StringComparison.Ordinal);
         Assert.Contains("lost its first key and uses the second", demo.Output, StringComparison.Ordinal);

@@ -30,7 +30,7 @@ public sealed class OnsiteScenarioTests(ITestOutputHelper testOutput) : IDisposa
             ReadModels = ["cards", "dossiers", "recordings", "event-counts"],
         };
 
-        var code = await DemoRunner.Run(DemoOptions.Read(["--demo=onsite", "--exit", "--urls", url, "--data", data]), output, new DemoClock(Christmas, TimeProvider.System), inboxes);
+        var code = await DemoRunner.Run(DemoOptions.Read(["--demo=onsite", "--exit", "--urls", url, "--data", data]), output, new DemoClock(Christmas, TimeProvider.System), inboxes, error: output);
 
         testOutput.WriteLine(output.ToString());
         Assert.Equal(0, code);

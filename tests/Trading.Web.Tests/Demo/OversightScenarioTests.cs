@@ -15,7 +15,7 @@ public sealed class OversightScenarioTests : IDisposable
         var options = DemoOptions.Read(["--demo=oversight", "--from", "2027-01-04", "--exit", "--urls", url, "--data", _data.FullName]);
 
         var commands = new CommandConsistencyProbe();
-        Assert.True(await DemoRunner.Run(options, output, TimeProvider.System, commands) == 0, output.ToString());
+        Assert.True(await DemoRunner.Run(options, output, TimeProvider.System, commands, error: output) == 0, output.ToString());
         commands.Documents.AssertComplete();
         commands.AssertRetriesReturnOriginalResponses();
         commands.AssertNoDecisionReadsIncompleteData();
