@@ -32,6 +32,7 @@ internal static class DemoScenario
         await DemoAwardSteps.Award(tender, schedule, deposits);
         await DemoMessages.Show(tender);
         await DemoDataReporting.Run(tender);
+        await DemoVerification.WaitUntilTimestamped(tender);
         await new DemoAuction(tender.Cast, tender.Clock, schedule, narrator, tender.Centre).Run();
         await new DemoAgencyMarket(tender).Run();
         await DemoContract.Perform(tender);

@@ -60,6 +60,13 @@ internal static class DemoVerification
         return (passed, waiting);
     }
 
+    /// <summary>
+    /// Waits for the tender's archive, which the centre timestamps in the background. If the demo's clock jumped first,
+    /// the award would be timestamped weeks late.
+    /// </summary>
+    public static async Task WaitUntilTimestamped(DemoTenderContext tender) =>
+        (await WaitForArchive(() => tender.Cast.LateBidder.Client.Record(tender.Id, false), isExpected: null)).Dispose();
+
     private static async Task<PublishedRecord> WaitForArchive(Func<Task<Stream>> download, Func<PublishedRecord, bool>? isExpected)
     {
         PublishedRecord? record = null;

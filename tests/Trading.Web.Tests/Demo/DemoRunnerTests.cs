@@ -62,6 +62,20 @@ public sealed partial class DemoRunnerTests(DemoArchivesFixture demo)
         Assert.Equal(ArchiveVerifier.Checks.Length, results.Length);
     }
 
+    [Fact]
+    public async Task The_demos_certificates_prove_the_award_and_its_timestamp_is_not_late()
+    {
+        using var cli = new CliTestUser("http://127.0.0.1", TimeProvider.System);
+
+        await cli.AssertSucceeds(
+            "verify", Path.Combine(demo.Data, "records", $"{DemoScenario.Tender}.zip"),
+            "--ca", Path.Combine(demo.Data, "keys", "test-ca-root.crt"),
+            "--stamp-ca", Path.Combine(demo.Data, "keys", "test-stamps.crt"));
+
+        Assert.Contains("Conclusion: PROVEN", cli.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("days later", cli.Out, StringComparison.Ordinal);
+    }
+
     /// <summary>A certificate identifies its owner, so experts' certificates appear only in the restricted archive.</summary>
     [Fact]
     public void The_public_archive_contains_no_expert_certificates()
