@@ -68,6 +68,9 @@ internal sealed class SimulatedPage(BenchmarkUser user, string kind, string addr
     private async Task Open()
     {
         await Get(address);
+
+        // A page with a text field fetches the key that encrypts its unsent drafts.
+        await Get("/login?handler=TypingKey&lasting=true");
         _running = Run();
         await await Task.WhenAny(_hasPanel.Task, _running).WaitAsync(TimeSpan.FromMinutes(2));
     }
