@@ -13,8 +13,8 @@ internal static class TestTier
 
     public const string Extended = "Extended";
 
-    /// <summary>The trait of extended web tests that run alone. CI runs them in a step of their own, and fills their idle time.</summary>
-    public const string Exclusive = "Exclusive";
+    /// <summary>The trait of extended tests that CI runs for every commit, instead of in one of its groups.</summary>
+    public const string Gate = "Gate";
 
     public const string Discoverer = "Trading.Testing." + nameof(ExtendedTierDiscoverer);
 }

@@ -6,6 +6,8 @@ using Trading.Proofs.Tests.Certificates;
 namespace Trading.Cli.Tests;
 
 /// <summary><c>trading keys inspect</c> and <c>import</c>, on files that OpenSSL issued and encrypted.</summary>
+[Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class KeyImportTests : IDisposable
 {
     private const string Code = "910000000000002012";

@@ -28,6 +28,8 @@ public sealed class CertificateProfileTests
     [InlineData(CaCertificateLayout.Cfca, "subject CN")]
     [InlineData(CaCertificateLayout.GovernmentNetwork, "subject O")]
     [InlineData(CaCertificateLayout.Henan, "subject CN")]
+    [Trait(TestTier.Name, TestTier.Extended)]
+    [Trait(TestTier.Gate, "true")]
     public void A_dual_use_certificate_chains_through_an_intermediate_CA(CaCertificateLayout layout, string place)
     {
         const CertificateUsage Both = CertificateUsage.Sign | CertificateUsage.Encrypt;
@@ -43,6 +45,8 @@ public sealed class CertificateProfileTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Extended)]
+    [Trait(TestTier.Gate, "true")]
     public void The_credit_code_is_read_if_the_CFCA_issuer_is_named_only_by_its_organization_attribute()
     {
         using var openssl = new OpenSslRunner();
@@ -53,6 +57,8 @@ public sealed class CertificateProfileTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Extended)]
+    [Trait(TestTier.Gate, "true")]
     public void The_credit_code_of_a_Hunan_CA_certificate_is_read_from_its_dedicated_attribute()
     {
         using var openssl = new OpenSslRunner();
@@ -103,6 +109,8 @@ public sealed class CertificateProfileTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Extended)]
+    [Trait(TestTier.Gate, "true")]
     public void A_custom_credit_code_rule_never_overrides_a_built_in_rule()
     {
         using var ca = new OpenSslCa(CaCertificateLayout.Unlisted);

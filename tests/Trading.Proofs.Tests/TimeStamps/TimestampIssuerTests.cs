@@ -7,6 +7,8 @@ namespace Trading.Proofs.Tests.TimeStamps;
 /// Tests that the product and <c>openssl ts -verify</c> accept the same chains of root, intermediate and timestamping
 /// certificates.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class TimestampIssuerTests : IDisposable
 {
     private const string Ca = OpenSslRunner.CaExtensions;

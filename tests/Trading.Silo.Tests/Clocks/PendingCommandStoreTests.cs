@@ -106,4 +106,5 @@ public abstract class PendingCommandStoreTests : IDisposable
 public sealed class SqlitePendingCommandStoreTests() : PendingCommandStoreTests(TestDatabaseKind.Sqlite);
 
 [OnPostgres]
+[Trait(TestTier.Gate, "true")]
 public sealed class PostgresPendingCommandStoreTests() : PendingCommandStoreTests(TestDatabaseKind.Postgres);

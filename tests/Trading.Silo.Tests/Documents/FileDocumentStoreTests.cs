@@ -468,6 +468,7 @@ public sealed class SqliteDocumentStoreTests() : FileDocumentStoreTests(TestData
 public sealed class SharedFolderDocumentStoreTests() : FileDocumentStoreTests(TestDatabaseKind.Sqlite, TestStorageKind.SharedFolder);
 
 [OnPostgres]
+[Trait(TestTier.Gate, "true")]
 public sealed class DatabaseDocumentStoreTests() : FileDocumentStoreTests(TestDatabaseKind.Postgres, TestStorageKind.Database);
 
 [OnPostgres]

@@ -7,6 +7,7 @@ namespace Trading.Silo.Tests.Journal;
 
 /// <summary>Runs the journal contract on PostgreSQL, and adds tests for multiple nodes and broken connections.</summary>
 [OnPostgres]
+[Trait(TestTier.Gate, "true")]
 public sealed class PostgresJournalTests() : JournalContractTests(TestDatabaseKind.Postgres)
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);

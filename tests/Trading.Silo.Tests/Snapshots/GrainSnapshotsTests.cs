@@ -120,4 +120,5 @@ public sealed class SqliteGrainSnapshotStoreTests() : GrainSnapshotStoreContract
 }
 
 [OnPostgres]
+[Trait(TestTier.Gate, "true")]
 public sealed class PostgresGrainSnapshotStoreTests() : GrainSnapshotStoreContractTests(TestDatabaseKind.Postgres);

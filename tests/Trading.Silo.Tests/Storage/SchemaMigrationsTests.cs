@@ -81,6 +81,7 @@ public sealed class SqliteSchemaMigrationsTests() : SchemaMigrationsTests(TestDa
 }
 
 [OnPostgres]
+[Trait(TestTier.Gate, "true")]
 public sealed class PostgresSchemaMigrationsTests() : SchemaMigrationsTests(TestDatabaseKind.Postgres)
 {
     [StoreFact]

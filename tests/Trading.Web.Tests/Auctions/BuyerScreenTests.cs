@@ -14,6 +14,7 @@ namespace Trading.Web.Tests.Auctions;
 /// Browser tests that the auction page shows a bidder the essential information and alerts without scrolling or
 /// searching.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class BuyerScreenTests
 {
     /// <summary>Records the pitch of every tone that the page plays.</summary>

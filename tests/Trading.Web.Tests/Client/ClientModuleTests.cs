@@ -9,6 +9,7 @@ namespace Trading.Web.Tests.Client;
 /// the public log, bid sealing and page logic.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed partial class ClientModuleTests(ITestOutputHelper output)
 {
     [NodeFact]

@@ -16,6 +16,7 @@ namespace Trading.Web.Tests.Client;
 /// files, equal secrets give equal bytes, and both reject bad input for the same cause.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class TypeScriptInteropTests : IAsyncLifetime, IDisposable
 {
     private const string Passphrase = "口令 cross";

@@ -12,6 +12,7 @@ namespace Trading.Web.Tests.Experts;
 /// Browser test of a random draw of evaluation experts, from entering its conditions to unsealing the names, while a
 /// visitor watches on a phone.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class DrawRoomTests
 {
     private static readonly string Form = $"/staff/tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}/draw";

@@ -17,6 +17,7 @@ namespace Trading.Web.Tests.Faults;
 /// exactly once. The opening resumes when both key shares are supplied, and the archive verifies.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class TenderCrashRecoveryTests
 {
     private readonly FlakyDisk _disk = new();

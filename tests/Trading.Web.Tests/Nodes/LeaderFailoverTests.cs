@@ -15,6 +15,7 @@ public sealed class LeaderFailoverTests : IDisposable
     public void Dispose() => Directory.Delete(_data, recursive: true);
 
     [PostgresFact]
+    [Trait(TestTier.Gate, "true")]
     public async Task After_failover_both_key_share_holders_are_notified_and_their_shares_resume_the_opening()
     {
         var database = PostgresServer.NewSchema();

@@ -5,7 +5,6 @@ namespace Trading.Web.Tests.Nodes;
 /// <summary>Leader and standby in separate processes. These tests run alone because they measure time.</summary>
 [Collection(nameof(StandbyNodeTests))]
 [CollectionDefinition(nameof(StandbyNodeTests), DisableParallelization = true)]
-[Trait(TestTier.Exclusive, "true")]
 public sealed class StandbyNodeTests
 {
     [PostgresFact]

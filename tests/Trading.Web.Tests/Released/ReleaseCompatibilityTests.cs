@@ -16,9 +16,11 @@ namespace Trading.Web.Tests.Released;
 public sealed class FirstReleaseTests(FirstReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<FirstReleaseCentre>;
 
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class SecondReleaseTests(SecondReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<SecondReleaseCentre>;
 
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class ThirdReleaseTests(ThirdReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<ThirdReleaseCentre>;
 
 /// <summary>

@@ -10,6 +10,7 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Web.Tests.Released;
 
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class UpgradeRestartTests(FirstReleaseCentre centre) : IClassFixture<FirstReleaseCentre>
 {
     [Fact]

@@ -12,6 +12,7 @@ namespace Trading.Web.Tests.Secrecy;
 /// users' views of two centres, one with a complaint and one without.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class ComplaintSecrecyTests
 {
     /// <summary>

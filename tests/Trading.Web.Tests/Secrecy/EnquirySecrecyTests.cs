@@ -12,6 +12,7 @@ namespace Trading.Web.Tests.Secrecy;
 /// objection. Uninvolved users must see the same in both runs.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class EnquirySecrecyTests
 {
     private const string Question = "图纸与清单数量不一致，以哪一处为准？";

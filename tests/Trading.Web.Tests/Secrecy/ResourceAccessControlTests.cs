@@ -35,6 +35,7 @@ public sealed class ResourceAccessControlTests
 
     [Fact]
     [Trait(TestTier.Name, TestTier.Extended)]
+    [Trait(TestTier.Gate, "true")]
     public async Task Outsiders_cannot_read_restricted_resources_from_the_expert_draw_until_after_the_award()
     {
         await using var host = await CentreHost.StartNew(UnrelatedUsers.CountySetting);

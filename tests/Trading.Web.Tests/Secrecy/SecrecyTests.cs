@@ -17,6 +17,7 @@ namespace Trading.Web.Tests.Secrecy;
 /// views of three centres, with 0, 3 and 40 bids, just before the deadline.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed partial class SecrecyTests
 {
     private const int Bidders = 40;

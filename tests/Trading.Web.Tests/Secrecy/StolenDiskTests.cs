@@ -12,6 +12,7 @@ namespace Trading.Web.Tests.Secrecy;
 /// confidential text in them.
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
 public sealed class StolenDiskTests : IDisposable
 {
     private const string BidText = "测试投标文件的机密正文";

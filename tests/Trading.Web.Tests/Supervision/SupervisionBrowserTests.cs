@@ -5,6 +5,7 @@ using Trading.Web.Tests.Tendering.Journeys;
 namespace Trading.Web.Tests.Supervision;
 
 /// <summary>The supervisor's dashboard in a browser.</summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class SupervisionBrowserTests
 {
     [ChromiumFact]

@@ -26,7 +26,6 @@ public sealed class ExclusiveParserWorkersCollection;
 /// </summary>
 [Collection(nameof(ExclusiveParserWorkersCollection))]
 [Trait(TestTier.Name, TestTier.Extended)]
-[Trait(TestTier.Exclusive, "true")]
 public sealed class PathologicalFileTests
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace Trading.Web.Tests.Tendering.Journeys;
 /// <summary>
 /// Tests the page that verifies a tender archive in the browser. The archive may come from a different trading centre.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class ArchiveVerificationPageTests
 {
     private static readonly string ArchivePath = SamplePath("works.public.zip");

@@ -11,6 +11,7 @@ namespace Trading.Web.Tests.Tendering.Journeys;
 /// End-to-end browser tests of bidding and the bid opening. One bidder, one key custodian and the opening's host use
 /// browsers, and all other users use the API client.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class BidAndOpeningBrowserTests
 {
     private const string Passphrase = BidderSteps.Passphrase;

@@ -23,6 +23,7 @@ namespace Trading.Web.Tests.Tendering.Journeys;
 /// Browser test in which five committee members evaluate eight bids. One bidder paid no deposit, one lacks a safety
 /// licence, and two collude.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class ExpertJourneyTests
 {
     private const string Deposit = "terms:deposit", Licence = "notice:2", Collusion = "law.unlawful";

@@ -9,6 +9,7 @@ namespace Trading.Web.Tests.Tendering.Journeys;
 /// Browser test of the online bid-opening room. Each participant's action panel must update live without losing text
 /// that is being typed.
 /// </summary>
+[Trait(TestTier.Gate, "true")]
 public sealed class OpeningRoomBrowserTests
 {
     private static readonly string _room = $"/tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}/room";

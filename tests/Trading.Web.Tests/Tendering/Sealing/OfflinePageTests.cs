@@ -15,6 +15,7 @@ namespace Trading.Web.Tests.Tendering.Sealing;
 public sealed partial class OfflinePageTests
 {
     [ChromiumFact]
+    [Trait(TestTier.Gate, "true")]
     public async Task A_bid_sealed_offline_matches_the_CLI_output_and_can_be_submitted()
     {
         await using var host = await CentreHost.StartNew();
