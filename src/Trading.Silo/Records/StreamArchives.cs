@@ -19,6 +19,9 @@ namespace Trading.Silo.Records;
 /// <param name="name">The name of this kind's subfolder in the archive folder.</param>
 public abstract class StreamArchives(string kind, string name, ArchiveAssembler assembler, ArchiveOptions options)
 {
+    /// <summary>By default, ".*" in a pattern becomes a DOS wildcard on Windows, which Wine does not match.</summary>
+    private static readonly EnumerationOptions SimpleMatch = new() { MatchType = MatchType.Simple, IgnoreInaccessible = false };
+
     private readonly string _folder = Path.Combine(options.Folder, name);
 
     internal string Kind => kind;
@@ -96,7 +99,8 @@ public abstract class StreamArchives(string kind, string name, ArchiveAssembler 
     {
         var prefix = $"{key}.";
         return Directory.Exists(_folder)
-            ? Directory.EnumerateFiles(_folder, $"{prefix}*.zip").Select(path => Path.GetFileNameWithoutExtension(path)[prefix.Length..])
+            ? Directory.EnumerateFiles(_folder, $"{prefix}*.zip", SimpleMatch)
+                .Select(path => Path.GetFileNameWithoutExtension(path)[prefix.Length..])
                 .Select(number => long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : (long?)null).Max()
             : null;
     }
