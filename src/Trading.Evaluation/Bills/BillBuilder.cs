@@ -73,7 +73,7 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
 
     public ProjectBill Build(ImmutableArray<string> sheets)
     {
-        if (edition != ReaderEdition.First)
+        if (edition.ToleratesVariations)
         {
             JoinUnnamed();
         }
@@ -106,12 +106,12 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
     {
         var (kind, unit) = (form.Layout!.Kind, form.Values.Text("单位工程编码"));
         var amount = form.Values.Number(AmountHeading(kind));
-        if (edition == ReaderEdition.First || form.IsTotal)
+        if (!edition.ReadsSubtotals || form.IsTotal)
         {
             _sums.Add(new BillSum(kind, unit, amount));
         }
 
-        if (edition != ReaderEdition.First && amount.Value is not null)
+        if (edition.ReadsSubtotals && amount.Value is not null)
         {
             _subtotals.Add(new BillSubtotal(kind, unit, amount, running.CandidateSums(form.SumLabel)));
         }
@@ -122,7 +122,7 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
     /// summary sheet does not list. The placeholder is blank under <c>ReaderEdition.First</c>, and
     /// <c>BillText.Unknown</c> under later editions.
     /// </summary>
-    private BillText Unlisted => edition == ReaderEdition.First ? default : BillText.Unknown;
+    private BillText Unlisted => !edition.KeepsUnknownValues ? default : BillText.Unknown;
 
     /// <summary>
     /// If the summary sheet lists exactly one unit works (单位工程), assigns the rows that have no unit works code to it.
@@ -175,7 +175,7 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
         var plain = CellText.Heading(text);
         return plain.Contains("50500-2013", StringComparison.Ordinal) ? BillStandard.Gb2013
             : plain.Contains("50500-2024", StringComparison.Ordinal) ? BillStandard.Gb2024
-            : edition == ReaderEdition.First ? null
+            : !edition.ToleratesVariations ? null
             : (plain.Contains("2013", StringComparison.Ordinal), plain.Contains("2024", StringComparison.Ordinal)) switch
             {
                 (true, false) => BillStandard.Gb2013,
@@ -235,7 +235,7 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
     private BillText UnitOf(FormValueReader row)
     {
         var unit = row.Text("单位工程编码");
-        if (edition == ReaderEdition.First || !unit.IsBlank)
+        if (!edition.ToleratesVariations || !unit.IsBlank)
         {
             return _lastUnit = unit;
         }

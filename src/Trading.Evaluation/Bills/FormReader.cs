@@ -38,7 +38,7 @@ internal abstract class FormReader(WorksheetRowReader rows, FormValueReader valu
 
     public static FormReader Of(
         ReaderEdition edition, short number, string sheet, WorksheetRowReader rows, CellFormatKinds formats, BillErrorList faults) =>
-        edition == ReaderEdition.First ? new StrictFormReader(number, sheet, rows, formats, faults) : new LenientFormReader(number, sheet, rows, formats, faults);
+        !edition.ToleratesVariations ? new StrictFormReader(number, sheet, rows, formats, faults) : new LenientFormReader(number, sheet, rows, formats, faults);
 
     /// <summary>Advances to the title of a form or cover; false if the sheet has none.</summary>
     public abstract bool FindTitle();

@@ -13,7 +13,7 @@ internal sealed class FormValueReader(
     // A string cache: the same units, kinds and names recur in thousands of rows.
     private readonly string?[] _stringCache = new string?[1024];
 
-    private readonly bool _isFirstEdition = edition == ReaderEdition.First;
+    private readonly bool _isStrict = !edition.ToleratesVariations;
 
     /// <summary>The number of codes whose leading zero was restored, and the first such cell.</summary>
     public (int Count, CellPlace First) Mended { get; private set; }
@@ -21,12 +21,12 @@ internal sealed class FormValueReader(
     public ReaderEdition Edition => edition;
 
     public BillText Text(string heading) =>
-        !columns.TryGetValue(heading, out var column) ? _isFirstEdition ? default : BillText.Unknown
-        : !_isFirstEdition && heading == ItemFormLabels.Code ? Code(Text(column))
+        !columns.TryGetValue(heading, out var column) ? _isStrict ? default : BillText.Unknown
+        : !_isStrict && heading == ItemFormLabels.Code ? Code(Text(column))
         : Text(column);
 
     public BillNumber Number(string heading, bool percent = false) =>
-        columns.TryGetValue(heading, out var column) ? Number(column, percent) : _isFirstEdition ? default : BillNumber.Unknown;
+        columns.TryGetValue(heading, out var column) ? Number(column, percent) : _isStrict ? default : BillNumber.Unknown;
 
     public BillText Text(int column)
     {
@@ -84,9 +84,9 @@ internal sealed class FormValueReader(
                 return new BillNumber(percent && format == CellFormatKind.Percent ? value * 100 : value, at);
             case CellValueKind.Text when text.IsWhiteSpace():
                 return new BillNumber(null, at);
-            case CellValueKind.Text when !_isFirstEdition && CellText.IsNone(text):
+            case CellValueKind.Text when !_isStrict && CellText.IsNone(text):
                 return new BillNumber(null, at);
-            case CellValueKind.Text when _isFirstEdition
+            case CellValueKind.Text when _isStrict
                 ? CellText.TryText(text.ToString(), percent, out var value) : CellText.TryAmount(text.ToString(), percent, out value):
                 return new BillNumber(value, at);
             default:
@@ -103,7 +103,7 @@ internal sealed class FormValueReader(
             return fallback;
         }
 
-        if ((BillColumnLabels.Find(words, text.Text) ?? (_isFirstEdition ? null : BillColumnLabels.FindLike(words, text.Text))) is { } value)
+        if ((BillColumnLabels.Find(words, text.Text) ?? (_isStrict ? null : BillColumnLabels.FindLike(words, text.Text))) is { } value)
         {
             return value;
         }
@@ -147,7 +147,7 @@ internal sealed class FormValueReader(
     public BillNumber ReportUnreadable(BillFaultKind kind, CellPlace at, ReadOnlySpan<char> found)
     {
         faults.Add(kind, DescribeLocation(at), at, found.ToString());
-        return new BillNumber(null, at, found.Length > 60 ? $"{found[..60]}…" : found.ToString()) { IsUncertain = !_isFirstEdition };
+        return new BillNumber(null, at, found.Length > 60 ? $"{found[..60]}…" : found.ToString()) { IsUncertain = !_isStrict };
     }
 
     public CellPlace Place(int column) => new(number, rows.Row, (short)column);

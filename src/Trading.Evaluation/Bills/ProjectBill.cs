@@ -123,7 +123,7 @@ public sealed record ProjectBill(
     /// </summary>
     internal ProjectBill ReconciledWith(Money? price, ReaderEdition edition)
     {
-        if (edition < ReaderEdition.Fourth || !IsExported)
+        if (!edition.TestsReading || !IsExported)
         {
             return this;
         }

@@ -44,7 +44,7 @@ public static class ProjectBillReader
         {
             return Refused(new BillFault(
                 BillFaultKind.TooLarge, limit.Message,
-                Found: edition == ReaderEdition.First ? null : limit.Most));
+                Found: !edition.DetailsFindings ? null : limit.Most));
         }
         catch (BillRefusedException refused)
         {
@@ -62,7 +62,7 @@ public static class ProjectBillReader
             throw BillLimitException.OfBytes("file", BillLimits.FileBytes);
         }
 
-        if (edition >= ReaderEdition.Fourth && WorkbookFormat.IsForeign(workbook))
+        if (edition.ReadsMoreBillFormats && WorkbookFormat.IsForeign(workbook))
         {
             return WorkbookFormat.IsXml(workbook)
                 ? XmlBillReader.Read(workbook) : throw new BillRefusedException(BillFaultKind.UnsupportedFormat, "file");
@@ -80,9 +80,9 @@ public static class ProjectBillReader
         }
 
         var (strings, formats) = (parts.SharedStrings(), CellFormatKinds.Read(parts));
-        var bill = edition < ReaderEdition.Third || sheets.Any(sheet => IsTemplate(parts, sheet, strings))
+        var bill = !edition.ReadsExportedForms || sheets.Any(sheet => IsTemplate(parts, sheet, strings))
             ? ReadTemplate(parts, sheets, strings, formats, edition)
-            : edition == ReaderEdition.Third ? ReadExported(parts, sheets, strings, formats, columns, null)
+            : !edition.TestsReading ? ReadExported(parts, sheets, strings, formats, columns, null)
             : MultiPassBillReader.Run(search => ReadExported(parts, sheets, strings, formats, columns, search));
         return (bill, WorkbookProperties.Read(parts));
     }
@@ -140,7 +140,7 @@ public static class ProjectBillReader
         var builder = new BillBuilder(edition, faults);
         FormReader Open(int i, XmlReader xml) => FormReader.Of(
             edition, (short)(i + 1), sheets[i].Name,
-            new WorksheetRowReader(xml, strings, edition == ReaderEdition.First ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path))), formats, faults);
+            new WorksheetRowReader(xml, strings, !edition.ToleratesVariations ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path))), formats, faults);
         var untitled = new List<(int Sheet, bool HasFigures)>();
         for (var i = 0; i < sheets.Count; i++)
         {
@@ -233,7 +233,7 @@ public static class ProjectBillReader
             var filled = buffer.AsSpan(0, kept + read);
             if (filled.IndexOf(name) >= 0)
             {
-                return edition >= ReaderEdition.Fourth
+                return edition.ReadsMoreBillFormats
                     ? XlsWorkbookConverter.OpenProtected(workbook) : throw new BillRefusedException(BillFaultKind.Encrypted, "file");
             }
 
@@ -241,7 +241,7 @@ public static class ProjectBillReader
             filled[^kept..].CopyTo(buffer);
         }
 
-        return edition >= ReaderEdition.Third
+        return edition.ReadsXls
             ? XlsWorkbookConverter.OpenPackage(workbook) : throw new BillRefusedException(BillFaultKind.OldFormat, "file");
     }
 
@@ -257,7 +257,7 @@ public static class ProjectBillReader
             throw BillLimitException.OfBytes("unpacked file", BillLimits.UnpackedBytes);
         }
 
-        if (edition >= ReaderEdition.Fourth && !package.Entries.Any(entry => entry.Name.Equals("workbook.xml", StringComparison.OrdinalIgnoreCase)
+        if (edition.ReadsMoreBillFormats && !package.Entries.Any(entry => entry.Name.Equals("workbook.xml", StringComparison.OrdinalIgnoreCase)
             || (entry.FullName.Contains("worksheets", StringComparison.OrdinalIgnoreCase) && entry.Name.EndsWith(".xml", StringComparison.OrdinalIgnoreCase))))
         {
             throw new BillRefusedException(BillFaultKind.UnsupportedFormat, "file");
@@ -272,7 +272,7 @@ public static class ProjectBillReader
 
             // Only the first two versions of the workbook parser reject external links. Later versions read the linked
             // cells' cached values and never open a link.
-            if (edition < ReaderEdition.Third && entry.FullName.StartsWith("xl/externalLinks/", StringComparison.OrdinalIgnoreCase))
+            if (!edition.ReadsLinkedCells && entry.FullName.StartsWith("xl/externalLinks/", StringComparison.OrdinalIgnoreCase))
             {
                 throw new BillRefusedException(BillFaultKind.ExternalLinks, entry.FullName);
             }

@@ -28,7 +28,7 @@ internal sealed class WorkbookParts
     };
 
     private readonly ZipArchive _package;
-    private readonly bool _isFirstEdition;
+    private readonly bool _isStrict;
     private readonly int _maxSheets;
     private readonly Lazy<string> _workbook;
     private readonly Lazy<Dictionary<string, (string Kind, string Path)>> _targets;
@@ -39,9 +39,9 @@ internal sealed class WorkbookParts
     /// </summary>
     public WorkbookParts(ZipArchive package, ReaderEdition edition = ReaderEdition.Second)
     {
-        (_package, _isFirstEdition) = (package, edition == ReaderEdition.First);
-        _maxSheets = edition >= ReaderEdition.Third ? BillLimits.Sheets : MaxSheets;
-        _workbook = new(() => (_isFirstEdition ? null : Targets("").Values.FirstOrDefault(target => target.Kind == "officeDocument").Path) ?? "xl/workbook.xml");
+        (_package, _isStrict) = (package, !edition.ToleratesVariations);
+        _maxSheets = edition.ReadsExportedForms ? BillLimits.Sheets : MaxSheets;
+        _workbook = new(() => (_isStrict ? null : Targets("").Values.FirstOrDefault(target => target.Kind == "officeDocument").Path) ?? "xl/workbook.xml");
         _targets = new(() => Targets(_workbook.Value));
     }
 
@@ -54,7 +54,7 @@ internal sealed class WorkbookParts
     public XmlReader Open(string path)
     {
         var entry = Find(path) ?? throw new InvalidDataException("A part of the workbook is missing.");
-        var limit = _isFirstEdition ? BillLimits.FirstPartBytes : BillLimits.PartBytes;
+        var limit = _isStrict ? BillLimits.FirstPartBytes : BillLimits.PartBytes;
         if (entry.Length > limit)
         {
             throw BillLimitException.OfBytes(path, limit);
@@ -89,7 +89,7 @@ internal sealed class WorkbookParts
                 CountsFrom1904 = workbook.GetAttribute("date1904") is "1" or "true";
             }
             else if (workbook is { NodeType: XmlNodeType.Element, LocalName: "sheet" }
-                && (workbook.GetAttribute("id", Relationships) ?? (_isFirstEdition ? null : workbook.GetAttribute("id", StrictRelationships))) is { } id
+                && (workbook.GetAttribute("id", Relationships) ?? (_isStrict ? null : workbook.GetAttribute("id", StrictRelationships))) is { } id
                 && targets.TryGetValue(id, out var target))
             {
                 EnsureWithinLimit(sheets.Count < _maxSheets, "sheets");
@@ -179,19 +179,19 @@ internal sealed class WorkbookParts
     }
 
     private string PartOf(string kind, string defaultPath) =>
-        (_isFirstEdition ? null : _targets.Value.Values.FirstOrDefault(target => target.Kind == kind).Path) ?? defaultPath;
+        (_isStrict ? null : _targets.Value.Values.FirstOrDefault(target => target.Kind == kind).Path) ?? defaultPath;
 
     /// <summary>Finds a part by name. Some programs use different letter case, or backslashes.</summary>
-    private ZipArchiveEntry? Find(string path) => _package.GetEntry(path) ?? (_isFirstEdition ? null : _package.Entries.FirstOrDefault(
+    private ZipArchiveEntry? Find(string path) => _package.GetEntry(path) ?? (_isStrict ? null : _package.Entries.FirstOrDefault(
         entry => entry.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase)));
 
     /// <summary>Returns a part's relationships by id, each with its type and target path.</summary>
     private Dictionary<string, (string Kind, string Path)> Targets(string part)
     {
         var targets = new Dictionary<string, (string Kind, string Path)>(StringComparer.Ordinal);
-        var folder = _isFirstEdition ? "xl/" : part[..(part.LastIndexOf('/') + 1)];
+        var folder = _isStrict ? "xl/" : part[..(part.LastIndexOf('/') + 1)];
         var relationships = $"{folder}_rels/{part[(part.LastIndexOf('/') + 1)..]}.rels";
-        if (!_isFirstEdition && !Has(relationships))
+        if (!_isStrict && !Has(relationships))
         {
             return targets;
         }
@@ -204,7 +204,7 @@ internal sealed class WorkbookParts
             {
                 EnsureWithinLimit(targets.Count < BillLimits.Parts, "relationships");
                 var kind = reader.GetAttribute("Type") ?? "";
-                targets[id] = (kind[(kind.LastIndexOf('/') + 1)..], target.StartsWith('/') ? target[1..] : _isFirstEdition ? folder + target : NormalizePath(folder + target));
+                targets[id] = (kind[(kind.LastIndexOf('/') + 1)..], target.StartsWith('/') ? target[1..] : _isStrict ? folder + target : NormalizePath(folder + target));
             }
         }
 

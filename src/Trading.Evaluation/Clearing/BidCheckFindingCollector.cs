@@ -28,7 +28,7 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     /// Whether a blank or negative value in a bid is accepted if the tender's own bill gives a reason for it, such as a
     /// quantity that the tender also leaves blank. True from version 3 of the bill parsing rules.
     /// </summary>
-    public bool TrustsTender => pack.Reader >= ReaderEdition.Third;
+    public bool TrustsTender => pack.Reader.FollowsTenderBill;
 
     /// <summary>
     /// Whether the tender's or the bid's bill of quantities was exported from other software, rather than written in
@@ -40,7 +40,7 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     /// Whether the layout of the bid's bill was inferred, and must therefore be verified by
     /// <see cref="ReadingReliabilityCheck"/>.
     /// </summary>
-    public bool TestsReading => pack.Reader >= ReaderEdition.Fourth && bid?.IsExported == true;
+    public bool TestsReading => pack.Reader.TestsReading && bid?.IsExported == true;
 
     public RowArithmeticChecker Rows { get; } = new(pack, bid?.IsExported == true);
 
@@ -112,7 +112,7 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     {
         foreach (var fault in faults.Where(fault => fault.Kind != BillFaultKind.SheetLeftOut))
         {
-            Add(fault.IsNote ? "R2" : "R1", fault.IsNote ? "note" : fault.IsRefusal && pack.Reader != ReaderEdition.First ? "file" : "cell",
+            Add(fault.IsNote ? "R2" : "R1", fault.IsNote ? "note" : fault.IsRefusal && pack.Reader.DetailsFindings ? "file" : "cell",
                 fault.At, subject: EvaluationJson.EnumName(fault.Kind), found: fault.Found, where: fault.Where);
             if (pack.Remedies.TryGetValue(fault.Kind, out var remedy))
             {

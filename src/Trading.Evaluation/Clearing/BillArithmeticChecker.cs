@@ -38,7 +38,7 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
             }
         }
 
-        if (collector.Reader >= ReaderEdition.Fourth && !TotalStands && _rows.Corrected(bid) is var corrected && !ReferenceEquals(corrected, bid))
+        if (collector.Reader.FollowsCorrectedRows && !TotalStands && _rows.Corrected(bid) is var corrected && !ReferenceEquals(corrected, bid))
         {
             // Report a wrong sum only if it matches neither the stated nor the corrected line amounts.
             collector.AddCommon(own => new SumArithmeticChecker(bid, own).Check(), own => new SumArithmeticChecker(corrected, own).Check());
@@ -49,7 +49,7 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
         }
 
         _analyses.Check();
-        if (collector.Reader >= ReaderEdition.Fourth)
+        if (collector.Reader.AllowsForRounding)
         {
             collector.Merge("C5", "decimals", finding => finding.Case == "decimals");
             collector.Merge("R2", "rounding", finding => finding.Case == "rounding");

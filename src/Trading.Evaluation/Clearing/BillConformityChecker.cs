@@ -13,7 +13,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
     public void Check()
     {
         CheckCodes();
-        var hasWrongMagnitude = notes.Reader != ReaderEdition.First && FlagPriceMagnitude(facts, bid.Cover.Total, notes);
+        var hasWrongMagnitude = notes.Reader.ChecksPriceMagnitude && FlagPriceMagnitude(facts, bid.Cover.Total, notes);
         CheckTotals(hasWrongMagnitude);
         CheckSubCeilings();
         if (!BillEquality.SameStandard(tender, bid, notes.Reader))
@@ -58,7 +58,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
             foreach (var item in unit.Items.Where(item => !notes.IsExported || (item.Key is null && !item.Code.IsBlank)))
             {
                 var code = CellText.Heading(item.Code.Text);
-                if ((code.Length != 12 || code.AsSpan().ContainsAnyExceptInRange('0', '9')) && !(notes.Reader != ReaderEdition.First && IsSupplement(code)))
+                if ((code.Length != 12 || code.AsSpan().ContainsAnyExceptInRange('0', '9')) && !(notes.Reader.AcceptsSupplementaryCodes && IsSupplement(code)))
                 {
                     notes.Add("F1", "digits", item.Code.At, unit: unit.Code.Text, subject: item.Name.Text, found: item.Code.Text);
                 }
@@ -138,7 +138,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
     private void Compare(string @case, BillText wanted, BillText found, string? subject = null)
     {
         // Skip a name that is blank in the tender's bill. Only version 1 of the bill reader compares such names.
-        if (!found.IsUncertain && !BillEquality.SameText(wanted, found) && !(wanted.IsBlank && notes.Reader != ReaderEdition.First))
+        if (!found.IsUncertain && !BillEquality.SameText(wanted, found) && !(wanted.IsBlank && notes.Reader.IgnoresBlankCoverFields))
         {
             notes.Add("F2", @case, found.At, wanted.At, subject: subject, expected: wanted.Text, found: found.Text);
         }
@@ -178,7 +178,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
         ReportIfAbove("F13", "ceiling", total, facts.Ceiling, null);
         ReportIfDifferent("opening", facts.OpeningPrice);
         var areRead = Money.TryParseChinese(CellText.Heading(bid.Cover.TotalInWords.Text), out var words);
-        if (!areRead && !bid.Cover.TotalInWords.IsBlank && notes.Reader != ReaderEdition.First)
+        if (!areRead && !bid.Cover.TotalInWords.IsBlank && notes.Reader.KeepsUnknownValues)
         {
             notes.Add("R1", "cell", bid.Cover.TotalInWords.At, subject: "words", found: bid.Cover.TotalInWords.Text);
         }

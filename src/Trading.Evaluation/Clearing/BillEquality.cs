@@ -16,7 +16,7 @@ internal static class BillEquality
     /// except with the first version of the bill reader.
     /// </summary>
     public static bool SameStandard(ProjectBill? tender, ProjectBill? bid, ReaderEdition reader) =>
-        bid?.Cover.Standard == tender?.Cover.Standard || (reader != ReaderEdition.First && bid?.Cover.StandardText.IsBlank == true);
+        bid?.Cover.Standard == tender?.Cover.Standard || (reader.IgnoresBlankCoverFields && bid?.Cover.StandardText.IsBlank == true);
 
     /// <summary>
     /// Whether a price equals a bill's total, apart from rounding. This applies only to bills that are not in the
@@ -24,7 +24,7 @@ internal static class BillEquality
     /// inferred, any difference under one yuan is accepted.
     /// </summary>
     public static bool MatchesRoundedTotal(ProjectBill bill, Money price, ReaderEdition reader) =>
-        reader >= ReaderEdition.Fourth && bill is { IsExported: true, Cover.Total.Money: { } total }
+        reader.AllowsForRounding && bill is { IsExported: true, Cover.Total.Money: { } total }
         && Math.Abs(total.Fen - price.Fen) < (total.Fen % 100 == 0 || price.Fen % 100 == 0 || bill.OtherFigures is not null ? 100 : 2);
 
     public static string Key(BillText text) => CellText.Heading(text.Text);

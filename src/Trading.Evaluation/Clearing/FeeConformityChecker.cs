@@ -27,13 +27,13 @@ internal sealed class FeeConformityChecker(UnitWorks tender, UnitWorks bid, BidC
     /// <summary>
     /// Whether a charge is a safety measure or another non-competitive fee, which the law forbids bidders to reduce.
     /// </summary>
-    public bool IsSafety(Charge measure) => notes.Reader >= ReaderEdition.Fourth
+    public bool IsSafety(Charge measure) => notes.Reader.ProtectsNonCompetitiveFees
         ? measure.IsNonCompetitive || IsProtected($"{measure.PartOf} {measure.Name}", notes)
         : measure.Kind == ChargeKind.LumpMeasure && IsProtected(measure.Name.Text, notes);
 
     public static bool IsProtected(string name, BidCheckFindingCollector collector) =>
         collector.Parameters.SafetyMeasures.Any(word => name.Contains(word, StringComparison.Ordinal))
-        || (collector.Reader >= ReaderEdition.Fourth && name.Contains("不可竞争", StringComparison.Ordinal));
+        || (collector.Reader.ProtectsNonCompetitiveFees && name.Contains("不可竞争", StringComparison.Ordinal));
 
     /// <summary>
     /// Reports a finding if a bid's fee is below what the tender requires. It checks the rate, the base and the amount

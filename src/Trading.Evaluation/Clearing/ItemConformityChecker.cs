@@ -101,7 +101,7 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
         {
             Add("F7", "amount", item.Amount.At, wanted.Amount.At, item, wanted.Amount.ToString(), item.Amount.ToString());
         }
-        else if (collector.Reader >= ReaderEdition.Fourth && wanted.Amount.Value > 0 && !item.Amount.IsUncertain && !item.IsPricedElsewhere
+        else if (collector.Reader.ProtectsNonCompetitiveFees && wanted.Amount.Value > 0 && !item.Amount.IsUncertain && !item.IsPricedElsewhere
             && !(item.Amount.Value >= wanted.Amount.Value) && FeeConformityChecker.IsProtected(wanted.Name.Text, collector))
         {
             Add("F9", "amount", item.Amount.At, wanted.Amount.At, item, wanted.Amount.ToString(), item.Amount.ToString());

@@ -72,7 +72,7 @@ public static class LotClearing
                 DetectCollusion(lot, bids, prices, totals, texts, pack))
             {
                 // Sort the files, so that a file's position in the list does not reveal who submitted an anonymous bid.
-                UnreadFiles = pack.Reader < ReaderEdition.Third || lot.UnreadFiles.IsEmpty ? null :
+                UnreadFiles = !pack.Reader.ReportsUnreadFiles || lot.UnreadFiles.IsEmpty ? null :
                 [
                     .. lot.UnreadFiles.OrderBy(file => file.Bidder, StringComparer.Ordinal)
                         .ThenBy(file => file.File, StringComparer.Ordinal).ThenBy(file => file.Reason),
@@ -109,7 +109,7 @@ public static class LotClearing
         if (tender is null)
         {
             var (facts, collector) = (new ClearingFacts(lot.Method.Ceiling, bid.OpeningPrice), new BidCheckFindingCollector(pack, null, null));
-            _ = pack.Reader != ReaderEdition.First && BillConformityChecker.FlagPriceMagnitude(facts, default, collector);
+            _ = pack.Reader.ChecksPriceMagnitude && BillConformityChecker.FlagPriceMagnitude(facts, default, collector);
             return new CheckedBidResult(
                 null, new ClearingReport(pack.Version, pack.Parameters, facts, bid.OpeningPrice, [.. collector.InOrder()]),
                 null, [.. bid.Facts, .. reading.Properties.Facts()]);

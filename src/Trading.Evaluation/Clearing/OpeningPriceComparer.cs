@@ -15,7 +15,6 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
 
     private readonly RowArithmeticChecker _rows = new(pack, bid.IsExported);
     private readonly decimal _tolerance = new RowArithmeticChecker(pack, bid.IsExported).SumTolerance(bid);
-    private readonly bool _isFirstEdition = pack.Reader == ReaderEdition.First;
     private readonly SortedSet<CellPlace> _correctedCells = [];
     private bool _isUncertain;
     private int _decimalPointErrors;
@@ -42,7 +41,7 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
             Elsewhere = total == price ? null : total,
             Sum = isSummed ? AmountOf(sum) : null,
             Slipped = _decimalPointErrors,
-            Cells = _isFirstEdition || !isSummed ? null : Cells(),
+            Cells = !pack.Reader.DetailsFindings || !isSummed ? null : Cells(),
         };
         return PriceCorrection.Of(price, otherPrices, rules).Steps.IsEmpty ? null : otherPrices;
     }
@@ -88,7 +87,7 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
             // Mark the sum as uncertain if amounts were corrected but the unit works has no single tax rate, because
             // the tax on the correction is then unknown.
             var rates = unit.AllCharges.Where(charge => charge is { Kind: ChargeKind.Tax, Rate.Value: >= 1 and < 100 });
-            _isUncertain |= pack.Reader >= ReaderEdition.Fourth && net != stated && isTax[true].Any(tax => tax.Amount.Value > 0)
+            _isUncertain |= pack.Reader.FollowsCorrectedRows && net != stated && isTax[true].Any(tax => tax.Amount.Value > 0)
                 && rates.DistinctBy(tax => tax.Rate.Value).Count() != 1;
             return net + isTax[true].Sum(Amount) + ExactArithmetic.Percent(net - stated, TaxRate(unit) ?? projectRate ?? 0);
         });
@@ -106,7 +105,7 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
 
     /// <summary>Marks the sum as unknown if an amount is unreadable, or is blank although it has a unit price.</summary>
     private void TrackUncertainty(BillNumber amount, BillNumber price) =>
-        _isUncertain |= amount.IsUncertain || (!_isFirstEdition && amount.Value is null && price.Value is not (null or 0));
+        _isUncertain |= amount.IsUncertain || (pack.Reader.KeepsUnknownValues && amount.Value is null && price.Value is not (null or 0));
 
     private decimal TrackCorrection(BillNumber stated, decimal exact)
     {

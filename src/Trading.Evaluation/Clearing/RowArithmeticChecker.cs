@@ -26,7 +26,7 @@ internal sealed class RowArithmeticChecker(ClearingPack pack, bool isExported)
 
     private readonly decimal _tolerancePerUnit = ExactArithmetic.ToDecimal(pack.Parameters.LineTolerancePerUnit);
     private readonly decimal _lineTolerance = ExactArithmetic.ToDecimal(pack.Parameters.LineTolerance);
-    private readonly bool _usesPrecision = pack.Reader >= ReaderEdition.Fourth;
+    private readonly bool _usesPrecision = pack.Reader.AllowsForRounding;
 
     /// <summary>Returns an item's arithmetic error; null if it is correct or a figure is missing.</summary>
     public RowAmountError? Of(BillItem item) => Deviation(item) is { } fault && !IsRounding(item, fault.Amount) && !item.HasOtherFormula ? fault : null;

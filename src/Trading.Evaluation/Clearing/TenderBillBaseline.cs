@@ -13,7 +13,7 @@ internal sealed class TenderBillBaseline
 
     public TenderBillBaseline(ProjectBill tender, ClearingPack pack)
     {
-        (Bill, _isAligned) = (tender, pack.Reader >= ReaderEdition.Third);
+        (Bill, _isAligned) = (tender, pack.Reader.FollowsTenderBill);
         if (!_isAligned)
         {
             return;

@@ -35,7 +35,7 @@ public static class PaperReader
     /// Whether the given version (edition) of the text extraction rules supports the file's extension.
     /// </summary>
     public static bool Reads(string name, ReaderEdition edition) =>
-        ExtensionOf(name) is ".pdf" or ".docx" or ".txt" or ".md" || (edition >= ReaderEdition.Third && ExtensionOf(name) == ".ofd");
+        ExtensionOf(name) is ".pdf" or ".docx" or ".txt" or ".md" || (edition.DetectsDocumentFormat && ExtensionOf(name) == ".ofd");
 
     /// <param name="paper">The document, as a seekable stream.</param>
     /// <param name="name">The file's name, which must have a supported extension.</param>
@@ -47,7 +47,7 @@ public static class PaperReader
     /// </summary>
     public static PaperReading Extract(Stream paper, string name, ReaderEdition edition)
     {
-        if (edition >= ReaderEdition.Third)
+        if (edition.DetectsDocumentFormat)
         {
             return Reads(name) ? Detect(paper, edition, mayBePlain: ExtensionOf(name) is ".txt" or ".md") : UnreadReason.UnsupportedFormat;
         }
@@ -86,7 +86,7 @@ public static class PaperReader
 
     private static PaperReading Detect(Stream paper, ReaderEdition edition, bool mayBePlain)
     {
-        var visibleOnly = edition >= ReaderEdition.Fourth;
+        var visibleOnly = edition.ComparesEachDocument;
         Span<byte> start = stackalloc byte[1024];
         paper.Position = 0;
         start = start[..paper.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];

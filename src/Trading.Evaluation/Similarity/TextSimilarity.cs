@@ -27,7 +27,7 @@ internal sealed class TextSimilarity
 
     public TextSimilarity(ClearingLot lot, ClearingPack pack)
     {
-        (_lot, _limits, _usesContainment) = (lot, pack.Parameters.Similarity, pack.Reader >= ReaderEdition.Fourth);
+        (_lot, _limits, _usesContainment) = (lot, pack.Parameters.Similarity, pack.Reader.ComparesEachDocument);
         _known = OriginalBidText.ShinglesOf(lot.Bids.Any(bid => bid.Text is not null || !bid.Documents.IsEmpty) ? lot.KnownTexts : []);
         _texts = [.. lot.Bids.AsParallel().AsOrdered().Select(bid => BidText.Of(bid.Text, bid.Documents, _known))];
     }

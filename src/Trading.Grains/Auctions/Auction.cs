@@ -223,7 +223,14 @@ public sealed record Auction(AuctionId Id)
     /// Whether the auction was announced under the given revision of the rules or a later one (see
     /// <see cref="LawInForce.CurrentRules"/>).
     /// </summary>
-    public bool IsBy(int rules) => Announced?.Law?.Rules >= rules;
+    [Obsolete("Kept for programs written against earlier releases. The rules no longer use it.")]
+    public bool IsBy(int rules) => Announced?.Law is not null && RulesAtAnnouncement.Includes(rules);
+
+    /// <summary>The rules under which the current command is decided.</summary>
+    internal RuleSwitches Rules => Law.Switches;
+
+    /// <summary>The rules under which the auction was announced. Use them for terms that bidders rely on.</summary>
+    internal RuleSwitches RulesAtAnnouncement => new(Announced?.Law?.Rules);
 
     /// <summary>Returns a party's bidder entry, or null.</summary>
     public AuctionBidder? BidderOf(PartyId party) => Numbers.TryGetValue(party, out var number) ? Bidders[number] : null;
@@ -261,7 +268,7 @@ public sealed record Auction(AuctionId Id)
     /// </summary>
     internal bool IsTopOpenToPriority => Top is { } top && !(Bidders.TryGetValue(top.Number, out var leader) && HasPriority(leader.By.Party));
 
-    private bool LeaderStaysIn => IsBy(AuctionRules.StandingOffers) && (Terms!.NeedsTwoToContinue != true || IsAtCeiling);
+    private bool LeaderStaysIn => RulesAtAnnouncement.HasStandingOffers && (Terms!.NeedsTwoToContinue != true || IsAtCeiling);
 
     /// <summary>
     /// Whether a timed auction follows the listing period. Normally it does if a bidder other than the leading one

@@ -54,7 +54,7 @@ public static class AuctionResultCalculator
 
         // If no other bidder goes on to compete, the leading bidder wins, even when the price has reached the ceiling.
         // Its offer is binding (拍卖法 第三十六条).
-        var isUncontested = auction.IsBy(AuctionRules.StandingOffers) ? contenders.IsEmpty : top.IsOfListing && contenders.Count < 2;
+        var isUncontested = auction.RulesAtAnnouncement.HasStandingOffers ? contenders.IsEmpty : top.IsOfListing && contenders.Count < 2;
         return !auction.IsAtCeiling || isUncontested ? (top.Number, top.Price)
             : contenders.IsEmpty ? null
             : contenders.Count == 1 ? (contenders[0], top.Price)

@@ -18,12 +18,14 @@ public sealed class AuctionRules : IDecider<Auction, AuctionCommand, AuctionEven
     /// deposit is held until payment, and a reserve price that no offer reached stays secret. Auctions announced under
     /// an earlier revision keep the old rules.
     /// </summary>
+    [Obsolete("Kept for programs written against earlier releases. The rules no longer use it.")]
     public const int KeptPromises = 4;
 
     /// <summary>
     /// The revision of the rules that introduced two changes: the leading bidder no longer has to confirm that it will
     /// continue, and a mistaken offer can be voided.
     /// </summary>
+    [Obsolete("Kept for programs written against earlier releases. The rules no longer use it.")]
     public const int StandingOffers = 8;
 
     /// <summary>Stages in which bidders can apply.</summary>
@@ -74,7 +76,7 @@ public sealed class AuctionRules : IDecider<Auction, AuctionCommand, AuctionEven
             : state.Announced is { } announced && CentreRefusal.Check(announced.Centre, act.Actor) is { } wrongCentre ? wrongCentre
             : state.Stop?.Check(act) is { } stopped ? stopped
             : !entry.IsAllowedIn(stage) ? AuctionRefusal.AuctionStageOther.With("stage", stage)
-            : state.Law.Rules >= 8 && PublicText(act.Command) is { } text && CitizenIdNumber.OccursIn(text) ? SignatureRefusal.IdentityNumberExposed
+            : state.Rules.HidesIdentityNumbersInAuctions && PublicText(act.Command) is { } text && CitizenIdNumber.OccursIn(text) ? SignatureRefusal.IdentityNumberExposed
             : null;
     }
 

@@ -25,7 +25,7 @@ public enum ResumeRule
 /// <param name="LongestSeconds">The timed auction's maximum length; 0 (default) for no limit.</param>
 /// <param name="Resume">
 /// The way the countdown resumes after a pause; default: with the remaining time. Applies only to auctions announced
-/// before the rules revision <see cref="AuctionRules.KeptPromises"/>; later auctions always restart the full period.
+/// before rules revision 4; later auctions always restart the full period.
 /// </param>
 /// <param name="PausesWhenDown">
 /// If true (default), time lost to an outage is restored and the countdown restarts. Otherwise the clock keeps running.

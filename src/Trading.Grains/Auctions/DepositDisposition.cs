@@ -29,7 +29,7 @@ public static class DepositDispositionRules
         AuctionStage.Defaulted when auction is { Review.IsQualified: false, Forfeiture: not { IsUpheld: true } } =>
             auction.AwaitsForfeiture && auction.Default!.Party == bidder.By.Party ? DepositDisposition.Held : DepositDisposition.Free,
         AuctionStage.Defaulted => auction.Default!.Party == bidder.By.Party ? DepositDisposition.Forfeited : DepositDisposition.Free,
-        AuctionStage.Confirmed when auction.IsBy(AuctionRules.KeptPromises) && !auction.Terms!.IsReverse && auction.Paid is null =>
+        AuctionStage.Confirmed when auction.RulesAtAnnouncement.HoldsDepositUntilPaid && !auction.Terms!.IsReverse && auction.Paid is null =>
             (auction.Result as AssetSold)?.Number == bidder.Number ? DepositDisposition.Held : DepositDisposition.Free,
         AuctionStage.Confirmed or AuctionStage.Unsold or AuctionStage.Terminated => DepositDisposition.Free,
         _ => DepositDisposition.Held,

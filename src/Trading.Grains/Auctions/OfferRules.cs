@@ -80,7 +80,7 @@ internal static class OfferRules
         }
 
         // Refuse offers beyond the largest count that the auction's closing statement can hold.
-        if (state.IsBy(6) && state.Top?.Height >= RecordLimits.Offers)
+        if (state.RulesAtAnnouncement.LimitsOffersPerAuction && state.Top?.Height >= RecordLimits.Offers)
         {
             return AuctionRefusal.TooManyAuctionOffers;
         }

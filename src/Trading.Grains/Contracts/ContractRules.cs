@@ -28,7 +28,7 @@ public sealed class ContractRules : IDecider<Contract, ContractCommand, Contract
     public static Decision<ContractEvent> Decide(Contract state, CommandEnvelope<ContractCommand> act)
     {
         var decision = AuthoriseAndDecide(state, act);
-        if (decision is not Decision<ContractEvent>.Accepted { Events: [var first, ..] events } || act.Law is not { Rules: > 0, Note: var now })
+        if (decision is not Decision<ContractEvent>.Accepted { Events: [var first, ..] events } || act.Law is not { Switches.RecordsLaw: true, Note: var now })
         {
             return decision;
         }

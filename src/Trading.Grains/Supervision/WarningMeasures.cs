@@ -329,7 +329,7 @@ internal static class WarningMeasures
     /// Whether the warnings about the content of notices and results apply to a tender. Tenders with no activity since
     /// before rules revision 8 are excluded, so that an upgrade raises no alerts on them.
     /// </summary>
-    private static bool HasContentRules(WarningRuleInputs facts) => facts.Tender.NotedLaw?.Rules >= 8 && TenderTimeLimitCalculator.IsKnown(facts.Tender);
+    private static bool HasContentRules(WarningRuleInputs facts) => facts.Tender.RecordedRules.WarnsAboutContent && TenderTimeLimitCalculator.IsKnown(facts.Tender);
 
     private static bool IsFirstLot(WarningRuleInputs facts) => facts.Tender.LotsInOrder.First().Id == facts.Lot.Id;
 

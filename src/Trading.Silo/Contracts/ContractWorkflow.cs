@@ -14,9 +14,6 @@ namespace Trading.Silo.Contracts;
 /// </summary>
 internal sealed class ContractWorkflow : JournalSubscriber
 {
-    /// <summary>The first rules version under which an auction leads to a contract.</summary>
-    private const int MinAuctionRulesVersion = 3;
-
     private static readonly EventFilter Events = EventFilter.Kind(ContractGrain.Kind)
         | EventFilter.Kind(AuctionGrain.Kind, typeof(LetterSigned), typeof(PricePaid), typeof(DefaultRecorded));
 
@@ -113,7 +110,7 @@ internal sealed class ContractWorkflow : JournalSubscriber
 
     /// <summary>Returns the contract of a sale once both parties have signed its confirmation letter.</summary>
     private static IEnumerable<(ContractId Id, ContractBasis Basis)> OfAuction(Auction? auction) =>
-        auction is not { Result: AssetSold sold, Terms: { } terms, Default: null, Letter.Count: 2, Announced.Law.Rules: >= MinAuctionRulesVersion } ? []
+        auction is not { Result: AssetSold sold, Terms: { } terms, Default: null, Letter.Count: 2, Announced: not null, RulesAtAnnouncement.CreatesSaleContract: true } ? []
         : [(ContractId.Create(auction.Id.Value), new ContractBasis(
             null, null, auction.Id.Value, terms.Asset.Name, ContractPack.ForAuction(terms.Pack).Version, terms.Seller, null, sold.Buyer, sold.Price, null, null,
             WinnerPays: !terms.IsReverse, auction.Announced.Centre))];

@@ -118,7 +118,7 @@ internal sealed class SimulationStepRunner(SimulatedCentre centre, SimulatedBank
         SimulationStepKind.Recuse => Recuse(lot),
         SimulationStepKind.Award => CandidateOf(step, lot) is { } winner && Award(lot, winner),
         SimulationStepKind.Shortlist => centre.Send(Tenderee, new DetermineShortlist(lot.Id)),
-        SimulationStepKind.PassOver when step.Choice == 0 && AwardLifecycle.IsStrict(Tender) => Candidates(lot).Any(candidate =>
+        SimulationStepKind.PassOver when step.Choice == 0 && Tender.Rules.HasStrictAwardSteps => Candidates(lot).Any(candidate =>
             PassOverGrounds.Of(Tender, lot, candidate, null, centre.Today).Ground is not null
             && centre.Send(Tenderee, new PassOverCandidate(lot.Id, candidate, Reason))),
         SimulationStepKind.PassOver => CandidateOf(step, lot) is { } candidate && centre.Send(Tenderee, new PassOverCandidate(lot.Id, candidate, Reason)

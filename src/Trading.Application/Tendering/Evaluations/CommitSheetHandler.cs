@@ -33,7 +33,7 @@ internal sealed class CommitSheetHandler(IGrainFactory grains, IScoreSheetServic
     private async Task<UnreadableBlindFile?> FindUnreadableFile(CommandContext context, LotId lot, CancellationToken cancellation)
     {
         var evaluation = await grains.GetGrain<ITenderGrain>(context.Key).EvaluationFor(lot, context.Actor);
-        foreach (var (at, bid) in evaluation is { IsBlind: true, Edition: >= 8 } ? evaluation.Readable().Index() : [])
+        foreach (var (at, bid) in evaluation?.HasFinalBlindSheet() == true ? evaluation.Readable().Index() : [])
         {
             foreach (var part in bid.Parts)
             {

@@ -18,7 +18,7 @@ internal sealed class FormRow(WorksheetRowReader rows, FormValueReader values, B
     /// Whether the parser checks its interpretation of the columns and rows by testing that the workbook's figures add
     /// up. It does so from <c>ReaderEdition.Fourth</c> on.
     /// </summary>
-    public bool IsTested => values.Edition >= ReaderEdition.Fourth;
+    public bool IsTested => values.Edition.TestsReading;
 
     /// <summary>The headings of the table that the row belongs to.</summary>
     public FormHeadings? Headings { get; set; }

@@ -160,7 +160,7 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
         terms.Fault() is { } field ? SelectionRefusal.SelectionTermsMalformed.With("field", field)
         : terms.Chosen == act.Actor.Party ? SelectionRefusal.SelectionTermsMalformed.With("field", "chosen")
         // Validate the excluded agencies' credit codes: a mistyped one would silently admit the agency.
-        : state.Law.Rules >= 8 && !terms.Recused.All(one => CreditCode.IsValid(one.Value))
+        : state.Law.Switches.ValidatesNamedCreditCodes && !terms.Recused.All(one => CreditCode.IsValid(one.Value))
             ? SelectionRefusal.SelectionTermsMalformed.With("field", "recused")
         : CheckApplicationPeriod(state, terms, act.ReceivedAt) is { } refusal ? refusal
         : new SelectionPublished(terms, centre) { At = act.ReceivedAt, By = act.Actor };

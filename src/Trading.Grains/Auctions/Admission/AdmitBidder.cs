@@ -22,7 +22,7 @@ public sealed record AdmitBidder(int Number, FrozenDeposit? Deposit) : AuctionCo
             ? AuctionRefusal.AuctionGuaranteeRefused
         // Drop a deposit reference that contains a citizen ID number, because the reference is published with the
         // result.
-        : new BidderAdmitted(Number, auction.IsBy(8) && CitizenIdNumber.OccursIn(deposit.Reference) ? deposit with { Reference = "-" } : deposit)
+        : new BidderAdmitted(Number, auction.RulesAtAnnouncement.HidesIdentityNumbersInAuctions && CitizenIdNumber.OccursIn(deposit.Reference) ? deposit with { Reference = "-" } : deposit)
         {
             At = act.ReceivedAt, By = act.Actor,
         };

@@ -17,7 +17,7 @@ public static class AuctioneerRules
         : null;
 
     /// <summary>Whether the confirmation of the sale needs the auction firm's signature (拍卖法 第五十二条).</summary>
-    internal static bool FirmSigns(Auction auction) => auction.Terms?.Host is not null && auction.IsBy(8);
+    internal static bool FirmSigns(Auction auction) => auction.Terms?.Host is not null && auction.RulesAtAnnouncement.AuctionFirmSigns;
 
     internal static bool SignsForFirm(Auction auction, Actor actor) =>
         FirmSigns(auction) && actor.Party == auction.Terms!.Host!.Firm && actor.Role is Role.Bidder or Role.Agency;

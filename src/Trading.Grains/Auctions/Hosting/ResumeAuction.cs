@@ -21,7 +21,7 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     internal static Decision<AuctionEvent> After(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         var stage = auction.StageBehindPause(act.ReceivedAt);
-        if (!auction.IsBy(AuctionRules.KeptPromises))
+        if (!auction.RulesAtAnnouncement.RestartsCountdownAfterPause)
         {
             return new AuctionResumed(AuctionRules.ScheduleAfterPause(auction, since, act.ReceivedAt, auction.Terms!.Times.Resume)) { At = act.ReceivedAt, By = act.Actor };
         }

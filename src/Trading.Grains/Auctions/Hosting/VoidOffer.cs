@@ -23,7 +23,7 @@ public sealed record VoidOffer(long Height, string Reason) : AuctionCommand
     public const int Limit = 10;
 
     public static bool IsPossible(Auction auction, DateTimeOffset now) =>
-        auction is { Top: not null, Paused: not null, GoesOnAt: null, Stop: null } && auction.IsBy(AuctionRules.StandingOffers)
+        auction is { Top: not null, Paused: not null, GoesOnAt: null, Stop: null } && auction.RulesAtAnnouncement.VoidsMistakenOffers
         && auction.Lottery.LastStep is null && auction.Sealed.Offers.IsEmpty && auction.IsPausedAt(now);
 
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)

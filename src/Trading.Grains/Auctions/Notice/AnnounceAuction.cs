@@ -50,7 +50,7 @@ public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null
 
         // Validate the codes of the holders of a right of first refusal. No bidder can register under a mistyped code,
         // so its holder would silently lose the right.
-        if (auction.Law.Rules >= 8 && !terms.Priority.All(holder => CitizenIdNumber.IsPublicId(holder)))
+        if (auction.Rules.ValidatesNamedCreditCodes && !terms.Priority.All(holder => CitizenIdNumber.IsPublicId(holder)))
         {
             return AuctionRefusal.AuctionTermsMalformed.With("field", "priority");
         }

@@ -33,7 +33,7 @@ public sealed record OpenPrices(ImmutableArray<OpenedPrice> Prices) : AuctionCom
         {
             At = act.ReceivedAt, By = act.Actor,
         };
-        return auction.Sealed.Reserve is null || !auction.IsBy(AuctionRules.KeptPromises) ? opened
+        return auction.Sealed.Reserve is null || !auction.RulesAtAnnouncement.HidesUnmetReserve ? opened
             : opened.Prices[0] is { Price: null, Fault: not SealedPrices.Withheld } || AuctionResultCalculator.IsReserveMet(opened.Evolve(auction))
                 ? opened with { Reserve = [.. auction.Sealed.Halves.Values.Select(one => one.Halves[0])] }
             // An unmet reserve stays secret, because the seller may relist with the same price.

@@ -28,7 +28,7 @@ public sealed record RecordDefault(string Reason, PartyId? Party = null) : Aucti
             : (demand is null ? auction.Terms!.CureDays is not null : act.ReceivedAt < demand.Until) ? AuctionRefusal.DefaultNeedsDemand
             : AuctionRules.AcceptIfValidText(Reason, new DefaultRecorded(party, Reason)
             {
-                At = act.ReceivedAt, By = act.Actor, Duty = Duty, IsWithoutDemand = demand is null && auction.IsBy(8) ? true : null,
+                At = act.ReceivedAt, By = act.Actor, Duty = Duty, IsWithoutDemand = demand is null && auction.RulesAtAnnouncement.RecordsMissingDemand ? true : null,
             });
     }
 }

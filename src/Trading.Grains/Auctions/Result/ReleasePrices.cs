@@ -30,7 +30,7 @@ public sealed record ReleasePrices(ImmutableArray<string> Halves) : AuctionComma
                 || !prices.Values.Zip(Halves).Skip(IsReserveWithheld ? 1 : 0)
                     .All(pair => StrictBase64.TryDecode(pair.Second ?? "", out var keyShare) && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders))
                 ? AuctionRefusal.PriceHalfWrong
-            : auction.Sealed.Reserve is null || !auction.IsBy(AuctionRules.KeptPromises)
+            : auction.Sealed.Reserve is null || !auction.RulesAtAnnouncement.HidesUnmetReserve
                 ? new PricesReleased(holder, Halves) { At = act.ReceivedAt, By = act.Actor }
             : ImmutableArray.Create<AuctionEvent>(
                 new PricesReleased(holder, Halves.SetItem(0, "")) { At = act.ReceivedAt, By = act.Actor },

@@ -19,7 +19,7 @@ public static class SaleDefaultRules
     {
         var (isSigned, due) = (auction.Letter.Count == 2, DueOf(auction, party, duty));
         var early = IsUnderContract(auction, party, duty) ? AuctionRefusal.InstalmentNotOverdue : AuctionRefusal.LetterNotDue;
-        return isSigned && (!auction.IsBy(AuctionRules.KeptPromises) || auction.Paid is not null)
+        return isSigned && (!auction.RulesAtAnnouncement.HoldsDepositUntilPaid || auction.Paid is not null)
                 ? AuctionRefusal.AuctionStageOther.With("stage", AuctionStage.Confirmed)
             : auction.AwaitsReview ? AuctionRefusal.BuyerNotReviewed
             : !(now >= due) ? early.With("until", due is { } at ? UtcText.Of(at) : "")

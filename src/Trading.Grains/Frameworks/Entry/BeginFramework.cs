@@ -76,7 +76,7 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
     /// choose a provider.
     /// </summary>
     private Refusal? CheckChoice(CommandEnvelope<FrameworkCommand> act) =>
-        (act.Law ?? LawInForce.OfRelease).Rules >= 7 && Terms.Ground == "public_service"
+        (act.Law ?? LawInForce.OfRelease).Switches.NeedsChoiceOfPublicService && Terms.Ground == "public_service"
         && Admission?.Lots.FirstOrDefault(lot => lot.Places.Length < 2) is { } single
             ? FrameworkRefusal.FrameworkNeedsChoice.With("item", single.Lot) : null;
 

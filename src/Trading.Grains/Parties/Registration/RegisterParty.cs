@@ -123,7 +123,7 @@ public sealed record RegisterParty(
             Contact,
             ContactSalt)
         {
-            At = act.ReceivedAt, By = act.Actor, HasStrictCover = statement.Kind == PartyKind.Centre && act.Law?.Rules >= 8 ? true : null,
+            At = act.ReceivedAt, By = act.Actor, HasStrictCover = statement.Kind == PartyKind.Centre && act.Law is { Switches.CountersignsCover: true } ? true : null,
         };
     }
 

@@ -20,5 +20,6 @@ public sealed record FairCompetitionRulePack(string Name, int Revision, int Rule
     /// <summary>
     /// Whether tender documents published on the given day must state how their fair competition review was done.
     /// </summary>
-    public bool IsReviewRequired(TransactionKind kind, DateOnly day, int rules) => !kind.IsProcurement() && rules >= Rules && day >= AskedFrom;
+    public bool IsReviewRequired(TransactionKind kind, DateOnly day, int rules) =>
+        !kind.IsProcurement() && new RuleSwitches(rules).Includes(Rules) && day >= AskedFrom;
 }

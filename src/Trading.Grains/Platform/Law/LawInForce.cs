@@ -15,35 +15,9 @@ public sealed record LawInForce(WorkingCalendar Calendar, int Rules)
 {
     /// <summary>
     /// This release's rules revision. It increases when a rule becomes stricter; commands accepted under an earlier
-    /// revision remain valid.
-    /// 0: before streams recorded the revision.
-    /// 1: an archive is closed only after the period for objections to the result has ended.
-    /// 2: a tender uses the rule pack in force on its date, and bid bonds have the ministries' caps. In procurement, an
-    /// objection delays the contract and a failed lot can be objected to. From 2027, bidders' credit is checked.
-    /// 3: the archive of a tender registered under this revision closes after the contract is signed, or states why
-    /// there is none. Procurement also checks credit, before the qualification review and on the day of the award.
-    /// 4: an auction resumes from a pause with its full time, the buyer's deposit is held until the price is paid, and
-    /// an unmet reserve price stays secret. A withdrawn objection records its lot.
-    /// 5: at or above the open tendering threshold, a notice for another method names its approval.
-    /// 6: a full lot refuses further bids, and a full auction further offers.
-    /// 7: awards, contracts and deposits follow one state machine after the evaluation.
-    /// 8: published scores carry no seat numbers, and a new centre countersigns the cover of an absence.
-    /// A filed report can be corrected until its first signature, and a correction records whether it changed the
-    /// order.
-    /// Priority holders and recused agencies need valid credit codes, and final offers between two permitted rates are
-    /// reported.
-    /// Adverse steps record their proof, only the removal of its own bidder settles a finding, and a disqualification
-    /// counts towards the minimum of suppliers.
-    /// Amendments respect sealed bids, contracts respect the budget, and an unclear firm size goes to the reviewers.
-    /// One challenger opens a timed auction, the leader stays in without confirming, and auctions publish no identity
-    /// number.
-    /// Candidates under a lot limit follow the current results of the other lots, and an award after a draw is a new
-    /// result notice.
-    /// 9: an amendment records whether it is minor. A minor one keeps the deadline and needs no confirmation.
-    /// 10: in a tender registered under this revision, the review of a reserved lot has a row for the SME declaration.
-    /// A short postponement that changes no term is a minor amendment.
+    /// revision remain valid. <c>src/Shared/RuleSwitches.cs</c> lists what each revision changed.
     /// </summary>
-    public const int CurrentRules = 10;
+    public const int CurrentRules = RuleSwitches.CurrentRevision;
 
     /// <summary>The current rules with the built-in calendars.</summary>
     public static LawInForce OfRelease { get; } = new(WorkingCalendar.OfRelease, CurrentRules);
@@ -64,6 +38,8 @@ public sealed record LawInForce(WorkingCalendar Calendar, int Rules)
     public string? Parameters { get; init; }
 
     public LawNote Note => new(Calendar.Version, Rules, Parameters);
+
+    internal RuleSwitches Switches => new(Rules);
 
     /// <summary>
     /// Computes a participant's deadline under the current working-day calendar and under every calendar that the event
@@ -166,7 +142,7 @@ public sealed record LawNote(string Calendar, int Rules, string? Parameters = nu
     internal static Decision<TEvent> On<TEvent>(Decision<TEvent> decision, LawNote? last, LawInForce? law, Func<TEvent, LawNote, TEvent> note)
         where TEvent : class
     {
-        if (decision is not Decision<TEvent>.Accepted { Events: var events } || law is not { Rules: > 0, Note: var currentNote } || currentNote == last)
+        if (decision is not Decision<TEvent>.Accepted { Events: var events } || law is not { Switches.RecordsLaw: true, Note: var currentNote } || currentNote == last)
         {
             return decision;
         }

@@ -69,7 +69,7 @@ public sealed class BidPackage : IDisposable
     public static BidPackage Open(Stream package, ReaderEdition edition = ReaderEdition.Second)
     {
         ZipDirectory.Check(package);
-        if (edition == ReaderEdition.First)
+        if (!edition.ToleratesVariations)
         {
             var plain = new ZipArchive(package, ZipArchiveMode.Read, leaveOpen: true);
             return new BidPackage(plain, [.. plain.Entries.Select(entry => new BidPackageFile(entry.FullName, entry))]);

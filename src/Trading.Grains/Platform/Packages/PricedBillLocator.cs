@@ -36,8 +36,8 @@ public static class PricedBillLocator
     /// <param name="destination">The destination: an empty seekable stream.</param>
     public static string? Copy(Stream package, string packageName, Stream destination, ReaderEdition edition = ReaderEdition.Third)
     {
-        if ((edition >= ReaderEdition.Third && WorkbookFormat.IsCompound(package))
-            || (edition >= ReaderEdition.Fourth && WorkbookFormat.IsXml(package)))
+        if ((edition.ReadsXls && WorkbookFormat.IsCompound(package))
+            || (edition.ReadsMoreBillFormats && WorkbookFormat.IsXml(package)))
         {
             Copy(package, destination);
             return packageName;
@@ -78,7 +78,7 @@ public static class PricedBillLocator
     /// </summary>
     internal static ImmutableArray<BidPackageFile> FindCandidates(ImmutableArray<BidPackageFile> files, ReaderEdition edition)
     {
-        if (edition == ReaderEdition.First)
+        if (!edition.FindsBillByContent)
         {
             return
             [
@@ -89,12 +89,12 @@ public static class PricedBillLocator
 
         // Prefer a file whose name marks it as the bill of quantities, even if it is in an old file format. Otherwise a
         // different workbook could be mistaken for the bill.
-        return files.Where(file => IsXlsx(file) || (edition >= ReaderEdition.Third && HasBillExtension(file.Name, edition))
+        return files.Where(file => IsXlsx(file) || (edition.ReadsXls && HasBillExtension(file.Name, edition))
                 || (RankOf(file, NameKeywords) < NameKeywords.Length - 1 && HasOtherExtension(file)))
             .GroupBy(file => (RankOf(file, NameKeywords), DraftKeywords.Any(word => file.Name.Contains(word, StringComparison.Ordinal))))
             .OrderBy(group => group.Key).FirstOrDefault()?
             .OrderBy(file => !IsXlsx(file)).ThenBy(file => file.Path, StringComparer.Ordinal).Take(MaxCandidates).ToImmutableArray()
-            ?? [.. files.Where(file => edition >= ReaderEdition.Fourth && IsOtherFormat(file)).Take(1)];
+            ?? [.. files.Where(file => edition.ReadsMoreBillFormats && IsOtherFormat(file)).Take(1)];
     }
 
     /// <summary>
@@ -102,7 +102,7 @@ public static class PricedBillLocator
     /// be <c>ReaderEdition.Third</c> or later.
     /// </summary>
     internal static bool HasBillExtension(string name, ReaderEdition edition) =>
-        edition >= ReaderEdition.Fourth ? TenderBillCheck.IsReadable(name) : TenderBillCheck.IsWorkbook(name);
+        edition.ReadsMoreBillFormats ? TenderBillCheck.IsReadable(name) : TenderBillCheck.IsWorkbook(name);
 
     /// <summary>
     /// Whether a file looks like a bill of quantities in an unsupported format. Such a file is selected only if there
@@ -126,7 +126,7 @@ public static class PricedBillLocator
             }
 
             var bill = ProjectBillReader.Read(destination, edition).Bill;
-            var score = bill is null ? 0 : bill.Units.Any(unit => unit.Items.Any(item => item.UnitPrice.Value is { } price && (price != 0 || edition < ReaderEdition.Third))) ? 2 : 1;
+            var score = bill is null ? 0 : bill.Units.Any(unit => unit.Items.Any(item => item.UnitPrice.Value is { } price && (price != 0 || !edition.TreatsZeroAsUnpriced))) ? 2 : 1;
             (best, bestScore) = score > bestScore ? (file, score) : (best, bestScore);
         }
 

@@ -107,7 +107,7 @@ internal static class DrawRoundRules
             ?? SignedStatementVerifier.CheckFieldsMatch(("envelope-sm3", statement.Sm3() == DrawCommitRecord.Parse(commit.Statement.Text).EnvelopeSm3));
         return refusal is not null ? refusal
             : DrawEnvelopeVerifier.IsWellFormed(rounds, context.Draw, number, statement.Text) ? new EnvelopeHandedIn(number, statement) { At = context.At, By = context.Actor }
-            : context.Rules >= 8 && !rounds.Readdressed.Contains(number) ? DrawRoundRefusal.DrawEnvelopeMisaddressed
+            : new RuleSwitches(context.Rules).RefusesMisaddressedEnvelope && !rounds.Readdressed.Contains(number) ? DrawRoundRefusal.DrawEnvelopeMisaddressed
             : CreateVoidEvent(context, number, EnvelopeMalformed, statement);
     }
 

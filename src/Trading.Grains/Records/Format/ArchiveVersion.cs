@@ -34,7 +34,7 @@ public static partial class ArchiveVersion
     /// <exception cref="NewerArchiveException">An event records a later revision.</exception>
     internal static void RequireKnownRules(PublishedRecord record)
     {
-        if (LatestRules(record) is > LawInForce.CurrentRules and var revision)
+        if (LatestRules(record) is var revision && !LawInForce.OfRelease.Switches.Includes(revision))
         {
             throw new NewerArchiveException($"follows revision {revision} of the rules");
         }

@@ -87,7 +87,7 @@ internal static class AwardArchiveChecks
             ArchiveAssert.That(size.IsKept, () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {members} members, {size.Article}"));
             // A member signs two score sheets if some criteria are scored anonymously and others with the bidders'
             // names visible.
-            var sheetsPerMember = lot.Terms is { IsBlind: true } terms && result.Edition >= 8 && ScoreSheetSchema.HasNonBlindItems(terms) ? 2 : 1;
+            var sheetsPerMember = lot.Terms is { IsBlind: true } terms && result.Rules.HasFinalBlindSheet && ScoreSheetSchema.HasNonBlindItems(terms) ? 2 : 1;
             (sheets, results) = (sheets + sheetsPerMember * members, results + 1);
         });
 

@@ -94,21 +94,10 @@ internal static class BidCheckReportVerifier
         {
             var lot = record.Tender.Lots[formed.Lot];
             var reader = formed.HasBill == true ? new BidFileReaderFactory { IsReplay = true } : new BidFileReaderFactory(lot.Cleared?.Failures ?? []);
-            var hasBill = await BidCheckInputs.HasBill(record.Tender, lot, ReaderOf(formed), new ArchivedBidFiles(record), reader);
+            var hasBill = await BidCheckInputs.HasBill(record.Tender, lot, new CommitteeSwitches(formed.Edition).BillReader, new ArchivedBidFiles(record), reader);
             ArchiveAssert.Same(hasBill, formed.HasBill!.Value, $"lot {formed.Lot}: whether the documents hold a bill of quantities");
         }
     }
-
-    /// <summary>
-    /// Returns the version of the bid file parser that was current when the evaluation committee was formed.
-    /// </summary>
-    private static ReaderEdition ReaderOf(CommitteeFormed formed) => formed.Edition switch
-    {
-        >= 11 => ReaderEdition.Fourth,
-        >= 9 => ReaderEdition.Third,
-        >= 7 => ReaderEdition.Second,
-        _ => ReaderEdition.First,
-    };
 
     /// <summary>The archive's documents and opened bids, by content digest.</summary>
     private sealed class ArchivedBidFiles(TenderArchive record) : IBidCheckFileSource

@@ -85,7 +85,7 @@ public sealed class BidCheckInputs : IDisposable
         var bill = FindTenderBill(published, pack.Reader)?.Bill;
         var ceiling = published.FirstOrDefault(
             reading => reading.Bill!.Cover.Kind == BillKind.Ceiling && (reading.Bill.Cover.Standard == bill?.Cover.Standard
-                || (pack.Reader >= ReaderEdition.Third && (reading.Bill.Cover.StandardText.IsBlank || bill!.Cover.StandardText.IsBlank))))?.Bill;
+                || (pack.Reader.RanksTenderBills && (reading.Bill.Cover.StandardText.IsBlank || bill!.Cover.StandardText.IsBlank))))?.Bill;
         var (texts, unread) = await documents.ReadTexts(cancellation);
         var pictures = pack.ReadsPictures ? await documents.ReadPictures(cancellation) : [];
         var (bids, gaps) = await ReadBids(lot, bill is not null, pack, platformFacts, files, reader, cancellation);
@@ -131,7 +131,7 @@ public sealed class BidCheckInputs : IDisposable
     /// </summary>
     private static ProjectBillReading? FindTenderBill(ImmutableArray<ProjectBillReading> published, ReaderEdition edition) =>
         published.FirstOrDefault(reading => reading.Bill!.Cover.Kind == BillKind.Tender)
-        ?? (edition >= ReaderEdition.Third ? published.FirstOrDefault() : null);
+        ?? (edition.RanksTenderBills ? published.FirstOrDefault() : null);
 
     private static async Task<(ParsedBidSpool Bids, BidGaps[] Gaps)> ReadBids(
         Lot lot, bool hasBill, ClearingPack pack, PlatformFacts? platformFacts, IBidCheckFileSource files, BidFileReaderFactory lotReader,

@@ -30,7 +30,7 @@ internal static class BidCheckRules
     /// recorded for it.
     /// </summary>
     public static bool IsAwaited(Lot lot) =>
-        lot.Evaluation is { Formed.HasBill: { } hasBill } evaluation && (hasBill || lot.Cleared is not null || evaluation.Edition >= 4)
+        lot.Evaluation is { Formed.HasBill: { } hasBill } evaluation && (hasBill || lot.Cleared is not null || evaluation.Rules.AwaitsEveryBidCheck)
         && IsPending(lot, evaluation);
 
     /// <summary>
@@ -39,15 +39,15 @@ internal static class BidCheckRules
     /// prices read out at the opening are used, and the report says why.
     /// </summary>
     public static bool IsAwaitedByReview(Lot lot, DateTimeOffset now) =>
-        lot.Evaluation is { Edition: >= 3, Formed.HasBill: true } evaluation && IsPending(lot, evaluation)
-        && !(evaluation.Edition >= 4 && now - evaluation.Since >= WaitTimeout && lot.Remappings.All(one => now - one.At >= WaitTimeout));
+        lot.Evaluation is { Rules.CorrectsPrices: true, Formed.HasBill: true } evaluation && IsPending(lot, evaluation)
+        && !(evaluation.Rules.AwaitsEveryBidCheck && now - evaluation.Since >= WaitTimeout && lot.Remappings.All(one => now - one.At >= WaitTimeout));
 
     /// <summary>
     /// Whether the committee has waited long enough for automatic bid checking and may file its report without the
     /// results. The report must then say why they are missing.
     /// </summary>
     public static bool MayBeSkipped(Lot lot, DateTimeOffset now) =>
-        IsAwaited(lot) && lot.Evaluation is { Edition: >= 4, Stage: EvaluationStage.Summary } evaluation && now - evaluation.Since >= WaitTimeout;
+        IsAwaited(lot) && lot.Evaluation is { Rules.AwaitsEveryBidCheck: true, Stage: EvaluationStage.Summary } evaluation && now - evaluation.Since >= WaitTimeout;
 
     /// <summary>
     /// Whether automatic bid checking still has to run, or some of its findings have not reached the committee yet.

@@ -44,7 +44,7 @@ internal sealed record BidContent(
             pictures.AddRange(await BidImageReader.ReadAsync(source, cancellation));
         }
 
-        List<ComparedDocument> documents = pack.Reader < ReaderEdition.Fourth ? [new("", null, technical.Text ?? "")] :
+        List<ComparedDocument> documents = !pack.Reader.ComparesEachDocument ? [new("", null, technical.Text ?? "")] :
         [
             .. await ComparedDocumentReader.ReadAsync(technicalFiles, technical.Readings, cancellation),
             .. separate is null ? [] : await ComparedDocumentReader.ReadAsync(package, [], cancellation),

@@ -29,7 +29,7 @@ internal static class BidImageReader
                 break;
             }
 
-            found.AddRange(package.Edition >= ReaderEdition.Fourth ? BoilerplateDetector.Pictures(entry.Path, pictures ?? []) : pictures ?? []);
+            found.AddRange(package.Edition.ComparesEachDocument ? BoilerplateDetector.Pictures(entry.Path, pictures ?? []) : pictures ?? []);
         }
 
         return [.. found.Distinct().Take(PackageFacts.MaxFacts)];

@@ -53,7 +53,7 @@ internal sealed record PackageIndex(ImmutableArray<PackageEntry> Files, bool IsP
             var files = opened.Files.Select((file, number) => new PackageEntry(number, file.Path, file.Length, edition)).ToImmutableArray();
             return new(files, opened.IsPaper, [.. PricedBillLocator.FindCandidates(opened.Files, edition).Select(bill => files[opened.Files.IndexOf(bill)])])
             {
-                Device = edition >= ReaderEdition.Fourth ? opened.ReadDevice() : null,
+                Device = edition.ReadsDevice ? opened.ReadDevice() : null,
             };
         }
         catch (Exception e) when (BidPackage.IsDamage(e))

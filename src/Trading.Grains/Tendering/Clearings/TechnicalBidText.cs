@@ -29,7 +29,7 @@ internal sealed record TechnicalBidText(string? Text, ImmutableArray<PackageFact
 
     public static async Task<TechnicalBidText> ReadAsync(BidPartFiles package, CancellationToken cancellation)
     {
-        if (package.Edition < ReaderEdition.Third || package.Index is { IsPaper: false })
+        if (!package.Edition.DetectsDocumentFormat || package.Index is { IsPaper: false })
         {
             return await Concatenate(package, cancellation);
         }
@@ -63,7 +63,7 @@ internal sealed record TechnicalBidText(string? Text, ImmutableArray<PackageFact
             var (content, reason) = !PaperReader.Reads(file.Name, package.Edition) ? UnreadReason.UnsupportedFormat
                 : text.Length >= PaperReader.MaximumText || file.Length > BidPartFiles.MaximumBytes ? UnreadReason.TooLarge
                 : await Extract(package, file, cancellation);
-            if (reason == UnreadReason.Damaged && package.Edition < ReaderEdition.Third)
+            if (reason == UnreadReason.Damaged && !package.Edition.ReportsUnreadFiles)
             {
                 // Versions 1 and 2 of the bid reader ignored a whole zip if one entry was damaged. Return no text, to
                 // reproduce their results.
@@ -96,7 +96,7 @@ internal sealed record TechnicalBidText(string? Text, ImmutableArray<PackageFact
     private static List<PackageEntry> SelectFiles(BidPartFiles package, ReaderEdition edition)
     {
         var readable = package.ReadableFiles(name => PaperReader.Reads(name, edition)).ToList();
-        var candidates = edition < ReaderEdition.Third ? readable :
+        var candidates = !edition.ReportsUnreadFiles ? readable :
         [
             .. package.Index!.Files.Where(file => file.Name != AuthoringMetadataReader.Name && (IsTechnical(file) || !PricedBillLocator.HasBillExtension(file.Name, edition)))
                 .OrderBy(file => file.Path, StringComparer.Ordinal),

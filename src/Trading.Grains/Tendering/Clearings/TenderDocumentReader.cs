@@ -27,9 +27,9 @@ internal sealed class TenderDocumentReader(Tender tender, ReaderEdition edition,
     public async Task<ImmutableArray<ProjectBillReading>> ReadBills(Lot lot, CancellationToken cancellation)
     {
         var readings = await Read(
-            "bill", edition >= ReaderEdition.Third ? MayBeBill : IsWorkbook,
+            "bill", edition.ReadsXls ? MayBeBill : IsWorkbook,
             static (workbook, job) => ProjectBillReader.Read(workbook, job.Edition, job.Columns), cancellation, lot.Terms?.Clearing?.Columns);
-        if (edition >= ReaderEdition.Third)
+        if (edition.RanksTenderBills)
         {
             return RankBills(lot, readings);
         }

@@ -23,7 +23,7 @@ internal static class AbnormallyLowPriceRules
     public static ImmutableArray<EvaluationFinding> Of(Tender tender, Lot lot)
     {
         var evaluation = lot.Evaluation!;
-        if (evaluation.Edition < 2)
+        if (!evaluation.Rules.ExplainsLowPricesInReview)
         {
             return Find(tender, lot);
         }
@@ -44,7 +44,7 @@ internal static class AbnormallyLowPriceRules
     public static ImmutableArray<EvaluationFinding> InReview(Tender tender, Lot lot)
     {
         var evaluation = lot.Evaluation!;
-        return evaluation.Edition < 2 || evaluation.Stage != EvaluationStage.Review ? []
+        return !evaluation.Rules.ExplainsLowPricesInReview || evaluation.Stage != EvaluationStage.Review ? []
             : Compare(tender, lot, evaluation.Seats.Any(seat => seat.Reviewed is null) ? [] : PreliminaryReviewRules.RejectionsOf(tender, lot));
     }
 
@@ -71,7 +71,7 @@ internal static class AbnormallyLowPriceRules
     public static Refusal? Check(Tender tender, Lot lot, ImmutableArray<Rejection> rejections, bool isScored, DateTimeOffset now)
     {
         var evaluation = lot.Evaluation!;
-        if (evaluation.Edition < 2)
+        if (!evaluation.Rules.ExplainsLowPricesInReview)
         {
             return null;
         }

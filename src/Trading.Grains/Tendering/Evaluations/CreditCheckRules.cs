@@ -148,7 +148,7 @@ internal static class CreditCheckRules
     /// Returns the credit check rule to enforce on a command. Returns null if the command's rules revision predates
     /// that rule, so that earlier decisions stay valid.
     /// </summary>
-    private static CreditCheckProvision? EnforcedProvision(Tender tender, DateTimeOffset at) => ProvisionOn(tender, at) is { } law && tender.Law.Rules >= law.Rules ? law : null;
+    private static CreditCheckProvision? EnforcedProvision(Tender tender, DateTimeOffset at) => ProvisionOn(tender, at) is { } law && tender.Rules.Includes(law.Rules) ? law : null;
 
     private static bool IsTendereeOrAgency(Tender tender, Actor actor) => actor.Role switch
     {

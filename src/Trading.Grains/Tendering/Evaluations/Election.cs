@@ -22,20 +22,13 @@ public enum ElectionCause
 /// <param name="Votes">The previous round's tally, highest first; empty in round 1.</param>
 public sealed record Election(int Round, ElectionCause? Cause, int? Left, ImmutableArray<LeaderVotes> Votes)
 {
-    /// <summary>
-    /// From this version of the committee rules on, a vote for the chair goes to a person and is discarded if that
-    /// person leaves. In earlier versions, a vote went to a seat number, and there was only one round, which had no
-    /// fixed end.
-    /// </summary>
-    internal const int PersonalVotesEdition = 8;
-
     public static Election First { get; } = new(1, null, null, []);
 
     /// <summary>Discards the votes for a departing member. If the chair leaves, the election restarts.</summary>
     internal static Evaluation Leave(Evaluation evaluation, int number)
     {
         var wasChair = evaluation.Leader == number;
-        if (evaluation.Edition < PersonalVotesEdition || !wasChair && (evaluation.Leader is not null || evaluation.Seats.All(seat => seat.Vote != number)))
+        if (!evaluation.Rules.VotesForPeople || !wasChair && (evaluation.Leader is not null || evaluation.Seats.All(seat => seat.Vote != number)))
         {
             return evaluation;
         }
@@ -56,7 +49,7 @@ public sealed record Election(int Round, ElectionCause? Cause, int? Left, Immuta
     {
         var votes = evaluation.Seats.GroupBy(seat => seat.Vote)
             .Select(one => new LeaderVotes(one.Key ?? 0, one.Count())).OrderByDescending(one => one.Votes).ThenBy(one => one.Member).ToImmutableArray();
-        return evaluation.Edition < PersonalVotesEdition || votes.Any(one => one.Member == 0) || votes[0].Votes * 2 > evaluation.Seats.Length ? evaluation
+        return !evaluation.Rules.VotesForPeople || votes.Any(one => one.Member == 0) || votes[0].Votes * 2 > evaluation.Seats.Length ? evaluation
             : evaluation with
             {
                 Seats = [.. evaluation.Seats.Select(seat => seat with { Vote = null })],

@@ -78,25 +78,13 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// <summary>The latest fee schedule (评审费发放表); null if none was entered.</summary>
     public FeesNoted? Fees { get; init; }
 
-    /// <summary>
-    /// The edition of the rules that the committee follows, which replay also uses. Each edition adds to the last:
-    /// 2: Bidders explain low prices before the review closes, the report lists changed scores, and hasty scoring is
-    /// flagged.
-    /// 3: Prices are corrected under the documents' rules, and bidders confirm them before the review closes.
-    /// 4: Every report waits for bid checking and identifies the check that it used.
-    /// 5: Ties are resolved before the award. In government procurement, the purchaser checks qualifications first.
-    /// 6: Platform defaults are labelled as such, instead of citing a law that sets no figure.
-    /// 7: The second reader edition decides whether the documents contain a bill.
-    /// 8: Safeguards against manipulation: members get time to sign, votes are for people, and a changed score must
-    /// move towards the others.
-    /// 9: The third reader edition decides whether the documents contain a bill.
-    /// 10: <see cref="PriceDeductionDeclarations"/> apply, and a procurement bid above the budget is invalid.
-    /// 11: The fourth reader edition decides whether the documents contain a bill.
-    /// </summary>
+    /// <summary>The edition of the rules that the committee follows, which replay also uses.</summary>
     public int Edition => Formed.Edition ?? 1;
 
+    internal CommitteeSwitches Rules => new(Edition);
+
     /// <summary>The version of the committee rules that applies to newly formed committees.</summary>
-    public const int LatestEdition = 11;
+    public const int LatestEdition = CommitteeSwitches.CurrentEdition;
 
     /// <summary>When the present stage began.</summary>
     public DateTimeOffset Since { get; init; } = Formed.At;
@@ -176,7 +164,7 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// the bidders' names are disclosed. True for blind evaluations under version 8 or later of the committee rules
     /// (<c>Edition</c>).
     /// </summary>
-    internal bool HasFinalBlindSheet => IsBlind && Edition >= 8;
+    internal bool HasFinalBlindSheet => IsBlind && Rules.HasFinalBlindSheet;
 
     /// <summary>Whether there is anything to rank: compliant bids with sufficient competition.</summary>
     public bool IsScored => Review is not ({ Conforming: 0 } or { Competition.IsSufficient: false }) && Talks is not { AreTooFew: true };

@@ -178,7 +178,7 @@ public sealed partial record Evaluation
         // Check whether the existing score sheets still cover the right bids. Before edition 8 of the committee rules,
         // the sheets of a blind evaluation always do, because they list every bid, including those rejected later.
         var isSame = IsBlind && !HasFinalBlindSheet || First is not null || Rejected is not { } before || rejectedBidders.SetEquals(before.Select(one => one.Bidder));
-        var isOpen = Edition >= 8 && First is null && Seats.All(seat => seat.Committed is null || seat.Sheet is not null);
+        var isOpen = Rules.KeepsOpenedSheets && First is null && Seats.All(seat => seat.Committed is null || seat.Sheet is not null);
         PartyId[] readmitted = [.. WereOut.Where(one => !rejectedBidders.Contains(one) && Talks?.Out(one) is null)];
         return this with
         {

@@ -51,7 +51,7 @@ internal static class EvaluationFindings
     public static IEnumerable<EvaluationFinding> Recorded(Tender tender, Lot lot)
     {
         var evaluation = lot.Evaluation!;
-        var rejected = evaluation.Edition < 8 ? []
+        var rejected = !evaluation.Rules.OmitsFindingsOfRejectedBids ? []
             : QualificationRules.AllRejections(lot, [.. evaluation.Review?.Rejections ?? evaluation.First?.Review.Rejections ?? [], .. evaluation.StandingRejections])
                 .Select(one => one.Bidder).Concat(BidScreening.ScreenedOut(tender, lot) ?? []).ToHashSet();
         return evaluation.Recorded.Where(one => one.Bidders.IsEmpty || one.Bidders.Any(bidder => !rejected.Contains(bidder)));

@@ -120,14 +120,14 @@ public sealed record EvaluationReport(
             CommitteeAlerts.All(tender, lot).RemoveAll(one => !one.IsPrinted()),
             evaluation.Review.Competition)
         {
-            Clearing = evaluation.Edition < 4 || lot.Opening.Stage == OpeningStage.First ? null : new ReportClearing(lot.Cleared?.At, lot.Cleared?.Report, evaluation.Formed.HasBill == true, missingCheckReason),
+            Clearing = !evaluation.Rules.AwaitsEveryBidCheck || lot.Opening.Stage == OpeningStage.First ? null : new ReportClearing(lot.Cleared?.At, lot.Cleared?.Report, evaluation.Formed.HasBill == true, missingCheckReason),
             IsSubjectToLotLimit = result is { Ranking.IsEmpty: false } && CandidateListRules.FollowsOtherLots(tender, lot) ? true : null,
             Talks = NegotiationViews.OfReport(lot),
             Demonstrations = evaluation.Demonstrations.IsEmpty ? null : evaluation.Demonstrations,
             Credit = CreditCheckRules.Reported(lot),
-            Minority = evaluation.Edition < 8 ? null : PreliminaryReviewRules.MinorityOf(tender, lot),
+            Minority = !evaluation.Rules.ReportsMinorityViews ? null : PreliminaryReviewRules.MinorityOf(tender, lot),
             Reevaluation = lot.Former is [.., var former] ? former.Order : null,
-            Amendments = evaluation.Edition < 2 ? null : ReportAmendment.AllOf(tender, lot),
+            Amendments = !evaluation.Rules.ReportsChangedScores ? null : ReportAmendment.AllOf(tender, lot),
         };
     }
 }

@@ -54,7 +54,7 @@ internal static class EvaluationReportRules
                     // LotFailed is public, so attribute it to the platform rather than to a committee member. Versions
                     // 1 to 4 of the evaluation rules attributed it to the member who recorded the last signature or
                     // refusal to sign.
-                    By = after.Edition >= 5 ? Actor.Platform : act.Actor,
+                    By = after.Rules.HidesLastSigner ? Actor.Platform : act.Actor,
                 });
     }
 

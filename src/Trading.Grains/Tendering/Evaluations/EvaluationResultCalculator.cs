@@ -45,7 +45,7 @@ internal static class EvaluationResultCalculator
         {
             // If the committee's confidential events are not available, take the version of the committee rules from
             // the published result.
-            Edition = lot.Evaluation is { } evaluation ? evaluation.Edition < 5 ? null : evaluation.Edition : lot.Award.Published?.Result.Edition,
+            Edition = lot.Evaluation is { } evaluation ? evaluation.Rules.ResolvesTies ? evaluation.Edition : null : lot.Award.Published?.Result.Edition,
             Admitted = admitted,
             Corrections = EvaluatedBidSelector.CorrectionsOf(lot),
             Denials = PriceDeductionDeclarations.DeniedIn(lot),
@@ -55,10 +55,11 @@ internal static class EvaluationResultCalculator
     }
 
     /// <summary>
-    /// Returns the version of the rules that the lot's committee follows. If the committee's confidential events are
-    /// not available, uses the version in the published result, or 1 if there is none.
+    /// Returns the rules that the lot's committee follows. If the committee's confidential events are
+    /// not available, uses the edition in the published result, or the first if there is none.
     /// </summary>
-    public static int EditionOf(Lot lot) => lot.Evaluation?.Edition ?? lot.Award.Published?.Result.Edition ?? 1;
+    public static CommitteeSwitches RulesOf(Lot lot) =>
+        new(lot.Evaluation?.Edition ?? lot.Award.Published?.Result.Edition);
 
     /// <summary>Returns all members' scores: those on the opened sheets, and the computed objective ones.</summary>
     public static ImmutableArray<ExpertMark> ScoresOf(Tender tender, Lot lot) =>

@@ -45,6 +45,14 @@ public sealed record EvaluationView(
     /// <summary>The version of the evaluation rules under which this committee works.</summary>
     public int Edition { get; init; } = 1;
 
+    private CommitteeSwitches Rules => new(Edition);
+
+    /// <summary>Whether blind scores have their own sheet, which is final once the bidders are named.</summary>
+    public bool HasFinalBlindSheet() => IsBlind && Rules.HasFinalBlindSheet;
+
+    /// <summary>Whether this committee's members can correct a sealed score sheet.</summary>
+    public bool AllowsSealedCorrections() => Rules.CorrectsSealedSheets;
+
     /// <summary>Whether the bidders' identities are currently hidden for blind scoring (暗标).</summary>
     public bool IsBlind { get; init; }
 
@@ -93,7 +101,7 @@ public sealed record EvaluationView(
     /// score must be abnormal and must not have been given in blind scoring.
     /// </summary>
     public bool MayChange(EvaluationFinding finding, ScoreItem item) =>
-        Edition < ScoreSheetRules.OfTheAbnormal || finding.Weight == FindingWeight.Grave && (Codes.IsEmpty || Items?.Items.Any(one => one.Id == item.Id) == true);
+        !Rules.RestrictsScoreAmendments || finding.Weight == FindingWeight.Grave && (Codes.IsEmpty || Items?.Items.Any(one => one.Id == item.Id) == true);
 
     /// <summary>
     /// The state of the negotiation with suppliers. Null if there is none, or if the viewer is neither the supervisor

@@ -97,7 +97,7 @@ internal static class EvaluationWarnings
     /// score. The first condition alone is not enough, because one member often tips the result between close bids.
     /// </summary>
     private static EvaluationSign? DecisiveMemberWarning(Tender tender, Lot lot, Evaluation evaluation, OutlierScore[] outliers) =>
-        outliers.Length == 0 || evaluation.Edition < Election.PersonalVotesEdition || MajorityScoreRules.Undecided(tender, lot) is not null ? null
+        outliers.Length == 0 || !evaluation.Rules.WarnsOfDecisiveMember || MajorityScoreRules.Undecided(tender, lot) is not null ? null
             : _decisiveMemberCache.GetValue(evaluation, _ => new StrongBox<EvaluationSign?>(FindDecisiveMember(tender, lot, evaluation, outliers))).Value;
 
     /// <summary>

@@ -22,7 +22,7 @@ internal static class HastyScoringDetector
     public static IEnumerable<(Seat Seat, Rational Average, EvaluationFinding Finding)> Find(EvaluationRulePack pack, Tender tender, Lot lot)
     {
         var evaluation = lot.Evaluation!;
-        if (evaluation.Edition < 2 || !evaluation.IsMarked || evaluation.Seats.All(seat => seat.MarkedIn is null))
+        if (!evaluation.Rules.FlagsHastyScoring || !evaluation.IsMarked || evaluation.Seats.All(seat => seat.MarkedIn is null))
         {
             yield break;
         }

@@ -45,7 +45,7 @@ internal static class PreliminaryReviewRules
     /// rules revision 8 keeps the grounds for open tendering, because changing the list would invalidate reviews that
     /// members have signed.
     /// </summary>
-    private static IEnumerable<ReviewGround> StatutoryGrounds(Tender tender, Lot lot) => tender.Registration!.Law?.Rules >= 8
+    private static IEnumerable<ReviewGround> StatutoryGrounds(Tender tender, Lot lot) => tender.RulesAtRegistration.HasRejectionGroundsByMethod
         ? MethodRejectionGrounds.Of(TenderTimeLimitCalculator.FindRulePack(tender), CommitteeRules.RulePackOf(tender, lot).Grounds) : CommitteeRules.RulePackOf(tender, lot).Grounds;
 
     private static IEnumerable<ReviewGround> CreditGrounds(Tender tender) =>

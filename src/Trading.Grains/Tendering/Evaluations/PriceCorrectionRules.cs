@@ -28,7 +28,7 @@ internal static class PriceCorrectionRules
     /// committee works under rules older than edition 3, or negotiates final offers. There are also none if the lot has
     /// special pricing, such as a rate instead of a plain amount.
     /// </summary>
-    public static ImmutableArray<CorrectedBid> Proposed(Tender tender, Lot lot) => lot.Evaluation is not { Edition: >= 3, Talks: null } evaluation || lot.Terms!.Pricing is not null ? [] :
+    public static ImmutableArray<CorrectedBid> Proposed(Tender tender, Lot lot) => lot.Evaluation is not { Rules.CorrectsPrices: true, Talks: null } evaluation || lot.Terms!.Pricing is not null ? [] :
     [
         .. from bid in EvaluatedBidSelector.BeforeReview(tender, lot)
            let stated = PriceRecalculationRules.Of(lot, bid.Bidder)

@@ -18,6 +18,7 @@ public static class PriceDeductionDeclarations
     /// The version of the committee rules that introduced two changes: the committee can deny a claimed price
     /// deduction, and the deduction for domestic products is no longer unconditional.
     /// </summary>
+    [Obsolete("Kept for programs written against earlier releases. The rules no longer use it.")]
     public const int FirstEdition = 10;
 
     private const string Prefix = "law.deny_";
@@ -33,7 +34,7 @@ public static class PriceDeductionDeclarations
     /// </summary>
     internal static IEnumerable<ReviewGround> GroundsOf(Lot lot) =>
         from ground in GovernmentProcurementRulePack.Current.Denials
-        where lot.Evaluation?.Edition >= FirstEdition && lot.Terms!.Review?.Any(own => own.Id == ground.Id) != true
+        where lot.Evaluation is { Rules.DeniesPriceDeductions: true } && lot.Terms!.Review?.Any(own => own.Id == ground.Id) != true
             && BidderDeclaredValues.DeclarationsOf(lot.Terms.Evaluation).Any(field => Prefix + field == ground.Id)
         select ground;
 
@@ -80,5 +81,5 @@ public static class PriceDeductionDeclarations
     /// </summary>
     internal static bool AlwaysDeductsDomestic(Tender tender, Lot lot) =>
         BidderDeclaredValues.DeclarationsOf(lot.Terms!.Evaluation).Contains(BidderDeclaredValues.Domestic)
-        && (EvaluationResultCalculator.EditionOf(lot) < FirstEdition || GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).AlwaysDeductsDomestic);
+        && (!EvaluationResultCalculator.RulesOf(lot).DeniesPriceDeductions || GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).AlwaysDeductsDomestic);
 }

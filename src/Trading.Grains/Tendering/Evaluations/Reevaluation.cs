@@ -117,7 +117,7 @@ internal static class ReevaluationRules
     /// Returns the statutory grounds for re-evaluation under the tender's procurement method. Before rules revision 7,
     /// every method uses the grounds of open tendering.
     /// </summary>
-    public static ImmutableArray<ReevaluationCause> CausesOf(Tender tender) => tender.Law.Rules >= 7
+    public static ImmutableArray<ReevaluationCause> CausesOf(Tender tender) => tender.Rules.HasReevaluationGroundsByMethod
         ? [.. GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).CausesFor(TenderTimeLimitCalculator.FindRulePack(tender)).Select(cause => CorrectCitation(tender, cause))]
         : EvaluationRulePack.For(TenderTimeLimitCalculator.FindRulePack(tender).Kind).Reevaluations ?? [];
 
@@ -137,7 +137,7 @@ internal static class ReevaluationRules
     /// 8 keep the article number that they recorded.
     /// </summary>
     private static ReevaluationCause CorrectCitation(Tender tender, ReevaluationCause cause) =>
-        tender.Law.Rules < 8 || TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? cause
+        !tender.Rules.CitesCorrectReevaluationArticle || TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? cause
             : cause with { Source = cause.Source.Replace("第八十二条", "第八十一条", StringComparison.Ordinal) };
 
     private static bool ServedBefore(Lot lot, CommitteeMember member) => lot.Former.Any(former =>

@@ -97,6 +97,18 @@ public sealed record Tender
     [JsonIgnore]
     public LawNote? NotedLaw => NotedLaws is [.., var last] ? last : null;
 
+    /// <summary>The rules under which the current command is decided.</summary>
+    internal RuleSwitches Rules => Law.Switches;
+
+    /// <summary>The rules at the tender's registration. Use them for what must not change during a tender.</summary>
+    internal RuleSwitches RulesAtRegistration => new(Registration?.Law?.Rules);
+
+    /// <summary>
+    /// The rules that the stream last recorded. Use them for the content of an event that is not public: it cannot
+    /// record a newer revision, so a replay would not know about one.
+    /// </summary>
+    internal RuleSwitches RecordedRules => new(NotedLaw?.Rules);
+
     public static Tender Initial(string key) => new() { Id = TenderId.Create(key) };
 
     /// <summary>The lots in the order of their registration.</summary>

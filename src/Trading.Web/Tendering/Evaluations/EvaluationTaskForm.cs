@@ -105,7 +105,7 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         cards.AddRange(tasks.Select(task => task.Command).Distinct().Where(command => TaskLabels.Find(command)?.IsCardWhileDue == true).Select(command => new EvaluationTaskForm(command) { DueIn = room.Stage }));
         Add("talks", room.Talks is not null && room.Stage > EvaluationStage.Review);
         Add("closed_sheet", room.Stage == EvaluationStage.Scoring && room.Own is not null && !due.Contains("commit_sheet") && room.Bids.Length > 0);
-        Add("correct_score", cards.Any(card => card.Name == "closed_sheet") && room.Edition >= 8 && room.Seats.Any(seat => !seat.HasCommitted), canWait: true);
+        Add("correct_score", cards.Any(card => card.Name == "closed_sheet") && room.AllowsSealedCorrections() && room.Seats.Any(seat => !seat.HasCommitted), canWait: true);
         Add("amend_sheet", mayAmend && !isRecheck, canWait: !due.Contains("amend_sheet"));
         Add("find_score_abnormal", page.Challengeable.Count > 0, canWait: room.Challenged is null);
         Add("credit", page.Credit is not null);

@@ -47,7 +47,7 @@ public sealed record FormCommittee(
             ?? CheckDrawn(this with { Drawn = ReevaluationRules.DrawnExperts(act.Lot, Drawn) })
             // From edition 5 of the committee rules, wait for the purchaser's qualification check. Under earlier
             // editions the committee checked qualifications itself.
-            ?? (Edition >= 5 && QualificationRules.IsAwaited(act.Tender, act.Lot) ? EvaluationRefusal.QualificationsAwaited : null);
+            ?? (new CommitteeSwitches(Edition).AwaitsQualificationCheck && QualificationRules.IsAwaited(act.Tender, act.Lot) ? EvaluationRefusal.QualificationsAwaited : null);
         return refusal is not null ? refusal
             : new CommitteeFormed(
                 act.Id, PartialReevaluation.InSeatOrder(act.Lot, members), Session!, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws)

@@ -24,7 +24,7 @@ public sealed record VoteForLeader(LotId Lot, int Leader) : CommitteeCommand(Lot
             // because other panels may consist entirely of the purchaser's staff.
             : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative && TenderTimeLimitCalculator.FindRulePack(act.Tender).HasLimit(RuleIds.CommitteeExpertShare)
                 && CommitteeRules.RulePackOf(act.Tender).LeadingRepresentative is { } limit ? EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source }
-            : evaluation.Edition < Election.PersonalVotesEdition ? null
+            : !evaluation.Rules.VotesForPeople ? null
             : evaluation.Seats[Leader - 1].Declared is { HasInterest: true } ? EvaluationRefusal.MemberWithdrew.With("member", Leader)
             : member.Seat.Vote == Leader ? EvaluationRefusal.VotedAlready
             : null);

@@ -17,17 +17,11 @@ namespace Trading.Grains.Evaluations;
 public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Statement, string Certificate, string? Reason = null) : CommitteeCommand(Lot)
 {
     /// <summary>
-    /// The first rules revision that lets members amend scores after the report is filed, and that records whether an
-    /// amendment changed the ranking.
-    /// </summary>
-    private const int SinceRevision = 8;
-
-    /// <summary>
     /// Whether a member may still correct scores after the evaluation report was filed, which discards the report. This
     /// is allowed until any member has signed the report or been recorded as refusing to sign.
     /// </summary>
     internal static bool MayReplaceReport(Tender tender, Lot lot) =>
-        tender.Law.Rules >= SinceRevision && lot.Evaluation is { Stage: EvaluationStage.Signing } evaluation && !evaluation.Seats.Any(EvaluationReportRules.HasSignedOrRefused);
+        tender.Rules.CorrectsUnsignedReport && lot.Evaluation is { Stage: EvaluationStage.Signing } evaluation && !evaluation.Seats.Any(EvaluationReportRules.HasSignedOrRefused);
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
@@ -52,14 +46,14 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
         var form = ScoreSheetSchema.Of(act.Tender, act.Lot);
         // Validate only the scores of bids that are still valid, because the sheet also lists bids that were rejected
         // after it was scored.
-        var counted = evaluation.Edition < ScoreSheetRules.OfTheAbnormal ? member.Record
+        var counted = !evaluation.Rules.RestrictsScoreAmendments ? member.Record
             : member.Record with { Marks = [.. member.Record.Marks.Where(mark => form.Bidders.Contains(mark.Bidder))] };
         var scope = PartialReevaluation.ScopeOf(act.Lot);
         var refusal = form.ErrorOf(number, counted) is { } fault ? ScoreSheetRules.Malformed(fault)
             : Cause is not (AmendmentCause.Abnormal or AmendmentCause.ObjectiveDiffers) || changed.Length == 0
                 ? EvaluationRefusal.AmendmentNotLawful.With("cause", Cause)
             : (scope is null ? CheckChanged(act, [.. OpenedScoreSheets.ResolveBlindCodes(act.Tender, act.Lot, changed)]) : CheckReopened(act, member.Seat, scope, changed))
-                ?? (evaluation.Edition >= ScoreSheetRules.OfTheAbnormal && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing : null);
+                ?? (evaluation.Rules.RestrictsScoreAmendments && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing : null);
         if (refusal is not null)
         {
             return refusal;
@@ -70,7 +64,7 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
             At = act.At, By = act.Actor,
             Reevaluation = changed.Any(mark => scope?.Covers(mark.Bidder, mark.Item) == true) ? act.Lot.Former.Length : null,
         };
-        return act.Tender.Law.Rules >= SinceRevision && OrderOf(act.Tender, act.Lot) is { } order
+        return act.Tender.Rules.RecordsChangedOrder && OrderOf(act.Tender, act.Lot) is { } order
             && order != OrderOf(act.Tender, act.Lot with { Evaluation = evaluation.Amend(amended) }) ? amended with { ChangesOrder = true } : amended;
     }
 
@@ -120,7 +114,7 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
                 pack, act.Terms.Evaluation.Marking, OpenedScoreSheets.ScoresOf(act.Tender, act.Lot), AbnormalScoreVotes.Decided(act.Lot.Evaluation!))
             .ToDictionary(one => one.Finding.Id, StringComparer.Ordinal);
         OutlierScore? OutlierOf(ExpertMark mark) => outliers.GetValueOrDefault(EvaluationFinding.OfMark(mark.Expert, mark.Bidder, mark.Item));
-        var isOld = act.Lot.Evaluation!.Edition < ScoreSheetRules.OfTheAbnormal;
+        var isOld = !act.Lot.Evaluation!.Rules.RestrictsScoreAmendments;
         return subjective.Any(mark => OutlierOf(mark) is not { } one || !isOld && one.Finding.Weight != FindingWeight.Grave)
                 ? EvaluationRefusal.AmendmentNotLawful.With("cause", Cause)
             : !isOld && subjective.FirstOrDefault(mark => !OutlierOf(mark)!.MayBecome(mark.Mark)) is { } beyond

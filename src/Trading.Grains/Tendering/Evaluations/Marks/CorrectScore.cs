@@ -51,7 +51,7 @@ public sealed record CorrectScore(LotId Lot, SignedText Statement, string Certif
     /// once the last member has submitted, because all sheets are then decrypted.
     /// </summary>
     private static bool IsPossible(Evaluation evaluation, Seat seat) =>
-        evaluation.Edition >= ScoreSheetRules.OfTheAbnormal && seat.Committed is not null && evaluation.Awaited.Contains(seat)
+        evaluation.Rules.CorrectsSealedSheets && seat.Committed is not null && evaluation.Awaited.Contains(seat)
         && evaluation.Awaited.Any(one => one.Committed is null) && seat.SealedCorrections.Length < MaximumCorrections;
 }
 

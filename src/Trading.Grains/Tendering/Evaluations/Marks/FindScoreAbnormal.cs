@@ -76,7 +76,7 @@ public static class AbnormalScoreVotes
     /// scores are not final yet.
     /// </summary>
     internal static ImmutableArray<string> Items(Tender tender, Lot lot) =>
-        lot.Evaluation is { IsMarked: true, First: null, Edition: >= ScoreSheetRules.OfTheAbnormal } && PartialReevaluation.ScopeOf(lot) is null
+        lot.Evaluation is { IsMarked: true, First: null, Rules.VotesOnAbnormalScores: true } && PartialReevaluation.ScopeOf(lot) is null
             ? [.. ScoreSheetSchema.Of(tender, lot).Items.Items.Where(item => item.DecidedBy == ScoreDecider.Members).Select(item => item.Id)] : [];
 
     internal static ImmutableHashSet<ExpertMark> Decided(Evaluation evaluation) =>

@@ -25,7 +25,7 @@ public sealed record NoteFees(LotId Lot, ImmutableArray<MemberFee> Fees) : Commi
             : new FeesNoted(act.Id, fees) { At = act.At, By = act.Actor };
     }
 
-    private bool PaysRepresentative(LotCommandContext act) => act.Tender.Law.Rules >= 7 && TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
+    private bool PaysRepresentative(LotCommandContext act) => act.Tender.Rules.RefusesRepresentativeFee && TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
         && Fees.Any(fee => fee.Amount > Money.Zero && act.Lot.Evaluation!.Seats[fee.Member - 1].Member.Kind != MemberKind.Expert);
 }
 

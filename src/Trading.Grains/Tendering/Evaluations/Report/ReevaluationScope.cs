@@ -62,7 +62,7 @@ public sealed record ReevaluationChoices(ImmutableArray<ScoreItem> Criteria, Imm
     /// </summary>
     internal static ReevaluationChoices? Of(Tender tender, Lot? lot)
     {
-        if (lot is not { Evaluation: { IsCompleted: true, Edition: >= ScoreSheetRules.OfTheAbnormal, Review: { } review } evaluation })
+        if (lot is not { Evaluation: { IsCompleted: true, Rules.AllowsPartialReevaluation: true, Review: { } review } evaluation })
         {
             return null;
         }

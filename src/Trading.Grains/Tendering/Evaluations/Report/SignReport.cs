@@ -27,7 +27,7 @@ public sealed record SignReport(LotId Lot, SignedText Statement, string Certific
     /// <summary>
     /// A member recorded as refusing to sign may still sign or dissent until the evaluation is complete.
     /// </summary>
-    private static bool CanStillSign(Evaluation evaluation, Seat seat) => evaluation.Edition >= Election.PersonalVotesEdition && seat.Signed is null;
+    private static bool CanStillSign(Evaluation evaluation, Seat seat) => evaluation.Rules.AllowsLateSignature && seat.Signed is null;
 }
 
 [Title("签署评标报告", "Evaluation report signed")]

@@ -26,7 +26,7 @@ internal static class PriceRecalculationRules
     /// </summary>
     public static ImmutableArray<PartyId> Permitted(Tender tender, Lot lot)
     {
-        if (lot.Evaluation is not { Edition: >= 3, Talks: null, Stage: EvaluationStage.Review } evaluation
+        if (lot.Evaluation is not { Rules.CorrectsPrices: true, Talks: null, Stage: EvaluationStage.Review } evaluation
             || lot.Terms!.Pricing is not null || !lot.Terms.Evaluation.Corrections.Contains(CorrectionRule.UnitPriceFirst))
         {
             return [];

@@ -30,7 +30,7 @@ internal static class ReviewMatrixRules
     /// medium enterprise. The rules revision in force at the tender's registration decides this, because the rows must
     /// not change once reviews are signed.
     /// </summary>
-    public static bool HasReservationRow(Tender tender) => tender.Registration!.Law?.Rules >= 10;
+    public static bool HasReservationRow(Tender tender) => tender.RulesAtRegistration.HasReservationRow;
 
     /// <summary>Builds the committee's matrix of requirements and bids.</summary>
     /// <param name="signed">The viewer's last review, if there is one.</param>

@@ -17,7 +17,7 @@ internal static class FinalOfferRateFindings
     /// one. The resulting event is not public, so it cannot record a newer revision for a replay to use.
     /// </summary>
     public static ImmutableArray<LastOffer>? Find(LotCommandContext act, IEnumerable<LastOffer> offers) =>
-        act.Tender.NotedLaw?.Rules >= 8 && act.Terms.Pricing is { } pricing && pricing.IsRate()
+        act.Tender.RecordedRules.ReportsOffersBetweenRates && act.Terms.Pricing is { } pricing && pricing.IsRate()
         && offers.Where(one => !pricing.HasRateFor(one.Price)).ToImmutableArray() is { IsEmpty: false } found ? found : null;
 
     public static IEnumerable<EvaluationFinding> Findings(Lot lot) =>

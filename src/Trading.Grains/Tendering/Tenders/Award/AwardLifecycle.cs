@@ -17,9 +17,6 @@ namespace Trading.Grains.Tenders;
 /// </remarks>
 public static class AwardLifecycle
 {
-    /// <summary>The rules revision that introduced the stricter state transitions and guards.</summary>
-    private const int StrictRevision = 7;
-
     private static readonly ImmutableArray<AwardState> _contractEndedStates = [ContractCancelled, ContractTerminated];
 
     private static readonly FrozenDictionary<AwardStep, Transition> _transitions = new Dictionary<AwardStep, Transition>
@@ -27,28 +24,28 @@ public static class AwardLifecycle
         [AwardStep.Publish] = new([Evaluated], NotSuspended(TenderPhase.Award), CheckUpheldChallenges, EarlierLots, DisqualifiedWinner),
         [AwardStep.Decide] = new([Published], PanelIsDue, NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, EarlierLots),
         [AwardStep.Award] = new(
-            [Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, PanelChoice, SinceRevision(StrictRevision, Eligibility), CurrentList,
+            [Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, PanelChoice, IfStrict(Eligibility), CurrentList,
             DisqualifiedContender, TooFewQualified),
         [AwardStep.Shortlist] = new([NotEvaluated, Evaluated, Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, CheckShortlistCandidates),
         [AwardStep.Draft] = new([Awarded, Contracted, .. _contractEndedStates], NotSuspended(TenderPhase.Contract)),
         [AwardStep.Sign] = new(
-            [Awarded], SinceRevision(2, ObjectionToContract), NotSuspended(TenderPhase.Contract), UpheldBeforeSigning, SinceRevision(StrictRevision, Eligibility)),
-        [AwardStep.RefuseContract] = new([Awarded], NotSuspended(TenderPhase.Contract), SinceRevision(StrictRevision, CheckUpheldChallenges)),
+            [Awarded], If(rules => rules.ObjectionDelaysContract, ObjectionToContract), NotSuspended(TenderPhase.Contract), UpheldBeforeSigning, IfStrict(Eligibility)),
+        [AwardStep.RefuseContract] = new([Awarded], NotSuspended(TenderPhase.Contract), IfStrict(CheckUpheldChallenges)),
         [AwardStep.Perform] = new([.. Enum.GetValues<AwardState>()], ObjectionToContract, NotSuspended(TenderPhase.Contract), CheckUpheldChallenges),
         [AwardStep.KeepContract] = new([Contracted]),
         [AwardStep.EndContract] = new([Contracted]),
         [AwardStep.PassOver] = new(
-            [Published, Awarded, .. _contractEndedStates], SinceRevision(StrictRevision, NotSuspended(TenderPhase.Award)), SinceRevision(StrictRevision, RemedyOtherThanPassOver))
+            [Published, Awarded, .. _contractEndedStates], IfStrict(NotSuspended(TenderPhase.Award)), IfStrict(RemedyOtherThanPassOver))
         {
             Formerly = Contracted,
         },
-        [AwardStep.Reevaluate] = new([Evaluated, Published, Awarded, ContractCancelled], SinceRevision(StrictRevision, RemedyOtherThanReevaluation)),
+        [AwardStep.Reevaluate] = new([Evaluated, Published, Awarded, ContractCancelled], IfStrict(RemedyOtherThanReevaluation)),
         [AwardStep.Annul] = new([NotEvaluated, Evaluated, Published, Awarded, .. _contractEndedStates, AwardState.Shortlisted]),
         [AwardStep.Terminate] = new([NotEvaluated, Evaluated, Published]),
         [AwardStep.ExtendValidity] = new([NotEvaluated, Evaluated, Published, Awarded, .. _contractEndedStates], EndsWithoutAward),
         [AwardStep.Close] = new(
             [Awarded, Contracted, ContractTerminated, AwardState.Shortlisted, Failed],
-            NotSuspended(TenderPhase.Record), AnyObjection, SinceRevision(StrictRevision, CheckUpheldChallenges), PendingHearing),
+            NotSuspended(TenderPhase.Record), AnyObjection, IfStrict(CheckUpheldChallenges), PendingHearing),
     }.ToFrozenDictionary();
 
     private delegate Refusal? TransitionGuard(Attempt attempt);
@@ -86,18 +83,6 @@ public static class AwardLifecycle
     internal static Refusal? Check(LotCommandContext act, AwardStep step, PartyId? candidate = null, DateOnly? signedOn = null) =>
         Check(step, new Attempt(act.Tender, act.Lot, act.At, candidate, signedOn));
 
-    /// <summary>
-    /// Whether the stricter checks on award steps, introduced in <c>StrictRevision</c>, apply. False when replaying
-    /// events that were recorded under an earlier revision of the rules.
-    /// </summary>
-    internal static bool IsStrict(Tender tender) => tender.Law.Rules >= StrictRevision;
-
-    /// <summary>
-    /// Whether adverse steps, such as passing over a candidate or withdrawing a result, record the evidence for them.
-    /// False when events from before rules revision 8 are replayed.
-    /// </summary>
-    internal static bool RecordsProof(Tender tender) => tender.Law.Rules >= 8;
-
     /// <summary>The winner, or else the first remaining candidate; null if there is neither.</summary>
     internal static PartyId? LeadingCandidate(Lot lot) => lot.Award.Awarded?.Winner
         ?? (lot.Award.Published is not null && !AwardPanelRules.IsAwaited(lot) && TieRules.Order(lot) is [var first, ..] ? first : (PartyId?)null);
@@ -113,7 +98,7 @@ public static class AwardLifecycle
     {
         var isRevision = step == AwardStep.Publish && CandidateListRules.IsOutdated(attempt.Tender, attempt.Lot);
         var (transition, state) = (_transitions[step], isRevision ? Evaluated : StateOf(attempt.Lot));
-        return transition.From.Contains(state) || (state == transition.Formerly && !IsStrict(attempt.Tender))
+        return transition.From.Contains(state) || (state == transition.Formerly && !attempt.Tender.Rules.HasStrictAwardSteps)
             ? transition.Holds.Select(guard => guard(attempt)).FirstOrDefault(refusal => refusal is not null)
             : WrongState(attempt, step, state);
     }
@@ -130,7 +115,10 @@ public static class AwardLifecycle
         };
     }
 
-    private static TransitionGuard SinceRevision(int revision, TransitionGuard guard) => attempt => attempt.Tender.Law.Rules >= revision ? guard(attempt) : null;
+    private static TransitionGuard If(Func<RuleSwitches, bool> applies, TransitionGuard guard) =>
+        attempt => applies(attempt.Tender.Rules) ? guard(attempt) : null;
+
+    private static TransitionGuard IfStrict(TransitionGuard guard) => If(rules => rules.HasStrictAwardSteps, guard);
 
     /// <summary>
     /// Returns a guard that refuses while this phase is suspended. A paper contract dated before the suspension's first
@@ -177,7 +165,7 @@ public static class AwardLifecycle
     /// date.
     /// </summary>
     private static Refusal? UpheldBeforeSigning(Attempt attempt) =>
-        attempt.SignedOn is null || IsStrict(attempt.Tender) ? CheckUpheldChallenges(attempt) : null;
+        attempt.SignedOn is null || attempt.Tender.Rules.HasStrictAwardSteps ? CheckUpheldChallenges(attempt) : null;
 
     private static Refusal? Eligibility(Attempt attempt) => (attempt.Candidate ?? LeadingCandidate(attempt.Lot)) is { } candidate
         && TieRules.Order(attempt.Lot).Contains(candidate)
@@ -192,10 +180,10 @@ public static class AwardLifecycle
         UpheldChallengeRules.DemandsNewTender(attempt.Tender, attempt.Lot) ? CheckUpheldChallenges(attempt)
         : UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.NextCandidate) ? MayBeContested(attempt) ? null : CheckUpheldChallenges(attempt)
         : UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.EvaluateAgain) ? CheckUpheldChallenges(attempt)
-        : !RecordsProof(attempt.Tender) || MayBeContested(attempt) || attempt.Candidate == UpheldChallengeRules.SoleLeader(attempt.Tender, attempt.Lot) ? null
+        : !attempt.Tender.Rules.RecordsProof || MayBeContested(attempt) || attempt.Candidate == UpheldChallengeRules.SoleLeader(attempt.Tender, attempt.Lot) ? null
         : CheckUpheldChallenges(attempt);
 
-    private static bool MayBeContested(Attempt attempt) => attempt.Candidate is not { } candidate || (RecordsProof(attempt.Tender)
+    private static bool MayBeContested(Attempt attempt) => attempt.Candidate is not { } candidate || (attempt.Tender.Rules.RecordsProof
         ? UpheldChallengeRules.Against(attempt.Tender, attempt.Lot, candidate).Any()
             || HearingRules.Proven(attempt.Lot, candidate).Any(one => one.Ground == PassOverGround.Upheld)
         : AwardPanelRules.IsAwaited(attempt.Lot) || candidate == LeadingCandidate(attempt.Lot));

@@ -15,7 +15,7 @@ internal static class CandidateListRules
     /// results.
     /// </summary>
     public static bool FollowsOtherLots(Tender tender, Lot lot) =>
-        tender.Law.Rules >= 8 && LotAwardLimitRules.Of(tender, lot) is not null && lot.Terms!.Decision is null;
+        tender.Rules.FollowsOtherLots && LotAwardLimitRules.Of(tender, lot) is not null && lot.Terms!.Decision is null;
 
     /// <summary>
     /// Returns the lot if its award candidates are due to be published, otherwise null. If the published list is out of

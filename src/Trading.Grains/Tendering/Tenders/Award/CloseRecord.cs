@@ -26,7 +26,7 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var refusal = (act.Lot.Award.Published is { } published ? CheckResultObjectionPeriod(act, published.Until) : null)
-            ?? (act.Lot.Failed is { } failed && act.Tender.Law.Rules >= 2 ? CheckFailureObjectionPeriod(act, failed.At) : null)
+            ?? (act.Lot.Failed is { } failed && act.Tender.Rules.AwaitsObjectionsToFailure ? CheckFailureObjectionPeriod(act, failed.At) : null)
             ?? (act.Lot.Award is { Published: null, Notified: { } notified } ? CheckFailureObjectionPeriod(act, notified.At) : null)
             ?? AwardLifecycle.Check(act, AwardStep.Close)
             ?? (act.Lot.Award.Contract is not null && BondRefundRules.Due(act.Tender, act.Lot).Any() ? TenderRefusal.BondsOutstanding : null)
@@ -50,7 +50,7 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     /// </summary>
     private static Refusal? CheckResultObjectionPeriod(LotCommandContext act, DateTimeOffset until) =>
         TenderTimeLimitCalculator.ResultObjectionsEnd(act.Tender, until) is not { } end ? TenderRefusal.BeyondCalendar.With("clock", EnquiryTimeLimitIds.LateObjection)
-        : act.Tender.Law.Rules == 0 && end.At > EndOfFirstCalendar && act.At >= until ? null
+        : !act.Tender.Rules.AwaitsObjectionsBeyondFirstCalendar && end.At > EndOfFirstCalendar && act.At >= until ? null
         : act.At < (end.TakenUntil ?? end.At) ? TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(end.TakenUntil ?? end.At))
         : null;
 

@@ -35,6 +35,8 @@ public sealed record EvaluationResult(
     /// </summary>
     public int? Edition { get; init; }
 
+    internal CommitteeSwitches Rules => new(Edition);
+
     /// <summary>The bids the committee rejected, with grounds and reasons; null where it rejected none.</summary>
     public ImmutableArray<Rejection>? Rejections { get; init; }
 

@@ -61,10 +61,10 @@ public sealed record NoteContractRefusal(LotId Lot, ContractSide Side, string Re
                 new LotFailed(act.Id, article) { At = act.At, By = act.Actor });
         }
 
-        PassOverGround? ground = !AwardLifecycle.IsStrict(act.Tender) ? null
+        PassOverGround? ground = !act.Tender.Rules.HasStrictAwardSteps ? null
             : BidValidity.Binds(act.Tender, act.Lot, winner, BeijingDay.Of(act.At)) ? PassOverGround.ContractRefused
             : PassOverGround.ValidityEnded;
-        var proof = AwardLifecycle.RecordsProof(act.Tender) ? ProofOf(act, winner, ground) : (GroundProof?)null;
+        var proof = act.Tender.Rules.RecordsProof ? ProofOf(act, winner, ground) : (GroundProof?)null;
         if (!isOwn && PassOverGrounds.Check(act, winner, ground, proof) is { } unproven)
         {
             return unproven;

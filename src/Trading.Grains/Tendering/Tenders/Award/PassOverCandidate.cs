@@ -48,7 +48,7 @@ public sealed record PassOverCandidate(LotId Lot, PartyId Candidate, string Reas
         var refusal = !IsContender(act.Lot, Candidate) ? TenderRefusal.NotCandidate
             : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
             : AwardLifecycle.Check(act, AwardStep.PassOver, Candidate) ?? CandidateListRules.CheckPassOver(act, Ground);
-        if (refusal is not null || !AwardLifecycle.IsStrict(act.Tender))
+        if (refusal is not null || !act.Tender.Rules.HasStrictAwardSteps)
         {
             return refusal is not null ? refusal : Events(act, null, null);
         }
@@ -80,7 +80,7 @@ public sealed record PassOverCandidate(LotId Lot, PartyId Candidate, string Reas
         var isVoid = ground == PassOverGround.Upheld || act.Lot.Award.ContractEnd?.IsCancelled == true
             || (ground == PassOverGround.Disqualified && proof is not null);
         var failure = others.IsEmpty ? TenderTimeLimitCalculator.FindRulePack(act.Tender).Article(NoCandidateArticle, NoCandidateProcurementArticle)
-            : !AwardLifecycle.IsStrict(act.Tender) ? null
+            : !act.Tender.Rules.HasStrictAwardSteps ? null
             : isVoid && LeavesTooFew(act.Tender, act.Lot, Candidate) ? TooFewQualifiedArticle
             : others.All(other => BidValidity.HasLapsed(act.Tender, act.Lot, other, BeijingDay.Of(act.At))) ? BidValidity.Article(act.Tender)
             : null;

@@ -34,7 +34,7 @@ internal static class PassOverGrounds
             && (Disqualifies(one) || one == PassOverGround.ForceMajeure
                 || BidValidity.Binds(tender, lot, candidate, day)) ? one : null;
 
-        if (!AwardLifecycle.RecordsProof(tender))
+        if (!tender.Rules.RecordsProof)
         {
             return (UpheldChallengeRules.Outstanding(tender, lot).Any() ? PassOverGround.Upheld : Disqualifies(stated)
                 ? stated : recorded ?? Admissible(stated), null);

@@ -62,7 +62,7 @@ public sealed record PublishCandidates(
 
         // Late publication is accepted and marked as late. The duty to publish remains after the deadline, and refusing
         // would leave the lot stuck.
-        var isLate = start?.Outcome == ClockOutcome.TooLate && AwardLifecycle.IsStrict(act.Tender);
+        var isLate = start?.Outcome == ClockOutcome.TooLate && act.Tender.Rules.HasStrictAwardSteps;
         var length = TenderTimeLimitCalculator.CheckPublicityPeriod(act.Tender, act.At, Until);
         var refusal = new[] { start, length }.FirstOrDefault(check => check?.Outcome == ClockOutcome.BeyondCalendar) is { } beyond
             ? TenderTimeLimitCalculator.Refuse(beyond, TenderRefusal.BeyondCalendar)
@@ -80,7 +80,7 @@ public sealed record PublishCandidates(
 
         // The evaluation is null when a public archive is replayed, because that archive omits it. In that case, use
         // the result as it was published instead of anonymising it again.
-        var result = act.Tender.Law.Rules >= 8 && act.Lot.Evaluation is not null
+        var result = act.Tender.Rules.HidesSeatNumbers && act.Lot.Evaluation is not null
             ? EvaluationResultAnonymizer.Of(act.Lot, completed.Result) : completed.Result;
         var published = new CandidatesPublished(
             act.Id, result, CandidateListRules.Next(act.Tender, act.Lot, completed.Result, Ties), Until, Committee, Ties, determined, Notice)

@@ -22,7 +22,7 @@ internal static class ResultWithdrawalRules
     /// </summary>
     /// <param name="objection">The number of the objection that led to the re-evaluation, if any.</param>
     public static bool? IsProofMissing(LotCommandContext act, int? objection = null) =>
-        !AwardLifecycle.RecordsProof(act.Tender) || act.Actor.Role == Role.Supervisor || IsOrdered(act.Tender, act.Lot)
+        !act.Tender.Rules.RecordsProof || act.Actor.Role == Role.Supervisor || IsOrdered(act.Tender, act.Lot)
         || (objection is { } number && Supports(act.Tender, act.Lot, number)) ? null : true;
 
     public static Refusal? Check(LotCommandContext act, int? objection = null) =>

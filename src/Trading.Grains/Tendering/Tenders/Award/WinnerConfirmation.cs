@@ -54,7 +54,7 @@ internal static class WinnerConfirmation
             ? new(lot.Id, "confirm_winner", null, Due(tender, lot)?.At, Due(tender, lot)?.Article) : null;
 
     private static bool IsAwaited(Tender tender, Lot lot, DateTimeOffset now) =>
-        AwardLifecycle.RecordsProof(tender) && Applies(tender) && DayOf(tender, lot) is null && !(now >= Due(tender, lot)?.At)
+        tender.Rules.RecordsProof && Applies(tender) && DayOf(tender, lot) is null && !(now >= Due(tender, lot)?.At)
         && !LotAwardLimitRules.LeavesTooFew(tender, lot, lot.Award.Completed!.Result);
 
     /// <summary>

@@ -7,9 +7,6 @@ namespace Trading.Grains.Tenders;
 /// <summary>Caps the number of bids on a lot, so that all of them can be opened, scored and archived.</summary>
 internal static class LotCapacity
 {
-    /// <summary>The rules revision that introduced the limit on bids per lot.</summary>
-    private const int LimitRevision = 6;
-
     /// <summary>
     /// The size in bytes of one score-sheet line without its criterion id: the keyword, the bidder's credit code, the
     /// score and separators.
@@ -38,7 +35,7 @@ internal static class LotCapacity
 
     /// <summary>Refuses a new bid if the lot already has the maximum number of active bids.</summary>
     public static Refusal? Check(Tender tender, Lot lot) =>
-        tender.Law.Rules >= LimitRevision && Of(lot.Terms!) is var maximum
+        tender.Rules.LimitsBidsPerLot && Of(lot.Terms!) is var maximum
         && lot.Bids.Count >= maximum && lot.Bids.Values.Count(bid => !bid.IsWithdrawn) >= maximum
             ? TenderRefusal.LotFull.With("maximum", maximum)
             : null;

@@ -38,12 +38,6 @@ internal sealed record AwardPeriod(LotAwarded Awarded, DateOnly? ContractDay, Da
 public static class BondRefundRules
 {
     /// <summary>
-    /// From this revision of the rules on, withdrawing an award can make a bond refund due again after it was recorded
-    /// as complete.
-    /// </summary>
-    private const int ReopeningRevision = 7;
-
-    /// <summary>
     /// Returns the bid bond refunds that are still outstanding, using only public data. A refund period started by an
     /// award keeps running even if that award is withdrawn.
     /// </summary>
@@ -73,7 +67,7 @@ public static class BondRefundRules
     /// </summary>
     private static IEnumerable<DueRefund> OfWithdrawn(Tender tender, Lot lot) =>
         lot is not { Stage: not LotStage.RecordClosed, Terms.Bond.Fen: > 0, Withdrawals.IsEmpty: false } || !TenderTimeLimitCalculator.IsKnown(tender)
-            || (tender.Law.Rules < ReopeningRevision && IsRecorded(lot, BondOwners.Others)) ? [] :
+            || (!tender.Rules.ReopensDepositRefunds && IsRecorded(lot, BondOwners.Others)) ? [] :
         from award in Awards(lot)
         where award.EndedAt is not null
         from to in Enum.GetValues<BondOwners>()

@@ -31,11 +31,8 @@ public sealed record ContractSigning
 /// <summary>Checks and deadlines shared by the contract commands.</summary>
 internal static class ContractSigningRules
 {
-    /// <summary>The rules revision from which archiving requires a contract or a reason for its absence.</summary>
-    private const int ContractRequiredRevision = 3;
-
     /// <summary>Whether archiving requires the contract. Tenders registered before that rule are exempt.</summary>
-    public static bool IsContractRequired(Tender tender) => tender.Registration?.Law?.Rules >= ContractRequiredRevision;
+    public static bool IsContractRequired(Tender tender) => tender.RulesAtRegistration.ArchivesAfterContract;
 
     /// <summary>
     /// Whether a signed contract is on file: signed online by both parties, or on paper with its date recorded and its

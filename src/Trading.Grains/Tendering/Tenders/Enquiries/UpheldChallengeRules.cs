@@ -87,7 +87,7 @@ internal static class UpheldChallengeRules
             // The remedy was to move on to the next candidate. If removing the challenged bidder did not resolve the
             // challenge, too few suppliers are left for an award.
             || (one.Remedies.Contains(RulingRemedy.NextCandidate) && one.Bidder is { } bidder && IsOut(lot, bidder)
-                && AwardLifecycle.RecordsProof(tender)));
+                && tender.Rules.RecordsProof));
 
     private static readonly ImmutableArray<RulingRemedy> DocumentRemedies = [RulingRemedy.AmendDocuments, RulingRemedy.TenderAgain];
 
@@ -140,7 +140,7 @@ internal static class UpheldChallengeRules
     }
 
     private static bool IsEvaluatedSince(Tender tender, Lot lot, DateTimeOffset since) => lot.Award.Completed?.At > since
-        || (AwardLifecycle.RecordsProof(tender) ? lot.Award.FirstPublishedAt : lot.Award.Published?.At) > since;
+        || (tender.Rules.RecordsProof ? lot.Award.FirstPublishedAt : lot.Award.Published?.At) > since;
 
     private static string ArticleOf(Tender tender, UpheldMatter challenge) => challenge.Objection is not null
         ? TenderTimeLimitCalculator.FindRulePack(tender).Article("招标投标法实施条例 第二十二条、第五十四条", "政府采购质疑和投诉办法 第十六条")

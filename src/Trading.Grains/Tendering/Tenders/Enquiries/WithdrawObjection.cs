@@ -12,16 +12,10 @@ namespace Trading.Grains.Tenders;
 [By(Role.Bidder)]
 public sealed record WithdrawObjection(int Number) : TenderCommand
 {
-    /// <summary>
-    /// The first rules revision in which the event for a withdrawn objection includes the lot. The event then becomes
-    /// public at that lot's bid opening.
-    /// </summary>
-    private const int LotNamedSince = 4;
-
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act) =>
         tender.Enquiries.Objections.GetValueOrDefault(Number) is not { IsOpen: true, Stated: { } stated } || stated.Objector != act.Actor.Party ? TenderRefusal.NothingToWithdraw
         : ImmutableArray.Create<TenderEvent>(
-            new WrittenObjectionTakenBack(Number, tender.Law.Rules >= LotNamedSince ? stated.Lot : null) { At = act.ReceivedAt, By = act.Actor }, new WrittenObjectionWithdrawn(Number) { At = act.ReceivedAt, By = Actor.Withheld });
+            new WrittenObjectionTakenBack(Number, tender.Rules.NamesLotOfWithdrawnObjection ? stated.Lot : null) { At = act.ReceivedAt, By = act.Actor }, new WrittenObjectionWithdrawn(Number) { At = act.ReceivedAt, By = Actor.Withheld });
 }
 
 /// <summary>

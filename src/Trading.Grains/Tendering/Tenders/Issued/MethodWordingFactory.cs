@@ -28,6 +28,6 @@ public static class MethodWordingFactory
         },
         HasLastOffers = ProcurementMethodDefinition.Of(rules).HasTalks,
         IsSingleSource = ProcurementMethodDefinition.Of(rules).HasSingleSource,
-        AlwaysDeductsDomestic = result is { Edition: null or < PriceDeductionDeclarations.FirstEdition } || GovernmentProcurementRulePack.Of(parameters).AlwaysDeductsDomestic,
+        AlwaysDeductsDomestic = result is { Rules.DeniesPriceDeductions: false } || GovernmentProcurementRulePack.Of(parameters).AlwaysDeductsDomestic,
     };
 }

@@ -21,7 +21,7 @@ internal static class BudgetRules
     /// set <c>Pricing</c>, such as a rate or unit prices.
     /// </summary>
     public static Refusal? CheckContract(LotCommandContext act, Money price) =>
-        act.Tender.Law.Rules >= 8 || act.Terms.Pricing is not null ? Check(act.Tender, act.Lot, price, TenderRefusal.PriceAboveBudget with
+        act.Tender.Rules.LimitsEveryContractToBudget || act.Terms.Pricing is not null ? Check(act.Tender, act.Lot, price, TenderRefusal.PriceAboveBudget with
         {
             English = "The contract price exceeds the budget.", Chinese = "合同金额超过采购预算。", Article = "政府采购法 第六条",
         }) : null;
@@ -35,10 +35,10 @@ internal static class BudgetRules
     /// procurement.
     /// </summary>
     public static Money PurchaseCeilingOf(Lot lot) =>
-        lot.Terms!.Ceiling > lot.Plan.Estimate && EvaluationResultCalculator.EditionOf(lot) >= 10 ? lot.Plan.Estimate : lot.Terms.Ceiling;
+        lot.Terms!.Ceiling > lot.Plan.Estimate && EvaluationResultCalculator.RulesOf(lot).RejectsBidsAboveBudget ? lot.Plan.Estimate : lot.Terms.Ceiling;
 
     private static Refusal? Check(Tender tender, Lot lot, Money amount, Refusal refusal) =>
-        tender.Law.Rules >= 7 && Exceeds(tender, lot, amount) ? refusal.With("lot", lot.Id).With("maximum", lot.Plan.Estimate) : null;
+        tender.Rules.EnforcesBudget && Exceeds(tender, lot, amount) ? refusal.With("lot", lot.Id).With("maximum", lot.Plan.Estimate) : null;
 
     private static bool Exceeds(Tender tender, Lot lot, Money amount) => amount > lot.Plan.Estimate && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement;
 }

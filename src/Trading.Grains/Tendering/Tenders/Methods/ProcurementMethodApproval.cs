@@ -12,11 +12,6 @@ namespace Trading.Grains.Tenders;
 internal static class ProcurementMethodApproval
 {
     /// <summary>
-    /// The rules revision from which a notice must cite the approval of its non-tender procurement method.
-    /// </summary>
-    private const int ApprovalRevision = 5;
-
-    /// <summary>
     /// Refuses to register a procurement that follows a failed tender and switches to a non-tender method without
     /// approval.
     /// </summary>
@@ -30,7 +25,7 @@ internal static class ProcurementMethodApproval
     /// </summary>
     public static Refusal? CheckNotice(Tender tender, LotTerms terms) =>
         terms.MethodApproval is { } number ? SuspensionRules.IsValidNoticeNumber(number) ? null : TenderRefusal.TermsMalformed.With("lot", terms.Lot).With("field", "method_approval")
-        : tender.Law.Rules >= ApprovalRevision && tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } }
+        : tender.Rules.ChecksMethodApproval && tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } }
             && TenderTimeLimitCalculator.FindRulePack(tender) is { IsProcurement: true } pack && pack.Method.MayFollowFailedTender() && !ProcurementMethodDefinition.Of(pack).HasSingleSource
             && terms.OtherMethod is not (LowestEvaluatedPrice { Price.Policy.Object: ProcurementObject.Works } or ProcurementComposite { Price.Object: ProcurementObject.Works })
             ? TenderRefusal.MethodNotApproved.With("lot", terms.Lot) : null;

@@ -44,7 +44,7 @@ internal static class AmendmentImpact
 
     private static IEnumerable<(LotTerms Before, LotTerms After)> Pairs(Tender tender, TenderDocuments amended,
         DateTimeOffset at) =>
-        tender.Law.Rules >= 8 && tender.Notice is { } notice && at >= notice.Schedule.SaleFrom
+        tender.Rules.ChecksAmendmentAgainstSealedBids && tender.Notice is { } notice && at >= notice.Schedule.SaleFrom
             ? notice.Documents.Lots.Join(amended.Lots, one => one.Lot, one => one.Lot, (before, after) =>
                 (before, after)) : [];
 

@@ -17,7 +17,7 @@ internal static class MinorAmendments
     /// real content may be in the free-text explanation, which the rules cannot judge.
     /// </summary>
     public static bool IsMinor(Tender tender, TenderDocuments documents, ScheduleRecord schedule, string explanation) =>
-        tender.Law.Rules >= 9 && KeepsTerms(tender, documents) && schedule.ReleaseWindowMinutes >= tender.Notice!.Schedule.ReleaseWindowMinutes
+        tender.Rules.HasMinorAmendments && KeepsTerms(tender, documents) && schedule.ReleaseWindowMinutes >= tender.Notice!.Schedule.ReleaseWindowMinutes
         && !AmendmentImpact.CallsForNewBids(explanation)
         && (schedule.Deadline > tender.Notice.Schedule.Deadline ? IsShortPostponement(tender, schedule)
             : FactsOf(tender.Registration!, tender.Notice.Documents, tender.Notice.Schedule) != FactsOf(tender.Registration!.CorrectedBy(documents), documents, schedule));
@@ -36,7 +36,7 @@ internal static class MinorAmendments
     /// while a suspension or outage holds the deadline, as those have their own rules.
     /// </summary>
     private static bool IsShortPostponement(Tender tender, ScheduleRecord schedule) =>
-        tender.Law.Rules >= 10 && !SuspensionRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender)
+        tender.Rules.ShortPostponementIsMinor && !SuspensionRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender)
         && TenderTimeLimitCalculator.FindRulePack(tender).Check(RuleIds.Clarification, schedule.Issued, schedule.Deadline, tender.Law.Calendar).Outcome == ClockOutcome.TooEarly;
 
     private static (Digest, DateTimeOffset, int, string) FactsOf(

@@ -54,7 +54,7 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
         {
             // Use the revision of the rules that the tender's stream last recorded, even if a newer one exists. A
             // confidential event cannot record a change of revision, so a replay would not know about the newer one.
-            UnclearSizes = act.Tender.NotedLaw?.Rules >= 8 ? act.Terms.Reservation?.Unclear(ordered) : null,
+            UnclearSizes = act.Tender.RecordedRules.ReportsUnclearFirmSize ? act.Terms.Reservation?.Unclear(ordered) : null,
             At = act.At,
             By = act.Actor,
         });

@@ -114,7 +114,7 @@ internal static class LotAwardLimitRules
             { Award.Awarded: { } award } => award.Winner,
             // Before revision 8 of the rules, an earlier lot counted towards a bidder's award limit as soon as its
             // evaluation report ranked that bidder first, even before publication.
-            { Award.Published: null } => tender.Law.Rules < 8 && isEarlier && lot.Award.Published is null
+            { Award.Published: null } => !tender.Rules.FollowsOtherLots && isEarlier && lot.Award.Published is null
                 && other.Evaluation?.Report?.Report.Candidates is [var first, ..] ? first : null,
             _ when AwardLifecycle.LeadingCandidate(other) is { } leader && LeadsSince(tender, other) is var otherSince
                 && (byOrder || limit.DropOut == AfterDropOut.Cascade || otherSince == since ? isEarlier : otherSince < since) => leader,

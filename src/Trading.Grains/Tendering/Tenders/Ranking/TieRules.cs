@@ -27,14 +27,14 @@ internal static class TieRules
         var last = ranking.Take(maxCandidates).LastOrDefault()?.Rank;
         return lot.Terms?.Decision is not null
                 ? Parties(ranking.Where(one => one.Rank <= last).OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal))
-            : result.Edition is null ? Parties(ranking.Take(maxCandidates))
+            : !result.Rules.ResolvesTies ? Parties(ranking.Take(maxCandidates))
             : choice is null ? Parties(ranking.Where(one => one.Rank <= last))
             : [.. SameBrandRules.FirstOfEach(lot, Ordered(result, Parties(ranking), choice.Order)).Take(maxCandidates)];
     }
 
     /// <summary>The candidates of a result who share their rank with another, in the order of the ranking.</summary>
     public static ImmutableArray<PartyId> TiedOf(Tender tender, Lot lot, EvaluationResult result) =>
-        result.Edition is null || lot.Terms?.Decision is not null ? [] :
+        !result.Rules.ResolvesTies || lot.Terms?.Decision is not null ? [] :
         [
             .. CandidatesOf(tender, lot, result).Intersect(Parties(
                 LotAwardLimitRules.Remaining(tender, lot, result).GroupBy(one => one.Rank).Where(rank => rank.Count() > 1).SelectMany(rank => rank))),
@@ -84,7 +84,7 @@ internal static class TieRules
 
     /// <summary>Whether a draw must still decide the first place.</summary>
     public static bool NeedsDraw(Tender tender, Lot lot) =>
-        lot is { Stage: LotStage.CandidatesPublished, Award: { Draw.Result: null, Determined: null, Published: { Ties: null, Result: { Edition: not null, Ties: null } } published } }
+        lot is { Stage: LotStage.CandidatesPublished, Award: { Draw.Result: null, Determined: null, Published: { Ties: null, Result: { Rules.ResolvesTies: true, Ties: null } } published } }
         && TenderTimeLimitCalculator.FindRulePack(tender).DrawsTies && Order(lot) is [var first, var next, ..]
         && RankedOf(published.Result, first).Rank == RankedOf(published.Result, next).Rank;
 
@@ -103,7 +103,7 @@ internal static class TieRules
     public static bool IsFirst(Lot lot, PartyId candidate)
     {
         var (result, first) = (lot.Award.Published!.Result, Order(lot)[0]);
-        return candidate == first || result.Edition is null && RankedOf(result, candidate).Rank == RankedOf(result, first).Rank;
+        return candidate == first || !result.Rules.ResolvesTies && RankedOf(result, candidate).Rank == RankedOf(result, first).Rank;
     }
 
     /// <summary>The maximum length of the documents' tie rule, in characters.</summary>

@@ -112,5 +112,5 @@ public static class BidValidity
     /// the award if the tenderee is late in signing, but may withdraw without penalty once its bid validity has ended.
     /// </summary>
     private static bool IsStillValid(Tender tender, Lot lot, PartyId bidder, DateOnly day) => Binds(tender, lot, bidder, day)
-        || (AwardLifecycle.RecordsProof(tender) && lot.Award.Awarded?.Winner == bidder && lot.Award.Signing?.HasWinnerSigned == true);
+        || (tender.Rules.RecordsProof && lot.Award.Awarded?.Winner == bidder && lot.Award.Signing?.HasWinnerSigned == true);
 }
