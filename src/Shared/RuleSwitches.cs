@@ -12,8 +12,8 @@ namespace Trading;
 /// </summary>
 internal readonly struct RuleSwitches(int? revision)
 {
-    /// <summary>The revision of this release.</summary>
-    public const int CurrentRevision = 10;
+    /// <summary>The revision of this release. There is no revision 11, because committees had an edition 11.</summary>
+    public const int CurrentRevision = 12;
 
     /// <summary>A stream records the calendar and the revision whenever they change.</summary>
     public bool RecordsLaw => revision >= 1;
@@ -147,6 +147,9 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>At registration: the review of a reserved lot has a row for the SME declaration.</summary>
     public bool HasReservationRow => revision >= 10;
 
+    /// <summary>A buyer's own record of a payment, or any payer's after a dispute, counts only once confirmed.</summary>
+    public bool PayersRecordIsClaim => revision >= 12;
+
     /// <summary>Whether a rule pack applies that names this first revision in its data.</summary>
     public bool Includes(int firstRevision) => revision.GetValueOrDefault() >= firstRevision;
 }
@@ -155,8 +158,8 @@ internal readonly struct RuleSwitches(int? revision)
 /// <param name="edition">The recorded edition; null for the first.</param>
 internal readonly struct CommitteeSwitches(int? edition)
 {
-    /// <summary>The edition of newly formed committees.</summary>
-    public const int CurrentEdition = 11;
+    /// <summary>The edition of newly formed committees. From 12 on, it is the revision at their formation.</summary>
+    public const int CurrentEdition = RuleSwitches.CurrentRevision;
 
     /// <summary>Bidders explain abnormally low prices before the review closes.</summary>
     public bool ExplainsLowPricesInReview => edition >= 2;
@@ -223,6 +226,12 @@ internal readonly struct CommitteeSwitches(int? edition)
 
     /// <summary>A procurement bid above the budget is invalid, even if it is below the ceiling.</summary>
     public bool RejectsBidsAboveBudget => edition >= 10;
+
+    /// <summary>Signatures and recorded refusals end with the report that they were given for.</summary>
+    public bool SignaturesEndWithReport => edition >= 12;
+
+    /// <summary>The sealed report lists the replaced members.</summary>
+    public bool PrintsReplacedMembers => edition >= 12;
 
     /// <summary>The reader that decided whether the tender documents contain a bill.</summary>
     public ReaderEdition BillReader => edition switch

@@ -113,6 +113,7 @@ internal static class WarningMeasures
         ["alerts_unanswered"] = facts => WorstIndicator(facts, "alerts_unanswered"),
         ["checking_overridden"] = facts => WorstIndicator(facts, "checking_overridden"),
         ["order_changed"] = facts => WorstIndicator(facts, "order_changed"),
+        ["replaced_after_scores"] = facts => WorstIndicator(facts, "replaced_after_scores"),
         ["sheets_changed"] = facts => WorstIndicator(facts, "sheets_changed"),
         ["one_member_decides"] = facts => WorstIndicator(facts, "one_member_decides"),
         ["member_absent_minutes"] = facts => Minutes(

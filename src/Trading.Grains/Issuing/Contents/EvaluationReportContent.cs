@@ -61,8 +61,18 @@ internal static class EvaluationReportContent
             $"评委{seat.Number}", NameOf(facts, seat), facts.Term(DocumentWording.Of(seat.Member.Kind)),
             seat.Number == facts.Lot.Evaluation.Leader ? "组长" : "成员",
         }))
+        .OptionalTable("被更换的成员", ["编号", "姓名", "更换时间", "事由"], FormerMembers(facts))
         .Section("开标记录").Table(["序号", "投标人", "解密情况", "投标报价（元）"], OpeningViews.Of(facts.Tender, facts.Lot).Rows.Select(row =>
             new[] { $"{row.Order}", facts.FullNameOf(row.Bidder), facts.Term(DocumentWording.Of(row)), facts.StatedPrice(row) }));
+
+    private static IEnumerable<string[]> FormerMembers(TenderContentContext facts) =>
+        from one in facts.Lot.Evaluation!.FormerMembers
+        where facts.Lot.Evaluation!.Rules.PrintsReplacedMembers
+        select new[]
+        {
+            $"评委{one.Number}", facts.Context.NameOf(one.Party, one.Certificate),
+            DocumentWording.Time(one.At) + (one.IsAfterScores ? "（评分公开之后）" : ""), one.Reason,
+        };
 
     private static string ScopeOf(TenderContentContext facts, EvaluationReport report, ReevaluationScope scope)
     {

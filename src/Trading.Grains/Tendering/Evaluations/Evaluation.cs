@@ -16,6 +16,9 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     public ImmutableArray<Seat> Seats { get; init; } =
         [.. Formed.Members.Select((member, index) => new Seat(index + 1, member, Formed.At))];
 
+    /// <summary>The members who were replaced, oldest first.</summary>
+    public ImmutableArray<ReplacedMember> FormerMembers { get; init; } = [];
+
     /// <summary>The chair's seat number; null before the election and after the chair is replaced.</summary>
     public int? Leader { get; init; }
 
@@ -196,10 +199,21 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
         SigningPaused = Report is null ? TimeSpan.Zero : SigningPaused + (lifted - suspendedAt),
     };
 
-    /// <summary>Applies an event's change, and resets the stage's start time if the stage changed.</summary>
+    /// <summary>
+    /// Applies an event's change. Resets the stage's start time if the stage changed, and the signing if the report did.
+    /// </summary>
     internal Evaluation After(LotEvent e, Func<Evaluation, Evaluation> change)
     {
         var after = change(this);
+        if (Rules.SignaturesEndWithReport && !ReferenceEquals(after.Report, Report))
+        {
+            after = after with
+            {
+                Seats = [.. after.Seats.Select(seat => seat with { Signed = null, Silence = null })],
+                SigningPaused = TimeSpan.Zero,
+            };
+        }
+
         return after.Stage == Stage ? after : after with { Since = e.At };
     }
 }

@@ -66,4 +66,17 @@ internal static class EvaluationReportRules
         : null;
 
     public static bool HasSignedOrRefused(Seat seat) => seat.Signed is not null || seat.Silence is not null;
+
+    public static bool HasMajoritySigned(Evaluation evaluation) =>
+        evaluation.Seats.Count(seat => seat.Signed is not null) * 2 > evaluation.Seats.Length;
+
+    /// <summary>
+    /// Whether the member may record another's refusal to sign. The members who have signed stand in for a chair who
+    /// has not, who could otherwise block the report until a replacement changes the scores.
+    /// </summary>
+    public static bool MayRecordRefusal(Evaluation evaluation, Seat seat)
+    {
+        var hasChairSigned = evaluation.Seats.Any(one => one.Number == evaluation.Leader && one.Signed is not null);
+        return seat.Number == evaluation.Leader || (seat.Signed is not null && !hasChairSigned);
+    }
 }

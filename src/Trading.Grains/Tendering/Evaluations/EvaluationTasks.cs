@@ -68,7 +68,7 @@ internal static class EvaluationTasks
             { HasInterest: true } => [],
             _ => [
                 .. OfElection(tender, lot.Id, evaluation, seat), .. OfStage(tender, lot, seat, actor, now), .. OfAlerts(tender, lot, seat),
-                .. OfPrices(tender, lot, seat),
+                .. OfPrices(tender, lot, seat), .. OfRefusalsToSign(tender, lot, seat, now),
                 .. OfLeader(tender, lot, seat, now), .. NegotiationTasks.OfMember(tender, lot, seat, now),
             ],
         };
@@ -82,6 +82,17 @@ internal static class EvaluationTasks
         evaluation.Leader is null && (seat.Vote is null || evaluation.Seats.All(one => one.Vote is not null))
             ? [new(lot, "vote_for_leader", null, null, Article(tender, "评标委员会和评标方法暂行规定 第九条", "四十五"))]
             : [];
+
+    private static IEnumerable<OpenTask> OfRefusalsToSign(Tender tender, Lot lot, Seat seat, DateTimeOffset now)
+    {
+        var evaluation = lot.Evaluation!;
+        var isTimeUp = evaluation.Stage == EvaluationStage.Signing && now >= EvaluationReportRules.SigningEnds(tender, lot);
+        if (isTimeUp && EvaluationReportRules.HasMajoritySigned(evaluation)
+            && EvaluationReportRules.MayRecordRefusal(evaluation, seat))
+        {
+            yield return new(lot.Id, "note_silence", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十三条", "六十一"));
+        }
+    }
 
     private static IEnumerable<OpenTask> OfStage(Tender tender, Lot lot, Seat seat, Actor actor, DateTimeOffset now)
     {
@@ -170,8 +181,6 @@ internal static class EvaluationTasks
                 && !BidCheckRules.IsAwaitedByReview(lot, now) =>
                 [new(lot.Id, "close_review", null, null, Article(tender, "招标投标法实施条例 第五十一条", "五十"))],
             EvaluationStage.Scoring => DemonstrationRules.ChairTasks(tender, lot),
-            EvaluationStage.Signing when now >= EvaluationReportRules.SigningEnds(tender, lot) && evaluation.Seats.Count(one => one.Signed is not null) * 2 > evaluation.Seats.Length =>
-                [new(lot.Id, "note_silence", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十三条", "六十一"))],
             _ => [],
         };
     }

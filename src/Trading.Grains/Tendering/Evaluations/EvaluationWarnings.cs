@@ -60,11 +60,20 @@ internal static class EvaluationWarnings
                 $"silence {seat.Number}", FindingWeight.Notice, seat.Number, [], "招标投标法实施条例 第五十三条",
                 $"第 {seat.Number} 号评委没有签字，也没有书面说明不同意见，被记载为视为同意：{seat.Silence.Explanation}",
                 $"Member {seat.Number} neither signed nor wrote another opinion, and counts as agreed: {seat.Silence.Explanation}"))),
+            .. ReplacementWarnings(lot, evaluation),
             .. !evaluation.IsScored ? [] : HastyScoringDetector.Find(pack, tender, lot).Select(one =>
                 new EvaluationSign(lot.Id, "marking_minutes", ToDecimal(one.Average), one.Seat.Committed!.At, one.Finding)),
             .. evaluation.Stage >= EvaluationStage.Summary ? ScoreWarnings(pack, tender, lot, evaluation) : [],
         ];
     }
+
+    /// <summary>Warns of each replacement that discarded opened scores, because it can change a known result.</summary>
+    private static IEnumerable<EvaluationSign> ReplacementWarnings(Lot lot, Evaluation evaluation) =>
+        evaluation.FormerMembers.Where(one => one.IsAfterScores).Select((one, before) => new EvaluationSign(
+            lot.Id, "replaced_after_scores", before + 1, one.At, new(
+                $"replaced {before + 1}", FindingWeight.Grave, one.Number, [], "招标投标法实施条例 第四十八条",
+                $"第 {one.Number} 号评委在评分公开之后被更换：{one.Reason}",
+                $"Member {one.Number} was replaced after the scores were opened: {one.Reason}")));
 
     private static IEnumerable<EvaluationSign> ScoreWarnings(EvaluationRulePack pack, Tender tender, Lot lot, Evaluation evaluation)
     {

@@ -19,6 +19,9 @@ public sealed record ReportView(EvaluationReport Report, Digest ReportSm3, DateT
     /// </summary>
     public NotedFees? Fees { get; init; }
 
+    /// <summary>The members who were replaced before the report was filed; null if there are none.</summary>
+    public ImmutableArray<ReplacedMember>? FormerMembers { get; init; }
+
     /// <summary>Whether the viewer may enter fees now.</summary>
     public bool TakesFees { get; init; }
 
@@ -35,7 +38,7 @@ public sealed record ReportView(EvaluationReport Report, Digest ReportSm3, DateT
         if ((former ?? (known is { Evaluation: null, Former.IsEmpty: false } ? known.Former.Length - 1 : null)) is { } number)
         {
             return known?.Former.ElementAtOrDefault(number)?.Evaluation is { Report: { } before } one
-                && (EvaluationViews.Supervises(tender, actor) || IsRecipient(tender, actor)) ? Of(before, one.Seats) with { Former = known.Former.Length, Fees = FeesOf(tender, one, actor) } : null;
+                && (EvaluationViews.Supervises(tender, actor) || IsRecipient(tender, actor)) ? Of(before, one, one.Seats) with { Former = known.Former.Length, Fees = FeesOf(tender, one, actor) } : null;
         }
 
         // In a two-envelope evaluation, return the report on the first envelopes until the report on the price
@@ -47,7 +50,7 @@ public sealed record ReportView(EvaluationReport Report, Digest ReportSm3, DateT
             return null;
         }
 
-        return Of(filed, evaluation.Report is null ? evaluation.First!.Seats : evaluation.Seats) with
+        return Of(filed, evaluation, evaluation.Report is null ? evaluation.First!.Seats : evaluation.Seats) with
         {
             Former = lot.Former.Length,
             Fees = FeesOf(tender, evaluation, actor),
@@ -55,8 +58,14 @@ public sealed record ReportView(EvaluationReport Report, Digest ReportSm3, DateT
         };
     }
 
-    private static ReportView Of(ReportFiled filed, ImmutableArray<Seat> seats) =>
-        new(filed.Report, filed.Report.ToDigest(), filed.At, [.. seats.Select(ReportVoice.Of)]);
+    private static ReportView Of(ReportFiled filed, Evaluation evaluation, ImmutableArray<Seat> seats)
+    {
+        var replaced = evaluation.FormerMembers.RemoveAll(one => one.At > filed.At);
+        return new(filed.Report, filed.Report.ToDigest(), filed.At, [.. seats.Select(ReportVoice.Of)])
+        {
+            FormerMembers = replaced.IsEmpty ? null : replaced,
+        };
+    }
 
     private static NotedFees? FeesOf(Tender tender, Evaluation evaluation, Actor actor) =>
         evaluation.Fees is { } fees && IsRecipient(tender, actor) ? new NotedFees(fees.At, fees.Fees) : null;

@@ -8,6 +8,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
 using Trading.Web.Platform.Api;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Rooms;
@@ -38,6 +39,9 @@ internal sealed partial record ReportWithPartyNames(ReportView View, ImmutableDi
     /// representative would appear under the name of the company.
     /// </summary>
     public ImmutableDictionary<int, string> Members { get; init; } = ImmutableDictionary<int, string>.Empty;
+
+    /// <summary>The replaced members' personal names, by certificate.</summary>
+    public Dictionary<Digest, string> FormerMembers { get; init; } = [];
 
     /// <summary>The committee's uses of automated assistance (机器辅助).</summary>
     public ImmutableArray<LanguageModelUsage> Help { get; init; } = [];
@@ -120,6 +124,7 @@ internal sealed class ReportAccess(IGrainFactory grains, IPartyNames names, User
             Wording = MethodWordingFactory.Of(view.Rules, view.Documents!.Lots.Single(terms => terms.Lot == lot), view.LawParameters, found.View.Report.Result),
             OwnGrounds = view.Documents?.Lots.FirstOrDefault(terms => terms.Lot == lot)?.Review,
             Members = await MembersOf(found.View.Report, (await grain.EvaluationDossier(lot))?.Members ?? [], http.RequestAborted),
+            FormerMembers = await FormerMembersOf(found.View, http.RequestAborted),
         };
     }
 
@@ -134,14 +139,28 @@ internal sealed class ReportAccess(IGrainFactory grains, IPartyNames names, User
         foreach (var member in report.Members)
         {
             if (seated.ElementAtOrDefault(member.Number - 1) is { } seat && seat.Party == member.Party
-                && (await people.View(seat.Party, cancellation))?.Certificates.FirstOrDefault(one => one.Id == seat.Certificate) is { } person)
+                && await NameOf(seat.Party, seat.Certificate, cancellation) is { } name)
             {
-                found[member.Number] = person.Name;
+                found[member.Number] = name;
             }
         }
 
         return found.ToImmutable();
     }
+
+    private async Task<Dictionary<Digest, string>> FormerMembersOf(ReportView view, CancellationToken cancellation)
+    {
+        var found = new Dictionary<Digest, string>();
+        foreach (var member in view.FormerMembers ?? [])
+        {
+            found[member.Certificate] = await NameOf(member.Party, member.Certificate, cancellation) ?? member.Party.Value;
+        }
+
+        return found;
+    }
+
+    private async Task<string?> NameOf(PartyId party, Digest certificate, CancellationToken cancellation) =>
+        (await people.View(party, cancellation))?.Certificates.FirstOrDefault(one => one.Id == certificate)?.Name;
 
     /// <summary>
     /// Whether the lot has an evaluation report that the user may read. Pages use this to decide whether to link to the

@@ -31,11 +31,13 @@ internal sealed record CommitteeScenario(TenderScenario Play, ImmutableArray<Tes
         new(person.Sign.Id, person.Party, person == TestParticipants.Tenderee ? MemberKind.TendereeRepresentative : MemberKind.Expert, null);
 
     /// <summary>Forms a committee and, unless <c>isCleared</c> is false, records the results of bid checking.</summary>
-    public static CommitteeScenario Form(TenderScenario evaluating, int size = 5, Digest? blinding = null, bool isCleared = true, bool hasRepresentative = false, int from = 0)
+    public static CommitteeScenario Form(
+        TenderScenario evaluating, int size = 5, Digest? blinding = null, bool isCleared = true, bool hasRepresentative = false, int from = 0,
+        int edition = Grains.Evaluations.Evaluation.LatestEdition)
     {
         ImmutableArray<TestPerson> people = hasRepresentative ? [.. _experts.Take(size - 1), TestParticipants.Tenderee] : [.. _experts.Skip(from).Take(size)];
         var formed = evaluating.When(TenderStageFixture.Host, new FormCommittee(
-            evaluating.Lot, [.. people.Select(SeatOf)], TenderStageFixture.Session(evaluating.Lot), blinding, Edition: Grains.Evaluations.Evaluation.LatestEdition));
+            evaluating.Lot, [.. people.Select(SeatOf)], TenderStageFixture.Session(evaluating.Lot), blinding, Edition: edition));
         return new(!isCleared ? formed : formed.When(Actor.Platform, TenderStageFixture.BidCheckResults(formed, BidCheckInputs.CoefficientOf(formed.State.Lots[evaluating.Lot]), findings: 0)), people);
     }
 

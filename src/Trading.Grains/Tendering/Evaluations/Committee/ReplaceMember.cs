@@ -61,7 +61,21 @@ public sealed record MemberReplaced(
     LotId Lot, int Number, CommitteeMember Member, ReplacementCause Cause, string Reason, ImmutableArray<Digest>? Drawn = null, Digest? Blinding = null)
     : CommitteeEvent(Lot)
 {
-    internal override Evaluation Evolve(Evaluation evaluation) => Election.Leave(evaluation, Number).Replace(this);
+    internal override Evaluation Evolve(Evaluation evaluation) => Election.Leave(evaluation, Number).Replace(this) with
+    {
+        FormerMembers = evaluation.FormerMembers.AddRange(
+            from seat in evaluation.Seats
+            where seat.Number == Number
+            select new ReplacedMember(
+                Number, seat.Member.Party, seat.Member.Certificate, Cause, Reason, At, seat.Sheets.Any())),
+    };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new ReplaceMember(Lot, Number, Member, Cause, Reason, Drawn, Blinding);
 }
+
+/// <summary>A member who was replaced during the evaluation.</summary>
+/// <param name="Number">The seat that the member held.</param>
+/// <param name="IsAfterScores">Whether the member's scores had already been opened.</param>
+public sealed record ReplacedMember(
+    int Number, PartyId Party, Digest Certificate, ReplacementCause Cause, string Reason, DateTimeOffset At,
+    bool IsAfterScores);

@@ -6,9 +6,9 @@ namespace Trading.Grains.Evaluations;
 
 /// <summary>
 /// The chair records that a member neither signs nor dissents in writing, which counts as agreement
-/// (评标委员会和评标方法暂行规定 第四十三条).
+/// (评标委员会和评标方法暂行规定 第四十三条). If the chair has not signed, any member who has signed can record it.
 /// </summary>
-[Act("记载拒签", "The leader records that a member neither signs nor dissents in writing.")]
+[Act("记载拒签", "Records that a member neither signs nor dissents in writing.")]
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record NoteSilence(LotId Lot, int Member, string Explanation) : CommitteeCommand(Lot)
 {
@@ -22,13 +22,28 @@ public sealed record NoteSilence(LotId Lot, int Member, string Explanation) : Co
         }
 
         var evaluation = act.Lot.Evaluation!;
-        var refusal = MemberCommandContext.CheckLeader(evaluation, member.Seat)
-            ?? (EvaluationReportRules.HasSignedOrRefused(evaluation.Seats[Member - 1]) ? EvaluationRefusal.ReportSignedAlready
-            : EvaluationReportRules.SigningEnds(act.Tender, act.Lot) is { } end && act.At < end ? EvaluationRefusal.SigningRuns.With("until", UtcText.Of(end))
-            : evaluation.Seats.Count(seat => seat.Signed is not null) * 2 <= evaluation.Seats.Length ? EvaluationRefusal.TooFewSigned
-            : null);
-        return refusal is not null ? refusal
-            : EvaluationReportRules.Finish(act, new SilenceNoted(act.Id, Member, Explanation) { At = act.At, By = act.Actor });
+        if (!EvaluationReportRules.MayRecordRefusal(evaluation, member.Seat))
+        {
+            return evaluation.Leader is null ? EvaluationRefusal.LeaderMissing : EvaluationRefusal.NotLeader;
+        }
+
+        if (EvaluationReportRules.HasSignedOrRefused(evaluation.Seats[Member - 1]))
+        {
+            return EvaluationRefusal.ReportSignedAlready;
+        }
+
+        if (EvaluationReportRules.SigningEnds(act.Tender, act.Lot) is { } end && act.At < end)
+        {
+            return EvaluationRefusal.SigningRuns.With("until", UtcText.Of(end));
+        }
+
+        if (!EvaluationReportRules.HasMajoritySigned(evaluation))
+        {
+            return EvaluationRefusal.TooFewSigned;
+        }
+
+        var noted = new SilenceNoted(act.Id, Member, Explanation) { At = act.At, By = act.Actor };
+        return EvaluationReportRules.Finish(act, noted);
     }
 }
 
