@@ -133,13 +133,16 @@ public sealed record Contract(ContractId Id)
     /// <summary>
     /// Returns the time from which the buyer is overdue. The held deposit is counted towards the unpaid instalments, in
     /// order. The result is the end of the due day of the first instalment that it cannot pay in full; null if there is
-    /// none.
+    /// none. A claimed payment counts until it is decided, so that a seller cannot cause a default by denying it. A
+    /// buyer loses that protection once the authority has rejected one of its claims.
     /// </summary>
     public DateTimeOffset? OverdueFrom(Money heldDeposit)
     {
+        var isBelieved = Payables.All(one => one.Claims.All(claim => claim.Status != ClaimStatus.Rejected));
         foreach (var payable in Ended is null ? Unpaid.Where(one => one.Ground == PaymentGround.Instalment) : [])
         {
-            heldDeposit -= payable.Open;
+            var owed = isBelieved ? payable.Open - payable.Claimed : payable.Open;
+            heldDeposit -= owed > Money.Zero ? owed : Money.Zero;
             if (heldDeposit < Money.Zero)
             {
                 return BeijingDay.EndOf(payable.Since).ToUniversalTime();
@@ -148,6 +151,19 @@ public sealed record Contract(ContractId Id)
 
         return null;
     }
+
+    /// <summary>Returns the amounts payable with a claimed payment that the authority must decide.</summary>
+    public IEnumerable<Payable> AwaitingRuling(DateTimeOffset now) =>
+        Unpaid.Where(payable => payable.Claims.Any(claim => claim.NeedsRuling(now)));
+
+    internal Payable? FindPayable(int number) => Payables.FirstOrDefault(one => one.Number == number);
+
+    internal Contract UpdatePayable(int number, Func<Payable, Payable> change) =>
+        this with { Payables = [.. Payables.Select(one => one.Number == number ? change(one) : one)] };
+
+    internal bool IsPayer(Actor actor) => IsParty(actor) && (actor.Role == Role.Bidder) == Basis.WinnerPays;
+
+    internal bool IsPayee(Actor actor) => IsParty(actor) && !IsPayer(actor);
 
     internal bool IsAuthority(Actor actor) => actor.Role == Role.Supervisor && (Basis.Authority ?? actor.Party) == actor.Party;
 

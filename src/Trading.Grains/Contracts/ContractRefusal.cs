@@ -96,6 +96,12 @@ public static class ContractRefusal
     public static readonly Refusal PaymentBeyondPrice = Is("Total payments would exceed the contract amount.", "付款合计超过合同金额。");
     public static readonly Refusal ContractPaymentUnknown = Is("There is no such outstanding payment.", "没有该未付清的款项。");
 
+    public static readonly Refusal PaymentAnswerMalformed = Is(
+        "Give the reason for this answer, in at most 2,000 characters.", "须写明理由，不超过 2,000 字。");
+
+    public static readonly Refusal PaymentClaimUnknown = Is(
+        "No such payment awaits your answer, or it exceeds the amount still owed.", "没有等待本方核对的该笔付款，或者该笔付款超过未付金额。");
+
     public static readonly Refusal InvoiceMalformed = Is(
         "Enter the invoice number and a date between the signing of the contract and today.",
         "请填写发票号码，以及合同签订之日至今日之间的收到日期。",

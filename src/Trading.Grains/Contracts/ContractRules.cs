@@ -54,8 +54,11 @@ public sealed class ContractRules : IDecider<Contract, ContractCommand, Contract
     /// </summary>
     private static Refusal? CheckPerformance(Contract state, Actor actor) =>
         !state.IsParty(actor) && !state.Papers.Any(paper => paper.Awaited.Any(signer => signer.Is(actor))) ? ContractRefusal.ContractPartyOther
-        : state.IsCancelled ? ContractRefusal.ContractCancelled
-        : state.Holds.FirstOrDefault()?.ToRefusal();
+        : CheckInForce(state);
+
+    /// <summary>Refuses if the contract is cancelled or suspended.</summary>
+    internal static Refusal? CheckInForce(Contract state) =>
+        state.IsCancelled ? ContractRefusal.ContractCancelled : state.Holds.FirstOrDefault()?.ToRefusal();
 
     /// <summary>
     /// Whether a text is within the limits and consists of paragraphs that can be shown and signed unchanged.

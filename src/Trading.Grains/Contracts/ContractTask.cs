@@ -39,6 +39,11 @@ public sealed record ContractTask(string Command, int? Number, string? Text, Dat
             yield return new("answer_delivery", one.Noted.Number, null, null, null);
         }
 
+        foreach (var payable in isHeld ? [] : ClaimsToAnswer(contract, actor, now))
+        {
+            yield return new("answer_payment", payable.Number, null, null, null);
+        }
+
         if (!contract.IsParty(actor) || actor.Role == Role.Bidder)
         {
             yield break;
@@ -73,4 +78,8 @@ public sealed record ContractTask(string Command, int? Number, string? Text, Dat
             yield return new("release_security", held.Number, null, held.Until, null);
         }
     }
+
+    private static IEnumerable<Payable> ClaimsToAnswer(Contract contract, Actor actor, DateTimeOffset now) =>
+        contract.IsAuthority(actor) ? contract.AwaitingRuling(now) : contract.Unpaid.Where(payable =>
+            contract.IsPayee(actor) && payable.PendingClaims.Any(claim => claim.Status == ClaimStatus.Unanswered));
 }

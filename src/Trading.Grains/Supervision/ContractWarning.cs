@@ -28,6 +28,7 @@ public static class ContractWarnings
             ["invoice_unpaid_days"] = (contract, calendar, now) => MeasureDaysOverdue(
                 contract.Unpaid.Select(one => one.InvoiceDue(contract, calendar)?.Day), now),
             ["payment_late_days"] = (contract, calendar, now) => MeasureDaysOverdue(contract.Unpaid.Select(one => one.Due(contract, calendar)?.Day), now),
+            ["payments_contested"] = (contract, _, now) => MeasureContestedPayments(contract, now),
             ["supplements_percent"] = (contract, _, _) => contract.Price > contract.Basis.Price
                 ? new WarningMeasurement(100m * (contract.Price.Fen - contract.Basis.Price.Fen) / contract.Basis.Price.Fen, contract.Entered!.At) : null,
             ["contract_above_budget"] = (contract, _, _) => contract.Total > contract.Basis.Budget ? new WarningMeasurement(1, contract.Entered!.At) : null,
@@ -55,6 +56,12 @@ public static class ContractWarnings
         }
 
         return found.ToImmutable();
+    }
+
+    private static WarningMeasurement? MeasureContestedPayments(Contract contract, DateTimeOffset now)
+    {
+        var claims = contract.Unpaid.SelectMany(one => one.Claims).Where(claim => claim.NeedsRuling(now)).ToList();
+        return claims.Count == 0 ? null : new WarningMeasurement(claims.Count, claims.Min(claim => claim.Payment.At));
     }
 
     private static WarningMeasurement? MeasureHold(Contract contract, HoldCause cause) =>

@@ -16,7 +16,7 @@ internal sealed class ContractProjection : JournalSubscriber, IContractIndex
     private readonly ReadTable<Contract> _contracts;
 
     public ContractProjection(SubscriptionRuntime runtime)
-        : base(runtime, "contracts", version: 2, EventFilter.Kind(ContractGrain.Kind)) =>
+        : base(runtime, "contracts", version: 3, EventFilter.Kind(ContractGrain.Kind)) =>
         _contracts = Table<Contract>("contracts", IsActive, TermsOf, one => one.Entered!.At.UtcTicks);
 
     public IEnumerable<Contract> WithArrears => _contracts.Find(PublishedArrearsTerm);

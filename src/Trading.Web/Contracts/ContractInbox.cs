@@ -15,6 +15,7 @@ internal sealed class ContractInbox(UserContractsQuery contracts) : IInboxSource
         "sign_paper" => "待签字",
         "draft_paper" => "待签订合同",
         "answer_delivery" => "待确认交付",
+        "answer_payment" => "待核对付款",
         "note_payment" => "待付款",
         "pay_price" => "支付成交价款",
         "publish_arrears" => "待公开拖欠款项",

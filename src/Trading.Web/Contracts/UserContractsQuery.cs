@@ -34,9 +34,9 @@ internal sealed class UserContractsQuery(IContractIndex contracts, IGrainFactory
     /// Whether a contract may involve the visitor in this role. It uses only loaded data, to avoid needless grain
     /// calls.
     /// </summary>
-    private static bool MayConcern(Contract contract, CurrentUser visitor, Role role) =>
+    private bool MayConcern(Contract contract, CurrentUser visitor, Role role) =>
         role == Role.Attestation ? contract is { Basis.WinnerPays: true, Certificate: null }
-        : role == Role.Supervisor ? !contract.Holds.IsEmpty
+        : role == Role.Supervisor ? !contract.Holds.IsEmpty || contract.AwaitingRuling(clock.GetUtcNow()).Any()
         : contract.Basis.Tenderee == visitor.Id || contract.Basis.Agency == visitor.Id || contract.Basis.Winner == visitor.Id
             || contract.Papers.Any(paper => paper.IsOpen && paper.Signers.Any(signer => signer.Party == visitor.Id));
 }

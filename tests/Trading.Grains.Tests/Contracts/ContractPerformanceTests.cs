@@ -298,6 +298,7 @@ public sealed class ContractPerformanceTests
             .When(ByTenderee(new EndContract()));
         GoldenFiles.Write("contract", scenario.Events
             .AddRange(ContractDisputeTests.Disputed.Events.Where(one => one is HoldsNoted or ContractDecided or InvoiceNoted or SupplementPublished))
+            .AddRange(PaymentClaimTests.Decided.Events.Where(one => one is PaymentClaimed or PaymentAnswered))
             .Add(new DepositCredited(new Money(100)) { At = Noon, By = Actor.Platform })
             .Add(new CertificateIssued { At = Noon, By = TestParticipants.Officer.As(Role.Attestation) })
             .Add(new ArrearsPublished(2026, new Money(100)) { At = Noon, By = TestParticipants.Tenderee.As(Role.Tenderee) })

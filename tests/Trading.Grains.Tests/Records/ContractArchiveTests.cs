@@ -19,6 +19,8 @@ public sealed class ContractArchiveTests
 {
     internal static readonly Story Performed = ReplayWithLaw(LawInForce.OfRelease);
 
+    private static readonly Story Claimed = ReplayWithLaw(LawInForce.OfRelease, PaymentClaimTests.Decided);
+
     private static readonly Story WithOtherCalendar = ReplayWithLaw(SelectionArchiveTests.OtherLaw);
 
     private static readonly (int Number, string Fault, Story Story, Action<ForgedArchiveBuilder> Apply)[] Cases =
@@ -28,6 +30,7 @@ public sealed class ContractArchiveTests
         (15, "DeliveryMalformed", Performed, f => f.First("delivery_answered").Body!["is_agreed"] = false),
         (16, "SecurityTooHigh", Performed, f => f.First("security_noted").Body!["amount"] = 90_000_000_00L),
         (17, "ContractPaymentUnknown", Performed, f => f.First("payment_noted").Body!["number"] = 9),
+        (17, "PaymentClaimUnknown", Claimed, f => f.First("payment_answered").Body!["claim"] = 9),
         (18, "ContractRoleOther", Performed, f => f.First("contract_ended").SetActorRole("bidder")),
         (19, "is not in the record", Performed, f => f.Files[f.Files.Keys.First(path => path.StartsWith("documents/", StringComparison.Ordinal))][^1] ^= 1),
         (20, "belongs to nothing", Performed, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
@@ -75,6 +78,14 @@ public sealed class ContractArchiveTests
     public async Task The_archive_of_a_suspended_and_then_terminated_contract_verifies()
     {
         var archives = Make(ReplayWithLaw(LawInForce.OfRelease, ContractDisputeTests.Disputed));
+
+        Assert.All([.. await Verify(archives.Restricted), .. await Verify(archives.Public)], result => Assert.False(result.IsFailed, result.Detail));
+    }
+
+    [Fact]
+    public async Task The_archive_of_a_sale_with_claimed_payments_verifies()
+    {
+        var archives = Make(Claimed);
 
         Assert.All([.. await Verify(archives.Restricted), .. await Verify(archives.Public)], result => Assert.False(result.IsFailed, result.Detail));
     }

@@ -32,5 +32,5 @@ public sealed record NoteInvoice(int Number, DateOnly Day, string Invoice) : Con
 public sealed record InvoiceNoted(int Number, DateOnly Day, string Invoice) : ContractEvent
 {
     internal override Contract Evolve(Contract contract) =>
-        contract with { Payables = [.. contract.Payables.Select(one => one.Number == Number ? one with { Invoice = this } : one)] };
+        contract.UpdatePayable(Number, payable => payable with { Invoice = this });
 }

@@ -1,14 +1,18 @@
 using Trading.Evaluation;
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Contracts;
 
-/// <summary>Either party records a payment (登记付款).</summary>
+/// <summary>
+/// Either party records a payment (登记付款). The payee's record proves it. The payer's record is a
+/// <see cref="PaymentClaim"/>.
+/// </summary>
 /// <param name="Number">The payable's number. Part payment is allowed.</param>
 /// <param name="Reference">The bank reference.</param>
-[Act("登记付款", "Records a payment of a contract.")]
+[Act("登记付款", "Records a payment of a contract. A buyer's own record counts once the seller confirms it.")]
 [By(Role.Tenderee, Role.Agency, Role.Bidder)]
 public sealed record NotePayment(int Number, Money Amount, DateOnly Day, string Reference) : ContractCommand
 {
@@ -18,17 +22,70 @@ public sealed record NotePayment(int Number, Money Amount, DateOnly Day, string 
 
     internal override bool Performs(Contract contract) => true;
 
-    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        Amount <= Money.Zero || !ContractRules.IsBetweenSigningAndToday(contract, Day, act.ReceivedAt) || !ContractRules.IsLine(Reference) ? ContractRefusal.PaymentMalformed
-        : contract.Payables.FirstOrDefault(one => one.Number == Number) is not { Payments.Length: < MaxPayments } payable || Amount > payable.Open ? ContractRefusal.ContractPaymentUnknown
-        : new PaymentNoted(Number, Amount, Day, Reference) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        var isDayPossible = ContractRules.IsBetweenSigningAndToday(contract, Day, act.ReceivedAt);
+        if (Amount <= Money.Zero || !isDayPossible || !ContractRules.IsLine(Reference))
+        {
+            return ContractRefusal.PaymentMalformed;
+        }
+
+        if (contract.FindPayable(Number) is not { Payments.Length: < MaxPayments } payable || Amount > payable.Open)
+        {
+            return ContractRefusal.ContractPaymentUnknown;
+        }
+
+        if (!NeedsConfirmation(contract, payable, act))
+        {
+            return new PaymentNoted(Number, Amount, Day, Reference) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (payable.Claims.Length >= MaxPayments || Amount > payable.Open - payable.Claimed)
+        {
+            return ContractRefusal.ContractPaymentUnknown;
+        }
+
+        return new PaymentClaimed(Number, Amount, Day, Reference) { At = act.ReceivedAt, By = act.Actor };
+    }
+
+    /// <summary>
+    /// A buyer's word is not enough, because the paid price releases its deposit and the sale's certificate. A
+    /// purchaser's record releases nothing, so it counts until the supplier disputes a payment of that amount payable.
+    /// </summary>
+    private static bool NeedsConfirmation(Contract contract, Payable payable, CommandEnvelope<ContractCommand> act)
+    {
+        var rules = (act.Law ?? LawInForce.OfRelease).Switches;
+        var wasDisputed = payable.Claims.Any(claim => claim.Status is ClaimStatus.Disputed or ClaimStatus.Rejected);
+        return rules.PayersRecordIsClaim && contract.IsPayer(act.Actor) && (contract.Basis.WinnerPays || wasDisputed);
+    }
 }
 
-/// <summary>A payment was recorded (登记付款).</summary>
+/// <summary>A payment was recorded (登记付款) and counts as paid.</summary>
 [Title("登记付款", "Payment recorded")]
 [Visible(Visibility.Restricted)]
 public sealed record PaymentNoted(int Number, Money Amount, DateOnly Day, string Reference) : ContractEvent
 {
-    internal override Contract Evolve(Contract contract) =>
-        contract with { Payables = [.. contract.Payables.Select(one => one.Number == Number ? one with { Payments = one.Payments.Add(this) } : one)] };
+    internal override Contract Evolve(Contract contract) => contract.UpdatePayable(Number, payable =>
+    {
+        var paid = payable with { Payments = payable.Payments.Add(this) };
+        if (contract.IsPayer(By))
+        {
+            return paid.AddClaim(this, isCounted: true);
+        }
+
+        // The payee's own record of a claimed amount confirms that claim, so that it cannot count a second time.
+        var claimed = payable.PendingClaims.FirstOrDefault(claim => claim.Payment.Amount == Amount);
+        return claimed is not null && contract.IsPayee(By)
+            ? paid.UpdateClaim(claimed with { Status = ClaimStatus.Confirmed, IsCounted = true })
+            : paid;
+    });
+}
+
+/// <summary>The payer stated that it has paid (告知付款). The amount stays open until the claim is confirmed.</summary>
+[Title("告知付款", "Payment claimed")]
+[Visible(Visibility.Restricted)]
+public sealed record PaymentClaimed(int Number, Money Amount, DateOnly Day, string Reference) : ContractEvent
+{
+    internal override Contract Evolve(Contract contract) => contract.UpdatePayable(Number, payable =>
+        payable.AddClaim(new PaymentNoted(Number, Amount, Day, Reference) { At = At, By = By }, isCounted: false));
 }

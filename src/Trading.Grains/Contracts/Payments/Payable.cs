@@ -40,6 +40,21 @@ public sealed record Payable(int Number, Money Amount, PaymentGround Ground, Dat
 
     public Money Open => Amount - Paid;
 
+    /// <summary>The payments that the payer itself recorded, in order of their numbers, which start at 1.</summary>
+    public ImmutableArray<PaymentClaim> Claims { get; init; } = [];
+
+    /// <summary>The claims that await an answer or a ruling and do not count as paid meanwhile.</summary>
+    internal IEnumerable<PaymentClaim> PendingClaims => Claims.Where(claim => claim.IsUndecided && !claim.IsCounted);
+
+    internal Money Claimed => Money.Sum(PendingClaims.Select(claim => claim.Payment.Amount));
+
+    internal PaymentClaim? FindClaim(int number) => Claims.FirstOrDefault(claim => claim.Number == number);
+
+    internal Payable AddClaim(PaymentNoted payment, bool isCounted) =>
+        this with { Claims = Claims.Add(new(Claims.Length + 1, payment, ClaimStatus.Unanswered, isCounted)) };
+
+    internal Payable UpdateClaim(PaymentClaim claim) => this with { Claims = Claims.SetItem(claim.Number - 1, claim) };
+
     /// <summary>
     /// Returns the due date and its legal basis; null if neither law nor contract sets one. If a public body pays a
     /// small or medium firm, the agreed period is capped at the statutory maximum.

@@ -33,6 +33,8 @@ internal sealed class ContractReplay(ContractArchive record)
         PaymentAsked e => new AskPayment(e.Amount, e.Ground, e.Since, e.Text),
         DepositCredited e => new CreditDeposit(e.Amount),
         PaymentNoted e => new NotePayment(e.Number, e.Amount, e.Day, e.Reference),
+        PaymentClaimed e => new NotePayment(e.Number, e.Amount, e.Day, e.Reference),
+        PaymentAnswered e => new AnswerPayment(e.Number, e.Claim, e.IsAgreed, e.Text),
         PayerStated e => new StatePayer(e.Kind, e.Days, e.LateRate),
         FirmStated e => new StateFirm(e.IsSmall),
         ArrearsPublished e => new PublishArrears(e.Year),

@@ -34,7 +34,7 @@ internal static class RefusalStatusCodes
             "CardUnknown", "CardTenderUnknown",
             "TraderUnknown", "DeductionUnknown",
             "NothingRecorded", "PlaybackUnknown", "PieceUnknown", "PieceNotStored",
-            "ContractUnknown", "ContractPaperUnknown", "ContractPaymentUnknown", "SecurityUnknown", "DeliveryUnknown", "GuaranteeUnknown", "ClaimUnknown"];
+            "ContractUnknown", "ContractPaperUnknown", "ContractPaymentUnknown", "PaymentClaimUnknown", "SecurityUnknown", "DeliveryUnknown", "GuaranteeUnknown", "ClaimUnknown"];
 
     /// <summary>
     /// The refusal codes that map to 422, because the command's content is invalid regardless of the current state.
@@ -81,7 +81,7 @@ internal static class RefusalStatusCodes
         "StopEndImpossible", "CaseTextMalformed", "ComplaintGroundUnknown", "CaseNumberMissing", "CaseDayImpossible", "PartiesMissing", "OrdersMisplaced",
         "CreditListAhead", "CreditListUnreadable", "CreditColumnsMissing", "CreditCodesWrong", "CreditRowsWrong", "CreditListEmpty", "CreditTotalDiffers",
         "PenaltyMalformed", "PenaltyTooLong", "PenaltyReasonMissing", "PaperMalformed", "PaperOver", "PaperReasonMissing",
-        "ContractMalformed", "DifferenceUnexplained", "ContractPaperMalformed", "SecurityMalformed", "PaymentMalformed", "DeliveryMalformed",
+        "ContractMalformed", "DifferenceUnexplained", "ContractPaperMalformed", "SecurityMalformed", "PaymentMalformed", "PaymentAnswerMalformed", "DeliveryMalformed",
     ];
 
     private static readonly string[] TooLargeCodes = ["DocumentTooLarge", "ChunkTooLarge", "QuotaExceeded", "BeyondSize"];

@@ -587,6 +587,7 @@ public sealed partial class EndpointRoleTests
         ["state_payer"] = "Tenderee Agency",
         ["state_firm"] = "Bidder",
         ["ask_payment"] = "Tenderee Agency Bidder",
+        ["answer_payment"] = "Tenderee Agency Bidder Supervisor",
         ["note_payment"] = "Tenderee Agency Bidder",
         ["note_delivery"] = "Tenderee Agency Bidder",
         ["answer_delivery"] = "Tenderee Agency Bidder",
