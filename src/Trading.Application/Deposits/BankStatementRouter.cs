@@ -36,7 +36,7 @@ public sealed class BankStatementRouter(
     private async Task<CommandResult> SendToAccount<TRequest, TCommand>(
         LedgerView ledger, string account, ICommandSource<TRequest> source, CancellationToken cancellation)
     {
-        var terms = await ledgerFacts.TermsAfterDeadline(ledger);
+        var terms = await ledgerFacts.TermsAfterClosing(ledger);
 
         // List the account's ledgers before the import, because a ledger that the statement fully settles is no longer
         // listed afterwards but must still be synchronised.

@@ -14,7 +14,7 @@ internal sealed class ImportStatementHandler(LedgerFactsReader ledgerFacts, IDep
         CommandContext context, ImportStatementRequest request, CancellationToken cancellation)
     {
         var ledger = await ledgerFacts.View(context.Key);
-        var terms = await ledgerFacts.TermsAfterDeadline(ledger);
+        var terms = await ledgerFacts.TermsAfterClosing(ledger);
         var read = await files.Read(ledger, context.Actor, request, cancellation);
         var owners = await accounts.OwnersOf(ledger.Key, terms, read.Statement);
         return new ImportStatement(request.File, read.Statement, terms, owners) { UnreadColumns = read.UnreadColumns };

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Application.Platform;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -9,7 +10,7 @@ namespace Trading.Application.Deposits;
 /// <summary>Loads the facts that a ledger needs from its lot, its auction and its bank account.</summary>
 public sealed class LedgerFactsReader(
     IGrainFactory grains, CallerUploads uploads, TimeProvider clock, LotDepositReader lotDeposits, IDepositAccountService accounts,
-    AuctionDepositService auctionDeposits)
+    AuctionDepositService auctionDeposits, IEnumerable<ITimerHandler> timers)
 {
     public Task<LedgerView> View(string key) => lotDeposits.Ledger(key).View();
 
@@ -77,19 +78,29 @@ public sealed class LedgerFactsReader(
     }
 
     /// <summary>
-    /// Returns the ledger's deposit terms. Refuses before the bid deadline, when a bank statement would reveal the
+    /// Returns the ledger's deposit terms. Refuses until bidding has closed, because a bank statement reveals the
     /// bidders.
     /// </summary>
-    internal async Task<DepositTerms> TermsAfterDeadline(LedgerView ledger)
+    internal async Task<DepositTerms> TermsAfterClosing(LedgerView ledger) => ledger switch
     {
-        var terms = ledger switch
+        { Account: null } => throw new RefusedException(LedgerRefusal.LedgerNotOpen),
+        { Tender: { } tender, Lot: { } lot } => await TermsAfterClosing(tender, lot),
+        { Auction: { } auction } when await auctionDeposits.RequiredAmountOf(auction) is { } needed => new DepositTerms(null, needed, null),
+        _ => throw new RefusedException(ApiRefusals.NotFound),
+    };
+
+    private async Task<DepositTerms> TermsAfterClosing(TenderId tender, LotId lot)
+    {
+        var bonds = await Bonds(tender, lot);
+        if (!bonds.HasBiddingClosed && clock.GetUtcNow() >= bonds.Deadline)
         {
-            { Account: null } => throw new RefusedException(LedgerRefusal.LedgerNotOpen),
-            { Tender: { } tender, Lot: { } lot } when await lotDeposits.BondsOf(tender, lot) is { } bonds =>
-                new DepositTerms(bonds.Deadline, bonds.Needed, bonds.Kind),
-            { Auction: { } auction } when await auctionDeposits.RequiredAmountOf(auction) is { } needed => new DepositTerms(null, needed, null),
-            _ => throw new RefusedException(ApiRefusals.NotFound),
-        };
-        return terms.CheckDeadline(clock.GetUtcNow()) is { } early ? throw new RefusedException(early) : terms;
+            // The deadline's timer may not have fired yet. Only it can tell a closing from an outage's hold.
+            await timers.Single(timer => timer.Kind == TenderGrain.Kind).OnTimer(tender.Value);
+            bonds = await Bonds(tender, lot);
+        }
+
+        return bonds.HasBiddingClosed
+            ? new DepositTerms(bonds.Deadline, bonds.Needed, bonds.Kind)
+            : throw new RefusedException(LedgerRefusal.BankFileTooEarly.With("deadline", UtcText.Of(bonds.Deadline)));
     }
 }

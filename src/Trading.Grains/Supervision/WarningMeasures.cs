@@ -156,6 +156,8 @@ internal static class WarningMeasures
             ? new WarningMeasurement(Days(facts.Now - at), at) : null,
         ["stop_days_left"] = facts => IsFirstLot(facts) && facts.Tender.Stops.Where(stop => stop is { Lifted: null, Ordered.Ends: not null }).MinBy(stop => stop.Ordered.Ends) is { } stop
             ? new WarningMeasurement(Days(stop.Ordered.Ends!.Value - facts.Now), stop.Ordered.At) : null,
+        ["bidding_reopened"] = facts => IsFirstLot(facts) && facts.Tender.Reopenings is [.., var last] reopenings
+            ? new WarningMeasurement(reopenings.Length, last) : null,
         ["deadline_unset_days"] = facts => IsFirstLot(facts) && facts.Now >= facts.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(facts.Tender)
             && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
             ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,

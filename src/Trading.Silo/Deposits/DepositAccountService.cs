@@ -68,7 +68,7 @@ internal sealed class DepositAccountService(
     };
 
     /// <summary>
-    /// Among this bank account's deposit ledgers whose lots still accept bids, returns when the oldest ledger was
+    /// Among this bank account's deposit ledgers whose lots can still take bids, returns when the oldest ledger was
     /// created; null if there is none.
     /// </summary>
     private async Task<DateTimeOffset?> BiddingSince(string account)
@@ -77,7 +77,7 @@ internal sealed class DepositAccountService(
         foreach (var listed in ledgers.Active.Where(one => one.Account == account).OrderBy(one => one.OpenedAt))
         {
             if (listed is { Tender: { } tender, Lot: { } lot }
-                && clock.GetUtcNow() < (await grains.GetGrain<ITenderGrain>(tender.Value).BondsOf(lot))?.Deadline)
+                && await grains.GetGrain<ITenderGrain>(tender.Value).BondsOf(lot) is { HasBiddingClosed: false })
             {
                 return listed.OpenedAt;
             }

@@ -47,7 +47,7 @@ internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeP
             }
         }
 
-        Sheet = new LedgerViewModel(ledger, bonds.Needed, bonds.Deadline, LotDeposits.ByPayer(bonds, ledger), Now, mayAct, visitor.Person.Certificate, NameOf) { Tender = Tender.Id, Lot = Lot.Id, Proposed = centres.Of(Tender.Centre).Account, BasicAccounts = basic };
+        Sheet = new LedgerViewModel(ledger, bonds.Needed, bonds.Deadline, LotDeposits.ByPayer(bonds, ledger), Now, mayAct, visitor.Person.Certificate, NameOf) { Tender = Tender.Id, Lot = Lot.Id, Proposed = centres.Of(Tender.Centre).Account, BasicAccounts = basic, IsBidding = !bonds.HasBiddingClosed };
         return Page();
     }
 }

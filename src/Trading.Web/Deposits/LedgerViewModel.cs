@@ -40,7 +40,8 @@ internal sealed record LedgerViewModel(
     /// </summary>
     public ImmutableArray<BidderDuty> Duties { get; init; } = [];
 
-    public bool IsOver => Deadline is not { } deadline || Now >= deadline;
+    /// <summary>Whether bidding can still go on or reopen, so that no statement may be imported.</summary>
+    public bool IsBidding { get; init; }
 
     public DateOnly Today => BeijingDay.Of(Now);
 

@@ -33,7 +33,7 @@ internal sealed record LotLedger(TenderId Tender, string TenderName, LotId Lot, 
 }
 
 /// <summary>Lists the lots that require a deposit.</summary>
-internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders running, ILedgerIndex ledgers, TimeProvider clock)
+internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders running, ILedgerIndex ledgers)
 {
     public const int PageSize = 10;
 
@@ -63,7 +63,7 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
 
     private async Task<ImmutableArray<LotLedger>> Read(IEnumerable<(TenderId, LotId)> lots)
     {
-        var (found, now) = (ImmutableArray.CreateBuilder<LotLedger>(), clock.GetUtcNow());
+        var found = ImmutableArray.CreateBuilder<LotLedger>();
         foreach (var (tender, lot) in lots)
         {
             var grain = grains.GetGrain<ITenderGrain>(tender.Value);
@@ -73,7 +73,7 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
             }
 
             var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(tender, lot)).View();
-            var (waits, due) = PendingStepOf(bonds, ledger, now);
+            var (waits, due) = PendingStepOf(bonds, ledger);
             found.Add(new LotLedger(tender, view.Name, lot, view.Lots.First(one => one.Id == lot).Name, bonds, ledger, waits, due) { Centre = view.Centre });
         }
 
@@ -84,14 +84,14 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
     public static bool HasUnmatched(LedgerView ledger) =>
         ledger.Payments.Any(payment => payment is { Party: null, Stage: PaymentStage.Held, Reason: null }) || ledger.Others.Any(line => line.Explained is null);
 
-    public static (LedgerPendingStep Waits, DateOnly? Due) PendingStepOf(LotBonds bonds, LedgerView ledger, DateTimeOffset now)
+    public static (LedgerPendingStep Waits, DateOnly? Due) PendingStepOf(LotBonds bonds, LedgerView ledger)
     {
         var payers = LotDeposits.ByPayer(bonds, ledger);
         var free = ledger.Payments.Where(payment => payment is { Stage: PaymentStage.Held, IsSpent: false }
             && payers is { } known && (payment.IsInterest || known.FirstOrDefault(bond => bond.Bidder == payment.Party) is not { IsNeeded: true })).ToList();
         var dues = free.Select(payment => payers?.FirstOrDefault(bond => bond.Bidder == payment.Party)?.Due).OfType<DateOnly>().ToList();
         return (ledger.Account is null ? LedgerPendingStep.Account
-            : now < bonds.Deadline ? LedgerPendingStep.Deadline
+            : !bonds.HasBiddingClosed ? LedgerPendingStep.Deadline
             : ledger.Terms is null ? LedgerPendingStep.Statement
             : HasUnmatched(ledger) ? LedgerPendingStep.Unmatched
             : ledger.Batches.Any(batch => batch.Stage == BatchStage.Prepared) ? LedgerPendingStep.Release

@@ -4,6 +4,7 @@ using Trading.Client;
 using Trading.Demo.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Proofs.Sealing;
 using Trading.Web.Tests.Support;
 
@@ -96,6 +97,24 @@ public sealed class LedgerTests
         Assert.Equal("BoxNotOpened", await GetRefusalCode(() => ledger.FirstOfficer.Client.OpenStatement(ledger.Key, box, new byte[StatementBox.KeySize])));
         Assert.Equal("BankFileUnreadable", await GetRefusalCode(() => ledger.FirstOfficer.Client.ImportStatement(ledger.Key, new MemoryStream(sealedOne))));
         await ledger.FirstOfficer.Client.OpenStatement(ledger.Key, box, key);
+        Assert.Single((await ledger.View()).Payments);
+    }
+
+    [Fact]
+    public async Task No_statement_is_imported_while_an_outage_holds_the_deadline()
+    {
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
+        var ledger = new DepositLedgerScenario(scenario);
+        await ledger.Open();
+        ledger.Pay("2026-03-20 10:00:00", "200000", "测试投标人1公司", "62170001", "投标保证金");
+        await host.Restart(() => Task.Run(() => host.Clock.MoveTo(TenderApiScenario.Deadline.AddMinutes(1))));
+
+        Assert.Equal("BankFileTooEarly", await GetRefusalCode(() => ledger.Import()));
+        Assert.Empty((await ledger.View()).Payments);
+
+        await scenario.Tenderee.Client.Execute(scenario.Tender, new KeepDeadline("中断没有影响投标"));
+        await ledger.Import();
         Assert.Single((await ledger.View()).Payments);
     }
 

@@ -19,8 +19,8 @@ public static class LedgerRefusal
     public static readonly Refusal AccountMalformed = Is(
         "An account has a name of 2 to 100 characters and a number of 6 to 34 digits or letters.", "账户须有户名（2 至 100 字）和账号（6 至 34 位数字或字母）。");
     public static readonly Refusal BankFileTooEarly = Is(
-        "Payers are confidential until the bid deadline, so statements can be imported only after it.",
-        "投标截止前任何人不得查看缴款情况，截止后才能导入银行流水。", "招标投标法 第二十二条");
+        "Payers are confidential until bidding has closed and cannot reopen. Import the statement then.",
+        "投标截止前任何人不得查看缴款情况，截止且不再顺延之后才能导入银行流水。", "招标投标法 第二十二条");
     public static readonly Refusal BankFileUnreadable = Is(
         "The file is not a readable table, or is incomplete. Export it again as .xlsx, .xls or .csv, without a password.",
         "不是能读取的表格，或者文件不完整。请从网银重新导出 .xlsx、.xls 或 .csv 文件，不要设置密码。");

@@ -79,6 +79,9 @@ public sealed record Tender
     /// </summary>
     public long Changes { get; init; }
 
+    /// <summary>The times at which an amendment reopened bidding after its deadline had passed.</summary>
+    public ImmutableArray<DateTimeOffset> Reopenings { get; init; } = [];
+
     /// <summary>
     /// The legal rules and working-day calendars used for decisions and deadlines. The grain, or the caller that builds
     /// a view, sets this property. It is not persisted.

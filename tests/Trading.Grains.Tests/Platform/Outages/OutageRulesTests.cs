@@ -3,6 +3,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
+using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Auctions;
 using Trading.Grains.Tests.AwardModel;
@@ -57,6 +58,32 @@ public sealed class OutageRulesTests
         held.When(TenderStageFixture.Host, SuspensionRulesTests.Reschedule(held, held.Now.AddHours(1)))
             .AssertRefused(TenderRefusal.DeadlineNotHeld, Tenderee, new KeepDeadline("不顺延"));
         held.When(Tenderee, new KeepDeadline("不顺延")).When(Actor.Platform, new CloseBidding(TestTenderTerms.Lot));
+    }
+
+    [Fact]
+    public void Bidding_has_closed_only_when_no_amendment_can_reopen_it()
+    {
+        static bool HasClosed(TenderScenario one) => LotBonds.Of(one.State, TestTenderTerms.Lot, one.Now)!.HasBiddingClosed;
+        var close = new CloseBidding(TestTenderTerms.Lot);
+        var due = TenderTimedPhases.TwoBids.At(Deadline);
+        var held = Interrupt(TenderTimedPhases.TwoBids, -1, 1);
+        var suspended = TenderTimedPhases.TwoBids.When(Supervisor, new OrderStop("1号", "调查")).At(Deadline.AddDays(1));
+
+        Assert.Equal([false, false, false], new[] { due, held, suspended }.Select(HasClosed));
+        Assert.True(HasClosed(due.When(Actor.Platform, close)));
+        Assert.True(HasClosed(held.When(Tenderee, new KeepDeadline("不顺延")).When(Actor.Platform, close)));
+    }
+
+    [Fact]
+    public void Reopening_the_bidding_warns_the_supervisor()
+    {
+        static bool IsWarned(TenderScenario one) =>
+            TenderWarnings.Of(one.State, one.Now).Any(warning => warning.Rule.Id == "bidding_reopened");
+        static TenderScenario Extend(TenderScenario held) =>
+            held.When(TenderStageFixture.Host, SuspensionRulesTests.Reschedule(held, Deadline.AddHours(2)));
+
+        Assert.True(IsWarned(Extend(Interrupt(TenderTimedPhases.TwoBids, -1, 1))));
+        Assert.False(IsWarned(Extend(Interrupt(TenderTimedPhases.TwoBids, -600, -60))));
     }
 
     [Fact]

@@ -84,6 +84,9 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
     /// </summary>
     public bool IsOpened { get; init; }
 
+    /// <summary>Whether bidding can no longer reopen. Until then, nobody may see who has paid a deposit.</summary>
+    public bool HasBiddingClosed { get; init; }
+
     /// <summary>Whether the tenderee terminated the lot (终止).</summary>
     public bool IsEnded { get; init; }
 
@@ -113,6 +116,7 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
             [tender.Registration!.Tenderee, .. tender.Registration.Agency is { } agency ? [agency] : ImmutableArray<PartyId>.Empty],
             isKnown ? [.. bonds] : null)
         {
+            HasBiddingClosed = NoticeRules.HasBiddingClosed(tender, now),
             IsOpened = lot.Openings.Any(),
             IsEnded = lot.Ending?.Cause == FailureCause.Terminated,
             Awaited = [.. BondRefundRules.Due(tender, lot).Select(one => one.To)],

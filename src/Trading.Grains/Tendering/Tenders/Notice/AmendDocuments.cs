@@ -32,8 +32,7 @@ public sealed record AmendDocuments(
 
         // Refuse even a timely amendment if bidding on a lot has closed in the meantime, because that lot's bid list is
         // already frozen.
-        if (NoticeRules.IsPastAmendment(tender, act.ReceivedAt)
-            || tender.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding && !(lot.Failed?.At < notice.Schedule.Deadline)))
+        if (NoticeRules.IsPastAmendment(tender, act.ReceivedAt) || NoticeRules.IsAnyBidListFrozen(tender))
         {
             return TenderRefusal.DeadlinePassed;
         }
@@ -95,7 +94,8 @@ public sealed record DocumentsAmended(
             NewBidsSince = NewBids?.Contains(pair.Key) == true ? At : pair.Value.NewBidsSince,
             DrawRequest = pair.Value.DrawRequest?.PostponedBy(delay),
         });
-        return (tender with { Lots = lots }).CorrectedBy(Documents).Publish(notice);
+        var reopenings = At >= tender.Notice?.Schedule.Deadline ? tender.Reopenings.Add(At) : tender.Reopenings;
+        return (tender with { Lots = lots, Reopenings = reopenings }).CorrectedBy(Documents).Publish(notice);
     }
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>

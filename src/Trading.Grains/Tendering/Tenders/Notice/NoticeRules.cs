@@ -32,6 +32,17 @@ internal static class NoticeRules
     public static bool IsPastAmendment(Tender tender, DateTimeOffset at) =>
         at >= tender.Notice!.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender);
 
+    /// <summary>
+    /// Whether bidding has closed for good, so that no amendment can reopen it. The time alone does not tell, because an
+    /// outage or a suspension can hold a deadline that has passed.
+    /// </summary>
+    public static bool HasBiddingClosed(Tender tender, DateTimeOffset now) => now >= tender.Notice?.Schedule.Deadline
+        && (IsAnyBidListFrozen(tender) || tender.Lots.Values.All(lot => lot.Stage != LotStage.Bidding));
+
+    /// <summary>Whether a lot has left the bidding stage, other than by ending before the deadline.</summary>
+    public static bool IsAnyBidListFrozen(Tender tender) => tender.Lots.Values.Any(lot =>
+        lot.Stage > LotStage.Bidding && !(lot.Failed?.At < tender.Notice!.Schedule.Deadline));
+
     /// <summary>Validates an amendment against the notice in force.</summary>
     public static Refusal? CheckChange(
         Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, string explanation, DateTimeOffset at) =>
