@@ -17,7 +17,7 @@ internal static class ArchiveCheckRunner
         }
         catch (Exception e) when (e is InvalidDataException or IOException)
         {
-            throw new CliException($"{path} is not a record that can be read: {e.Message}");
+            throw new CliException($"{path} is not a readable archive: {e.Message}");
         }
     }
 

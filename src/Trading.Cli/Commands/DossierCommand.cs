@@ -64,7 +64,7 @@ internal sealed class DossierVerifyCommand : CliCommand
             var centre = arguments.GetValue(_centre) is { } other ? await InputFileReader.ReadAsync(other, "a certificate", Certificate.FromPem, cancellation) : dossier.CentreCertificate();
             Host.Out.WriteLine(
                 copy.Dossier != dossier.Signed.Sm3() ? throw new CliException($"{receipt} is the receipt for a different part, not for {path}.")
-                : signed.Check(centre.PublicKey) is { } fault ? throw new CliException($"{receipt} is not signed by this key of the centre ({fault}); name a later one by --centre.")
+                : signed.Check(centre.PublicKey) is { } fault ? throw new CliException($"{receipt} is not signed by this key of the centre ({fault}); supply a later certificate with --centre.")
                 : Invariant($"copied for {copy.Authority} by {copy.Paper}, {copy.Time:u}"));
         }
     }

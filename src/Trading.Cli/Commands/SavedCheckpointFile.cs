@@ -30,7 +30,7 @@ internal sealed record SavedCheckpointFile(string Path, SignedNote Note)
     public async Task<string?> CompareAndPrint(CliEnvironment host, PublishedRecord archive, string? server, CancellationToken cancellation)
     {
         var fault = await FindErrorAsync(host, archive, server, cancellation);
-        host.Out.WriteLine($"{(fault is null ? "holds" : "FAILED")}  {Path}: {fault ?? "the log of this record is the one that this checkpoint is of"}");
+        host.Out.WriteLine($"{(fault is null ? "holds" : "FAILED")}  {Path}: {fault ?? "the archive's log is consistent with this checkpoint"}");
         return fault;
     }
 
@@ -43,17 +43,17 @@ internal sealed record SavedCheckpointFile(string Path, SignedNote Note)
             var key = archive.LogKey;
             if (Checkpoint.Parse(Note.Text).Origin != key.Name)
             {
-                return $"it is of the log {Checkpoint.Parse(Note.Text).Origin}, the record of {key.Name}; a restored centre announces the new name of its log";
+                return $"the checkpoint is from the log {Checkpoint.Parse(Note.Text).Origin}, but the archive is from {key.Name}; a centre restored from a backup announces its log's new name";
             }
 
             if (Note.Check(key) is { } unsigned)
             {
-                return $"the key of the record's log did not sign it ({unsigned})";
+                return $"the checkpoint was not signed by the archive's log key ({unsigned})";
             }
         }
         catch (Exception e) when (e is InvalidDataException or FormatException)
         {
-            return $"the record's log cannot be read ({e.Message})";
+            return $"the archive's log cannot be read ({e.Message})";
         }
 
         var saved = Checkpoint.Parse(Note.Text);
@@ -61,7 +61,7 @@ internal sealed record SavedCheckpointFile(string Path, SignedNote Note)
         {
             throw new CliException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Path} has {saved.Size} leaves and the record's checkpoint {archived.Size}: to compare them takes the log's tiles; name who serves them by --server."));
+                $"{Path} has {saved.Size} leaves and the archive's checkpoint has {archived.Size}: comparing them needs the log's tiles; name a server that has them with --server."));
         }
 
         using var client = server is null ? null : new CentreClient(ServerAddress.Of(server), host.Entropy, host.Time, host.Network);
@@ -71,7 +71,7 @@ internal sealed record SavedCheckpointFile(string Path, SignedNote Note)
             LogHistory.Forked => string.Create(
                 CultureInfo.InvariantCulture,
                 $"THE LOG FORKED (日志分叉): its key signed two histories, one with {saved.Size} leaves and the root {saved.Root}, the other with {archived.Size} and {archived.Root}; keep both files, and tell the supervisor"),
-            _ => $"the tiles of {server} are of neither checkpoint: ask another who serves the log",
+            _ => $"the tiles from {server} match neither checkpoint: try another server that has the log",
         };
     }
 }

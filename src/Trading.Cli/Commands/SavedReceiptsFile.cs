@@ -29,10 +29,10 @@ internal sealed record SavedReceiptsFile(string Path, ImmutableArray<IReceipt> R
             CultureInfo.InvariantCulture, $"{Path}, {Receipts.IndexOf(receipt) + 1} of {Receipts.Length} ({receipt.Received.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss'Z'})")));
         if (relevant.Count < Receipts.Length)
         {
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"left out  {Path}: {Receipts.Length - relevant.Count} receipts of what this record is not of"));
+            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"left out  {Path}: {Receipts.Length - relevant.Count} receipts for other procedures"));
         }
 
-        return relevant.Count == 0 ? "none of its receipts is of this record" : faults.Find(fault => fault is not null);
+        return relevant.Count == 0 ? "none of its receipts is for this archive" : faults.Find(fault => fault is not null);
     }
 
     private static string? CheckAndPrint(TextWriter output, PublishedRecord archive, IReceipt receipt, string name)

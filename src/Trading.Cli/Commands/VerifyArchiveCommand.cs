@@ -82,12 +82,12 @@ internal sealed class VerifyArchiveCommand : CliCommand
 
         if (keyMismatch is not null)
         {
-            throw new CliException($"{path} is complete in itself, but {keyMismatch}; ask who made it.");
+            throw new CliException($"{path} is internally consistent, but {keyMismatch}; find out who created it.");
         }
 
         if (faults.Find(f => f.Fault is not null) is { Fault: { } fault } firstMismatch)
         {
-            throw new CliException($"{firstMismatch.Path} does not agree with the record: {fault}.");
+            throw new CliException($"{firstMismatch.Path} does not agree with the archive: {fault}.");
         }
 
         if (arguments.GetValue(_strict) && !verdict.IsProven)
@@ -118,7 +118,7 @@ internal sealed class VerifyArchiveCommand : CliCommand
 
         try
         {
-            return logKey is not null && logKey.ToString() != archive.LogKey.ToString() ? "its log key is another" : null;
+            return logKey is not null && logKey.ToString() != archive.LogKey.ToString() ? "its log key differs from --log-key" : null;
         }
         catch (Exception e) when (e is InvalidDataException or FormatException)
         {

@@ -34,12 +34,12 @@ public sealed record Succession(Digest Former, Digest Successor, SignedText Stat
     {
         if (Read(Statement) is not { } parsed || parsed.Party != party.Value || parsed.Former != Former || parsed.Successor != Successor)
         {
-            return "the statement does not say so";
+            return "the statement is malformed, or names another party or other keys";
         }
 
         var others = Offices is { } offices ? offices.Select(Certificate.FromPem).ToArray() : former is null ? [] : [former];
         var needed = Offices is null ? 1 : Needed;
-        return others.DistinctBy(one => one.Id).Count() < needed || others.Any(one => one.Id == successor.Id) ? "too few others signed"
+        return others.DistinctBy(one => one.Id).Count() < needed || others.Any(one => one.Id == successor.Id) ? "too few signatures by keys other than the new one"
             : Statement.Check(others.Prepend(successor).Select(one => one.PublicKey), others.Length + 1) is { } fault ? fault.ToString()
             : null;
     }

@@ -36,7 +36,7 @@ public static class ArchiveReceiptMatcher
         }
         catch (Exception e) when (ArchiveAssert.IsCausedByArchive(e))
         {
-            return $"the record cannot be read so far: {e.Message}";
+            return $"the archive cannot be read for comparison: {e.Message}";
         }
     }
 
@@ -45,34 +45,34 @@ public static class ArchiveReceiptMatcher
     /// </summary>
     public static string DescribeMatch(IReceipt receipt) => receipt switch
     {
-        OfferReceipt { Record: { Event: null } refused } => $"signed by this record's centre: the offer was refused ({refused.Outcome}), and the record has none of it",
-        Receipt => "signed by this record's centre, for a submission and an event that stand in it",
-        OfferReceipt => "signed by this record's centre, for an offer and an event that stand in it",
-        _ => "signed by this record's centre, for an event that stands in it",
+        OfferReceipt { Record: { Event: null } refused } => $"signed by this archive's centre: the offer was refused ({refused.Outcome}), and the archive does not contain it",
+        Receipt => "signed by this archive's centre, for a submission and an event that the archive contains",
+        OfferReceipt => "signed by this archive's centre, for an offer and an event that the archive contains",
+        _ => "signed by this archive's centre, for an event that the archive contains",
     };
 
     private static string? Compare(PublishedRecord record, IReceipt receipt)
     {
         if (StreamOf(receipt) != record.Stream)
         {
-            return $"it is of {FormatStreamName(StreamOf(receipt))}, the record of {FormatStreamName(record.Stream)}";
+            return $"the receipt is for {FormatStreamName(StreamOf(receipt))}, but the archive is for {FormatStreamName(record.Stream)}";
         }
 
         var signers = record.Certificates.Values.Select(key => key[0]).Where(c => c.CreditCode is { } code && code == record.Centre && c.Usage.HasFlag(CertificateUsage.Sign));
         if (!signers.Any(c => receipt.Check(c.PublicKey) is null))
         {
-            return "no key of this record's centre signed it";
+            return "the receipt was not signed by this archive's centre";
         }
 
         if (receipt.Event is not { } digest)
         {
             return (record as AuctionArchive)?.Acts.Any(act => IsOffer(act.Event, ((OfferReceipt)receipt).Record.Offer)) == true
-                ? "the offer was refused, and stands in the record" : null;
+                ? "the receipt says that the offer was refused, but the archive contains it" : null;
         }
 
         if (record.Events.FirstOrDefault(shown => shown.Digest == digest) is not { } found)
         {
-            return $"its event {digest} does not stand in the record";
+            return $"the receipt's event {digest} is missing from the archive";
         }
 
         return receipt switch
@@ -80,16 +80,16 @@ public static class ArchiveReceiptMatcher
             Receipt bid => CheckSalt(found, bid.Record.LeafSalt) ?? CheckProof(record, bid) ?? CheckBid((TenderArchive)record, found, bid.Record),
             ActReceipt act => CheckSalt(found, act.Record.LeafSalt) ?? CheckProof(record, act),
             OfferReceipt offer => IsOffer(((AuctionArchive)record).Acts.First(act => act.Shown == found).Event, offer.Record.Offer)
-                ? null : "its event is another offer in the record",
+                ? null : "the receipt's event records a different offer in the archive",
             _ => null,
         };
     }
 
-    private static string? CheckSalt(ArchivedEvent found, Digest leafSalt) => found.LeafSalt == leafSalt ? null : "its leaf salt is not the record's";
+    private static string? CheckSalt(ArchivedEvent found, Digest leafSalt) => found.LeafSalt == leafSalt ? null : "the receipt's leaf salt differs from the one in the archive";
 
     private static string? CheckProof(PublishedRecord record, SignedReceipt receipt) =>
         receipt.Proof is { } proof && record.LogKeys.Select(key => proof.Check(receipt.LeafEntry.AsSpan(), key)).ToArray() is var faults && !faults.Contains(null)
-            ? $"its proof does not hold under the record's log key ({faults[0]})" : null;
+            ? $"the receipt's inclusion proof is invalid under the archive's log key ({faults[0]})" : null;
 
     private static string? CheckBid(TenderArchive record, ArchivedEvent found, ReceiptRecord stated)
     {
@@ -103,11 +103,11 @@ public static class ArchiveReceiptMatcher
         // If a bid was withdrawn, the archive omits the body of its submission event. The receipt can then be compared
         // only with the event's digest.
         return found.Body is null ? null
-            : statement is null ? "its event is not a submission"
+            : statement is null ? "the receipt's event is not a bid submission"
             : stated.Bidder == bidder.Value && stated.Version == version && stated.SubmissionSm3 == statement.Sm3()
                 && stated.Parts.Select(p => (p.Part, p.FileSm3, p.FileSize)).SequenceEqual(parts.Select(p => (p.Part, p.File, p.Size)))
                     ? null
-                    : "bidder, version, statement or files are not those of the submission in the record";
+                    : "the receipt's bidder, version, statement or files differ from the submission in the archive";
     }
 
     private static bool IsOffer(AuctionEvent? @event, Digest offer) => @event switch

@@ -216,7 +216,7 @@ public abstract class PublishedRecord : IDisposable
         var spool = Archive.SizeOf(path) <= ArchiveLimits.TextBytes ? new MemoryStream() : _spool?.Invoke();
         if (spool is null)
         {
-            throw new CheckFailedException($"{path} is too large for memory, and there is no place to spool it");
+            throw new CheckFailedException($"{path} is too large for memory, and no temporary storage is available");
         }
 
         // The entries share the zip's stream, so concurrent readers must extract them one at a time.
@@ -273,7 +273,7 @@ public abstract class PublishedRecord : IDisposable
         foreach (var path in Archive.Paths.Where(path => path.StartsWith(folder, StringComparison.Ordinal)).Order(StringComparer.Ordinal))
         {
             ImmutableArray<Certificate> key = [.. Certificate.ReadAll(Archive.ReadText(path, 2 * Certificate.MaximumSize * PartyCertificate.RenewalLimit))];
-            yield return key.Length > 0 && key.All(one => one.Id == key[0].Id) ? key : throw new InvalidDataException($"{path}: not the certificates of one key.");
+            yield return key.Length > 0 && key.All(one => one.Id == key[0].Id) ? key : throw new InvalidDataException($"{path} must contain the certificates of exactly one key.");
         }
     }
 
@@ -295,9 +295,9 @@ public abstract class PublishedRecord : IDisposable
     {
         var path = ArchivePaths.Revocation(taken.List);
         var list = RevocationList.Read(Archive.ReadBytes(path, RevocationList.MaximumSize));
-        return Digest.Of(list.Der.Span) != taken.List || list.ThisUpdate != taken.ThisUpdate ? throw new InvalidDataException($"{path} is another list than it says.")
+        return Digest.Of(list.Der.Span) != taken.List || list.ThisUpdate != taken.ThisUpdate ? throw new InvalidDataException($"{path} does not match the digest or date recorded for this CRL.")
             : list.SignerAmong(Issuers) is { } signer && signer.Id == taken.Signer ? new ArchivedRevocationList(taken, list, signer)
-            : throw new InvalidDataException($"{path} is not signed by a CA that counts here.");
+            : throw new InvalidDataException($"{path} is not signed by the recorded CA, or that CA is not trusted.");
     }
 
     private IEnumerable<Succession> ReadSuccessions()
@@ -309,7 +309,7 @@ public abstract class PublishedRecord : IDisposable
             var others = statement.Signatures.Select(one => one.Certificate).Where(key => key != parsed.Successor).ToArray();
             yield return new Succession(parsed.Former, parsed.Successor, statement, others.Contains(parsed.Former) ? null :
             [
-                .. others.Select(key => CertificateAt(key, parsed.Time)?.ToPem() ?? throw new InvalidDataException($"{path}: the certificate {key} is not in the record.")),
+                .. others.Select(key => CertificateAt(key, parsed.Time)?.ToPem() ?? throw new InvalidDataException($"{path}: the certificate {key} is missing from the archive.")),
             ]);
         }
     }

@@ -47,9 +47,9 @@ public sealed record DrawnNames(string Draw, ImmutableArray<DrawnName> Names, Im
     public string? Fault(DrawRecord record, DrawOutcome outcome)
     {
         var places = outcome.Indices.Concat(outcome.Reserves);
-        return Draw != record.Draw ? $"the list is of the draw {Draw}"
-            : Names.IsDefault || !Names.Select(name => name.Index).SequenceEqual(places) ? "the list is not of the places drawn, in their order"
-            : Names.FirstOrDefault(name => !IsInPool(name, record)) is { } invalid ? $"the name at {invalid.Index} does not lead to the pool's root"
+        return Draw != record.Draw ? $"the list belongs to another draw, {Draw}"
+            : Names.IsDefault || !Names.Select(name => name.Index).SequenceEqual(places) ? "the list does not match the drawn positions in their order"
+            : Names.FirstOrDefault(name => !IsInPool(name, record)) is { } invalid ? $"the name at position {invalid.Index} has no valid proof of inclusion in the pool"
             : null;
     }
 

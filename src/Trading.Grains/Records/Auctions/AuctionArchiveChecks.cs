@@ -17,10 +17,10 @@ internal static class AuctionArchiveChecks
         foreach (var line in record.Events.Select(shown => shown.Line))
         {
             var isShown = record.Parts.TryGetValue(line.Version, out var part);
-            ArchiveAssert.That(isShown == line.PrivateSm3 is not null, () => $"event {line.Version}: its private part is {(isShown ? "none of its own" : "missing")}");
+            ArchiveAssert.That(isShown == line.PrivateSm3 is not null, () => $"event {line.Version}: its private data is {(isShown ? "present, although the event declares none" : "missing")}");
             if (isShown)
             {
-                ArchiveAssert.Same(line.PrivateSm3!.Value, PrivateEventDataFile.Sm3(part), $"event {line.Version}: private part");
+                ArchiveAssert.Same(line.PrivateSm3!.Value, PrivateEventDataFile.Sm3(part), $"event {line.Version}: digest of its private data");
             }
         }
 
@@ -47,7 +47,7 @@ internal static class AuctionArchiveChecks
             // If the file decrypts to a signed text, the opening must have recorded that text as the price statement.
             // Otherwise it must have recorded no statement.
             var found = verdict.IsOpen ? SignedStatementVerifier.TryParse(Encoding.UTF8.GetString(content.ToArray()), SignedText.ParseFile) : null;
-            ArchiveAssert.That(found?.ToFile() == price.Statement?.ToFile(), () => $"{path} holds another price than was read");
+            ArchiveAssert.That(found?.ToFile() == price.Statement?.ToFile(), () => $"{path} does not decrypt to the price recorded at the opening");
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{opened.Prices.Length} sealed prices");
@@ -75,9 +75,9 @@ internal static class AuctionArchiveChecks
         // statements that identify the final offer. The others are not errors, because the auction may have been
         // extended afterwards to make up for lost time.
         var numbers = auction.EndsSeen.Where(seen => seen.Value == top.Height).Select(seen => seen.Key).ToList();
-        return numbers.Count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{top.Height} offers, as seen by number {string.Join(", ", numbers)}")
+        return numbers.Count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{top.Height} offers, countersigned by bidder number {string.Join(", ", numbers)}")
             : throw new CheckNotApplicableException(
-                "no bidder countersigned the end: whether a later offer was dropped shows only by the receipts of bidders (--receipt)");
+                "no bidder countersigned the auction's end, so only bidders' receipts (--receipt) can reveal a dropped later offer");
     }
 
     /// <summary>
@@ -89,9 +89,9 @@ internal static class AuctionArchiveChecks
         var auction = record.Redecision.End;
         var stage = auction.StageAt(record.Events[^1].Line.RecordedAt);
         ArchiveAssert.That(
-            stage is AuctionStage.Sold or AuctionStage.Confirmed or AuctionStage.Defaulted or AuctionStage.Unsold or AuctionStage.Terminated, () => $"the auction stands at {stage}");
+            stage is AuctionStage.Sold or AuctionStage.Confirmed or AuctionStage.Defaulted or AuctionStage.Unsold or AuctionStage.Terminated, () => $"the auction has not ended: its stage is {stage}");
         return auction.Result is AssetSold sold
-            ? string.Create(CultureInfo.InvariantCulture, $"{auction.Top!.Height} offers, sold to number {sold.Number} at {sold.Price}")
+            ? string.Create(CultureInfo.InvariantCulture, $"{auction.Top!.Height} offers, sold to bidder number {sold.Number} at {sold.Price}")
             : string.Create(CultureInfo.InvariantCulture, $"{auction.Top?.Height ?? 0} offers, {stage}");
     }
 

@@ -19,7 +19,7 @@ public static class AuctionArchiveVerifier
         new(15, "signatures", "报价的签名即当时所收", "the signatures of the offers are those that were recorded", AuctionArchiveChecks.SignaturesAreAsRecorded),
         CreateReplayCheck<AuctionArchive>(16, "offers", "每次报价有效，且按规则移动结束时间", "each offer was valid and extended the end time under the rules", "offer_accepted", "bidder_went_on",
             "offer_void_proposed", "offer_voided"),
-        CreateReplayCheck<AuctionArchive>(17, "time", "中止、恢复与系统中断依规则计时", "pauses and outages left the time that the notice specifies",
+        CreateReplayCheck<AuctionArchive>(17, "time", "中止、恢复与系统中断依规则计时", "after each pause or outage, bidders had the time that the notice specifies",
             "auction_paused", "auction_resumed", "service_interrupted", "room_told", "auction_stopped", "auction_stop_lifted"),
         CreateReplayCheck<AuctionArchive>(18, "lottery", "摇号可由各方随机数重算", "the lottery follows from the parties' secrets", "lottery_moved", "lot_drawn"),
         CreateReplayCheck<AuctionArchive>(19, "result", "结果可由报价重算", "the result follows from the offers", "asset_sold", "asset_unsold", "auction_terminated"),

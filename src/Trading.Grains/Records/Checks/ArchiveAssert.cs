@@ -10,7 +10,7 @@ internal static class ArchiveAssert
     /// The error message used when an archive hides an event's content, although no confidential event can occur at
     /// that point in the procedure.
     /// </summary>
-    public const string StandsWhereItCannot = "it is withheld, and stands where no such act can be";
+    public const string StandsWhereItCannot = "its content is withheld, but no confidential event of this type can occur at this stage";
 
     public static void That(bool condition, Func<string> getMessage)
     {
@@ -26,7 +26,7 @@ internal static class ArchiveAssert
             var message = string.Create(CultureInfo.InvariantCulture, $"{label}: expected {expected}, found {found}");
 
             // Use a generic message for composite values, whose printed members would make it unreadable.
-            return message.Contains(" { ", StringComparison.Ordinal) ? $"{label}: it is not what follows from the record" : message;
+            return message.Contains(" { ", StringComparison.Ordinal) ? $"{label}: the recorded value differs from the expected one" : message;
         });
 
     /// <summary>

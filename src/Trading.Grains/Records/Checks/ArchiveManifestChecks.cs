@@ -23,7 +23,7 @@ internal static class ArchiveManifestChecks
         var present = record.Archive.Paths.Where(path => path != ArchivePaths.Manifest)
             .ToHashSet(StringComparer.Ordinal);
         ArchiveAssert.That(listed.IsSubsetOf(present), () => $"listed but missing: {listed.Except(present).First()}");
-        ArchiveAssert.That(present.IsSubsetOf(listed), () => $"there but not listed: {present.Except(listed).First()}");
+        ArchiveAssert.That(present.IsSubsetOf(listed), () => $"present but not listed: {present.Except(listed).First()}");
         return string.Create(CultureInfo.InvariantCulture, $"{listed.Count} files");
     }
 
@@ -91,7 +91,7 @@ internal static class ArchiveManifestChecks
         {
             ArchiveAssert.That(
                 expectedPaths.Contains(path) || path.StartsWith(ArchivePaths.Issuers, StringComparison.Ordinal) || await IsIssuedDocument(record, path),
-                () => $"{path} belongs to nothing in this record");
+                () => $"{path} is an unexpected file: nothing in the archive refers to it");
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{record.Archive.Paths.Count} files");

@@ -20,9 +20,9 @@ internal static class CalendarChecks
     {
         var texts = version.Split('+').Select(year => record.Archive.Contains(ArchivePaths.Calendar(year))
             ? record.Archive.ReadText(ArchivePaths.Calendar(year))
-            : throw new CheckFailedException($"the record lacks the calendar {year}, by which it says that acts were decided"));
+            : throw new CheckFailedException($"the archive lacks the calendar {year}, which its events refer to"));
         var calendar = WorkingCalendar.Parse([.. texts]);
-        ArchiveAssert.Same(version, calendar.Version, "the calendar");
+        ArchiveAssert.Same(version, calendar.Version, "the calendar's version");
         return calendar;
     }
 
@@ -35,7 +35,7 @@ internal static class CalendarChecks
         var notes = record.Notes.Distinct().ToImmutableArray();
         if (notes.IsEmpty)
         {
-            throw new CheckNotApplicableException("the record is from before calendars were noted; those of this program were taken");
+            throw new CheckNotApplicableException("the archive does not record which calendars applied, so this program's calendars were used");
         }
 
         var found = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -55,24 +55,24 @@ internal static class CalendarChecks
     {
         ArchiveAssert.That(
             StatutoryHolidays.Current.MissingIn(year) is null,
-            () => $"{year.Version}: {StatutoryHolidays.Current.MissingIn(year):yyyy-MM-dd} is free by statute, and not by this calendar");
+            () => $"{year.Version}: {StatutoryHolidays.Current.MissingIn(year):yyyy-MM-dd} is a statutory holiday, but this calendar does not list it as one");
         var known = WorkingCalendar.OfRelease.YearOf(year.Year);
         var (first, last) = (new DateOnly(year.Year - 1, 12, 1), new DateOnly(year.Year, 12, 31));
         var differing = Enumerable.Range(0, last.DayNumber - first.DayNumber + 1).Select(first.AddDays)
             .Where(day => known is null ? !StatutoryHolidays.Current.IsWithinAdjustmentRange(year.Year, day, year.Named(day)) : year.Named(day) != known.Named(day))
             .Select(day => $"{day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)} is {DescribeDay(year.Named(day))}").ToArray();
-        var comparison = known is null ? "is not known to this program" : "is as known to this program";
+        var comparison = known is null ? "is not among this program's calendars" : "matches this program's calendar";
         return differing.Length == 0 ? comparison
-            : (known is null ? $"{comparison}, and goes further than any notice since 2008" : "is not as known to this program")
+            : (known is null ? $"{comparison}, and adjusts days beyond the range of any holiday notice since 2008" : "differs from this program's calendar")
                 + $": {string.Join(", ", differing.Take(MaxListedDays))}"
-                + (differing.Length > MaxListedDays ? string.Create(CultureInfo.InvariantCulture, $" and {differing.Length - MaxListedDays} days more") : "")
+                + (differing.Length > MaxListedDays ? string.Create(CultureInfo.InvariantCulture, $" and {differing.Length - MaxListedDays} more days") : "")
                 + $"; its source is given as {year.Source}";
     }
 
     private static string DescribeDay(DayKind? kind) => kind switch
     {
-        DayKind.Holiday => "free",
-        DayKind.Working => "worked",
+        DayKind.Holiday => "a holiday",
+        DayKind.Working => "a working day",
         _ => "an ordinary day",
     };
 }

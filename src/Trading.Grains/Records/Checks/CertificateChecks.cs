@@ -33,8 +33,8 @@ internal static class CertificateChecks
         return string.Create(CultureInfo.InvariantCulture, $"{record.Certificates.Count} certificates")
             + (test ? ", issued by a TEST ONLY CA (仅供测试)" : "")
             + (record.Pinned is null
-                ? "; the issuers are those in the record, which its maker chose: give the CA's own certificate to be sure of them"
-                : "; under the CA the reader gave")
+                ? "; the issuer certificates come from the archive itself: supply the CA's own certificate to verify them"
+                : "; verified against the supplied CA certificate")
             + (record.CodeRules.IsEmpty ? "" : $"; the centre added its own rules for credit codes: {record.CodeRules}")
             + (bound == "" ? "" : $"; the centre's reception, not a CA, confirmed who owns certificates of {bound}")
             + RevocationChecks.Verify(record);
@@ -49,23 +49,23 @@ internal static class CertificateChecks
         var version = entry.Line.Version;
         if (entry.By.Role == Role.Platform)
         {
-            ArchiveAssert.That(entry.By == Actor.Platform, () => $"event {version}: the platform acts with no party and no certificate, and {entry.By.Party} is named");
+            ArchiveAssert.That(entry.By == Actor.Platform, () => $"event {version}: an automatic event must have no party and no certificate, but this one names {entry.By.Party}");
             return;
         }
 
         if (record.HasAnonymousActor(entry.Event))
         {
-            ArchiveAssert.That(entry.By == Actor.Withheld, () => $"event {version}: the law keeps a possible bidder unnamed, and {entry.By.Party} is named");
+            ArchiveAssert.That(entry.By == Actor.Withheld, () => $"event {version}: the law requires a potential bidder to stay anonymous, but the event names {entry.By.Party}");
             return;
         }
 
         var certificate = record.CertificateAt(entry.By.Certificate, entry.At);
-        ArchiveAssert.That(certificate is not null, () => $"event {version}: the certificate {entry.By.Certificate} is not in the record");
+        ArchiveAssert.That(certificate is not null, () => $"event {version}: the certificate {entry.By.Certificate} is missing from the archive");
         foreach (var successor in entry.By.Successors ?? [])
         {
             ArchiveAssert.That(
                 ArchivedCompanySuccession.IsSucceededBy(record.Changes, entry.By.Party, successor, entry.At),
-                () => $"event {version}: nothing in the record says that {entry.By.Party} goes on as {successor}");
+                () => $"event {version}: the archive does not show that {successor} is the legal successor of {entry.By.Party}");
         }
 
         foreach (var key in entry.By.Bound ?? [])
@@ -88,9 +88,9 @@ internal static class CertificateChecks
         foreach (var former in (entry.By.Former ?? []).Reverse())
         {
             var fault = record.Successions.GetValueOrDefault(key) is not { } one || one.Former != former.Id || one.Offices is null == (former.ByOffices == true)
-                ? "nothing in the record says so"
+                ? "the archive has no matching key replacement statement"
                 : FindSuccessionError(record, entry.By.Party, one);
-            ArchiveAssert.That(fault is null, () => $"event {entry.Line.Version}: {key} does not succeed {former.Id}: {fault}");
+            ArchiveAssert.That(fault is null, () => $"event {entry.Line.Version}: the replacement of key {former.Id} by key {key} is not proven: {fault}");
             key = former.Id;
         }
     }
@@ -105,7 +105,7 @@ internal static class CertificateChecks
         var at = SucceedRecord.Parse(one.Statement.Text).Time;
         if (record.CertificateAt(one.Successor, at) is not { } successor)
         {
-            return $"the certificate {one.Successor} is not in the record";
+            return $"the certificate {one.Successor} is missing from the archive";
         }
 
         var former = record.CertificateAt(one.Former, at);
@@ -113,7 +113,7 @@ internal static class CertificateChecks
         var signers = one.Offices is null && former is not null ? [successor, former] : staffCertificates.Prepend(successor);
         return one.Fault(party, successor, former)
             ?? signers.Select(c => ArchiveManifestChecks.FindChainError(record, c, at, CertificateUsage.Sign)).FirstOrDefault(fault => fault is not null)?.ToString()
-            ?? (one.Offices is not null && staffCertificates.Count(c => c.CreditCode == record.Centre) < Succession.Needed ? "too few people of the centre confirmed it" : null);
+            ?? (one.Offices is not null && staffCertificates.Count(c => c.CreditCode == record.Centre) < Succession.Needed ? "too few of the centre's staff confirmed it" : null);
     }
 
     private static bool IsBound(PublishedRecord record, string party, Digest key, DateTimeOffset at) =>
@@ -131,6 +131,6 @@ internal static class CertificateChecks
             holder is null || !CreditCode.IsValid(holder) || certificate.CreditCode == holder
                 || (certificate.CreditCode is null && IsBound(record, holder, certificate.Id, entry.At))
                 || (certificate.CreditCode is { } code && ArchivedCompanySuccession.IsSucceededBy(record.Changes, new PartyId(holder), new PartyId(code), entry.At)),
-            () => $"event {version}: certificate {certificate.Id} is not of {holder}");
+            () => $"event {version}: certificate {certificate.Id} does not belong to {holder}");
     }
 }

@@ -23,7 +23,7 @@ internal static class CommonArchiveChecks
         new(7, "bodies", "公开的内容与事件摘要一致", "each published body matches its event's digest", HashChainChecks.BodiesMatchDigests),
         new(8, "withheld", "仅依法保密的内容未公开", "only what the law keeps secret is withheld", HashChainChecks.OnlySecretsAreWithheld),
         new(9, "last-event", "清单记有最后一个事件", "the manifest names the last event", HashChainChecks.LastEventMatchesManifest),
-        new(10, "log-leaves", "每个事件都在透明日志中", "every event's leaf is in the log", HashChainChecks.LeavesAreInTheLog),
+        new(10, "log-leaves", "每个事件都在透明日志中", "every event is included in the public log", HashChainChecks.LeavesAreInTheLog),
         new(11, "log-checkpoint", "检查点由中心的日志密钥签名", "the centre's log key signed the checkpoint", HashChainChecks.CheckpointIsSigned),
         new(12, "times", "时间不倒流", "recorded times never run backwards", HashChainChecks.TimesNeverRunBackwards),
     ];

@@ -21,10 +21,10 @@ internal static class ConsentChecks
         var all = consents.OrderBy(consent => consent.By).ToLookup(consent => consent.Signed is not null, consent => consent.By);
         string[] clauses =
         [
-            .. all[true].Any() ? [$"signed for by {string.Join(", ", all[true])}"] : Array.Empty<string>(),
-            .. all[false].Any() ? [$"agreed to under the centre's login alone by {string.Join(", ", all[false])}"] : Array.Empty<string>(),
+            .. all[true].Any() ? [$"signed by {string.Join(", ", all[true])}"] : Array.Empty<string>(),
+            .. all[false].Any() ? [$"approved with only a login at the centre, not a signature, by {string.Join(", ", all[false])}"] : Array.Empty<string>(),
         ];
-        return clauses is [] ? "nobody signed for them: they rest on the centre's word" : string.Join("; ", clauses);
+        return clauses is [] ? "nobody signed the terms, so they rest on the centre's word" : string.Join("; ", clauses);
     }
 
     public static CertificateUse SignerOf(SignedTerms signed, Actor by) =>

@@ -17,7 +17,7 @@ internal static class HashChainChecks
             ArchiveAssert.Same(record.Stream, shown.Line.Stream, $"event {version}: stream");
         }
 
-        ArchiveAssert.That(version > 0, () => "the record holds no event");
+        ArchiveAssert.That(version > 0, () => "the archive contains no events");
         return string.Create(CultureInfo.InvariantCulture, $"{version} events of {record.Stream}");
     }
 
@@ -26,7 +26,7 @@ internal static class HashChainChecks
         var previous = default(Proofs.Primitives.Digest);
         foreach (var shown in record.Events)
         {
-            ArchiveAssert.Same(previous, shown.Line.Previous, $"event {shown.Line.Version}: previous");
+            ArchiveAssert.Same(previous, shown.Line.Previous, $"event {shown.Line.Version}: digest of the previous event");
             previous = shown.Digest;
         }
 
@@ -38,7 +38,7 @@ internal static class HashChainChecks
         var shownBodies = record.Events.Where(e => e.Body is not null).ToList();
         foreach (var shown in shownBodies)
         {
-            ArchiveAssert.That(shown.BodyFits, () => $"event {shown.Line.Version}: the body is not the one its line covers");
+            ArchiveAssert.That(shown.BodyFits, () => $"event {shown.Line.Version}: the body does not match the digest in the event's header");
         }
 
         // Require each body's type to match the type in its event header. Otherwise an event could bypass the checks
@@ -57,12 +57,12 @@ internal static class HashChainChecks
         var withheld = record.Events.Where(e => e.Body is null).ToList();
         ArchiveAssert.That(
             withheld.Count == 0 || !record.Manifest.Restricted,
-            () => $"event {withheld[0].Line.Version}: a restricted record withholds nothing");
+            () => $"event {withheld[0].Line.Version}: its body is withheld, but a restricted archive must show every event");
         foreach (var line in withheld.Select(e => e.Line))
         {
             ArchiveAssert.That(
                 record.MayWithhold(line.Type),
-                () => $"event {line.Version}: the body of {line.Type} is withheld, and it is public");
+                () => $"event {line.Version}: the body of {line.Type} is withheld, but it must be public");
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{withheld.Count} withheld");
@@ -76,7 +76,7 @@ internal static class HashChainChecks
         var fault = record.Note.Check(record.LogKey);
         ArchiveAssert.That(fault is null, () => $"the checkpoint's signature: {fault}");
         ArchiveAssert.Same(record.LogKey.Name, record.Checkpoint.Origin, "origin");
-        ArchiveAssert.That(ArchiveManifestChecks.IsCentreKey(record, record.LogKey.Key.Id), () => "no certificate of the centre is for the log's key");
+        ArchiveAssert.That(ArchiveManifestChecks.IsCentreKey(record, record.LogKey.Key.Id), () => "the log's key has no valid certificate of the centre");
         return string.Create(CultureInfo.InvariantCulture, $"{record.Checkpoint.Origin}, {record.Checkpoint.Size} leaves");
     }
 
@@ -87,7 +87,7 @@ internal static class HashChainChecks
         ArchiveAssert.That(record.Redecision.End.LotsInOrder.Any(), () => "no tender was registered");
         foreach (var lot in record.Redecision.End.LotsInOrder)
         {
-            ArchiveAssert.That(lot.Stage == LotStage.RecordClosed, () => $"lot {lot.Id} ends as {lot.Stage}");
+            ArchiveAssert.That(lot.Stage == LotStage.RecordClosed, () => $"lot {lot.Id} is not archived: its final stage is {lot.Stage}");
         }
 
         return string.Join(", ", record.Redecision.End.LotsInOrder.Select(lot => $"{lot.Id}: {lot.Stage}"));
@@ -108,11 +108,11 @@ internal static class HashChainChecks
             var inclusion = new InclusionProof(proof.Index, record.Checkpoint.Size, proof.Path);
             ArchiveAssert.That(
                 inclusion.Check(MerkleHash.Leaf(shown.LogEntry.AsSpan()), record.Checkpoint.Root),
-                () => $"event {shown.Line.Version}: its leaf is not in the log at {proof.Index}");
+                () => $"event {shown.Line.Version}: its proof does not show it in the public log at index {proof.Index}");
         }
 
         ArchiveAssert.Same(record.Proofs.Length, record.Proofs.Select(p => p.Index).Distinct().Count(), "distinct leaves");
-        return string.Create(CultureInfo.InvariantCulture, $"{record.Proofs.Length} leaves under {record.Checkpoint.Size}");
+        return string.Create(CultureInfo.InvariantCulture, $"{record.Proofs.Length} events included in a log of {record.Checkpoint.Size} leaves");
     }
 
     public static string TimesNeverRunBackwards(PublishedRecord record)
@@ -126,7 +126,7 @@ internal static class HashChainChecks
 
         foreach (var act in record.Said)
         {
-            ArchiveAssert.Same(act.Line.RecordedAt, act.At, $"event {act.Line.Version}: the time of the act");
+            ArchiveAssert.Same(act.Line.RecordedAt, act.At, $"event {act.Line.Version}: the time in its body");
         }
 
         return $"{record.Events[0].Line.RecordedAt:O} … {record.Events[^1].Line.RecordedAt:O}; {TimestampChecks.Verify(record)}";

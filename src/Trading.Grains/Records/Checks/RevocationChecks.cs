@@ -19,7 +19,7 @@ internal static class RevocationChecks
         var lists = record.Revocations;
         if (lists.IsEmpty)
         {
-            return "; it holds no list of revoked certificates";
+            return "; the archive contains no certificate revocation list (CRL)";
         }
 
         var late = 0;
@@ -34,12 +34,12 @@ internal static class RevocationChecks
 
             ArchiveAssert.That(
                 InForce(lists.Where(one => one.Taken.TakenAt <= act.At)).OfKey(key) is null,
-                () => string.Create(CultureInfo.InvariantCulture, $"event {act.Line.Version}: the CA had revoked the certificate {act.By.Certificate} on {revoked.At:yyyy-MM-dd HH:mm} UTC, by the list in force"));
+                () => string.Create(CultureInfo.InvariantCulture, $"event {act.Line.Version}: the CA had revoked the certificate {act.By.Certificate} on {revoked.At:yyyy-MM-dd HH:mm} UTC, according to the CRL then in force"));
             late++;
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"; by {lists.Length} of the CAs' lists none was revoked when it was used, the last of {lists.Max(one => one.Taken.ThisUpdate):yyyy-MM-dd}")
-            + (late > 0 ? string.Create(CultureInfo.InvariantCulture, $", but for {late} acts before a list could say so") : "");
+        return string.Create(CultureInfo.InvariantCulture, $"; according to {lists.Length} CRLs (the latest dated {lists.Max(one => one.Taken.ThisUpdate):yyyy-MM-dd}), no certificate had been revoked when it was used")
+            + (late > 0 ? string.Create(CultureInfo.InvariantCulture, $", except in {late} events that occurred before the centre had a CRL listing the revocation") : "");
     }
 
     /// <summary>Returns the latest CRL for each CA key and partition.</summary>

@@ -28,16 +28,16 @@ public static class TimestampChecks
         var events = Coverage(record);
         if (events.Find(one => one.Stamp is not null)?.Stamp is not { } first)
         {
-            return "no time stamp: its times rest on the centre's word alone, and a record made later with old keys and a clock set back looks the same";
+            return "no timestamp: the times rest on the centre's word alone, and an archive forged later with old keys and a clock set back would look the same";
         }
 
         var uncovered = events.FindAll(one => one.Stamp is null);
         var lag = events.Select(one => one.Stamp?.At - one.Line.RecordedAt ?? TimeSpan.Zero).Append(TimeSpan.Zero).Max();
         return (uncovered.Find(one => ArchivedOutcome.IsDecisive(record, one.Line)) is { Line: var decisive }
                 ? $"no timestamp covers event {decisive.Version} ({decisive.Type})"
-                : string.Create(CultureInfo.InvariantCulture, $"proven by {first.Service} since {first.At:yyyy-MM-dd HH:mm} UTC, each event at most {FormatLag(lag)} after its time"))
+                : string.Create(CultureInfo.InvariantCulture, $"proven by {first.Service} since {first.At:yyyy-MM-dd HH:mm} UTC; each timestamp is at most {FormatLag(lag)} later than its event"))
             + (uncovered.Count > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {uncovered.Count} events rest on the centre's word alone") : "")
-            + (record.StampServices is null ? "; the service's certificate is that in the record (--stamp-ca brings the reader's own)" : "");
+            + (record.StampServices is null ? "; the timestamp authority's certificate comes from the archive itself (supply your own with --stamp-ca)" : "");
     }
 
     /// <summary>
@@ -53,17 +53,17 @@ public static class TimestampChecks
             var before = stamps.LastOrDefault(one => one.Size <= proof.Index && one.From <= version);
             ArchiveAssert.That(
                 before is null || at >= before.At - MaxPublishDelay,
-                () => $"event {version} says {FormatTime(at)}, and was not in the log that {before!.Service} stamped at {FormatTime(before.At)}: it is backdated");
+                () => $"event {version} is dated {FormatTime(at)}, but was not in the log that {before!.Service} timestamped at {FormatTime(before.At)}: it is backdated");
             if (stamps.FirstOrDefault(one => one.Size > proof.Index && one.From <= version) is not { } covering)
             {
                 events.Add(new EventTimestampCoverage(shown.Line, null));
                 continue;
             }
 
-            ArchiveAssert.That(at <= covering.At + MaxClockSkew, () => $"event {version} says {FormatTime(at)}, and {covering.Service} stamped it at {FormatTime(covering.At)} already");
+            ArchiveAssert.That(at <= covering.At + MaxClockSkew, () => $"event {version} is dated {FormatTime(at)}, but {covering.Service} had already timestamped it at {FormatTime(covering.At)}");
             ArchiveAssert.That(
                 covering.At - at <= ArchivedTimestamp.Longest,
-                () => $"event {version} says {FormatTime(at)}, and nobody but the centre saw it before {FormatTime(covering.At)}, when {covering.Service} stamped it: it is backdated");
+                () => $"event {version} is dated {FormatTime(at)}, but was not timestamped until {FormatTime(covering.At)}, by {covering.Service}: it is backdated");
             events.Add(new EventTimestampCoverage(shown.Line, covering));
         }
 
@@ -73,13 +73,13 @@ public static class TimestampChecks
     private static VerifiedTimestamp Read(PublishedRecord record, ArchivedTimestamp one)
     {
         var (note, checkpoint) = (SignedNote.Parse(one.Stamp.Checkpoint), one.Stamp.Read());
-        ArchiveAssert.Same(record.Checkpoint.Origin, checkpoint.Origin, "the stamped checkpoint's origin");
+        ArchiveAssert.Same(record.Checkpoint.Origin, checkpoint.Origin, "the timestamped checkpoint's origin");
         ArchiveAssert.That(
             new ConsistencyProof(checkpoint.Size, record.Checkpoint.Size, one.Path).Check(checkpoint.Root, record.Checkpoint.Root),
-            () => string.Create(CultureInfo.InvariantCulture, $"the stamped log of {checkpoint.Size} leaves is not the beginning of this one"));
+            () => string.Create(CultureInfo.InvariantCulture, $"the timestamped log of {checkpoint.Size} leaves is not an earlier state of this archive's log"));
         ArchiveAssert.That(
             note.Signatures.Length > 0 && one.Stamp.Fault(record.StampServices) is null,
-            () => $"the time stamp over the log of {checkpoint.Size.ToString(CultureInfo.InvariantCulture)} leaves: {one.Stamp.Fault(record.StampServices)}");
+            () => $"the timestamp of the log of {checkpoint.Size.ToString(CultureInfo.InvariantCulture)} leaves is invalid: {one.Stamp.Fault(record.StampServices)}");
         var stamp = one.Stamp.Stamps()[0];
         return new VerifiedTimestamp(one.From, checkpoint.Size, stamp.At, stamp.Service);
     }

@@ -34,7 +34,7 @@ public static class ContractArchiveVerifier
     {
         if (!record.Manifest.Restricted)
         {
-            throw new CheckNotApplicableException("the public form holds no files");
+            throw new CheckNotApplicableException("the public archive contains no contract files");
         }
 
         var listed = record.Manifest.Files.ToDictionary(file => file.Path, StringComparer.Ordinal);
@@ -43,7 +43,7 @@ public static class ContractArchiveVerifier
         {
             ArchiveAssert.That(
                 listed.GetValueOrDefault(ArchivePaths.Document(file.Digest)) is { } entry && entry.Sm3 == file.Digest && entry.Size == file.Size,
-                () => $"the file {file.Name} is not in the record");
+                () => $"the file {file.Name} is missing from the archive, or differs from the one submitted");
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{files.Length} files");

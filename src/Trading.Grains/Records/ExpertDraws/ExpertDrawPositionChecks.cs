@@ -16,7 +16,7 @@ internal static class ExpertDrawPositionChecks
         var terms = record.Draw.Terms!;
         ArchiveAssert.Same(record.Manifest.Head.Project, terms.Tender.Value, "tender");
         return string.Create(
-            CultureInfo.InvariantCulture, $"{terms.Take} of {terms.Specialty} with {terms.Reserve} reserves, for {terms.Tender}, {terms.Recused.Length} employers left out")
+            CultureInfo.InvariantCulture, $"{terms.Take} experts in specialty {terms.Specialty} with {terms.Reserve} reserves, for {terms.Tender}, {terms.Recused.Length} employers excluded")
             + (record.Draw.Countersigned is { } consent ? $"; {ConsentChecks.Describe((consent.By.Role, consent.Signed))}" : "");
     }
 
@@ -37,14 +37,14 @@ internal static class ExpertDrawPositionChecks
         }
 
         var needed = record.Draw.Terms.LeastPool();
-        ArchiveAssert.That(pool.Size >= needed, () => string.Create(CultureInfo.InvariantCulture, $"{pool.Size} candidates, {needed} are needed"));
-        ArchiveAssert.That(pool.Excluded == 0 == pool.ExcludedRoot is null, () => "the number of those left out and their tree disagree");
+        ArchiveAssert.That(pool.Size >= needed, () => string.Create(CultureInfo.InvariantCulture, $"the pool has only {pool.Size} candidates, but {needed} are needed"));
+        ArchiveAssert.That(pool.Excluded == 0 == pool.ExcludedRoot is null, () => "the number of excluded candidates is inconsistent with their Merkle root");
         if (record.Draw.Ended is DrawEnded)
         {
             record.CheckReplay("draw_ended");
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{pool.Size} candidates, {needed} needed, {pool.Excluded} left out");
+        return string.Create(CultureInfo.InvariantCulture, $"{pool.Size} candidates, {needed} needed, {pool.Excluded} excluded");
     }
 
     /// <summary>
@@ -53,14 +53,14 @@ internal static class ExpertDrawPositionChecks
     /// </summary>
     private static string PartsAreLargeEnough(DrawTerms terms, ImmutableArray<DrawPart> parts, PoolFrozen pool)
     {
-        var places = pool.Parts ?? throw new CheckFailedException("the pool does not say of which specialty each place is");
-        ArchiveAssert.Same(pool.Size, places.Length, "places of the pool");
-        ArchiveAssert.That(places.All(digit => digit - '0' is >= 0 and var part && part < parts.Length), () => "a place of the pool belongs to no specialty of the conditions");
+        var places = pool.Parts ?? throw new CheckFailedException("the pool does not record the specialty of each position");
+        ArchiveAssert.Same(pool.Size, places.Length, "number of positions in the pool");
+        ArchiveAssert.That(places.All(digit => digit - '0' is >= 0 and var part && part < parts.Length), () => "a position in the pool has a specialty that the draw's conditions do not list");
         return string.Join("; ", parts.Select((part, at) =>
         {
             var (count, needed) = (places.Count(digit => digit == '0' + at), terms.Of(part).LeastPool());
-            ArchiveAssert.That(count >= needed, () => string.Create(CultureInfo.InvariantCulture, $"{count} candidates of {part.Specialty}, {needed} are needed"));
-            return string.Create(CultureInfo.InvariantCulture, $"{count} candidates of {part.Specialty}, {needed} needed");
+            ArchiveAssert.That(count >= needed, () => string.Create(CultureInfo.InvariantCulture, $"the pool has only {count} candidates in specialty {part.Specialty}, but {needed} are needed"));
+            return string.Create(CultureInfo.InvariantCulture, $"{count} candidates in specialty {part.Specialty}, {needed} needed");
         }));
     }
 
@@ -75,20 +75,20 @@ internal static class ExpertDrawPositionChecks
     {
         var (places, text) = (PlacesOf(record), DrawRecord.Parse(record.Draw.Rounds.Record!));
         var outcome = DrawGroup.Places(record.Draw.Terms!, record.Draw.Pool!.Parts, DrawCore.Draw(places.Seed, text.PoolSize, text.Take, text.Reserve));
-        ArchiveAssert.That(outcome == record.Draw.Outcome, () => $"the seed gives {FormatOutcome(outcome)}");
-        return $"{FormatOutcome(outcome)}, of {text.PoolSize.ToString(CultureInfo.InvariantCulture)}";
+        ArchiveAssert.That(outcome == record.Draw.Outcome, () => $"the recorded result differs from the one that the seed gives: {FormatOutcome(outcome)}");
+        return $"{FormatOutcome(outcome)}, from a pool of {text.PoolSize.ToString(CultureInfo.InvariantCulture)}";
     }
 
     public static string ReplayEnds(ExpertDrawArchive record)
     {
         var stage = record.Redecision.End.Stage;
-        ArchiveAssert.That(stage is DrawStage.Sealed or DrawStage.Unsealed or DrawStage.Void, () => $"the draw ends as {stage}");
+        ArchiveAssert.That(stage is DrawStage.Sealed or DrawStage.Unsealed or DrawStage.Void, () => $"the draw is unfinished: its final stage is {stage}");
         return stage.ToString();
     }
 
     private static PlacesDrawn PlacesOf(ExpertDrawArchive record) =>
-        record.Draw.Places ?? throw new CheckNotApplicableException("the draw ended before there were places");
+        record.Draw.Places ?? throw new CheckNotApplicableException("the draw ended before any positions were drawn");
 
     private static string FormatOutcome(DrawOutcome outcome) =>
-        $"places {string.Join(", ", outcome.Indices)}, reserves {string.Join(", ", outcome.Reserves)}";
+        $"positions {string.Join(", ", outcome.Indices)}, reserves {string.Join(", ", outcome.Reserves)}";
 }

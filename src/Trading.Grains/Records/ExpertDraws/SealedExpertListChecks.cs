@@ -23,7 +23,7 @@ internal static class SealedExpertListChecks
         var list = record.Draw.Sealed!;
         var bytes = record.Archive.ReadBytes(ArchivePaths.SealedNames);
         ArchiveAssert.Same(list.File, Digest.Of(bytes), "sealed list: SM3");
-        ArchiveAssert.That(bytes.AsSpan().StartsWith(Encoding.ASCII.GetBytes(list.Header)), () => "the sealed list has another header than was recorded");
+        ArchiveAssert.That(bytes.AsSpan().StartsWith(Encoding.ASCII.GetBytes(list.Header)), () => "the sealed list's header differs from the recorded one");
         return string.Join(", ", DrawKeyShareHolders.Of(record.Draw).Select(certificate => certificate.Id));
     }
 
@@ -49,9 +49,9 @@ internal static class SealedExpertListChecks
     public static string NamesAreDistinct(ExpertDrawArchive record)
     {
         var drawn = GetNames(record).Names.Select(name => ExpertEntry.Parse(name.Entry)).ToList();
-        ArchiveAssert.Same(drawn.Count, drawn.Select(one => (one.LentBy, one.Number)).Distinct().Count(), "numbers");
-        ArchiveAssert.Same(drawn.Count, drawn.Select(one => one.Party).Distinct().Count(), "persons");
-        ArchiveAssert.Same(drawn.Count, drawn.Select(one => one.Certificate).Distinct().Count(), "certificates");
+        ArchiveAssert.Same(drawn.Count, drawn.Select(one => (one.LentBy, one.Number)).Distinct().Count(), "distinct expert numbers");
+        ArchiveAssert.Same(drawn.Count, drawn.Select(one => one.Party).Distinct().Count(), "distinct persons");
+        ArchiveAssert.Same(drawn.Count, drawn.Select(one => one.Certificate).Distinct().Count(), "distinct certificates");
         return string.Create(CultureInfo.InvariantCulture, $"{drawn.Count} persons");
     }
 
@@ -59,35 +59,35 @@ internal static class SealedExpertListChecks
     {
         var (names, terms) = (GetNames(record), record.Draw.Terms!);
         var excluded = (names.Excluded ?? []).Select(one => ExpertEntry.Parse(one.Entry)).ToList();
-        ArchiveAssert.That(excluded.TrueForAll(one => one.Reason is not null), () => "somebody was left out without a reason");
+        ArchiveAssert.That(excluded.TrueForAll(one => one.Reason is not null), () => "a candidate was excluded without a reason");
         // Ignore exclusions for duplicate listing: an expert who is in two pools is excluded from one but may still be
         // drawn from the other.
         var excludedParties = excluded.Where(one => one.Reason != DrawCandidates.ListedTwice).Select(one => one.Party).ToHashSet();
         var employers = EmployersDrawn(excluded);
         ArchiveAssert.That(
-            employers.Count == 0 || terms is { OnePerEmployer: true, After.IsEmpty: false }, () => "somebody was left out for an employer that no earlier draw can have taken");
+            employers.Count == 0 || terms is { OnePerEmployer: true, After.IsEmpty: false }, () => "a candidate was excluded because a colleague had already been drawn, but the conditions lack an earlier draw or the limit of one expert per employer");
         foreach (var (index, one) in names.Names.Select(name => (name.Index, ExpertEntry.Parse(name.Entry))))
         {
             if (record.Draw.Pool?.Parts is { } parts)
             {
-                ArchiveAssert.That(terms.PartOf(one) == parts[index] - '0', () => $"place {index} was drawn for another specialty than {one.Specialty}");
-                ArchiveAssert.That(one.Reason is null && !excludedParties.Contains(one.Party), () => $"place {index} was to be left out");
+                ArchiveAssert.That(terms.PartOf(one) == parts[index] - '0', () => $"the expert at position {index} has the specialty {one.Specialty}, but the position was drawn for a different one");
+                ArchiveAssert.That(one.Reason is null && !excludedParties.Contains(one.Party), () => $"the expert at position {index} was drawn despite being excluded");
                 continue;
             }
 
-            ArchiveAssert.That(terms.Fits(one.Specialty), () => $"place {index} has the specialty {one.Specialty}, {terms.Sought()} was to be drawn from");
+            ArchiveAssert.That(terms.Fits(one.Specialty), () => $"the expert at position {index} has the specialty {one.Specialty}, but the draw requires {terms.Sought()}");
             ArchiveAssert.That(
-                one.LentBy is { } region ? terms.Lent?.Contains(region) == true : terms.LentAlone != true, () => $"place {index} is of a region that was not to be drawn from");
-            ArchiveAssert.That(one.Reason is null && !excludedParties.Contains(one.Party), () => $"place {index} was to be left out");
+                one.LentBy is { } region ? terms.Lent?.Contains(region) == true : terms.LentAlone != true, () => $"the expert at position {index} is from a region that the draw does not cover");
+            ArchiveAssert.That(one.Reason is null && !excludedParties.Contains(one.Party), () => $"the expert at position {index} was drawn despite being excluded");
             ArchiveAssert.That(
                 !terms.Recused.Contains(one.Party) && !(one.Employer is { } employer && terms.Recused.Contains(employer)),
-                () => $"place {index} is of an employer that is recused");
-            ArchiveAssert.That(one.Employer is not { } own || !employers.Contains(own), () => $"place {index} is of an employer that has given its expert to this committee");
+                () => $"the expert at position {index} works for an organisation excluded for a conflict of interest");
+            ArchiveAssert.That(one.Employer is not { } own || !employers.Contains(own), () => $"the expert at position {index} has the same employer as an expert already drawn for this committee");
         }
 
         return names.Excluded is null && record.Draw.Pool!.Excluded > 0
-            ? string.Create(CultureInfo.InvariantCulture, $"of {record.Draw.Pool.Excluded} left out, too many for the list, none can be shown")
-            : string.Create(CultureInfo.InvariantCulture, $"{excluded.Count} left out: {string.Join(", ", excluded.CountBy(one => one.Reason!).Select(one => $"{one.Value} {one.Key}"))}");
+            ? string.Create(CultureInfo.InvariantCulture, $"{record.Draw.Pool.Excluded} candidates were excluded, too many to list, so none can be shown")
+            : string.Create(CultureInfo.InvariantCulture, $"{excluded.Count} excluded: {string.Join(", ", excluded.CountBy(one => one.Reason!).Select(one => $"{one.Value} {one.Key}"))}");
     }
 
     /// <summary>
@@ -108,12 +108,12 @@ internal static class SealedExpertListChecks
     {
         if (record.Draw.Terms?.OnePerEmployer != true)
         {
-            throw new CheckNotApplicableException("the conditions do not ask for it");
+            throw new CheckNotApplicableException("the draw's conditions set no limit of one expert per employer");
         }
 
         var expected = OneExpertPerEmployerRule.SkippedPositions(GetNames(record));
-        ArchiveAssert.Same(string.Join(' ', expected), string.Join(' ', record.Draw.PassedOver), "places passed over");
-        return expected.IsEmpty ? "nobody shares an employer" : record.CheckReplay("places_passed_over");
+        ArchiveAssert.Same(string.Join(' ', expected), string.Join(' ', record.Draw.PassedOver), "positions passed over");
+        return expected.IsEmpty ? "no two drawn experts share an employer" : record.CheckReplay("places_passed_over");
     }
 
     /// <summary>
@@ -125,14 +125,14 @@ internal static class SealedExpertListChecks
     {
         if (record.Draw is not { Pool: { } pool, Terms: { Widening: { } reason } terms })
         {
-            throw new CheckNotApplicableException("the specialty itself was drawn from");
+            throw new CheckNotApplicableException("the draw was not widened to the parent specialty");
         }
 
-        var own = pool.Own ?? throw new CheckFailedException($"the pool does not say how many have {terms.Specialty} itself");
-        ArchiveAssert.That(own < terms.LeastPool(), () => string.Create(CultureInfo.InvariantCulture, $"{own} candidates have {terms.Specialty} itself, {terms.LeastPool()} are enough"));
+        var own = pool.Own ?? throw new CheckFailedException($"the pool does not record how many candidates have the requested specialty {terms.Specialty}");
+        ArchiveAssert.That(own < terms.LeastPool(), () => string.Create(CultureInfo.InvariantCulture, $"the draw was widened although {own} candidates have the requested specialty {terms.Specialty}, and {terms.LeastPool()} are enough"));
         var drawn = (record.Draw.Unsealed?.Names?.Names ?? []).Count(name => ExpertEntry.Parse(name.Entry).Specialty == terms.Specialty);
-        ArchiveAssert.That(drawn <= own, () => string.Create(CultureInfo.InvariantCulture, $"{drawn} with {terms.Specialty} itself were drawn, of {own} that there were"));
-        return string.Create(CultureInfo.InvariantCulture, $"{own} have {terms.Specialty} itself, {terms.LeastPool()} are needed; drawn from {terms.Sought()}: {reason}");
+        ArchiveAssert.That(drawn <= own, () => string.Create(CultureInfo.InvariantCulture, $"{drawn} experts with the requested specialty {terms.Specialty} were drawn, but the pool records only {own}"));
+        return string.Create(CultureInfo.InvariantCulture, $"{own} candidates have the requested specialty {terms.Specialty}, but {terms.LeastPool()} are needed; widened to {terms.Sought()}: {reason}");
     }
 
     /// <summary>
@@ -146,8 +146,8 @@ internal static class SealedExpertListChecks
         using var content = new MemoryStream();
         await using var sealedFile = await record.OpenSeekableAsync(ArchivePaths.SealedNames);
         var verdict = await Opener.OpenAsync(DrawKeyShareHolders.OpeningOf(record.Draw), sealedFile, content);
-        ArchiveAssert.That(verdict.IsOpen, () => $"the sealed list does not open: {verdict.Cause}, {verdict.Evidence}");
-        ArchiveAssert.That(content.ToArray().AsSpan().SequenceEqual(names.ToCanonicalJson()), () => "another list was sealed than was opened");
+        ArchiveAssert.That(verdict.IsOpen, () => $"the sealed list cannot be decrypted: {verdict.Cause}, {verdict.Evidence}");
+        ArchiveAssert.That(content.ToArray().AsSpan().SequenceEqual(names.ToCanonicalJson()), () => "the sealed list decrypts to different names from those recorded at unsealing");
         return Digest.Of(content.ToArray()).ToString();
     }
 
@@ -165,8 +165,8 @@ internal static class SealedExpertListChecks
     {
         RequireUnsealed(record);
         return record.Manifest.Restricted
-            ? record.Draw.Unsealed?.Names ?? throw new CheckFailedException("the record holds no list that can be read")
-            : throw new CheckNotApplicableException("the public form withholds the names; the restricted form shows them");
+            ? record.Draw.Unsealed?.Names ?? throw new CheckFailedException("the archive contains no readable list of names")
+            : throw new CheckNotApplicableException("the public archive withholds the names; the restricted archive shows them");
     }
 
     /// <summary>

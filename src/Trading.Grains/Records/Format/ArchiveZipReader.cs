@@ -79,7 +79,7 @@ public sealed class ArchiveZipReader : IDisposable
         using var file = OpenFile(path);
         var bytes = new byte[size];
         file.ReadExactly(bytes);
-        return file.ReadByte() < 0 ? bytes : throw new InvalidDataException($"{path} is longer than it says.");
+        return file.ReadByte() < 0 ? bytes : throw new InvalidDataException($"{path} is longer than its declared size.");
     }
 
     /// <summary>The text of a file, as strict UTF-8.</summary>
@@ -108,7 +108,7 @@ public sealed class ArchiveZipReader : IDisposable
     {
         if (archive.Entries.Count > ArchiveLimits.Files)
         {
-            throw new InvalidDataException($"The record holds more than {ArchiveLimits.Files} files.");
+            throw new InvalidDataException($"The archive contains more than {ArchiveLimits.Files} files.");
         }
 
         var files = new Dictionary<string, ZipArchiveEntry>(StringComparer.Ordinal);
@@ -118,18 +118,18 @@ public sealed class ArchiveZipReader : IDisposable
             total += Check(entry);
             if (total > ArchiveLimits.TotalBytes)
             {
-                throw new InvalidDataException($"The record unpacks to more than {ArchiveLimits.TotalBytes} bytes.");
+                throw new InvalidDataException($"The archive unpacks to more than {ArchiveLimits.TotalBytes} bytes.");
             }
 
             packed -= entry.CompressedLength;
             if (packed < 0)
             {
-                throw new InvalidDataException("The files of the record overlap: together they are longer than it is.");
+                throw new InvalidDataException("The archive's files overlap: their compressed sizes add up to more than the zip file's size.");
             }
 
             if (!files.TryAdd(entry.FullName, entry))
             {
-                throw new InvalidDataException($"{entry.FullName} is in the record twice.");
+                throw new InvalidDataException($"{entry.FullName} appears twice in the archive.");
             }
         }
 
@@ -150,7 +150,7 @@ public sealed class ArchiveZipReader : IDisposable
     {
         if (!IsPlainPath(entry.FullName))
         {
-            throw new InvalidDataException("The record holds a path that is not plain and relative.");
+            throw new InvalidDataException("The archive contains a path that is not a plain relative path.");
         }
 
         if (entry.Length > ArchiveLimits.FileBytes)
@@ -177,5 +177,5 @@ public sealed class ArchiveZipReader : IDisposable
         && path.Split('/').All(segment => segment is not ("" or "." or ".."));
 
     private ZipArchiveEntry Entry(string path) =>
-        _files.TryGetValue(path, out var entry) ? entry : throw new InvalidDataException($"The record has no {path}.");
+        _files.TryGetValue(path, out var entry) ? entry : throw new InvalidDataException($"The archive has no {path}.");
 }

@@ -21,14 +21,14 @@ internal sealed record ArchivedPartyEvent(PartyId Party, PartyEvent Event)
         var partyEvent = archived.BodyFits ? archived.Body!.Value.Deserialize<PartyEvent>(GrainJson.Options) : null;
         ArchiveAssert.That(
             partyEvent is PartyChanged { Successor: not null } or CertificateBound && partyEvent.At == line.RecordedAt && party is not null,
-            () => $"{ArchivePaths.Changes}: event {line.Version} of {line.Stream} is no change by which a company goes on under another code, and no certificate binding");
+            () => $"{ArchivePaths.Changes}: event {line.Version} of {line.Stream} is not a valid record of a company's legal successor or of a certificate binding");
         ArchiveAssert.That(
             partyEvent!.By.Role == Role.Reception && partyEvent.By.Party.Value == record.Centre,
-            () => $"{ArchivePaths.Changes}: the change of {line.Stream} is not recorded by the centre's reception");
+            () => $"{ArchivePaths.Changes}: the change to {line.Stream} was not recorded by the centre's reception");
         ArchiveAssert.That(
             proof.Version == line.Version
                 && new InclusionProof(proof.Index, checkpoint.Size, proof.Path).Check(MerkleHash.Leaf(archived.LogEntry.AsSpan()), checkpoint.Root),
-            () => $"{ArchivePaths.ChangeProofs}: the change of {line.Stream} is not in the log at {proof.Index}");
+            () => $"{ArchivePaths.ChangeProofs}: the proof does not show the change to {line.Stream} in the public log at index {proof.Index}");
         return new ArchivedPartyEvent(new PartyId(party!), partyEvent);
     }
 }

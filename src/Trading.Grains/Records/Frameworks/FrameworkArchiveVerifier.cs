@@ -39,10 +39,10 @@ public static class FrameworkArchiveVerifier
     /// Returns a note naming the tenders, if any, from which the agreement's shortlists and prices come. Only those
     /// tenders' own archives can prove them.
     /// </summary>
-    private static string DescribeSourceTenders(FrameworkArchive record) => record.Begun.Admission is not { } first ? "an open agreement: no tender stands behind it"
-        : "not checked here: that shortlists and prices are those of "
+    private static string DescribeSourceTenders(FrameworkArchive record) => record.Begun.Admission is not { } first ? "an open agreement, which is not based on a tender"
+        : "not checked here: whether the shortlists and prices match those of "
             + string.Join(", ", record.Acts.Select(act => act.Event).OfType<FrameworkSupplemented>().Select(one => one.Admission.Tender).Prepend(first.Tender).Distinct())
-            + ", which the tender's own record proves";
+            + "; verify each tender's own archive for that";
 
     /// <summary>
     /// Checks that each supplier's certificate was valid when the supplier signed its application. That time is earlier
@@ -55,7 +55,7 @@ public static class FrameworkArchiveVerifier
         {
             var application = ((EntrantAdmitted)admission!).Asked;
             var fault = ArchiveManifestChecks.FindChainError(record, Certificate.FromPem(application.Signed.Certificate), application.At, CertificateUsage.Sign);
-            ArchiveAssert.That(fault is null && application.At <= admission.At, () => $"event {archived.Line.Version}: the supplier's signature does not count: {fault}");
+            ArchiveAssert.That(fault is null && application.At <= admission.At, () => $"event {archived.Line.Version}: the supplier's application has an invalid certificate or is dated after its admission: {fault}");
         }
 
         return FormattableString.Invariant($"{entries.Length} agreements, each with both signatures");
@@ -64,7 +64,7 @@ public static class FrameworkArchiveVerifier
     private static string CheckDocumentPresent(FrameworkArchive record)
     {
         var digest = record.Begun.Terms.Document;
-        ArchiveAssert.That(record.Manifest.Files.Any(file => file.Path == ArchivePaths.Document(digest) && file.Sm3 == digest), () => $"the text {digest} is not in the record");
+        ArchiveAssert.That(record.Manifest.Files.Any(file => file.Path == ArchivePaths.Document(digest) && file.Sm3 == digest), () => $"the agreement's text {digest} is missing from the archive");
         return digest.ToString();
     }
 }

@@ -121,16 +121,16 @@ internal abstract class CommandReplay<TState, TEvent>(PublishedRecord record, Im
             var before = StateBefore(state, first, at);
             return Decide(before, first, at) switch
             {
-                null => new Step(Evolve(state, first), 1, "no act leads to it"),
+                null => new Step(Evolve(state, first), 1, "no command produces this event"),
                 Decision<TEvent>.Accepted { Events.IsEmpty: false } accepted => Compare(before, at, accepted.Events),
                 Decision<TEvent>.Refused refused =>
                     new Step(Evolve(before, first), 1, $"the rules refuse it: {refused.Refusal.Code}"),
-                _ => new Step(Evolve(before, first), 1, "the rules say that nothing happens"),
+                _ => new Step(Evolve(before, first), 1, "replaying its command produces no event"),
             };
         }
         catch (Exception e) when (ArchiveAssert.IsCausedByArchive(e))
         {
-            return new Step(Evolve(state, first), 1, $"it cannot be judged: {e.Message}");
+            return new Step(Evolve(state, first), 1, $"its command cannot be replayed: {e.Message}");
         }
     }
 
@@ -147,19 +147,19 @@ internal abstract class CommandReplay<TState, TEvent>(PublishedRecord record, Im
                 // The remaining events belong to another command and are checked separately.
                 return new Step(
                     k == 0 ? Evolve(state, found!) : state, Math.Max(k, 1),
-                    $"the rules give {name} next, the record has {archived.Line.Type}");
+                    $"replaying the command produces {name} next, but the archive has {archived.Line.Type}");
             }
 
             if (differs.Fault is null && archived.Body is { } body && FindDifference(body, expected[k]) is { } property)
             {
-                differs = ($"the rules give another {name}: {property}", k);
+                differs = ($"replaying the command produces a different {name}; first differing field: {property}", k);
             }
 
             state = Evolve(state, found ?? expected[k]);
         }
 
         return count < expected.Length
-            ? new Step(state, count, "events of the act are missing at the end")
+            ? new Step(state, count, "the archive ends before all events of this command")
             : new Step(state, count, differs.Fault, differs.From);
     }
 

@@ -35,9 +35,9 @@ public sealed class CommandReplayResult<TState>(
             withheld += archived.Body is null ? 1 : 0;
         }
 
-        return reproduced > 0 ? string.Create(CultureInfo.InvariantCulture, $"{reproduced} events decided again")
+        return reproduced > 0 ? string.Create(CultureInfo.InvariantCulture, $"{reproduced} events reproduced by replay")
             : throw new CheckNotApplicableException(withheld > 0
-                ? string.Create(CultureInfo.InvariantCulture, $"the public form withholds the {withheld} events; the restricted form shows them")
-                : "the record shows no such act");
+                ? string.Create(CultureInfo.InvariantCulture, $"the public archive withholds the {withheld} events; the restricted archive shows them")
+                : "the archive contains no such event");
     }
 }

@@ -28,7 +28,7 @@ public sealed class SelectionArchive : EventStreamArchive<Selection, SelectionEv
     /// The trading centre's credit code, taken from the officer who approved or returned the selection's terms.
     /// </summary>
     internal override string Centre => Said.FirstOrDefault(act => act.By.Role == Role.Organisation)?.By.Party.Value
-        ?? throw new CheckFailedException("nobody acted for the centre");
+        ?? throw new CheckFailedException("no event was recorded by the centre's organisation department");
 
     internal override IEnumerable<CertificateUse> CertificatesIn(object @event) => @event switch
     {

@@ -23,18 +23,18 @@ internal static class SelectionArchiveChecks
     public static string DescribeEntrants(SelectionArchive record)
     {
         var entrants = record.Selection.Closed!.Entrants;
-        return string.Create(CultureInfo.InvariantCulture, $"{entrants.Length} entered, {record.Selection.Eligible.Count()} could be selected");
+        return string.Create(CultureInfo.InvariantCulture, $"{entrants.Length} agencies applied, {record.Selection.Eligible.Count()} were eligible");
     }
 
     public static string VerifyDraw(SelectionArchive record)
     {
         var selection = record.Selection;
-        var drawn = selection.Drawn ?? throw new CheckNotApplicableException("few enough entered for the short list: nobody was drawn");
+        var drawn = selection.Drawn ?? throw new CheckNotApplicableException("no draw was needed: all eligible agencies fit on the shortlist");
         var text = DrawRecord.Parse(selection.Rounds.Record!);
         ArchiveAssert.Same(DrawCore.Seed(text, selection.Rounds.Secrets), drawn.Seed, "seed");
         var outcome = DrawCore.Draw(drawn.Seed, text.PoolSize, text.Take, text.Reserve);
-        ArchiveAssert.That(outcome == new DrawOutcome(drawn.Indices, drawn.Reserves), () => "the seed gives other places");
-        return $"places {string.Join(", ", drawn.Indices)}, reserves {string.Join(", ", drawn.Reserves)}";
+        ArchiveAssert.That(outcome == new DrawOutcome(drawn.Indices, drawn.Reserves), () => "the recorded positions differ from those that the seed gives");
+        return $"positions {string.Join(", ", drawn.Indices)}, reserves {string.Join(", ", drawn.Reserves)}";
     }
 
     /// <summary>
@@ -59,7 +59,7 @@ internal static class SelectionArchiveChecks
             // The recorded quote must equal the signed text in the file. If the file does not decrypt to a signed text,
             // the recorded quote must be null.
             var found = verdict.IsOpen ? SignedStatementVerifier.TryParse(Encoding.UTF8.GetString(content.ToArray()), SignedText.ParseFile) : null;
-            ArchiveAssert.That(found?.ToFile() == quote.Statement?.ToFile(), () => $"{path} holds another quote than was read");
+            ArchiveAssert.That(found?.ToFile() == quote.Statement?.ToFile(), () => $"{path} does not decrypt to the quote recorded at the opening");
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{quotes.Quotes.Length} quotes");
@@ -81,14 +81,14 @@ internal static class SelectionArchiveChecks
         var sum = prices.Aggregate(Int128.Zero, (all, price) => all + price);
         Int128 distance(long price) => selection.Terms!.Mode == SelectionMode.MeanQuote ? Int128.Abs(prices.Count * (Int128)price - sum) : price;
         ArchiveAssert.Same(quotes.Quotes.Single(quote => quote.Party == selected.Party).PriceFen, selected.PriceFen, "price");
-        ArchiveAssert.That(prices.TrueForAll(price => distance(price) >= distance(selected.PriceFen)), () => "another quote was better");
-        return string.Create(CultureInfo.InvariantCulture, $"{FormatYuan(selected.PriceFen)} of {prices.Count} valid quotes");
+        ArchiveAssert.That(prices.TrueForAll(price => distance(price) >= distance(selected.PriceFen)), () => "another valid quote ranks higher than the selected one");
+        return string.Create(CultureInfo.InvariantCulture, $"{FormatYuan(selected.PriceFen)}, selected from {prices.Count} valid quotes");
     }
 
     public static string ReplayEnds(SelectionArchive record)
     {
         var stage = record.Redecision.End.Stage;
-        ArchiveAssert.That(stage >= SelectionStage.Selected || stage == SelectionStage.Choosing, () => $"the selection ends as {stage}");
+        ArchiveAssert.That(stage >= SelectionStage.Selected || stage == SelectionStage.Choosing, () => $"the selection is unfinished: its final stage is {stage}");
         return stage.ToString();
     }
 

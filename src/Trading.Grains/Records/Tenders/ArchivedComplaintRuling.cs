@@ -30,14 +30,14 @@ public sealed record ArchivedComplaintRuling(StreamId Complaint, ComplaintEvent 
         var complaintEvent = archived.BodyFits && Types.Contains(line.Type) ? archived.Body!.Value.Deserialize<ComplaintEvent>(GrainJson.Options) : null;
         ArchiveAssert.That(
             complaintEvent is not null && GrainJson.NameOf(complaintEvent.GetType()) == line.Type && complaintEvent.At == line.RecordedAt && new StreamId(line.Stream).KeyOf(ComplaintGrain.Kind) is not null,
-            () => $"{ArchivePaths.Rulings}: event {line.Version} of {line.Stream} is no decision on a complaint, or not as it was recorded");
+            () => $"{ArchivePaths.Rulings}: event {line.Version} of {line.Stream} is not part of a complaint decision, or does not match its header");
         ArchiveAssert.That(
             record.Manifest.Restricted || EventCodec<ComplaintEvent>.Instance.VisibilityOf(line.Type) == Visibility.Public,
-            () => $"{ArchivePaths.Rulings}: event {line.Version} of {line.Stream} is not for the public");
+            () => $"{ArchivePaths.Rulings}: event {line.Version} of {line.Stream} is confidential and must not be in a public archive");
         ArchiveAssert.That(
             proof.Version == line.Version
                 && new InclusionProof(proof.Index, checkpoint.Size, proof.Path).Check(MerkleHash.Leaf(archived.LogEntry.AsSpan()), checkpoint.Root),
-            () => $"{ArchivePaths.RulingProofs}: event {line.Version} of {line.Stream} is not in the log at {proof.Index}");
+            () => $"{ArchivePaths.RulingProofs}: the proof does not show event {line.Version} of {line.Stream} in the public log at index {proof.Index}");
         CertificateChecks.CheckActor(record, new VisibleArchivedEvent(line, complaintEvent!, complaintEvent!.At, complaintEvent.By));
         return new ArchivedComplaintRuling(new StreamId(line.Stream), complaintEvent);
     }

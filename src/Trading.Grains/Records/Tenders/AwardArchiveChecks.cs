@@ -54,16 +54,16 @@ internal static class AwardArchiveChecks
         {
             var passed = EvaluationResultCalculator.Of(record.Tender, lot, lot.Award.Published!.Result.Marks).Admitted!.Value.ToHashSet();
             ArchiveAssert.That(
-                passed.SetEquals(lot.Admitted?.Bidders ?? []), () => $"lot {lot.Id}: the marks let others pass than those whose prices were opened");
+                passed.SetEquals(lot.Admitted?.Bidders ?? []), () => $"lot {lot.Id}: the bidders whose prices were opened differ from those whose scores passed the first envelope");
             var read = lot.Openings.SelectMany(opening => opening.Verdicts?.Verdicts ?? [])
                 .Where(verdict => verdict.Parts.Any(part => BidEnvelopeParts.IsOpenedAt(part.Part, OpeningStage.Second)))
                 .Select(verdict => verdict.Bidder);
-            ArchiveAssert.That(passed.IsSupersetOf(read), () => $"lot {lot.Id}: a price envelope was opened of a bidder who did not pass");
+            ArchiveAssert.That(passed.IsSupersetOf(read), () => $"lot {lot.Id}: a price envelope was opened for a bidder that did not pass the first envelope");
             (opened, stillSealed) = (opened + passed.Count, stillSealed + lot.LiveBids.Count() - passed.Count);
         }
 
         return opened > 0 ? string.Create(CultureInfo.InvariantCulture, $"{opened} price envelopes opened, {stillSealed} stayed sealed")
-            : throw new CheckNotApplicableException("prices were opened with all the rest");
+            : throw new CheckNotApplicableException("no published result involved a separate opening of price envelopes");
     }
 
     /// <summary>
@@ -84,7 +84,7 @@ internal static class AwardArchiveChecks
 
             var members = result.Marks.Select(mark => mark.Expert).Distinct().Count();
             var size = TenderTimeLimitCalculator.FindRulePack(record.Tender).Check(RuleIds.CommitteeMembers, members);
-            ArchiveAssert.That(size.IsKept, () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {members} members, {size.Article}"));
+            ArchiveAssert.That(size.IsKept, () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: a committee of {members} members does not comply with {size.Article}"));
             // A member signs two score sheets if some criteria are scored anonymously and others with the bidders'
             // names visible.
             var sheetsPerMember = lot.Terms is { IsBlind: true } terms && result.Edition >= 8 && ScoreSheetSchema.HasNonBlindItems(terms) ? 2 : 1;
@@ -101,11 +101,11 @@ internal static class AwardArchiveChecks
         // whose work the public archive omits.
         var ended = record.Tender.LotsInOrder.Count(lot => lot is { Opening: not null, Award.Published: null }
             and ({ Ending: not null } or { Failed.Article: LotLimit.Article }));
-        ExpectCount(results + rejected + again, typeof(CommitteeFormed), "committees named");
+        ExpectCount(results + rejected + again, typeof(CommitteeFormed), "committees formed");
         var signed = Count(record, typeof(SheetCommitted));
-        ArchiveAssert.Same(sheets, Count(record, typeof(MemberReplaced)) + rejected + again + ended > 0 ? Math.Min(sheets, signed) : signed, "sheets signed");
+        ArchiveAssert.Same(sheets, Count(record, typeof(MemberReplaced)) + rejected + again + ended > 0 ? Math.Min(sheets, signed) : signed, "score sheets signed");
         ExpectCount(results + again, typeof(EvaluationCompleted), "evaluations completed");
-        return string.Create(CultureInfo.InvariantCulture, $"{sheets} sheets; {detail}");
+        return string.Create(CultureInfo.InvariantCulture, $"{sheets} score sheets; {detail}");
 
         void ExpectCount(int least, Type type, string what) =>
             ArchiveAssert.Same(Math.Clamp(Count(record, type), least, least + ended), Count(record, type), what);
@@ -124,10 +124,10 @@ internal static class AwardArchiveChecks
             : lot.Award.PassedOver.Where(one => one.At <= published.At).Select(one => one.Candidate).Except(found).ToHashSet();
         ArchiveAssert.That(
             found.SequenceEqual(TieRules.CandidatesOf(record.Tender, lot, result, ties).Where(one => !passedOver.Contains(one))) && found.Take(published.Candidates.Length).SequenceEqual(published.Candidates),
-            () => $"lot {lot.Id}: the candidates are not the first of the ranking");
+            () => $"lot {lot.Id}: the candidates are not the top-ranked bidders in order");
         var pack = TenderTimeLimitCalculator.FindRulePack(record.Tender);
         var check = pack.Check(RuleIds.Publicity, published.At, published.Until, record.LawOf(record.LawNoteAt(published)).Calendar);
-        ArchiveAssert.That(check.IsKept, () => $"lot {lot.Id}: publicity, {check.Article}: {check.Outcome}");
+        ArchiveAssert.That(check.IsKept, () => $"lot {lot.Id}: the public notice period does not comply with {check.Article}: {check.Outcome}");
     });
 
     /// <summary>
@@ -144,15 +144,15 @@ internal static class AwardArchiveChecks
             return;
         }
 
-        var award = lot.Award.Awarded ?? throw new CheckFailedException($"lot {lot.Id}: candidates, and no award");
+        var award = lot.Award.Awarded ?? throw new CheckFailedException($"lot {lot.Id}: candidates were published, but the archive has no award");
         var verdict = lot.Opening!.Verdicts!.Verdicts.Single(v => v.Bidder == award.Winner);
         ArchiveAssert.Same(EvaluatedBidSelector.EffectivePrice(lot, award.Winner, EvaluatedBidSelector.PriceOf(lot, verdict)!.Value), award.Price, "price");
         var pack = TenderTimeLimitCalculator.FindRulePack(record.Tender);
-        ArchiveAssert.That(!pack.AwardsAfterPublicity || award.At >= lot.Award.Published!.Until, () => $"lot {lot.Id}: awarded before the publicity ended");
+        ArchiveAssert.That(!pack.AwardsAfterPublicity || award.At >= lot.Award.Published!.Until, () => $"lot {lot.Id}: awarded before the public notice period ended");
         ArchiveAssert.That(
             !(record.Tender.Registration!.StateControlled || pack.AlwaysTakesFirst || lot.Terms!.IsAwardDelegated == true)
                 || TieRules.IsFirst(lot, award.Winner),
-            () => $"lot {lot.Id}: the first ranked wins, and the winner is another");
+            () => $"lot {lot.Id}: the first-ranked candidate must win, but the lot was awarded to another bidder");
     });
 
     /// <summary>
@@ -168,18 +168,18 @@ internal static class AwardArchiveChecks
             var (award, published) = (lot.Award, lot.Award.Published!);
             ArchiveAssert.That(
                 published.Ties is null || published.Ties.Order.ToHashSet().SetEquals(TieRules.ToOrder(record.Tender, lot)),
-                () => $"lot {lot.Id}: the tenderee ordered others than those who were tied");
+                () => $"lot {lot.Id}: the tenderee's tie-break decision does not list exactly the tied bidders");
             ArchiveAssert.That(
                 lot.Award.Awarded is null || !TieRules.NeedsDraw(record.Tender, lot with { Stage = LotStage.CandidatesPublished }),
-                () => $"lot {lot.Id}: a tie was awarded, and nothing drawn");
+                () => $"lot {lot.Id}: awarded without the draw needed to break a tie");
             ArchiveAssert.That(
                 TieVote.Check(record.Tender, lot, published.Result, published.Result.Ties) is null,
-                () => $"lot {lot.Id}: the committee's vote does not order the bids that were tied");
+                () => $"lot {lot.Id}: the committee's vote does not rank exactly the tied bids");
             ordered += (published.Ties ?? published.Result.Ties) is null ? 0 : 1;
             if (award.Draw.Result is { } result)
             {
                 var order = LotDrawChecks.RepeatDraw(lot, award.Draw, result.Seed).Select(entry => new PartyId(entry));
-                ArchiveAssert.That(order.SequenceEqual(result.Order), () => $"lot {lot.Id}: the order of the tied is not the one drawn");
+                ArchiveAssert.That(order.SequenceEqual(result.Order), () => $"lot {lot.Id}: the recorded order of the tied bidders differs from the order drawn");
                 drawn++;
             }
         }
@@ -200,10 +200,10 @@ internal static class AwardArchiveChecks
         {
             ArchiveAssert.That(
                 listed.GetValueOrDefault(ArchivePaths.Document(file.Digest)) is { } entry && entry.Sm3 == file.Digest && entry.Size == file.Size,
-                () => $"the contract's file {file.Name} is not in the record");
+                () => $"the contract file {file.Name} is missing from the archive, or differs from the one recorded");
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{files.Length} files of contracts");
+        return string.Create(CultureInfo.InvariantCulture, $"{files.Length} contract files");
     }
 
     /// <summary>

@@ -28,7 +28,7 @@ internal static class AwardPanelChecks
                 remaining = recounted.Leaders;
             }
 
-            ArchiveAssert.That(remaining.SequenceEqual([decision.Winner]), () => $"lot {lot.Id}: the ballots choose another winner");
+            ArchiveAssert.That(remaining.SequenceEqual([decision.Winner]), () => $"lot {lot.Id}: the recounted ballots do not elect the recorded winner");
         }
     }
 }

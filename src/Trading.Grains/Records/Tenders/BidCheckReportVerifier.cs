@@ -24,7 +24,7 @@ internal static class BidCheckReportVerifier
         foreach (var cleared in record.Acts.Select(act => act.Event).OfType<BidsCleared>())
         {
             var pack = ClearingPack.Find(cleared.Pack)
-                ?? throw new CheckNotApplicableException($"the reports were made by {cleared.Pack}, which this release does not hold");
+                ?? throw new CheckNotApplicableException($"the reports were produced with {cleared.Pack}, which this release does not include");
             using var inputs = await BidCheckInputs.Of(
                 record.Tender, BillColumnMappingRules.Apply(record.Tender.Lots[cleared.Lot], cleared.Mapping), cleared.Coefficient, pack,
                 await ReadPlatformFacts(record, cleared), new ArchivedBidFiles(record),
@@ -41,7 +41,7 @@ internal static class BidCheckReportVerifier
             unread.UnionWith(inputs.OverBudget.Select(file =>
                 $"lot {cleared.Lot} {file.Bidder ?? file.Origin().En} {string.Concat(file.File.Where(c => !char.IsControl(c)))} ({file.Reason})"));
             var recomputed = (await inputs.CheckBids()).ToCommand(cleared.Lot, cleared.Facts);
-            ArchiveAssert.Same(recomputed.Report, cleared.Report, "the report across the bids");
+            ArchiveAssert.Same(recomputed.Report, cleared.Report, "the report that compares the bids");
             ArchiveAssert.Same(recomputed.Spreads, cleared.Spreads, "the spread of prices");
             ArchiveAssert.Same(recomputed.Findings, cleared.Findings ?? recomputed.Findings, "the findings to answer");
             ArchiveAssert.Same(CanonicalJson.DigestOf(recomputed.Contradictory), CanonicalJson.DigestOf(cleared.Contradictory), "the prices to correct");
@@ -51,13 +51,13 @@ internal static class BidCheckReportVerifier
             "the bills that the mapping left unchecked");
             foreach (var (made, found) in recomputed.Bids.Zip(cleared.Bids))
             {
-                ArchiveAssert.Same(made, found, $"the report of {found.Bidder}");
+                ArchiveAssert.Same(made, found, $"the report on {found.Bidder}");
             }
 
             count += 1 + cleared.Bids.Length;
         }
 
-        return $"{count} reports made again" + (unread.Count == 0 ? "" : $"; recorded as unread: {string.Join(", ", unread)}");
+        return $"{count} reports reproduced" + (unread.Count == 0 ? "" : $"; recorded as unread: {string.Join(", ", unread)}");
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ internal static class BidCheckReportVerifier
         await using var document = await record.OpenSeekableAsync(ArchivePaths.Document(facts));
         var json = new byte[(int)document.Length];
         await document.ReadExactlyAsync(json);
-        ArchiveAssert.Same(Digest.Of(json), facts, "what the platform knew of the bidders");
+        ArchiveAssert.Same(Digest.Of(json), facts, "the digest of the platform's data on the bidders");
         return PlatformFacts.Parse(json);
     }
 
@@ -95,7 +95,7 @@ internal static class BidCheckReportVerifier
             var lot = record.Tender.Lots[formed.Lot];
             var reader = formed.HasBill == true ? new BidFileReaderFactory { IsReplay = true } : new BidFileReaderFactory(lot.Cleared?.Failures ?? []);
             var hasBill = await BidCheckInputs.HasBill(record.Tender, lot, ReaderOf(formed), new ArchivedBidFiles(record), reader);
-            ArchiveAssert.Same(hasBill, formed.HasBill!.Value, $"lot {formed.Lot}: whether the documents hold a bill of quantities");
+            ArchiveAssert.Same(hasBill, formed.HasBill!.Value, $"lot {formed.Lot}: whether the tender documents include a bill of quantities");
         }
     }
 

@@ -34,7 +34,7 @@ internal static class BidderAttachmentChecks
         foreach (var file in FilesOf(record))
         {
             var path = ArchivePaths.Document(file.Sm3);
-            ArchiveAssert.That(listed.ContainsKey(path), () => $"the answer's file {file.Sm3} is not in the record");
+            ArchiveAssert.That(listed.ContainsKey(path), () => $"the attachment {file.Sm3} of a bidder's answer or objection is missing from the archive");
             ArchiveAssert.Same(file.Size, listed[path].Size, path + ": size");
             ArchiveAssert.Same(file.Sm3, listed[path].Sm3, path + ": SM3");
             files++;
@@ -42,10 +42,10 @@ internal static class BidderAttachmentChecks
 
         foreach (var page in PagesOf(record))
         {
-            ArchiveAssert.That(listed.GetValueOrDefault(ArchivePaths.Document(page))?.Sm3 == page, () => $"the page {page} of a look-up of credit is not in the record");
+            ArchiveAssert.That(listed.GetValueOrDefault(ArchivePaths.Document(page))?.Sm3 == page, () => $"the saved page {page} of a credit check is missing from the archive");
             files++;
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{files} files of answers and look-ups");
+        return string.Create(CultureInfo.InvariantCulture, $"{files} attachments and credit check pages");
     }
 }

@@ -20,7 +20,7 @@ internal static class BiddingArchiveChecks
             foreach (var file in documents.Files)
             {
                 var path = ArchivePaths.Document(file.Digest);
-                ArchiveAssert.That(record.Archive.Contains(path), () => $"{file.Name} is not in the record");
+                ArchiveAssert.That(record.Archive.Contains(path), () => $"{file.Name} is missing from the archive");
                 ArchiveAssert.Same(file.Size, record.Archive.SizeOf(path), file.Name + ": size");
                 ArchiveAssert.Same(file.Digest, await record.Archive.DigestAsync(path), file.Name + ": SM3");
                 files++;
@@ -52,12 +52,12 @@ internal static class BiddingArchiveChecks
             };
             if (e is BidSubmitted or BidReplaced or BidWithdrawn)
             {
-                ArchiveAssert.That(e.At < deadline || SuspensionRules.IsSuspended(stops, deadline), () => $"an act of {e.By.Party} at {e.At:O} is not before {deadline:O}");
+                ArchiveAssert.That(e.At < deadline || SuspensionRules.IsSuspended(stops, deadline), () => $"{e.By.Party} submitted, replaced or withdrew a bid at {e.At:O}, which is not before the deadline {deadline:O}");
                 count++;
             }
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{count} acts before {deadline:O}");
+        return string.Create(CultureInfo.InvariantCulture, $"{count} submissions, replacements and withdrawals before {deadline:O}");
     }
 
     /// <summary>
@@ -90,7 +90,7 @@ internal static class BiddingArchiveChecks
 
         void CheckVersionIncreases(LotId lot, string bidder, long version)
         {
-            ArchiveAssert.That(last.GetValueOrDefault((lot, bidder)) < version, () => $"{bidder}: version {version} does not rise");
+            ArchiveAssert.That(last.GetValueOrDefault((lot, bidder)) < version, () => $"{bidder}: bid version {version} is not higher than the previous one");
             last[(lot, bidder)] = version;
         }
     }
@@ -105,7 +105,7 @@ internal static class BiddingArchiveChecks
         foreach (var lot in opened)
         {
             var live = lot.LiveBids.Count();
-            ArchiveAssert.That(live >= (ProcurementMethodDefinition.Of(record.Tender) is { HasTalks: true } or { Shortlists: not null } ? MinimumSupplierRules.FewestResponses(record.Tender, lot) : 3), () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {live} live bids"));
+            ArchiveAssert.That(live >= (ProcurementMethodDefinition.Of(record.Tender) is { HasTalks: true } or { Shortlists: not null } ? MinimumSupplierRules.FewestResponses(record.Tender, lot) : 3), () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: opened with only {live} active bids"));
         }
 
         return opened.IsEmpty

@@ -26,16 +26,16 @@ internal static class BlindBidOrderChecks
             LotEvent[] events = [.. record.Acts.Select(act => act.Event).OfType<LotEvent>().Where(one => one.Lot == lot.Id)];
             ArchiveAssert.That(
                 lot.BlindKeys is not null == (lot is { Terms.IsBlindByItem: true, Opening: not null }),
-                () => $"lot {lot.Id}: a key is committed to where the documents ask for an order for each item, and nowhere else");
+                () => $"lot {lot.Id}: a blind-order key commitment is required if the lot was opened and is scored blind item by item, and not allowed otherwise");
             if (lot.BlindKeys is not { } keys)
             {
-                ArchiveAssert.That(events.OfType<CandidatesPublished>().All(one => one.Result.BlindOrders is null), () => $"lot {lot.Id}: orders are published of no key");
+                ArchiveAssert.That(events.OfType<CandidatesPublished>().All(one => one.Result.BlindOrders is null), () => $"lot {lot.Id}: blind orders were published, but no key was committed for them");
                 continue;
             }
 
             ArchiveAssert.That(
                 events.SkipWhile(one => one is not OpeningBegan).FirstOrDefault(one => one is BlindKeyCommitted or DrawCommitted or DrawRevealed) is BlindKeyCommitted,
-                () => $"lot {lot.Id}: the key was committed to after the draw began");
+                () => $"lot {lot.Id}: the blind-order key was not committed before the draw began");
             if (lot.Openings.First().OrderDraw is { Result: { } drawn } draw)
             {
                 LotDrawChecks.RepeatDraw(lot, draw, drawn.Seed);
@@ -53,8 +53,8 @@ internal static class BlindBidOrderChecks
             (lots, orders) = (lots + 1, orders + opened.Concat(published).DistinctBy(order => order.Key).Sum(order => order.Items.Length));
         }
 
-        return orders > 0 ? string.Create(CultureInfo.InvariantCulture, $"{orders} orders drawn again")
-            : throw new CheckNotApplicableException(lots > 0 ? "no key is shown: there was no result" : "no lot was marked blind item by item");
+        return orders > 0 ? string.Create(CultureInfo.InvariantCulture, $"{orders} blind orders reproduced")
+            : throw new CheckNotApplicableException(lots > 0 ? "no blind-order key was revealed, because there was no result" : "no lot was scored blind item by item");
     }
 
     private static IEnumerable<BlindOrder> PublishedWith(Lot lot, EvaluationResult result)
@@ -63,29 +63,29 @@ internal static class BlindBidOrderChecks
         var scoredBidders = result.Marks.Select(mark => mark.Bidder).ToHashSet(StringComparer.Ordinal);
         ArchiveAssert.That(
             orders.SelectMany(order => order.Items).All(item => scoredBidders.IsSubsetOf(item.Bidders.Select(bidder => bidder.Value))),
-            () => $"lot {lot.Id}: a bid has marks and no place in an order");
+            () => $"lot {lot.Id}: a scored bid is missing from a blind order");
         return orders;
     }
 
     private static void CheckOrdersMatchKeys(TenderArchive record, Lot lot, Digest commitment, BlindOrder[] orders)
     {
-        ArchiveAssert.That(orders.Zip(orders.Skip(1)).All(pair => pair.First.Key.Number < pair.Second.Key.Number), () => $"lot {lot.Id}: a key was used after it was shown");
+        ArchiveAssert.That(orders.Zip(orders.Skip(1)).All(pair => pair.First.Key.Number < pair.Second.Key.Number), () => $"lot {lot.Id}: a blind-order key was reused or used out of sequence");
         foreach (var order in orders)
         {
             CheckKeyCommitment(record, lot, commitment, order.Key);
             ArchiveAssert.That(BlindBidOrdering.SeedOf(lot) is not null, () => $"lot {lot.Id}: no seed was drawn");
             var recomputed = BlindBidOrdering.Of(lot, order.Key.Value, order.Items.SelectMany(item => item.Bidders));
-            ArchiveAssert.That(recomputed.Select(item => item.Item).SequenceEqual(order.Items.Select(item => item.Item)), () => $"lot {lot.Id}: the orders are not of the blind items");
+            ArchiveAssert.That(recomputed.Select(item => item.Item).SequenceEqual(order.Items.Select(item => item.Item)), () => $"lot {lot.Id}: the recorded orders do not match the list of items scored blind");
             foreach (var (drawn, recorded) in recomputed.Zip(order.Items))
             {
-                ArchiveAssert.That(drawn.Bidders.SequenceEqual(recorded.Bidders), () => $"lot {lot.Id}, item {drawn.Item}: the order is not the one that key and seed give");
+                ArchiveAssert.That(drawn.Bidders.SequenceEqual(recorded.Bidders), () => $"lot {lot.Id}, item {drawn.Item}: the recorded order differs from the one that the key and seed give");
             }
         }
     }
 
     private static void CheckKeyCommitment(TenderArchive record, Lot lot, Digest commitment, ShownKey key) => ArchiveAssert.That(
         key.Number is >= 0 and < BlindDraw.Keys && BlindDraw.Commitment(key.Value, key.Number, record.Tender.Id.Value, lot.Id.Value) == commitment,
-        () => $"lot {lot.Id}: the key is not the one that was committed to");
+        () => $"lot {lot.Id}: the blind-order key does not match its commitment");
 
-    private static CheckFailedException MissingKeyError(Lot lot) => new($"lot {lot.Id}: the key of the orders is not shown");
+    private static CheckFailedException MissingKeyError(Lot lot) => new($"lot {lot.Id}: the blind-order key was not revealed");
 }

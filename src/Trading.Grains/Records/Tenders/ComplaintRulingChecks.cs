@@ -19,7 +19,7 @@ internal static class ComplaintRulingChecks
         var isRestricted = record.Manifest.Restricted;
         if (record.Rulings.IsEmpty)
         {
-            throw new CheckNotApplicableException("no decision on a complaint was published while the record was open");
+            throw new CheckNotApplicableException("no decision on a complaint was published before the archive was closed");
         }
 
         var authority = record.Tender.Notice?.Documents.Authority?.Code;
@@ -30,26 +30,26 @@ internal static class ComplaintRulingChecks
             var published = events.OfType<RulingPublished>().SingleOrDefault();
             ArchiveAssert.That(
                 published is not null && published.Tender == record.Tender.Id && published.Complaint.Value == complaint.Key.KeyOf(ComplaintGrain.Kind),
-                () => $"{complaint.Key} is no complaint about this tender with a published decision");
+                () => $"{complaint.Key} has no published decision that concerns this tender");
             ArchiveAssert.That(
                 events.Where(one => one is not RulingCarriedOut).All(one => one.By.Role == Role.Supervisor && one.By.Party == published!.By.Party),
-                () => $"{complaint.Key} was not decided and published by one authority");
+                () => $"{complaint.Key} was not decided and published by a single supervisory authority");
             if (isRestricted)
             {
                 var issued = events.OfType<RulingIssued>().SingleOrDefault();
                 ArchiveAssert.That(
                     issued is not null && issued.Number == published!.Number && issued.Outcome == published.Outcome && issued.At <= published.At,
-                    () => $"{complaint.Key}: what was published is not what was decided");
+                    () => $"{complaint.Key}: the published decision does not match the one issued");
                 ArchiveAssert.That(
                     issued!.File is not { } file || record.Manifest.Files.Any(one => one.Path == ArchivePaths.Document(file.Sm3) && one.Sm3 == file.Sm3),
-                    () => $"{complaint.Key}: the decision as it was sealed is not in the record");
+                    () => $"{complaint.Key}: the decision's document is missing from the archive");
             }
 
             numbers.Add(published!.Number);
         }
 
         var acts = record.Acts.Count(act => DecisionOf(act.Event) is { } decision && numbers.Contains(decision));
-        return string.Create(CultureInfo.InvariantCulture, $"{numbers.Count} decisions, {acts} acts of the tender that rest on them")
+        return string.Create(CultureInfo.InvariantCulture, $"{numbers.Count} decisions, cited by {acts} events of the tender")
             + (authority is { } code ? $"; the authority named by the documents is {code}" : "");
     }
 

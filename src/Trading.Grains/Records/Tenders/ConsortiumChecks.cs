@@ -26,7 +26,7 @@ internal static class ConsortiumChecks
                 {
                     await using var content = await record.OpenSeekableAsync(ArchivePaths.Opened(lot.Id.Value, verdict.Bidder.Value, part));
                     var file = await AgreementIn(part, content) is { } inside ? FoundAgreement.Of(inside, _ => true).File : null;
-                    ArchiveAssert.That(file == verdict.Agreement?.File, () => $"{verdict.Bidder}: the agreement that was shown is not what its bid holds");
+                    ArchiveAssert.That(file == verdict.Agreement?.File, () => $"{verdict.Bidder}: the consortium agreement recorded at the opening differs from the one in its bid");
                 }
                 else if (verdict.Agreement is not null)
                 {
@@ -41,10 +41,10 @@ internal static class ConsortiumChecks
             }
         }
 
-        return agreements == 0 ? throw new CheckNotApplicableException("no bid that this form shows holds an agreement")
+        return agreements == 0 ? throw new CheckNotApplicableException("no bid visible in this archive contains a consortium agreement")
             : string.Create(CultureInfo.InvariantCulture, $"{agreements} agreements")
-                + (restrictedOnly > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {restrictedOnly} were in their bids the restricted form shows") : "")
-                + (unproved > 0 ? string.Create(CultureInfo.InvariantCulture, $"; that {unproved} certificates were revoked no list in the record says: ask their CA") : "");
+                + (restrictedOnly > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {restrictedOnly} can be compared with their bids only in the restricted archive") : "")
+                + (unproved > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {unproved} certificates were treated as revoked, but no CRL in the archive confirms this: ask their CA") : "");
     }
 
     /// <summary>
@@ -84,7 +84,7 @@ internal static class ConsortiumChecks
             {
                 ArchiveAssert.That(
                     !lists.Any(one => one.Taken.ThisUpdate >= bid.ReceivedAt && one.Taken.ThisUpdate <= certificate.NotAfter),
-                    () => $"{bid.Bidder}: certificate {certificate.Id} of its agreement did not count, and nothing is wrong with it");
+                    () => $"{bid.Bidder}: certificate {certificate.Id} of its agreement was rejected, although it was valid and not revoked");
                 unproved++;
             }
 

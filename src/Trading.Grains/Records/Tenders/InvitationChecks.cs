@@ -18,17 +18,17 @@ internal static class InvitationChecks
             if (lot.Invitation.Draw is { Result: { } drawn } draw)
             {
                 var order = LotDrawChecks.RepeatDraw(lot, draw, drawn.Seed).Select(place => int.Parse(place, CultureInfo.InvariantCulture));
-                ArchiveAssert.That(order.SequenceEqual(drawn.Order), () => $"lot {lot.Id}: the order of the places is not the one drawn");
+                ArchiveAssert.That(order.SequenceEqual(drawn.Order), () => $"lot {lot.Id}: the recorded order of the invitees differs from the order drawn");
             }
 
             foreach (var bid in record.Acts.Select(act => act.Event).OfType<BidSubmitted>().Where(bid => bid.Lot == lot.Id))
             {
-                ArchiveAssert.That(InvitationRules.MayBid(record.Tender, lot, bid.By), () => $"lot {lot.Id}: {bid.Bidder} bid, and was not invited");
+                ArchiveAssert.That(InvitationRules.MayBid(record.Tender, lot, bid.By), () => $"lot {lot.Id}: {bid.Bidder} submitted a bid without being invited");
             }
         }
 
-        return lots.Length == 0 ? throw new CheckNotApplicableException("anybody could bid") : string.Join(", ", lots.Select(lot => lot.Invitation.Listed is null
-            ? $"lot {lot.Id}: never opened, so that its list is withheld"
+        return lots.Length == 0 ? throw new CheckNotApplicableException("no lot was restricted to invited bidders") : string.Join(", ", lots.Select(lot => lot.Invitation.Listed is null
+            ? $"lot {lot.Id}: never opened, so its list of invitees is withheld"
             : string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {lot.Invitation.Invited().Count()} invited")));
     }
 
@@ -41,12 +41,12 @@ internal static class InvitationChecks
         var lots = record.Tender.LotsInOrder.Where(lot => lot.Award.Notified is not null).ToArray();
         if (lots.Length == 0)
         {
-            throw new CheckNotApplicableException("no lot ended with a list");
+            throw new CheckNotApplicableException("no lot ended with a shortlist");
         }
 
         record.RequireVisibleBids();
         return string.Join(", ", lots.Select(lot => string.Create(
             CultureInfo.InvariantCulture,
-            $"lot {lot.Id}: {(lot.Award.Shortlist ?? throw new CheckFailedException($"lot {lot.Id}: results were sent, and there is no list")).Parties.Length} go on")));
+            $"lot {lot.Id}: {(lot.Award.Shortlist ?? throw new CheckFailedException($"lot {lot.Id}: the results were sent, but the archive has no shortlist")).Parties.Length} shortlisted")));
     }
 }

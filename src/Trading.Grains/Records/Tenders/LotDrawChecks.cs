@@ -29,7 +29,7 @@ internal static class LotDrawChecks
 
         return drawn > 0
             ? string.Create(CultureInfo.InvariantCulture, $"{drawn} draws")
-            : throw new CheckNotApplicableException("nothing was drawn");
+            : throw new CheckNotApplicableException("no coefficient was drawn");
     }
 
     /// <summary>

@@ -18,7 +18,7 @@ internal static class NegotiationChecks
     {
         if (!Tenders.ProcurementMethodDefinition.Of(record.Tender).HasTalks)
         {
-            throw new CheckNotApplicableException("the method has no talks");
+            throw new CheckNotApplicableException("the procurement method has no negotiation");
         }
 
         record.RequireVisibleBids();
@@ -32,13 +32,13 @@ internal static class NegotiationChecks
                 var (signed, released) = (negotiation!.Sealed.FirstOrDefault(one => one.Bidder == offer.Bidder), negotiation.Released.FirstOrDefault(one => one.Bidder == offer.Bidder));
                 ArchiveAssert.That(
                     signed?.At < negotiation.Called?.Until && released?.At >= negotiation.Called?.Until,
-                    () => $"lot {lot.Id}: the last offer of {offer.Bidder} was not sealed before the hour and released after it");
+                    () => $"lot {lot.Id}: the final offer of {offer.Bidder} was not both sealed before the deadline and released after it");
                 ArchiveAssert.That(
-                    LastOfferRecord.Parse(signed!.Statement.Text).Holds(released!.Salt, offer.Price.Fen), () => $"lot {lot.Id}: the last offer of {offer.Bidder} is not the one it signed");
+                    LastOfferRecord.Parse(signed!.Statement.Text).Holds(released!.Salt, offer.Price.Fen), () => $"lot {lot.Id}: the final offer of {offer.Bidder} differs from the one that it signed");
                 offers++;
             }
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{rounds} rounds, {offers} last offers");
+        return string.Create(CultureInfo.InvariantCulture, $"{rounds} rounds, {offers} final offers");
     }
 }

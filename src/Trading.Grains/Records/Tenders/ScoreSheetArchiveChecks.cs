@@ -55,7 +55,7 @@ internal static class ScoreSheetArchiveChecks
                             var corrections = sheet.Corrections ?? [];
                             ArchiveAssert.That(
                                 corrected[sheet.Member].SequenceEqual(corrections.Select(one => SheetRecord.Commit(one.Salt, one.Text))),
-                                () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}, member {sheet.Member}: the corrections' digests"));
+                                () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}, member {sheet.Member}: the revealed corrections do not match their signed digests"));
                             sheets.AddRange(corrections.Select(one => one.Text).Prepend(sheet.Text).Select(text => (sheet.Member, text)));
                         }
 
@@ -78,11 +78,11 @@ internal static class ScoreSheetArchiveChecks
             ArchiveAssert.That(
                 MatchesSheets(ResultOf(lot)) || (lot.Award.Completed?.Result is { } reported && MatchesSheets(reported)
                     && EvaluationResultAnonymizer.Of(lot, reported).Marks.SequenceEqual(ResultOf(lot).Marks)),
-                () => $"lot {lot.Id}: the published marks are not those of the sheets");
+                () => $"lot {lot.Id}: the published scores differ from the members' score sheets");
             count += sheets.DistinctBy(sheet => sheet.Member).Count();
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{count} sheets");
+        return string.Create(CultureInfo.InvariantCulture, $"{count} score sheets");
     }
 
     /// <summary>
@@ -101,12 +101,12 @@ internal static class ScoreSheetArchiveChecks
                 from one in ObjectiveScoreCalculator.Of(record.Tender, lot)
                 select new ExpertMark(expert, one.Bidder.Value, one.Item, one.Mark)).ToHashSet();
             var found = marks.Where(mark => ObjectiveScoreCalculator.IsObjective(lot.Terms!, mark.Item)).ToHashSet();
-            ArchiveAssert.That(expected.SetEquals(found), () => $"lot {lot.Id}: an objective mark is not the one of the opening list");
+            ArchiveAssert.That(expected.SetEquals(found), () => $"lot {lot.Id}: the objective scores differ from those computed from the opening lists");
             count += found.Count;
         }
 
-        return count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{count} marks")
-            : throw new CheckNotApplicableException("the documents leave no mark to the machine");
+        return count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{count} scores")
+            : throw new CheckNotApplicableException("no scores were computed automatically");
     }
 
     /// <summary>

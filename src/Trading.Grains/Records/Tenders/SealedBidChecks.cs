@@ -55,7 +55,7 @@ internal static class SealedBidChecks
             count++;
         }
 
-        return DescribeCount(count, "files opened again");
+        return DescribeCount(count, "files decrypted again");
     }
 
     /// <summary>
@@ -79,14 +79,14 @@ internal static class SealedBidChecks
             }
 
             var needsRestricted = !isProved && verdict.Cause == DecryptionFailureAttribution.FileMalformed && !record.Manifest.Restricted;
-            ArchiveAssert.That(isProved || needsRestricted, () => $"{verdict.Bidder}: {verdict.Cause}, and nothing is wrong with its files");
+            ArchiveAssert.That(isProved || needsRestricted, () => $"{verdict.Bidder}: the opening recorded {verdict.Cause}, but its files do not have this defect");
             (proved, restrictedOnly) = (proved + (isProved ? 1 : 0), restrictedOnly + (needsRestricted ? 1 : 0));
         }
 
-        return proved > 0 ? string.Create(CultureInfo.InvariantCulture, $"{proved} proved, {restrictedOnly} by the restricted form alone")
+        return proved > 0 ? string.Create(CultureInfo.InvariantCulture, $"{proved} failures reproduced, {restrictedOnly} more can be checked only in the restricted archive")
             : throw new CheckNotApplicableException(restrictedOnly > 0
-                ? string.Create(CultureInfo.InvariantCulture, $"{restrictedOnly} bids failed by a part that only the restricted form shows")
-                : "no bid failed by its own file");
+                ? string.Create(CultureInfo.InvariantCulture, $"{restrictedOnly} bids failed in a part that only the restricted archive contains")
+                : "no bid failed because of a defect in its own files");
     }
 
     /// <summary>
@@ -112,7 +112,7 @@ internal static class SealedBidChecks
                 var message = (byte[])[(byte)StanzaRole.Custodian, (byte)custodian, .. shares[custodian - 1]];
                 ArchiveAssert.That(
                     check.Cause is not null || check.Sm3 == Digest.Of(message),
-                    () => $"{file.Path}: custodian {custodian}'s share is not the one the file's T makes");
+                    () => $"{file.Path}: custodian {custodian}'s key share does not match the file's custodian secret (T)");
             }
 
             count++;
@@ -135,15 +135,15 @@ internal static class SealedBidChecks
             ArchiveAssert.That(
                 recorded.Select(v => v.Bidder.Value).Order(StringComparer.Ordinal)
                     .SequenceEqual(bids.Keys.Select(bidder => bidder.Value).Order(StringComparer.Ordinal)),
-                () => $"lot {lot.Id}: the verdicts are not those of the live bids");
+                () => $"lot {lot.Id}: the opening results do not cover exactly the active bids");
             foreach (var verdict in recorded)
             {
-                ArchiveAssert.That(verdict.IsOpened == verdict.Attribution is null, () => $"{verdict.Bidder}: cause and attribution disagree");
+                ArchiveAssert.That(verdict.IsOpened == verdict.Attribution is null, () => $"{verdict.Bidder}: responsibility must be attributed if a bid failed to open, and not otherwise");
                 var bid = bids[verdict.Bidder];
                 foreach (var part in bid.Parts.Where(_ => verdict.IsOpened))
                 {
                     var found = verdict.Parts.Single(one => one.Part == part.Part);
-                    ArchiveAssert.Same(part.File, found.StoredSm3, $"{verdict.Bidder} {part.Part}: SM3 as read back");
+                    ArchiveAssert.Same(part.File, found.StoredSm3, $"{verdict.Bidder} {part.Part}: SM3 of the stored file");
                     ArchiveAssert.Same(Header(part).Meta.PlaintextDigest, found.PlaintextSm3, $"{verdict.Bidder} {part.Part}: H(P)");
                 }
 
@@ -151,14 +151,14 @@ internal static class SealedBidChecks
             }
         }
 
-        return DescribeCount(verdicts, "verdicts");
+        return DescribeCount(verdicts, "opening results");
     }
 
     private static async Task<OpeningVerdict> Decrypt(TenderArchive record, SealedFile file, Stream content)
     {
         await using var input = await record.OpenSeekableAsync(file.Path);
         var verdict = await Opener.OpenAsync(Request(record, file), input, content);
-        ArchiveAssert.Same(0, verdict.IsOpen ? verdict.NotChecked.Length : 0, file.Path + ": things not checked");
+        ArchiveAssert.Same(0, verdict.IsOpen ? verdict.NotChecked.Length : 0, file.Path + ": number of checks skipped during decryption");
         return verdict;
     }
 
@@ -193,12 +193,12 @@ internal static class SealedBidChecks
             return;
         }
 
-        ArchiveAssert.That(content is not null, () => $"{file.Path}: longer than an opening list may be");
+        ArchiveAssert.That(content is not null, () => $"{file.Path}: the opening list exceeds the size limit");
         var (list, fault) = OpeningListJsonParser.Read(file.Lot.Terms!.OpeningList, content);
         ArchiveAssert.That(fault is null, () => $"{file.Path}: the opening list does not fit the documents' schema: {fault}");
         ArchiveAssert.That(
             CanonicalJson.Write(list!.Value).AsSpan().SequenceEqual(CanonicalJson.Write(file.Verdict.OpeningList!.Value)),
-            () => $"{file.Path}: the opening list is not the one that was shown");
+            () => $"{file.Path}: the opening list differs from the one recorded at the opening");
     }
 
     private static OpeningRequest Request(TenderArchive record, SealedFile file) => new()
@@ -231,7 +231,7 @@ internal static class SealedBidChecks
     private static SealedHeader Header(SealedPart part) =>
         SealedHeader.TryParse(System.Text.Encoding.UTF8.GetBytes(part.Header), out var header, out var fault)
             ? header
-            : throw new InvalidDataException($"a header does not parse: {fault}");
+            : throw new InvalidDataException($"a sealed file's header is malformed: {fault}");
 
     private static IEnumerable<(Lot Lot, Opening Opening)> Opened(TenderArchive record) =>
         from lot in record.Tender.LotsInOrder
@@ -267,6 +267,6 @@ internal static class SealedBidChecks
     {
         public bool IsPublic => Part.Part == DecryptionFailureAttribution.PublicPart;
 
-        public KeptSecret Keys => Secret ?? throw new CheckFailedException($"{Path}: the record holds no B and T of it");
+        public KeptSecret Keys => Secret ?? throw new CheckFailedException($"{Path}: the archive lacks this file's decryption secrets (B and T)");
     }
 }

@@ -61,7 +61,7 @@ internal static class SuspensionChecks
             else if (PhaseByEventType.TryGetValue(act.Shown.Line.Type, out var phase)
                 && active.FirstOrDefault(suspension => Prohibits(suspension, act.Event, phase)) is { } suspension)
             {
-                throw new CheckFailedException($"event {act.Shown.Line.Version} ({act.Shown.Line.Type}) came while the stop {suspension.Notice} held it");
+                throw new CheckFailedException($"event {act.Shown.Line.Version} ({act.Shown.Line.Type}) took place while the suspension {suspension.Notice} prohibited it");
             }
         }
 
@@ -69,10 +69,10 @@ internal static class SuspensionChecks
         {
             ArchiveAssert.That(
                 record.Manifest.Files.Any(file => file.Path == ArchivePaths.Document(suspension.File!.Value) && file.Sm3 == suspension.File),
-                () => $"the notice of the stop {suspension.Notice} is not in the record");
+                () => $"the notice of the suspension {suspension.Notice} is missing from the archive");
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{count} stops, and nothing that they held went on");
+        return string.Create(CultureInfo.InvariantCulture, $"{count} suspensions, with no suspended activity during them");
     }
 
     private static bool Prohibits(StopOrdered suspension, TenderEvent? step, TenderPhase phase) =>

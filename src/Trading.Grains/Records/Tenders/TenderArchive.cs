@@ -115,7 +115,7 @@ public sealed class TenderArchive : PublishedRecord
     {
         if (HidesOffers)
         {
-            throw new CheckNotApplicableException("who offered what only the group may know: the restricted form shows it");
+            throw new CheckNotApplicableException("this procurement method keeps suppliers and their offers confidential; the restricted archive shows them");
         }
     }
 

@@ -156,7 +156,7 @@ internal sealed class TenderReplay(TenderArchive record)
         {
             Decision<TenderEvent>.Accepted { Events: [var asked] } => new Step(Tender.Evolve(tender, asked), 1, null),
             Decision<TenderEvent>.Refused refused => new Step(tender, 1, $"the rules refuse it: {refused.Refusal.Code}"),
-            _ => new Step(tender, 1, "the rules say that nothing happens"),
+            _ => new Step(tender, 1, "replaying its command produces no event"),
         };
     }
 }

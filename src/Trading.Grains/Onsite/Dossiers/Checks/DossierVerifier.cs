@@ -53,7 +53,7 @@ public static class DossierVerifier
     {
         AssertNoErrors(
         [
-            .. dossier.Entries.Where(entry => !DossierRecord.IsPlainPath(entry.FullName)).Select(entry => $"not plain and relative: {entry.FullName}"),
+            .. dossier.Entries.Where(entry => !DossierRecord.IsPlainPath(entry.FullName)).Select(entry => $"not a plain relative path: {entry.FullName}"),
             .. dossier.ByPath.Where(same => same.Count() > 1).Select(same => $"duplicate: {same.Key}"),
         ]);
         return Invariant($"{dossier.Entries.Length} paths");
@@ -124,7 +124,7 @@ public static class DossierVerifier
         ArchiveAssert.That(fault is null, () => $"the signature of {certificate.CommonName}: {fault}");
         var rules = dossier.CodeRules();
         using var scope = rules.Use();
-        ArchiveAssert.Same(manifest.Centre, certificate.CreditCode, $"the code of {certificate.CommonName}");
+        ArchiveAssert.Same(manifest.Centre, certificate.CreditCode, $"the credit code of {certificate.CommonName}");
         return $"{certificate.CommonName}, {manifest.Centre}" + (certificate.IsTestOnly ? ", issued by a TEST ONLY CA (仅供测试)" : "")
             + (rules.IsEmpty ? "" : $"; the centre added its own rules for credit codes: {rules}");
     }
@@ -166,8 +166,8 @@ public static class DossierVerifier
             checks++;
         }
 
-        ArchiveAssert.Same(dossier.Manifest.Tender, record.Manifest.Head.Project, "its tender");
-        ArchiveAssert.Same(dossier.Manifest.Centre, record.Centre, "its centre");
+        ArchiveAssert.Same(dossier.Manifest.Tender, record.Manifest.Head.Project, "the archive's tender");
+        ArchiveAssert.Same(dossier.Manifest.Centre, record.Centre, "the archive's centre");
         ArchiveAssert.That(!record.IsOfficer(dossier.CentreCertificate().Id), () => "the dossier was signed by an officer who acted in this archive, not by the centre");
         return checks;
     }

@@ -97,12 +97,12 @@ export async function actsOf(record: OpenedRecord): Promise<readonly SaidAct[]> 
 export async function centreOf(record: OpenedRecord): Promise<string> {
   if (['contract', 'framework'].includes(await subjectOf(record))) {
     const code = (await record.certificates()).get(hex((await record.logKey()).key.id))?.creditCode ?? null;
-    expect(code !== null, '档案里没有日志密钥的证书', 'the record has no certificate for the log\'s key');
+    expect(code !== null, '档案里没有日志密钥的证书', 'the archive has no certificate for the log\'s key');
     return code;
   }
 
   const act = subjects[await subjectOf(record)].centre(await actsOf(record));
-  expect(act !== undefined, '档案里没有中心的第一个行为', 'the record has no first act of a centre');
+  expect(act !== undefined, '档案里没有中心的第一个行为', 'the archive has no event that identifies the centre');
   return act.by.party;
 }
 

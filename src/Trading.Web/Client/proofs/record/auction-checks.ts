@@ -25,7 +25,7 @@ export const auctionChecks: Checks = {
       const part = parts.get(version);
       expect(
         privateSm3 === null ? part === undefined : part !== undefined && sameBytes(sm3(canonicalBytes(part.json)), privateSm3),
-        `事件 ${version}：签名不是当时所收的`, `event ${version}: the private part is missing, or not the one that its line covers`);
+        `事件 ${version}：签名不是当时所收的`, `event ${version}: its private data is missing, or does not match the digest in the event's header`);
     }
 
     return held(`${parts.size} 次签名的报价`, `${parts.size} signed offers`);
@@ -36,7 +36,7 @@ export const auctionChecks: Checks = {
     const { height } = await playAuction(record, (before, act) => {
       if (act.event.type === 'offer_accepted') {
         const part = parts.get(act.event.version);
-        expect(part !== undefined, `事件 ${act.event.version}：没有签名的报价书`, `event ${act.event.version}: no signed offer leads to it`);
+        expect(part !== undefined, `事件 ${act.event.version}：没有签名的报价书`, `event ${act.event.version}: its signed offer is missing`);
         checkOffer(before, act, part.signed('statement'));
       } else if (act.event.type === 'bidder_went_on') {
         checkGoingOn(before, act);
@@ -53,7 +53,7 @@ export const auctionChecks: Checks = {
         proposal = null;
       }
     });
-    return height === 0 ? found('none', '没有人报价', 'nobody offered') : held(`${height} 次报价逐一重算`, `${height} offers, each decided again`);
+    return height === 0 ? found('none', '没有人报价', 'there was no offer') : held(`${height} 次报价逐一重算`, `${height} offers, each checked against the rules`);
   },
   lottery: async (checking) => {
     let drawn = null as string | null;
@@ -62,16 +62,16 @@ export const auctionChecks: Checks = {
         const [text, { root, entries }] = [readDraw(record), publicPool([...goingOn].map(String))];
         const seed = drawSeed(record, [...reveals].sort(([a], [b]) => a - b).map(([, reveal]) => reveal));
         expect(
-          seed !== null && sameBytes(seed, body.digest('seed')) && sameBytes(root, text.root) && text.take === 1, '种子或参加摇号的号码不符', 'seed or pool of numbers');
+          seed !== null && sameBytes(seed, body.digest('seed')) && sameBytes(root, text.root) && text.take === 1, '种子或参加摇号的号码不符', 'the lottery\'s seed or pool of bidder numbers does not match its draw record');
         drawn = entries[drawPlaces(seed, text.pool, text.take, text.reserve)[0]!] ?? null;
-        expect(drawn === String(body.number('number')), `由种子得出的是 ${drawn} 号`, `the seed gives number ${drawn}`);
+        expect(drawn === String(body.number('number')), `由种子得出的是 ${drawn} 号`, `the recorded winner differs from the one that the seed gives: bidder number ${drawn}`);
       }
     });
 
     // Whether the parties kept the order of the rounds only the tool decides.
     const signed = await signaturesHold(checking);
     return drawn === null ? signed
-      : found('part', `抽中 ${drawn} 号，由各方随机数重算一致；${signed.chinese}`, `number ${drawn}, computed again from the secrets; ${signed.english}`);
+      : found('part', `抽中 ${drawn} 号，由各方随机数重算一致；${signed.chinese}`, `bidder number ${drawn}, recomputed from the secrets; ${signed.english}`);
   },
   result: async (checking) => {
     let said: string | null = null;
@@ -82,7 +82,7 @@ export const auctionChecks: Checks = {
         const expected = resultOf(before);
         expect(
           said === expected && before.stageAt(at.getTime()) === 'ended' && by.role === 'platform',
-          `事件 ${version}：由报价得出的结果是 ${expected}`, `event ${version}: the offers give ${expected}`);
+          `事件 ${version}：由报价得出的结果是 ${expected}`, `event ${version}: the recorded result does not follow from the offers, which give ${expected}`);
       }
     });
     return said === null ? signaturesHold(checking) : held(said, said);
@@ -107,13 +107,13 @@ async function endWasSeen({ record }: Parameters<Check>[0]): ReturnType<Check> {
       const text = top === null ? '' : endText({ auction: id, number, offers, leader: top.number, priceFen: top.price, quantity: top.quantity, time: top.at });
       expect(
         certificate !== undefined && statement?.text === text && statement.signatures.length === 1 && statement.check([certificate.publicKey]) === null,
-        `事件 ${version}：${number} 号见证的是另一个结果`, `event ${version}: number ${number} countersigned another end`);
+        `事件 ${version}：${number} 号见证的是另一个结果`, `event ${version}: the countersignature of bidder number ${number} is invalid or for a different result`);
       seen.set(number, offers);
     }
   });
   const numbers = [...seen].filter(([, offers]) => offers === height).map(([number]) => number).join(', ');
-  return numbers !== '' ? held(`${height} 次报价，见证者：${numbers} 号`, `${height} offers, as seen by number ${numbers}`)
-    : found('none', '没有竞买人见证：最后的报价有没有被删去，只能凭竞买人的回执核对', 'no bidder countersigned: whether a later offer was dropped shows only by receipts');
+  return numbers !== '' ? held(`${height} 次报价，见证者：${numbers} 号`, `${height} offers, countersigned by bidder number ${numbers}`)
+    : found('none', '没有竞买人见证：最后的报价有没有被删去，只能凭竞买人的回执核对', 'no bidder countersigned the auction\'s end, so only bidders\' receipts can reveal a dropped later offer');
 }
 
 /** What comes of the offers once the time is up: a sale, or the named cause for which there is none. */

@@ -28,24 +28,24 @@ export const blindOrdersFollow: Check = async ({ record }) => {
     const isAsked = lot.openings.length > 0 && lot.terms?.has('is_blind_by_item') === true && lot.terms.flag('is_blind_by_item');
     expect(
       isAsked === (commitment !== undefined), `标段 ${id}：密钥的承诺与招标文件的要求不符`,
-      `lot ${id}: a key is committed to where the documents ask for an order for each item, and nowhere else`);
+      `lot ${id}: a blind-order key commitment is required if the lot was opened and is scored blind item by item, and not allowed otherwise`);
     if (commitment === undefined) {
-      expect(results.every((result) => !result.has('blind_orders')), `标段 ${id}：公布的排序没有承诺过的密钥`, `lot ${id}: orders are published of no key`);
+      expect(results.every((result) => !result.has('blind_orders')), `标段 ${id}：公布的排序没有承诺过的密钥`, `lot ${id}: blind orders were published, but no key was committed for them`);
       continue;
     }
 
-    expect(isCommittedFirst(acts), `标段 ${id}：密钥在抽取开始之后才承诺`, `lot ${id}: the key was committed to after the draw began`);
+    expect(isCommittedFirst(acts), `标段 ${id}：密钥在抽取开始之后才承诺`, `lot ${id}: the blind-order key was not committed before the draw began`);
     const isCommitted = (key: Digest, number: number): void => {
       expect(
         number >= 0 && number < blind_keys && sameBytes(blindCommitment(key, number, story.policy.tender, id), commitment),
-        `标段 ${id}：密钥不是所承诺的`, `lot ${id}: the key is not the one that was committed to`);
+        `标段 ${id}：密钥不是所承诺的`, `lot ${id}: the blind-order key does not match its commitment`);
     };
     of('blind_key_kept').forEach((kept) => {
       isCommitted(kept.digest('last'), blind_keys - 1);
     });
     for (const shown of [of('bids_unblinded').map(opened), results.flatMap((result) => published(id, result))]) {
       shown.forEach((one, at) => {
-        expect((shown[at - 1]?.number ?? -1) < one.number, `标段 ${id}：公开过的密钥又被使用`, `lot ${id}: a key was used after it was shown`);
+        expect((shown[at - 1]?.number ?? -1) < one.number, `标段 ${id}：公开过的密钥又被使用`, `lot ${id}: a blind-order key was reused or used out of sequence`);
         isCommitted(one.key, one.number);
         follow(lot, one);
         [...one.items.keys()].forEach((item) => orders.add(`${id} ${one.number} ${item}`));
@@ -53,7 +53,7 @@ export const blindOrdersFollow: Check = async ({ record }) => {
     }
   }
 
-  return orders.size === 0 ? found('none', '没有公开的逐项暗评排序', 'no orders of blind bids are shown') : held(`${orders.size} 个排序重算一致`, `${orders.size} orders drawn again`);
+  return orders.size === 0 ? found('none', '没有公开的逐项暗评排序', 'no blind orders were revealed') : held(`${orders.size} 个排序重算一致`, `${orders.size} blind orders reproduced`);
 };
 
 function isCommittedFirst(acts: readonly SaidAct[]): boolean {
@@ -72,13 +72,13 @@ function opened(body: JsonFields): Shown {
 
 function published(lot: string, result: JsonFields): readonly Shown[] {
   const orders = result.has('blind_orders') ? result.many('blind_orders') : [];
-  expect(orders.length > 0, `标段 ${lot}：排序的密钥没有公开`, `lot ${lot}: the key of the orders is not shown`);
+  expect(orders.length > 0, `标段 ${lot}：排序的密钥没有公开`, `lot ${lot}: the blind-order key was not revealed`);
   const marked = [...new Set(result.many('marks').map((mark) => mark.text('bidder')))];
   return orders.map((order) => {
     const items = new Map(order.many('items').map((item) => [item.text('item'), item.texts('bidders')]));
     expect(
       items.size > 0 && [...items.values()].every((bidders) => marked.every((bidder) => bidders.includes(bidder))),
-      `标段 ${lot}：有评分的投标不在排序里`, `lot ${lot}: a bid has marks and no place in an order`);
+      `标段 ${lot}：有评分的投标不在排序里`, `lot ${lot}: a scored bid is missing from a blind order`);
     return { number: order.one('key').number('number'), key: order.one('key').digest('value'), items };
   });
 }
@@ -87,12 +87,12 @@ function published(lot: string, result: JsonFields): readonly Shown[] {
 function follow({ id, openings, seeded, drawn }: LotStory, { key, items }: Shown): void {
   const draw = seeded ?? drawn;
   const seed = draw === null ? null : drawSeed(draw.record, draw.reveals);
-  expect(draw !== null && seed !== null && sameBytes(seed, draw.result.digest('seed')), `标段 ${id}：种子不是由各方随机数得出的`, `lot ${id}: seed`);
+  expect(draw !== null && seed !== null && sameBytes(seed, draw.result.digest('seed')), `标段 ${id}：种子不是由各方随机数得出的`, `lot ${id}: the seed does not follow from the parties' secrets`);
   const bidders = (openings[0]?.verdicts ?? []).filter((verdict) => !verdict.has('cause')).map((verdict) => verdict.text('bidder'));
   const marked = new Set([...items.values()].flat());
   for (const [item, order] of items) {
     expect(
       blindOrder(key, seed, item, bidders).filter((bidder) => marked.has(bidder)).join() === order.join(),
-      `标段 ${id}，评分项 ${item}：排序不是由密钥和种子得出的`, `lot ${id}, item ${item}: the order is not the one that key and seed give`);
+      `标段 ${id}，评分项 ${item}：排序不是由密钥和种子得出的`, `lot ${id}, item ${item}: the recorded order differs from the one that the key and seed give`);
   }
 }

@@ -26,19 +26,19 @@ export async function certificatesChain({ record }: Checking): Promise<Finding> 
     const machine = by.role === platform.role ? platform : isNameless(subject, act) ? withheldActor : null;
     if (machine === null) {
       const certificate = await record.certificateAt(by.certificate, act.at);
-      expect(certificate !== undefined, `事件 ${version}：证书 ${by.certificate} 不在档案里`, `event ${version}: the certificate ${by.certificate} is not in the record`);
+      expect(certificate !== undefined, `事件 ${version}：证书 ${by.certificate} 不在档案里`, `event ${version}: the certificate ${by.certificate} is missing from the archive`);
       uses.push({ act, certificate, holder: by.party, usage: 'sign' });
       const successor = by.successors.find((one) => !leads(changes, by.party, one, act.at));
       expect(
         successor === undefined, `事件 ${version}：档案里没有 ${by.party} 由 ${successor} 承继的登记`,
-        `event ${version}: nothing in the record says that ${by.party} goes on as ${successor}`);
+        `event ${version}: the archive does not show that ${successor} is the legal successor of ${by.party}`);
       const actor = act.body.one('by');
       const unbound = (actor.has('bound') ? actor.texts('bound') : []).find((key) => !isBound(by.party, key, act.at));
       expect(
         unbound === undefined, `事件 ${version}：档案里没有证书 ${unbound} 归属于 ${by.party} 的确认`,
         `event ${version}: the archive has no binding of ${unbound} to ${by.party}`);
     } else {
-      expect(isSame(machine, by), `事件 ${version}：行为人不对`, `event ${version}: the actor is not the one who can stand there`);
+      expect(isSame(machine, by), `事件 ${version}：行为人不对`, `event ${version}: it must be attributed to the system or an anonymous bidder, but names a different actor`);
     }
 
     uses.push(...certificatesIn(subject, act).map((used) => ({ ...used, act })));
@@ -49,7 +49,7 @@ export async function certificatesChain({ record }: Checking): Promise<Finding> 
     expect(
       holder === null || !isCreditCode(holder) || certificate.creditCode === holder || leads(changes, holder, certificate.creditCode, act.at)
         || (certificate.creditCode === null && isBound(holder, hex(certificate.id), act.at)),
-      `事件 ${act.event.version}：证书 ${hex(certificate.id)} 不是 ${holder} 的`, `event ${act.event.version}: certificate ${hex(certificate.id)} is not of ${holder}`);
+      `事件 ${act.event.version}：证书 ${hex(certificate.id)} 不是 ${holder} 的`, `event ${act.event.version}: certificate ${hex(certificate.id)} does not belong to ${holder}`);
   }
 
   await chain(record, uses);
@@ -62,7 +62,7 @@ export async function certificatesChain({ record }: Checking): Promise<Finding> 
     + (bound === '' ? '' : `; the centre's reception, not a CA, confirmed who owns certificates of ${bound}`);
   return held(
     `${certificates.size} 张证书${isTest ? '，由仅供测试的 CA 签发' : ''}；签发机构取自档案本身${chinese}${revocations.chinese}`,
-    `${certificates.size} certificates${isTest ? ', issued by a TEST ONLY CA' : ''}; the issuers are those in the record${english}${revocations.english}`);
+    `${certificates.size} certificates${isTest ? ', issued by a TEST ONLY CA' : ''}; the issuer certificates come from the archive itself${english}${revocations.english}`);
 }
 
 /**

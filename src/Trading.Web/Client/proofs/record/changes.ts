@@ -42,7 +42,7 @@ async function entriesOf(record: OpenedRecord, wanted: string): Promise<readonly
   const [lines, proofs, { size, root }, centre] = [
     await record.lines(recordPaths.changes), await record.proofsIn(recordPaths.changeProofs), await record.checkpoint(), await centreOf(record),
   ];
-  expect(lines.length === proofs.length, '主体变更与包含证明的个数不同', 'there are not as many proofs as changes of companies');
+  expect(lines.length === proofs.length, '主体变更与包含证明的个数不同', 'the number of proofs differs from the number of company changes');
   return lines.flatMap((line, i) => {
     const event = readEvent(line, i + 1);
     const { body, bodyFits, stream, type, recordedAt, version } = event;
@@ -52,11 +52,11 @@ async function entriesOf(record: OpenedRecord, wanted: string): Promise<readonly
         && body!.text('type') === type && stream.startsWith(stream_of_parties)
         && body!.time('at').getTime() === recordedAt.getTime() && by.text('role') === 'reception' && by.text('party') === centre,
       `${stream} 的事件 ${version} 不是中心登记的单位承继或证书归属确认`,
-      `event ${version} of ${stream} is no change by which a company goes on under another code, and no certificate binding`);
+      `event ${version} of ${stream} is not a valid record of a company's legal successor or of a certificate binding`);
     const { index, path } = proofs[i]!;
     expect(
       proofs[i]!.version === version && checkInclusion({ index, size, path }, leafHash(logEntry(event)), root),
-      `${stream} 的变更不在日志的第 ${index} 位`, `the change of ${stream} is not in the log at ${index}`);
+      `${stream} 的变更不在日志的第 ${index} 位`, `the proof does not show the change to ${stream} in the public log at index ${index}`);
     return type === wanted ? [{ party: stream.slice(stream_of_parties.length), body: body!, at: recordedAt }] : [];
   });
 }

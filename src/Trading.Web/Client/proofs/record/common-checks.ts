@@ -16,7 +16,7 @@ export const commonChecks: Checks = {
     const missing = [...listed].find((path) => !record.archive.has(path) || path === recordPaths.manifest);
     const more = there.find((path) => !listed.has(path));
     expect(missing === undefined, `清单里有、档案里没有：${missing}`, `listed but missing: ${missing}`);
-    expect(more === undefined, `档案里有、清单里没有：${more}`, `there but not listed: ${more}`);
+    expect(more === undefined, `档案里有、清单里没有：${more}`, `present but not listed: ${more}`);
     return held(`${listed.size} 个文件`, `${listed.size} files`);
   },
   'files-digests': async ({ record, progress }) => {
@@ -53,10 +53,10 @@ export const commonChecks: Checks = {
   versions: async ({ record }) => {
     const { subject, id } = await record.manifest();
     const [events, stream] = [await record.events(), `${subject}-${id}`];
-    expect(events.length > 0, '档案里没有事件', 'the record holds no event');
+    expect(events.length > 0, '档案里没有事件', 'the archive contains no events');
     events.forEach((event, i) => {
       expect(event.version === i + 1, `第 ${i + 1} 个事件的版本是 ${event.version}`, `event ${i + 1} has version ${event.version}`);
-      expect(event.stream === stream, `事件 ${i + 1} 属于 ${event.stream}`, `event ${i + 1} is of ${event.stream}`);
+      expect(event.stream === stream, `事件 ${i + 1} 属于 ${event.stream}`, `event ${i + 1} belongs to another stream, ${event.stream}`);
     });
     return held(`${events.length} 个事件`, `${events.length} events`);
   },
@@ -73,10 +73,10 @@ export const commonChecks: Checks = {
   bodies: async ({ record, types }) => {
     const shown = (await record.events()).filter(({ body }) => body !== null);
     for (const { version, type, body, bodyFits } of shown) {
-      expect(bodyFits, `事件 ${version} 公开的内容与摘要不符`, `event ${version}: the body is not the one its line covers`);
+      expect(bodyFits, `事件 ${version} 公开的内容与摘要不符`, `event ${version}: the body does not match the digest in the event's header`);
       // A body that calls itself something else than its line does would pass by the checks of its type.
       expect(
-        body?.text('type') === type && types.all.has(type), `事件 ${version} 的类型不对`, `event ${version}: its type is not the one its line says, or not known`);
+        body?.text('type') === type && types.all.has(type), `事件 ${version} 的类型不对`, `event ${version}: its type is unknown, or differs from the type in the event's header`);
     }
 
     return held(`${shown.length} 个事件有公开内容`, `${shown.length} bodies`);
@@ -89,10 +89,10 @@ export const commonChecks: Checks = {
     const { isRestricted } = await record.manifest();
     const hasSealedLot = await isAnyLotUnopened(record);
     for (const { version, type } of withheld) {
-      expect(!isRestricted, `事件 ${version}：受限档案不应隐去内容`, `event ${version}: a restricted record withholds nothing`);
+      expect(!isRestricted, `事件 ${version}：受限档案不应隐去内容`, `event ${version}: its body is withheld, but a restricted archive must show every event`);
       expect(
         types.restricted.has(type) || (hasSealedLot && types.masked.has(type)) || (isConfidential && types.confidential?.has(type) === true),
-        `事件 ${version}（${type}）应当公开`, `event ${version}: the body of ${type} is withheld, and it is public`);
+        `事件 ${version}（${type}）应当公开`, `event ${version}: the body of ${type} is withheld, but it must be public`);
     }
 
     return held(`${withheld.length} 个事件依法只有摘要`, `${withheld.length} withheld`);
@@ -100,20 +100,20 @@ export const commonChecks: Checks = {
   'last-event': async ({ record }) => {
     const last = (await record.events()).at(-1);
     expect(
-      last !== undefined && sameBytes(last.digest, (await record.manifest()).lastEvent), '清单记的不是最后一个事件', 'the manifest names another last event');
+      last !== undefined && sameBytes(last.digest, (await record.manifest()).lastEvent), '清单记的不是最后一个事件', 'the manifest names a different last event');
     return held(hex(last.digest), hex(last.digest));
   },
   'log-leaves': async ({ record }) => {
     const [events, proofs, { size, root }] = [await record.events(), await record.proofs(), await record.checkpoint()];
-    expect(events.length === proofs.length, '事件与包含证明的个数不同', 'there are not as many proofs as events');
+    expect(events.length === proofs.length, '事件与包含证明的个数不同', 'the number of proofs differs from the number of events');
     events.forEach((event, i) => {
       const { version, index, path } = proofs[i]!;
       expect(
         version === event.version && checkInclusion({ index, size, path }, leafHash(logEntry(event)), root),
-        `事件 ${event.version} 不在日志的第 ${index} 位`, `event ${event.version}: its leaf is not in the log at ${index}`);
+        `事件 ${event.version} 不在日志的第 ${index} 位`, `event ${event.version}: its proof does not show it in the public log at index ${index}`);
     });
     expect(new Set(proofs.map(({ index }) => index)).size === proofs.length, '两个事件指着同一片叶子', 'two events share a leaf');
-    return held(`${proofs.length} 片叶子，日志共 ${size} 片`, `${proofs.length} leaves under ${size}`);
+    return held(`${proofs.length} 片叶子，日志共 ${size} 片`, `${proofs.length} events included in a log of ${size} leaves`);
   },
   'log-checkpoint': async ({ record }) => {
     const [note, key, { origin, size }] = [await record.note(), await record.logKey(), await record.checkpoint()];
@@ -121,18 +121,18 @@ export const commonChecks: Checks = {
     expect(fault === null && key.name === origin, `检查点的签名不成立：${fault ?? origin}`, `the checkpoint's signature: ${fault ?? origin}`);
     expect(
       await record.isTheCentres(hex(key.key.id), await centreOf(record)),
-      '中心没有为日志密钥的证书', 'no certificate of the centre is for the log\'s key');
+      '中心没有为日志密钥的证书', 'the log\'s key has no valid certificate of the centre');
     return held(`${origin}，${size} 片叶子`, `${origin}, ${size} leaves`);
   },
   times: async ({ record }) => {
     const events = await record.events();
     events.forEach((event, i) => {
       expect(
-        i === 0 || events[i - 1]!.recordedAt <= event.recordedAt, `事件 ${event.version} 记录得比前一个早`, `event ${event.version} is recorded before the one before`);
+        i === 0 || events[i - 1]!.recordedAt <= event.recordedAt, `事件 ${event.version} 记录得比前一个早`, `event ${event.version} is dated earlier than the previous event`);
     });
     for (const { event, at } of await actsOf(record)) {
       expect(
-        event.recordedAt.getTime() === at.getTime(), `事件 ${event.version}：行为的时间与记录的时间不同`, `event ${event.version}: the time of the act is another`);
+        event.recordedAt.getTime() === at.getTime(), `事件 ${event.version}：行为的时间与记录的时间不同`, `event ${event.version}: the time in its body differs from the time in its header`);
     }
 
     const [from, to] = [events[0], events.at(-1)].map((event) => event?.recordedAt.toISOString());
@@ -151,7 +151,7 @@ export async function haveTheirPlaces(record: OpenedRecord, own: readonly string
   ]);
   const strange = record.archive.paths.find((path) => !places.has(path) && !/^issued\/[\w.-]+\.pdf$/.test(path)
     && ![issuers, successions, revocations].some((folder) => path.startsWith(folder)));
-  expect(strange === undefined, `${strange} 不属于这份档案`, `${strange} belongs to nothing in this record`);
+  expect(strange === undefined, `${strange} 不属于这份档案`, `${strange} is an unexpected file: nothing in the archive refers to it`);
   return held(`${record.archive.paths.length} 个文件`, `${record.archive.paths.length} files`);
 }
 

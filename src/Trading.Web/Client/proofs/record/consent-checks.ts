@@ -17,7 +17,7 @@ export const termsAreSigned: Check = async ({ record }) => {
   const signed = acts.filter(({ event, body }) => consents.includes(event.type) && body.has('signed'));
   const terms = acts.find(({ event }) => openings.includes(event.type))?.body.one('terms');
   if (signed.length === 0 || terms === undefined) {
-    return found('tool', '没有签名，同意与否只凭本中心的登录记录；其余由命令行工具核验', 'no signature: who agreed rests on the centre\'s login; the rest is checked by the command line tool');
+    return found('tool', '没有签名，同意与否只凭本中心的登录记录；其余由命令行工具核验', 'no signature: only the centre\'s login shows who agreed; the rest is checked by the command line tool');
   }
 
   for (const { event: { version }, body, by } of signed) {
@@ -29,9 +29,9 @@ export const termsAreSigned: Check = async ({ record }) => {
     const isTheirs = hex(certificate.id) === by.certificate && statement.signatures.length === 1 && statement.check([certificate.publicKey]) === null;
     expect(
       isTheirs && said.subject === subject && said.id === id && sameBytes(said.terms, digest),
-      `事件 ${version}：签名不是对这些条件的`, `event ${version}: it does not sign these conditions`);
+      `事件 ${version}：签名不是对这些条件的`, `event ${version}: the signature is not the actor's, or is not for these conditions`);
   }
 
   const roles = signed.map(({ by }) => by.role).join(', ');
-  return found('part', `${roles} 对这些条件的签名成立；是否合乎规则由命令行工具重算`, `${roles} signed for these conditions; whether they keep the rules the command line tool decides`);
+  return found('part', `${roles} 对这些条件的签名成立；是否合乎规则由命令行工具重算`, `${roles} signed these conditions; the command line tool checks whether they follow the rules`);
 };

@@ -11,14 +11,14 @@ export const contractChecks: Checks = {
     const files = (await actsOf(record)).flatMap(filesOf);
     for (const file of files) {
       const [path, name] = [`documents/${file.text('digest')}`, file.text('name')];
-      expect(record.archive.has(path), `附件 ${name} 不在档案里`, `${name} is not in the record`);
+      expect(record.archive.has(path), `附件 ${name} 不在档案里`, `${name} is missing from the archive`);
       expect(
         record.archive.sizeOf(path) === file.number('size') && sameBytes(await record.archive.digest(path), file.digest('digest')),
-        `附件 ${name} 不是所提交的`, `${name}: SM3 or size is not that of what was handed in`);
+        `附件 ${name} 不是所提交的`, `${name}: its SM3 or size differs from the submitted file`);
     }
 
     return (await record.manifest()).isRestricted ? held(`${files.length} 个附件`, `${files.length} files`)
-      : found('none', '公开档案不含附件', 'the public form holds no files');
+      : found('none', '公开档案不含附件', 'the public archive contains no contract files');
   },
   places: async ({ record }) => haveTheirPlaces(record, (await actsOf(record)).flatMap(filesOf).map((file) => `documents/${file.text('digest')}`)),
 };

@@ -36,23 +36,23 @@ export const drawChecks: Checks = {
     const places = (frozen?.has('parts') === true && wanted !== undefined ? placesOfParts(order, frozen.text('parts'), wanted.many('parts').map(
       (part) => ({ take: part.number('take'), reserve: part.number('reserve') }))) : order).join(', ');
     const shown = [...drawn.numbers('indices'), ...drawn.numbers('reserves')].join(', ');
-    expect(places === shown, `由种子得出的是 ${places}`, `the seed gives ${places}`);
-    return held(`${pool} 个序号中的 ${places}`, `${places}, of ${pool}`);
+    expect(places === shown, `由种子得出的是 ${places}`, `the recorded positions differ from those that the seed gives: ${places}`);
+    return held(`${pool} 个序号中的 ${places}`, `${places}, from a pool of ${pool}`);
   },
   widening: async ({ record }) => {
     const acts = await actsOf(record);
     const [terms, pool] = [acts.find(({ event }) => event.type === 'draw_opened')?.body.one('terms'), acts.filter(({ event }) => event.type === 'pool_frozen').pop()?.body];
     if (terms?.has('widening') !== true || pool === undefined) {
-      return found('none', '只从本专业抽取', 'the specialty itself was drawn from');
+      return found('none', '只从本专业抽取', 'the draw was not widened to the parent specialty');
     }
 
     const [specialty, own, take] = [terms.text('specialty'), pool.number('own'), terms.number('take')];
     const least = Math.max(2 * take, take + terms.number('reserve'));
-    expect(own < least, `本专业有 ${own} 名备选，${least} 名已经足够`, `${own} candidates have ${specialty} itself, ${least} are enough`);
+    expect(own < least, `本专业有 ${own} 名备选，${least} 名已经足够`, `the draw was widened although ${own} candidates have the requested specialty ${specialty}, and ${least} are enough`);
     const names = record.archive.has(drawnNames) ? JsonFields.parse(await record.archive.text(drawnNames), drawnNames).many('names') : [];
     const drawn = names.filter((name) => name.text('entry').split('\t')[specialtyField] === specialty).length;
-    expect(drawn <= own, `抽中 ${drawn} 名本专业专家，备选中却只有 ${own} 名`, `${drawn} with ${specialty} itself were drawn, of ${own} that there were`);
-    return held(`本专业 ${own} 名，须有 ${least} 名；理由：${terms.text('widening')}`, `${own} have ${specialty} itself, ${least} are needed: ${terms.text('widening')}`);
+    expect(drawn <= own, `抽中 ${drawn} 名本专业专家，备选中却只有 ${own} 名`, `${drawn} experts with the requested specialty ${specialty} were drawn, but the pool records only ${own}`);
+    return held(`本专业 ${own} 名，须有 ${least} 名；理由：${terms.text('widening')}`, `${own} candidates have the requested specialty ${specialty}, but ${least} are needed: ${terms.text('widening')}`);
   },
   places: async ({ record }) => {
     const types = new Set((await record.events()).map(({ type }) => type));
@@ -76,10 +76,10 @@ async function placesOf(record: OpenedRecord): Promise<Places> {
   const last = (type: string): JsonFields | undefined => acts.findLast(({ event }) => event.type === type)?.body;
   const [fixed, drawn] = [last('record_fixed'), last('places_drawn')];
   if (drawn === undefined) {
-    throw new CheckEnds(found('none', '没有抽出序号就结束了', 'the draw ended before there were places'));
+    throw new CheckEnds(found('none', '没有抽出序号就结束了', 'the draw ended before any positions were drawn'));
   }
 
-  expect(fixed !== undefined, '没有抽取记录', 'no record of the draw was fixed');
+  expect(fixed !== undefined, '没有抽取记录', 'the draw record is missing');
   const reveals = new Map(acts.filter(({ event }) => event.type === 'secret_revealed')
     .map(({ body }) => [body.number('party'), body.digest('reveal')] as const));
   return { text: fixed.text('record'), reveals: [...reveals].sort(([a], [b]) => a - b).map(([, reveal]) => reveal), drawn };

@@ -13,7 +13,7 @@ export class JsonFields {
 
   /** Throws where it is no object. */
   public static of(value: unknown, what: string): JsonFields {
-    expect(typeof value === 'object' && value !== null && !Array.isArray(value), `${what}：格式不对`, `${what}: not of its form`);
+    expect(typeof value === 'object' && value !== null && !Array.isArray(value), `${what}：格式不对`, `${what}: not a JSON object`);
     return new JsonFields(value as Fields, what);
   }
 
@@ -64,13 +64,13 @@ export class JsonFields {
 
   public texts(name: string): readonly string[] {
     const list = this.list(name);
-    expect(list.every((value) => typeof value === 'string'), `${this.what}：${name} 不对`, `${this.what}: ${name} is not of its kind`);
+    expect(list.every((value) => typeof value === 'string'), `${this.what}：${name} 不对`, `${this.what}: ${name} has the wrong type`);
     return list;
   }
 
   public numbers(name: string): readonly number[] {
     const list = this.list(name);
-    expect(list.every(Number.isSafeInteger), `${this.what}：${name} 不对`, `${this.what}: ${name} is not of its kind`);
+    expect(list.every(Number.isSafeInteger), `${this.what}：${name} 不对`, `${this.what}: ${name} has the wrong type`);
     return list as readonly number[];
   }
 
@@ -87,7 +87,7 @@ export class JsonFields {
 
   private take<T extends Json>(name: string, is: (value: unknown) => value is T): T {
     const value = Object.hasOwn(this.json, name) ? this.json[name] : undefined;
-    expect(is(value), `${this.what}：${name} 缺少或不对`, `${this.what}: ${name} is missing or not of its kind`);
+    expect(is(value), `${this.what}：${name} 缺少或不对`, `${this.what}: ${name} is missing or has the wrong type`);
     return value;
   }
 }

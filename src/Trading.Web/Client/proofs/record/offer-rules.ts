@@ -18,21 +18,21 @@ export function checkOffer(auction: AuctionStory, { event: { version }, body, at
   const stage = auction.stageAt(now);
   holds(
     ['listing', 'bidding', 'quantity'].includes(stage) && (stage !== 'listing' || auction.hasReserve || !sealsReserve(auction)),
-    `此时不接受报价（${stage}）`, `no offer is taken now (${stage})`);
-  holds(offer.auction === auction.id, `报价书属于另一场竞价 ${offer.auction}`, `it was signed for ${offer.auction}`);
+    `此时不接受报价（${stage}）`, `offers were not accepted at that time (${stage})`);
+  holds(offer.auction === auction.id, `报价书属于另一场竞价 ${offer.auction}`, `the offer was signed for another auction, ${offer.auction}`);
   const bidder = auction.bidders.get(offer.number);
   holds(
-    bidder?.isAdmitted === true && (stage === 'listing' || auction.contenders.has(offer.number)), `${offer.number} 号不参加此时的竞价`, `number ${offer.number} takes no part now`);
-  holds(Math.abs(offer.time.getTime() - now) <= freshness, '报价签署时间与收讫时间相差过大', 'it was signed too long ago, or ahead of time');
-  holds(offer.seen <= auction.height, `报价书载明已见 ${offer.seen} 次报价，档案里只有 ${auction.height} 次`, `its signer saw ${offer.seen} offers, the record has ${auction.height}`);
+    bidder?.isAdmitted === true && (stage === 'listing' || auction.contenders.has(offer.number)), `${offer.number} 号不参加此时的竞价`, `bidder number ${offer.number} was not taking part at that time`);
+  holds(Math.abs(offer.time.getTime() - now) <= freshness, '报价签署时间与收讫时间相差过大', 'the offer\'s signing time is too far from the time it was received');
+  holds(offer.seen <= auction.height, `报价书载明已见 ${offer.seen} 次报价，档案里只有 ${auction.height} 次`, `the offer refers to ${offer.seen} earlier offers, but the archive has only ${auction.height}`);
   const fault = stage === 'quantity' ? faultOfQuantity(auction, offer) : faultOfPrice(auction, offer, stage === 'bidding');
-  holds(fault === null, `报价 ${offer.priceFen} 分不合规则（${fault}）`, `the rules do not take ${offer.priceFen} fen (${fault})`);
-  holds(isSignedBy(statement, bidder!, now), '签名不成立', 'its signature does not hold');
+  holds(fault === null, `报价 ${offer.priceFen} 分不合规则（${fault}）`, `the rules refuse the offer of ${offer.priceFen} fen (${fault})`);
+  holds(isSignedBy(statement, bidder!, now), '签名不成立', 'its signature is invalid');
   const [price, quantity] = [body.number('price'), body.has('quantity') ? body.number('quantity') : null];
   holds(
-    body.number('number') === offer.number && price === offer.priceFen && quantity === offer.quantity, '记录的报价不是所签的', 'another offer is recorded than was signed');
+    body.number('number') === offer.number && price === offer.priceFen && quantity === offer.quantity, '记录的报价不是所签的', 'the recorded offer differs from the signed one');
   const [until, expected] = [body.has('until') ? body.time('until').getTime() : null, untilOf(auction, now, offer.priceFen, stage === 'listing')];
-  holds(until === expected, '结束时间不是按规则移动的', `the end is to be ${expected === null ? 'as it was' : new Date(expected).toISOString()}`);
+  holds(until === expected, '结束时间不是按规则移动的', `the auction's end time should be ${expected === null ? 'unchanged' : new Date(expected).toISOString()}`);
 }
 
 /** Throws where a bidder could not say then that it goes on. */
@@ -44,7 +44,7 @@ export function checkGoingOn(auction: AuctionStory, { event: { version }, body, 
     : !auction.isAtCeiling || !auction.hasTerm('requires_price_acceptance') || auction.contenders.has(number);
   expect(
     auction.stageAt(at.getTime()) === 'asking' && bidder?.isAdmitted === true && mayGoOn && acceptsPrice && !auction.goingOn.has(number),
-    `事件 ${version}：${number} 号此时不能确认继续`, `event ${version}: number ${number} could not say then that it goes on`);
+    `事件 ${version}：${number} 号此时不能确认继续`, `event ${version}: bidder number ${number} was not entitled to confirm at that time that it would continue`);
 }
 
 export function isReverse({ terms }: AuctionStory): boolean {

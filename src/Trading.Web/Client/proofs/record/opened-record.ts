@@ -51,7 +51,7 @@ export class OpenedRecord {
   public readonly keys = once(async (): Promise<ReadonlyMap<string, readonly Certificate[]>> => {
     const all = await this.pem(recordPaths.certificates);
     const byId = new Map(all.map((certificates) => [hex(certificates[0]!.id), certificates] as const));
-    expect(byId.size === all.length, '有密钥出现两次', 'a key stands twice');
+    expect(byId.size === all.length, '有密钥出现两次', 'a key appears in two certificate files');
     return byId;
   });
 

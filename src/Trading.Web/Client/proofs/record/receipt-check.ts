@@ -18,7 +18,7 @@ export async function receiptsFinding(record: OpenedRecord, text: string): Promi
 
   const { subject, id } = await record.manifest();
   const own = all.filter((one) => one.subject === subject && one.id === id);
-  expect(own.length > 0, `${all.length} 份回执都不是这份档案的`, `none of the ${all.length} receipts is of this record`);
+  expect(own.length > 0, `${all.length} 份回执都不是这份档案的`, `none of the ${all.length} receipts is for this archive`);
   for (const receipt of own) {
     await receiptFinding(record, receipt);
   }
@@ -26,31 +26,31 @@ export async function receiptsFinding(record: OpenedRecord, text: string): Promi
   const rest = all.length - own.length;
   return held(
     `${own.length} 份回执所指的事件都在档案里${rest === 0 ? '' : `；另有 ${rest} 份是别的项目的`}`,
-    `the events of ${own.length} receipts stand in the record${rest === 0 ? '' : `; ${rest} more are of something else`}`);
+    `the archive contains the events of ${own.length} receipts${rest === 0 ? '' : `; ${rest} more are for other procedures`}`);
 }
 
 async function receiptFinding(record: OpenedRecord, receipt: KeptReceipt): Promise<Finding> {
   const { subject, id } = await record.manifest();
   expect(
     receipt.subject === subject && receipt.id === id, `回执是 ${receipt.id} 的，档案是 ${id} 的`,
-    `it is of ${receipt.subject} ${receipt.id}, the record of ${subject} ${id}`);
+    `the receipt is for ${receipt.subject} ${receipt.id}, but the archive is for ${subject} ${id}`);
   const centre = await centreOf(record);
   const signers = [...(await record.certificates()).values()].filter((one) => one.creditCode === centre && one.usage.sign);
-  expect(signers.some(({ publicKey }) => receipt.check(publicKey) === null), '回执不是这份档案的中心签发的', 'no key of this record\'s centre signed it');
+  expect(signers.some(({ publicKey }) => receipt.check(publicKey) === null), '回执不是这份档案的中心签发的', 'the receipt was not signed by this archive\'s centre');
   const { event: digest, leafSalt } = receipt;
   if (digest === null) {
-    return held('由本中心签发：这次报价被拒绝，档案里没有它的事件', 'signed by this record\'s centre: the offer was refused, and has no event');
+    return held('由本中心签发：这次报价被拒绝，档案里没有它的事件', 'signed by this archive\'s centre: the offer was refused, so it has no event');
   }
 
   const event = (await record.events()).find((one) => sameBytes(one.digest, digest));
   expect(
     event !== undefined && (leafSalt === null || sameBytes(event.leafSalt, leafSalt)), `回执所指的事件 ${hex(digest)} 不在档案里`,
-    `its event ${hex(digest)} does not stand in the record`);
+    `the receipt's event ${hex(digest)} is missing from the archive`);
   const fault = receipt.checkProof(await record.logKey());
-  expect(fault === null, `回执的日志证明不成立（${fault}）`, `its proof does not hold under the record's log key (${fault})`);
+  expect(fault === null, `回执的日志证明不成立（${fault}）`, `the receipt's inclusion proof is invalid under the archive's log key (${fault})`);
   await expectSameContent(record, receipt, event);
   return held(
-    `由本中心签发，所指的事件在档案里（事件 ${event.version}）`, `signed by this record's centre, for an event that stands in it (event ${event.version})`);
+    `由本中心签发，所指的事件在档案里（事件 ${event.version}）`, `signed by this archive's centre, for an event that the archive contains (event ${event.version})`);
 }
 
 /** What was submitted or offered is what the record shows. */
@@ -59,10 +59,10 @@ async function expectSameContent(record: OpenedRecord, { bid, offer }: KeptRecei
     const statement = event.body?.signed('statement');
     expect(
       ['bid_submitted', 'bid_replaced'].includes(event.type) && (statement === undefined || bid.isOf(readSubmit(statement.text), statement.sm3())),
-      '回执与档案里的递交不同', 'bidder, version, statement or files are not those of the submission in the record');
+      '回执与档案里的递交不同', 'the receipt\'s bidder, version, statement or files differ from the submission in the archive');
   } else if (offer !== null) {
     const found = event.type === 'final_offer_sealed' ? event.body?.one('offer').digest('file')
       : sm3(utf8((await record.privateParts()).get(event.version)?.signed('statement').text ?? ''));
-    expect(found !== undefined && sameBytes(found, offer), '回执与档案里的报价不同', 'its event is another offer in the record');
+    expect(found !== undefined && sameBytes(found, offer), '回执与档案里的报价不同', 'the receipt\'s event records a different offer in the archive');
   }
 }

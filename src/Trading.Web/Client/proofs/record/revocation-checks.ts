@@ -20,7 +20,7 @@ interface Taken {
 export async function revocationsTold(record: OpenedRecord, acts: readonly SaidAct[]): Promise<Told> {
   const lists = await listsOf(record);
   if (lists.length === 0) {
-    return { chinese: '；没有吊销列表', english: '; it holds no list of revoked certificates' };
+    return { chinese: '；没有吊销列表', english: '; the archive contains no certificate revocation list (CRL)' };
   }
 
   const [keys, { subject }, last] = [await record.keys(), await record.manifest(), inForce(lists)];
@@ -36,15 +36,15 @@ export async function revocationsTold(record: OpenedRecord, acts: readonly SaidA
     expect(
       ofKey(inForce(lists.filter(({ takenAt }) => takenAt <= act.at)), key) === undefined,
       `事件 ${act.event.version}：按当时的吊销列表，证书 ${act.by.certificate} 已于 ${minute} UTC 被吊销`,
-      `event ${act.event.version}: the CA had revoked the certificate ${act.by.certificate} on ${minute} UTC, by the list in force`);
+      `event ${act.event.version}: the CA had revoked the certificate ${act.by.certificate} on ${minute} UTC, according to the CRL then in force`);
     late++;
   }
 
   const newest = new Date(Math.max(...lists.map(({ list }) => list.thisUpdate.getTime()))).toISOString().slice(0, 10);
   return {
     chinese: `；按 ${lists.length} 份吊销列表，使用时均未被吊销，最后一份 ${newest}${late > 0 ? `，但有 ${late} 个行为早于列表所能说明` : ''}`,
-    english: `; by ${lists.length} of the CAs' lists none was revoked when it was used, the last of ${newest}`
-      + (late > 0 ? `, but for ${late} acts before a list could say so` : ''),
+    english: `; according to ${lists.length} CRLs (the latest dated ${newest}), no certificate had been revoked when it was used`
+      + (late > 0 ? `, except in ${late} events that occurred before the centre had a CRL listing the revocation` : ''),
   };
 }
 
@@ -61,11 +61,11 @@ async function listsOf(record: OpenedRecord): Promise<readonly Taken[]> {
     const list = new RevocationList(der);
     expect(
       sameBytes(sm3(der), taken.digest('list')) && list.thisUpdate.getTime() === taken.time('this_update').getTime(),
-      `${path} 不是所说的那份列表`, `${path} is another list than it says.`);
+      `${path} 不是所说的那份列表`, `${path} does not match the digest or date recorded for this CRL.`);
     const signer = list.signerAmong(issuers);
     expect(
       signer !== undefined && sameBytes(signer.id, taken.digest('signer')),
-      `${path} 不是由本档案的 CA 签发`, `${path} is not signed by a CA that counts here.`);
+      `${path} 不是由本档案的 CA 签发`, `${path} is not signed by the recorded CA, or that CA is not trusted.`);
     return {
       list, signer, takenAt: taken.time('taken_at'), place: [hex(signer.id), ...taken.has('points') ? taken.texts('points') : []].join('\n'),
     };

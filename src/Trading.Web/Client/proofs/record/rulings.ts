@@ -28,18 +28,18 @@ export async function rulingsOf(record: OpenedRecord): Promise<readonly Recorded
   const [lines, proofs, { size, root }, { isRestricted }] = [
     await record.lines(rulingPaths.events), await record.proofsIn(rulingPaths.proofs), await record.checkpoint(), await record.manifest(),
   ];
-  expect(lines.length === proofs.length, '投诉处理决定与包含证明的个数不同', 'there are not as many proofs as events of complaints');
+  expect(lines.length === proofs.length, '投诉处理决定与包含证明的个数不同', 'the number of proofs differs from the number of complaint events');
   return lines.map((line, i) => {
     const event = readEvent(line, i + 1);
     const { body, bodyFits, stream, type, recordedAt, version } = event;
     expect(
       bodyFits && body!.text('type') === type && types.includes(type) && stream.startsWith(stream_of_complaints) && body!.time('at').getTime() === recordedAt.getTime(),
-      `${stream} 的事件 ${version} 不是投诉处理决定，或者与所记录的不符`, `event ${version} of ${stream} is no decision on a complaint, or not as it was recorded`);
-    expect(isRestricted || type === publishing, `${stream} 的事件 ${version} 不应公开`, `event ${version} of ${stream} is not for the public`);
+      `${stream} 的事件 ${version} 不是投诉处理决定，或者与所记录的不符`, `event ${version} of ${stream} is not part of a complaint decision, or does not match its header`);
+    expect(isRestricted || type === publishing, `${stream} 的事件 ${version} 不应公开`, `event ${version} of ${stream} is confidential and must not be in a public archive`);
     const { index, path } = proofs[i]!;
     expect(
       proofs[i]!.version === version && checkInclusion({ index, size, path }, leafHash(logEntry(event)), root),
-      `${stream} 的事件 ${version} 不在日志的第 ${index} 位`, `event ${version} of ${stream} is not in the log at ${index}`);
+      `${stream} 的事件 ${version} 不在日志的第 ${index} 位`, `the proof does not show event ${version} of ${stream} in the public log at index ${index}`);
     return { complaint: stream.slice(stream_of_complaints.length), type, body: body! };
   });
 }
@@ -53,7 +53,7 @@ export function rulingFileOf(body: JsonFields): readonly string[] {
 export async function rulingsAreTheAuthoritys({ record }: Checking): Promise<Finding> {
   const rulings = await rulingsOf(record);
   if (rulings.length === 0) {
-    return found('none', '档案归档之前没有公开过投诉处理决定', 'no decision on a complaint was published while the record was open');
+    return found('none', '档案归档之前没有公开过投诉处理决定', 'no decision on a complaint was published before the archive was closed');
   }
 
   const { id, isRestricted } = await record.manifest();
@@ -63,17 +63,17 @@ export async function rulingsAreTheAuthoritys({ record }: Checking): Promise<Fin
     const published = own.filter(({ type }) => type === publishing).map(({ body }) => body);
     expect(
       published.length === 1 && published[0]!.text('tender') === id && published[0]!.text('complaint') === complaint,
-      `${complaint} 不是本项目已公开决定的投诉`, `${complaint} is no complaint about this tender with a published decision`);
+      `${complaint} 不是本项目已公开决定的投诉`, `${complaint} has no published decision that concerns this tender`);
     const authority = published[0]!.one('by').text('party');
     expect(
       own.every(({ type, body }) => type === 'ruling_carried_out' || (body.one('by').text('role') === 'supervisor' && body.one('by').text('party') === authority)),
-      `${complaint} 不是由同一监督部门处理并公开的`, `${complaint} was not decided and published by one authority`);
+      `${complaint} 不是由同一监督部门处理并公开的`, `${complaint} was not decided and published by a single supervisory authority`);
     const issued = own.find(({ type }) => type === 'ruling_issued')?.body;
     expect(
       !isRestricted || (issued !== undefined && ['number', 'outcome'].every((name) => issued.text(name) === published[0]!.text(name))),
-      `${complaint}：公开的不是所作的决定`, `${complaint}: what was published is not what was decided`);
+      `${complaint}：公开的不是所作的决定`, `${complaint}: the published decision does not match the one issued`);
     const missing = issued === undefined ? undefined : rulingFileOf(issued).find((digest) => !record.archive.has(`documents/${digest}`));
-    expect(missing === undefined, `${complaint}：决定书不在档案里`, `${complaint}: the decision as it was sealed is not in the record`);
+    expect(missing === undefined, `${complaint}：决定书不在档案里`, `${complaint}: the decision's document is missing from the archive`);
     numbers.add(published[0]!.text('number'));
   }
 
@@ -81,5 +81,5 @@ export async function rulingsAreTheAuthoritys({ record }: Checking): Promise<Fin
     const decision = type === 'lot_annulled' ? body.optional('decision') : type === 'reevaluation_ordered' ? body.one('order').optional('decision') : null;
     return decision !== null && numbers.has(decision);
   }).length;
-  return held(`${numbers.size} 份决定，${count} 项活动依此办理`, `${numbers.size} decisions, ${count} acts of the tender that rest on them`);
+  return held(`${numbers.size} 份决定，${count} 项活动依此办理`, `${numbers.size} decisions, cited by ${count} events of the tender`);
 }

@@ -51,7 +51,7 @@ export async function filesOpenAgain({ record, progress }: Checking): Promise<Fi
     const shown = verdict.many('parts').find((one) => one.text('part') === part.part);
     const opened = `opened/${lot.id}/${bid.bidder}.${part.part}`;
     expect(
-      shown !== undefined && sameBytes(await record.archive.digest(opened), shown.digest('content_sm3')), `${opened} 不是公布的内容`, `${opened} is not what was shown`);
+      shown !== undefined && sameBytes(await record.archive.digest(opened), shown.digest('content_sm3')), `${opened} 不是公布的内容`, `${opened} differs from the content recorded at the opening`);
     if (opening.copies.has(bid.bidder)) {
       // A copy has no B and T: that it is what was sealed is in its padded digest, that it is what was shown in the list.
       expectList(file, part.part === publicPart ? await record.archive.bytes(opened, longest_list) : null);
@@ -63,12 +63,12 @@ export async function filesOpenAgain({ record, progress }: Checking): Promise<Fi
       again.failure === null && again.notChecked.length === 0, `${path} 打不开：${again.failure}，${again.evidence}`, `${path}: ${again.failure}, ${again.evidence}`);
     expect(
       sameBytes(digest, shown.digest('content_sm3')) && sameBytes(again.header!.meta.digest, shown.digest('plaintext_sm3')),
-      `${path} 里的内容不是公布的`, `${path}: what is inside is not what was shown`);
+      `${path} 里的内容不是公布的`, `${path} does not decrypt to the content recorded at the opening`);
     expectList(file, content);
     progress(++count, files.length);
   }
 
-  return counted(count, '个密封文件重新打开', 'files opened again');
+  return counted(count, '个密封文件重新打开', 'files decrypted again');
 }
 
 /** A bid that failed by its own file fails again here; where the fault is in a part withheld, only the restricted form shows it. */
@@ -87,13 +87,13 @@ export async function failuresAreProved({ record }: Checking): Promise<Finding> 
     }
 
     const bidder = verdict.text('bidder');
-    expect(isProved || (isMalformed && !isRestricted), `${bidder} 的文件没有问题`, `${bidder}: nothing is wrong with its files`);
+    expect(isProved || (isMalformed && !isRestricted), `${bidder} 的文件没有问题`, `${bidder}: its files do not have the defect recorded at the opening`);
     [proved, elsewhere] = isProved ? [proved + 1, elsewhere] : [proved, elsewhere + 1];
   }
 
-  return proved > 0 ? held(`${proved} 个投标的文件确有问题`, `${proved} proved, ${elsewhere} by the restricted form alone`)
-    : elsewhere > 0 ? found('none', '只有受限档案才能证明', 'only the restricted form shows the part that failed')
-    : found('none', '没有因文件自身问题未开启的投标', 'no bid failed by its own file');
+  return proved > 0 ? held(`${proved} 个投标的文件确有问题`, `${proved} failures reproduced, ${elsewhere} more can be checked only in the restricted archive`)
+    : elsewhere > 0 ? found('none', '只有受限档案才能证明', 'only the restricted archive contains the part that failed')
+    : found('none', '没有因文件自身问题未开启的投标', 'no bid failed because of a defect in its own files');
 }
 
 /** What bidders and custodians said they released is what the published secrets make. */
@@ -105,7 +105,7 @@ export async function releasesMatch({ record }: Checking): Promise<Finding> {
     const released = opening.released.get(bid.bidder)?.many('checks').find((check) => check.text('part') === part.part);
     expect(
       released !== undefined && sameBytes(released.digest('sm3'), sm3(releaseMessage('bidder', 0, b))),
-      `${path}：投标人放行的不是这个秘密`, `${path}: H(m_B) is not of the published secret`);
+      `${path}：投标人放行的不是这个秘密`, `${path}: the digest that the bidder released, H(m_B), does not match the published secret`);
     const { metaDigest, meta } = headerOf(part);
     const shares = shareSecret(metaDigest, t, 'bidseal/1 shamir', meta.threshold, meta.custodians);
     for (const [custodian, act] of opening.shares) {
@@ -114,7 +114,7 @@ export async function releasesMatch({ record }: Checking): Promise<Finding> {
       expect(
         check !== undefined && share !== undefined
           && (check.has('cause') || sameBytes(check.digest('sm3'), sm3(releaseMessage('custodian', custodian, share)))),
-        `${path}：保管人 ${custodian} 放行的不是这个文件的份额`, `${path}: custodian ${custodian}'s share is not the one the file's T makes`);
+        `${path}：保管人 ${custodian} 放行的不是这个文件的份额`, `${path}: custodian ${custodian}'s key share does not match the file's custodian secret (T)`);
     }
   }
 
@@ -131,16 +131,16 @@ export async function verdictsAreComplete({ record }: Checking): Promise<Finding
 
     const [shown, live] = [verdicts.map((verdict) => verdict.text('bidder')), [...bids.keys()]];
     expect(
-      [...shown].sort().join() === [...live].sort().join(), `标段 ${lot.id}：结论与有效投标不是一一对应`, `lot ${lot.id}: the verdicts are not those of the live bids`);
+      [...shown].sort().join() === [...live].sort().join(), `标段 ${lot.id}：结论与有效投标不是一一对应`, `lot ${lot.id}: the opening results do not cover exactly the active bids`);
     for (const verdict of verdicts) {
       const bidder = verdict.text('bidder');
       const isOpen = verdict.flag('is_opened');
-      expect(isOpen !== verdict.has('attribution'), `${bidder}：结论与归责矛盾`, `${bidder}: cause and attribution disagree`);
+      expect(isOpen !== verdict.has('attribution'), `${bidder}：结论与归责矛盾`, `${bidder}: responsibility must be attributed if a bid failed to open, and not otherwise`);
       for (const part of isOpen ? bids.get(bidder)!.parts : []) {
         const read = verdict.many('parts').find((one) => one.text('part') === part.part);
         expect(
           read !== undefined && sameBytes(part.file, read.digest('stored_sm3')) && sameBytes(headerOf(part).meta.digest, read.digest('plaintext_sm3')),
-          `${bidder} ${part.part}：读回的摘要与递交的不同`, `${bidder} ${part.part}: SM3 as read back, or H(P), is another`);
+          `${bidder} ${part.part}：读回的摘要与递交的不同`, `${bidder} ${part.part}: the SM3 of the stored file or its plaintext, H(P), differs from the submission`);
       }
 
       count++;
@@ -225,7 +225,7 @@ function secretsOf({ lot, bid, part, path }: SealedFile): { readonly b: Bytes; r
   const secret = lot.secrets.find((one) => one.text('bidder') === bid.bidder && one.text('part') === part.part);
   const [b, t] = [fromBase64(secret?.text('b') ?? ''), fromBase64(secret?.text('t') ?? '')];
   if (secret === undefined || b === null || t === null) {
-    throw new CheckFault(`${path}：档案里没有它的秘密`, `${path}: the record holds no B and T of it`);
+    throw new CheckFault(`${path}：档案里没有它的秘密`, `${path}: the archive lacks this file's decryption secrets (B and T)`);
   }
 
   return { b, t };
@@ -256,7 +256,7 @@ function expectList(file: SealedFile, content: Bytes | null): void {
     const list = listOf(file, content);
     expect(
       list !== null && canonicalText(list) === canonicalText(verdict.one('opening_list').json),
-      `${path}：开标一览表不是公布的`, `${path}: the opening list is not the one that was shown`);
+      `${path}：开标一览表不是公布的`, `${path}: the opening list differs from the one recorded at the opening`);
   }
 }
 

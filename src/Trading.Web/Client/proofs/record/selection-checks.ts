@@ -64,12 +64,12 @@ function drawAgain({ candidates, terms, rounds: { record, reveals } }: Selection
   expect(
     sameBytes(root, text.root) && text.take === (isShortList ? terms.number('short_list') : 1)
       && text.reserve === (isShortList ? 0 : Math.min(reserves, candidates.length - 1)),
-    '抽取记录不是从符合条件的机构中抽取的', 'the draw was not from those who can be selected');
+    '抽取记录不是从符合条件的机构中抽取的', 'the draw record does not match the eligible agencies or the selection\'s terms');
   const places = drawPlaces(seed, text.pool, text.take, text.reserve);
   const order = places.map((place) => entries[place]).join(', ');
   expect(
     order === drawn.texts('order').join(', ') && places.join() === [...drawn.numbers('indices'), ...drawn.numbers('reserves')].join(),
-    `由种子得出的是 ${order}`, `the seed gives ${order}`);
+    `由种子得出的是 ${order}`, `the recorded order differs from the one that the seed gives: ${order}`);
   return order;
 }
 
@@ -78,7 +78,7 @@ function listAgain({ candidates, waiting, terms }: SelectionStory, act: SaidAct,
   const isDrawn = last.event.type === 'agencies_drawn';
   const parties = [...isDrawn ? waiting : candidates].sort().join(', ');
   expect(
-    isOneAct(act, last) && parties === act.body.texts('parties').join(', ') && (isDrawn || candidates.length <= terms.number('short_list')), `入围的应为 ${parties}`, `the short list is ${parties}`);
+    isOneAct(act, last) && parties === act.body.texts('parties').join(', ') && (isDrawn || candidates.length <= terms.number('short_list')), `入围的应为 ${parties}`, `the shortlist should be ${parties}`);
   return parties;
 }
 
@@ -86,16 +86,16 @@ function rankAgain(before: SelectionStory, { body, by }: SaidAct): string {
   const quotes = body.many('quotes');
   expect(
     by.role === 'platform' && quotes.map((quote) => quote.text('party')).join() === before.eligible.map(({ party }) => party).join(),
-    '开启的报价不是全部符合条件机构的', 'the quotes opened are not those of all who can be selected');
+    '开启的报价不是全部符合条件机构的', 'the opened quotes are not exactly those of the eligible agencies');
   for (const quote of quotes) {
     const [party, fault, price] = [quote.text('party'), faultOf(before, quote), quote.has('price_fen') ? quote.number('price_fen') : null];
     expect(
       fault === quote.optional('fault') && price === (fault === null ? readQuote(quote.signed('statement').text).priceFen : null),
-      `${party} 的报价应为${fault ?? '有效'}，或者价格不符`, `the quote of ${party} is ${fault ?? 'valid'}, or has another price`);
+      `${party} 的报价应为${fault ?? '有效'}，或者价格不符`, `the recorded status or price of the quote of ${party} is wrong: its status should be ${fault ?? 'valid'}`);
   }
 
   const order = rank(before, quotes).join(', ');
-  expect(order === body.texts('ranking').join(', '), `名次应为 ${order}`, `the order is ${order}`);
+  expect(order === body.texts('ranking').join(', '), `名次应为 ${order}`, `the ranking should be ${order}`);
   return order;
 }
 
@@ -114,7 +114,7 @@ function selectAgain(before: SelectionStory, act: SaidAct, last: SaidAct): strin
 
 function declineAgain({ selected }: SelectionStory, { body, by }: SaidAct): string {
   const party = body.text('party');
-  expect(party === selected && by.party === party, `${party} 并未中选`, `${party} was not selected, or somebody else gave it up`);
+  expect(party === selected && by.party === party, `${party} 并未中选`, `${party} was not the selected agency, or another party declined in its name`);
   return party;
 }
 

@@ -33,7 +33,7 @@ export function readEvent(text: string, number: number): ShownEvent {
   const entry = JsonFields.parse(text, what);
   const line = entry.one('line');
   const isKnown = (fields: JsonFields, names: readonly string[]): boolean => Object.keys(fields.json).every((name) => names.includes(name));
-  expect(isKnown(entry, entryNames) && isKnown(line, lineNames), `${what}：有不认识的字段`, `${what}: a field that is not known`);
+  expect(isKnown(entry, entryNames) && isKnown(line, lineNames), `${what}：有不认识的字段`, `${what}: it has an unknown field`);
   const body = entry.has('body') ? entry.one('body') : null;
   const bodySm3 = line.digest('body_sm3');
   return {

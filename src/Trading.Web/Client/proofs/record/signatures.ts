@@ -12,8 +12,8 @@ export async function signaturesHold({ record, asked: { types } }: Checking): Pr
   const events = (await record.events()).filter(({ type }) => types.includes(type));
   const acts = (await actsOf(record)).filter(({ event }) => types.includes(event.type));
   if (types.length > 0 && acts.length === 0) {
-    return events.length === 0 ? found('none', '档案里没有这样的行为', 'the record shows no such act')
-      : found('none', `公开档案依法不含这 ${events.length} 个事件的内容，受限档案才有`, `the public form withholds the ${events.length} events; the restricted form shows them`);
+    return events.length === 0 ? found('none', '档案里没有这样的行为', 'the archive contains no such event')
+      : found('none', `公开档案依法不含这 ${events.length} 个事件的内容，受限档案才有`, `the public archive withholds the ${events.length} events; the restricted archive shows them`);
   }
 
   let count = 0;
@@ -22,7 +22,7 @@ export async function signaturesHold({ record, asked: { types } }: Checking): Pr
   }
 
   return count === 0 ? onlyTheTool()
-    : found('part', `${count} 个签名成立；是否合乎规则由命令行工具重算`, `${count} signatures hold; whether the rules allow the acts the command line tool decides`);
+    : found('part', `${count} 个签名成立；是否合乎规则由命令行工具重算`, `${count} signatures are valid; the command line tool checks whether the events follow the rules`);
 }
 
 async function signaturesUnder(record: OpenedRecord, act: SaidAct): Promise<number> {
@@ -61,7 +61,7 @@ async function statementOf(record: OpenedRecord, { event: { version }, body, by 
   const statement = body.signed('statement');
   const isTheirs = certificate !== undefined && hex(certificate.id) === by.certificate && statement.signatures.length === 1;
   const fault = isTheirs ? statement.check([certificate.publicKey]) : 'UnknownSigner';
-  expect(fault === null, `事件 ${version}：签名不成立（${fault}）`, `event ${version}: its signature does not hold (${fault})`);
+  expect(fault === null, `事件 ${version}：签名不成立（${fault}）`, `event ${version}: its signature is invalid (${fault})`);
   return 1;
 }
 
@@ -81,7 +81,7 @@ async function signedAlone(record: OpenedRecord, { event: { version }, body, by 
   const certificate = (await record.certificates()).get(by.certificate);
   const holds = signature.text('certificate') === by.certificate
     && certificate?.publicKey.verify(utf8(text), fromBase64(signature.text('value')) ?? new Uint8Array(0)) === true;
-  expect(holds, `事件 ${version}：签名不成立`, `event ${version}: its signature does not hold`);
+  expect(holds, `事件 ${version}：签名不成立`, `event ${version}: its signature is invalid`);
   return 1;
 }
 
@@ -90,7 +90,7 @@ async function textOf(record: OpenedRecord, { event: { version }, body }: SaidAc
   const fixed = (await actsOf(record)).findLast(({ event, body: other }) =>
     event.type === type && event.version < version && other.text('lot') === body.text('lot'));
   if (fixed === undefined) {
-    throw new CheckFault(`事件 ${version}：所签的文本不在档案里`, `event ${version}: the text it signs is not in the record`);
+    throw new CheckFault(`事件 ${version}：所签的文本不在档案里`, `event ${version}: the signed text is missing from the archive`);
   }
 
   return fixed.body.text(field);

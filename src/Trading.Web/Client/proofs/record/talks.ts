@@ -21,7 +21,7 @@ export async function lastOffersAreTheSealed(checking: Checking): Promise<Findin
       expect(
         signed !== null && released !== undefined
           && sameBytes(signed.digest('offer-sm3'), offerCommitment({ tender: signed.text('tender'), lot, bidder }, released.body.digest('salt'), offer.number('price'))),
-        `标段 ${lot}：${bidder} 的最后报价不是它签名密封的`, `lot ${lot}: the last offer of ${bidder} is not the one it signed`);
+        `标段 ${lot}：${bidder} 的最后报价不是它签名密封的`, `lot ${lot}: the final offer of ${bidder} differs from the one that it signed`);
     }
   }
 

@@ -29,10 +29,10 @@ export const tenderChecks: Checks = {
     let count = 0;
     for (const file of (await actsOf(record)).flatMap(documentsOf)) {
       const [path, name] = [`documents/${file.text('digest')}`, file.text('name')];
-      expect(record.archive.has(path), `招标文件 ${name} 不在档案里`, `${name} is not in the record`);
+      expect(record.archive.has(path), `招标文件 ${name} 不在档案里`, `${name} is missing from the archive`);
       expect(
         record.archive.sizeOf(path) === file.number('size') && sameBytes(await record.archive.digest(path), file.digest('digest')),
-        `招标文件 ${name} 不是公告所指的`, `${name}: SM3 or size is not the notice's`);
+        `招标文件 ${name} 不是公告所指的`, `${name}: its SM3 or size differs from the notice`);
       count++;
     }
 
@@ -60,19 +60,19 @@ export const tenderChecks: Checks = {
       }
     }
 
-    return held(`${count} 次递交、替换、撤回都在截止之前`, `${count} acts before the deadline`);
+    return held(`${count} 次递交、替换、撤回都在截止之前`, `${count} submissions, replacements and withdrawals before the deadline`);
   },
   'versions-rise': async ({ record }) => {
     const last = new Map<string, number>();
     for (const { event: { type }, body } of await actsOf(record)) {
       if (type === 'bid_submitted' || type === 'bid_replaced') {
         const [key, version] = [`${body.text('lot')} ${body.text('bidder')}`, body.number('version')];
-        expect((last.get(key) ?? 0) < version, `${key}：第 ${version} 版不比前一版新`, `${key}: version ${version} does not rise`);
+        expect((last.get(key) ?? 0) < version, `${key}：第 ${version} 版不比前一版新`, `${key}: bid version ${version} is not higher than the previous one`);
         last.set(key, version);
       } else if (type === 'bids_opened') {
         for (const verdict of body.many('verdicts')) {
           const key = `${body.text('lot')} ${verdict.text('bidder')}`;
-          expect(last.get(key) === verdict.number('version'), `${key}：开启的不是最后版本`, `${key}: another version was opened`);
+          expect(last.get(key) === verdict.number('version'), `${key}：开启的不是最后版本`, `${key}: the version opened is not the last one submitted`);
         }
       }
     }
@@ -91,12 +91,12 @@ export const tenderChecks: Checks = {
       expect(
         frozen.lot === lot?.id && frozen.count === files.length && body.number('count') === bids.length
           && sameBytes(frozen.root, liveRoot(files)) && sameBytes(frozen.policy, story.policySm3),
-        `事件 ${version}：清单不是由递交与撤回得出的`, `event ${version}: the frozen list is not what submissions and withdrawals make`);
+        `事件 ${version}：清单不是由递交与撤回得出的`, `event ${version}: the frozen bid list does not follow from the submissions and withdrawals`);
     }
 
     // Whether a lot had to fail is the rules'.
     return acts.some(({ event }) => event.type === 'lot_failed') || closings.length === 0 ? signaturesHold(checking)
-      : held(`${closings.length} 份清单重算一致`, `${closings.length} lists made again`);
+      : held(`${closings.length} 份清单重算一致`, `${closings.length} frozen bid lists reproduced`);
   },
   'three-bids': async (checking) => {
     const { record } = checking;
@@ -104,7 +104,7 @@ export const tenderChecks: Checks = {
     const counts = opened.map((lot) => [lot.id, liveBids(lot).length] as const);
     const acts = await actsOf(record);
     const few = counts.find(([id, count]) => count < fewestOf(checking, acts, id));
-    expect(few === undefined, `标段 ${few?.[0]} 只有 ${few?.[1]} 个投标`, `lot ${few?.[0]}: ${few?.[1]} live bids`);
+    expect(few === undefined, `标段 ${few?.[0]} 只有 ${few?.[1]} 个投标`, `lot ${few?.[0]}: opened with only ${few?.[1]} active bids`);
     const text = counts.map(([id, count]) => `${id}: ${count}`).join(', ');
     return opened.length === 0 ? found('none', '没有开过标', 'no lot was opened') : held(text, text);
   },
@@ -118,13 +118,13 @@ export const tenderChecks: Checks = {
     for (const { lot, draw } of drawn) {
       const [{ id }, index] = [lot, draw.result.number('index')];
       const entries = drawnAgain(id, draw, coefficientsOf(lot));
-      expect(entries.places[0] === index, `标段 ${id}：序号不是抽中的`, `lot ${id}: index`);
-      expect(entries.order[0] === draw.result.text('coefficient'), `标段 ${id}：系数不是抽中的`, `lot ${id}: coefficient`);
+      expect(entries.places[0] === index, `标段 ${id}：序号不是抽中的`, `lot ${id}: the recorded index differs from the one drawn`);
+      expect(entries.order[0] === draw.result.text('coefficient'), `标段 ${id}：系数不是抽中的`, `lot ${id}: the recorded coefficient differs from the one drawn`);
       const values = draw.result.has('values') ? draw.result.many('values') : [];
-      expect(valuesFollow(draw.result.digest('seed'), formulaDrawsOf(lot), values), `标段 ${id}：公式的系数不是抽中的`, `lot ${id}: drawn values`);
+      expect(valuesFollow(draw.result.digest('seed'), formulaDrawsOf(lot), values), `标段 ${id}：公式的系数不是抽中的`, `lot ${id}: the formula's recorded values differ from those drawn`);
     }
 
-    return drawn.length === 0 ? found('none', '没有抽取', 'nothing was drawn') : held(`${drawn.length} 次抽取`, `${drawn.length} draws`);
+    return drawn.length === 0 ? found('none', '没有抽取', 'no coefficient was drawn') : held(`${drawn.length} 次抽取`, `${drawn.length} draws`);
   },
   ties: async ({ record }) => {
     let [drawn, ordered] = [0, 0];
@@ -134,19 +134,19 @@ export const tenderChecks: Checks = {
         const order = published.one('ties').texts('order');
         expect(
           order.length > 1 && order.every((party) => shared.includes(party)),
-          `标段 ${id}：招标人排定了先后的并不并列`, `lot ${id}: the tenderee ordered others than those who were tied`);
+          `标段 ${id}：招标人排定了先后的并不并列`, `lot ${id}: the tenderee's tie-break decision does not list exactly the tied bidders`);
         ordered++;
       }
 
       if (tied !== null) {
         expect(
           drawnAgain(id, tied, shared).order.join() === tied.result.texts('order').join(),
-          `标段 ${id}：并列的先后不是抽出的`, `lot ${id}: the order of the tied is not the one drawn`);
+          `标段 ${id}：并列的先后不是抽出的`, `lot ${id}: the recorded order of the tied bidders differs from the order drawn`);
         drawn++;
       }
     }
 
-    return drawn + ordered === 0 ? found('none', '没有需要确定先后的并列候选人', 'no tied candidates had to be told apart')
+    return drawn + ordered === 0 ? found('none', '没有需要确定先后的并列候选人', 'no tie between candidates had to be broken')
       : held(`${drawn} 次抽取，${ordered} 次书面决定`, `${drawn} draws, ${ordered} written decisions`);
   },
   places: async ({ record }) => {
@@ -168,7 +168,7 @@ export const tenderChecks: Checks = {
   stops: async (checking) => {
     const { record } = checking;
     for (const digest of (await record.manifest()).isRestricted ? (await actsOf(record)).flatMap(stopNoticeOf) : []) {
-      expect(record.archive.has(`documents/${digest}`), `暂停通知书 ${digest} 不在档案里`, `the notice ${digest} of a stop is not in the record`);
+      expect(record.archive.has(`documents/${digest}`), `暂停通知书 ${digest} 不在档案里`, `the suspension notice ${digest} is missing from the archive`);
     }
 
     return signaturesHold(checking);
@@ -186,7 +186,7 @@ export const tenderChecks: Checks = {
       expect(
         certificate !== undefined && test?.body.one('test').text('envelope')
           === base64(buildCustodyTest(policySm3, number, value, new Certificate(certificate))),
-        `事件 ${version}：保管人 ${number} 的测试信封不能由所述的值重做`, `event ${version}: the test envelope of custodian ${number} is not built again from its value`);
+        `事件 ${version}：保管人 ${number} 的测试信封不能由所述的值重做`, `event ${version}: the test envelope of custodian ${number} cannot be rebuilt from the value that it disclosed`);
     }
 
     return signaturesHold(checking);
@@ -201,8 +201,8 @@ function stopNoticeOf({ event: { type }, body }: SaidAct): readonly string[] {
 /** What a draw gives from a public pool, in its order, computed from its record and reveals. */
 function drawnAgain(lot: string, { result, record, reveals }: HeldDraw, pool: readonly string[]): { readonly places: readonly number[]; readonly order: readonly string[] } {
   const [text, seed, { root, entries }] = [readDraw(record), drawSeed(record, reveals), publicPool(pool)];
-  expect(seed !== null && sameBytes(seed, result.digest('seed')), `标段 ${lot}：种子不是由各方随机数得出的`, `lot ${lot}: seed`);
-  expect(sameBytes(root, text.root), `标段 ${lot}：抽取的备选不符`, `lot ${lot}: pool`);
+  expect(seed !== null && sameBytes(seed, result.digest('seed')), `标段 ${lot}：种子不是由各方随机数得出的`, `lot ${lot}: the seed does not follow from the parties' secrets`);
+  expect(sameBytes(root, text.root), `标段 ${lot}：抽取的备选不符`, `lot ${lot}: the draw's pool does not match the lot's options`);
   const places = drawPlaces(seed, text.pool, text.take, text.reserve);
   return { places, order: places.map((place) => entries[place] ?? '') };
 }

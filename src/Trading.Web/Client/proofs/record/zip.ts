@@ -111,7 +111,7 @@ export class RecordArchive {
 
     if (entry.size > archiveLimits.unpacked) {
       throw new CheckEnds(found(
-        'tool', `${path} 被重新压缩过，浏览器里放不下；请用原来下载的文件`, `${path} was packed again and is too large for a browser; take the file as it was downloaded`));
+        'tool', `${path} 被重新压缩过，浏览器里放不下；请用原来下载的文件`, `${path} was recompressed and is too large for a browser; use the file as it was downloaded`));
     }
 
     const pieces: Bytes[] = [];
@@ -131,14 +131,14 @@ export class RecordArchive {
     try {
       for (let next = await reader.read(); !next.done; next = await reader.read()) {
         left -= next.value.length;
-        refuse(left < 0, `${path} 比声明的长`, `${path} is longer than it says`);
+        refuse(left < 0, `${path} 比声明的长`, `${path} is longer than its declared size`);
         yield next.value;
       }
     } finally {
       await reader.cancel().catch(() => undefined);
     }
 
-    refuse(left > 0, `${path} 比声明的短`, `${path} is shorter than it says`);
+    refuse(left > 0, `${path} 比声明的短`, `${path} is shorter than its declared size`);
   }
 
   private async computeDigest(path: string, progress?: (bytes: number) => void): Promise<Digest> {
@@ -162,7 +162,7 @@ export class RecordArchive {
 
   private entry(path: string): Entry {
     const entry = this.entries.get(path);
-    expect(entry !== undefined, `档案里没有 ${path}`, `the record has no ${path}`);
+    expect(entry !== undefined, `档案里没有 ${path}`, `the archive has no ${path}`);
     return entry;
   }
 }
@@ -182,7 +182,7 @@ async function findDirectory(file: Blob): Promise<{ files: number; size: number;
     at--;
   }
 
-  refuse(at < 0, '这不是 zip 文件，或者没有下载完整', 'this is no zip, or its end is missing');
+  refuse(at < 0, '这不是 zip 文件，或者没有下载完整', 'the file is not a zip, or is incomplete');
   const locator = at - locator64_size;
   if (locator < 0 || tail.getUint32(locator, true) !== locator64_mark) {
     return { files: tail.getUint16(at + 10, true), size: tail.getUint32(at + 12, true), at: tail.getUint32(at + 16, true) };
@@ -191,7 +191,7 @@ async function findDirectory(file: Blob): Promise<{ files: number; size: number;
   const place = Number(tail.getBigUint64(locator + 8, true));
   refuse(place + end64_size > file.size, 'zip 的末尾指向文件之外', 'the zip points beyond its end');
   const end = new DataView(await file.slice(place, place + end64_size).arrayBuffer());
-  refuse(end.getUint32(0, true) !== end64_mark, 'zip 的末尾指错了位置', 'the zip points beside its end');
+  refuse(end.getUint32(0, true) !== end64_mark, 'zip 的末尾指错了位置', 'the zip\'s end record is not at the declared position');
   return { files: Number(end.getBigUint64(32, true)), size: Number(end.getBigUint64(40, true)), at: Number(end.getBigUint64(48, true)) };
 }
 
@@ -204,9 +204,9 @@ function* readEntries(directory: Bytes, files: number): Generator<Entry, void> {
     const end = at + entry_size + name + extra + comment;
     refuse(end > directory.length, 'zip 的目录是坏的', 'the directory is malformed');
     const path = fromAscii(directory.subarray(at + entry_size, at + entry_size + name));
-    refuse(!isPlainPath(path.replace(/\/$/, '')), '档案里有不是普通相对路径的文件名', 'a path that is not plain and relative');
+    refuse(!isPlainPath(path.replace(/\/$/, '')), '档案里有不是普通相对路径的文件名', 'a path is not a plain relative path');
     const method = view.getUint16(at + 10, true);
-    refuse((view.getUint16(at + 8, true) & 1) !== 0 || (method !== 0 && method !== 8), `${path} 的压缩方式不认识`, `${path} is packed in a way not known here`);
+    refuse((view.getUint16(at + 8, true) & 1) !== 0 || (method !== 0 && method !== 8), `${path} 的压缩方式不认识`, `${path} is encrypted or uses an unsupported compression method`);
     const more = extraSizes(new DataView(directory.buffer, directory.byteOffset + at + entry_size + name, extra));
     // The longer form holds only the numbers that do not fit the shorter one, in this order.
     const [size, packed, place] = [24, 20, 42].map((offset) => {
@@ -217,7 +217,7 @@ function* readEntries(directory: Bytes, files: number): Generator<Entry, void> {
     at = end;
   }
 
-  refuse(at !== directory.length, 'zip 的目录里还有别的东西', 'the directory holds more than its files');
+  refuse(at !== directory.length, 'zip 的目录里还有别的东西', 'the zip\'s directory contains extra data');
 }
 
 function extraSizes(extra: DataView): number[] {
@@ -240,7 +240,7 @@ function index(entries: Iterable<Entry>, zipSize: number): ReadonlyMap<string, E
     const { path, packed, size, isPacked } = entry;
     if (path.endsWith('/')) {
       // Programs write such an entry for a folder when somebody packs a record again: it names no file.
-      refuse(size > 0, `${path} 是文件夹，却有内容`, `${path} is a folder, and holds something`);
+      refuse(size > 0, `${path} 是文件夹，却有内容`, `${path} is a folder entry, but has content`);
       continue;
     }
 
@@ -252,7 +252,7 @@ function index(entries: Iterable<Entry>, zipSize: number): ReadonlyMap<string, E
     left -= packed;
     refuse(total > archiveLimits.total, '档案解开后太大', `it unpacks to more than ${archiveLimits.total} bytes`);
     refuse(left < 0, '档案里的文件互相重叠', 'the files overlap: together they are longer than the zip');
-    refuse(files.has(path), `${path} 在档案里出现两次`, `${path} is in the record twice`);
+    refuse(files.has(path), `${path} 在档案里出现两次`, `${path} appears twice in the archive`);
     files.set(path, entry);
   }
 
