@@ -7,7 +7,7 @@ namespace Trading.Application.Platform;
 public static class ApiRefusals
 {
     public static readonly Refusal TooManyRequests = new(
-        nameof(TooManyRequests), "Too many requests from here; wait a minute.", "请求过于频繁，请稍后再试。");
+        nameof(TooManyRequests), "Too many requests. Try again in a minute.", "请求过于频繁，请稍后再试。");
 
     public static readonly Refusal LoginNeeded = new(
         nameof(LoginNeeded), "Log in with a certificate first.", "请先使用数字证书登录。");
@@ -30,7 +30,7 @@ public static class ApiRefusals
         nameof(NotFound), "The item does not exist, or you are not permitted to view it.", "对象不存在，或您无权查看。");
 
     public static readonly Refusal NotYetPublished = new(
-        nameof(NotYetPublished), "The leaf is not in a published batch yet; ask again after the next one.",
+        nameof(NotYetPublished), "This log entry has not been published yet. Try again after the next batch.",
         "该叶尚未随批次公布，请在下一批次后再查询。");
 
     public static readonly Refusal TooManyOffers = new(

@@ -13,8 +13,8 @@ public static class AuctionRefusal
 {
     private static readonly List<Refusal> _all = [];
 
-    public static readonly Refusal AuctionUnknown = Define("There is no auction of this number.", "没有该编号的竞价。");
-    public static readonly Refusal AuctionAnnouncedAlready = Define("An auction of this number was announced already.", "该编号的竞价已经公告。");
+    public static readonly Refusal AuctionUnknown = Define("There is no auction with this number.", "没有该编号的竞价。");
+    public static readonly Refusal AuctionAnnouncedAlready = Define("An auction with this number has already been announced.", "该编号的竞价已经公告。");
     public static readonly Refusal AuctionRoleOther = Define("Your role cannot perform this action on an auction.", "竞价的该操作不属于此角色。");
     public static readonly Refusal AuctionPartyOther = Define(
         "This person does not belong to the seller or its agency.", "不是本项目出让人或者其代理机构的人员。");
@@ -28,7 +28,7 @@ public static class AuctionRefusal
         "Another authority suspended this auction, and only that authority can lift the suspension.",
         "本次暂停由其他行政监督部门作出，由其决定解除。");
     public static readonly Refusal AuctionStopNumberNeeded = Define(
-        "The number of the written notice is needed: one line of 1 to 100 characters.", "须填写书面通知的文号（一行，1 至 100 个字符）。");
+        "Enter the written notice's reference number as one line of 1 to 100 characters.", "须填写书面通知的文号（一行，1 至 100 个字符）。");
     public static readonly Refusal AuctionStopKnown = Define(
         "A suspension under this notice is already recorded, or the auction has reached its limit of suspensions.",
         "该通知的暂停已经登记，或者暂停次数已达上限。");
@@ -51,20 +51,20 @@ public static class AuctionRefusal
         "The notice or listing period is shorter than the statutory minimum.",
         "公告或者挂牌时间不足法定期限。", "招标拍卖挂牌出让国有建设用地使用权规定 第八条、第十八条；Law/auctions");
     public static readonly Refusal AuctionStartOtherPack = Define(
-        "The start price belongs to another kind of notice.", "起始价不属于该类公告。", "企业国有资产交易监督管理办法；Law/auctions");
+        "The start price is not valid for this kind of notice.", "起始价不属于该类公告。", "企业国有资产交易监督管理办法；Law/auctions");
 
     // ---- The timing of offers
     public static readonly Refusal OffersNotBegun = Define("The listing has not begun.", "挂牌尚未开始。");
     public static readonly Refusal ReserveNotSealed = Define(
-        "No offers are taken before the seller has sealed its reserve price.", "出让人密封底价之前，不接受报价。", "docs/specification.md 挂牌与限时竞价");
+        "Offers are not accepted until the seller has sealed its reserve price.", "出让人密封底价之前，不接受报价。", "docs/specification.md 挂牌与限时竞价");
     public static readonly Refusal OffersPaused = Define("The auction is paused.", "竞价已中止。");
-    public static readonly Refusal OffersRest = Define("No offers are taken now.", "当前时段不接受报价。", "docs/specification.md 挂牌与限时竞价");
+    public static readonly Refusal OffersRest = Define("Offers are not accepted at this time.", "当前时段不接受报价。", "docs/specification.md 挂牌与限时竞价");
     public static readonly Refusal PriceAtCeiling = Define(
         "The price has reached its ceiling: the winner is chosen by lottery.", "报价已达到最高限价，转入摇号。");
     public static readonly Refusal OffersAreSealed = Define(
         "The price has reached its ceiling: each remaining bidder submits one sealed final offer.",
         "报价已达到最高限价，继续参加的竞买人各密封递交一次报价。");
-    public static readonly Refusal OffersOver = Define("The time is up.", "竞价时间已结束。", "docs/specification.md 挂牌与限时竞价");
+    public static readonly Refusal OffersOver = Define("The bidding period has ended.", "竞价时间已结束。", "docs/specification.md 挂牌与限时竞价");
     public static readonly Refusal AuctionStageOther = Define(
         "This action is not available at the auction's current stage.",
         "竞价不在该操作的阶段。", "docs/specification.md 挂牌与限时竞价");
@@ -86,7 +86,7 @@ public static class AuctionRefusal
 
     // ---- Bidders (竞买人)
     public static readonly Refusal SellerCannotBid = Define("The seller cannot bid in its own auction.", "出让人不得参与竞买。", "拍卖法 第三十条");
-    public static readonly Refusal BidderAppliedAlready = Define("This bidder has applied already.", "该竞买人已经报名。");
+    public static readonly Refusal BidderAppliedAlready = Define("This bidder has already applied.", "该竞买人已经报名。");
     public static readonly Refusal AuctionApplicationsClosed = Define(
         "The deadline for applications has passed.",
         "申请截止时间已过。", "招标拍卖挂牌出让国有建设用地使用权规定 第十一条");
@@ -97,7 +97,7 @@ public static class AuctionRefusal
     public static readonly Refusal PapersTooMany = Define(
         "An application can have at most 20 documents, without duplicates.", "报名材料最多 20 份，不得重复。");
     public static readonly Refusal BidderUnknown = Define("There is no such bidder in this auction.", "没有该竞买人的报名。");
-    public static readonly Refusal BidderAdmittedAlready = Define("This bidder is admitted already.", "该竞买人的资格已经确认。");
+    public static readonly Refusal BidderAdmittedAlready = Define("This bidder has already been admitted.", "该竞买人的资格已经确认。");
     public static readonly Refusal JointBidUnconfirmed = Define(
         "Not all members have confirmed the joint bid.",
         "联合竞买的成员尚未全部确认。");
@@ -133,7 +133,7 @@ public static class AuctionRefusal
     public static readonly Refusal QuantityNotBetter = Define(
         "The quantity must exceed the current quantity by a whole number of increments.", "配建数量未按幅度高于当前数量。");
     public static readonly Refusal QuantityNotAsked = Define("The auction is not accepting quantity offers now.", "当前不竞配建数量。");
-    public static readonly Refusal OfferBeyondStart = Define("The price is on the wrong side of the start price.", "报价未达到起始价，或者方向不对。");
+    public static readonly Refusal OfferBeyondStart = Define("The price has not reached the start price, or moves in the wrong direction.", "报价未达到起始价，或者方向不对。");
     public static readonly Refusal OfferAboveCeiling = Define("The price is above the ceiling.", "报价高于最高限价。");
     public static readonly Refusal OfferNotBetter = Define(
         "The price must improve on the current price by at least one increment. Of equal offers, the first received counts.",
@@ -145,7 +145,7 @@ public static class AuctionRefusal
         "You already have the best offer; this was not yet displayed when you signed.", "您已是当前最优报价人；本次报价签署时尚未显示。");
 
     // ---- Sealed prices
-    public static readonly Refusal ReserveNotAsked = Define("The notice names no reserve price.", "公告没有设底价。");
+    public static readonly Refusal ReserveNotAsked = Define("The notice sets no reserve price.", "公告没有设底价。");
     public static readonly Refusal PriceSealedAlready = Define(
         "A sealed price has already been submitted and cannot be changed.",
         "已经密封递交，不得更改。", "docs/specification.md 挂牌与限时竞价");
@@ -160,7 +160,7 @@ public static class AuctionRefusal
         "不是密封给该保管方的内容。", "docs/sealing.md B");
 
     // ---- Other refusals
-    public static readonly Refusal AuctionReasonNeeded = Define("A text of 1 to 500 characters in one line is needed.", "须写明内容（一行，1 至 500 字）。");
+    public static readonly Refusal AuctionReasonNeeded = Define("Enter the text as one line of 1 to 500 characters.", "须写明内容（一行，1 至 500 字）。");
     public static readonly Refusal OfferNotVoidable = Define(
         "Only one of the last 20 offers can be voided, before a resumption is announced or a lottery or final offer begins, and only if the published rules provide for it.",
         "竞价规则有规定的，才能撤销最近 20 次报价之一；已通知恢复、已开始摇号或者一次报价的，不能撤销。");
@@ -182,7 +182,7 @@ public static class AuctionRefusal
     public static readonly Refusal DefaultNeedsDemand = Define(
         "Demand performance first, and wait until the period of the demand has ended.",
         "须先催告，催告期满仍未履行的才能记录违约。", "民法典 第五百六十三条");
-    public static readonly Refusal PriceNotOpen = Define("The price is paid already, or the buyer owes none here.", "价款已经付清，或者不由竞得人支付。");
+    public static readonly Refusal PriceNotOpen = Define("The price has already been paid in full, or is not payable by the buyer.", "价款已经付清，或者不由竞得人支付。");
     public static readonly Refusal PricePaidDay = Define("The payment date must be between the date of sale and today.", "付清日期应在成交之日至今日之间。");
     public static readonly Refusal ResumedTooSoon = Define(
         "Before a timed auction resumes, bidders must be given notice of at least one countdown period.", "限时竞价恢复前须提前告知竞买人，提前的时间不短于一次计时。", "docs/auctions.md");

@@ -11,7 +11,7 @@ public static class ComplaintRefusal
     private static readonly List<Refusal> _all = [];
 
     public static readonly Refusal NotThisPerson = Define("Your role cannot perform this action.", "该操作不属于此角色。");
-    public static readonly Refusal ComplaintKnown = Define("There is a complaint of this number already.", "该投诉编号已存在。");
+    public static readonly Refusal ComplaintKnown = Define("A complaint with this number already exists.", "该投诉编号已存在。");
     public static readonly Refusal ComplaintUnknown = Define("There is no such complaint.", "没有该投诉。");
     public static readonly Refusal ComplaintElsewhere = Define(
         "This action is not available at the complaint's current stage.", "投诉不在该操作的阶段。");
@@ -26,15 +26,15 @@ public static class ComplaintRefusal
     public static readonly Refusal MatterUnknown = Define("There is no such tender or lot.", "没有该项目或者标段。");
     public static readonly Refusal CorrectionAskedOnce = Define(
         "A correction has already been requested once. Accept or decline the complaint as submitted.", "已经要求补正过一次，应当决定是否受理。", "政府采购质疑和投诉办法 第二十一条");
-    public static readonly Refusal ComplaintGroundUnknown = Define("The law has no such ground to refuse a complaint.", "法律没有规定该不予受理的情形。");
+    public static readonly Refusal ComplaintGroundUnknown = Define("This is not a statutory ground for declining a complaint.", "法律没有规定该不予受理的情形。");
     public static readonly Refusal CaseTextMalformed = Define(
-        "A text of 1 to 2,000 characters is needed, in up to 40 paragraphs.", "须填写一至二千字的文字，不超过四十段。");
-    public static readonly Refusal CaseNumberMissing = Define("The number of the written notice or decision is needed.", "须填写通知书或者决定书的文号。");
+        "Enter 1 to 2,000 characters in at most 40 paragraphs.", "须填写一至二千字的文字，不超过四十段。");
+    public static readonly Refusal CaseNumberMissing = Define("Enter the reference number of the written notice or decision.", "须填写通知书或者决定书的文号。");
     public static readonly Refusal CaseDayImpossible = Define(
         "The date is in the future or earlier than the event it follows.", "日期晚于今天，或者早于其依据的日期。");
     public static readonly Refusal PartiesMissing = Define("List each party that must reply once. Each must be a registered party.", "须写明需要答复的当事人，且不得重复。");
     public static readonly Refusal WithdrawalMissing = Define(
-        "The complainant has not withdrawn: another outcome is needed.", "投诉人没有撤回投诉，应当作出其他决定。");
+        "The complainant has not withdrawn the complaint. Choose another outcome.", "投诉人没有撤回投诉，应当作出其他决定。");
     public static readonly Refusal OrdersMisplaced = Define(
         "Remedies can be ordered only if the complaint is upheld in whole or in part. List each remedy once.", "投诉全部或者部分成立的，才能责令处理；每项只写一次。");
 

@@ -91,7 +91,7 @@ public static class ContractRefusal
         "Enter the amount, the date and the bank's or issuer's reference. A guarantee also needs an expiry date.",
         "须填写金额、日期和凭证编号；保函须填写有效期。");
     public static readonly Refusal SecurityTooHigh = Is("The bond or retention is above its limit.", "履约保证金或者质量保证金超过上限。", "招标投标法实施条例 第五十八条");
-    public static readonly Refusal SecurityUnknown = Is("There is no such bond or retention, or it was given back.", "没有该保证金，或者已经退还。");
+    public static readonly Refusal SecurityUnknown = Is("There is no such bond or retention, or it has already been returned.", "没有该保证金，或者已经退还。");
     public static readonly Refusal PaymentMalformed = Is("Enter an amount, a date and a description.", "须填写金额、日期和说明。");
     public static readonly Refusal PaymentBeyondPrice = Is("Total payments would exceed the contract amount.", "付款合计超过合同金额。");
     public static readonly Refusal ContractPaymentUnknown = Is("There is no such outstanding payment.", "没有该未付清的款项。");

@@ -15,7 +15,7 @@ public static class CreditRefusal
 
     public static readonly Refusal CreditListUnknown = Is("There is no such list.", "没有这份名单。", Source);
     public static readonly Refusal CreditListAhead = Is("The list is dated after today.", "名单日期晚于今天。", Source);
-    public static readonly Refusal CreditListOlder = Is("A later list is loaded already.", "已经载入日期更晚的名单。", Source);
+    public static readonly Refusal CreditListOlder = Is("A list with a later date has already been loaded.", "已经载入日期更晚的名单。", Source);
     public static readonly Refusal CreditListUnreadable = Is(
         "The file is not a readable table, is incomplete, or has more than 300,000 rows. Download it again as .xlsx, .xls or .csv.",
         "文件不是能读取的表格、下载不完整，或者超过 30 万行。请重新下载 .xlsx、.xls 或 .csv 文件。", Source);
@@ -40,12 +40,12 @@ public static class CreditRefusal
         "名单不到上一份的一半，可能下载不完整。确认完整的，请填写发布机关公布的总数。", Source);
     public static readonly Refusal PenaltyMalformed = Is("The penalty details are incomplete or invalid.", "处罚信息不完整，或者有内容不能使用。", Source);
     public static readonly Refusal PenaltyTooLong = Is("The length of the ban is outside the statutory range.", "取消资格的期限不符合法律规定。");
-    public static readonly Refusal PenaltyTwice = Is("This decision is entered already.", "该决定书已经登记。");
+    public static readonly Refusal PenaltyTwice = Is("This decision has already been recorded.", "该决定书已经登记。");
     public static readonly Refusal PenaltyUnknown = Is("The penalty does not exist or is no longer published.", "没有这项处罚，或者已经不再公示。");
     public static readonly Refusal PenaltyOfOther = Is(
         "A company can appeal only against its own penalties.", "只能对本单位的处罚提出申诉。");
     public static readonly Refusal PenaltyNotAppealed = Is("There is no pending appeal.", "没有待处理的申诉。");
-    public static readonly Refusal PenaltyAppealed = Is("An appeal was made already.", "已经提出过申诉。");
+    public static readonly Refusal PenaltyAppealed = Is("An appeal has already been filed.", "已经提出过申诉。");
     public static readonly Refusal PenaltyDecidedBySame = Is("The person who imposed the penalty cannot decide the appeal.", "作出处罚的人不得处理申诉。");
     public static readonly Refusal PenaltyReasonMissing = Is("A reason of 1 to 500 characters is needed.", "须写明理由（1 至 500 字）。");
     public static readonly Refusal PenaltyStillRuns = Is(

@@ -13,10 +13,10 @@ public static class DepositRefusal
     public static readonly Refusal DepositMalformed = Is(
         "An amount, a credit code and the bank's reference are needed.", "须填写金额、统一社会信用代码和银行流水号。");
     public static readonly Refusal ArrivalInFuture = Is(
-        "A deposit cannot have arrived after it was entered.",
+        "A deposit's arrival time cannot be later than the time it is recorded.",
         "到账时间不得晚于登记时间。");
-    public static readonly Refusal DepositEnteredAlready = Is("This party's deposit is entered already.", "该单位的保证金已经登记。");
-    public static readonly Refusal DepositUnknown = Is("No deposit of this party is entered.", "没有该单位的保证金登记。");
+    public static readonly Refusal DepositEnteredAlready = Is("This party's deposit has already been recorded.", "该单位的保证金已经登记。");
+    public static readonly Refusal DepositUnknown = Is("No deposit is recorded for this party.", "没有该单位的保证金登记。");
     public static readonly Refusal DepositTooSmall = Is(
         "The amount received is less than the required deposit.", "到账金额少于应缴保证金。");
     public static readonly Refusal DepositReturnedAlready = Is("This deposit has already been refunded.", "该保证金已经退还。");
@@ -36,7 +36,7 @@ public static class DepositRefusal
         "This money is booked in the ledger. Pay it out there, in a batch.",
         "该款项已记入保证金台账，请在台账中制作批次划转。");
     public static readonly Refusal DepositIsFrozen = Is(
-        "The deposit is frozen until the auction is over for its owner.", "保证金在竞价结束前冻结，不得退还。", "docs/specification.md 保证金");
+        "The deposit is frozen and cannot be refunded until the auction has ended for this bidder.", "保证金在竞价结束前冻结，不得退还。", "docs/specification.md 保证金");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

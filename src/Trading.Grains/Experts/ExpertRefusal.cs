@@ -36,7 +36,7 @@ public static class ExpertRefusal
         "The sharing agreement does not exist, is already accepted, or has ended.", "没有这项共享，或者已经同意、已经结束。");
     public static readonly Refusal AgreedBySame = Is(
         "The person who proposed sharing experts cannot accept on behalf of the other region.", "提出共享的人不得代另一区域同意。");
-    public static readonly Refusal ExpertUnknown = Is("The pool has no expert of this number.", "专家库中没有该编号。");
+    public static readonly Refusal ExpertUnknown = Is("The pool has no expert with this number.", "专家库中没有该编号。");
     public static readonly Refusal DisqualificationUnknown = Is(
         "There is no such removal notice, or the recommending organisation has already been notified.",
         "没有该出库公告，或者已经通报。");
@@ -50,7 +50,7 @@ public static class ExpertRefusal
         "该专家已经绑定证书。密钥不能再用的，请办理密钥接替（/register/successor）。");
     public static readonly Refusal InvitationTime = Is("An invitation must expire in the future, within 30 days.", "邀请的截止时间应在将来，且不超过 30 天。");
     public static readonly Refusal InvitationOver = Is(
-        "This invitation was used or revoked, or has ended: ask the centre for a new one.", "该邀请已经用过、被撤销或者已过期：请向交易中心再要一个。");
+        "This invitation was used or revoked, or has expired. Ask the centre for a new one.", "该邀请已经用过、被撤销或者已过期：请向交易中心再要一个。");
     public static readonly Refusal PersonNeeded = Is(
         "An expert must link a personal certificate, not an organisation's.", "专家须用本人的证书绑定，不能用单位的证书。");
     public static readonly Refusal InvitationOfOther = Is(

@@ -17,28 +17,28 @@ public static class FeedRefusal
 
     public static readonly Refusal SubscriptionsOfOther = Is("A party can manage only its own followed tenders and webhooks.", "只能办理本单位的关注与推送。");
 
-    public static readonly Refusal TooManyFollowed = Is("A party follows at most 5,000 tenders: stop following some.", "最多关注五千个项目，请先取消一些关注。");
+    public static readonly Refusal TooManyFollowed = Is("A party can follow at most 5,000 tenders. Unfollow some first.", "最多关注五千个项目，请先取消一些关注。");
 
     public static readonly Refusal WebhooksOff = Is(
         "Webhooks are disabled at this centre. Poll the feed instead.", "本中心未开通推送，请读取动态接口。");
 
     public static readonly Refusal WebhookAddressWrong = Is(
-        "A webhook needs a public https address of at most 1,000 characters, without a user's name and without #.",
+        "A webhook needs a public https URL of at most 1,000 characters, without a user name or a # fragment.",
         "推送地址应当是公网的 https 地址，不超过一千个字符，不含用户名和 #。");
 
-    public static readonly Refusal WebhookTwice = Is("You have a webhook with this address already.", "该推送地址已经添加。");
+    public static readonly Refusal WebhookTwice = Is("You already have a webhook with this address.", "该推送地址已经添加。");
 
-    public static readonly Refusal TooManyWebhooks = Is("A person has at most five webhooks: remove one.", "每人最多五个推送地址，请先删除一个。");
+    public static readonly Refusal TooManyWebhooks = Is("A person can have at most five webhooks. Remove one first.", "每人最多五个推送地址，请先删除一个。");
 
     public static readonly Refusal WebhookUnknown = Is("You have no such webhook.", "没有这个推送地址。");
 
-    public static readonly Refusal TooManyWebhookTests = Is("A party tests its webhooks at most ten times a minute.", "每分钟最多测试十次，请稍后再试。");
+    public static readonly Refusal TooManyWebhookTests = Is("A party can test its webhooks at most ten times a minute. Try again shortly.", "每分钟最多测试十次，请稍后再试。");
 
     public static readonly Refusal SearchWrong = Is(
         "A saved search needs at least one filter other than dates, and every filter must be valid.",
         "保存的搜索至少要有一个日期以外的条件，而且每个条件都要写对。");
 
-    public static readonly Refusal TooManySearches = Is("A person has at most 20 saved searches: remove one.", "每人最多保存二十个搜索，请先删除一个。");
+    public static readonly Refusal TooManySearches = Is("A person can have at most 20 saved searches. Remove one first.", "每人最多保存二十个搜索，请先删除一个。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

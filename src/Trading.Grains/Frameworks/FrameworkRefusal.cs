@@ -12,11 +12,11 @@ public static class FrameworkRefusal
     private static readonly List<Refusal> _all = [];
 
     public static readonly Refusal FrameworkRoleOther = Is("Your role cannot perform this action on a framework agreement.", "框架协议的该事项不属于此角色。");
-    public static readonly Refusal FrameworkBegunAlready = Is("There is a framework agreement of this number already.", "该编号的框架协议已经存在。");
+    public static readonly Refusal FrameworkBegunAlready = Is("A framework agreement with this number already exists.", "该编号的框架协议已经存在。");
     public static readonly Refusal FrameworkUnknown = Is("There is no such framework agreement.", "没有该框架协议。");
     public static readonly Refusal FrameworkPartyOther = Is("This belongs to another party.", "该事项属于其他主体。");
     public static readonly Refusal FrameworkHeld = Is("The authority has suspended this procurement.", "监督部门已暂停该采购活动。", "政府采购法 第五十七条");
-    public static readonly Refusal FrameworkStageOther = Is("The agreement's term does not allow this now.", "框架协议不在可以办理该事项的期限内。", Regulation + "第十五条");
+    public static readonly Refusal FrameworkStageOther = Is("This action is not available at this point in the agreement's term.", "框架协议不在可以办理该事项的期限内。", Regulation + "第十五条");
 
     // ---- Creating the agreement (订立)
     public static readonly Refusal FrameworkNotShortlisted = Is(
@@ -27,12 +27,12 @@ public static class FrameworkRefusal
     public static readonly Refusal FrameworkNeedsChoice = Is(
         "Services whose users choose the provider need at least two admitted suppliers for each item. Repeat the call for suppliers.",
         "由服务对象自主选择的服务，每个采购包须有两家以上入围供应商；请重新征集。", Regulation + "第三条");
-    public static readonly Refusal FrameworkTermTooLong = Is("The term is longer than is usual, and no reason is given.", "有效期超过一般期限，且没有说明理由。", Regulation + "第十五条");
+    public static readonly Refusal FrameworkTermTooLong = Is("The agreement's term exceeds the usual limit, and no reason is given.", "有效期超过一般期限，且没有说明理由。", Regulation + "第十五条");
     public static readonly Refusal OpenFrameworkIsDirect = Is("Under an open agreement suppliers are chosen directly.", "开放式框架协议只能直接选定成交供应商。", Regulation + "第四十二条");
     public static readonly Refusal OutsideNotAllowed = Is(
         "A supplier outside the shortlist is allowed only under a closed agreement for goods whose terms provide for it.",
         "只有载明此项的封闭式货物框架协议，才可以将合同授予非入围供应商。", Regulation + "第三十七条");
-    public static readonly Refusal FrameworkAboveCeiling = Is("A price of the shortlist is above the item's ceiling.", "入围价格高于最高限制单价。", Regulation + "第十三条");
+    public static readonly Refusal FrameworkAboveCeiling = Is("A shortlisted price is above the item's ceiling.", "入围价格高于最高限制单价。", Regulation + "第十三条");
     public static readonly Refusal FrameworkFull = Is(
         "The agreement has reached its limit of suppliers, applications, offers, suspensions or call-offs.", "该框架协议的供应商、申请、报价、暂停或者采购的数量已达上限。", "docs/frameworks.md");
 
@@ -43,20 +43,20 @@ public static class FrameworkRefusal
     public static readonly Refusal EntrantWaits = Is("An earlier request from this supplier is still pending.", "该供应商此前的申请尚待答复。");
     public static readonly Refusal EntrantAsksNothing = Is("This supplier has no such pending request.", "该供应商没有等待办理的此项事项。");
     public static readonly Refusal AgreementDiffers = Is(
-        "The agreement does not have the terms, items and prices of the shortlist or the notice.", "协议的条件、采购包或者价格与入围结果、征集公告不一致。", Regulation + "第二十九条、第三十八条");
+        "The agreement's terms, items or prices differ from the shortlist or the notice.", "协议的条件、采购包或者价格与入围结果、征集公告不一致。", Regulation + "第二十九条、第三十八条");
     public static readonly Refusal EnoughEntrantsLeft = Is(
         "A supplementary tender is not allowed while enough shortlisted suppliers remain.",
         "剩余入围供应商没有低于法定比例，不得补充征集。", Regulation + "第三十一条");
 
     // ---- Call-offs (第二阶段)
-    public static readonly Refusal PurchaserNotCovered = Is("The agreement is not for this purchaser.", "该采购人不在框架协议的适用范围内。", Regulation + "第十四条");
-    public static readonly Refusal CallOffWayOther = Is("The terms name another way of choosing the supplier.", "框架协议约定的是另一种确定成交供应商的方式。", Regulation + "第三十二条");
+    public static readonly Refusal PurchaserNotCovered = Is("The agreement does not cover this purchaser.", "该采购人不在框架协议的适用范围内。", Regulation + "第十四条");
+    public static readonly Refusal CallOffWayOther = Is("The agreement specifies a different method of choosing the supplier.", "框架协议约定的是另一种确定成交供应商的方式。", Regulation + "第三十二条");
     public static readonly Refusal CallOffUnknown = Is(
         "No call-off with this number is awaiting this action.", "没有等待办理此事项的该笔采购。");
     public static readonly Refusal CallOffOutOfTurn = Is("It is another supplier's turn.", "尚未轮到该供应商，或者其本轮已经获得合同授予。", Regulation + "第三十四条");
     public static readonly Refusal RoundTooShort = Is(
         "The response period for the second round is too short.", "二次竞价给予供应商的响应时间不足。", Regulation + "第三十三条");
-    public static readonly Refusal RoundIsOver = Is("The time for offers is up.", "二次竞价的报价时间已经结束。", Regulation + "第三十三条");
+    public static readonly Refusal RoundIsOver = Is("The deadline for second-round offers has passed.", "二次竞价的报价时间已经结束。", Regulation + "第三十三条");
     public static readonly Refusal RoundRuns = Is("A second round is still running.", "二次竞价尚未结束。", Regulation + "第三十三条");
     public static readonly Refusal AboveAgreedPrice = Is("The price is above the supplier's agreed price.", "价格高于该供应商的协议价格。", Regulation + "第十三条、第三十三条");
     public static readonly Refusal CallOffTooLarge = Is(

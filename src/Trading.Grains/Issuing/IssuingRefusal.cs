@@ -20,7 +20,7 @@ public static class IssuingRefusal
         "文书正在等待签署，签署完成后才能下载，请稍后再试。");
 
     public static readonly Refusal RenderingFailed = new(
-        nameof(RenderingFailed), "The file could not be made. The recorded decision remains valid; please tell the centre.",
+        nameof(RenderingFailed), "The document could not be generated. The recorded decision remains valid. Please notify the centre.",
         "文书文件未能生成，已办理的事项仍然有效，请告知交易中心。");
 
     public static ImmutableArray<Refusal> All { get; } = [SealNotOffered, SealInvalid, DocumentUnsigned, RenderingFailed];

@@ -11,7 +11,7 @@ public static class PartyRefusal
     public static readonly Refusal NotRegistered = new("NotRegistered", "The party is not registered.", "该主体尚未登记。");
 
     public static readonly Refusal AlreadyRegistered = new(
-        "AlreadyRegistered", "The party is registered already.", "该主体已登记。");
+        "AlreadyRegistered", "The party is already registered.", "该主体已登记。");
 
     public static readonly Refusal StatementMalformed = new(
         "StatementMalformed", "The statement is not a register/1 text.", "登记书格式不正确。", "register/1");
@@ -38,11 +38,11 @@ public static class PartyRefusal
 
     public static readonly Refusal CertificateOfOther = new(
         "CertificateOfOther",
-        "The certificate's credit code is not the party's. If it carries none, ask reception to confirm whose it is.",
+        "The certificate's credit code is not the party's. If it has no code, ask reception to confirm who owns it.",
         "证书所载统一社会信用代码与该主体不符。证书未载明代码的，请先到受理部门确认证书归属。");
 
     public static readonly Refusal CertificatesDiffer = new(
-        "CertificatesDiffer", "The certificates are not those the statement names.", "证书与登记书所列不符。", "register/1");
+        "CertificatesDiffer", "The certificates differ from those listed in the statement.", "证书与登记书所列不符。", "register/1");
 
     public static readonly Refusal SignatureInvalid = new(
         "SignatureInvalid", "The statement's signature is invalid.", "登记书签名无效。", "电子签名法 第十三条");
@@ -54,12 +54,12 @@ public static class PartyRefusal
 
     public static readonly Refusal ContactDiffers = new(
         "ContactDiffers",
-        "The contact is not the one the statement names, or too long.",
+        "The contact details differ from those in the statement, or are too long.",
         "联系方式与登记书不符或过长。",
         "register/1");
 
     public static readonly Refusal CertificateKnown = new(
-        "CertificateKnown", "The party has this certificate already.", "该证书已登记。");
+        "CertificateKnown", "The party has already registered this certificate.", "该证书已登记。");
 
     public static readonly Refusal TooManyCertificates = new(
         "TooManyCertificates", "The party has reached its limit of certificates.", "该主体证书数量已达上限。");
@@ -92,7 +92,7 @@ public static class PartyRefusal
         "SelfGrant", "You cannot grant or revoke your own roles.", "不得为本人授予或撤销角色。");
 
     public static readonly Refusal NotAPerson = new(
-        "NotAPerson", "A role needs a signing certificate.", "角色只能授予签名证书持有人。");
+        "NotAPerson", "A role can be granted only to the holder of a signing certificate.", "角色只能授予签名证书持有人。");
 
     public static readonly Refusal RoleDoesNotFit = new(
         "RoleDoesNotFit", "The role is not available to this type of party.", "该角色与主体类别不符。");
@@ -134,7 +134,7 @@ public static class PartyRefusal
 
     public static readonly Refusal CoverUnknown = new("CoverUnknown", "This person is not covering for anybody.", "该人员没有在代岗。");
 
-    public static readonly Refusal RoleHeld = new("RoleHeld", "The person has this role already.", "该人员已有此角色。");
+    public static readonly Refusal RoleHeld = new("RoleHeld", "The person already has this role.", "该人员已有此角色。");
 
     public static readonly Refusal RoleNotHeld = new("RoleNotHeld", "The person does not have this role.", "该人员无此角色。");
 

@@ -13,7 +13,7 @@ internal static class DocumentRefusals
     public static DocumentRefusedException QuotaExceeded(long wanted, long limit) => Refuse(
         new Refusal(
             "QuotaExceeded",
-            "Your unfinished and unused uploads together are larger than allowed.",
+            "The total size of your unfinished and unused uploads exceeds your quota.",
             "您未完成及未使用的上传总量超过配额。"),
         ("wanted", wanted), ("limit", limit));
 

@@ -12,8 +12,8 @@ public static class SelectionRefusal
 
     private static readonly List<Refusal> _all = [];
 
-    public static readonly Refusal SelectionUnknown = Define("There is no selection of this number.", "没有该编号的选取项目。");
-    public static readonly Refusal SelectionPublishedAlready = Define("A selection of this number is published already.", "该编号的选取项目已经发布。");
+    public static readonly Refusal SelectionUnknown = Define("There is no selection with this number.", "没有该编号的选取项目。");
+    public static readonly Refusal SelectionPublishedAlready = Define("A selection with this number has already been published.", "该编号的选取项目已经发布。");
     public static readonly Refusal SelectionRoleOther = Define("Your role cannot perform this action on a selection.", "选取项目的该操作不属于此角色。");
     public static readonly Refusal SelectionPartyOther = Define("Only another party can perform this action.", "该操作属于另一主体。");
     public static readonly Refusal SelectionStageOther = Define(
@@ -39,7 +39,7 @@ public static class SelectionRefusal
         "This holder has already released its key share, or the other key share is missing.",
         "该保管方已经启封，或者另一方尚未启封。");
     public static readonly Refusal AgencyNotListed = Define("This agency is not on the short list.", "该机构不在入围名单中。");
-    public static readonly Refusal SelectionReasonNeeded = Define("A reason of 1 to 500 characters in one line is needed.", "须写明理由（一行，1 至 500 字）。");
+    public static readonly Refusal SelectionReasonNeeded = Define("Enter a reason as one line of 1 to 500 characters.", "须写明理由（一行，1 至 500 字）。");
     public static readonly Refusal ContractOther = Define("This is not the contract that the owner recorded.", "与业主登记的合同不一致。");
     public static readonly Refusal ComplaintOpen = Define(
         "A complaint about the result is awaiting the supervisor's decision.", "对选取结果的投诉尚未处理。", Source);
@@ -52,7 +52,7 @@ public static class SelectionRefusal
     public static readonly Refusal ContractNotDue = Define(
         "The agency has not missed a deadline. If no period is running, record the contract to start one.",
         "中选机构没有逾期。尚无确认期限的，请先登记合同，期限随即起算。", Source);
-    public static readonly Refusal RatingNotDue = Define("The owner still has time to rate.", "业主仍在评价期限内。", Source);
+    public static readonly Refusal RatingNotDue = Define("The owner's period for rating the service has not ended.", "业主仍在评价期限内。", Source);
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

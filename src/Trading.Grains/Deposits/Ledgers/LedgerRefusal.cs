@@ -12,7 +12,7 @@ public static class LedgerRefusal
 
     public static readonly Refusal LedgerRoleOther = Is("Only finance staff can manage a lot's deposits.", "标段保证金由财务人员管理。");
     public static readonly Refusal LedgerOfOthers = Is("Only the tenderee or its agency can declare a deposit forfeited.", "只有本项目的招标人或其代理机构可以决定不予退还。");
-    public static readonly Refusal LotAsksNoDeposit = Is("This lot asks for no deposit.", "该标段不收取投标保证金。");
+    public static readonly Refusal LotAsksNoDeposit = Is("This lot does not require a deposit.", "该标段不收取投标保证金。");
     public static readonly Refusal LedgerNotOpen = Is("No deposit account has been set up for this lot yet.", "该标段还没有设立收款账户。");
     public static readonly Refusal LedgerInUse = Is(
         "The account cannot be changed after a statement has been imported.", "该账户已有流水入账，不能更改。");
@@ -36,7 +36,7 @@ public static class LedgerRefusal
     public static readonly Refusal BankFileForeignCurrency = Is(
         "This line is not in renminbi. Export the renminbi account only.", "这笔流水不是人民币。请只导出人民币账户的流水。");
     public static readonly Refusal BankFileTooLong = Is("The file has more than 5,000 lines or 16 MB. Export shorter periods.", "文件超过 5000 笔流水或 16 MB，请分段导出。");
-    public static readonly Refusal BankFileBreaksOff = Is("The file breaks off within a row; nothing of it was booked. Download it again.", "文件在这一行中断，没有入账任何一笔。请重新下载。");
+    public static readonly Refusal BankFileBreaksOff = Is("The file ends in the middle of a row, so nothing was booked. Download it again.", "文件在这一行中断，没有入账任何一笔。请重新下载。");
     public static readonly Refusal BankFileAccountIsNumber = Is(
         "An account or serial number is stored as a numeric value, which can lose digits. Download the file again and do not re-save it in a spreadsheet.",
         "账号或流水号被存成了数值，表格软件会改掉末几位。请重新下载原始文件，不要用表格软件另存。");
@@ -55,7 +55,7 @@ public static class LedgerRefusal
     public static readonly Refusal BankFileSerialChanged = Is(
         "This payment appears to be booked under another serial number. Use the earlier layout and include the booked line, or export only later lines.",
         "这笔款项疑似已按另一流水号入账。请沿用上次的流水格式并连同已入账的那一笔导出，或者只导出其后的流水。");
-    public static readonly Refusal BankFileOfOther = Is("The statement is of another account. Export this ledger's account.", "这是另一个账户的流水。请导出本台账收款账户的流水。");
+    public static readonly Refusal BankFileOfOther = Is("The statement is for another account. Export this ledger's account.", "这是另一个账户的流水。请导出本台账收款账户的流水。");
     public static readonly Refusal BankFileGap = Is(
         "There is a gap after the previous statement. Export again, starting on the date of the last imported transaction.",
         "与上次导入的流水之间有缺漏。请从上次最后一笔的当天起重新导出。");
@@ -74,11 +74,11 @@ public static class LedgerRefusal
     public static readonly Refusal PaymentUnknown = Is("There is no such bank transaction.", "没有这笔流水。");
     public static readonly Refusal PaymentMoved = Is(
         "This payment is being refunded, has been refunded, or is forfeited.", "该款项已在退款途中、已退还或不予退还。");
-    public static readonly Refusal LedgerReasonMissing = Is("A reason of 2 to 240 characters in one line is needed.", "须写明理由（2 至 240 字，一行）。");
+    public static readonly Refusal LedgerReasonMissing = Is("Enter a reason as one line of 2 to 240 characters.", "须写明理由（2 至 240 字，一行）。");
     public static readonly Refusal OwnerUnknown = Is("No such party is registered.", "该单位没有注册。");
     public static readonly Refusal HourOutside = Is(
         "This time is outside the date or minute shown on the bank statement.", "该时间不在银行流水所记的日期或分钟之内。");
-    public static readonly Refusal RefundsEmpty = Is("A batch has 1 to 999 refunds, each payment once.", "一批须有 1 至 999 笔退款，每笔款项只能出现一次。");
+    public static readonly Refusal RefundsEmpty = Is("A batch must have 1 to 999 refunds, and can include each payment only once.", "一批须有 1 至 999 笔退款，每笔款项只能出现一次。");
     public static readonly Refusal RefundDayPast = Is(
         "The payment date must be today or within the next 10 days.", "付款日期须在今天起十日之内。");
     public static readonly Refusal DepositIsNeeded = Is(
@@ -91,7 +91,7 @@ public static class LedgerRefusal
     public static readonly Refusal RefundElsewhere = Is(
         "A refund must go to the paying account, unless the bank returned the transfer or the deposit is forfeited.", "只能退回原付款账户；原账户退汇的，或者不予退还的款项，才能改付其他账户。");
     public static readonly Refusal InterestUnexplained = Is(
-        "The bank's interest differs from the formula by more than 0.02 yuan: say why.", "银行结息与公式计算相差超过 0.02 元，须说明理由。");
+        "The bank's interest differs from the calculated amount by more than 0.02 yuan. Give a reason.", "银行结息与公式计算相差超过 0.02 元，须说明理由。");
     public static readonly Refusal BatchUnknown = Is("No such refund batch is awaiting approval.", "没有待复核的这一批退款。");
     public static readonly Refusal BatchOfOwn = Is(
         "The person who prepared a refund batch cannot approve it.", "制单人不能复核自己的退款批次。");
@@ -123,11 +123,11 @@ public static class LedgerRefusal
     public static readonly Refusal GuaranteeOver = Is(
         "The guarantee has expired and can no longer be claimed.",
         "保函已经到期，不能再索赔。", "最高人民法院关于审理独立保函纠纷案件若干问题的规定 第十一条");
-    public static readonly Refusal GuaranteeClaimedAlready = Is("This guarantee is claimed already.", "该保函已经索赔。");
+    public static readonly Refusal GuaranteeClaimedAlready = Is("A claim has already been made on this guarantee.", "该保函已经索赔。");
     public static readonly Refusal GuaranteeNotTaken = Is(
         "To extend a guarantee, the new one must be valid, follow the previous one without a gap and expire later.", "不能展期：新保函须同样有效，与原保函衔接，并且晚于原保函到期。");
     public static readonly Refusal ClaimTooHigh = Is("The amount exceeds the maximum payable.", "金额超过可以赔付的金额。");
-    public static readonly Refusal ClaimUnknown = Is("No such claim waits for an answer.", "没有待答复的这项索赔。");
+    public static readonly Refusal ClaimUnknown = Is("No such claim is awaiting a reply.", "没有待答复的这项索赔。");
     public static readonly Refusal AnswerDayImpossible = Is("The reply date must be between the date of the claim and today.", "答复日期不得早于索赔，也不得晚于今天。");
     public static readonly Refusal LedgerPapersMissing = Is("Attach 1 to 10 named documents.", "须附 1 至 10 份材料。");
     public static readonly Refusal BankLayoutInvalid = Is(

@@ -15,7 +15,7 @@ public static class OutboxRefusal
 
     public static readonly Refusal NothingNew = new("NothingNew", "There are no new submissions to record.", "没有新的报送。");
 
-    public static readonly Refusal MessageUnknown = new("MessageUnknown", "No such message was sent from here.", "没有报送过这条报文。");
+    public static readonly Refusal MessageUnknown = new("MessageUnknown", "No such message has been submitted.", "没有报送过这条报文。");
 
     public static readonly Refusal GoesAgainAlready = new("GoesAgainAlready", "The message is already being resent.", "已在重新报送。");
 }

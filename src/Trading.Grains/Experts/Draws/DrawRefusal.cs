@@ -13,8 +13,8 @@ public static class DrawRefusal
 {
     private static readonly List<Refusal> _all = [];
 
-    public static readonly Refusal DrawUnknown = Is("There is no draw of this number.", "没有该编号的抽取。");
-    public static readonly Refusal DrawOpenedAlready = Is("A draw of this number is open already.", "该编号的抽取已经录入。");
+    public static readonly Refusal DrawUnknown = Is("There is no draw with this number.", "没有该编号的抽取。");
+    public static readonly Refusal DrawOpenedAlready = Is("A draw with this number already exists.", "该编号的抽取已经录入。");
     public static readonly Refusal DrawRoleOther = Is("Your role cannot perform this action on a draw.", "抽取的该操作不属于此角色。");
     public static readonly Refusal DrawPartyOther = Is(
         "This person does not belong to the tenderee or its agency.", "不是本项目招标人或者其代理机构的人员。", "招标投标法 第三十七条");
@@ -40,7 +40,7 @@ public static class DrawRefusal
         "This specialty has enough candidates, so the draw cannot be widened to its parent specialty.", "本专业的备选专家已经足够，不能放宽到上一级专业。",
         "招标投标法实施条例 第四十六条");
     public static readonly Refusal DrawPoolTooSmall = Is(
-        "This specialty has fewer candidates than twice the seats, or than seats and reserves: the draw would be void.",
+        "This specialty has fewer candidates than twice the seats, or than the seats plus reserves, so the draw would be void.",
         "该专业现有的备选专家不足席位的两倍，或者不足席位与候补之和：这样抽取必然作废。减少人数、借入其他区域的专家，或者写明理由放宽到上一级专业。", "招标投标法实施条例 第四十六条");
     public static readonly Refusal DrawTooEarly = Is(
         "It is too early to draw: experts must be drawn shortly before the evaluation.",

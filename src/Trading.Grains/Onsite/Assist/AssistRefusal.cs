@@ -22,7 +22,7 @@ public static class AssistRefusal
 
     public static readonly Refusal ModelSilent = Is("The model did not answer in time; everything else on this page works.", "模型没有按时答复；本页其他功能不受影响。");
 
-    public static readonly Refusal ModelAnswerWrong = Is("The model's answer is too long or not of the agreed form, and is not shown.", "模型的答复过长或者不符合约定的格式，不予显示。");
+    public static readonly Refusal ModelAnswerWrong = Is("The model's answer is too long or not in the expected format, so it is not shown.", "模型的答复过长或者不符合约定的格式，不予显示。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -42,7 +42,7 @@ public static class AlertRefusal
     public static readonly Refusal CardGoneOut = Is(
         "The alert has already been sent, or is now due to be sent automatically.", "已经发出，或者已到自动报告的时间。");
 
-    public static readonly Refusal CardNotGoneOut = Is("The centre has not sent it to the authority.", "交易中心尚未向监督部门推送或报告。");
+    public static readonly Refusal CardNotGoneOut = Is("The centre has not sent this alert to the authority.", "交易中心尚未向监督部门推送或报告。");
 
     public static readonly Refusal CardNeedsAnother = Is("A different person must perform this step.", "须由另一人办理，不能是同一人。");
 
@@ -69,7 +69,7 @@ public static class AlertRefusal
 
     public static readonly Refusal CardTextWrong = Is("Write the fact, answer or reason in 1 to 2,000 characters.", "请写明事实、答复或理由，1 至 2000 个字符。");
 
-    public static readonly Refusal CardLineWrong = Is("The name of a recording, a rule or its value is one line of at most 200 characters.", "录像名称、规则及其数值各为一行，不超过 200 个字符。");
+    public static readonly Refusal CardLineWrong = Is("A recording's name, a rule and its value must each be one line of at most 200 characters.", "录像名称、规则及其数值各为一行，不超过 200 个字符。");
 
     public static readonly Refusal CardTimeWrong = Is("Enter when it happened. The time cannot be in the future.", "请填写发生的时间，不能晚于现在。");
 

@@ -25,7 +25,7 @@ public static class DossierRefusal
 
     public static readonly Refusal VolumeUnknown = Is("The dossier has no such part.", "卷宗没有这一册。");
 
-    public static readonly Refusal VolumeSignedAlready = Is("This part of the dossier is countersigned already.", "这一册已经会签。");
+    public static readonly Refusal VolumeSignedAlready = Is("This part of the dossier has already been countersigned.", "这一册已经会签。");
 
     public static readonly Refusal CountersignerIsCentre = Is("Countersign with your personal key, not the centre's key.", "请用本人的密钥会签，不能用交易中心的密钥。");
 

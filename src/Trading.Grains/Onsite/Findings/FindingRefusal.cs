@@ -24,7 +24,7 @@ public static class FindingRefusal
     public static readonly Refusal ComparisonBeforeOrder = Define("Bids that were opened before 2027-01-01 are not compared here.", "2027 年 1 月 1 日之前开标的，不在这里比对。");
 
     public static readonly Refusal ComparisonMalformed = Define(
-        "Name the registry, what the bid says and what the registry shows, each in one line of at most 200 characters.",
+        "Enter the registry's name, the bid's statement and the registry's entry, each as one line of at most 200 characters.",
         "请写明查询的平台、投标文件所载和平台公布的内容，各一行，不超过二百个字符。");
 
     public static readonly Refusal TooManyComparisons = Define("A tender has at most 2,000 comparisons.", "每个项目最多两千条比对记录。");

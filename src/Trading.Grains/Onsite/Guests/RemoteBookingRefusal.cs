@@ -27,7 +27,7 @@ public static class RemoteBookingRefusal
     public static readonly Refusal GuestCentreSilent = Define("The other centre is not responding.", "对方中心现在没有应答。");
 
     public static readonly Refusal GuestOfferWrong = Define(
-        "At most 200 seats are offered, for 0 to 10,000 yuan a seat and hour.", "最多共享两百个工位，每工位每小时的费用为 0 至 10,000 元。");
+        "At most 200 seats can be shared, at 0 to 10,000 yuan per seat per hour.", "最多共享两百个工位，每工位每小时的费用为 0 至 10,000 元。");
 
     public static readonly Refusal GuestBookingUnknown = Define("There is no such booking between the two centres.", "两个中心之间没有这个预约。");
 
@@ -36,14 +36,14 @@ public static class RemoteBookingRefusal
 
     public static readonly Refusal GuestBookingCancelled = Define("The host has cancelled this booking.", "主场已经取消这个预约。");
 
-    public static readonly Refusal GuestAnsweredAlready = Define("The booking was answered already, and the first answer stands.", "这个预约已经答复过，以第一次答复为准。");
+    public static readonly Refusal GuestAnsweredAlready = Define("The booking has already been answered, and the first answer applies.", "这个预约已经答复过，以第一次答复为准。");
 
-    public static readonly Refusal GuestSeatsNotGiven = Define("No seats were given for this booking.", "这个预约没有得到工位。");
+    public static readonly Refusal GuestSeatsNotGiven = Define("No seats were allocated to this booking.", "这个预约没有得到工位。");
 
     public static readonly Refusal GuestSeatsTaken = Define("Not enough shared seats are free at that time.", "这段时间空闲的共享工位不够。");
 
     public static readonly Refusal TooManyGuestRecords = Define(
-        "Two centres have at most 100 bookings a day, each with at most 200 arrivals.", "两个中心之间每天最多一百个预约，每个预约最多两百次签到。");
+        "Two centres can have at most 100 bookings with each other a day, each with at most 200 check-ins.", "两个中心之间每天最多一百个预约，每个预约最多两百次签到。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -23,7 +23,7 @@ public static class OfficeScoreRefusal
 
     public static readonly Refusal DeductionUnknown = new(
         nameof(DeductionUnknown),
-        "No such deduction is open to this action.",
+        "There is no such deduction, or this action has already been taken.",
         "没有这项扣分，或者该事项已经办理。");
 
     public static readonly Refusal ScoreObjectionLate = new(

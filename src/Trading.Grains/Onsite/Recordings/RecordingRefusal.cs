@@ -82,7 +82,7 @@ public static class RecordingRefusal
         "文件不是为本项目、本中心及其保管人密封的。");
 
     public static readonly Refusal CamerasShareName = Define(
-        "Another file of this name covers the same time: give each camera of a room a folder of its own.",
+        "Another file with this name covers the same time. Use a separate folder for each camera in a room.",
         "同一名称下已有这段时间的另一个文件，请给同一场地的每台摄像机单独建文件夹。");
 
     public static readonly Refusal TooManyPieces = Define(

@@ -32,9 +32,9 @@ public static class EntryControlRefusal
 
     public static readonly Refusal LockerTaken = Define("This locker already holds another person's phone.", "该寄存柜已存放他人的通讯设备。");
 
-    public static readonly Refusal DoorNoteWrong = Define("Say who and what was seen, in one line of at most 200 characters.", "请用一行（不超过二百个字符）写明人员和所见情况。");
+    public static readonly Refusal DoorNoteWrong = Define("Describe the people and what you observed, in one line of at most 200 characters.", "请用一行（不超过二百个字符）写明人员和所见情况。");
 
-    public static readonly Refusal TooManyAtDoor = Define("A centre notes at most 2,000 check-ins, and as many other entries, on one day.", "每个中心每天最多登记两千次签到和两千次其他人员进入。");
+    public static readonly Refusal TooManyAtDoor = Define("A centre can record at most 2,000 check-ins and 2,000 other entries a day.", "每个中心每天最多登记两千次签到和两千次其他人员进入。");
 
     public static readonly Refusal SeatNotYours = Define(
         "This seat is not assigned to you now. Ask the staff at the entrance.", "该工位现在不是您的，请向入口的见证人员询问。");
@@ -42,9 +42,9 @@ public static class EntryControlRefusal
     public static readonly Refusal SeatOpenElsewhere = Define(
         "This seat is open in another window or on another computer: continue there, or close it there.", "该工位已在另一窗口或另一台电脑上打开：请在那里继续，或者先关闭那里的页面。");
 
-    public static readonly Refusal SeatNotLive = Define("Nobody has this seat's page open.", "该工位的页面没有打开，没有画面可看。");
+    public static readonly Refusal SeatNotLive = Define("This seat's page is not open, so there is nothing to view.", "该工位的页面没有打开，没有画面可看。");
 
-    public static readonly Refusal TooManySeatWatchers = Define("At most four people watch a seat at once.", "每个工位最多四人同时查看。");
+    public static readonly Refusal TooManySeatWatchers = Define("At most four people can watch a seat at once.", "每个工位最多四人同时查看。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

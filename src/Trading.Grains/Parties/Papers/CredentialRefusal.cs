@@ -15,7 +15,7 @@ public static class CredentialRefusal
     public static readonly Refusal PapersOfOther = Define("A company can add and remove only its own credentials.", "只能办理本单位的企业资料。");
     public static readonly Refusal PaperMalformed = Define("The credential's details are incomplete or invalid.", "企业资料不完整，或者有内容不能使用。");
     public static readonly Refusal PaperOver = Define("The credential has expired.", "证书已经过期。");
-    public static readonly Refusal PaperTwice = Define("This file is entered already.", "该文件已经录入。");
+    public static readonly Refusal PaperTwice = Define("This file has already been added.", "该文件已经录入。");
     public static readonly Refusal TooManyCompanyPapers = Define(
         "A company can have at most 1,000 credentials. Remove unused ones first.", "企业资料最多一千份，请先删除不用的。");
     public static readonly Refusal PaperUnknown = Define("There is no such credential.", "没有这份资料。");

@@ -19,13 +19,13 @@ public static class CalendarRefusal
         "The notice lacks its number or its holidays, or one of them is too long.", "放假通知的文号、节日不完整或者过长。");
 
     public static readonly Refusal HolidayNoticeAhead = Define(
-        "The notice is dated after today: correct its date, or the clock of the centre.", "放假通知的日期晚于今天：请更正日期，或者校准本中心的时钟。");
+        "The notice is dated in the future. Correct its date or the centre's clock.", "放假通知的日期晚于今天：请更正日期，或者校准本中心的时钟。");
 
     public static readonly Refusal HolidayYearOther = Define(
         "A holiday notice must be for this year or next year.", "放假通知应为今年或者明年的安排。");
 
     public static readonly Refusal HolidayNoticeTwice = Define(
-        "This notice was entered already.", "该文号的放假通知已经录入。");
+        "A notice with this number has already been entered.", "该文号的放假通知已经录入。");
 
     public static readonly Refusal HolidayTurned = Define(
         "A holiday ends before it begins, or lasts longer than a month.", "节日的结束日期早于开始日期，或者超过一个月。");
@@ -43,16 +43,16 @@ public static class CalendarRefusal
         "The notice makes no change to the calendar.", "日历已经如此，没有变化。");
 
     public static readonly Refusal TooManyHolidayNotices = Define(
-        "Ten notices wait to be confirmed: confirm or return them first.", "已有十份放假安排待复核，请先复核或者退回。");
+        "Ten notices are awaiting confirmation. Confirm or return them first.", "已有十份放假安排待复核，请先复核或者退回。");
 
     public static readonly Refusal HolidayNoticeUnknown = Define(
-        "No such notice waits to be confirmed.", "没有这份待复核的放假安排。");
+        "No such notice is awaiting confirmation.", "没有这份待复核的放假安排。");
 
     public static readonly Refusal HolidaysEnteredBySame = Define(
         "The person who entered a notice cannot confirm it.", "录入人不得复核自己录入的放假安排。");
 
     public static readonly Refusal HolidayReasonMissing = Define(
-        "Say in one line what differs from the original.", "请用一行说明与原件不符之处。");
+        "Describe in one line how the entry differs from the original.", "请用一行说明与原件不符之处。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -17,5 +17,5 @@ public static class RevocationRefusal
         "RevocationListOlder", "The CA's list is older than the one in force, which stays.", "所得吊销列表早于在用的列表，继续使用在用的列表。", "RFC 5280");
 
     public static readonly Refusal RevocationListMissedAlready = new(
-        "RevocationListMissedAlready", "It is noted already that this address gives no list.", "已经记录该地址未能提供吊销列表。");
+        "RevocationListMissedAlready", "The failure to obtain a revocation list from this address has already been recorded.", "已经记录该地址未能提供吊销列表。");
 }

@@ -6,10 +6,10 @@ namespace Trading.Grains.Rounds;
 public static class DrawRoundRefusal
 {
     public static readonly Refusal DrawNotParty = new(
-        nameof(DrawNotParty), "This person is not a party of this draw.", "不是本次抽取的参与方。", "docs/sealing.md D.2");
+        nameof(DrawNotParty), "This person is not a party to this draw.", "不是本次抽取的参与方。", "docs/sealing.md D.2");
 
     public static readonly Refusal DrawRoundOver = new(
-        nameof(DrawRoundOver), "This round of the draw is over, or this party has done it.", "本轮已结束，或该方已完成。", "docs/sealing.md D.2");
+        nameof(DrawRoundOver), "This round of the draw is over, or this party has already completed it.", "本轮已结束，或该方已完成。", "docs/sealing.md D.2");
 
     public static readonly Refusal DrawRoundNotBegun = new(
         nameof(DrawRoundNotBegun), "This round of the draw has not begun.", "本轮尚未开始。", "docs/sealing.md D.2");
@@ -24,7 +24,7 @@ public static class DrawRoundRefusal
         nameof(DrawShareWrong), "The share does not match the envelope.", "份额与信封不符。", "docs/sealing.md D.2");
 
     public static readonly Refusal DrawStillInTime = new(
-        nameof(DrawStillInTime), "The party still has time for its part of the round.", "该方本轮时间未到。", "docs/sealing.md D.2");
+        nameof(DrawStillInTime), "The party's time for this round has not run out yet.", "该方本轮时间未到。", "docs/sealing.md D.2");
 
     public static readonly Refusal DrawEnvelopeMisaddressed = new(
         nameof(DrawEnvelopeMisaddressed),

@@ -10,7 +10,7 @@ public static class SettingsRefusal
 
     public static readonly Refusal NoticeMalformed = new(
         "NoticeMalformed",
-        "A notice is one line of 1 to 200 characters that can be printed.",
+        "A notice must be one line of 1 to 200 printable characters.",
         "公告应为一行，1 至 200 个可打印字符。");
 
     public static readonly Refusal PeriodMalformed = new(
@@ -21,10 +21,10 @@ public static class SettingsRefusal
     public static readonly Refusal PeriodOver = new("PeriodOver", "The notice's end time has already passed.", "公告的结束时间已经过去。");
 
     public static readonly Refusal TooManyNotices = new(
-        "TooManyNotices", "Three notices are up or planned: take one down first.", "已有三条公告在发布或待发布，请先撤下一条。");
+        "TooManyNotices", "Three notices are already published or scheduled. Remove one first.", "已有三条公告在发布或待发布，请先撤下一条。");
 
     public static readonly Refusal NoticeUnknown = new(
-        "NoticeUnknown", "No such notice is up or planned.", "没有这条在发布或待发布的公告。");
+        "NoticeUnknown", "No such notice is published or scheduled.", "没有这条在发布或待发布的公告。");
 
     public static readonly Refusal ContactMoved = new(
         "ContactMoved", "Another user has just changed this. Review the change, then save again.", "他人刚刚改动过，请看过之后再保存。");

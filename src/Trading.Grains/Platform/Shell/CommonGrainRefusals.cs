@@ -5,6 +5,6 @@ public static class CommonGrainRefusals
 {
     public static readonly Refusal CommandIdReused = new(
         "CommandIdReused",
-        "This command id was used for other content.",
+        "This command id was already used for a different request.",
         "该指令编号已用于其他内容。");
 }

@@ -30,7 +30,7 @@ public static class SignatureRefusal
         nameof(CertificateNotValid), "The certificate is not valid at this time.", "证书不在有效期内。", "电子签名法 第十三条");
 
     public static readonly Refusal SignatureMissing = new(
-        nameof(SignatureMissing), "A signature that is needed is missing.", "缺少必需的签名。", "电子签名法 第十三条");
+        nameof(SignatureMissing), "A required signature is missing.", "缺少必需的签名。", "电子签名法 第十三条");
 
     public static readonly Refusal SignatureInvalid = new(
         nameof(SignatureInvalid), "A signature does not match its text.", "签名与文本不符。", "电子签名法 第十三条");

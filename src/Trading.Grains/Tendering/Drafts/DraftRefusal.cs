@@ -13,7 +13,7 @@ public static class DraftRefusal
     public static readonly Refusal DraftUnknown = new("DraftUnknown", "There is no such draft.", "没有此草稿。");
 
     /// <summary>A draft with this id already exists.</summary>
-    public static readonly Refusal DraftKnown = new("DraftKnown", "A draft of this id was started already.", "该编号的草稿已存在。");
+    public static readonly Refusal DraftKnown = new("DraftKnown", "A draft with this id already exists.", "该编号的草稿已存在。");
 
     /// <summary>A credit code is invalid, or the tenderee is its own agency.</summary>
     public static readonly Refusal TendereeInvalid = new(
@@ -30,21 +30,21 @@ public static class DraftRefusal
         "DraftElsewhere", "This action is not available in the draft's current state.", "草稿当前状态不能办理此事项。");
 
     /// <summary>The command would exceed a limit.</summary>
-    public static readonly Refusal DraftFull = new("DraftFull", "A limit of the draft is reached.", "草稿已达上限。");
+    public static readonly Refusal DraftFull = new("DraftFull", "The draft has reached one of its limits.", "草稿已达上限。");
 
     /// <summary>The command names a field that drafts do not have.</summary>
     public static readonly Refusal FieldUnknown = new("FieldUnknown", "A draft has no such field.", "草稿没有此栏目。");
 
     /// <summary>A value is too long or has unprintable characters.</summary>
     public static readonly Refusal FieldMalformed = new(
-        "FieldMalformed", "A value is too long or holds characters that cannot be printed.", "内容过长或含不可打印字符。");
+        "FieldMalformed", "A value is too long or contains unprintable characters.", "内容过长或含不可打印字符。");
 
     /// <summary>
     /// The field cannot be edited. Once the tender is registered, only its times and place may change.
     /// </summary>
     public static readonly Refusal FieldFixed = new(
         "FieldFixed",
-        "The tender is registered with this content: only times and place may still change.",
+        "The tender is already registered with this content, so only its times and location can be changed.",
         "项目已按此内容登记，只能再改时间与地点。");
 
     /// <summary>Another user changed the same field after the caller read it.</summary>
@@ -57,7 +57,7 @@ public static class DraftRefusal
 
     /// <summary>The file's name or size is invalid.</summary>
     public static readonly Refusal FileMalformed = new(
-        "FileMalformed", "A file's name or size cannot be used.", "文件名或大小不可用。");
+        "FileMalformed", "A file's name or size is invalid.", "文件名或大小不可用。");
 
     /// <summary>The file to remove does not exist.</summary>
     public static readonly Refusal FileUnknown = new("FileUnknown", "There is no such file.", "没有此文件。");
@@ -75,15 +75,15 @@ public static class DraftRefusal
 
     /// <summary>The draft is incomplete; the checks give details.</summary>
     public static readonly Refusal DraftIncomplete = new(
-        "DraftIncomplete", "The draft is not complete: the checks say what is missing.", "草稿尚不完整，请看逐项检查。");
+        "DraftIncomplete", "The draft is incomplete. See its checks for what is missing.", "草稿尚不完整，请看逐项检查。");
 
     /// <summary>The tender's registration does not match the draft's content.</summary>
     public static readonly Refusal RegistrationDiffers = new(
-        "RegistrationDiffers", "The tender was registered with other content than the draft.", "登记内容与草稿不符。");
+        "RegistrationDiffers", "The registered tender differs from the draft.", "登记内容与草稿不符。");
 
     /// <summary>The signed text does not match the statement generated from the draft.</summary>
     public static readonly Refusal TextDiffers = new(
-        "TextDiffers", "The signed text is not that of this draft.", "所签文本不是本草稿的文本。");
+        "TextDiffers", "The signed text does not match this draft.", "所签文本不是本草稿的文本。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static IReadOnlyList<Refusal> All { get; } =

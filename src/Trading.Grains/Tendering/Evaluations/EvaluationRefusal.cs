@@ -24,7 +24,7 @@ public static class EvaluationRefusal
 
     // ---- Qualification check (资格审查)
     public static readonly Refusal QualificationsNotAsked = Define(
-        "For works the committee reviews qualifications.", "工程建设项目的资格由评标委员会评审。", "招标投标法实施条例 第五十一条");
+        "In a works tender, the evaluation committee reviews qualifications.", "工程建设项目的资格由评标委员会评审。", "招标投标法实施条例 第五十一条");
     public static readonly Refusal QualificationsIncomplete = Define(
         "Each opened bid needs exactly one result: qualified, or the requirement it fails.", "每个已开标的投标人都应当有且只有一个审查结论。",
         QualificationRules.TooFewQualified);
@@ -37,7 +37,7 @@ public static class EvaluationRefusal
         "The contract is signed. The result can change only after the authority cancels the contract or the parties terminate it.",
         "合同已经签订：须先由监督部门撤销合同，或者由双方解除合同，才能改变中标结果。", "政府采购货物和服务招标投标管理办法 第六十七条；招标投标法实施条例 第八十一条");
     public static readonly Refusal ReevaluationBaseless = Define(
-        "Bids are evaluated again only in the cases that the law names. For any other fault, report to the authority and repeat the procedure.",
+        "Bids can be re-evaluated only in the cases listed by law. For any other problem, report to the authority and repeat the procedure.",
         "只有法律规定的情形才能组织重新评审；有其他问题的，应当报告监督部门，依法重新招标或者采购。", "政府采购法实施条例 第四十四条；招标投标法实施条例 第八十一条");
     public static readonly Refusal PricesKnown = Define(
         "The first envelope cannot be rescored after prices are opened. If the evaluation is void, tender again.",
@@ -46,7 +46,7 @@ public static class EvaluationRefusal
         "A published result can be re-evaluated only after an objection to it is answered or a complaint is decided.",
         "结果已经公示：须先答复对结果的异议，或者有投诉处理决定，才能重新评审。", "招标投标法实施条例 第五十四条、第六十一条");
     public static readonly Refusal ReevaluationScopeInvalid = Define(
-        "Name criteria that members score, bids before the committee, or the review, each once. Confidential suppliers cannot be named after the result is published.",
+        "The scope must list criteria that members score, bids under evaluation or the preliminary review, without duplicates. Confidential suppliers cannot be listed after the result is published.",
         "重新评审的范围须为评委打分的评分项、参加评审的投标或者初步评审，不得为空或者重复；供应商名单不公开的，结果公告后不能指定供应商。", EvaluationThresholdIds.PlatformDefault);
     public static readonly Refusal ReevaluationNotPartial = Define(
         "A new committee, blind scores and committees formed under early rules require the whole evaluation to be repeated. Leave the scope empty.",
@@ -101,15 +101,15 @@ public static class EvaluationRefusal
         "The bidder did not claim this price deduction. Remove the finding and sign the review again.",
         "该投标人没有申报此项价格扣除；请去掉这一项后重新签署评审表。", "财库〔2020〕46号 第十一条");
     public static readonly Refusal ClarificationUnknown = Define(
-        "There is no such question to this bidder, or it is answered.", "没有向该投标人提出此项澄清要求，或已经答复。",
+        "There is no such clarification request to this bidder, or it has already been answered.", "没有向该投标人提出此项澄清要求，或已经答复。",
         "招标投标法 第三十九条");
     public static readonly Refusal ClarificationOver = Define(
-        "The time for this answer is over.", "答复澄清的时间已过。", "招标投标法 第三十九条");
+        "The deadline for answering this clarification request has passed.", "答复澄清的时间已过。", "招标投标法 第三十九条");
     public static readonly Refusal AnswerFileUnusable = Define(
         "An attachment must be a PDF, OFD, image, Excel or Word file of at most 50 MB.",
         "附件须为 PDF、OFD、图片、Excel 或 Word 文件，每份不超过 50 MB。", "招标投标法 第三十九条");
     public static readonly Refusal ClarificationTime = Define(
-        "The time to answer is too short or too long.", "答复澄清的时间过短或过长。", "docs/specification.md 澄清");
+        "The period allowed for the answer is too short or too long.", "答复澄清的时间过短或过长。", "docs/specification.md 澄清");
     public static readonly Refusal TooManyClarifications = Define(
         "The committee has reached its limit of clarification requests.", "澄清要求已达上限。", "招标投标法 第三十九条");
     public static readonly Refusal DiscussionLimit = Define(
@@ -159,10 +159,10 @@ public static class EvaluationRefusal
     public static readonly Refusal CompetitionNotAsked = Define(
         "There are enough valid bids, so no assessment of competition is needed.", "有效投标充足，无需论证竞争性。", "评标委员会和评标方法暂行规定 第二十七条");
     public static readonly Refusal TooFewConform = Define(
-        "Fewer than three bids conform: nothing can be awarded.", "对招标文件作实质响应的供应商不足三家，应予废标。", "政府采购法 第三十六条");
+        "Fewer than three bids are substantially responsive, so the lot cannot be awarded.", "对招标文件作实质响应的供应商不足三家，应予废标。", "政府采购法 第三十六条");
 
     public static readonly Refusal QuestionedAlready = Define(
-        "This member has asked for another review; it is opened again once more than half have.", "您已经提出重新初步评审；过半数评委提出后重新进行。",
+        "This member has already asked to repeat the preliminary review. It reopens once more than half of the members have asked.", "您已经提出重新初步评审；过半数评委提出后重新进行。",
         "评标委员会和评标方法暂行规定 第二十三条");
 
     // ---- Scoring (评分)
@@ -276,7 +276,7 @@ public static class EvaluationRefusal
     public static readonly Refusal TalksNotOpen = Define(
         "No negotiation with this supplier is in progress.", "现在没有与该供应商进行的谈判或者磋商。", Tenders.NegotiationCitations.Rounds);
     public static readonly Refusal RoundRunning = Define(
-        "A supplier has still time to respond in this round.", "本轮还有供应商没有响应，响应时间也还没有截止。", Tenders.NegotiationCitations.Rounds);
+        "A supplier still has time to respond in this round.", "本轮还有供应商没有响应，响应时间也还没有截止。", Tenders.NegotiationCitations.Rounds);
     public static readonly Refusal ChangeUndecided = Define(
         "A material change is awaiting confirmation by the purchaser's representative.",
         "有一项实质性变动正在等待采购人代表确认。", Tenders.NegotiationCitations.Changes);
@@ -285,9 +285,9 @@ public static class EvaluationRefusal
     public static readonly Refusal ChancesUnequal = Define(
         "Each round must include every remaining supplier exactly once, and no others.", "每一轮都应当与仍在参加的每一家供应商分别进行，给予平等的机会。", Tenders.NegotiationCitations.Rounds);
     public static readonly Refusal NotChangeable = Define(
-        "Only what the documents named as changeable can change.", "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。", Tenders.NegotiationCitations.Changes);
+        "Only requirements and contract terms that the documents declared changeable can be changed.", "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。", Tenders.NegotiationCitations.Changes);
     public static readonly Refusal TooManyRounds = Define(
-        "There are at most 50 rounds, and as many proposed changes.", "最多进行 50 轮，最多提出 50 项变动。", "docs/talks.md");
+        "A negotiation can have at most 50 rounds and 50 proposed changes.", "最多进行 50 轮，最多提出 50 项变动。", "docs/talks.md");
     public static readonly Refusal ChangeUnknown = Define(
         "This change is not awaiting a decision.", "这项变动不在等待确认。", Tenders.NegotiationCitations.Changes);
     public static readonly Refusal RoundMissing = Define(

@@ -16,8 +16,8 @@ public static class TenderRefusal
     private static readonly List<Refusal> _all = [];
 
     // ---- Tender, lot and caller
-    public static readonly Refusal NotRegistered = Define("No tender of this id is registered.", "没有登记该项目。");
-    public static readonly Refusal AlreadyRegistered = Define("A tender of this id is registered already.", "该项目编号已登记。");
+    public static readonly Refusal NotRegistered = Define("No tender with this id is registered.", "没有登记该项目。");
+    public static readonly Refusal AlreadyRegistered = Define("A tender with this id is already registered.", "该项目编号已登记。");
     public static readonly Refusal LotUnknown = Define("The tender has no such lot.", "该项目没有此标段。");
     public static readonly Refusal RoleNotAllowed = Define("Your role cannot perform this action.", "该操作不属于此角色。");
     public static readonly Refusal PartyNotAllowed = Define(
@@ -28,13 +28,13 @@ public static class TenderRefusal
         "This certificate has already acted for another department on this tender. One person cannot act for two departments.",
         "该证书已在本项目的其他科室办理过业务，一人不得跨科室。", "docs/specification.md 三科室相互制约");
     public static readonly Refusal DeskElsewhere = Define(
-        "Another department has the tender now.", "项目现由其他科室办理。", "docs/specification.md 移交");
+        "Another department is currently handling this tender.", "项目现由其他科室办理。", "docs/specification.md 移交");
     public static readonly Refusal NotOfThisMethod = Define("This procurement method has no such step.", "本项目的采购方式没有这个环节。", "docs/invitations.md");
 
     // ---- Stage and timing
     public static readonly Refusal MandateInForce = Define(
         "A mandate is already in force. Revoke it before signing another.", "已有生效的授权委托书；需要变更的，请先撤销再重新签署。");
-    public static readonly Refusal AlreadyPublished = Define("The notice is published already.", "招标公告已发布。");
+    public static readonly Refusal AlreadyPublished = Define("The notice has already been published.", "招标公告已发布。");
     public static readonly Refusal NotPublished = Define("The notice is not published yet.", "招标公告尚未发布。");
     public static readonly Refusal SaleNotBegun = Define(
         "The tender documents are not available yet.", "招标文件尚未开始发售。", "招标投标法实施条例 第十六条");
@@ -50,14 +50,14 @@ public static class TenderRefusal
     public static readonly Refusal DeadlineHeld = Define(
         "An outage endangered the bid deadline. The bids stay sealed until the tenderee extends or keeps it.",
         "投标截止前发生系统中断：招标人决定顺延或者维持截止时间之前，暂不开标。");
-    public static readonly Refusal DeadlineNotHeld = Define("No outage is holding the bid deadline.", "投标截止时间没有因系统中断而待定。");
+    public static readonly Refusal DeadlineNotHeld = Define("The bid deadline is not on hold because of an outage.", "投标截止时间没有因系统中断而待定。");
     public static readonly Refusal WrongStage = Define("This action is not available at the lot's current stage.", "标段不在该操作的阶段。");
     public static readonly Refusal Stopped = Define(
         "The authority has suspended this tender. Only bids, withdrawals, questions, objections and refunds are accepted.",
         "行政监督部门已责令暂停本项目：投标、撤回、提问、异议与退款照常，其他活动暂停。", "招标投标法实施条例 第六十二条；政府采购法 第五十七条");
     public static readonly Refusal LotsStillOpen = Define(
-        "The bidding of another lot is not closed yet.", "另有标段尚未截止。", "招标投标法 第三十四条");
-    public static readonly Refusal OpeningNotDue = Define("The opening time is not reached.", "开标时间未到。", "招标投标法 第三十四条");
+        "Bidding on another lot has not closed yet.", "另有标段尚未截止。", "招标投标法 第三十四条");
+    public static readonly Refusal OpeningNotDue = Define("The opening time has not been reached.", "开标时间未到。", "招标投标法 第三十四条");
     public static readonly Refusal OpeningNotCalled = Define(
         "The time of the second opening has not been announced.", "尚未通知第二信封的开标时间。", "docs/specification.md 双信封");
     public static readonly Refusal LotsNotFinished = Define(
@@ -86,7 +86,7 @@ public static class TenderRefusal
         "Works must be tendered again first. Another method is allowed only after a second consecutive failure.",
         "工程建设项目应当先重新招标；再次失败之后，才可以申请不再招标。", "工程建设项目施工招标投标办法 第三十八条");
     public static readonly Refusal OpinionMissing = Define(
-        "The opinion of the evaluation committee, or of at least three experts by name, is missing.", "缺少评标委员会或者三名以上评审专家出具的论证意见。", "政府采购非招标采购方式管理办法 第二十八条");
+        "An opinion from the evaluation committee, or from at least three named experts, is required.", "缺少评标委员会或者三名以上评审专家出具的论证意见。", "政府采购非招标采购方式管理办法 第二十八条");
     public static readonly Refusal FollowedNotFailed = Define(
         "The preceding lot did not fail, or belongs to another tenderee.", "所承接的标段没有流标，或者不是同一招标人的标段。");
     public static readonly Refusal OpeningNotLater = Define(
@@ -94,7 +94,7 @@ public static class TenderRefusal
     public static readonly Refusal CustodiansThere = Define(
         "No custodian is missing.", "没有缺席的保管人。", "docs/sealing.md C.3");
     public static readonly Refusal CustodiansAwaited = Define(
-        "The time to wait for custodians is not over.", "等待保管人的时限未满。", "docs/sealing.md C.3");
+        "The waiting period for custodians has not ended.", "等待保管人的时限未满。", "docs/sealing.md C.3");
     public static readonly Refusal ContractStillDue = Define(
         "Until the deadline for signing the contract, only the refusing party can record a refusal.", "订立合同的期限未满：期满之前，只能由拒签的一方自己说明。", "招标投标法 第四十六条");
 
@@ -103,7 +103,7 @@ public static class TenderRefusal
         "The tenderee, its agency, the centre and the custodians cannot bid.",
         "招标人、代理机构、交易中心与保管人不得投标。", "招标投标法实施条例 第三十四条；电子招标投标办法 第二十三条");
     public static readonly Refusal RefusedBefore = Define(
-        "This party refused the contract of the lot that is tendered again here.", "该主体曾在本标段此前的招标中拒签合同，不得参加重新开展的采购活动。", "政府采购非招标采购方式管理办法 第二十二条");
+        "This party refused to sign the contract in an earlier tender for this lot, so it cannot take part again.", "该主体曾在本标段此前的招标中拒签合同，不得参加重新开展的采购活动。", "政府采购非招标采购方式管理办法 第二十二条");
     public static readonly Refusal NotInvited = Define(
         "This lot accepts bids only from invited bidders, and you are not invited.",
         "本标段只接受受邀单位的投标，贵单位不在其中。", "招标投标法实施条例 第三十六条");
@@ -111,7 +111,7 @@ public static class TenderRefusal
     public static readonly Refusal NotCustodian = Define(
         "This certificate does not belong to a custodian of this tender.", "该证书不是本项目保管人的证书。", "docs/sealing.md policy/1");
     public static readonly Refusal CustodyAlreadyAccepted = Define(
-        "This custodian has proved its key already.", "该保管人已完成密钥验证。", "docs/sealing.md C.3");
+        "This custodian has already verified its key.", "该保管人已完成密钥验证。", "docs/sealing.md C.3");
     public static readonly Refusal CustodianKeyUnknown = Define(
         "This custodian has no pending new key. The centre must confirm the person's identity first.",
         "该保管人没有待确认的新密钥：应先由交易中心确认本人。", "docs/sealing.md F.8");
@@ -126,11 +126,11 @@ public static class TenderRefusal
     public static readonly Refusal WindowOver = Define("The decryption window has closed.", "解密时限已过。", "电子招标投标办法 第三十一条");
     public static readonly Refusal WindowRunning = Define(
         "The decryption window is still open.", "解密时限未到。", "电子招标投标办法 第三十条");
-    public static readonly Refusal AlreadyReleased = Define("This bid is released already.", "该投标文件已解密。");
+    public static readonly Refusal AlreadyReleased = Define("This bid has already been decrypted.", "该投标文件已解密。");
     public static readonly Refusal SharesNotFailed = Define(
-        "The custodians' shares of this bid have not failed.", "该投标文件的保管份额并未失败。", "docs/sealing.md C.3");
+        "The custodians' key shares for this bid have not failed.", "该投标文件的保管份额并未失败。", "docs/sealing.md C.3");
     public static readonly Refusal DrawNotNeeded = Define(
-        "Nothing is to be drawn for this lot, or it is drawn already.", "该标段现在没有需要抽取的，或已抽取。");
+        "This lot needs no draw now, or the draw has already been held.", "该标段现在没有需要抽取的，或已抽取。");
     public static readonly Refusal DrawNotParty = Define(DrawRoundRefusal.DrawNotParty);
     public static readonly Refusal DrawNeedsAuthority = Define(
         "Two draws were void: the supervisor must begin the next one.", "两次抽取无效，须由监督人先行启动。", "docs/sealing.md D.2");
@@ -152,9 +152,9 @@ public static class TenderRefusal
     // ---- Registration and notice (登记, 公告)
     public static readonly Refusal NameMissing = Define("A name or reference is missing or too long.", "名称或文号缺失或过长。");
     public static readonly Refusal PackUnknown = Define(
-        "There is no rule pack of this name in force today.", "没有此名称的现行规则包。");
+        "No rule pack with this name is in force today.", "没有此名称的现行规则包。");
     public static readonly Refusal AgencyNotToBeEngaged = Define(
-        "The agency is banned from acting as one, or is a defaulter on a judgment: it cannot be engaged.", "该招标代理机构在禁止代理期限内，或者是失信被执行人，不得委托。",
+        "The agency cannot be engaged: it is banned from acting as a tender agency, or is listed as a judgment defaulter.", "该招标代理机构在禁止代理期限内，或者是失信被执行人，不得委托。",
         "招标投标领域信用管理暂行办法 第十条");
     public static readonly Refusal LotsMalformed = Define("There are no lots, too many lots, or duplicate lots.", "标段为空、过多或重名。");
     public static readonly Refusal EstimateMissing = Define("The estimate must be above zero.", "估算价须大于零。");
@@ -179,17 +179,17 @@ public static class TenderRefusal
         "The documents changed after their review for fair competition: review them again.", "公平竞争审查之后招标文件又有修改，须重新审查。",
         "招标投标领域公平竞争审查规则 第二十条");
     public static readonly Refusal PolicyMalformed = Define(
-        "The opening policy cannot be used.", "开标规则不可用。", "docs/sealing.md policy/1");
+        "The opening policy is invalid.", "开标规则不可用。", "docs/sealing.md policy/1");
     public static readonly Refusal ScheduleMalformed = Define(
-        "The schedule cannot be used.", "时间表不可用。", "docs/sealing.md schedule/1");
+        "The schedule is invalid.", "时间表不可用。", "docs/sealing.md schedule/1");
     public static readonly Refusal OpeningNotAtDeadline = Define(
-        "The opening must be at the deadline.", "开标时间应为投标截止时间。", "招标投标法 第三十四条");
+        "The opening time must equal the bid deadline.", "开标时间应为投标截止时间。", "招标投标法 第三十四条");
     public static readonly Refusal BeyondCalendar = Define(TimeLimitRefusal.BeyondCalendar);
     public static readonly Refusal PreparationTooShort = Define(
         "The period from issuing the documents to the deadline is shorter than the statutory minimum.",
         "自招标文件发出至截止不足法定期限。", "招标投标法 第二十四条");
     public static readonly Refusal SaleTooShort = Define(
-        "The documents are offered for too short a time.", "招标文件发售期不足。", "招标投标法实施条例 第十六条");
+        "The period for obtaining the tender documents is too short.", "招标文件发售期不足。", "招标投标法实施条例 第十六条");
     public static readonly Refusal AmendmentInvalidatesBids = Define(
         "Once bids can be submitted, the opening list, price form, reservation and admission of consortia cannot change. Tender again instead.",
         "开始接收投标之后，不得改变开标一览表栏目、报价方式、预留份额，或者改为不接受联合体：已密封的投标会因此无效。确需改变的，请终止后重新招标。");
@@ -210,7 +210,7 @@ public static class TenderRefusal
         "The amendment tightened the terms after you sealed your bid. Submit a new bid instead of confirming.",
         "您递交投标文件之后，限价、保证金或者否决条款已经修改。不能只作确认，请重新递交投标文件。");
     public static readonly Refusal NothingToConfirm = Define(
-        "The documents were not changed, or are confirmed already.", "招标文件未修改，或已确认。");
+        "The tender documents have not been amended, or you have already confirmed the amendment.", "招标文件未修改，或已确认。");
 
     public static readonly Refusal CustodyTestWrong = Define(
         "This is not the value in the test envelope.", "这不是测试信封中的值。", "docs/sealing.md C.3");
@@ -226,9 +226,9 @@ public static class TenderRefusal
     public static readonly Refusal HeaderDiffers = Define(
         "The header of a sealed file does not have the expected values.", "密封文件头与应有内容不一致。", "电子招标投标办法 第二十六条");
     public static readonly Refusal HeaderCustodians = Define(
-        "The file is not sealed to the policy's custodians in their order.", "密封文件的保管人与规则不符。", "docs/sealing.md C.3");
+        "The custodians in the sealed file, or their order, differ from the opening policy.", "密封文件的保管人与规则不符。", "docs/sealing.md C.3");
     public static readonly Refusal HeaderBidderKeys = Define(
-        "The file is not sealed to the encryption certificates that were given.",
+        "The file is not sealed to the bidder's encryption certificates supplied with it.",
         "密封文件的投标人证书与所附证书不符。", "docs/sealing.md B.3");
     public static readonly Refusal VersionNotHigher = Define(
         "The version is not higher than the last one.", "版本号须高于上一版。", "电子招标投标办法 第二十七条");
@@ -239,14 +239,14 @@ public static class TenderRefusal
 
     // ---- Questions and written objections (答疑, 书面异议)
     public static readonly Refusal TextMalformed = Define(
-        "A text of 1 to 2,000 characters is needed, in up to 40 paragraphs, without characters that cannot be seen.",
+        "Enter 1 to 2,000 characters in at most 40 paragraphs, without invisible characters.",
         "须填写一至二千字的文字，不超过四十段，且不含不可见字符。", "docs/sealing.md 记录登记表");
     public static readonly Refusal TooManyQuestions = Define(
         "This party has reached its limit of questions.", "该主体的提问数已达上限。");
     public static readonly Refusal TooManyWrittenObjections = Define(
         "This party has reached its limit of written objections.", "该主体的书面异议数已达上限。");
     public static readonly Refusal NothingToAnswer = Define(
-        "There is no such question or objection, or it is answered already.", "没有该提问或异议，或已经答复。");
+        "There is no such question or objection, or it has already been answered.", "没有该提问或异议，或已经答复。");
     public static readonly Refusal NothingToWithdraw = Define(
         "This party has no such unanswered objection.", "没有本单位提出、尚未答复的该书面异议。");
     public static readonly Refusal AnswerTooLate = Define(
@@ -263,19 +263,19 @@ public static class TenderRefusal
         "异议、质疑或者投诉成立：须先重新评审、依次递补、修改招标文件或者终止招标，再继续。", "招标投标法实施条例 第五十四条");
 
     // ---- Bid opening (开标)
-    public static readonly Refusal AlreadySigned = Define("This was signed by the same person already.", "同一人已签署。");
+    public static readonly Refusal AlreadySigned = Define("The same person has already signed this.", "同一人已签署。");
     public static readonly Refusal QuorumMissing = Define(
-        "Too few custodians have signed or released.", "签署或解封的保管人不足。", "docs/sealing.md C.3");
+        "Too few custodians have signed or released their key shares.", "签署或解封的保管人不足。", "docs/sealing.md C.3");
     public static readonly Refusal SessionMalformed = Define(
         "The opening session is missing or its announcement does not match.", "开标会话缺失或公告不符。", "docs/sealing.md C.3");
     public static readonly Refusal PartialRelease = Define(
-        "All parts of the bid must be released together.", "须一次解密全部部分。", "docs/sealing.md C.3");
+        "All parts of the bid must be decrypted together.", "须一次解密全部部分。", "docs/sealing.md C.3");
     public static readonly Refusal RemedyNotAllowed = Define(
         "The opening policy does not allow this remedy.", "开标规则未规定该补救方案。", "电子招标投标办法 第三十一条");
     public static readonly Refusal AlreadyExtended = Define(
-        "The window was extended once already.", "解密时限已延长过一次。", "docs/sealing.md C.3");
+        "The decryption window has already been extended once.", "解密时限已延长过一次。", "docs/sealing.md C.3");
     public static readonly Refusal ReasonMissing = Define(
-        "A reason is needed, of at most 2,000 characters.", "须写明理由，不超过2000字。");
+        "Enter a reason of at most 2,000 characters.", "须写明理由，不超过2000字。");
     public static readonly Refusal AlreadyDecided = Define(
         "Responsibility for this bid's failure is already decided, or its decryption window was already reset once.",
         "该投标的失败责任已认定，或已重置过一次。");
@@ -293,9 +293,9 @@ public static class TenderRefusal
     public static readonly Refusal SecretWrong = Define(
         "The secret is not the one the file was sealed with.", "补交的密钥与密封文件不符。", "docs/sealing.md B.3");
     public static readonly Refusal VerdictsIncomplete = Define(
-        "The verdicts must cover exactly the active bids and their parts.", "结论须逐一覆盖全部有效投标及其部分。", "招标投标法 第三十六条");
+        "The opening results must cover exactly the active bids and their parts.", "结论须逐一覆盖全部有效投标及其部分。", "招标投标法 第三十六条");
     public static readonly Refusal VerdictNotByRule = Define(
-        "A verdict contradicts its evidence or the order of attribution.", "结论与证据或归责顺序矛盾。", "电子招标投标办法 第三十一条");
+        "An opening result contradicts its evidence or the order in which responsibility is attributed.", "结论与证据或归责顺序矛盾。", "电子招标投标办法 第三十一条");
     public static readonly Refusal NoSuchHalf = Define(
         "No share of the session key is stored for this role.", "没有为该角色保管会话密钥。", "docs/sealing.md C.3");
 
@@ -312,11 +312,11 @@ public static class TenderRefusal
     public static readonly Refusal TooManyObjections = Define(
         "This bidder has reached its limit of objections.", "该投标人的异议数已达上限。");
     public static readonly Refusal FrameUnknown = Define(
-        "The frame named was never shown in this opening.", "所指的画面不是本次开标显示过的画面。", "docs/specification.md 开标异议");
+        "The screen that the objection refers to was never displayed at this opening.", "所指的画面不是本次开标显示过的画面。", "docs/specification.md 开标异议");
     public static readonly Refusal ObjectionUnanswered = Define(
-        "An objection is not answered yet.", "尚有异议未答复。", "招标投标法实施条例 第四十四条");
+        "An objection has not been answered yet.", "尚有异议未答复。", "招标投标法实施条例 第四十四条");
     public static readonly Refusal CoefficientNotDrawn = Define(
-        "The coefficient is not drawn yet.", "系数尚未抽取。", "docs/specification.md 抽取系数");
+        "The coefficient has not been drawn yet.", "系数尚未抽取。", "docs/specification.md 抽取系数");
 
     // ---- Bid checking (清标)
     public static readonly Refusal ClearingOfOtherBids = Define(
@@ -429,7 +429,7 @@ public static class TenderRefusal
         "In a state-controlled project the first-ranked candidate wins.",
         "国有资金控股或主导的项目应确定排名第一的候选人中标。", "招标投标法实施条例 第五十五条");
     public static readonly Refusal ObjectionsRunning = Define(
-        "The time to object to the result is not over.", "对中标结果提出质疑的期限未满。", "政府采购法 第五十二条");
+        "The period for challenging the result has not ended.", "对中标结果提出质疑的期限未满。", "政府采购法 第五十二条");
 
     public static readonly Refusal ReportFirst = Define(
         "Submit the written report to the construction authority first. The award notice can be issued once its "
@@ -441,7 +441,7 @@ public static class TenderRefusal
         "This kind of tender does not require a copy of the contract to be filed.", "该类项目不需要将合同副本备案。", "政府采购法 第四十七条");
     public static readonly Refusal DayImpossible = Define(
         "The date is before the award or in the future.", "日期早于定标之日，或者晚于今天。");
-    public static readonly Refusal NotedAlready = Define("This was recorded already.", "已经登记过。");
+    public static readonly Refusal NotedAlready = Define("This has already been recorded.", "已经登记过。");
     public static readonly Refusal ContractMalformed = Define(
         "A contract term is missing, unexpected or invalid, or the contract files are not attached.", "合同条款缺失、多余或者格式不符；并须附合同文本。", "招标投标法实施条例 第五十七条");
     public static readonly Refusal TooManyDrafts = Define("The limit of contract drafts has been reached.", "合同草案的次数已达上限。");
@@ -454,7 +454,7 @@ public static class TenderRefusal
     public static readonly Refusal ContractHeld = Define(
         "Signing and performance of the contract are suspended until the objection is answered.",
         "质疑尚未答复：答复之前暂停签订合同；已经签订的，中止履行。", "政府采购法实施条例 第五十四条");
-    public static readonly Refusal NoBondAsked = Define("No bid bond was asked for.", "本标段没有收取投标保证金。");
+    public static readonly Refusal NoBondAsked = Define("This lot did not require a bid bond.", "本标段没有收取投标保证金。");
     public static readonly Refusal BondsOutstanding = Define(
         "The contract is signed, but the bid bonds have not been refunded yet.", "合同已经签订，投标保证金尚未退还。", "招标投标法实施条例 第五十七条");
     public static readonly Refusal ContractMissing = Define(

@@ -12,7 +12,7 @@ public static class VenueRefusal
     public static readonly Refusal VenueRoleOther = Define(
         "Only the reception, organisation and attestation departments can manage rooms.", "场地由受理、组织、见证部门安排。");
 
-    public static readonly Refusal VenueNameWrong = Define("A room's name is one line of 1 to 40 characters.", "场地名称为一行，1 至 40 个字符。");
+    public static readonly Refusal VenueNameWrong = Define("A room's name must be one line of 1 to 40 characters.", "场地名称为一行，1 至 40 个字符。");
 
     public static readonly Refusal TooManyVenues = Define("A centre has at most 100 rooms.", "每个中心最多一百个场地。");
 
@@ -23,9 +23,9 @@ public static class VenueRefusal
     public static readonly Refusal VenueUnknown = Define("The centre has no such room.", "本中心没有这个场地。");
 
     public static readonly Refusal SeatCodeWrong = Define(
-        "A seat's code is 1 to 16 capital letters, digits and hyphens, such as A-01.", "工位编号为 1 至 16 位大写字母、数字或连字符，如 A-01。");
+        "A seat's code must be 1 to 16 capital letters, digits and hyphens, such as A-01.", "工位编号为 1 至 16 位大写字母、数字或连字符，如 A-01。");
 
-    public static readonly Refusal ZoneNameWrong = Define("A zone's name is one line of 1 to 40 characters.", "区域名称为一行，1 至 40 个字符。");
+    public static readonly Refusal ZoneNameWrong = Define("A zone's name must be one line of 1 to 40 characters.", "区域名称为一行，1 至 40 个字符。");
 
     public static readonly Refusal SeatCodeTaken = Define("Another seat of the centre has this code.", "本中心已有这个编号的工位。");
 

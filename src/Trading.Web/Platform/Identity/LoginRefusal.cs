@@ -6,7 +6,7 @@ namespace Trading.Web.Platform.Identity;
 internal static class LoginRefusal
 {
     public static readonly Refusal TooManyChallenges = new(
-        nameof(TooManyChallenges), "Too many logins are open; try again in two minutes.", "待完成的登录过多，请两分钟后再试。");
+        nameof(TooManyChallenges), "Too many logins are pending. Try again in two minutes.", "待完成的登录过多，请两分钟后再试。");
 
     public static readonly Refusal TooManyFailedLogins = new(
         nameof(TooManyFailedLogins), "Too many failed logins with this certificate; wait a minute.", "该证书登录失败次数过多，请稍后再试。");
@@ -29,12 +29,12 @@ internal static class LoginRefusal
 
     public static readonly Refusal LoginCertificateExpired = new(
         nameof(LoginCertificateExpired),
-        "The certificate has expired: get a new one from its issuer, and let a registered colleague add it here.",
+        "The certificate has expired. Get a new one from its issuer, and ask a registered colleague to add it here.",
         "证书已过期：请向颁发机构换发新证书，再由单位内已登记的人添加到本平台。", "电子签名法 第十三条");
 
     public static readonly Refusal LoginCertificateNotYetValid = new(
         nameof(LoginCertificateNotYetValid),
-        "The certificate is not valid yet, by the server's clock: log in from its first day on, or ask its issuer.",
+        "The certificate is not valid yet by the server's clock. Log in once it is valid, or contact its issuer.",
         "证书尚未生效（以服务器时间为准）：请在生效日之后登录，或询问颁发机构。", "电子签名法 第十三条");
 
     public static readonly Refusal LoginCertificateRefused = new(
@@ -46,12 +46,12 @@ internal static class LoginRefusal
 
     public static readonly Refusal LoginCertificateRevoked = new(
         nameof(LoginCertificateRevoked),
-        "The certificate was revoked here: use another key of yours, or let a registered colleague add a new certificate.",
+        "The certificate was revoked on this platform. Use another of your keys, or ask a registered colleague to add a new certificate.",
         "证书已在本平台注销：请使用其他密钥，或由单位内已登记的人添加新证书。", "电子签名法 第十三条");
 
     public static readonly Refusal LoginCertificateRevokedByIssuer = new(
         nameof(LoginCertificateRevokedByIssuer),
-        "The certificate was revoked by its issuer: log in with the new one, or ask for a new key to take its place (/register/successor). Bids and seats stay yours.",
+        "The certificate was revoked by its issuer. Log in with the new one, or request a key replacement (/register/successor). You keep your bids and seats.",
         "证书已被颁发机构吊销：请用新证书登录；换了新密钥的，请申请密钥接替（/register/successor）。已递交的投标和席位仍归您所有。", "电子签名法 第十三条");
 
     public static readonly Refusal NotRegisteredHere = new(

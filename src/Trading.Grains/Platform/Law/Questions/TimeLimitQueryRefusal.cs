@@ -29,7 +29,7 @@ public static class TimeLimitQueryRefusal
 
     internal static Refusal NoSuchDay(string text) => DayUnreadable with
     {
-        English = $"There is no day “{text}”: write it as 2027-02-03, with a time as 2027-02-03T17:30.",
+        English = $"“{text}” is not a valid date. Write it as 2027-02-03, or with a time as 2027-02-03T17:30.",
         Chinese = $"没有“{text}”这一天。日期写作 2027-02-03，带时间写作 2027-02-03T17:30。",
     };
 
@@ -41,7 +41,7 @@ public static class TimeLimitQueryRefusal
 
     internal static Refusal NoSuchPack(string name, DateOnly day) => LawPackUnknown with
     {
-        English = string.Create(CultureInfo.InvariantCulture, $"Nothing called “{name}” is in force on {day:yyyy-MM-dd}. There are {string.Join(", ", RulePackCatalog.Subjects.Select(subject => subject.Id))}."),
+        English = string.Create(CultureInfo.InvariantCulture, $"No rules named “{name}” are in force on {day:yyyy-MM-dd}. Available: {string.Join(", ", RulePackCatalog.Subjects.Select(subject => subject.Id))}."),
         Chinese = string.Create(CultureInfo.InvariantCulture, $"{day:yyyy-MM-dd} 没有名为“{name}”的有效规则。现有：{string.Join("、", RulePackCatalog.Subjects.Select(subject => subject.Id))}。"),
     };
 
@@ -53,7 +53,7 @@ public static class TimeLimitQueryRefusal
 
     internal static Refusal NotInForce(Clock clock, DateOnly day) => (ClockNotInForce with
     {
-        English = string.Create(CultureInfo.InvariantCulture, $"The rule is not in force on {day:yyyy-MM-dd}: it holds from {clock.EffectiveFrom:yyyy-MM-dd}{(clock.EffectiveTo is { } end ? $" to before {end:yyyy-MM-dd}" : "")}."),
+        English = string.Create(CultureInfo.InvariantCulture, $"The rule is not in force on {day:yyyy-MM-dd}: it applies from {clock.EffectiveFrom:yyyy-MM-dd}{(clock.EffectiveTo is { } end ? $" to before {end:yyyy-MM-dd}" : "")}."),
         Chinese = string.Create(CultureInfo.InvariantCulture, $"该规定在 {day:yyyy-MM-dd} 没有生效：自 {clock.EffectiveFrom:yyyy-MM-dd} 起{(clock.EffectiveTo is { } last ? $"至 {last:yyyy-MM-dd} 前" : "")}有效。"),
         Article = clock.Source,
     });

@@ -46,7 +46,7 @@ public static class TermsRefusal
         "其他标段的结果已经改变，因兼投不兼中被排除的投标人恢复了中标资格，请重新公示本标段的结果。", LotLimit.Article);
 
     public static readonly Refusal LotLimitReached = Define(
-        "This candidate already holds as many lots as it may win. Pass over to the next one.",
+        "This candidate has already won the maximum number of lots. Move to the next candidate.",
         "该候选人可以中标的标段数已满，请由下一名递补。", LotLimit.Article);
 
     public static readonly Refusal PanelNotNeeded = Define(

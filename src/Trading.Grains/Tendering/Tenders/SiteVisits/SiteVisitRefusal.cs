@@ -13,7 +13,7 @@ public static class SiteVisitRefusal
         "A lot can have at most 10 notices of site visits.", "每个标段最多发布 10 次踏勘通知。");
 
     public static readonly Refusal SiteVisitTimeWrong = Define(
-        "Choose a time that is at least 24 hours ahead and before the bid deadline, so that everybody can come.",
+        "Choose a time that is at least 24 hours ahead and before the bid deadline, so that all potential bidders can attend.",
         "踏勘时间须在 24 小时之后、投标截止之前，以便所有潜在投标人都能参加。");
 
     public static readonly Refusal SiteVisitDuringSale = Define(

@@ -26,7 +26,7 @@ public static class SingleSourceRefusal
         "A field is missing or too long. Limits: one line of 200 characters for a name, number or address; 2,000 for a text; 9 opinions, one per person.",
         "有内容未填或者太长：名称、文号、地址限一行 200 字，正文限 2000 字；论证意见最多九份，每人一份。");
     public static readonly Refusal SourceSupplierBarred = Define(
-        "The supplier is purchaser, agency or centre here, or refused the contract before.", "该供应商是本项目的采购人、代理机构或者交易中心，或者曾经拒签合同。", Measures + "第二十二条");
+        "The supplier is this tender's purchaser, agency or centre, or previously refused to sign the contract.", "该供应商是本项目的采购人、代理机构或者交易中心，或者曾经拒签合同。", Measures + "第二十二条");
     public static readonly Refusal SourceOpinionsMissing = Define(
         "Experts' opinions are needed, each with name, employer and title.", "应当有专业人员的论证意见，写明姓名、工作单位和职称。", Measures + "第三十八条、第四十条");
     public static readonly Refusal EmergencyNotInForce = Define("The emergency procurement rules are not in force on this date.", "紧急采购的规定此时还没有施行。");
@@ -41,7 +41,7 @@ public static class SingleSourceRefusal
     public static readonly Refusal SourceNotArgued = Define(
         "Objections to the single source require a supplementary justification first.",
         "对单一来源公示的异议应当先补充论证。", Measures + "第四十条");
-    public static readonly Refusal SourceNeedsNoApproval = Define("No approval is awaited: none is needed, or it is recorded already.", "本采购包不需要批准，或者批准已经登记。", Measures + "第四条");
+    public static readonly Refusal SourceNeedsNoApproval = Define("This lot needs no approval, or its approval has already been recorded.", "本采购包不需要批准，或者批准已经登记。", Measures + "第四条");
     public static readonly Refusal SourceApprovalDay = Define(
         "The approval date cannot be in the future, or before the end of the notice period and any supplementary justification.",
         "批准日期不得晚于今天，也不得早于公示期满和补充论证。", Measures + "第三十八条");
