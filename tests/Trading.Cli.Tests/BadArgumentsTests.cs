@@ -95,7 +95,7 @@ public sealed class BadArgumentsTests : IDisposable
         { 1, "rank --method {empty} --bids {bin}", "is not a valid evaluation method" },
         { 2, "verify", "Required argument" },
         { 1, "verify missing.zip", "There is no file missing.zip" },
-        { 1, "verify {bin}", "is not a record that can be read" },
+        { 1, "verify {bin}", "is not a readable archive" },
         { 1, "verify {folder}", "is a directory" },
         { 1, "verify {bin} --receipt {bin}", "is not a receipt" },
         { 2, "receipt", "Required argument" },

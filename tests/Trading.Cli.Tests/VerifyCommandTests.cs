@@ -33,8 +33,8 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("../escape.txt", "not plain and relative")]
-    [InlineData("/etc/passwd", "not plain and relative")]
+    [InlineData("../escape.txt", "not a plain relative path")]
+    [InlineData("/etc/passwd", "not a plain relative path")]
     public async Task An_entry_path_that_escapes_the_archive_is_refused(string name, string expectedError)
     {
         var error = await _cli.FailsAsync(1, "verify", Zip((name, "x")));
@@ -64,9 +64,9 @@ public sealed class VerifyCommandTests : IDisposable
     /// checkpoint. A different size needs log data from a server, and a checkpoint of a different log fails.
     /// </summary>
     [Theory]
-    [InlineData(null, "the log of this record is the one that this checkpoint is of", 0)]
-    [InlineData("checkpoint.note", "it is of the log log.example-ggzy.cn/sm3, the record of log.test/sm3", 1)]
-    [InlineData("closed-records/auction.lottery.zip", "name who serves them by --server", 1)]
+    [InlineData(null, "the archive's log is consistent with this checkpoint", 0)]
+    [InlineData("checkpoint.note", "the checkpoint is from the log log.example-ggzy.cn/sm3, but the archive is from log.test/sm3", 1)]
+    [InlineData("closed-records/auction.lottery.zip", "name a server that has them with --server", 1)]
     public async Task Offline_verification_accepts_a_saved_checkpoint_only_if_its_log_and_size_match_the_archive(string? other, string expectedText, int code)
     {
         var record = CliFixture.Vector("closed-records/auction.timed.zip");

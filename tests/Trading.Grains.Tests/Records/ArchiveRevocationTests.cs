@@ -24,10 +24,10 @@ public sealed class ArchiveRevocationTests
     /// last event, or never.
     /// </summary>
     [Theory]
-    [InlineData(false, null, CheckOutcome.Held, "none was revoked when it was used")]
-    [InlineData(true, true, CheckOutcome.Held, "none was revoked when it was used, the last of")]
-    [InlineData(true, false, CheckOutcome.Held, "acts before a list could say so")]
-    [InlineData(false, false, CheckOutcome.Failed, "by the list in force")]
+    [InlineData(false, null, CheckOutcome.Held, "no certificate had been revoked when it was used")]
+    [InlineData(true, true, CheckOutcome.Held, "), no certificate had been revoked when it was used")]
+    [InlineData(true, false, CheckOutcome.Held, "events that occurred before the centre had a CRL listing the revocation")]
+    [InlineData(false, false, CheckOutcome.Failed, "according to the CRL then in force")]
     public async Task Verification_fails_only_if_a_certificate_was_used_after_a_CRL_listed_it_as_revoked(bool isListLate, bool? isRevokedLate, CheckOutcome outcome, string expectedDetail)
     {
         var issuedAt = isListLate ? After : Before;
@@ -45,7 +45,7 @@ public sealed class ArchiveRevocationTests
         var other = TestCa.Create(TestParticipants.Entropy("another ca"), TestParticipants.ValidFrom);
         var list = RevocationList.Read(other.ListRevoked([], Before, After));
 
-        Assert.Contains("is not signed by a CA that counts here", (await RunCertificateCheck(list, other.Issuing.Id)).Detail, StringComparison.Ordinal);
+        Assert.Contains("is not signed by the recorded CA, or that CA is not trusted", (await RunCertificateCheck(list, other.Issuing.Id)).Detail, StringComparison.Ordinal);
     }
 
     /// <summary>

@@ -32,7 +32,7 @@ public sealed class ArchiveTimestampTests
 
     [Fact]
     public async Task An_archive_without_timestamps_reports_that_its_times_are_unproven() =>
-        Assert.Contains("rest on the centre's word alone, and a record made later with old keys", (await RunTimesCheck(from: 1)).Detail, StringComparison.Ordinal);
+        Assert.Contains("rest on the centre's word alone, and an archive forged later with old keys", (await RunTimesCheck(from: 1)).Detail, StringComparison.Ordinal);
 
     /// <summary>
     /// Simulates an archive forged years later with the old keys and a clock set back, for example to name another
@@ -44,7 +44,7 @@ public sealed class ArchiveTimestampTests
         var result = await RunTimesCheck(from: 1, (100, End.AddYears(4)));
 
         Assert.Equal(CheckOutcome.Failed, result.Outcome);
-        Assert.Contains("nobody but the centre saw it before 2030", result.Detail, StringComparison.Ordinal);
+        Assert.Contains("was not timestamped until 2030", result.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class ArchiveTimestampTests
         var result = await RunTimesCheck(from: 1, (8, End.AddDays(3)), (100, End.AddDays(4)));
 
         Assert.Equal(CheckOutcome.Failed, result.Outcome);
-        Assert.Contains("and was not in the log that 测试时间戳服务 stamped at", result.Detail, StringComparison.Ordinal);
+        Assert.Contains("but was not in the log that 测试时间戳服务 timestamped at", result.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class ArchiveTimestampTests
         var other = TestStampAuthority.Create(TestParticipants.Entropy("other stamps"), TestParticipants.ValidFrom);
 
         Assert.Contains("is no service that is known here", (await RunTimesCheck(1, other, (100, End))).Detail, StringComparison.Ordinal);
-        Assert.Contains("is not the beginning of this one", (await RunTimesCheck(1, Service, tamper: true, (4, End))).Detail, StringComparison.Ordinal);
+        Assert.Contains("is not an earlier state of this archive's log", (await RunTimesCheck(1, Service, tamper: true, (4, End))).Detail, StringComparison.Ordinal);
     }
 
     /// <summary>A timestamp service can be down for days; the verifier reports the gap.</summary>
@@ -83,8 +83,8 @@ public sealed class ArchiveTimestampTests
         var first = Stamp(new LogStamp(note, []), Service, StampAlgorithm.Sm3, TestParticipants.ValidFrom.AddYears(1));
 
         Assert.Null(Stamp(first, next, StampAlgorithm.Sha384, TestParticipants.ValidFrom.AddYears(4).AddMonths(6)).Fault(roots: null));
-        Assert.Contains("had ended", Stamp(first, next, StampAlgorithm.Sha384, TestParticipants.ValidFrom.AddYears(6)).Fault(roots: null), StringComparison.Ordinal);
-        Assert.Contains("no longer than the first", Stamp(first, next, StampAlgorithm.Sha256, TestParticipants.ValidFrom.AddYears(4)).Fault(roots: null), StringComparison.Ordinal);
+        Assert.Contains("was not valid", Stamp(first, next, StampAlgorithm.Sha384, TestParticipants.ValidFrom.AddYears(6)).Fault(roots: null), StringComparison.Ordinal);
+        Assert.Contains("a digest shorter than SHA-384", Stamp(first, next, StampAlgorithm.Sha256, TestParticipants.ValidFrom.AddYears(4)).Fault(roots: null), StringComparison.Ordinal);
     }
 
     /// <summary>

@@ -33,19 +33,19 @@ public sealed class ArchiveZipReaderTests
     [InlineData("档案.txt")]
     [InlineData("a\nb")]
     public void Path_traversal_is_refused(string path) =>
-        Assert.Contains("plain and relative", GetOpenError(Zip((path, [1]))), StringComparison.Ordinal);
+        Assert.Contains("plain relative path", GetOpenError(Zip((path, [1]))), StringComparison.Ordinal);
 
     [Fact]
     public void A_path_over_300_characters_is_refused()
     {
         using var opened = ArchiveZipReader.Open(Zip((new string('a', 300), [1])));
         Assert.Single(opened.Paths);
-        Assert.Contains("plain and relative", GetOpenError(Zip((new string('a', 301), [1]))), StringComparison.Ordinal);
+        Assert.Contains("plain relative path", GetOpenError(Zip((new string('a', 301), [1]))), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_duplicate_path_is_refused() =>
-        Assert.Contains("record.txt is in the record twice", GetOpenError(Zip(("record.txt", [1]), ("record.txt", [2]))), StringComparison.Ordinal);
+        Assert.Contains("record.txt appears twice in the archive", GetOpenError(Zip(("record.txt", [1]), ("record.txt", [2]))), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("")]

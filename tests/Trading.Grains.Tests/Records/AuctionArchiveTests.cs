@@ -20,49 +20,49 @@ public sealed class AuctionArchiveTests
 
     private static readonly (int Number, string Fault, AuctionArchiveFixture Scene, Action<ForgedArchiveBuilder> Apply)[] Cases =
     [
-        (1, "there but not listed", Sold, f => f.OnListed = () => f.Files["issuers/more.pem"] = [1]),
+        (1, "present but not listed", Sold, f => f.OnListed = () => f.Files["issuers/more.pem"] = [1]),
         (2, "SM3", Sold, f => f.OnManifest = m => m with { Files = m.Files.SetItem(0, m.Files[0] with { Sm3 = Digest.OfUtf8("other") }) }),
         (3, "UnknownSigner", Sold, f => f.Signer = TestParticipants.Host.SignKey),
-        (4, "is not in the record", Sold, f => f.Files.Remove(ArchivePaths.Certificate(TestParticipants.Supervisor.Sign.Id))),
+        (4, "is missing from the archive", Sold, f => f.Files.Remove(ArchivePaths.Certificate(TestParticipants.Supervisor.Sign.Id))),
         (5, "version", Sold, f => f.Events[^1].Line["version"] = f.Events.Count + 1L),
         (6, "previous", Sold, f =>
             f.OnLine = e => e.Line["previous"] = e == f.Events[^1] ? Digest.OfUtf8("other").ToString() : e.Line["previous"]!.DeepClone()),
-        (7, "not the one its line covers", Sold, f => f.OnLine = e => e.BodySalt = e == f.Events[^1] ? Digest.OfUtf8("other") : e.BodySalt),
-        (8, "is withheld, and it is public", Sold, f => f.First("bidder_went_on").Withhold()),
+        (7, "does not match the digest in the event's header", Sold, f => f.OnLine = e => e.BodySalt = e == f.Events[^1] ? Digest.OfUtf8("other") : e.BodySalt),
+        (8, "is withheld, but it must be public", Sold, f => f.First("bidder_went_on").Withhold()),
         (9, "last event", Sold, f => f.OnManifest = m => m with { LastEvent = Digest.OfUtf8("other") }),
-        (10, "not in the log", Sold, f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
-        (11, "no certificate of the centre", Sold, f => f.LogKey = TestParticipants.Stranger.SignKey),
+        (10, "does not show it in the public log", Sold, f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
+        (11, "no valid certificate of the centre", Sold, f => f.LogKey = TestParticipants.Stranger.SignKey),
         (12, "recorded before", Sold, f => f.First("bidder_went_on").MoveTo("2026-03-02T05:00:00.000Z")),
         (13, "AuctionClockShort", Sold, f => f.First("auction_announced")["terms"]["listing_end"] = "2026-03-09T04:00:00.000Z"),
         (14, "DepositMissing", Sold, f => f.First("bidder_admitted")["deposit"]["amount"] = 1),
-        (15, "private part", Sold, f => Replace(f, "seen 3", "seen 2")),
+        (15, "digest of its private data", Sold, f => Replace(f, "seen 3", "seen 2")),
         (15, "missing", Sold, f => f.Files[ArchivePaths.PrivateParts] = []),
         (16, "SignatureInvalid", Sold, f => UpdatePrivateDigests(Replace(f, "seen 3", "seen 2"))),
-        (16, "another offer_accepted: until", Sold, f => f.All("offer_accepted").Last().Body!["until"] = "2026-03-18T05:00:00.000Z"),
+        (16, "a different offer_accepted; first differing field: until", Sold, f => f.All("offer_accepted").Last().Body!["until"] = "2026-03-18T05:00:00.000Z"),
 
         // Remove an offer that later bidders, in their own signed offers, confirmed having seen.
         (16, "OfferSawMore", Sold, f => Drop(f, f.All("offer_accepted").ElementAt(1))),
         (13, "SignatureInvalid", Sold, f => ForgedEvent.Flip(f.First("terms_signed")["signed"]["statement"]!["signatures"]![0]!)),
-        (17, "another auction_resumed: moments", Sold, f => f.First("auction_resumed")["moments"]["end"] = "2026-03-18T06:00:00.000Z"),
+        (17, "a different auction_resumed; first differing field: moments", Sold, f => f.First("auction_resumed")["moments"]["end"] = "2026-03-18T06:00:00.000Z"),
         (17, "AuctionStopNumberNeeded", AuctionArchiveFixture.Suspended, f => f.First("auction_stopped").Body!["notice"] = ""),
-        (17, "another auction_resumed: moments", AuctionArchiveFixture.Suspended, f => f.First("auction_resumed")["moments"]["asking"] = "2026-03-18T04:00:00.000Z"),
+        (17, "a different auction_resumed; first differing field: moments", AuctionArchiveFixture.Suspended, f => f.First("auction_resumed")["moments"]["asking"] = "2026-03-18T04:00:00.000Z"),
         (16, "AuctionIsStopped", AuctionArchiveFixture.Suspended, f =>
         {
             Drop(f, f.First("auction_resumed"));
             Drop(f, f.First("auction_stop_lifted"));
         }),
-        (18, "another lot_drawn: number", AuctionArchiveFixture.Lottery, f =>
+        (18, "a different lot_drawn; first differing field: number", AuctionArchiveFixture.Lottery, f =>
             f.First("lot_drawn").Body!["number"] = 1 + f.First("lot_drawn")["number"].GetValue<int>() % 3),
-        (19, "another asset_sold: buyer", Sold, f => f.First("asset_sold").Body!["buyer"] = TestParticipants.Stranger.Party.Value),
+        (19, "a different asset_sold; first differing field: buyer", Sold, f => f.First("asset_sold").Body!["buyer"] = TestParticipants.Stranger.Party.Value),
         (20, "SignatureInvalid", Sold, f => f.First("letter_signed").FlipStatement()),
         (20, "DefaultOther", AuctionArchiveFixture.Late, f => f.First("default_recorded").Body!["party"] = TestParticipants.Stranger.Party.Value),
         (20, "LetterNotDue", AuctionArchiveFixture.Late, f => f.First("default_recorded").MoveTo("2026-03-25T15:59:59.999Z")),
-        (21, "the auction stands at", AuctionArchiveFixture.Open, _ => { }),
-        (22, "belongs to nothing", Sold, f => f.Files["documents/more"] = [1]),
-        (23, "another prices_opened: prices", AuctionArchiveFixture.Reserved, f => f.First("prices_opened")["prices"]![0]!["price"] = 1),
+        (21, "the auction has not ended", AuctionArchiveFixture.Open, _ => { }),
+        (22, "is an unexpected file", Sold, f => f.Files["documents/more"] = [1]),
+        (23, "a different prices_opened; first differing field: prices", AuctionArchiveFixture.Reserved, f => f.First("prices_opened")["prices"]![0]!["price"] = 1),
         (24, "SM3", AuctionArchiveFixture.Reserved, f => f.Files[ArchivePaths.Price(0)][^1] ^= 1),
-        (24, "holds another price", AuctionArchiveFixture.FalselyUnreadable, _ => { }),
-        (25, "2027-10-01 is free by statute", AuctionArchiveFixture.WithCalendars, f => f.Files[ArchivePaths.Calendar("2027@1")] = Encoding.UTF8.GetBytes(
+        (24, "does not decrypt to the price recorded", AuctionArchiveFixture.FalselyUnreadable, _ => { }),
+        (25, "2027-10-01 is a statutory holiday", AuctionArchiveFixture.WithCalendars, f => f.Files[ArchivePaths.Calendar("2027@1")] = Encoding.UTF8.GetBytes(
             Encoding.UTF8.GetString(f.Files[ArchivePaths.Calendar("2027@1")]).Replace("2027-10-01", "2027-10-04", StringComparison.Ordinal))),
 
         // Remove the winning offer. No later offer refers to it, so the forgery is detected through a bidder's signed
@@ -72,7 +72,7 @@ public sealed class AuctionArchiveTests
         // Remove the second-to-last offer. The last offer does not refer to it, because that offer's bidder had not yet
         // seen it.
         (26, "EndOther", AuctionArchiveFixture.Crossed, f => Drop(f, f.All("offer_accepted").Reverse().ElementAt(1))),
-        (13, "the record lacks the calendar 2027@1", AuctionArchiveFixture.WithCalendars, f => f.Files.Remove(ArchivePaths.Calendar("2027@1"))),
+        (13, "the archive lacks the calendar 2027@1", AuctionArchiveFixture.WithCalendars, f => f.Files.Remove(ArchivePaths.Calendar("2027@1"))),
     ];
 
     public static TheoryData<int> CaseIndexes => [.. Enumerable.Range(0, Cases.Length)];
@@ -174,8 +174,8 @@ public sealed class AuctionArchiveTests
         Assert.Equal(CheckOutcome.NotApplicable, endCheck.Outcome);
         Assert.Contains("no bidder countersigned", endCheck.Detail, StringComparison.Ordinal);
         using var record = ArchiveKinds.Open(new MemoryStream(zip));
-        Assert.Contains("does not stand in the record", ArchiveReceiptMatcher.FindMismatch(record, offerReceipts[^1]), StringComparison.Ordinal);
-        Assert.All(seen, receipt => Assert.Contains("does not stand in the record", ArchiveReceiptMatcher.FindMismatch(record, receipt), StringComparison.Ordinal));
+        Assert.Contains("is missing from the archive", ArchiveReceiptMatcher.FindMismatch(record, offerReceipts[^1]), StringComparison.Ordinal);
+        Assert.All(seen, receipt => Assert.Contains("is missing from the archive", ArchiveReceiptMatcher.FindMismatch(record, receipt), StringComparison.Ordinal));
     }
 
     private static async Task<List<ArchiveCheckResult>> Verify(byte[] zip)

@@ -23,15 +23,15 @@ public sealed class ContractArchiveTests
 
     private static readonly (int Number, string Fault, Story Story, Action<ForgedArchiveBuilder> Apply)[] Cases =
     [
-        (13, "the rules give", Performed, f => f.Insert(f.First("contract_entered"), "contract_entered", f.First("contract_entered").Body!.DeepClone().AsObject())),
+        (13, "replaying the command produces", Performed, f => f.Insert(f.First("contract_entered"), "contract_entered", f.First("contract_entered").Body!.DeepClone().AsObject())),
         (14, "SignatureInvalid", Performed, f => f.First("paper_signed").FlipStatement()),
         (15, "DeliveryMalformed", Performed, f => f.First("delivery_answered").Body!["is_agreed"] = false),
         (16, "SecurityTooHigh", Performed, f => f.First("security_noted").Body!["amount"] = 90_000_000_00L),
         (17, "ContractPaymentUnknown", Performed, f => f.First("payment_noted").Body!["number"] = 9),
         (18, "ContractRoleOther", Performed, f => f.First("contract_ended").SetActorRole("bidder")),
-        (19, "is not in the record", Performed, f => f.Files[f.Files.Keys.First(path => path.StartsWith("documents/", StringComparison.Ordinal))][^1] ^= 1),
-        (20, "belongs to nothing", Performed, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
-        (21, "2026-10-01 is free by statute", WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
+        (19, "is missing from the archive", Performed, f => f.Files[f.Files.Keys.First(path => path.StartsWith("documents/", StringComparison.Ordinal))][^1] ^= 1),
+        (20, "is an unexpected file", Performed, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
+        (21, "2026-10-01 is a statutory holiday", WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
             Encoding.UTF8.GetString(f.Files[ArchivePaths.Calendar("2026@c1")]).Replace("2026-10-01", "2026-10-04", StringComparison.Ordinal))),
     ];
 

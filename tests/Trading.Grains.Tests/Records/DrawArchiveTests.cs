@@ -23,59 +23,59 @@ public sealed class DrawArchiveTests
 
     private static readonly (int Number, string Fault, DrawArchiveFixture Scene, Action<ForgedArchiveBuilder> Apply)[] Cases =
     [
-        (1, "there but not listed", DrawArchiveFixture.Closed, f =>
+        (1, "present but not listed", DrawArchiveFixture.Closed, f =>
             f.OnListed = () => f.Files["issuers/more.pem"] = f.Files[f.Files.Keys.First(k => k.StartsWith("issuers/", StringComparison.Ordinal))]),
         (2, "SM3", DrawArchiveFixture.Closed, f => f.OnManifest = m => m with { Files = m.Files.SetItem(0, m.Files[0] with { Sm3 = Digest.OfUtf8("other") }) }),
         (3, "UnknownSigner", DrawArchiveFixture.Closed, f => f.Signer = TestParticipants.Stranger.SignKey),
         (3, "UnknownSigner", DrawArchiveFixture.Closed, f => f.Signer = TestParticipants.Host.SignKey),
-        (4, "is not in the record", DrawArchiveFixture.Closed, f => f.Files.Remove(ArchivePaths.Certificate(TestParticipants.Tenderee.Sign.Id))),
+        (4, "is missing from the archive", DrawArchiveFixture.Closed, f => f.Files.Remove(ArchivePaths.Certificate(TestParticipants.Tenderee.Sign.Id))),
         (5, "version", DrawArchiveFixture.Closed, f => f.Events[^1].Line["version"] = f.Events.Count + 1L),
         (6, "previous", DrawArchiveFixture.Closed, f =>
             f.OnLine = e => e.Line["previous"] = e == f.Events[^1] ? Digest.OfUtf8("other").ToString() : e.Line["previous"]!.DeepClone()),
-        (7, "not the one its line covers", DrawArchiveFixture.Closed, f =>
+        (7, "does not match the digest in the event's header", DrawArchiveFixture.Closed, f =>
             f.OnLine = e => e.BodySalt = e == f.Events[^1] ? Digest.OfUtf8("other") : e.BodySalt),
-        (8, "is withheld, and it is public", DrawArchiveFixture.Closed, f => f.First("draw_countersigned").Withhold()),
+        (8, "is withheld, but it must be public", DrawArchiveFixture.Closed, f => f.First("draw_countersigned").Withhold()),
         (9, "last event", DrawArchiveFixture.Closed, f => f.OnManifest = m => m with { LastEvent = Digest.OfUtf8("other") }),
-        (10, "not in the log", DrawArchiveFixture.Closed, f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
-        (11, "no certificate of the centre", DrawArchiveFixture.Closed, f => f.LogKey = TestParticipants.Stranger.SignKey),
+        (10, "does not show it in the public log", DrawArchiveFixture.Closed, f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
+        (11, "no valid certificate of the centre", DrawArchiveFixture.Closed, f => f.LogKey = TestParticipants.Stranger.SignKey),
         (12, "recorded before", DrawArchiveFixture.Closed, f => f.First("draw_countersigned").MoveTo("2026-03-23T11:00:00.000Z")),
         (13, "SignatureInvalid", DrawArchiveFixture.Closed, f => ForgedEvent.Flip(f.First("draw_countersigned")["signed"]["statement"]!["signatures"]![0]!)),
         (13, "DrawRoleOther", DrawArchiveFixture.Closed, f => f.First("draw_countersigned").SetActorRole("organisation")),
         (13, "tender", DrawArchiveFixture.Closed, f => f.OnManifest = m => m with { Head = m.Head with { Project = "ANOTHER" } }),
         (14, "DrawStageOther", DrawArchiveFixture.Closed, f => f.Swap("pool_frozen", "draw_countersigned")),
-        (15, "the rules give pool_frozen", DrawArchiveFixture.Void, f => f.First("draw_ended").Body!["found"] = 8),
-        (15, "disagree", DrawArchiveFixture.Closed, f => f.First("pool_frozen").Body!["excluded"] = 5),
+        (15, "replaying the command produces pool_frozen", DrawArchiveFixture.Void, f => f.First("draw_ended").Body!["found"] = 8),
+        (15, "inconsistent with their Merkle root", DrawArchiveFixture.Closed, f => f.First("pool_frozen").Body!["excluded"] = 5),
         (16, "SignatureInvalid", DrawArchiveFixture.Closed, f => f.First("party_committed").FlipStatement()),
         (17, "DrawRoundNotBegun", DrawArchiveFixture.Closed, f => f.Swap("envelope_handed_in", "party_committed")),
         (17, "SignatureInvalid", DrawArchiveFixture.Closed, f => f.First("envelope_handed_in").FlipStatement()),
         (18, "DrawRoundNotBegun", DrawArchiveFixture.Closed, f => f.Swap("secret_revealed", "envelope_handed_in")),
         (18, "DrawRevealWrong", DrawArchiveFixture.Closed, f => f.First("secret_revealed").Body!["reveal"] = Digest.OfUtf8("chosen later").ToString()),
         (19, "seed", DrawArchiveFixture.Closed, f => f.First("places_drawn").Body!["seed"] = Digest.OfUtf8("chosen").ToString()),
-        (20, "another places_drawn: indices", DrawArchiveFixture.Closed, f => f.First("places_drawn").Body!["indices"]![0] = f.First("places_drawn")["reserves"][0]!.DeepClone()),
+        (20, "a different places_drawn; first differing field: indices", DrawArchiveFixture.Closed, f => f.First("places_drawn").Body!["indices"]![0] = f.First("places_drawn")["reserves"][0]!.DeepClone()),
         (21, "DrawHeaderWrong", DrawArchiveFixture.Closed, EncryptForCentreOnly),
         (21, "SM3", DrawArchiveFixture.Closed, f => f.Files[ArchivePaths.SealedNames][^1] ^= 1),
         (22, "UnsealTooEarly", DrawArchiveFixture.Opened, f => f.First("half_released").MoveTo("2026-03-24T05:29:59.999Z")),
         (23, "NamesWrong", DrawArchiveFixture.Opened, f => Rename(f, "测试专家")),
         (24, "persons", Dishonest(n => ExpertDrawFixture.Expert(n) with { Party = TestParticipants.Code(77) }), _ => { }),
-        (25, "is recused", Dishonest(n => ExpertDrawFixture.Expert(n, TestParticipants.AgencyCode)), _ => { }),
-        (25, "not to be drawn from", Dishonest(n => ExpertDrawFixture.Expert(n), lentBy: "north"), _ => { }),
-        (25, "no earlier draw can have taken", Dishonest(n => ExpertDrawFixture.Expert(n), Snapshot(20, 2, n => ExpertDrawFixture.Expert(n, TestParticipants.Code(55)), DrawCandidates.EmployerDrawn)), _ => { }),
-        (25, "has given its expert", OfOneEmployer(), _ => { }),
+        (25, "excluded for a conflict of interest", Dishonest(n => ExpertDrawFixture.Expert(n, TestParticipants.AgencyCode)), _ => { }),
+        (25, "from a region that the draw does not cover", Dishonest(n => ExpertDrawFixture.Expert(n), lentBy: "north"), _ => { }),
+        (25, "the conditions lack an earlier draw", Dishonest(n => ExpertDrawFixture.Expert(n), Snapshot(20, 2, n => ExpertDrawFixture.Expert(n, TestParticipants.Code(55)), DrawCandidates.EmployerDrawn)), _ => { }),
+        (25, "has the same employer as an expert already drawn", OfOneEmployer(), _ => { }),
         (25, "without a reason", Dishonest(n => ExpertDrawFixture.Expert(n), Snapshot(20, 2, n => ExpertDrawFixture.Expert(n))), _ => { }),
-        (26, "another list was sealed", WithMismatchedSealedList(), _ => { }),
-        (27, "ends as Sealing", DrawArchiveFixture.Closed, f =>
+        (26, "decrypts to different names", WithMismatchedSealedList(), _ => { }),
+        (27, "final stage is Sealing", DrawArchiveFixture.Closed, f =>
         {
             f.Events.RemoveAt(f.Events.Count - 1);
             f.Files.Remove(ArchivePaths.SealedNames);
         }),
-        (28, "belongs to nothing", DrawArchiveFixture.Closed, f => f.Files["opened/read-this.html"] = Encoding.UTF8.GetBytes("read this instead")),
+        (28, "is an unexpected file", DrawArchiveFixture.Closed, f => f.Files["opened/read-this.html"] = Encoding.UTF8.GetBytes("read this instead")),
         (29, "SeatNotCalled", DrawArchiveFixture.Called, f => f.First("seat_answered").Body!["place"] = DrawArchiveFixture.Called.Story.State.Outcome.Reserves[^1]),
         (30, "DrawRoleOther", DrawArchiveFixture.Called, f => f.First("sheet_printed").SetActorRole("supervisor")),
         (25, "has the specialty A080102", Dishonest(n => ExpertDrawFixture.Expert(n), specialty: "A080102"), _ => { }),
-        (31, "places passed over", Dishonest(n => ExpertDrawFixture.Expert(n, TestParticipants.Code(55))), _ => { }),
-        (32, "does not say how many", DrawArchiveFixture.Widened(own: 3, reported: null), _ => { }),
-        (32, "itself were drawn, of 0", DrawArchiveFixture.Widened(own: 8, reported: 0), _ => { }),
-        (15, "places of the pool", DrawArchiveFixture.WithTwoSpecialties(), f => f.First("pool_frozen").Body!["parts"] = "00001111000"),
+        (31, "positions passed over", Dishonest(n => ExpertDrawFixture.Expert(n, TestParticipants.Code(55))), _ => { }),
+        (32, "does not record how many", DrawArchiveFixture.Widened(own: 3, reported: null), _ => { }),
+        (32, "were drawn, but the pool records only 0", DrawArchiveFixture.Widened(own: 8, reported: 0), _ => { }),
+        (15, "number of positions in the pool", DrawArchiveFixture.WithTwoSpecialties(), f => f.First("pool_frozen").Body!["parts"] = "00001111000"),
         (33, "DrawRoleOther", DrawArchiveFixture.ReplacedByAppointment, f => f.First("appointment_asked").SetActorRole("supervisor")),
         (34, "DrawHeaderWrong", DrawArchiveFixture.WithLetter, f => f.First("letter_sealed").Body!["header"] = "bidseal/1"),
         (35, "DrawStageOther", DrawArchiveFixture.Suspended, f => f.First("draw_resumed").Body!["stop"] = 2),
@@ -133,7 +133,7 @@ public sealed class DrawArchiveTests
         var results = await Verify(fixture.Open(names).Make().Restricted);
 
         AssertOutcomes([], [], OptionalStepChecks, results);
-        Assert.Equal("3 left out: 3 suspended", results.Single(one => one.Id == "excluded").Detail);
+        Assert.Equal("3 excluded: 3 suspended", results.Single(one => one.Id == "excluded").Detail);
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class DrawArchiveTests
         var results = await Verify(DrawArchiveFixture.Widened(own: 3, reported: 3).Make().Restricted);
 
         AssertOutcomes([], [], [29, 30, 33, 34], results);
-        Assert.Equal("3 have A080101 itself, 5 are needed; drawn from A0801: 本专业仅有三名专家", results.Single(one => one.Id == "widening").Detail);
+        Assert.Equal("3 candidates have the requested specialty A080101, but 5 are needed; widened to A0801: 本专业仅有三名专家", results.Single(one => one.Id == "widening").Detail);
     }
 
     [Fact]
@@ -151,7 +151,7 @@ public sealed class DrawArchiveTests
         var results = await Verify(DrawArchiveFixture.WithTwoSpecialties().Make().Restricted);
 
         AssertOutcomes([], [], OptionalStepChecks, results);
-        Assert.Equal("5 candidates of A080101, 4 needed; 3 candidates of B01, 2 needed", results.Single(one => one.Id == "pool-size").Detail);
+        Assert.Equal("5 candidates in specialty A080101, 4 needed; 3 candidates in specialty B01, 2 needed", results.Single(one => one.Id == "pool-size").Detail);
     }
 
     [Fact]

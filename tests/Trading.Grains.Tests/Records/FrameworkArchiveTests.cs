@@ -47,13 +47,13 @@ public sealed class FrameworkArchiveTests
         (15, "StatementDiffers", false, Whole, f => f.First("entrant_admitted").Body!["agreement"]!["lines"]![0]!["product"] = "另一型号"),
         (16, "FrameworkRoleOther", false, Whole, f => f.First("entrant_gone").SetActorRole("bidder")),
         (17, "AboveAgreedPrice", false, Whole, f => f.First("round_offer_made").Body!["price"] = 100_100),
-        (18, "another call_off_awarded: price", false, Whole, f => f.First("call_off_awarded").Body!["price"] = 100_000),
+        (18, "a different call_off_awarded; first differing field: price", false, Whole, f => f.First("call_off_awarded").Body!["price"] = 100_000),
         (19, "is_complete", false, Whole, f => f.First("call_off_signed").Body!["is_complete"] = true),
         (20, "FrameworkStopTooLong", false, Whole, f => f.First("framework_stopped").Body!["until"] = "2027-01-01"),
-        (21, "another framework_summarised", false, Whole, f => f.First("framework_summarised").Body!["suppliers"]![0]!["count"] = 2),
-        (22, "is not in the record", false, Whole, f => f.Files[ArchivePaths.Document(FrameworkAgreementFixture.Closed.Document)][^1] ^= 1),
-        (23, "belongs to nothing", false, Whole, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
-        (24, "2026-10-01 is free by statute", false, WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
+        (21, "a different framework_summarised", false, Whole, f => f.First("framework_summarised").Body!["suppliers"]![0]!["count"] = 2),
+        (22, "is missing from the archive", false, Whole, f => f.Files[ArchivePaths.Document(FrameworkAgreementFixture.Closed.Document)][^1] ^= 1),
+        (23, "is an unexpected file", false, Whole, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
+        (24, "2026-10-01 is a statutory holiday", false, WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
             Encoding.UTF8.GetString(f.Files[ArchivePaths.Calendar("2026@c1")]).Replace("2026-10-01", "2026-10-04", StringComparison.Ordinal))),
     ];
 

@@ -66,20 +66,20 @@ public sealed class SelectionArchiveTests
         (13, "SelectionRoleOther", ByLot, f => f.First("selection_approved").SetActorRole("attestation")),
         (14, "EntryOver", ByLot, f => MoveEntriesPastDeadline(f)),
         (14, "QuoteWrong", ByQuotes, f => f.First("agency_entered").Body!["quote"]!["header"] = "bidseal/1 SM\n"),
-        (15, "another entries_closed", ByLot, f => f.First("entries_closed").Body!["entrants"]![0]!["against"] = "credit_low"),
+        (15, "a different entries_closed", ByLot, f => f.First("entries_closed").Body!["entrants"]![0]!["against"] = "credit_low"),
         (16, "SignatureInvalid", ByLot, f => f.First("round_taken").Body!["step"]!["statement"]!["text"] = "draw-commit/1 SM\n"),
         (17, "seed", ByLot, f => f.First("agencies_drawn").Body!["seed"] = Digest.OfUtf8("chosen").ToString()),
         (18, "QuoteHalfWrong", ByQuotes, f => f.First("quotes_released").Body!["halves"]![0] = "AAAA"),
         (19, "SM3", ByQuotes, f => f.Files[f.Files.Keys.First(path => path.StartsWith("sealed/", StringComparison.Ordinal))][^1] ^= 1),
-        (20, "another quotes_opened", ByQuotes, f => f.First("quotes_opened").Body!["ranking"]![0] = f.First("quotes_opened")["ranking"][1]!.DeepClone()),
-        (21, "another agency_selected", ByQuotes, f => f.First("agency_selected").Body!["price_fen"] = 3_001),
+        (20, "a different quotes_opened", ByQuotes, f => f.First("quotes_opened").Body!["ranking"]![0] = f.First("quotes_opened")["ranking"][1]!.DeepClone()),
+        (21, "a different agency_selected", ByQuotes, f => f.First("agency_selected").Body!["price_fen"] = 3_001),
         (21, "ContractNotDue", PassedOver, f => f.First("agency_passed_over").MoveTo("2026-03-05T01:00:00.000Z")),
         (22, "ContractOther", ByLot, f => f.First("contract_confirmed").Body!["document"] = Digest.OfUtf8("other").ToString()),
         (23, "SelectionRoleOther", ByLot, f => f.First("complaint_decided").SetActorRole("organisation")),
         (24, "SelectionReasonNeeded", Refused, f => f.First("selection_failed").Body!["reason"] = ""),
-        (25, "ends as Drawing", ByLot, f => f.Events.RemoveRange(f.Events.IndexOf(f.First("round_taken")), f.Events.Count - f.Events.IndexOf(f.First("round_taken")))),
-        (26, "belongs to nothing", ByLot, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
-        (27, "2026-10-01 is free by statute", WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
+        (25, "final stage is Drawing", ByLot, f => f.Events.RemoveRange(f.Events.IndexOf(f.First("round_taken")), f.Events.Count - f.Events.IndexOf(f.First("round_taken")))),
+        (26, "is an unexpected file", ByLot, f => f.Files["sealed/more.bidseal"] = Encoding.UTF8.GetBytes("more")),
+        (27, "2026-10-01 is a statutory holiday", WithOtherCalendar, f => f.Files[ArchivePaths.Calendar("2026@c1")] = Encoding.UTF8.GetBytes(
             Encoding.UTF8.GetString(f.Files[ArchivePaths.Calendar("2026@c1")]).Replace("2026-10-01", "2026-10-04", StringComparison.Ordinal))),
         (28, "SelectionStageOther", Suspended, f => f.First("selection_resumed").Body!["stop"] = 2),
         (29, "LetterStepOther", SelectionPrintingRulesTests.Printed, f => f.First("selection_letter_noted").Body!["number"] = 2),
@@ -138,8 +138,8 @@ public sealed class SelectionArchiveTests
         var calendarCheck = (await Verify(Make(WithOtherCalendar).Public)).Single(result => result.Id == "calendars");
 
         Assert.Equal(CheckOutcome.Held, calendarCheck.Outcome);
-        Assert.Contains("2026@c1 is not as known to this program: 2026-03-07 is worked; its source is given as 测试通知", calendarCheck.Detail, StringComparison.Ordinal);
-        Assert.Contains("2027@1 is as known to this program", calendarCheck.Detail, StringComparison.Ordinal);
+        Assert.Contains("2026@c1 differs from this program's calendar: 2026-03-07 is a working day; its source is given as 测试通知", calendarCheck.Detail, StringComparison.Ordinal);
+        Assert.Contains("2027@1 matches this program's calendar", calendarCheck.Detail, StringComparison.Ordinal);
         Assert.True(AgencyMarketRulePack.Current.Due("contract", Deadline).NotBefore > WithOtherCalendar.Events[^1].At);
     }
 

@@ -101,7 +101,7 @@ public sealed class SelectionScenarioTests
             await WaitForPageText(host, scenario.KeyHolders[1], dashboard, $"/selections/{AgencyMarketScenario.Id}", isPresent: false);
         }
 
-        await AssertArchiveVerifies(host, scenario, "40500.00 yuan of 3 valid quotes");
+        await AssertArchiveVerifies(host, scenario, "40500.00 yuan, selected from 3 valid quotes");
     }
 
     [Fact]

@@ -64,21 +64,21 @@ public sealed class AuctionScenarioTests
         await cli.AssertSucceeds(
             "verify", cli.PathOf("sale.zip"), "--receipt", cli.PathOf("all.receipts"), "--checkpoint", cli.PathOf("kept.checkpoint"), "--server", host.Url.ToString());
         Assert.Contains("26 checks: 22 hold, 0 failed, 4 not applicable", cli.Out, StringComparison.Ordinal);
-        Assert.Contains("68 offers, sold to number 1 at 9,400,000.00", cli.Out, StringComparison.Ordinal);
-        Assert.Contains("68 offers, as seen by number 3", cli.Out, StringComparison.Ordinal);
-        Assert.Contains("signed for by Organisation, Tenderee", cli.Out, StringComparison.Ordinal);
+        Assert.Contains("68 offers, sold to bidder number 1 at 9,400,000.00", cli.Out, StringComparison.Ordinal);
+        Assert.Contains("68 offers, countersigned by bidder number 3", cli.Out, StringComparison.Ordinal);
+        Assert.Contains("signed by Organisation, Tenderee", cli.Out, StringComparison.Ordinal);
 
         // The winner has 34 receipts: one for applying, 31 for offers, one for choosing to continue and one for signing
         // the sale confirmation.
         Assert.Equal(34, cli.Out.Split('\n').Count(line => line.StartsWith("holds  ", StringComparison.Ordinal) && line.Contains("all.receipts", StringComparison.Ordinal)));
-        Assert.Contains("the log of this record is the one that this checkpoint is of", cli.Out, StringComparison.Ordinal);
+        Assert.Contains("the archive's log is consistent with this checkpoint", cli.Out, StringComparison.Ordinal);
 
         // The browser's JavaScript verifier, run in Node.js, must accept the same archive and receipts as the CLI did.
         using var node = await NodeJsProcess.StartAsync("cross");
         var results = await BrowserVerifierParityTests.Check(
             node, await File.ReadAllBytesAsync(cli.PathOf("sale.zip")), [13, 15, 16, 26], await File.ReadAllTextAsync(cli.PathOf("all.receipts")));
         Assert.Equal([(0, "held"), (13, "part"), (15, "held"), (16, "held"), (26, "held")], results.Select(end => (end.Number, end.Outcome)).Order());
-        Assert.Contains("organisation, tenderee signed for these conditions", results.Single(end => end.Number == 13).Detail, StringComparison.Ordinal);
+        Assert.Contains("organisation, tenderee signed these conditions", results.Single(end => end.Number == 13).Detail, StringComparison.Ordinal);
     }
 
     [Fact]

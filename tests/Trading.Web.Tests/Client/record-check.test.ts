@@ -168,10 +168,10 @@ describe('records', () => {
     files.set('changes/events.jsonl', utf8(fromUtf8(files.get('changes/events.jsonl')!).replace('测试承继公司', '测试别的公司')));
   };
   const said: readonly (readonly [string, (files: Files) => void, Outcome, RegExp])[] = [
-    ['a company that goes on under another code', () => undefined, 'held', /by 1 of the CAs' lists none was revoked when it was used, the last of 2026-\d\d-\d\d, but for \d+ acts/],
-    ['one of which nothing says so', withoutChange, 'failed', /nothing in the record says that/],
-    ['one whose change is another one', otherChange, 'failed', /is no change by which a company goes on/],
-    ['somebody whom the list in force had revoked', earlier, 'failed', /the CA had revoked the certificate .* by the list in force/],
+    ['a company that goes on under another code', () => undefined, 'held', /according to 1 CRLs \(the latest dated 2026-\d\d-\d\d\), no certificate had been revoked when it was used, except in \d+ events/],
+    ['one of which nothing says so', withoutChange, 'failed', /the archive does not show that/],
+    ['one whose change is another one', otherChange, 'failed', /is not a valid record of a company's legal successor/],
+    ['somebody whom the list in force had revoked', earlier, 'failed', /the CA had revoked the certificate .* according to the CRL then in force/],
   ];
   for (const [name, change, outcome, words] of said) {
     test(`${name}: check 4 ${outcome}`, async () => {
@@ -217,16 +217,16 @@ describe('records', () => {
 describe('archives', () => {
   const file = (name: string, claims: ZipEntry['claims'] = {}): ZipEntry => ({ name, content: utf8('0000'), claims });
   const refused: readonly (readonly [string, Blob, RegExp])[] = [
-    ['no zip', new Blob(['record/1 SM\n']), /no zip/],
-    ['a cut zip', kept('works.public').slice(0, -30), /no zip/],
-    ['a path that leads out', zipOf([file('../escape.txt')]), /plain and relative/],
-    ['a path from the root', zipOf([file('/etc/passwd')]), /plain and relative/],
+    ['no zip', new Blob(['record/1 SM\n']), /not a zip/],
+    ['a cut zip', kept('works.public').slice(0, -30), /not a zip/],
+    ['a path that leads out', zipOf([file('../escape.txt')]), /plain relative path/],
+    ['a path from the root', zipOf([file('/etc/passwd')]), /plain relative path/],
     ['a file twice', zipOf([file('a'), file('a')]), /twice/],
     ['a file that claims to unpack to far more', zipOf([file('bomb', { size: 2 ** 31, method: 8 })]), /times its size/],
     ['a file that is too large', zipOf([file('large', { size: 0xffff_fffe, packed: 0xffff_fffe })]), /overlap/],
     ['too many files', zipOf([file('a')], archiveLimits.files + 1), /more than 60000 files/],
     ['a directory of fewer files than it says', zipOf([file('a')], 2), /malformed/],
-    ['a way of packing that is not known', zipOf([file('a', { method: 9 })]), /not known here/],
+    ['a way of packing that is not known', zipOf([file('a', { method: 9 })]), /unsupported compression method/],
   ];
   for (const top of ['', 'E4403/']) {
     test(`folders that came in when it was packed again are no files, below "${top}"`, async () => {
@@ -246,8 +246,8 @@ describe('archives', () => {
     const content = new Uint8Array(deflateRawSync(Buffer.alloc(100_000)));
     for (const size of [99_999, 100_001]) {
       const archive = await RecordArchive.open(zipOf([{ name: 'zeros', content, claims: { size, method: 8 } }]));
-      await assert.rejects(archive.bytes('zeros'), /than it says/);
-      await assert.rejects(archive.digest('zeros'), /than it says/);
+      await assert.rejects(archive.bytes('zeros'), /than its declared size/);
+      await assert.rejects(archive.digest('zeros'), /than its declared size/);
     }
 
     const archive = await RecordArchive.open(zipOf([{ name: 'zeros', content, claims: { size: 100_000, method: 8 } }]));

@@ -32,8 +32,8 @@ public sealed class ConsortiumArchiveTests(ProcurementMethodsFixture fixture)
     }
 
     [Theory]
-    [InlineData("hidden", "not what its bid holds")]
-    [InlineData("distrusted", "did not count, and nothing is wrong with it")]
+    [InlineData("hidden", "differs from the one in its bid")]
+    [InlineData("distrusted", "was rejected, although it was valid and not revoked")]
     public async Task An_archive_that_hides_a_consortium_agreement_or_marks_a_valid_certificate_as_untrusted_is_flagged(string forgery, string fault)
     {
         var zip = await fixture.ArchiveOf(Id);

@@ -106,7 +106,7 @@ public sealed partial class DemoRunnerTests(DemoArchivesFixture demo)
         await cli.AssertSucceeds("verify", records[1], "--ca", root);
         Assert.Contains(" 0 failed, 11 not applicable", cli.Out, StringComparison.Ordinal);
         await cli.AssertSucceeds("draw", "--verify", Directory.GetFiles(Path.Combine(demo.Data, "records", "selections"), "TEST-S2.*").Order(StringComparer.Ordinal).Last(), "--ca", root);
-        Assert.Contains("places ", cli.Out, StringComparison.Ordinal);
+        Assert.Contains("positions ", cli.Out, StringComparison.Ordinal);
         Assert.Contains("not the archive of a draw", await cli.AssertFails(
             "draw", "--verify", Path.Combine(demo.Data, "records", $"{DemoScenario.Tender}.zip")), StringComparison.Ordinal);
     }

@@ -21,39 +21,39 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
     /// <summary>The forgeries by name. The browser verifier's tests also use them.</summary>
     internal static readonly Dictionary<string, Forgery> Cases = new()
     {
-        ["an issuer that the manifest does not list"] = new([1], "there but not listed", f =>
+        ["an issuer that the manifest does not list"] = new([1], "present but not listed", f =>
             f.OnListed = () => f.Files["issuers/more.pem"] = f.Files[f.Files.Keys.First(k => k.StartsWith("issuers/", StringComparison.Ordinal))]),
         ["a digest in the manifest that is not the file's"] = new([2], "SM3", f => f.OnManifest = m => m with
         {
             Files = m.Files.SetItem(0, m.Files[0] with { Sm3 = Digest.OfUtf8("other") }),
         }),
         ["a manifest signed by a key with the centre's name from another CA"] = new([3], "UnknownSigner", f => f.Signer = AddImpostorCertificate(f)),
-        ["an objection in the name of a certificate that nobody issued"] = new([4], "is not in the record", f =>
+        ["an objection in the name of a certificate that nobody issued"] = new([4], "is missing from the archive", f =>
             f.First("objection_answered")["by"]["certificate"] = Digest.OfUtf8("nobody").ToString()),
-        ["a bidder's certificate left out"] = new([4], "is not in the record", f => f.Files.Remove(
+        ["a bidder's certificate left out"] = new([4], "is missing from the archive", f => f.Files.Remove(
             ArchivePaths.Certificate(Digest.Parse(f.First("bid_submitted")["by"]["certificate"]!.GetValue<string>())))),
-        ["the platform under another name"] = new([4], "the platform", f =>
+        ["the platform under another name"] = new([4], "an automatic event must have no party and no certificate", f =>
             f.First("bids_opened")["by"]["certificate"] = Digest.OfUtf8("nobody").ToString()),
         ["a gap in the versions"] = new([5], "version", f => f.Events[^1].Line["version"] = f.Events.Count + 1L),
         ["an event that does not hold the one before"] = new([6], "previous", f =>
             f.OnLine = e => e.Line["previous"] = e == f.Events[^1] ? Digest.OfUtf8("other").ToString() : e.Line["previous"]!.DeepClone()),
-        ["a body that its line does not cover"] = new([7], "not the one its line covers", f =>
+        ["a body that its line does not cover"] = new([7], "does not match the digest in the event's header", f =>
             f.OnLine = e => e.BodySalt = e == f.Events[^1] ? Digest.OfUtf8("other") : e.BodySalt),
         ["a line that calls its body something else"] = new(
             [7, 24], "type", f => f.First("objection_answered").Line["type"] = "session_reopened"),
         ["a body withheld that a restricted record shows"] = new(
-            [8], "withholds nothing", f => f.First("evaluation_completed").Withhold()) { Restricted = true },
-        ["a public body withheld"] = new([8, 25], "is withheld, and it is public", f => f.First("release_fetched").Withhold()),
+            [8], "a restricted archive must show every event", f => f.First("evaluation_completed").Withhold()) { Restricted = true },
+        ["a public body withheld"] = new([8, 25], "is withheld, but it must be public", f => f.First("release_fetched").Withhold()),
         ["a last event that the manifest does not name"] = new(
             [9], "last event", f => f.OnManifest = m => m with { LastEvent = Digest.OfUtf8("other") }),
-        ["a leaf that is not in the log"] = new([10], "not in the log", f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
-        ["a log of somebody else"] = new([11], "no certificate of the centre", f => f.LogKey = Key()),
+        ["a leaf that is not in the log"] = new([10], "does not show it in the public log", f => f.OnLogged = () => f.Events[^1].LeafSalt = Digest.OfUtf8("other")),
+        ["a log of somebody else"] = new([11], "no valid certificate of the centre", f => f.LogKey = Key()),
         ["a time that runs backwards"] = new([12], "recorded before", f => f.First("objection_answered").MoveTo(AfterDeadline(milliseconds: 1))),
-        ["an act that says another time than its line"] = new([12], "the time of the act", f =>
+        ["an act that says another time than its line"] = new([12], "the time in its body", f =>
             f.First("objection_answered").Body!["at"] = AfterDeadline(minutes: 10)),
         ["a registration without its approval"] = new([13], "NameMissing", f => f.First("tender_registered").Body!["approval"] = ""),
         ["a hand-over that its officer did not sign"] = new([14], "SignatureInvalid", f => f.First("handed_over").FlipStatement()),
-        ["a legal clock computed in the centre's favour"] = new([15], "another tender_published", f =>
+        ["a legal clock computed in the centre's favour"] = new([15], "a different tender_published", f =>
             f.First("tender_published")["deadlines"][0]!["at"] = AfterDeadline(minutes: -6000)),
         ["documents other than those of the notice"] = new([16], "SM3", f =>
         {
@@ -69,8 +69,8 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         {
             f.First("bid_withdrawn").MoveTo(AfterDeadline());
         }) { Detail = 19 },
-        ["a version that does not rise"] = new([17, 20, 21, 25, 27, 30], "does not rise", f => f.First("bid_replaced").Body!["version"] = 1) { Detail = 20 },
-        ["a live set with another number of bids"] = new([21], "another bidding_closed", f => f.First("bidding_closed").Body!["count"] = 7),
+        ["a version that does not rise"] = new([17, 20, 21, 25, 27, 30], "is not higher than the previous one", f => f.First("bid_replaced").Body!["version"] = 1) { Detail = 20 },
+        ["a live set with another number of bids"] = new([21], "a different bidding_closed", f => f.First("bidding_closed").Body!["count"] = 7),
         ["a live set that its custodian did not sign"] = new([22], "SignatureInvalid", f =>
             ForgedEvent.Flip(f.First("live_set_signed")["signature"])),
         ["a proof of a key that its custodian did not sign"] = new([52], "SignatureInvalid", f => f.First("custody_accepted").FlipStatement()),
@@ -79,7 +79,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         ["a test envelope to another custodian's key"] = new([52], "CustodyTestMissing", f =>
             f.First("custody_test_set")["test"]["envelope"] =
                 f.All("custody_test_set").Last()["test"]["envelope"]!.GetValue<string>()),
-        ["an opening with two bids"] = new([18, 21, 23, 30, 31], "2 live bids", f =>
+        ["an opening with two bids"] = new([18, 21, 23, 30, 31], "only 2 active bids", f =>
         {
             foreach (var bid in f.All("bid_submitted").Skip(1).Take(4).ToArray())
             {
@@ -90,7 +90,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
                 });
             }
         }) { Detail = 23, AtLeast = true },
-        ["a window longer than the schedule's"] = new([24], "another opening_began", f =>
+        ["a window longer than the schedule's"] = new([24], "a different opening_began", f =>
             f.First("opening_began").Body!["window_ends"] = AfterDeadline(minutes: 90)),
         ["a release that its bidder did not sign"] = new([25], "SignatureInvalid", f => f.First("bid_released").FlipStatement()),
         ["a failed release that its bidder never signed"] = new([25], "the rules refuse it", f => f.Insert(
@@ -105,7 +105,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
                 ["by"] = f.First("opening_began")["by"].DeepClone(), ["lot"] = "001", ["window_ends"] = AfterDeadline(minutes: 450),
                 ["reason"] = "too long",
             })),
-        ["a failure decided that nobody proposed"] = new([26], "no act leads to it", f => f.Insert(
+        ["a failure decided that nobody proposed"] = new([26], "no command produces this event", f => f.Insert(
             f.First("opening_began"), "failure_decided", new JsonObject
             {
                 ["by"] = f.First("opening_began")["by"].DeepClone(), ["bidder"] = f.First("bid_submitted")["bidder"].DeepClone(),
@@ -114,32 +114,32 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         ["a window closed by a department that has no say"] = new([27], "RoleNotAllowed", f => f.First("window_closed").SetActorRole("supervisor")),
         ["a shut window that its custodian did not sign"] = new([28], "SignatureInvalid", f =>
             ForgedEvent.Flip(f.First("window_shut_signed")["signature"])),
-        ["a shut window without a quorum"] = new([28], "no act leads to it", f => f.Insert(
+        ["a shut window without a quorum"] = new([28], "no command produces this event", f => f.Insert(
             f.First("window_closed"), "window_shut", f.First("window_shut").Body!.DeepClone().AsObject())) { AtLeast = true },
         ["shares that their custodian did not sign"] = new([29], "SignatureInvalid", f => f.First("shares_released").FlipStatement()),
         ["verdicts by somebody else than the platform"] = new([30], "RoleNotAllowed", f =>
             f.First("bids_opened").Body!["by"] = f.First("opening_began")["by"].DeepClone()),
-        ["a file in storage that is not the submitted one"] = new([30, 31], "SM3 as read back", f =>
+        ["a file in storage that is not the submitted one"] = new([30, 31], "SM3 of the stored file", f =>
             f.First("bids_opened")["verdicts"][0]!["parts"]![0]!["stored_sm3"] = Digest.OfUtf8("other").ToString()) { Detail = 31 },
         ["a sealed file that is not the submitted one"] = new([32, 33], "sealed/", f => CorruptFirstFile(f, "sealed/")) { Detail = 32 },
         ["an opened list that is not the one in the sealed file"] = new([33], "opened/", f => CorruptFirstFile(f, "opened/")),
         ["a price read out that is not in the sealed file"] = new(
-            [33, 38, 42, 43], "not the one that was shown", f => f.First("bids_opened")["verdicts"][0]!["opening_list"]!["price"] = 1_000_000_000)
+            [33, 38, 42, 43], "the opening list differs from the one recorded at the opening", f => f.First("bids_opened")["verdicts"][0]!["opening_list"]!["price"] = 1_000_000_000)
         {
             Detail = 33, AtLeast = true,
         },
         ["a secret that does not open its file"] = new([33, 34], "H(m_B)", f =>
             f.First("bids_opened")["summary_secrets"][0]!["b"] = Digest.OfUtf8("other").ToBase64()) { Detail = 34 },
-        ["a secret left out"] = new([30, 33, 34], "no B and T", f =>
+        ["a secret left out"] = new([30, 33, 34], "lacks this file's decryption secrets (B and T)", f =>
             f.First("bids_opened")["summary_secrets"].AsArray().RemoveAt(0)) { Detail = 33 },
-        ["a share that is not the one the file makes"] = new([29, 34], "is not the one the file's T makes", f =>
+        ["a share that is not the one the file makes"] = new([29, 34], "does not match the file's custodian secret (T)", f =>
             f.First("shares_released")["checks"][0]!["sm3"] = Digest.OfUtf8("other").ToString())
         {
             Detail = 34, Restricted = true,
         },
-        ["a coefficient drawn twice"] = new([35], "no act leads to it", f => f.Insert(
+        ["a coefficient drawn twice"] = new([35], "no command produces this event", f => f.Insert(
             f.First("coefficient_drawn"), "coefficient_drawn", f.First("coefficient_drawn").Body!.DeepClone().AsObject())),
-        ["a draw voided without evidence"] = new([35], "no act leads to it", f => f.Insert(
+        ["a draw voided without evidence"] = new([35], "no command produces this event", f => f.Insert(
             f.First("draw_record_closed"), "draw_voided", new JsonObject
             {
                 ["by"] = f.First("draw_record_closed")["by"].DeepClone(), ["lot"] = "001", ["party"] = 3, ["cause"] = "ENVELOPE_MALFORMED",
@@ -165,7 +165,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
             made.Withhold();
             made.Line["body_sm3"] = f.First("question_asked").Line["body_sm3"]!.DeepClone();
         }),
-        ["a question that names its asker"] = new([4, 53], "keeps a possible bidder unnamed", f =>
+        ["a question that names its asker"] = new([4, 53], "requires a potential bidder to stay anonymous", f =>
             f.First("question_asked").Body!["by"] = f.First("bid_submitted")["by"].DeepClone()) { Restricted = true },
         ["an opening while an objection in writing waited"] = new([24, 53], "WrittenObjectionUnanswered", f =>
         {
@@ -187,13 +187,13 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         },
         ["a declaration that its member did not sign"] = new(
             [54], "SignatureInvalid", f => f.First("interest_declared").FlipStatement()) { Restricted = true },
-        ["a leader whom nobody elected"] = new([54], "no act leads to it", f =>
+        ["a leader whom nobody elected"] = new([54], "no command produces this event", f =>
         {
             var elected = f.First("leader_elected").Body!.DeepClone().AsObject();
             elected["leader"] = 2;
             f.Insert(f.First("leader_elected"), "leader_elected", elected);
         }) { Restricted = true, AtLeast = true },
-        ["a bid rejected that its reviewers found to conform"] = new([55], "another review_closed", f =>
+        ["a bid rejected that its reviewers found to conform"] = new([55], "a different review_closed", f =>
             f.First("review_closed")["rejections"].AsArray().Add(new JsonObject
             {
                 ["bidder"] = f.First("bid_submitted")["bidder"].DeepClone(), ["grounds"] = new JsonArray(),
@@ -209,17 +209,17 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
             f.First("report_filed")["report"]["matters"] = "先付预付款") { Restricted = true },
         ["a report that its member did not sign"] = new(
             [57], "SignatureInvalid", f => f.First("report_signed").FlipStatement()) { Restricted = true },
-        ["an objective mark raised for one bidder"] = new([43, 58], "an objective mark", f =>
+        ["an objective mark raised for one bidder"] = new([43, 58], "the objective scores differ", f =>
             f.First("candidates_published")["result"]["marks"]!.AsArray()
                 .First(mark => mark!["item"]!.GetValue<string>() == "schedule")!["mark"] = "10") { Detail = 58 },
-        ["an evaluation before there was anything to evaluate"] = new([50, 57], "stands where no such act can be", f =>
+        ["an evaluation before there was anything to evaluate"] = new([50, 57], "no confidential event of this type can occur at this stage", f =>
         {
             var withheld = f.First("evaluation_completed");
             var made = f.Insert(f.First("tender_published"), "evaluation_completed", []);
             made.Withhold();
             made.Line["body_sm3"] = withheld.Line["body_sm3"]!.DeepClone();
         }) { Detail = 57 },
-        ["marks signed in the clear beside the evaluation"] = new([8], "the body of marks_entered is withheld, and it is public", f =>
+        ["marks signed in the clear beside the evaluation"] = new([8], "the body of marks_entered is withheld, but it must be public", f =>
         {
             var made = f.Insert(f.All("opening_confirmed").Last(), "marks_entered", []);
             made.Withhold();
@@ -241,7 +241,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
             candidates.RemoveAt(0);
             candidates.Add(first);
         }) { Detail = 44 },
-        ["an order of ties where nobody was tied"] = new([44, 60], "others than those who were tied", f =>
+        ["an order of ties where nobody was tied"] = new([44, 60], "does not list exactly the tied bidders", f =>
             f.First("candidates_published").Body!["ties"] = new JsonObject
             {
                 ["order"] = new JsonArray(f.First("candidates_published")["candidates"][0]!.DeepClone()), ["reason"] = "made up",
@@ -255,9 +255,9 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         ["a publicity of a day"] = new([44], "PublicityTooShort", f =>
             f.First("candidates_published").Body!["until"] = UtcTime.Format(DemoArchivesFixture.Days.Publicity.AddHours(39))) { Detail = 44 },
         ["a stop without a written notice"] = new([64], "NameMissing", f => f.First("stop_ordered").Body!["notice"] = " "),
-        ["a decision on a complaint about another tender"] = new([66], "no complaint about this tender", f =>
+        ["a decision on a complaint about another tender"] = new([66], "no published decision that concerns this tender", f =>
             f.Rulings.Single(one => one.Type == "ruling_published").Body!["tender"] = "TEST-9999"),
-        ["an agreement of a consortium that is not in its bid"] = new([67], "not what its bid holds", f =>
+        ["an agreement of a consortium that is not in its bid"] = new([67], "differs from the one in its bid", f =>
             f.First("bids_opened")["verdicts"][0]!["agreement"] = new JsonObject { ["file"] = "made up" }) { AtLeast = true },
         ["last offers in an open tender"] = new([68], "the rules refuse it", f => InsertFakeEvent(f, "candidates_published", "last_offers_closed", new() { ["are_too_few"] = false })) { AtLeast = true },
         ["the approval of a single source that nobody stated"] = new([69], "the rules refuse it", f => InsertFakeEvent(
@@ -269,8 +269,8 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         ["an award that the tenderee did not sign"] = new([45], "SignatureInvalid", f => f.First("lot_awarded").FlipStatement()),
         ["an award at another price"] = new([45, 46, 65], "price", f => f.First("lot_awarded").Body!["price"] = 1) { Detail = 46 },
         ["a record closed by another department"] = new([47], "RoleNotAllowed", f => f.First("record_closed").SetActorRole("organisation")),
-        ["a record whose end was cut off"] = new([48], "ends as", f => f.Events.RemoveAt(f.Events.Count - 1)),
-        ["a good bid called malformed"] = new([38, 42, 43, 46, 49, 55, 56, 57, 58, 59], "nothing is wrong with its files", f =>
+        ["a record whose end was cut off"] = new([48], "is not archived: its final stage is", f => f.Events.RemoveAt(f.Events.Count - 1)),
+        ["a good bid called malformed"] = new([38, 42, 43, 46, 49, 55, 56, 57, 58, 59], "its files do not have this defect", f =>
         {
             var verdict = f.First("bids_opened")["verdicts"][0]!.AsObject();
             verdict["cause"] = "BIDDER_FILE_MALFORMED";
@@ -285,30 +285,30 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         }),
         // This case forges a single-envelope tender. Forgeries of two-envelope tenders, which have two bid openings,
         // are in TwoEnvelopeScenarioTests.
-        ["price envelopes in a tender that has one opening"] = new([62], "no act leads to it", f => f.Insert(
+        ["price envelopes in a tender that has one opening"] = new([62], "no command produces this event", f => f.Insert(
             f.All("opening_confirmed").Last(), "first_envelope_judged", new JsonObject
             {
                 ["by"] = f.First("bids_opened")["by"].DeepClone(), ["bidders"] = new JsonArray(f.First("bid_submitted")["bidder"].DeepClone()),
                 ["lot"] = "001",
             })),
-        ["a clearing report of other findings"] = new([57, 59], "report across the bids", f =>
+        ["a clearing report of other findings"] = new([57, 59], "report that compares the bids", f =>
         {
             foreach (var cleared in f.All("bids_cleared"))
             {
                 cleared.Body!["report"] = Digest.OfUtf8("nothing was found").ToString();
             }
         }) { Restricted = true, Detail = 59 },
-        ["facts about bidders other than those that were frozen"] = new([59], "what the platform knew of the bidders", f =>
+        ["facts about bidders other than those that were frozen"] = new([59], "the platform's data on the bidders", f =>
         {
             var path = ArchivePaths.Document(Digest.Parse(f.First("bids_cleared")["facts"]!.GetValue<string>()));
             f.Files[path] = Encoding.UTF8.GetBytes("""{"bidders":[],"past":[]}""");
         }) { Restricted = true },
-        ["a National Day that is worked"] = new([63], "2027-10-01 is free by statute", f => f.Files[ArchivePaths.Calendar("2027@1")] = Encoding.UTF8.GetBytes(
+        ["a National Day that is worked"] = new([63], "2027-10-01 is a statutory holiday", f => f.Files[ArchivePaths.Calendar("2027@1")] = Encoding.UTF8.GetBytes(
             Encoding.UTF8.GetString(f.Files[ArchivePaths.Calendar("2027@1")]).Replace("2027-10-01", "2027-10-04", StringComparison.Ordinal))),
-        ["orders of blind bids that no key was committed to"] = new([72], "orders are published of no key", f =>
+        ["orders of blind bids that no key was committed to"] = new([72], "blind orders were published, but no key was committed", f =>
             f.First("candidates_published")["result"]["blind_orders"] = new JsonArray()),
         ["a file that belongs to nothing"] = new(
-            [51], "belongs to nothing", f => f.Files["opened/summary.html"] = Encoding.UTF8.GetBytes("read this instead")),
+            [51], "is an unexpected file", f => f.Files["opened/summary.html"] = Encoding.UTF8.GetBytes("read this instead")),
     };
 
     public static TheoryData<string> Names => [.. Cases.Keys];
@@ -393,7 +393,7 @@ public sealed class ForgedArchiveTests(DemoArchivesFixture demo)
         var own = (await DemoRunnerTests.Verify(open)).Single(result => result.Number == 4);
 
         Assert.Equal([3, 4, 11, 66], results.Where(result => result.IsFailed).Select(result => result.Number));
-        Assert.Contains("which its maker chose", own.Detail, StringComparison.Ordinal);
+        Assert.Contains("the issuer certificates come from the archive itself", own.Detail, StringComparison.Ordinal);
         Assert.Contains("TEST ONLY", own.Detail, StringComparison.Ordinal);
     }
 

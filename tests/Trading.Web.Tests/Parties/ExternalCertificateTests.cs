@@ -72,7 +72,7 @@ public sealed class ExternalCertificateTests
         await AssertFailsWithout(node, archive, ArchivePaths.Changes, "has no binding");
         if (layout == CaCertificateLayout.Unlisted)
         {
-            await AssertFailsWithout(node, archive, CreditCodeRules.FileName, "is not of");
+            await AssertFailsWithout(node, archive, CreditCodeRules.FileName, "does not belong to");
             await AssertDossierVerifies(scenario, auditor);
         }
     }

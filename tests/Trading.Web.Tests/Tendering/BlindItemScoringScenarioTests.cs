@@ -23,14 +23,14 @@ public sealed class BlindItemScoringScenarioTests(BlindItemScoringFixture fixtur
     /// </summary>
     private static readonly Dictionary<string, (bool Restricted, string Fault, Action<ForgedArchiveBuilder> Apply)> Forgeries = new()
     {
-        ["a key that differs by one bit"] = (false, "not the one that was committed to", f => FlipBit(Published(f)["key"]!, "value")),
-        ["a commitment to another key"] = (false, "not the one that was committed to", f => FlipBit(f.First("blind_key_committed").Body!, "commitment")),
-        ["a key under another number"] = (false, "not the one that was committed to", f => Published(f)["key"]!["number"] = int.MaxValue),
-        ["an order that the platform chose"] = (false, "not the one that key and seed give", f =>
+        ["a key that differs by one bit"] = (false, "key does not match its commitment", f => FlipBit(Published(f)["key"]!, "value")),
+        ["a commitment to another key"] = (false, "key does not match its commitment", f => FlipBit(f.First("blind_key_committed").Body!, "commitment")),
+        ["a key under another number"] = (false, "key does not match its commitment", f => Published(f)["key"]!["number"] = int.MaxValue),
+        ["an order that the platform chose"] = (false, "differs from the one that the key and seed give", f =>
             Published(f)["items"]![0]!["bidders"] = new JsonArray([.. Published(f)["items"]![0]!["bidders"]!.AsArray().Reverse().Select(one => one!.DeepClone())])),
-        ["a key that stays secret"] = (false, "is not shown", f => f.First("candidates_published")["result"].AsObject().Remove("blind_orders")),
-        ["a kept key that differs by one bit"] = (true, "not the one that was committed to", f => FlipBit(f.First("blind_key_kept").Body!, "last")),
-        ["marks that went to other bidders"] = (true, "not the one that key and seed give", f =>
+        ["a key that stays secret"] = (false, "key was not revealed", f => f.First("candidates_published")["result"].AsObject().Remove("blind_orders")),
+        ["a kept key that differs by one bit"] = (true, "key does not match its commitment", f => FlipBit(f.First("blind_key_kept").Body!, "last")),
+        ["marks that went to other bidders"] = (true, "differs from the one that the key and seed give", f =>
         {
             var codes = f.First("bids_unblinded")["codes"];
             (codes[0]!["bidder"], codes[1]!["bidder"]) = (codes[1]!["bidder"]!.DeepClone(), codes[0]!["bidder"]!.DeepClone());
@@ -87,7 +87,7 @@ public sealed class BlindItemScoringScenarioTests(BlindItemScoringFixture fixtur
         var results = await DemoRunnerTests.Verify(record);
 
         Assert.Empty(results.Where(result => result.IsFailed).Select(result => $"{result.Number} {result.Detail}"));
-        Assert.Equal("2 orders drawn again", results.Single(result => result.Number == BlindOrderCheck).Detail);
+        Assert.Equal("2 blind orders reproduced", results.Single(result => result.Number == BlindOrderCheck).Detail);
     }
 
     [Theory]
@@ -108,7 +108,7 @@ public sealed class BlindItemScoringScenarioTests(BlindItemScoringFixture fixtur
         using var node = await NodeJsProcess.StartAsync("cross");
         foreach (var record in new[] { fixture.Record.Public, fixture.Record.Restricted })
         {
-            Assert.Equal(new BrowserVerifierParityTests.BrowserCheckResult(BlindOrderCheck, "held", "2 orders drawn again"), Assert.Single(await BrowserVerifierParityTests.Check(node, record, [BlindOrderCheck])));
+            Assert.Equal(new BrowserVerifierParityTests.BrowserCheckResult(BlindOrderCheck, "held", "2 blind orders reproduced"), Assert.Single(await BrowserVerifierParityTests.Check(node, record, [BlindOrderCheck])));
         }
 
         foreach (var (name, forgery) in Forgeries)

@@ -85,9 +85,9 @@ public sealed class ExpiringCertificateTests
     /// <summary>Builds a full archive for each kind of certificate change during an auction.</summary>
     [Theory]
     [InlineData(ReplacementCertificateKind.SameKey, false, null)]
-    [InlineData(ReplacementCertificateKind.NewKey, false, "nothing in the record says so")]
-    [InlineData(ReplacementCertificateKind.NewKey, true, "nothing in the record says so")]
-    [InlineData(ReplacementCertificateKind.OtherCode, false, "nothing in the record says that")]
+    [InlineData(ReplacementCertificateKind.NewKey, false, "the archive has no matching key replacement statement")]
+    [InlineData(ReplacementCertificateKind.NewKey, true, "the archive has no matching key replacement statement")]
+    [InlineData(ReplacementCertificateKind.OtherCode, false, "the archive does not show that")]
     public async Task After_a_certificate_change_the_auction_archive_verifies_only_with_proof_of_the_bidders_identity(ReplacementCertificateKind next, bool byOffices, string? expectedError)
     {
         Assert.Empty(await FailedChecks(BuildArchive(next, byOffices)));

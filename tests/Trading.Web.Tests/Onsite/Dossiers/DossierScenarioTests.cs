@@ -216,7 +216,7 @@ public sealed class DossierScenarioTests(ITestOutputHelper output)
         await AssertVerifyFails($"changed: {report}", volume.With(report, [.. volume.Read(report)[..^1], 0]));
         await AssertVerifyFails($"missing: {report}", volume.With(report, null));
         await AssertVerifyFails("added: 08 合同/补.pdf", volume.With("08 合同/补.pdf", [1]));
-        await AssertVerifyFails("not plain and relative: ../说明文件.txt", volume.With("../说明文件.txt", [1]));
+        await AssertVerifyFails("not a plain relative path: ../说明文件.txt", volume.With("../说明文件.txt", [1]));
         await AssertVerifyFails("is not a readable dossier", new DossierZip(volume.Bytes[..^30]));
         await AssertVerifyFails("does not follow", volume, "--after", first);
         await AssertVerifyFails("centre-signed", volume, "--ca", await user.Write("other.crt", TestCa.Create(CentreHost.Entropy, CentreHost.Start).Root.ToPem()));

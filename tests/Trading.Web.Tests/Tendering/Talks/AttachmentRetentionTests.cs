@@ -47,7 +47,7 @@ public sealed class AttachmentRetentionTests
         Assert.DoesNotContain(await ArchiveVerifier.VerifyAsync(open).ToListAsync(), check => check.IsFailed);
         Assert.Equal(Digest.OfUtf8($"{ArchivePaths.Document(attached)}\n"), await restricted.Archive.DigestAsync(ArchivePaths.Missing));
         var failed = Assert.Single(await ArchiveVerifier.VerifyAsync(restricted).ToListAsync(), check => check.IsFailed);
-        Assert.Contains("not in the record", failed.Detail, StringComparison.Ordinal);
+        Assert.Contains("missing from the archive", failed.Detail, StringComparison.Ordinal);
     }
 
     private static Task<PublishedRecord> Download(DemoHost host, DemoTenderContext tender, bool restricted) =>
