@@ -32,8 +32,8 @@ public sealed class TenderRefusalTests
         one. The [OpenAPI description](../integration/openapi.md) lists all codes, including those for authentication and reused
         command ids. A test generates this page from the `*Refusal.cs` files.
 
-        | # | Code | 中文 | English | Rests on |
-        |---|---|---|---|---|
+        | Code | 中文 | English | Rests on |
+        |---|---|---|---|
 
         """;
 
@@ -78,10 +78,10 @@ public sealed class TenderRefusalTests
     public void The_refusals_reference_is_up_to_date()
     {
         var table = new StringBuilder(Head.ReplaceLineEndings("\n"));
-        foreach (var (refusal, index) in All.Select((refusal, index) => (refusal, index)))
+        foreach (var refusal in All)
         {
             table.Append(System.Globalization.CultureInfo.InvariantCulture,
-                $"| {index + 1} | `{refusal.Code}` | {refusal.Chinese} | {refusal.English} | {refusal.Article ?? ""} |\n");
+                $"| `{refusal.Code}` | {refusal.Chinese} | {refusal.English} | {refusal.Article ?? ""} |\n");
         }
 
         table.Append(Causes.ReplaceLineEndings("\n"));
