@@ -46,9 +46,9 @@ internal static class BidCheckReportVerifier
             ArchiveAssert.Same(recomputed.Findings, cleared.Findings ?? recomputed.Findings, "the findings to answer");
             ArchiveAssert.Same(CanonicalJson.DigestOf(recomputed.Contradictory), CanonicalJson.DigestOf(cleared.Contradictory), "the prices to correct");
             ArchiveAssert.Same(SummariseFindings(recomputed.Gaps), SummariseFindings(cleared.Gaps ?? recomputed.Gaps), "the checks that could not run");
-        ArchiveAssert.Same(
-            string.Join(' ', cleared.Mapping is null ? [] : recomputed.UncheckedBills ?? []), string.Join(' ', cleared.UncheckedBills ?? []),
-            "the bills that the mapping left unchecked");
+            ArchiveAssert.Same(
+                string.Join(' ', cleared.Mapping is null ? [] : recomputed.UncheckedBills ?? []), string.Join(' ', cleared.UncheckedBills ?? []),
+                "the bills that the mapping left unchecked");
             foreach (var (made, found) in recomputed.Bids.Zip(cleared.Bids))
             {
                 ArchiveAssert.Same(made, found, $"the report on {found.Bidder}");

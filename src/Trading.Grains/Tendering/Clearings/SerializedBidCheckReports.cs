@@ -44,6 +44,7 @@ public sealed record SerializedBidCheckReports(
         [.. Bids.Select(bid => new ClearedBid(bid.Bidder, bid.Bill, Digest.Of(bid.Report)))], Findings, facts, Contradictory)
     {
         Gaps = Gaps,
+        UncheckedBills = UncheckedBills,
     };
 
     /// <summary>Loads and parses the bid checking reports that a <c>BidsCleared</c> event references.</summary>

@@ -48,6 +48,35 @@ public sealed class PartialReevaluationTests
         Assert.Equal(4, second.Findings.Count(one => one.Finding.Id.StartsWith("reevaluation", StringComparison.Ordinal) && one.Answer is not null));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Both_archives_verify_after_a_partial_reevaluation_of_a_published_result(bool restricted)
+    {
+        var until = TestTenderTerms.Beijing(2026, 3, 27, 0, 0);
+        var publish = new PublishCandidates(TestTenderTerms.Lot, until);
+        var recordingLaw = Evaluated.Play.Acts.Aggregate(
+            TenderScenario.Empty with { Law = Grains.Law.LawInForce.OfRelease },
+            (play, one) => play.At(one.Act.ReceivedAt).When(one.Act.Actor, one.Act.Command));
+        var ordered = recordingLaw.When(Tenderee, publish)
+            .When(TestParticipants.Supervisor.As(Role.Supervisor), RescorePlanOfA with { Decision = "测监〔2026〕1号" });
+        var again = Reconvene(Evaluated, ordered);
+        var published = Finish(again.When(2, again.AmendmentCommand(2, "plan", 23, "复核", A))).Play
+            .When(Tenderee, publish).At(until);
+        var closed = published.When(Tenderee, TenderStageFixture.Award(published)).After(TimeSpan.FromDays(60))
+            .When(TenderStageFixture.Host, TenderStageFixture.Recorded.Acts[^2].Act.Command)
+            .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot, "合同线下签订"));
+
+        SimulationArchiveVerifier.Verify(closed, restricted);
+
+        var order = closed.Events.OfType<ResultWithdrawn>().Single();
+        var beyond = order with { Order = order.Order with { Scope = new(Review: true) } };
+        var forged = closed with { Events = closed.Events.Replace(order, beyond) };
+        Assert.Contains(
+            nameof(EvaluationRefusal.ReevaluationScopeBeyondCause),
+            Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_second_reevaluation_order_gives_every_member_a_new_task()
     {

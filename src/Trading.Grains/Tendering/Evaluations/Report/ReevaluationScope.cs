@@ -32,19 +32,34 @@ public sealed record ReevaluationScope(ImmutableArray<string>? Criteria = null, 
     /// </summary>
     internal Refusal? Check(Tender tender, Lot lot, ReevaluationCause cause)
     {
-        if (cause.IsNew || ReevaluationChoices.Of(tender, lot) is not { } choices
+        if (cause.IsNew)
+        {
+            return EvaluationRefusal.ReevaluationNotPartial;
+        }
+
+        // A public archive shows the order but withholds the committee's work. The restricted archive checks the rest.
+        var isEvaluationWithheld = lot is { Evaluation: null, Award.Published.Result.Rules.AllowsPartialReevaluation: true };
+        if (!isEvaluationWithheld && CheckAgainstEvaluation(tender, lot) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var isBeyondCause = Review == true && cause.Id == "marks" || ReopensScores() && cause.Id is not ("marks" or "method");
+        return isBeyondCause ? EvaluationRefusal.ReevaluationScopeBeyondCause with { Article = cause.Source } : null;
+    }
+
+    private Refusal? CheckAgainstEvaluation(Tender tender, Lot lot)
+    {
+        if (ReevaluationChoices.Of(tender, lot) is not { } choices
             || lot.Evaluation!.IsBlind && ScoreSheetSchema.BlindItems(lot.Terms!).Any(item => Covers(item.Id)))
         {
             return EvaluationRefusal.ReevaluationNotPartial;
         }
 
         var bids = choices.Bidders.Where(bidder => Review == true || !EvaluatedBidSelector.IsRejected(lot, bidder));
-        return Criteria is null && Bidders is null && Review != true || ReopensScores() && choices.Criteria.IsEmpty
-            || !IsSubset(Criteria, choices.Criteria.Select(item => item.Id)) || !IsSubset(Bidders, bids)
-                ? EvaluationRefusal.ReevaluationScopeInvalid
-            : Review == true && cause.Id == "marks" || ReopensScores() && cause.Id is not ("marks" or "method")
-                ? EvaluationRefusal.ReevaluationScopeBeyondCause with { Article = cause.Source }
-            : null;
+        var reopensNothing = Criteria is null && Bidders is null && Review != true || ReopensScores() && choices.Criteria.IsEmpty;
+        var namesOthers = !IsSubset(Criteria, choices.Criteria.Select(item => item.Id)) || !IsSubset(Bidders, bids);
+        return reopensNothing || namesOthers ? EvaluationRefusal.ReevaluationScopeInvalid : null;
     }
 
     private bool Covers(string item) => Criteria?.Contains(item) ?? Review != true;
