@@ -23,6 +23,10 @@ public sealed class SecondReleaseTests(SecondReleaseCentre centre) : ReleaseComp
 [Trait(TestTier.Gate, "true")]
 public sealed class ThirdReleaseTests(ThirdReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<ThirdReleaseCentre>;
 
+[Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
+public sealed class FourthReleaseTests(FourthReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<FourthReleaseCentre>;
+
 /// <summary>
 /// Checks that an earlier release's data directory, recorded requests and settings still work with the current code.
 /// </summary>
@@ -69,8 +73,11 @@ public abstract class ReleaseCompatibilityTests(ReleasedCentre centre)
         var rows = centre.Host.App.Services.GetRequiredService<EffectiveSettings>().Rows.ToDictionary(row => row.Name);
         Assert.All(ReleasedCentre.Settings, setting => Assert.Equal(
             (setting[1], setting[2]), (rows[setting[0]].ByItself, rows[setting[0]].Value)));
+        var defaults = Directory.GetFiles(
+            Path.Combine(AppContext.BaseDirectory, "vectors/released"), "defaults.txt", SearchOption.AllDirectories);
+        Assert.NotEmpty(defaults);
         Assert.All(
-            File.ReadLines(Path.Combine(AppContext.BaseDirectory, "vectors/released/e66d356/defaults.txt")).Select(line => line.Split(' ', 2)),
+            defaults.SelectMany(File.ReadLines).Select(line => line.Split(' ', 2)),
             setting => Assert.Equal(setting[1], rows[setting[0]].ByItself ?? ""));
     }
 

@@ -77,6 +77,7 @@ public abstract class ReleasedCentre : IAsyncLifetime
         }
 
         request.Headers.Accept.TryParseAdd(recorded.Accept ?? (recorded.Role is null ? null : "*/*"));
+        request.Headers.UserAgent.TryParseAdd(recorded.UserAgent);
         if (recorded.Person is { } person)
         {
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await TokenOf(Digest.Parse(person)));
@@ -113,6 +114,8 @@ public sealed class SecondReleaseCentre() : LaterReleaseCentre("e66d356");
 
 public sealed class ThirdReleaseCentre() : LaterReleaseCentre("4ea24d56");
 
+public sealed class FourthReleaseCentre() : LaterReleaseCentre("8d31a34b");
+
 /// <summary>
 /// Base fixture for the releases after the first. Each release's test data is in a folder named after its commit.
 /// </summary>
@@ -129,4 +132,4 @@ public abstract class LaterReleaseCentre(string commit) : ReleasedCentre
 /// <param name="Form">One line per JSON path of the response, with its type.</param>
 internal sealed record ReleasedRequest(
     string Method, string Path, string? Role, string? Person, string? Body, int Status, string? Type, string? Code, string Form,
-    string? Accept);
+    string? Accept, string? UserAgent);
