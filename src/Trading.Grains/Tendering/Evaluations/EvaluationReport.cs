@@ -88,6 +88,13 @@ public sealed record EvaluationReport(
 
     public Digest ToDigest() => CanonicalJson.DigestOf(this);
 
+    /// <summary>
+    /// Whether a signed digest identifies this report. Client libraries before version 1.4 compute it without
+    /// <see cref="IsSubjectToLotLimit"/>, which follows from the tender's terms and so cannot tell two reports apart.
+    /// </summary>
+    internal bool HasDigest(Digest signed) =>
+        signed == ToDigest() || signed == (this with { IsSubjectToLotLimit = null }).ToDigest();
+
     internal EvaluationReport With(ImmutableArray<CandidateOpinion>? opinions) => opinions is { IsEmpty: false } given
         ? this with { Result = Result! with { Opinions = [.. given.OrderBy(one => Candidates.IndexOf(one.Bidder))] } } : this;
 

@@ -27,6 +27,10 @@ internal static class LegacyCliCompatibility
     public static bool IsLegacyCli(HttpRequest request) =>
         request.Headers is { Accept.Count: 0, UserAgent.Count: 0 } headers && headers.ContainsKey(ApiRouteMapper.RoleHeader);
 
+    /// <summary>Whether a request has the headers of a .NET client library before version 1.4.</summary>
+    public static bool IsLegacyLibrary(HttpRequest request) =>
+        request.Headers is { Accept: ["*/*"], UserAgent.Count: 0 };
+
     /// <summary>Returns the response without the members that the CLI does not know.</summary>
     public static IResult TrimResponse(ApiEndpoint endpoint, IResult answer)
     {

@@ -18,7 +18,7 @@ internal static class LegacyBidCheckSerializer
     /// <summary>Returns the reports in the form that the requesting client can read.</summary>
     public static byte[] ToJson(ClearedLot lot, HttpRequest request, bool servesSecondRelease)
     {
-        var isOld = request.Headers is { Accept: ["*/*"], UserAgent.Count: 0 };
+        var isOld = LegacyCliCompatibility.IsLegacyLibrary(request);
         return LegacyCliCompatibility.IsLegacyCli(request) || (isOld && servesSecondRelease) ? BeforeThirdRelease(lot, request)
             : (isOld ? ForThirdRelease(WithLegacyMapping(lot)) : lot).ToCanonicalJson();
     }

@@ -21,6 +21,22 @@ internal sealed class EvaluationApi(
         var alerts = room.Stage is EvaluationStage.Review or EvaluationStage.Summary
             ? await alertReader.Read(lots.Find(call.Tender, call.Lot), call.Aborted) : [];
         room = await alertReader.AddTo(call.Tender, call.Actor, room, alerts);
-        return ApiResults.Json((await flags.AddTo(call.Tender, room, alerts)).WithoutSources());
+        room = (await flags.AddTo(call.Tender, room, alerts)).WithoutSources();
+        return ApiResults.Json(
+            LegacyCliCompatibility.IsLegacyLibrary(call.Http.Request) ? ForLegacyLibrary(room) : room);
+    }
+
+    /// <summary>
+    /// An old library signs a report only if it can recompute the digest from the fields that it knows.
+    /// </summary>
+    private static EvaluationView ForLegacyLibrary(EvaluationView room)
+    {
+        if (room.Report is not { IsSubjectToLotLimit: true } report)
+        {
+            return room;
+        }
+
+        var known = report with { IsSubjectToLotLimit = null };
+        return room with { Report = known, ReportSm3 = known.ToDigest() };
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Trading.Evaluation;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Issuing;
@@ -7,6 +8,8 @@ using Trading.Grains.Tests.AwardModel;
 using Trading.Grains.Tests.Evaluations;
 using Trading.Grains.Tests.Issuing;
 using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
 using static Trading.Grains.Tests.Tenders.Support.OptionalTermsFixture;
 
 namespace Trading.Grains.Tests.Tenders;
@@ -30,6 +33,33 @@ public sealed class LotLimitTests
         Assert.Equal("ACBD", Letters(ShortlistScenarios.LotOf(scenario).Evaluation!.Report!.Report.Candidates));
         Assert.Equal("A", Letters(ShortlistScenarios.LotOf(scenario).Award.Published!.Skipped));
         scenario.AssertRefused(TenderRefusal.PassOverBaseless, ShortlistScenarios.Tenderee, AwardSteps.PassOver(0, PassOverGround.LotLimit));
+    }
+
+    [Fact]
+    public void A_report_can_be_signed_with_or_without_its_lot_limit_field_but_no_other_field_may_differ()
+    {
+        var opened = Opened(
+            Works, new LotLimit(1, EvaluatedTenderBuilder.Lots, AfterDropOut.OthersStand),
+            lot => Enumerable.Range(0, 4).Select(n => List(lot, 5_000_000 + (n * 100_000))));
+        var filed = CommitteeScenario.Form(opened, isCleared: ShortlistScenarios.LotOf(opened).Cleared is null)
+            .DeclareAndElectChair().SubmitReview().EndReview().SubmitReport();
+
+        SignReport SignatureWithout(int member, string field)
+        {
+            var report = JsonNode.Parse(CanonicalJson.Serialize(filed.Evaluation.Report!.Report))!.AsObject();
+            Assert.True(report.Remove(field));
+            var usual = filed.Signature(member);
+            var record = ReportRecord.Parse(usual.Statement.Text) with
+            {
+                ReportSm3 = Digest.Of(CanonicalJson.Write(report)),
+            };
+            return usual with { Statement = filed.People[member - 1].SignStatement(record) };
+        }
+
+        filed.AssertRefused(TenderRefusal.StatementDiffers, 1, SignatureWithout(1, "candidates"));
+        var signed = filed.ForEachMember((all, member) =>
+            member == 1 ? all.When(member, SignatureWithout(member, "is_subject_to_lot_limit")) : all.Sign(member));
+        Assert.Equal(LotStage.Evaluated, ShortlistScenarios.LotOf(signed.Play).Stage);
     }
 
     [Theory]
