@@ -32,6 +32,9 @@ public static class PaymentCode
     /// <summary>Formats a code in groups of four, for reading and typing.</summary>
     public static string Format(string code) => string.Join(' ', code.Chunk(4).Select(four => new string(four)));
 
+    [Obsolete("Use Format.")]
+    public static string Written(string code) => Format(code);
+
     /// <summary>Returns every run of sixteen digits with valid check digits, however it is spaced.</summary>
     public static HashSet<string> FindAll(params IEnumerable<string?> texts)
     {

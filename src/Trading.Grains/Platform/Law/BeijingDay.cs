@@ -19,4 +19,10 @@ public static class BeijingDay
 
     /// <summary>24:00 of the day: the first instant that no longer belongs to it.</summary>
     public static DateTimeOffset EndOf(DateOnly day) => StartOf(day.AddDays(1));
+
+    [Obsolete("Use StartOf.")]
+    public static DateTimeOffset Begins(DateOnly day) => StartOf(day);
+
+    [Obsolete("Use EndOf.")]
+    public static DateTimeOffset Ends(DateOnly day) => EndOf(day);
 }

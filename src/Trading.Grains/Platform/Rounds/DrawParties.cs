@@ -30,6 +30,9 @@ public static class DrawParties
         _ => 0,
     };
 
+    [Obsolete("Use DrawRoleOf.")]
+    public static DrawRole WordOf(Role role) => DrawRoleOf(role);
+
     /// <summary>Converts a user's role to the corresponding role in the record of a random draw.</summary>
     public static DrawRole DrawRoleOf(Role role) => role switch
     {

@@ -9,7 +9,7 @@ using Trading.Proofs.Records;
 namespace Trading.Grains.Records;
 
 /// <summary>An auction's archive: its events, the signatures of all offers, and the resulting state.</summary>
-public sealed class AuctionArchive : EventStreamArchive<Auction, AuctionEvent>
+public sealed partial class AuctionArchive : EventStreamArchive<Auction, AuctionEvent>
 {
     private readonly Lazy<ImmutableDictionary<long, JsonElement>> _parts;
     private readonly Lazy<Auction> _auction;

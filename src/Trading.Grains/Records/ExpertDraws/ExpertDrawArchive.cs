@@ -11,7 +11,7 @@ namespace Trading.Grains.Records;
 /// An expert draw's archive: its events and the resulting state. The public archive never contains the experts' names.
 /// Once the name list is decrypted, the restricted archive includes the list and both key shares.
 /// </summary>
-public sealed class ExpertDrawArchive : EventStreamArchive<Draw, DrawEvent>
+public sealed partial class ExpertDrawArchive : EventStreamArchive<Draw, DrawEvent>
 {
     private static readonly string UnsealedEventType = GrainJson.NameOf(typeof(NamesUnsealed));
 

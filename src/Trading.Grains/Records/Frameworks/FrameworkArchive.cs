@@ -8,7 +8,7 @@ namespace Trading.Grains.Records;
 /// A framework agreement's archive. Its public version omits only suppliers' applications and the rejections of those
 /// applications.
 /// </summary>
-public sealed class FrameworkArchive : EventStreamArchive<Framework, FrameworkEvent>
+public sealed partial class FrameworkArchive : EventStreamArchive<Framework, FrameworkEvent>
 {
     internal FrameworkArchive(ArchiveZipReader archive, Func<Stream>? spool, IReadOnlyCollection<Certificate>? pinned)
         : base(archive, spool, pinned)

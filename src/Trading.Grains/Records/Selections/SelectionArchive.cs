@@ -8,7 +8,7 @@ namespace Trading.Grains.Records;
 /// <summary>
 /// The archive of an agency selection. It is written only after applications close, so nothing in it is confidential.
 /// </summary>
-public sealed class SelectionArchive : EventStreamArchive<Selection, SelectionEvent>
+public sealed partial class SelectionArchive : EventStreamArchive<Selection, SelectionEvent>
 {
     private readonly Lazy<Selection> _selection;
 
