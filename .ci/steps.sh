@@ -13,7 +13,7 @@ step_lint_build() { dotnet build -p:Lint=true; }
 
 step_build() { dotnet build; }
 
-step_shell_lint() { shellcheck --external-sources --check-sourced --severity=warning .ci/run tests/with-sdk-only; }
+step_shell_lint() { shellcheck --external-sources --check-sourced --severity=warning .ci/run tests/with-sdk-only tests/released-demos/run; }
 
 # The libraries keep the public API of every release.
 step_api_compatibility() { dotnet msbuild tests/api-compat; }
@@ -107,6 +107,9 @@ step_api_examples() { use_server_package && docs/examples/run --no-build; }
 
 # Every scenario must finish at its smallest size. Its figures are not judged.
 step_benchmarks() { dotnet run --no-build --project tests/Trading.Benchmarks -- --quick; }
+
+# The demos of earlier releases compile against the current libraries, and their clients work with the current server.
+step_released_demos() { tests/released-demos/run "$work/released-demos"; }
 
 # A step that runs alone creates the inputs that earlier steps would have left.
 require_demo_data() { [ -f data/records/TEST-0001.zip ] || step_readme_demo; }

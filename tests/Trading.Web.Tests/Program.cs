@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Trading.Web.Tests;
 
-/// <summary>Entry point for the killable test server, the chaos test, failover measurements and repeated runs. The test runner does not call it.</summary>
+/// <summary>
+/// Entry point for the killable test server, the chaos test, released demos, failover measurements and repeated runs.
+/// The test runner does not call it.
+/// </summary>
 internal static class Program
 {
     public static async Task<int> Main(string[] arguments)
@@ -16,6 +19,12 @@ internal static class Program
         if (arguments is [Chaos.ChaosTestRunner.CommandName, .. var chaosArguments])
         {
             await Chaos.ChaosTestRunner.Run(chaosArguments);
+            return 0;
+        }
+
+        if (arguments is [Released.ReleasedDemoRunner.CommandName, var demoPath, .. var scenarios])
+        {
+            await Released.ReleasedDemoRunner.Run(demoPath, scenarios);
             return 0;
         }
 
