@@ -17,10 +17,13 @@ import { Drafts, placeOf, type Draft } from '@web/Tendering/Sealing/draft';
 import { clockFault, missing } from '@client/pages/guard';
 import { Pace, progressWords } from '@client/pages/meter';
 import { sealDesk, type SealOrder, type SealTasks } from '@web/Tendering/Sealing/seal-desk';
-import { MemoryStore, NoSpace, type SealedStore } from '@web/Tendering/Sealing/store';
-import { checkTaken, ownKeys, selfTest, signerFault, statementOf, type TenderFacts } from '@web/Tendering/Sealing/submission';
+import { HeldBid, type Held } from '@web/Tendering/Sealing/held-bid';
+import { sealTrialBid } from '@web/Tendering/Sealing/trial-bid';
+import { MemoryStore, openSealedStore, type SealedStore } from '@web/Tendering/Sealing/store';
+import { checkTaken, draftPart, ownKeys, selfTest, signerFault, statementOf, type TenderFacts } from '@web/Tendering/Sealing/submission';
 import { upload, type UploadState, type UploadWire } from '@client/pages/upload';
 import { serve, WorkerLink, WorkFailed, type Port } from '@client/sign/worker-link';
+import { installDisk, type Disk } from './private-folder';
 import { vectorBytes, vectorText } from './vectors';
 
 assert.ok(useMachine(), 'WebAssembly is used, as in the sealing worker');
@@ -117,17 +120,15 @@ describe('the sealing core', () => {
     assert.equal(await store.find(place, 'draft-a'), null);
   });
 
-  test('a full disk is said as such and leaves nothing', async () => {
-    const store = new MemoryStore();
-    const full: SealedStore = Object.assign(Object.create(store) as MemoryStore, {
-      create: async (where: string, name: string) => {
-        const writer = await store.create(where, name);
-        return { ...writer, write: () => { throw new NoSpace(); } };
-      },
+  test('a full disk with no room in memory either is said as such and leaves nothing', async (context) => {
+    const { folders } = installDisk({ room: 100_000 });
+    context.mock.method(Blob.prototype, 'slice', (start?: number, end?: number) => {
+      const unreadable = { arrayBuffer: () => Promise.reject(new DOMException('no room', 'NotReadableError')) };
+      return start === -1 ? unreadable : new Blob([content.slice(start, end)]);
     });
-    const failing = desk(full).run('seal', { place, file: new Blob([content]), order });
+    const failing = desk(await openSealedStore()).run('seal', { place, file: new Blob([content]), order });
     await assert.rejects(failing, (failure: unknown) => failure instanceof WorkFailed && sealFailure(failure).includes('空间不够'));
-    assert.equal(await store.find(place, 'all.bidseal'), null);
+    assert.deepEqual([...folders.values()].map(({ size }) => size), [0]);
   });
 
   test('a file that changes between the two passes is refused by its cause', async () => {
@@ -140,6 +141,94 @@ describe('the sealing core', () => {
       failure instanceof Error && 'fault' in failure && failure.fault === 'file-changed'
       && sealFailure({ name: failure.name, fault: 'file-changed', message: '' }).includes('重新选择文件'));
     assert.equal(await store.find(place, 'all.bidseal'), null);
+  });
+});
+
+describe('the browser’s storage', () => {
+  const now = new Date('2026-03-02T02:00:00Z');
+  const newPage = async (): Promise<HeldBid> => new HeldBid(desk(await openSealedStore()), place);
+
+  /** Seals as the bid page does, and checks that the file to upload is whole. */
+  async function sealOn(link: WorkerLink<SealTasks>): Promise<Held> {
+    const bid = new HeldBid(link, place);
+    await bid.find(now);
+    await bid.wipe();
+    const sealed = await link.run('seal', { place, file: new Blob([content]), order });
+    assert.equal(hex(sm3(new Uint8Array(await sealed.file.arrayBuffer()))), sealed.fileSm3);
+    return bid.hold({ draft: draftOf(1, { parts: [draftPart(sealed)] }), files: [sealed.file], survivesReload: sealed.survivesReload });
+  }
+
+  test('a browser that refuses a tilde keeps the bid over a reload', async () => {
+    installDisk({ refused: /~/ });
+    const held = await sealOn(desk(await openSealedStore()));
+    assert.equal(held.survivesReload, true);
+    assert.deepEqual((await (await newPage()).find(now))?.draft, held.draft);
+  });
+
+  test('folder names are portable, and differ even where case and final dots are ignored', async () => {
+    const { folders } = installDisk();
+    const store = await openSealedStore();
+    for (const lot of ['a', 'A', 'A.']) {
+      await store.keepText(placeOf({ tender: 'E1', lot, bidder }), 'draft-a', lot);
+    }
+
+    assert.equal([...folders.keys()].filter((name) => /^[0-9a-f]{64}$/.test(name)).length, 3);
+  });
+
+  test('a draft under its released name is found, updated, wiped and tidied', async () => {
+    const { folders } = installDisk();
+    const { draft } = await sealOn(desk(await openSealedStore()));
+    const [files = new Map<string, Bytes>()] = folders.values();
+    const released = '91440300MA5TEST01X~E1~L1';
+    folders.clear();
+    folders.set(released, files);
+
+    const bid = await newPage();
+    const found = await bid.find(now);
+    assert.deepEqual(found?.draft, draft);
+    await bid.hold({ ...found, draft: { ...draft, isSaved: true } });
+    assert.equal((await (await newPage()).find(now))?.draft.isSaved, true);
+    await bid.wipe();
+    assert.equal(folders.size, 0);
+
+    folders.set(released, files);
+    assert.equal(await bid.find(new Date('2026-06-01')), null);
+    assert.equal(folders.size, 0);
+  });
+
+  const faults: Partial<Disk>[] = [
+    { room: 100_000 }, { room: 100_000, whenFull: 'writes less' }, { refused: /./ },
+    ...['getDirectory', 'estimate', 'getDirectoryHandle', 'getFileHandle', 'createSyncAccessHandle', 'truncate', 'flush', 'close', 'getFile']
+      .map((broken) => ({ broken })),
+  ];
+  for (const fault of faults) {
+    test(`sealing continues in memory and says so: ${Object.values(fault).map(String).join(' ')}`, async () => {
+      installDisk(fault);
+      assert.equal((await sealOn(desk(await openSealedStore()))).survivesReload, false);
+      assert.equal(await (await newPage()).find(now), null);
+    });
+  }
+
+  test('a disk that fills after sealing does not stop the bid, and is used again once it has room', async () => {
+    const disk = installDisk();
+    const link = desk(await openSealedStore());
+    const held = await sealOn(link);
+    disk.room = 0;
+    assert.equal((await new HeldBid(link, place).hold(held)).survivesReload, false);
+    assert.equal((await link.run('takeIn', { place, file: held.files[0] ?? new Blob() })).fileSm3, held.draft.parts[0]?.fileSm3);
+    disk.room = Infinity;
+    assert.equal((await sealOn(link)).survivesReload, true);
+  });
+
+  test('the self-test seals through the store, reports a fallback and a wrong key, and leaves nothing', async () => {
+    const disk = installDisk();
+    const link = desk(await openSealedStore());
+    const key = { key: await readKey(vectorText('b.key')), certificate: own };
+    assert.equal(await sealTrialBid(link, key as never, now), true);
+    disk.room = 100_000;
+    assert.equal(await sealTrialBid(link, key as never, now), false);
+    await assert.rejects(sealTrialBid(link, { ...key, key: SoftwareKey.generate() } as never, now), { name: 'Sentence' });
+    assert.equal(disk.folders.size, 0);
   });
 });
 

@@ -1,21 +1,26 @@
-// 环境检测: signs and decrypts through the same connectors as a bid, without sending anything to the centre.
+// 环境检测: signs, decrypts and seals through the same connectors and store as a bid, without sending anything to the centre.
 import { busy, centreTime, find, sentenceOf } from '../../Client/pages/form';
 import { missing } from '../../Client/pages/guard';
 import { KeyBox, type OpenKey } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
+import { startWorker } from '../../Client/pages/workers';
 import { sameBytes, utf8 } from '../../Client/proofs/primitives/bytes';
 import { systemEntropy } from '../../Client/proofs/primitives/entropy';
 import { releaseMessage, sealForSession } from '../../Client/proofs/sealing/envelope';
 import { drawPrintableSecret } from '../../Client/proofs/sealing/printable-secret';
+import { WorkerLink } from '../../Client/sign/worker-link';
+import type { SealTasks } from '../../Tendering/Sealing/seal-desk';
+import { sealTrialBid } from '../../Tendering/Sealing/trial-bid';
 
 const page = find<HTMLElement>(document, '#self-test');
 const keys = find<HTMLElement>(page, '[data-keys]');
 const button = find<HTMLButtonElement>(page, 'button[type=submit]');
 const box = new KeyBox(keys);
 const now = centreTime(keys);
+const sealer = new WorkerLink<SealTasks>(startWorker(page.dataset['worker'] ?? ''));
 
 /** Each check returns its details, or throws the reason for its failure. */
-const checks = Object.entries<() => string | Promise<string>>({ browser, certificates, sign, decrypt });
+const checks = Object.entries<() => string | Promise<string>>({ browser, certificates, sign, decrypt, seal });
 
 find(page, 'form').addEventListener('submit', (event) => {
   event.preventDefault();
@@ -41,7 +46,7 @@ async function run(): Promise<void> {
     }
   }
 
-  verdict.textContent = say('检测通过：这台电脑和密钥可以签名和解密。', 'The test passed: this computer and key can sign and decrypt.');
+  verdict.textContent = say('检测通过：这台电脑和密钥可以签名、加密和解密。', 'The test passed: this computer and key can sign, encrypt and decrypt.');
 }
 
 function show(id: string, look: string, result: string, detail: string): void {
@@ -82,13 +87,17 @@ async function sign(): Promise<string> {
   return describe(signing);
 }
 
+async function encryptionKeys(): Promise<readonly OpenKey[]> {
+  const current = (await box.open('encrypt')).encryption.filter(isCurrent);
+  const dedicated = current.filter(({ certificate }) => !certificate.usage.sign);
+  return dedicated.length > 0 ? dedicated : current;
+}
+
 async function decrypt(): Promise<string> {
   const secret = releaseMessage('bidder', 0, drawPrintableSecret(systemEntropy));
   const share = releaseMessage('custodian', 1, new Uint8Array(32).fill(0xff));
   let limit = '';
-  const current = (await box.open('encrypt')).encryption.filter(isCurrent);
-  const dedicated = current.filter(({ certificate }) => !certificate.usage.sign);
-  const recipients = dedicated.length > 0 ? dedicated : current;
+  const recipients = await encryptionKeys();
   for (const { key, certificate } of recipients) {
     const opened = await key.openEnvelope(sealForSession(secret, certificate, systemEntropy));
     if (opened === null || !sameBytes(opened, secret)) {
@@ -104,4 +113,15 @@ async function decrypt(): Promise<string> {
   }
 
   return recipients.map(describe).join('; ') + limit;
+}
+
+async function seal(): Promise<string> {
+  const [key] = await encryptionKeys();
+  if (key === undefined) {
+    throw new Sentence('没有在有效期内的加密证书，请联系发证机构。', 'There is no valid encryption certificate; contact your CA.');
+  }
+
+  return await sealTrialBid(sealer, key, now()) ? '' : say(
+    '这个浏览器不能把密文保存到磁盘。仍可投标，但加密之后、收到回执之前不要刷新或关闭页面。',
+    'This browser cannot store encrypted files on disk. You can still bid, but do not reload or close the page between encrypting and the receipt.');
 }

@@ -49,7 +49,7 @@ export interface Draft {
   readonly sent: SentAct | null;
 }
 
-/** The place of a bid in the store; no name has a tilde. */
+/** The key of a bid in the store. No id has a tilde, and released pages stored their drafts under this very text. */
 export function placeOf({ tender, lot, bidder }: Pick<Draft, 'tender' | 'lot' | 'bidder'>): string {
   return `${bidder}~${tender}~${lot}`;
 }

@@ -34,9 +34,10 @@ export class HeldBid {
     this.held = held;
   }
 
-  public async hold(held: Held): Promise<void> {
-    await this.link.run('keep', { draft: held.draft });
-    this.held = held;
+  public async hold(held: Held): Promise<Held> {
+    const kept = await this.link.run('keep', { draft: held.draft });
+    this.held = { ...held, survivesReload: held.survivesReload && kept.survivesReload };
+    return this.held;
   }
 
   /** The same files with something more known of them. */

@@ -6,8 +6,7 @@ import type { PolicyRecord } from '../../Client/proofs/records/opening';
 import type { RecordLock } from '../../Client/proofs/sealing/seal-record';
 import type { OpenKey } from '../../Client/pages/key-box';
 import { Sentence } from '../../Client/pages/say';
-import { startWorker } from '../../Client/pages/workers';
-import { WorkerLink } from '../../Client/sign/worker-link';
+import type { WorkerLink } from '../../Client/sign/worker-link';
 import type { BidFiles } from './file-choice';
 import type { Held } from './held-bid';
 import { doneOf } from '../../Client/pages/meter';
@@ -91,12 +90,6 @@ export async function make(link: WorkerLink<SealTasks>, work: SealingWork, now: 
     files: sealed.map((one) => one.file),
     survivesReload: sealed.every(({ survivesReload }) => survivesReload),
   };
-}
-
-/** Gives one and the same worker of this address, and begins none before it is asked. */
-export function helperOf(address: string): () => WorkerLink<SealTasks> {
-  let helper: WorkerLink<SealTasks> | null = null;
-  return () => helper ??= new WorkerLink<SealTasks>(startWorker(address));
 }
 
 /** How the files that belong to a version begin. */

@@ -14,6 +14,7 @@ import { drawSecrets, type SealRequest } from '../../Client/proofs/sealing/reque
 import { readSealRecord, recordLock, writeEncryptedSealRecord, type RecordLock, type SealRecord } from '../../Client/proofs/sealing/seal-record';
 import { seal } from '../../Client/proofs/sealing/sealer';
 import { Drafts, placeOf, type Draft, type DraftPart } from './draft';
+import { FallbackStore } from './fallback-store';
 import { throttled, type Handlers } from '../../Client/sign/worker-link';
 import type { SealedStore } from './store';
 
@@ -79,7 +80,11 @@ export interface SealTasks {
     readonly progress: Progress;
     readonly output: TakenIn;
   };
-  keep: { readonly input: { readonly draft: Draft }; readonly progress: never; readonly output: null };
+  keep: {
+    readonly input: { readonly draft: Draft };
+    readonly progress: never;
+    readonly output: { readonly survivesReload: boolean };
+  };
   wipe: { readonly input: { readonly place: string }; readonly progress: never; readonly output: null };
   /** Wipes what was sealed before a moment and never handed in. */
   tidy: { readonly input: { readonly before: string }; readonly progress: never; readonly output: number };
@@ -117,9 +122,9 @@ export class NotSealed extends Error {
 /** The handlers over a store that may still be opening. */
 export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
   const records = new Map<string, SealRecord>();
+  const stores = new FallbackStore(opening);
   return {
-    find: async ({ place }) => {
-      const store = await opening;
+    find: ({ place }) => stores.use(async (store) => {
       const draft = await new Drafts(store).find(place);
       const files = await Promise.all((draft?.parts ?? []).map(({ name }) => store.find(place, name)));
       const isWhole = draft?.parts.every(({ fileSize }, i) => files[i]?.size === fileSize) === true;
@@ -130,31 +135,21 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
       }
 
       return { draft, files: files.filter((file) => file !== null) };
-    },
+    }),
 
     seal: async ({ place, file, order }, { progress }) => {
-      const store = await opening;
-      await store.makeSure(payloadLength(file.size) + limits.header);
       const name = `${order.part}.bidseal`;
-      const secrets = { ...drawSecrets(systemEntropy), b: drawPrintableSecret(systemEntropy) };
-      const output = await store.create(place, name);
-      try {
-        const { record, header } = await seal({
-          request: requestOf(order), secrets, file, write: (piece) => {
-            output.write(piece);
-          }, progress: throttled(progress),
-        });
-        const whole = await output.finish();
-        records.set(hex(record.fileSm3), record);
-        return {
-          part: order.part, name, file: whole, fileSm3: hex(record.fileSm3), fileSize: record.fileSize,
-          headerSm3: hex(header.headerDigest), header: header.bytes,
-          messageSm3: sm3(releaseMessage('bidder', 0, secrets.b)), survivesReload: store.survivesReload,
-        };
-      } catch (failure) {
-        await output.discard();
-        throw failure;
-      }
+      const bytes = payloadLength(file.size) + limits.header;
+      const { result: { record, header }, ...stored } = await stores.write({ place, name, bytes }, (write) => seal({
+        request: requestOf(order), secrets: { ...drawSecrets(systemEntropy), b: drawPrintableSecret(systemEntropy) },
+        file, write, progress: throttled(progress),
+      }));
+      records.set(hex(record.fileSm3), record);
+      return {
+        ...stored, part: order.part, name, fileSm3: hex(record.fileSm3), fileSize: record.fileSize,
+        headerSm3: hex(header.headerDigest), header: header.bytes,
+        messageSm3: sm3(releaseMessage('bidder', 0, record.secrets.b)),
+      };
     },
 
     lock: ({ passphrase }) => Promise.resolve(recordLock(passphrase)),
@@ -171,49 +166,28 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
         throw new NotSealed(header);
       }
 
-      const store = await opening;
-      await store.makeSure(file.size);
       const name = `${header.meta.part}.bidseal`;
-      const output = await store.create(place, name);
-      try {
-        const fileSm3 = await copy(file, (piece) => {
-          output.write(piece);
-        }, throttled(progress));
-        return {
-          part: header.meta.part, name, file: await output.finish(), fileSm3: hex(fileSm3), fileSize: file.size,
-          headerSm3: hex(header.headerDigest), header: header.bytes, survivesReload: store.survivesReload,
-        };
-      } catch (failure) {
-        await output.discard();
-        throw failure;
-      }
+      const { result: fileSm3, ...stored } = await stores.write(
+        { place, name, bytes: file.size }, (write) => copy(file, write, throttled(progress)));
+      return {
+        ...stored, part: header.meta.part, name, fileSm3: hex(fileSm3), fileSize: file.size,
+        headerSm3: hex(header.headerDigest), header: header.bytes,
+      };
     },
 
-    keep: async ({ draft }) => {
-      await new Drafts(await opening).keep(placeOf(draft), draft);
-      return null;
-    },
+    keep: ({ draft }) => stores.use(async (store) => {
+      await new Drafts(store).keep(placeOf(draft), draft);
+      return { survivesReload: store.survivesReload };
+    }),
 
     wipe: async ({ place }) => {
       records.clear();
-      await (await opening).wipe(place);
+      await stores.wipe(place);
       return null;
     },
 
-    tidy: async ({ before }) => {
-      const store = await opening;
-      const drafts = new Drafts(store);
-      let wiped = 0;
-      for (const place of await store.places()) {
-        const draft = await drafts.find(place);
-        if (draft !== null && draft.sealedAt < before) {
-          await store.wipe(place);
-          wiped++;
-        }
-      }
-
-      return wiped;
-    },
+    // Another bid's folder that cannot be removed must not hide this bid's draft.
+    tidy: async ({ before }) => tidy(await opening, before).catch(() => 0),
 
     digest: async ({ file }, { progress }) => ({ sm3: hex(await copy(file, () => undefined, throttled(progress))) }),
 
@@ -229,6 +203,20 @@ export function sealDesk(opening: Promise<SealedStore>): Handlers<SealTasks> {
       };
     },
   };
+}
+
+async function tidy(store: SealedStore, before: string): Promise<number> {
+  const drafts = new Drafts(store);
+  let wiped = 0;
+  for (const place of await store.places()) {
+    const draft = await drafts.find(place);
+    if (draft !== null && draft.sealedAt < before) {
+      await store.wipe(place);
+      wiped++;
+    }
+  }
+
+  return wiped;
 }
 
 function requestOf(order: SealOrder): SealRequest {

@@ -15,7 +15,8 @@ import { offerFound } from './found-bid';
 import { clockFault, isSupported, onlyHere } from '../../Client/pages/guard';
 import { HandingIn } from './handing-in';
 import { HeldBid } from './held-bid';
-import { fileNameOf, helperOf, make } from './making';
+import { helperOf } from './helper-worker';
+import { fileNameOf, make } from './making';
 import { saveRecords, showReceipt } from './receipt-panel';
 import { ResealForm } from './reseal';
 import type { SealTasks } from './seal-desk';
@@ -164,6 +165,7 @@ class SealingPage {
   }
 
   private showSteps(): void {
+    notice(this.form, 'memory', this.bid.current?.survivesReload === false ? '' : null);
     this.steps.show({ held: this.bid.current, isSent: this.isSent, isWorking: this.isWorking });
     if (this.bid.current === null && !this.isWorking && !this.isSent) {
       this.written.overview.show('live');
@@ -276,7 +278,6 @@ class SealingPage {
     }
 
     this.steps.making(false);
-    notice(this.form, 'memory', held.survivesReload ? null : '');
     find<HTMLElement>(this.form, '[data-save-list]').hidden = this.list === null;
     find<HTMLElement>(this.form, '[data-save-packed]').hidden = this.list === null || this.written.packed.length === 0;
     this.showSteps();

@@ -1,6 +1,7 @@
 // Where sealed files wait for their upload: the browser's own private folder on disk (OPFS), which survives a reload and a
 // crash; else memory. Sealed files and encrypted seal records lie there, and nothing secret in the clear.
-import type { Bytes } from '../../Client/proofs/primitives/bytes';
+import { hex, type Bytes } from '../../Client/proofs/primitives/bytes';
+import { sm3OfText } from '../../Client/proofs/primitives/sm3';
 
 export class NoSpace extends Error {
   public override readonly name = 'NoSpace';
@@ -96,7 +97,7 @@ class FolderStore implements SealedStore {
 
   public async find(place: string, name: string): Promise<Blob | null> {
     try {
-      const folder = await this.folder.getDirectoryHandle(place);
+      const folder = await this.folder.getDirectoryHandle(await this.folderOf(place));
       return await (await folder.getFileHandle(name)).getFile();
     } catch {
       return null;
@@ -116,7 +117,7 @@ class FolderStore implements SealedStore {
   public async wipe(place: string): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
-        await this.folder.removeEntry(place, { recursive: true });
+        await this.folder.removeEntry(await this.folderOf(place), { recursive: true });
         return;
       } catch (failure) {
         if (!(failure instanceof DOMException) || failure.name === 'NotFoundError') {
@@ -142,8 +143,21 @@ class FolderStore implements SealedStore {
     return found;
   }
 
+  /**
+   * Names a place's folder by its digest, because browsers refuse some names (Chromium 102 any with a tilde) and file
+   * systems may ignore case. A folder that has the place's own name is used instead: released pages wrote such folders.
+   */
+  private async folderOf(place: string): Promise<string> {
+    try {
+      await this.folder.getDirectoryHandle(place);
+      return place;
+    } catch {
+      return hex(sm3OfText(place));
+    }
+  }
+
   private async open(place: string, name: string): Promise<{ readonly handle: SyncHandle; readonly access: SyncAccess }> {
-    const folder = await this.folder.getDirectoryHandle(place, { create: true });
+    const folder = await this.folder.getDirectoryHandle(await this.folderOf(place), { create: true });
     const handle = (await folder.getFileHandle(name, { create: true })) as SyncHandle;
     for (let attempt = 1; ; attempt++) {
       try {
@@ -161,7 +175,7 @@ class FolderStore implements SealedStore {
   }
 
   private async remove(place: string, name: string): Promise<void> {
-    const folder = await this.folder.getDirectoryHandle(place);
+    const folder = await this.folder.getDirectoryHandle(await this.folderOf(place));
     await folder.removeEntry(name).catch(() => undefined);
   }
 }
@@ -193,11 +207,13 @@ export class MemoryStore implements SealedStore {
           flush();
         }
       },
-      finish: () => {
+      finish: async () => {
         flush();
         const whole = new Blob(blobs);
+        // A browser that has no room for a blob reports that only when the blob is read.
+        await whole.slice(-1).arrayBuffer().catch(() => Promise.reject(new NoSpace()));
         this.of(place).set(name, whole);
-        return Promise.resolve(whole);
+        return whole;
       },
       discard: () => {
         this.of(place).delete(name);

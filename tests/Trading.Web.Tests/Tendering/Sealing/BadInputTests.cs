@@ -132,7 +132,7 @@ public sealed class BadInputTests
     }
 
     [ChromiumFact]
-    public async Task A_full_disk_shows_an_error_and_sealing_or_saving_succeeds_once_space_is_freed()
+    public async Task With_a_full_disk_a_bid_is_submitted_from_memory_and_its_files_are_saved_once_space_is_freed()
     {
         await using var host = await CentreHost.StartNew();
         var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
@@ -143,12 +143,8 @@ public sealed class BadInputTests
         var devtools = await page.Context.NewCDPSessionAsync(page);
         await devtools.SendAsync("Storage.overrideQuotaForOrigin", new Dictionary<string, object> { ["origin"] = origin, ["quotaSize"] = 500_000 });
         await SealingPageSteps.Fill(user, bidder, SealingPageSteps.Zip(2_000_000));
-        await page.ClickAsync("[data-seal]");
-        await page.Locator("#seal [data-error]").GetByText("空间不够放密文").WaitForAsync();
-        Assert.Equal("9399880.00", await page.InputValueAsync("#list-price_fen"));
-        await page.Locator(".drop.full").AssertVisible();
-        await devtools.SendAsync("Storage.overrideQuotaForOrigin", new Dictionary<string, object> { ["origin"] = origin });
         await SealingPageSteps.Seal(page);
+        await page.Locator("[data-notice=memory]").AssertVisible();
 
         // Downloads fail. The page gives advice and offers the same files again, even after submission.
         var disk = await BrowserDownloadControl.Of(browser, page);

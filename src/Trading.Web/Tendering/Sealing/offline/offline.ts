@@ -12,7 +12,8 @@ import { embedWorker, startWorker } from '../../../Client/pages/workers';
 import { sealFailure } from '../bid-file';
 import { FileChoices } from '../file-choice';
 import { isSupported } from '../../../Client/pages/guard';
-import { fileNameOf, helperOf, sealParts } from '../making';
+import { helperOf } from '../helper-worker';
+import { fileNameOf, sealParts } from '../making';
 import { megabytes } from '../../../Client/pages/meter';
 import { applyListTerms } from '../../Options/list-terms';
 import { listBytes, listFaults, showAmounts } from '../opening-list';
@@ -20,6 +21,7 @@ import { Overview } from '../overview';
 import { ResealForm } from '../reseal';
 import type { SealedPart, SealTasks } from '../seal-desk';
 import { Meter } from '../../../Client/pages/sealing-view';
+import { placeOf } from '../draft';
 import { NoSpace } from '../store';
 import { WorkerLink, WorkFailed } from '../../../Client/sign/worker-link';
 import { AgreementChoice } from '../../Consortia/agreement-choice';
@@ -185,7 +187,8 @@ class OfflinePage {
     const name = fileNameOf(bid, version);
     tell(say('正在加密，可以切到别的窗口…', 'Sealing; you may use other windows …'));
     const sealed = await sealParts(this.link, {
-      place: name, name: bid, version, policy: terms.policy, opening: terms.opening, own: own.certificates, list, files,
+      place: `${placeOf(bid)}~offline-${version}`,
+      name: bid, version, policy: terms.policy, opening: terms.opening, own: own.certificates, list, files,
       passphrase: phrase.value, keys: own.keys, helper: this.helper,
       progress: (done, total) => {
         this.meter.at(done, total);
