@@ -94,7 +94,7 @@ internal static class DemoDocuments
         Bond: Money.FromYuan(180_000),
         OpeningList: new OpeningListSchema(
         [
-            new("price", "投标报价", OpeningListFieldKind.Price, Money.FromYuan(100_000_000).Fen),
+            new("price", "投标报价", OpeningListFieldKind.Price, Money.MaxFen),
             new("duration_days", "工期（日历天）", OpeningListFieldKind.Integer, 3_650),
             new("quality", "质量标准", OpeningListFieldKind.Text, 64),
             new("manager", "项目负责人", OpeningListFieldKind.Text, 64),

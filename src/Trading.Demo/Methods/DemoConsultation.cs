@@ -31,7 +31,7 @@ internal sealed class DemoConsultation(DemoTenderContext tender)
     {
         OpeningList = new OpeningListSchema(
         [
-            new("price", "首次报价", OpeningListFieldKind.Price, Money.FromYuan(10_000_000).Fen),
+            new("price", "首次报价", OpeningListFieldKind.Price, Money.MaxFen),
             new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2),
         ]),
         OtherMethod = new ProcurementComposite

@@ -27,7 +27,7 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
         DemoTenderContext.Lot, budget, Money.Zero,
         new OpeningListSchema(
         [
-            new("price", "报价", OpeningListFieldKind.Price, Money.FromYuan(10_000_000).Fen), new("delivery_days", "交货期（日历天）", OpeningListFieldKind.Integer, 3_650),
+            new("price", "报价", OpeningListFieldKind.Price, Money.MaxFen), new("delivery_days", "交货期（日历天）", OpeningListFieldKind.Integer, 3_650),
             new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2), new("domestic", "本国产品声明（1 是，0 否）", OpeningListFieldKind.Integer, 1),
         ]),
         null, null, null, 90, UnconfirmedBid.Counts, FewOpened.Retender)

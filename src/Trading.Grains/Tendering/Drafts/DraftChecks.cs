@@ -61,6 +61,7 @@ public static class DraftChecks
             .. NoticeFieldMapper.CheckPhones(fields ?? draft.Fields),
             .. NoticeFieldMapper.CheckTechnicalDemands(draft, pack, now),
             .. CheckBills(draft),
+            .. DraftSampleBidChecks.Of(draft, content),
             .. RetenderDraftBuilder.Check(draft),
             .. DraftFairCompetitionChecks.Of(draft, fields ?? draft.Fields, pack.IsProcurement),
             .. pack.IsProcurement ? [] : DraftFairCompetitionChecks.CheckReview(pack, content.Documents, now, registered.Law.Rules),

@@ -175,7 +175,7 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
             }
         }
 
-        if (isRegistered && c.Changes.FirstOrDefault(change => !DraftFields.Times.Contains(change.Field)) is { } fixedOne)
+        if (isRegistered && c.Changes.FirstOrDefault(change => !IsAllowedAfterRegistration(draft, change)) is { } fixedOne)
         {
             return FieldFixed.With("field", fixedOne.Field);
         }
@@ -195,6 +195,14 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
             : draft.Fields.Count + changes.Length > DraftFields.MaximumFields ? DraftFull.With("limit", DraftFields.MaximumFields)
             : new FieldsChanged(changes) { At = envelope.ReceivedAt, By = envelope.Actor };
     }
+
+    /// <summary>
+    /// Whether a registered draft may take this change. Removing a price limit changes nothing that reception approved,
+    /// and is the only way to publish a draft that was registered with a limit below its ceiling.
+    /// </summary>
+    private static bool IsAllowedAfterRegistration(Draft draft, FieldChange change) =>
+        DraftFields.Times.Contains(change.Field)
+        || OpeningListFieldMapper.OnlyRemovesPriceLimit(change.Field, draft[change.Field], change.To);
 
     private static Decision<DraftEvent> SetCustodians(Draft draft, CommandEnvelope<DraftCommand> envelope, NameCustodians c)
     {
@@ -285,6 +293,11 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
         if (DraftChecks.CheckBills(draft).FirstOrDefault(check => check.Outcome == CheckOutcome.Failed) is { } unread)
         {
             return DraftIncomplete.With("check", unread.Id).With("field", "files").With("cause", unread.Chinese);
+        }
+
+        if (DraftSampleBidChecks.Of(draft, content).FirstOrDefault(DraftSampleBidChecks.IsFailure) is { } sample)
+        {
+            return DraftIncomplete.With("check", sample.Id).With("field", sample.Fields[0]).With("cause", sample.Chinese);
         }
 
         var schedule = SignedStatementVerifier.TryParse(c.Schedule?.Text, ScheduleRecord.Parse);

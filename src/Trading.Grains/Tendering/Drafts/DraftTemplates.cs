@@ -42,7 +42,7 @@ public sealed record DraftTemplate(
     /// <summary>
     /// Changes a template's automatically scored criteria so that the committee scores them, using the same grades.
     /// Otherwise one built-in template would award points for past projects based only on the bidder's unverified
-    /// claim. The change is made in code because released template files must not change.
+    /// claim.
     /// </summary>
     private static ImmutableSortedDictionary<string, string> WithCommitteeScores(ImmutableSortedDictionary<string, string> lot)
     {

@@ -26,7 +26,7 @@ internal static class LotTermsFieldMapper
             lot,
             reader.Amount(Of("ceiling")),
             reader.Amount(Of("bond"), mayBeZero: true),
-            OpeningListFieldMapper.Read(reader, Of("list"), isPriced: other is not PassOrFail),
+            OpeningListFieldMapper.Read(reader, Of(OpeningListFieldMapper.Field), isPriced: other is not PassOrFail),
             ranking is null ? null : BenchmarkFieldMapper.Read(reader, Of, basis),
             ranking is null ? null : ScoringFieldMapper.Read(reader, Of, published?.Marks, IsLowestPrice(ranking)),
             ranking,
@@ -93,7 +93,7 @@ internal static class LotTermsFieldMapper
     [
         ("ceiling", terms.Ceiling.ToString()),
         ("bond", terms.Bond.ToString()),
-        ("list", OpeningListFieldMapper.Write(terms)),
+        (OpeningListFieldMapper.Field, OpeningListFieldMapper.Write(terms)),
         (BidChecklistFieldMapper.Field, BidChecklistFieldMapper.Write(terms.BidDocuments)),
         ("validity_days", terms.BidValidityDays.ToString(CultureInfo.InvariantCulture)),
         ("unconfirmed", terms.UnconfirmedBid == UnconfirmedBid.Counts ? "counts" : "set_aside"),

@@ -14,6 +14,8 @@ namespace Trading.Grains.Drafts;
 /// </summary>
 internal static class OpeningListFieldMapper
 {
+    public const string Field = "list";
+
     public static readonly OpeningListField Brand = new(SameBrandRules.BrandField, "核心产品品牌", OpeningListFieldKind.Text, 64);
 
     private static readonly (string Word, OpeningListFieldKind Kind, long Usual)[] Kinds =
@@ -61,6 +63,19 @@ internal static class OpeningListFieldMapper
         return string.Join('\n', own.SkipLast(own.TakeLast(declared.Count).SequenceEqual(declared) ? declared.Count : 0).Select(Write));
     }
 
+    /// <summary>Returns a draft field's value without the price's limit, if the field is an opening list.</summary>
+    public static string WithoutPriceLimit(string field, string value) => !field.EndsWith($"/{Field}", StringComparison.Ordinal)
+        ? value
+        : string.Join('\n', CellsOf(value).Select(row => string.Join('|', row is [_, _, "price", _] ? [.. row[..3], ""] : row)));
+
+    public static bool OnlyRemovesPriceLimit(string field, string from, string to) =>
+        field.EndsWith($"/{Field}", StringComparison.Ordinal)
+        && WithoutPriceLimit(field, from) == string.Join('\n', CellsOf(to).Select(row => string.Join('|', row)));
+
+    private static IEnumerable<string[]> CellsOf(string rows) => rows
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        .Select(row => row.Split('|', StringSplitOptions.TrimEntries));
+
     /// <summary>Derives a row's code from its label, so that the code does not change when rows are inserted.</summary>
     private static string CodeOf(string label, OpeningListFieldKind kind) =>
         kind == OpeningListFieldKind.Price ? "price" : label == Brand.Label ? Brand.Name : $"field_{Digest.OfUtf8(label).ToString()[..8]}";
@@ -73,7 +88,10 @@ internal static class OpeningListFieldMapper
 
     private static string Write(OpeningListField field) =>
         $"{field.Name}|{field.Label}|{Kinds.First(one => one.Kind == field.Kind).Word}|"
-        + (field.Kind == OpeningListFieldKind.Price
-            ? new Money(field.Maximum).ToString()
-            : field.Maximum.ToString(CultureInfo.InvariantCulture));
+        + field switch
+        {
+            { Kind: OpeningListFieldKind.Price, Maximum: Money.MaxFen } => "",
+            { Kind: OpeningListFieldKind.Price } => new Money(field.Maximum).ToString(),
+            _ => field.Maximum.ToString(CultureInfo.InvariantCulture),
+        };
 }

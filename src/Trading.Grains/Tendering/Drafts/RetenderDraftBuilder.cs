@@ -72,13 +72,13 @@ internal static class RetenderDraftBuilder
     /// <summary>
     /// Copies a field value to the new draft. Skips the <c>AsPublished</c> placeholder, which stands for a setting that
     /// the form cannot express. If the skipped field is the evaluation method, it is cleared, so that the template's
-    /// method is not silently used instead.
+    /// method is not silently used instead. A price limit is not copied, because the new tender has its own ceiling.
     /// </summary>
     public static void CopyField(ImmutableSortedDictionary<string, string>.Builder fields, string field, string value)
     {
         if (value != DraftFields.AsPublished)
         {
-            fields[field] = value;
+            fields[field] = OpeningListFieldMapper.WithoutPriceLimit(field, value);
         }
         else if (field.EndsWith("/ranking", StringComparison.Ordinal))
         {

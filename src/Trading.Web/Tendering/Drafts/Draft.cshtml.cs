@@ -101,6 +101,9 @@ internal sealed partial class DraftModel(
     public bool IsTooLate => Checks.Any(check =>
         check.Id is nameof(TenderRefusal.PreparationTooShort) or nameof(TenderRefusal.SaleTooShort) or nameof(TenderRefusal.ClarificationTooLate));
 
+    /// <summary>A check that shows that the draft would refuse a valid bid; null if there is none.</summary>
+    public DraftCheck? FailedSampleBid => Checks.FirstOrDefault(DraftSampleBidChecks.IsFailure);
+
     /// <summary>Whether the visitor may offer this published draft's terms as one of the centre's templates.</summary>
     public bool MayOffer => Role == Role.Organisation && IsPublished && !IsAmendment;
 
@@ -175,7 +178,9 @@ internal sealed partial class DraftModel(
         return query["part"] == "step" ? Partial("_Step", this) : Page();
     }
 
-    public bool MayChange(string field) => DraftFields.Times.Contains(field) ? MayWrite && !(IsAmendment && field == "sale_from") : MayWriteAll;
+    public bool MayChange(string field) => DraftFields.Times.Contains(field)
+        ? MayWrite && !(IsAmendment && field == "sale_from")
+        : MayWriteAll || (MayWrite && Checks.Any(check => DraftSampleBidChecks.IsAboutLimit(check, field)));
 
     public string Localize(DraftCheck check) => Localize(check.Chinese, check.English);
 

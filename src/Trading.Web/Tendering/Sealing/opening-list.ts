@@ -2,7 +2,7 @@
 import { canonicalBytes, type Json } from '../../Client/proofs/records/canonical';
 import { agreement_name } from '../../Client/proofs/records/consortium';
 import type { Bytes } from '../../Client/proofs/primitives/bytes';
-import { fenOf } from '../../Client/pages/amounts';
+import { amountInFigures, fenOf } from '../../Client/pages/amounts';
 import { fault } from '../../Client/pages/form';
 import { say } from '../../Client/pages/say';
 import { narrow } from '../../Client/pages/typed';
@@ -73,7 +73,14 @@ function faultOf(field: HTMLInputElement): string | null {
 
   switch (field.dataset['kind']) {
     case 'price':
-      return typeof value !== 'number' || value < 1 || value > most
+      if (typeof value === 'number' && value > most) {
+        const limit = amountInFigures(most);
+        return say(
+          `招标文件的开标一览表规定${label}不得超过 ${limit} 元。该上限低于最高投标限价的，请立即向招标人提出。`,
+          `The tender’s opening list limits ${label} to ${limit} yuan. If that is below the ceiling, tell the tenderee at once.`);
+      }
+
+      return typeof value !== 'number' || value < 1
         ? say(`${label}不对：填大于零的金额，精确到分，如 9,399,880.00 或 939.988万元。`, `${label} is not right: an amount above zero, to the fen, such as 9,399,880.00.`)
         : null;
     case 'integer':

@@ -175,6 +175,9 @@ public sealed class BadInputTests
         await user.Page.Context.AddInitScriptAsync("delete StorageManager.prototype.getDirectory");
         await user.LogInAndOpen(UserBrowser.KeysOf(bidder), SealingPageSteps.SealingPage);
         await user.Page.Locator("#seal [data-body]:visible").WaitForAsync();
+        await user.Page.FillAsync("#list-price_fen", "1000000000.01");
+        await user.Page.ClickAsync("[data-seal]");
+        await user.Page.Locator("#list-price_fen-error").AssertContainsText("不得超过 1,000,000,000.00 元");
         await SealingPageSteps.Fill(user, bidder, SealingPageSteps.Zip(1000));
         await SealingPageSteps.Seal(user.Page);
         await user.Page.Locator("[data-notice=memory]").AssertContainsText("不要刷新或关闭本页");
