@@ -52,6 +52,34 @@ public sealed class OfficeConverterTests : IDisposable
         Assert.False(_listener.Pending());
     }
 
+    /// <summary>Runs without the sandbox and the security settings, each of which would also stop the link.</summary>
+    [LibreOfficeFact]
+    public async Task The_link_setting_alone_keeps_a_linked_file_out()
+    {
+        const string Odf = "urn:oasis:names:tc:opendocument:xmlns";
+        await File.WriteAllTextAsync($"{_folder}/linked.txt", "linked");
+        await File.WriteAllTextAsync($"{_folder}/plan.fodt", $"""
+            <?xml version="1.0"?>
+            <office:document xmlns:office="{Odf}:office:1.0" xmlns:text="{Odf}:text:1.0" xmlns:xlink="http://www.w3.org/1999/xlink"
+            office:mimetype="application/vnd.oasis.opendocument.text"><office:body><office:text><text:section text:name="s">
+            <text:section-source xlink:href="file://{_folder}/linked.txt" text:filter-name="Text"/><text:p>stored</text:p>
+            </text:section></office:text></office:body></office:document>
+            """);
+        var link = OfficeJob.Settings.Single(one => one is { Path: "Writer/Content/Update", Name: "Link" });
+
+        Assert.Equal("stored", await TextWith(link.Value));
+        Assert.Equal("linked", await TextWith("2"));
+
+        async Task<string> TextWith(string value)
+        {
+            OfficeJob.WriteProfile($"{_folder}/profile", [link with { Value = value }, ("Common/Security/Scripting", "MacroSecurityLevel", "0")]);
+            using var office = Process.Start("soffice",
+                [$"-env:UserInstallation=file://{_folder}/profile", "--convert-to", "txt:Text", "--outdir", _folder, $"{_folder}/plan.fodt"]);
+            await office.WaitForExitAsync();
+            return (await File.ReadAllTextAsync($"{_folder}/plan.txt")).Trim();
+        }
+    }
+
     [Fact]
     [System.Runtime.Versioning.SupportedOSPlatform("linux")]
     public async Task The_converter_process_ends_when_its_worker_is_killed_and_the_conversion_is_retried()

@@ -9,13 +9,13 @@ internal sealed record OfficeJob(string Program, string Folder, ParserBudget Lim
     private const int CannotExecute = 126;
     private const int NotFound = 127;
 
-    private static readonly (string Path, string Name, string Value)[] Settings =
+    internal static readonly (string Path, string Name, string Value)[] Settings =
     [
         ("Common/Security/Scripting", "DisableMacrosExecution", "true"),
         ("Common/Security/Scripting", "MacroSecurityLevel", "3"),
         ("Common/Security/Scripting", "DisableActiveContent", "true"),
         ("Common/Security/Scripting", "BlockUntrustedRefererLinks", "true"),
-        ("Writer/Content/Update", "Link", "2"), // In Writer, 2 means never update links.
+        ("Writer/Content/Update", "Link", "0"), // In Writer, 0 means never update links.
         ("Calc/Content/Update", "Link", "1"), // In Calc, 1 means never update links.
         ("Writer/Content/Update", "Field", "false"),
         ("Common/Filter/PDF/Export", "ExportFormFields", "false"),
@@ -35,6 +35,18 @@ internal sealed record OfficeJob(string Program, string Folder, ParserBudget Lim
         {
             throw new ParserUnavailableException($"LibreOffice could not run: {e.Message}");
         }
+    }
+
+    internal static void WriteProfile(string profile, IEnumerable<(string Path, string Name, string Value)> settings)
+    {
+        Directory.CreateDirectory($"{profile}/user");
+        File.WriteAllLines($"{profile}/user/registrymodifications.xcu",
+        [
+            """<oor:items xmlns:oor="http://openoffice.org/2001/registry">""",
+            .. settings.Select(one =>
+                $"""<item oor:path="/org.openoffice.Office.{one.Path}"><prop oor:name="{one.Name}"><value>{one.Value}</value></prop></item>"""),
+            "</oor:items>",
+        ]);
     }
 
     private bool Convert(Stream document, string filter, Stream pdf)
@@ -84,14 +96,7 @@ internal sealed record OfficeJob(string Program, string Folder, ParserBudget Lim
             Directory.CreateDirectory(Folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         }
 
-        Directory.CreateDirectory($"{Folder}/profile/user");
-        File.WriteAllLines($"{Folder}/profile/user/registrymodifications.xcu",
-        [
-            """<oor:items xmlns:oor="http://openoffice.org/2001/registry">""",
-            .. Settings.Select(one =>
-                $"""<item oor:path="/org.openoffice.Office.{one.Path}"><prop oor:name="{one.Name}"><value>{one.Value}</value></prop></item>"""),
-            "</oor:items>",
-        ]);
+        WriteProfile($"{Folder}/profile", Settings);
         using var input = File.Create($"{Folder}/document");
         document.CopyTo(input);
     }

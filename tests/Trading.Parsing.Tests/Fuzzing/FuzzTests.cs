@@ -1,6 +1,7 @@
 using System.Text;
 using Trading.Documents;
 using Trading.Documents.Tests;
+using Trading.Documents.Word;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Papers;
@@ -114,6 +115,7 @@ public sealed class FuzzTests(ITestOutputHelper output)
         {
             PaperReader.Extract(file);
             DocumentVerifier.Verify(file);
+            FrozenWordFile.Write(file, Stream.Null);
             LocatedPicture.Find(file, name, PaperPictures.Read(file, name).Select(picture => picture.Value));
             return PagedPaper.Read(file, name).HasText | PaperCleaner.Clean(file, Path.GetExtension(name)[1..], new MemoryStream());
         }

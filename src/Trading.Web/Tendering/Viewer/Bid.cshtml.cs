@@ -180,7 +180,7 @@ internal sealed class BidViewerModel(
     /// Opens a Word file converted to PDF. The cache key covers the whole bid part, so an anonymized or redacted file
     /// never shares a conversion with its original.
     /// </summary>
-    protected override Task<Stream?> OpenAsPdf(ViewerFile file)
+    protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file)
     {
         var (part, paper) = _locations[file.Id];
         return resources.Conversions.Open(

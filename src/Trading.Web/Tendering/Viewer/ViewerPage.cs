@@ -50,7 +50,10 @@ internal abstract class ViewerPage(IGrainFactory grains, IPartyNames names, Time
 
     public Task<IActionResult> OnGetBytesAsync(string? ranges) => Serve(["pdf", "docx", "image", "tiff"], content => Send(content, ranges));
 
-    public Task<IActionResult> OnGetPdfAsync(string? ranges) => Serve(file => file.Converted, OpenAsPdf, content => Send(content, ranges));
+    public Task<IActionResult> OnGetPdfAsync(string? ranges) => ServeConverted(converted => Send(converted.Pdf, ranges));
+
+    public Task<IActionResult> OnGetFiguresAsync() =>
+        ServeConverted(converted => Task.FromResult<IActionResult>(new JsonResult(converted.Figures)));
 
     public Task<IActionResult> OnGetTextAsync() => Convert("text", async content =>
         new { Text = await OpenedBidFileReader.ReadText(content, Aborted), HasMore = content.Length > OpenedBidFileReader.MaximumText });
@@ -73,7 +76,7 @@ internal abstract class ViewerPage(IGrainFactory grains, IPartyNames names, Time
 
     protected abstract Task<Stream?> Open(ViewerFile file);
 
-    protected abstract Task<Stream?> OpenAsPdf(ViewerFile file);
+    protected abstract Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file);
 
     protected virtual Task<CellFinding[]> FindingsIn(string sheet) => Task.FromResult<CellFinding[]>([]);
 
@@ -84,6 +87,12 @@ internal abstract class ViewerPage(IGrainFactory grains, IPartyNames names, Time
 
     private async Task<IActionResult> Send(Stream content, string? ranges) =>
         await ByteRanges.TrySend(HttpContext, content, ranges) ? new EmptyResult() : BadRequest();
+
+    private Task<IActionResult> ServeConverted(Func<ConvertedWordFile, Task<IActionResult>> respond)
+    {
+        ConvertedWordFile? converted = null;
+        return Serve(file => file.Converted, async file => (converted = await OpenAsPdf(file))?.Pdf, _ => respond(converted!));
+    }
 
     private Task<IActionResult> Serve(string[] formats, Func<Stream, Task<IActionResult>> respond) =>
         Serve(file => formats.Contains(file.Format), Open, respond);

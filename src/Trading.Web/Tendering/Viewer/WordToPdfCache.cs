@@ -1,6 +1,8 @@
 using Microsoft.Extensions.Caching.Memory;
+using Trading.Documents.Word;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
+using Trading.Grains.Packages;
 using Trading.Parsing;
 
 namespace Trading.Web.Tendering.Viewer;
@@ -12,8 +14,11 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
 
     private static readonly MemoryCacheEntryOptions FailureEntry = new() { Size = 1, AbsoluteExpirationRelativeToNow = TimeSpan.FromHours(1) };
 
+    private static readonly MemoryCacheEntryOptions FiguresEntry = new() { Size = 1 };
+
     private readonly OfficeConverter? _converter = OfficeConverter.Find(options.LibreOffice);
     private readonly MemoryCache _failed = new(new MemoryCacheOptions { SizeLimit = 10_000 });
+    private readonly MemoryCache _figures = new(new MemoryCacheOptions { SizeLimit = 10_000 });
 
     // The conversion queue and cache for bid files. Conversions are slow, so they have their own queue and do not delay
     // page views.
@@ -28,20 +33,16 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
     /// <param name="key">Identifies the content that <paramref name="open"/> returns.</param>
     /// <param name="open">Opens the Word file. It may run after the request has ended.</param>
     /// <returns>Null if the file cannot be converted.</returns>
-    public async Task<Stream?> Open(string key, bool isPublished, Func<CancellationToken, Task<Stream?>> open, CancellationToken cancellation)
+    public async Task<ConvertedWordFile?> Open(
+        string key, bool isPublished, Func<CancellationToken, Task<Stream?>> open, CancellationToken cancellation)
     {
-        var ((queue, copies), stopping) = (isPublished ? _published : _bids, lifetime.ApplicationStopping);
-        return _failed.TryGetValue(key, out _) ? null : await copies.Open(key, async () =>
+        var (queue, copies) = isPublished ? _published : _bids;
+        if (_failed.TryGetValue(key, out _) || await copies.Open(key, () => Convert(key, queue, open), cancellation) is not { } pdf)
         {
-            await using var document = await open(stopping);
-            var pdf = document is null ? null : await files.WriteTemporary(output => _converter!.ToPdf(queue, document, output, stopping));
-            if (pdf is null)
-            {
-                _failed.Set(key, true, FailureEntry);
-            }
+            return null;
+        }
 
-            return pdf;
-        }, cancellation);
+        return new(pdf, _figures.Get<FigureComparison>(key) ?? FigureComparison.NotCompared);
     }
 
     public void Dispose()
@@ -49,5 +50,28 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
         _bids.Copies.Dispose();
         _published.Copies.Dispose();
         _failed.Dispose();
+        _figures.Dispose();
+    }
+
+    private async Task<Stream?> Convert(string key, ParserQueue queue, Func<CancellationToken, Task<Stream?>> open)
+    {
+        var stopping = lifetime.ApplicationStopping;
+        await using var document = await open(stopping);
+        var pdf = document is null ? null : await files.WriteTemporary(async output =>
+        {
+            await using var scratch = files.Spool();
+            var figures = await WordConversion.Run(_converter!, queue, document, scratch, output, stopping);
+            _figures.Set(key, figures, FiguresEntry);
+            return figures is not null;
+        });
+        if (pdf is null)
+        {
+            _failed.Set(key, true, FailureEntry);
+        }
+
+        return pdf;
     }
 }
+
+/// <summary>A Word file as PDF, with the result of comparing their figures. The caller disposes the stream.</summary>
+internal sealed record ConvertedWordFile(Stream Pdf, FigureComparison Figures);

@@ -143,7 +143,8 @@ export class FileViewer {
       const view = await openSandboxedView(
         shown.source, { format: shown.format, hasContextMenu: file.download !== null }, { element, title: file.label, moved: changed, failed: fail });
       signal.throwIfAborted();
-      this.controls.note.replaceChildren(view.warning ? make('strong', { role: 'alert' }, view.warning) : '', shown.note, view.note);
+      const warning = (shown.warning ?? '') + (view.warning ?? '');
+      this.controls.note.replaceChildren(warning ? make('strong', { role: 'alert' }, warning) : '', shown.note, view.note);
       if (file.part !== null) {
         void this.showConfirmation(source);
         if (file.format === 'pdf' || file.format === 'ofd') {
