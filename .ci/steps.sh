@@ -108,6 +108,11 @@ step_api_examples() { use_server_package && docs/examples/run --no-build; }
 # Every scenario must finish at its smallest size. Its figures are not judged.
 step_benchmarks() { dotnet run --no-build --project tests/Trading.Benchmarks -- --quick; }
 
+step_old_browsers() {
+    apt-get update -qq && apt-get install -y -qq --no-install-recommends python3-pyqt6.qtwebengine firefox-esr python3-websockets iproute2 &&
+        tests/old-browsers artifacts/bin/Trading.Web/debug/Trading.Web
+}
+
 # A step that runs alone creates the inputs that earlier steps would have left.
 require_demo_data() { [ -f data/records/TEST-0001.zip ] || step_readme_demo; }
 
