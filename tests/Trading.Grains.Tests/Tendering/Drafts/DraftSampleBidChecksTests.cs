@@ -3,7 +3,7 @@ using Trading.Evaluation;
 using Trading.Grains.Drafts;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Grains.Tests.AwardModel;
+using Trading.Grains.Tests.Evaluations;
 using Trading.Grains.Tests.Tenders.Support;
 using static Trading.Grains.Drafts.DraftCommand;
 using static Trading.Grains.Tests.Drafts.DraftFixture;
@@ -97,7 +97,9 @@ public sealed class DraftSampleBidChecksTests
                 OpeningListFieldKind.Integer => 300,
                 _ => (object)"合格",
             }))));
-        var published = ShortlistScenarios.LotOf(OptionalTermsFixture.Publish(EvaluatedTenderBuilder.Evaluate(opened))).Award.Published!;
+        var evaluated = CommitteeScenario.Form(opened, 5, isCleared: true, hasRepresentative: false)
+            .DeclareAndElectChair().SubmitReview().EndReview().ScoreAll((_, _, _) => 1).CompleteReport().Play;
+        var published = ShortlistScenarios.LotOf(OptionalTermsFixture.Publish(evaluated)).Award.Published!;
 
         Assert.Equal("CAB", OptionalTermsFixture.Letters(published.Candidates));
         Assert.Equal(2_950_000_000_01, AwardPanelRules.PriceOf(published.Result, published.Candidates[0]).Fen);
