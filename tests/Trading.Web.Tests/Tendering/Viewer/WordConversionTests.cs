@@ -55,7 +55,7 @@ public sealed class WordConversionTests
         await page.RouteAsync(
             url => url.Contains("handler=Figures", StringComparison.Ordinal),
             route => route.FulfillAsync(new() { Body = """{"isCompared":true,"missingCount":1,"examples":["200000"]}""" }));
-        await page.GotoAsync($"{host.Url}{viewer}");
+        await page.GotoAsync($"{host.Url}{viewer}?file={part.Content}-0");
         await page.Locator("#note [role=alert]").AssertContainsText("缺失或不同（如 200000）");
 
         await page.RouteAsync(url => url.Contains("handler=Pdf", StringComparison.Ordinal), route => route.FulfillAsync(new() { Status = 503 }));
