@@ -111,6 +111,12 @@ step_benchmarks() { dotnet run --no-build --project tests/Trading.Benchmarks -- 
 # The demos of earlier releases compile against the current libraries, and their clients work with the current server.
 step_released_demos() { tests/released-demos/run "$work/released-demos"; }
 
+# A bid is submitted and decrypted in Chromium 102 and Firefox ESR.
+step_old_browsers() {
+    apt-get update -qq && apt-get install -y -qq --no-install-recommends python3-pyqt6.qtwebengine firefox-esr python3-websockets iproute2 &&
+        tests/old-browsers artifacts/bin/Trading.Web/debug/Trading.Web
+}
+
 # A step that runs alone creates the inputs that earlier steps would have left.
 require_demo_data() { [ -f data/records/TEST-0001.zip ] || step_readme_demo; }
 
