@@ -6,17 +6,18 @@ using Trading.Application.Parties;
 using Trading.Evaluation;
 using Trading.Grains.Contracts;
 using Trading.Grains.Ledgers;
-using Trading.Grains.Parties;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
+using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Identity;
+using Trading.Web.Platform.Resources;
 using Trading.Web.Platform.Rooms;
 
 namespace Trading.Web.Contracts;
 
 /// <summary>Shows a contract's public details to everyone, and its documents, bonds and payments to its parties and supervisors.</summary>
 internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccessor visitors, UserDirectory people, IPartyNames names, IContractArchives records, TimeProvider clock,
-    AuctionDepositService register) : PageModel
+    AuctionDepositService register, PageLocalizer texts) : PageModel
 {
     private readonly Dictionary<PartyId, string> _names = [];
 
@@ -33,7 +34,10 @@ internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccesso
     /// </summary>
     public bool HasRecord { get; private set; }
 
-    public ImmutableArray<ContractForm> Forms { get; private set; } = [];
+    /// <summary>Creates the visitor's forms; null unless <see cref="Contract"/> is set.</summary>
+    public ContractForms Definitions { get; private set; } = null!;
+
+    public ImmutableArray<CommandForm> Forms { get; private set; } = [];
 
     public DateTimeOffset Now { get; private set; }
 
@@ -71,14 +75,23 @@ internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccesso
             if (await grains.GetGrain<IContractGrain>(id.Value).ViewFor(visitor!.As(role)) is { } own)
             {
                 (Contract, Role) = (own, role);
-                var members = new List<(PartyId, CertificateView)>();
+                var members = new List<PaperSigner>();
                 foreach (var party in role is Role.Tenderee or Role.Agency ? parties : [])
                 {
                     var view = await people.View(party, cancellation);
-                    members.AddRange(view?.Certificates.Where(one => view.IsPerson(one.Id) && one.IsGoodAt(Now)).Select(one => (party, one)) ?? []);
+                    members.AddRange(view?.Certificates.Where(one => view.IsPerson(one.Id) && one.IsGoodAt(Now))
+                        .Select(one => new PaperSigner(party, one.Id, one.Name)) ?? []);
                 }
 
-                Forms = [.. ContractForms.Of(own, role, members), .. await DepositOf(own, role) is { } deposit ? [deposit] : Array.Empty<ContractForm>()];
+                Definitions = new ContractForms(
+                    texts.Of(basis.Terminology()), id, role, NameOf(basis.Tenderee), NameOf(basis.Winner),
+                    basis.WinnerPays, own.Price);
+                Forms = [.. new OfferedContractForms(own, role, Definitions).All([.. members])];
+                if (await DepositOf(own, role) is { } deposit)
+                {
+                    Forms = Forms.Add(deposit);
+                }
+
                 break;
             }
         }
@@ -91,7 +104,7 @@ internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccesso
     /// tenderee or its agency converts the winner's deposit into a performance bond. Returns null if the centre no
     /// longer holds the deposit or the action is unavailable.
     /// </summary>
-    private async Task<ContractForm?> DepositOf(ContractView own, Role role)
+    private async Task<CommandForm?> DepositOf(ContractView own, Role role)
     {
         var basis = own.Basis;
         if (basis.Framework is not null)
@@ -102,12 +115,14 @@ internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccesso
         if (basis is { Auction: { } sale, WinnerPays: true })
         {
             return role == Role.Tenderee && await register.CreditableAmountOf(sale, basis.Winner) is { Fen: > 0 } amount
-                && (await register.DepositOf(sale, basis.Winner))?.Usable >= amount ? ContractForms.SetOff(own, amount) : null;
+                && (await register.DepositOf(sale, basis.Winner))?.Usable >= amount
+                    ? Definitions.SetOff(sale, basis.Winner, amount) : null;
         }
 
         var key = basis.Auction is { } auction ? ILedgerGrain.KeyOf(auction) : ILedgerGrain.KeyOf(basis.Tender!.Value, basis.Lot!.Value);
         return role is Role.Tenderee or Role.Agency && own is { Ended: null, SignedOn: not null, Holds.IsEmpty: true }
-            && (await grains.GetGrain<ILedgerGrain>(key).View()).UsableOf(basis.Winner) is var sum && sum > Money.Zero ? ContractForms.DepositOf(own, role, key, sum) : null;
+            && (await grains.GetGrain<ILedgerGrain>(key).View()).UsableOf(basis.Winner) is var sum && sum > Money.Zero
+                ? Definitions.DepositAsBond(key, basis.Winner, sum) : null;
     }
 
     private static ContractId? IdOf(string text)

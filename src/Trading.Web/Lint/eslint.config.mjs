@@ -8,7 +8,7 @@ import tseslint from 'typescript-eslint';
 const here = dirname(fileURLToPath(import.meta.url));
 
 export default defineConfig(
-  { ignores: ['src/Trading.Web/{Assembly,Lint,wwwroot}/**'] },
+  { ignores: ['src/Trading.Web/{Assembly,Lint,wwwroot}/**', 'src/Trading.Web/Client/api/generated.d.ts'] },
   {
     files: ['**/*.ts'],
     extends: [eslint.configs.recommended, tseslint.configs.strictTypeChecked, tseslint.configs.stylisticTypeChecked],

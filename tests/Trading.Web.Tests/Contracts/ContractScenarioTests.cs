@@ -114,11 +114,15 @@ public sealed class ContractScenarioTests
         await supervisor.Page.GetByText("对合同作出处理决定").First.WaitForAsync();
         await supervisor.GoTo($"/contracts/{Id}");
         await supervisor.Page.GetByText("对合同作出处理决定", new() { Exact = true }).First.ClickAsync();
+        await supervisor.Page.SelectOptionAsync("#decide_contract--outcome", "cancelled");
         await supervisor.Page.FillAsync("#decide_contract--decision", "测监〔2027〕2号");
         await supervisor.Page.FillAsync("#decide_contract--reason", "投诉成立，中标无效。");
         await supervisor.ChooseKeyFiles(UserBrowser.SigningKeyOf(scenario.Supervisor));
         await supervisor.AssertNoOverflow("contract-to-decide");
         await supervisor.DoubleClick("#decide_contract- [data-do]");
+        await supervisor.Page.Locator("dialog.step-up .case-facts")
+            .AssertContainsText($"{new Money(won.Price.Value.Fen + 12_000_00)}");
+        await supervisor.SaveScreenshot("contract-decision-confirmation");
         await supervisor.Confirm();
         await supervisor.Page.Locator("#decision").WaitForAsync();
         await supervisor.AssertNoOverflow("contract-cancelled");
@@ -135,7 +139,7 @@ public sealed class ContractScenarioTests
     }
 
     [ChromiumFact]
-    public async Task A_purchaser_records_an_invoice_and_publishes_a_change()
+    public async Task A_purchaser_records_an_invoice_a_change_a_payment_and_an_acceptance()
     {
         await using var host = await CentreHost.StartNew();
         var scenario = new TenderApiScenario(host);
@@ -166,12 +170,67 @@ public sealed class ContractScenarioTests
         await user.Confirm();
         await user.Page.GetByText("合同变更公告").WaitForAsync();
         await user.AssertNoOverflow("contract-changed");
+        await RecordPayment(user, scenario.Tenderee, supplier, today);
+        await DraftAcceptance(user, scenario.Tenderee);
 
         var visitor = await UserBrowser.Open(browser, host, width: 360);
         await visitor.GoTo($"/contracts/{Id}");
         await visitor.AssertNoOverflow("contract-changed-phone");
         Assert.Equal("%PDF-1.4 change", await visitor.Download(visitor.Page.GetByText("补充.pdf")));
         Assert.Empty(user.Errors);
+    }
+
+    /// <summary>A payment needs no signature, so its form asks for confirmation itself.</summary>
+    private static async Task RecordPayment(UserBrowser user, TestUser purchaser, TestUser supplier, DateOnly today)
+    {
+        await user.Page.SetViewportSizeAsync(360, 740);
+        await user.Page.GetByText("登记付款").First.ClickAsync();
+        await user.Page.FillAsync("#note_payment-1-amount", "400");
+        await user.Page.FillAsync("#note_payment-1-day", $"{today:O}");
+        await user.Page.FillAsync("#note_payment-1-reference", "流水 1");
+        await user.DoubleClick("#note_payment-1 [data-do]");
+        var (dialog, payee) = (user.Page.Locator("dialog.step-up"), user.Page.Locator($"[data-name-of='{supplier.Party}']"));
+        await dialog.AssertContainsText((await payee.GetAttributeAsync("data-name"))!);
+        await dialog.AssertContainsText("400.00 元（肆佰元整）");
+        await user.AssertNoOverflow("contract-payment-confirmation-phone");
+        await user.Page.Keyboard.PressAsync("Escape");
+        await user.Page.Locator("#note_payment-1 [data-error]").AssertContainsText("没有提交");
+        Assert.Empty((await purchaser.Client.Contract(Id)).Payables[0].Payable.Payments);
+
+        await user.DoubleClick("#note_payment-1 [data-do]");
+        await user.Page.RunAndWaitForResponseAsync(user.Confirm, $"**/contracts/{Id}");
+        await user.Page.Locator("#note_payment-1 [data-done][hidden]")
+            .WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await user.Page.WaitForLoadStateAsync();
+        Assert.Equal(
+            Money.FromYuan(400), Assert.Single((await purchaser.Client.Contract(Id)).Payables[0].Payable.Payments).Amount);
+    }
+
+    /// <summary>Covers the field kinds <c>rows</c>, <c>files</c>, <c>selection</c> and <c>checkbox</c>.</summary>
+    private static async Task DraftAcceptance(UserBrowser user, TestUser purchaser)
+    {
+        const string form = "#draft_paper-acceptance_paper";
+        await user.Page.GetByText("提交验收书").First.ClickAsync();
+        await user.Page.FillAsync($"{form}-text", "到货验收\n\n数量齐全");
+        await user.Page.SetInputFilesAsync(
+            $"{form}-files", new FilePayload { Name = "验收.pdf", MimeType = "application/pdf", Buffer = "%PDF-1.4"u8.ToArray() });
+        await user.Page.FillAsync($"{form}-items", "电脑 | 十台");
+        await user.DoubleClick($"{form} [data-do]");
+        await user.Page.Locator($"{form}-items-error").AssertContainsText("电脑 | 十台");
+        await user.Page.FillAsync($"{form}-items", "电脑 | 十台 | 十台，完好 | 符合");
+        await user.DoubleClick($"{form} [data-do]");
+        await user.Page.Locator($"{form}-members-error").AssertContainsText("请至少选择一项");
+        await user.AssertNoOverflow("contract-acceptance-phone");
+        await user.Page.Locator($"{form}-members input").First.CheckAsync();
+        await user.Page.CheckAsync($"{form}-is_passed");
+        await user.DoubleClick($"{form} [data-do]");
+        await UserBrowser.WaitForSuccess(
+            user.Page.Locator("[data-command=withdraw_paper]"), user.Page.Locator($"{form} [data-error]"));
+
+        var paper = Assert.IsType<AcceptancePaper>((await purchaser.Client.Contract(Id)).Papers[^1].Paper);
+        Assert.Equal(("到货验收\n数量齐全", "验收.pdf", true), (paper.Text, Assert.Single(paper.Files).Name, paper.IsPassed));
+        Assert.Equal(new AcceptedItem("电脑", "十台", "十台，完好", IsConforming: true), Assert.Single(paper.Items));
+        Assert.Equal(purchaser.Party, Assert.Single(paper.Members).Party);
     }
 
     private static IGrainFactory FactoryOf(CentreHost host) => host.App.Services.GetRequiredService<IGrainFactory>();

@@ -13,24 +13,28 @@ namespace Trading.Web.Tests.Survey;
 internal sealed class BlankFormCommandBuilder
 {
     private readonly IReadOnlyDictionary<string, string> _presets;
-    private bool _hasBlankField;
+
+    /// <summary>The blank members so far, each with the form's fixed value for it, or null if it has none.</summary>
+    private readonly List<JsonNode?> _blanks = [];
 
     private BlankFormCommandBuilder(IReadOnlyDictionary<string, string> presets) => _presets = presets;
 
     /// <summary>
     /// Builds the command as JSON with all user input left blank. Returns null if the command takes no user input,
-    /// because sending it could succeed and change the test's state.
+    /// because sending it could succeed and change the test's state. For the same reason, the form's fixed values are
+    /// left out if they would fill every blank.
     /// </summary>
     public static JsonNode? Of(Type command, IReadOnlyDictionary<string, string> presets)
     {
         var blank = new BlankFormCommandBuilder(presets);
-        var result = blank.Make(command, null);
-        if (presets.TryGetValue("content", out var content) && JsonNode.Parse(content) is JsonObject preset)
+        var content = JsonNode.Parse(presets.GetValueOrDefault("content", "{}")) as JsonObject;
+        var result = blank.Make(command, null, content);
+        if (content is not null && blank._blanks.Contains(null))
         {
-            Merge(preset, (JsonObject)result!);
+            Merge(content, (JsonObject)result!);
         }
 
-        return blank._hasBlankField ? result : null;
+        return blank._blanks.Count > 0 ? result : null;
     }
 
     /// <summary>Overlays the form's preset JSON on the blank command.</summary>
@@ -49,7 +53,7 @@ internal sealed class BlankFormCommandBuilder
         }
     }
 
-    private JsonNode? Make(Type type, string? preset)
+    private JsonNode? Make(Type type, string? preset, JsonNode? content)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         if (preset is not null && !type.IsEnum && type != typeof(int) && type != typeof(long) && type != typeof(bool))
@@ -69,24 +73,27 @@ internal sealed class BlankFormCommandBuilder
 
         if (type == typeof(int) || type == typeof(long))
         {
-            _hasBlankField |= preset is null;
+            _blanks.AddRange(preset is null ? [content] : Array.Empty<JsonNode?>());
             return preset is null ? 0 : long.Parse(preset, System.Globalization.CultureInfo.InvariantCulture);
         }
 
         var info = GrainJson.Options.GetTypeInfo(type);
-        if (info.Kind == JsonTypeInfoKind.Object && info.PolymorphismOptions is { DerivedTypes: [var first, ..] })
+        if (info.Kind == JsonTypeInfoKind.Object && info.PolymorphismOptions is { DerivedTypes: [var first, ..] all })
         {
-            var member = Make(first.DerivedType, null)!;
-            member[GrainJson.Discriminator] = (string)first.TypeDiscriminator!;
+            var name = (string?)content?[GrainJson.Discriminator];
+            var chosen = all.FirstOrDefault(one => Equals(one.TypeDiscriminator, name), first);
+            var member = Make(chosen.DerivedType, null, content)!;
+            member[GrainJson.Discriminator] = (string)chosen.TypeDiscriminator!;
             return member;
         }
 
         if (info.Kind == JsonTypeInfoKind.Object)
         {
-            return new JsonObject(info.Properties.Where(IsNeeded).Select(one => KeyValuePair.Create(one.Name, Make(one.PropertyType, PresetOf(one)))));
+            return new JsonObject(info.Properties.Where(IsNeeded)
+                .Select(one => KeyValuePair.Create(one.Name, Make(one.PropertyType, PresetOf(one), content?[one.Name]))));
         }
 
-        _hasBlankField = true;
+        _blanks.Add(content);
         return info.Kind == JsonTypeInfoKind.Enumerable ? new JsonArray()
             : info.Kind == JsonTypeInfoKind.Dictionary ? new JsonObject()
             : type == typeof(string) ? ""

@@ -1,47 +1,29 @@
 // What an act says, read from the fields of its card: each names its place in the command and what it is. A field that cannot be used
 // says so beside itself.
+import { contractFiles } from './contract-files';
+import { invalidRowOf, readText, type FieldRules } from './field-kinds';
 import { wrong } from './fields';
 import type { Json } from '../proofs/records/canonical';
-import { fenOf } from '../pages/amounts';
 import { fault, find } from '../pages/form';
-import { codesOf } from '../pages/typed';
-import { uploaded } from './papers';
+import { put as upload, uploaded } from './papers';
 
 type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
-type Reader = (field: Field, text: string) => Json | null | Promise<Json | null>;
+const most_pdfs = 20;
 
-/** Null where the text is none of the kind. */
-const readers: Readonly<Record<string, Reader>> = {
-  text: (_, text) => (text === '' ? null : text),
-  line: (_, text) => (text === '' ? null : text.replace(/\s+/g, ' ')),
-  number: (_, text) => (/^[\w.-]+$/.test(text) ? text : null),
-  account: (_, text) => {
-    const number = text.replace(/[\s-]/g, '');
-    return /^[0-9A-Za-z]{6,34}$/.test(number) ? number : null;
-  },
-  whole: (field, text) => {
-    const value = /^\d{1,9}$/.test(text) ? Number(text) : -1;
-    return value >= Number(field.dataset['least'] ?? 0) && value <= mostOf(field) ? value : null;
-  },
-  yuan: (field, text) => {
-    const fen = fenOf(text) ?? 0;
-    return fen >= 1 && fen <= mostOf(field) ? fen : null;
-  },
-  codes: (_, text) => {
-    const codes = codesOf(text);
-    return codes.every((code) => /^[0-9A-Z]{18}$/.test(code)) ? codes : null;
-  },
-  date: (_, text) => (/^\d{4}-\d\d-\d\d$/.test(text) ? text : null),
-  day: (_, text) => moment(`${text}T24:00:00`),
-  moment: (_, text) => moment(text),
-  yes: (_, text) => (text === '' ? null : text === 'true'),
+/** The kinds that are not read from text. Each returns null if the input is invalid. */
+const controlReaders: Readonly<Record<string, (field: HTMLInputElement) => Json | null | Promise<Json | null>>> = {
+  checkbox: (field) => field.checked,
+  selection: (field) => (isEmpty(field) ? null : tickedIn(field).map(({ value }) => JSON.parse(value) as Json)),
   paper: (field) => uploaded(field),
   secret: (field) => uploaded(field, 'restricted'),
+  files: (field) => namedFiles(field, 'restricted'),
+  public_files: (field) => namedFiles(field, 'public'),
+  pdfs: (field) => restrictedPdfs(field),
 };
 
 /** Everything that the card's fields say; fields of an unfolded choice alone. Throws with the first that cannot be used. */
-export async function contentOf(card: HTMLElement): Promise<Readonly<Record<string, Json>>> {
+export async function contentOf(card: HTMLElement, now = (): Date => new Date()): Promise<Readonly<Record<string, Json>>> {
   const content: Record<string, Json> = { ...JSON.parse(card.dataset['content'] || '{}') as Record<string, Json> };
   for (const field of card.querySelectorAll<Field>('[data-name]')) {
     const { name = '', kind = 'line', optional } = field.dataset;
@@ -59,22 +41,11 @@ export async function contentOf(card: HTMLElement): Promise<Readonly<Record<stri
       continue;
     }
 
-    // Figures and codes may be typed in full width; what people write stays as it is.
-    const text = (kind === 'text' || kind === 'line' ? field.value : field.value.normalize('NFKC')).trim();
-    if (text === '' && optional === 'true') {
-      fault(field, null);
-      continue;
-    }
-
-    const value = await readers[kind]!(field, text);
-    if (value === null) {
-      // The page says it in the language it was drawn in.
-      const sentence = field.dataset['wrong'] ?? '';
-      throw wrong(field, sentence, sentence);
+    if (optional !== 'true' || !isEmpty(field)) {
+      put(content, name.split('.'), await valueOf(field, kind, now()));
     }
 
     fault(field, null);
-    put(content, name.split('.'), value);
   }
 
   return content;
@@ -103,13 +74,52 @@ function put(content: Record<string, Json>, [first = '', ...rest]: readonly stri
   content[first] = inner;
 }
 
-/** A field without a limit carries an empty one. */
-function mostOf(field: HTMLElement): number {
-  return Number(field.dataset['most'] || Number.MAX_SAFE_INTEGER);
+async function valueOf(field: Field, kind: string, now: Date): Promise<Json> {
+  const [control, rules] = [controlReaders[kind], rulesOf(field, kind)];
+  const value = control === undefined ? readText(field.value, rules, now) : await control(field as HTMLInputElement);
+  if (value !== null) {
+    return value;
+  }
+
+  // The page supplies the message in its own language.
+  const sentence = [field.dataset['wrong'], invalidRowOf(field.value, rules, now)].join(' ').trim();
+  field.closest('details')?.setAttribute('open', '');
+  throw wrong(field, sentence, sentence);
 }
 
-/** What is entered is Beijing time, whatever this machine thinks of its zone. */
-function moment(text: string): string | null {
-  const at = new Date(`${text}+08:00`);
-  return Number.isNaN(at.getTime()) ? null : at.toISOString();
+/** Razor renders a missing value as an empty attribute. */
+function rulesOf({ dataset: { least, most, columns } }: Field, kind: string): FieldRules {
+  return {
+    kind,
+    ...(least ? { least: Number(least) } : {}),
+    ...(most ? { most: Number(most) } : {}),
+    ...(columns ? { columns: JSON.parse(columns) as NonNullable<FieldRules['columns']> } : {}),
+  };
+}
+
+function isEmpty(field: Field): boolean {
+  return field.dataset['kind'] === 'selection' ? tickedIn(field).length === 0 : field.value.trim() === '';
+}
+
+function tickedIn(group: HTMLElement): readonly HTMLInputElement[] {
+  return [...group.querySelectorAll<HTMLInputElement>('input:checked')];
+}
+
+async function namedFiles(field: HTMLInputElement, access: 'public' | 'restricted'): Promise<Json> {
+  return (await contractFiles(field, access, [])).map(({ name, digest, size }) => ({ name, digest, size }));
+}
+
+async function restrictedPdfs(field: HTMLInputElement): Promise<Json | null> {
+  const files = [...field.files ?? []];
+  const arePdfs = files.every(({ type, size }) => type === 'application/pdf' && size > 0);
+  if (files.length === 0 || files.length > most_pdfs || !arePdfs) {
+    return null;
+  }
+
+  const digests = new Set<string>();
+  for (const file of files) {
+    digests.add(await upload(file, 'restricted'));
+  }
+
+  return [...digests];
 }

@@ -1,12 +1,15 @@
+using System.Collections.Immutable;
+
 namespace Trading.Web.Platform.Components;
 
-/// <summary>A field of an action form, with the name and kind that the script needs to build the command.</summary>
-/// <param name="Id">The field's HTML id, which must be unique on the page.</param>
+/// <summary>
+/// A field of a command form, with the name and kind that the script needs to build the command.
+/// <see cref="FormFields"/> creates the usual ones.
+/// </summary>
+/// <param name="Id">The field's HTML id. A <see cref="CommandForm"/> prefixes it with its own.</param>
 /// <param name="Name">The field's property path in the command, such as <c>rating.words</c>.</param>
-/// <param name="Kind">
-/// The input type: line, number (of a tender), account (of a bank), text, whole (an integer), yuan, codes (of
-/// companies), date, day, moment (a date and time), paper (a public document), or secret (a restricted document).
-/// </param>
+/// <param name="Kind">How the input is read. <c>Client/acts/field-kinds.ts</c> defines each kind.</param>
+/// <param name="Label">The label's resource key, in which <c>{0}</c> stands for <see cref="Unit"/>.</param>
 /// <param name="Hint">Optional help text.</param>
 internal sealed record CommandFormField(string Id, string Name, string Kind, string Label, string? Hint = null)
 {
@@ -16,17 +19,38 @@ internal sealed record CommandFormField(string Id, string Name, string Kind, str
     public bool IsOptional { get; init; }
 
     /// <summary>
-    /// Whether the field takes a company's credit code and offers lookup by name. Fields whose kind is <c>codes</c>
-    /// always offer the lookup.
+    /// Whether the field takes a company's credit code and offers lookup by name. Fields whose kind is <c>code</c> or
+    /// <c>codes</c> always offer the lookup.
     /// </summary>
     public bool IsCompany { get; init; }
+
+    /// <summary>Whether the value is input for the page's request builder instead of a member of the command.</summary>
+    public bool IsForScript { get; init; }
 
     public long? Least { get; init; }
 
     public long? Most { get; init; }
 
+    /// <summary>The prefilled text or preselected choice. A field that selects a party must have none.</summary>
     public string? Value { get; init; }
 
     /// <summary>The maximum length of a text, in characters.</summary>
     public int Length { get; init; } = 500;
+
+    /// <summary>The localized unit. In a column, the user may type it after the value.</summary>
+    public string? Unit { get; init; }
+
+    /// <summary>The file types that the file picker offers.</summary>
+    public string? Accept { get; init; }
+
+    /// <summary>The options of a list, or the words that a column accepts; null if the input is free.</summary>
+    public ImmutableArray<FieldChoice>? Choices { get; init; }
+
+    /// <summary>The columns of a field whose kind is <c>rows</c>.</summary>
+    public ImmutableArray<CommandFormField> Columns { get; init; } = [];
 }
+
+/// <summary>An option of a field.</summary>
+/// <param name="Value">The text that the field's kind reads. For a <c>selection</c>, it is JSON.</param>
+/// <param name="Label">The localized label.</param>
+internal sealed record FieldChoice(string Value, string Label);

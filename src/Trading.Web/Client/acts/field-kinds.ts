@@ -1,0 +1,141 @@
+// The kinds of field that are read from text, each with one meaning. content.ts adds those that need the control itself:
+// checkbox, selection, tick and the uploads.
+import { fenOf } from '../pages/amounts';
+import { codeOf, codesOf, narrow } from '../pages/typed';
+import type { Json } from '../proofs/records/canonical';
+import { paragraphsOf } from '../proofs/records/enquiries';
+
+export interface FieldRules {
+  readonly kind: string;
+  readonly least?: number;
+  readonly most?: number;
+  readonly columns?: readonly Column[];
+}
+
+interface Column extends FieldRules {
+  readonly name: string;
+  readonly unit?: string;
+  readonly choices?: readonly { readonly value: string; readonly label: string }[];
+}
+
+/** Returns null if the text is invalid. */
+type Reader = (text: string, rules: FieldRules, now: Date) => Json | null;
+
+const minute_ms = 60_000;
+
+/** Kinds that keep the user's punctuation. The others accept figures and codes in full width. */
+const verbatim = ['text', 'line', 'passage', 'paragraphs', 'rows'];
+
+export const textReaders: Readonly<Record<string, Reader>> = {
+  /** Free text, sent as typed. */
+  text: (text) => text,
+  line: (text) => text.normalize('NFC').replace(/\s+/g, ' '),
+  /** Paragraphs without blank lines, as one string. */
+  passage: (text) => paragraphsOf(text).join('\n'),
+  paragraphs: (text) => paragraphsOf(text),
+  /** A number issued by a bank or an office. */
+  reference: (text) => text.replace(/\s+/g, ' '),
+  /** The identifier (编号) of a tender, lot or party, as a string. A count is `whole`. */
+  number: (text) => (/^[\w.-]+$/.test(text) ? text : null),
+  account: (text) => {
+    const number = text.replace(/[\s-]/g, '');
+    return /^[0-9A-Za-z]{6,34}$/.test(number) ? number : null;
+  },
+  code: (text) => (isCode(codeOf(text)) ? codeOf(text) : null),
+  codes: (text) => (codesOf(text).every(isCode) ? codesOf(text) : null),
+  whole: (text, rules) => (/^\d{1,9}$/.test(text) ? within(Number(text), 0, rules) : null),
+  /** An exact decimal number, as a string. */
+  figure: (text) => decimalOf(text, 0),
+  /** A percentage as a fraction: 0.05 is "0.0005". */
+  percent: (text) => decimalOf(text.replace(/ ?%$/, ''), 2),
+  /** A positive amount, in fen. */
+  yuan: (text, rules) => within(fenOf(text) ?? 0, 1, rules),
+  /** A positive or negative amount, in fen. */
+  yuan_change: (text) => {
+    const signed = narrow(text);
+    const fen = fenOf(signed.replace(/^-/, '')) ?? 0;
+    return fen === 0 ? null : fen * (signed.startsWith('-') ? -1 : 1);
+  },
+  date: (text) => (/^\d{4}-\d\d-\d\d$/.test(text) ? text : null),
+  /** The end of a day, as a time. */
+  day: (text) => beijingTime(`${text}T24:00:00`),
+  moment: (text) => beijingTime(text),
+  /** The time that many minutes from now. */
+  minutes: (text, _, now) =>
+    (/^\d{1,5}$/.test(text) ? new Date(now.getTime() + Number(text) * minute_ms).toISOString() : null),
+  yes: (text) => (['true', 'false'].includes(text) ? text === 'true' : null),
+  /** One object per line. */
+  rows: (text, { columns = [] }, now) => {
+    const rows = paragraphsOf(text).map((line) => rowOf(line, columns, now));
+    return rows.every((row) => row !== null) ? rows : null;
+  },
+};
+
+/** Returns the JSON value of a field's text, or null if the text is empty or invalid. */
+export function readText(typed: string, rules: FieldRules, now: Date): Json | null {
+  const reader = textReaders[rules.kind];
+  if (reader === undefined) {
+    throw new Error(`Unknown field kind: ${rules.kind}.`);
+  }
+
+  const text = (verbatim.includes(rules.kind) ? typed : typed.normalize('NFKC')).trim();
+  // A list of codes may be empty.
+  return text === '' && rules.kind !== 'codes' ? null : reader(text, rules, now);
+}
+
+/** Returns the first invalid line of a field that has columns. */
+export function invalidRowOf(text: string, { columns }: FieldRules, now: Date): string | undefined {
+  return columns && paragraphsOf(text).find((line) => rowOf(line, columns, now) === null);
+}
+
+function rowOf(line: string, columns: readonly Column[], now: Date): Json | null {
+  const cells = cellsOf(line, columns);
+  const entries = columns.map((column, i) => [column.name, cellOf(cells[i] ?? '', column, now)] as const);
+  const isValid = cells.length === columns.length && entries.every(([, value]) => value !== null);
+  return isValid ? Object.fromEntries(entries) : null;
+}
+
+/** Without bars, the last column takes the rest of the line, because an amount may contain commas and spaces. */
+function cellsOf(line: string, columns: readonly Column[]): readonly string[] {
+  if (columns.some(({ kind }) => kind === 'line')) {
+    return line.split(/[|｜]/);
+  }
+
+  return new RegExp(`^${'([^\\s,、]+)[\\s,、]+'.repeat(columns.length - 1)}(.+)$`).exec(narrow(line))?.slice(1) ?? [];
+}
+
+function cellOf(cell: string, column: Column, now: Date): Json | null {
+  const { unit, choices } = column;
+  const text = cell.trim();
+  if (choices !== undefined) {
+    return readText(choices.find(({ label }) => label === text)?.value ?? '', column, now);
+  }
+
+  return readText(unit !== undefined && text.endsWith(unit) ? text.slice(0, -unit.length) : text, column, now);
+}
+
+function isCode(code: string): boolean {
+  return /^[0-9A-Z]{18}$/.test(code);
+}
+
+function within(value: number, lowest: number, { least = lowest, most = Infinity }: FieldRules): number | null {
+  return value >= Math.max(least, lowest) && value <= most ? value : null;
+}
+
+/** Divides by a power of ten and returns the shortest form, which is the only one that the server accepts. */
+function decimalOf(text: string, shift: number): string | null {
+  const [, whole, decimals = ''] = /^(\d{1,12})(?:\.(\d{1,8}))?$/.exec(text) ?? [];
+  if (whole === undefined) {
+    return null;
+  }
+
+  const digits = whole.padStart(shift + 1, '0') + decimals;
+  const point = digits.length - decimals.length - shift;
+  return `${Number(digits.slice(0, point))}.${digits.slice(point)}`.replace(/\.?0*$/, '');
+}
+
+/** Users enter Beijing time, whatever their computer's time zone. */
+function beijingTime(text: string): string | null {
+  const at = new Date(`${text}+08:00`);
+  return Number.isNaN(at.getTime()) ? null : at.toISOString();
+}

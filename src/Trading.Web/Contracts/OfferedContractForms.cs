@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using Trading.Grains.Contracts;
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+using Trading.Web.Platform.Components;
+
+namespace Trading.Web.Contracts;
+
+/// <summary>Selects the forms that the contract rules allow a role to use.</summary>
+internal sealed class OfferedContractForms(ContractView contract, Role role, ContractForms forms)
+{
+    private bool IsTenderee => role != Role.Bidder;
+
+    /// <param name="people">The certificate holders who can sign an acceptance.</param>
+    public IEnumerable<CommandForm> All(ImmutableArray<PaperSigner> people)
+    {
+        if (role == Role.Supervisor)
+        {
+            return contract.Outcomes.IsEmpty ? [] : [forms.Decision(contract.Outcomes)];
+        }
+
+        if (role is not (Role.Tenderee or Role.Agency or Role.Bidder))
+        {
+            return contract.Tasks.Any(task => task.Command == "issue_certificate") ? [forms.Certificate()] : [];
+        }
+
+        if (contract is { Ended: null, SignedOn: null })
+        {
+            return IsTenderee ? [forms.Sale()] : [];
+        }
+
+        var mayPerform = contract.Holds.IsEmpty && contract.Decided?.Outcome != ContractOutcome.Cancelled;
+        return
+        [
+            .. NumbersDue("publish_arrears").Select(forms.Arrears),
+            .. NumbersDue("publish_supplement").Select(forms.SupplementNotice),
+            .. mayPerform ? Payments().Concat(Invoices()) : [],
+            .. contract.Ended is not null ? [] : mayPerform ? Performance(people) : [forms.Termination()],
+            .. IsTenderee ? Releases() : [],
+        ];
+    }
+
+    private IEnumerable<int> NumbersDue(string command) =>
+        contract.Tasks.Where(task => task.Command == command).Select(task => task.Number!.Value);
+
+    private IEnumerable<CommandForm> Payments() =>
+        from one in contract.Payables
+        where one.Payable.Open.Fen > 0
+        select forms.Payment(one.Payable.Number, one.Payable.Open);
+
+    private IEnumerable<CommandForm> Invoices() =>
+        from one in contract.Payables
+        where one.Payable is { Open.Fen: > 0, Invoice: null }
+        where ContractPack.Find(contract.Basis.Pack)!.HasClock(ContractRuleIds.PaymentOfInvoice)
+        select forms.Invoice(one.Payable.Number);
+
+    private IEnumerable<CommandForm> Releases() =>
+        contract.Securities.Where(one => one.Released is null).Select(one => forms.BondRelease(one.Number, one.Amount));
+
+    private IEnumerable<CommandForm> Performance(ImmutableArray<PaperSigner> people) =>
+    [
+        .. IsTenderee ? new[] { forms.Acceptance(people), forms.Bond(), forms.Payer() } : [forms.FirmSize()],
+        forms.Delivery(),
+        .. NumbersDue("answer_delivery").Select(forms.DeliveryAnswer),
+        .. contract.Basis.WinnerPays ? [] : new[] { forms.PaymentRequest() },
+        forms.Supplement(), forms.Settlement(), forms.HandOver(), forms.Termination(),
+        .. IsTenderee ? new[] { forms.Completion() } : [],
+    ];
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Text.Json;
+using Microsoft.AspNetCore.Html;
+using Trading.Grains.Acts;
+using Trading.Grains.Shell;
+
+namespace Trading.Web.Platform.Components;
+
+/// <summary>
+/// The form for one command. <c>_CommandForm.cshtml</c> renders it and <c>Client/acts/submit.ts</c> sends it. Its own
+/// texts are already localized, while those of its fields are resource keys.
+/// </summary>
+/// <remarks>
+/// Create a form in a method that takes only plain values. <c>CommandFormTests</c> calls every such method with sample
+/// values and checks the result against the API description.
+/// </remarks>
+/// <param name="Command">The command's type.</param>
+/// <param name="Sentence">An explanation below the title.</param>
+internal sealed record CommandForm(
+    Type Command, FormTarget Target, string Title, string Sentence, params ImmutableArray<CommandFormField> Fields)
+{
+    /// <summary>The button's label; null for 提交.</summary>
+    public string? Button { get; init; }
+
+    /// <summary>
+    /// The members that are sent without asking, as an anonymous object such as <c>new { number }</c>. A field
+    /// overwrites the member of the same name.
+    /// </summary>
+    public object? Fixed { get; init; }
+
+    /// <summary>The members that the page's request builder supplies, such as a signature.</summary>
+    public ImmutableArray<string> ScriptAdds { get; init; } = [];
+
+    /// <summary>Input for the page's request builder, which receives it as JSON.</summary>
+    public object? ScriptData { get; init; }
+
+    /// <summary>Files to read before deciding: each has a label and a URL.</summary>
+    public ImmutableArray<FormFact> Downloads { get; init; } = [];
+
+    /// <summary>The text that the user signs verbatim; null if the command has none.</summary>
+    public string? Statement { get; init; }
+
+    /// <summary>What the user confirms before the command is sent. A final command must have one.</summary>
+    public FormConfirmation? Confirmation { get; init; }
+
+    /// <summary>Whether the command needs a fresh signature.</summary>
+    public bool IsFinal { get; init; } = Command.GetCustomAttribute<ActAttribute>()?.IsFinal == true;
+
+    /// <summary>Whether the step is not due, so that its button is less prominent.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>Whether the fields are collapsed until the user expands them.</summary>
+    public bool IsFolded { get; init; }
+
+    /// <summary>Distinguishes the forms for one command on a page.</summary>
+    public string Suffix { get; init; } = "";
+
+    /// <summary>Markup that the view adds above the fields.</summary>
+    public IHtmlContent? Details { get; init; }
+
+    /// <summary>Markup that the view adds beside the button.</summary>
+    public IHtmlContent? OtherButtons { get; init; }
+
+    /// <summary>The command's name in the API.</summary>
+    public string Name => GrainJson.NameOf(Command);
+
+    /// <summary>The form's HTML id, which also prefixes the ids of its fields.</summary>
+    public string Id => $"{Name}-{Suffix}".ToLowerInvariant();
+
+    public string FixedJson => Fixed is null ? "{}" : JsonSerializer.Serialize(Fixed, GrainJson.Options);
+
+    public string? ScriptJson => ScriptData is null ? null : JsonSerializer.Serialize(ScriptData, GrainJson.Options);
+
+    /// <summary>Whether the form opens its own confirmation. A signature already opens one.</summary>
+    public bool AsksFirst => Confirmation is not null && !IsFinal && Statement is null;
+}
+
+/// <summary>Where a form is sent, and in which role.</summary>
+/// <param name="Route">The URL to which the command's name is appended, without a trailing slash.</param>
+internal sealed record FormTarget(string Route, Role Role);
+
+/// <summary>The party and the amount that a confirmation names, above the values that the user entered.</summary>
+/// <param name="Amount">The amount at stake; null if the user enters it.</param>
+internal sealed record FormConfirmation(FormFact Party, FormFact? Amount);
+
+/// <summary>A localized label with its value.</summary>
+internal sealed record FormFact(string Label, string Value);
