@@ -4,8 +4,10 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
+using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Resources;
 using Trading.Web.Platform.Rooms;
+using static Trading.Web.Platform.Components.FormFields;
 
 namespace Trading.Web.Auctions;
 
@@ -46,9 +48,9 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
     public static bool SeemsLate(AuctionRoom room, Deposit deposit) => AuctionRules.Open.Contains(room.Stage)
         && deposit.Status == DepositStatus.Held && (deposit.ArrivedAt ?? deposit.EnteredAt) >= room.Moments.Deposits;
 
-    public async Task<IEnumerable<AuctionActionForm>> OfFinance(AuctionRoom room)
+    public async Task<IEnumerable<CommandForm>> OfFinance(AuctionRoom room)
     {
-        var forms = new List<AuctionActionForm> { BuildEntryForm(room.Terms) };
+        var forms = new List<CommandForm> { Entry(t, room.Id, room.Terms.Deposit, room.Terms.AcceptsGuarantees == true) };
 
         // A deposit that is booked in the ledger must be paid out through the ledger, with a second officer's approval.
         var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(room.Id.Value)).View();
@@ -57,57 +59,75 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
             forms.AddRange(Of(room, deposit, await names.NameOf(deposit.Party), ledger));
         }
 
-        return forms.Select(card => card with { Place = "deposits" });
+        return forms;
     }
 
-    private AuctionActionForm BuildEntryForm(AuctionTerms terms) => new(
-        Role.Finance, "enter_deposit", t["登记保证金到账"], t["应缴 {0} 元。付款单位只有财务与登记系统知道。", AuctionLabels.Yuan(terms.Deposit)], t["登记到账"],
-        [
-            new("party", "code", t["付款人的统一社会信用代码或者个人平台编号"]),
-            new("amount", "money", t["到账金额（元）"]), new("reference", "line", t["银行流水号"]),
-            .. terms.AcceptsGuarantees != true ? Array.Empty<AuctionFormField>()
-                : [new("guarantee_until", "day", t["保函有效期至（向银行核实后填写；现金不填）"], IsOptional: true)],
-        ]);
-
-    private IEnumerable<AuctionActionForm> Of(AuctionRoom room, Deposit deposit, string name, LedgerView ledger)
+    private IEnumerable<CommandForm> Of(AuctionRoom room, Deposit deposit, string name, LedgerView ledger)
     {
-        var party = new AuctionFormField("party", "code", Value: deposit.Party.Value);
+        var payer = new Payer(room.Id, deposit.Party, name, IsCash: deposit.GuaranteeUntil is null);
         if (SeemsLate(room, deposit))
         {
-            yield return new AuctionActionForm(
-                Role.Finance, "confirm_arrival", t["确认保证金到账时间"],
-                t["{0}：登记的时间不在截止时间之前，请按银行回单填写。", name], t["确认"],
-                party, new AuctionFormField("arrived_at", "moment", t["到账时间（北京时间）"]))
-            {
-                Of = deposit.Party.Value,
-            };
+            yield return Arrival(t, payer);
         }
 
         if (deposit.Refundable.Fen > 0 && !deposit.IsBookedIn(ledger))
         {
-            var isMoney = deposit.GuaranteeUntil is null;
-            yield return new AuctionActionForm(
-                Role.Finance, "return_deposit", isMoney ? t["退还保证金：{0}", name] : t["退回保函（不付款）：{0}", name],
-                t["{0} 元，流水号 {1}。", AuctionLabels.Yuan(deposit.Refundable), deposit.Reference], t["登记退还"],
-                party, new AuctionFormField("reference", "line", isMoney ? t["退款流水号"] : t["凭证号"]))
-            {
-                Of = deposit.Party.Value, IsFinal = true, IsOptional = true,
-            };
+            yield return Refund(t, payer, deposit.Refundable, deposit.Reference);
         }
 
         if (deposit.AwaitsPayout && !new DepositReconciliation([deposit], [], ledger).IsInLedger(deposit.Party))
         {
-            var amount = AuctionLabels.Yuan(deposit.Taken!.Value);
-            yield return new AuctionActionForm(
-                Role.Finance, "pay_out_deposit", t["划转保证金"],
-                deposit.GuaranteeUntil is null ? t["{0} 的 {1} 元划转给出让人或者国库后，在此登记。", name, amount]
-                    : t["凭 {0} 的保函向银行索赔 {1} 元，赔付后在此登记。", name, amount],
-                t["登记划转"], party, new AuctionFormField("reference", "line", t["银行流水号"]))
-            {
-                IsFinal = true,
-            };
+            yield return Payout(t, payer, deposit.Taken!.Value);
         }
     }
 
+    private static CommandForm Entry(PageLocalizer t, AuctionId auction, Money due, bool acceptsGuarantees) => new(
+        typeof(EnterDeposit), TargetOf(auction), t["登记保证金到账"],
+        t["应缴 {0} 元。付款单位只有财务与登记系统知道。", AuctionLabels.Yuan(due)],
+        [
+            Code("party", "付款人的统一社会信用代码或者个人平台编号"), Yuan("amount", "到账金额（元）"),
+            Reference("reference", "银行流水号"),
+            .. When(
+                acceptsGuarantees,
+                Date("guarantee_until", "保函有效期至（向银行核实后填写；现金不填）") with { IsOptional = true }),
+        ])
+    {
+        Button = t["登记到账"],
+    };
+
+    private static CommandForm Arrival(PageLocalizer t, Payer payer) => new(
+        typeof(ConfirmArrival), TargetOf(payer.Auction), t["确认保证金到账时间"],
+        t["{0}：登记的时间不在截止时间之前，请按银行回单填写。", payer.Name], Moment("arrived_at", "到账时间（北京时间）"))
+    {
+        Button = t["确认"], Fixed = new { payer.Party }, Suffix = payer.Party.Value,
+    };
+
+    private static CommandForm Refund(PageLocalizer t, Payer payer, Money amount, string reference) => new(
+        typeof(ReturnDeposit), TargetOf(payer.Auction),
+        payer.IsCash ? t["退还保证金：{0}", payer.Name] : t["退回保函（不付款）：{0}", payer.Name],
+        t["{0} 元，流水号 {1}。", AuctionLabels.Yuan(amount), reference],
+        Reference("reference", payer.IsCash ? "退款流水号" : "凭证号"))
+    {
+        Button = t["登记退还"], Fixed = new { payer.Party }, Suffix = payer.Party.Value,
+        Confirmation = ConfirmationOf(t, payer, amount), IsOptional = true,
+    };
+
+    private static CommandForm Payout(PageLocalizer t, Payer payer, Money amount) => new(
+        typeof(PayOutDeposit), TargetOf(payer.Auction), t["划转保证金"],
+        payer.IsCash ? t["{0} 的 {1} 元划转给出让人或者国库后，在此登记。", payer.Name, AuctionLabels.Yuan(amount)]
+            : t["凭 {0} 的保函向银行索赔 {1} 元，赔付后在此登记。", payer.Name, AuctionLabels.Yuan(amount)],
+        Reference("reference", "银行流水号"))
+    {
+        Button = t["登记划转"], Fixed = new { payer.Party }, Confirmation = ConfirmationOf(t, payer, amount),
+    };
+
+    private static FormConfirmation ConfirmationOf(PageLocalizer t, Payer payer, Money amount) =>
+        new(new(t["竞买人"], payer.Name), new(t["金额（元）"], $"{amount}"));
+
+    private static FormTarget TargetOf(AuctionId auction) => new($"/api/auctions/{auction}/deposits", Role.Finance);
+
     private Task<ImmutableArray<Deposit>> Deposits(AuctionRoom room) => grains.GetGrain<IDepositGrain>(room.Id.Value).All();
+
+    /// <param name="IsCash">Whether the deposit is money instead of a bank guarantee.</param>
+    private sealed record Payer(AuctionId Auction, PartyId Party, string Name, bool IsCash);
 }

@@ -6,6 +6,7 @@ using Trading.Grains.Pools;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Web.Platform.Api;
+using Trading.Web.Platform.Components;
 using static Trading.Web.Platform.Api.ApiEndpoint;
 
 namespace Trading.Web.Auctions;
@@ -26,6 +27,9 @@ internal static class AuctionEndpoints
 
     /// <summary>The roles that may read a suspension notice.</summary>
     public static RoleAccessRule SuspensionNoticeReaders { get; } = RoleAccessRule.Of(Role.Supervisor, Role.Auditor, Role.Tenderee, Role.Agency, Role.Organisation);
+
+    /// <summary>Returns where the forms for an auction's own commands are sent.</summary>
+    public static FormTarget TargetOf(AuctionId auction, Role role) => new($"/api/auctions/{auction}/acts", role);
 
     public static IEnumerable<ApiEndpoint> All =>
     [

@@ -1,6 +1,9 @@
 using Trading.Grains.Auctions;
 using Trading.Grains.Shell;
+using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Resources;
+using Trading.Web.Platform.Rooms;
+using static Trading.Web.Platform.Components.FormFields;
 
 namespace Trading.Web.Auctions;
 
@@ -8,50 +11,45 @@ namespace Trading.Web.Auctions;
 /// The centre's forms for disqualifying an admitted bidder whose documents or deposit are invalid, and for handling a party in
 /// default.
 /// </summary>
-internal static class AuctionEnforcementForms
+internal sealed class AuctionEnforcementForms(IPartyNames names, PageLocalizer t)
 {
+    private static readonly CommandFormField Reason = Line("reason", "理由");
+
     /// <summary>
     /// Returns the form with which reception staff disqualify an admitted bidder, as long as disqualification is still
     /// possible.
     /// </summary>
-    public static IEnumerable<AuctionActionForm> OfReception(Auction? auction, DateTimeOffset now, PageLocalizer t)
-    {
-        if (auction?.Bidders.Values.Any(bidder => bidder.IsAdmitted) == true && AuctionRules.BeforeLots.Contains(auction.StageBehindPause(now)))
-        {
-            yield return new AuctionActionForm(
-                Role.Reception, "turn_away_bidder", t["取消竞买资格"], t["已确认的竞买人不再符合条件时使用：此后不接受其报价，已有的报价仍然有效。其报价最终为最优的，本次竞价不成交。"],
-                t["取消资格"], new AuctionFormField("number", "number", t["竞买号"]), new AuctionFormField("reason", "line", t["理由"]))
-            {
-                IsOptional = true,
-            };
-        }
-    }
+    public IEnumerable<CommandForm> OfReception(Auction auction, DateTimeOffset now) =>
+        auction.Bidders.Values.Any(bidder => bidder.IsAdmitted)
+            && AuctionRules.BeforeLots.Contains(auction.StageBehindPause(now))
+            ? [Disqualification(t, auction.Id)] : [];
 
     /// <summary>
     /// Returns the organiser's forms for an overdue buyer or seller: first to demand performance, then to record a
     /// default once the demand's period has ended.
     /// </summary>
-    public static IEnumerable<AuctionActionForm> OfOrganisation(Auction auction, BuyerDuty? duty, DateTimeOffset now, PageLocalizer t) =>
-        from step in Steps(auction, duty, now)
-        let isBuyer = step.Party != auction.Terms!.Seller
-        let isDemand = step.Command == "demand_performance"
-        let title = auction.Letter.Count < 2 ? t["逾期未签成交确认书"] : isBuyer ? t["竞得人未按约定签约或者付款"] : t["出让人未按约定履行"]
-        let sentence = isDemand ? t["先公开催告；{0} 日内仍未履行的，再记录违约。", auction.Terms!.CureDays ?? DemandPerformance.UsualDays]
-            : isBuyer ? t["记录后本次成交作废，竞得人的保证金不予退还。"] : t["记录后本次成交作废，竞得人的保证金解冻。"]
-        select new AuctionActionForm(
-            Role.Organisation, step.Command, title, sentence, isDemand ? t["催告履行"] : t["记录违约"],
-            new AuctionFormField("party", "code", Value: step.Party.Value), new AuctionFormField("reason", "line", t["理由"]))
-        {
-            Of = isBuyer || auction.Letter.Count < 2 ? "" : "-seller", IsFinal = !isDemand, IsOptional = true,
-        };
-
-    public static AuctionActionForm Forfeiture(bool isUpheld, PageLocalizer t) => new(
-        Role.Supervisor, "decide_forfeiture", isUpheld ? t["同意不予退还保证金"] : t["退还竞买保证金"],
-        t["竞得人资格后审不合格。请听取其意见后决定；此前保证金继续冻结。"], t["确认"],
-        new AuctionFormField("is_upheld", "flag", Value: isUpheld ? "true" : "false"), new AuctionFormField("reason", "line", t["理由"]))
+    public async Task<IEnumerable<CommandForm>> OfOrganisation(Auction auction, BuyerDuty? duty, DateTimeOffset now)
     {
-        Of = isUpheld ? "" : "-release", IsFinal = true, IsOptional = true,
-    };
+        var (forms, terms) = (new List<CommandForm>(), auction.Terms!);
+        foreach (var (party, command) in Steps(auction, duty, now))
+        {
+            var (isBuyer, isSigned) = (party != terms.Seller, auction.Letter.Count >= 2);
+            var title = !isSigned ? t["逾期未签成交确认书"] : isBuyer ? t["竞得人未按约定签约或者付款"] : t["出让人未按约定履行"];
+            var form = command == "demand_performance"
+                ? Demand(t, auction.Id, party, title, terms.CureDays ?? DemandPerformance.UsualDays)
+                : Default(t, auction.Id, party, title, isBuyer, await ConfirmationOf(auction, t["违约方"], party));
+            forms.Add(form with { Suffix = isBuyer || !isSigned ? "" : "-seller" });
+        }
+
+        return forms;
+    }
+
+    /// <summary>Returns the forms that decide on the deposit of a winner that failed post-qualification.</summary>
+    public async Task<IEnumerable<CommandForm>> OfSupervisor(Auction auction)
+    {
+        var deposit = await ConfirmationOf(auction, t["竞得人"], ((AssetSold)auction.Result!).Buyer);
+        return [Forfeiture(t, auction.Id, isUpheld: true, deposit), Forfeiture(t, auction.Id, isUpheld: false, deposit)];
+    }
 
     /// <summary>
     /// Returns the next enforcement command for an overdue buyer or seller: a demand for performance, or recording a
@@ -63,4 +61,40 @@ internal static class AuctionEnforcementForms
         let demand = SaleDefaultRules.DemandOf(auction, party, duty)
         where !(now < demand?.Until)
         select (party, demand is null ? "demand_performance" : "record_default");
+
+    private async Task<FormConfirmation> ConfirmationOf(Auction auction, string label, PartyId party) =>
+        new(new(label, await names.NameOf(party)), new(t["保证金（元）"], $"{auction.Terms!.Deposit}"));
+
+    private static CommandForm Disqualification(PageLocalizer t, AuctionId auction) => new(
+        typeof(TurnAwayBidder), AuctionEndpoints.TargetOf(auction, Role.Reception), t["取消竞买资格"],
+        t["已确认的竞买人不再符合条件时使用：此后不接受其报价，已有的报价仍然有效。其报价最终为最优的，本次竞价不成交。"],
+        Whole("number", "竞买号"), Reason)
+    {
+        Button = t["取消资格"], IsOptional = true,
+    };
+
+    private static CommandForm Demand(PageLocalizer t, AuctionId auction, PartyId party, string title, int days) => new(
+        typeof(DemandPerformance), AuctionEndpoints.TargetOf(auction, Role.Organisation), title,
+        t["先公开催告；{0} 日内仍未履行的，再记录违约。", days], Reason)
+    {
+        Button = t["催告履行"], Fixed = new { party }, IsOptional = true,
+    };
+
+    private static CommandForm Default(
+        PageLocalizer t, AuctionId auction, PartyId party, string title, bool isBuyer, FormConfirmation deposit) => new(
+        typeof(RecordDefault), AuctionEndpoints.TargetOf(auction, Role.Organisation), title,
+        isBuyer ? t["记录后本次成交作废，竞得人的保证金不予退还。"] : t["记录后本次成交作废，竞得人的保证金解冻。"], Reason)
+    {
+        Button = t["记录违约"], Fixed = new { party }, Confirmation = deposit, IsOptional = true,
+    };
+
+    private static CommandForm Forfeiture(
+        PageLocalizer t, AuctionId auction, bool isUpheld, FormConfirmation deposit) => new(
+        typeof(DecideForfeiture), AuctionEndpoints.TargetOf(auction, Role.Supervisor),
+        isUpheld ? t["同意不予退还保证金"] : t["退还竞买保证金"],
+        t["竞得人资格后审不合格。请听取其意见后决定；此前保证金继续冻结。"], Reason)
+    {
+        Button = t["确认"], Fixed = new { isUpheld }, Suffix = isUpheld ? "" : "-release", Confirmation = deposit,
+        IsOptional = true,
+    };
 }

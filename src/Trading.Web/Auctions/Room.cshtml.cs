@@ -37,7 +37,10 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
     public bool IsProjector { get; private set; }
 
     /// <summary>The visitor's action forms; null for anonymous visitors.</summary>
-    public ImmutableArray<AuctionActionForm>? Cards { get; private set; }
+    public ImmutableArray<CommandForm>? Cards { get; private set; }
+
+    /// <summary>The visitor's next steps in the auction's lottery.</summary>
+    public ImmutableArray<DrawStepViewModel> DrawSteps { get; private set; } = [];
 
     /// <summary>
     /// The URL of the deposit ledger for finance staff, or of the deposit payment page for a bidder. Null for other
@@ -95,7 +98,7 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
 
     /// <summary>Warnings about implausible auction terms, shown to the host and the supervisor.</summary>
     public IEnumerable<AuctionTermsWarning> Warnings =>
-        AuctionRules.Open.Contains(Room.Stage) && Cards?.Any(card => card.Role is Role.Organisation or Role.Supervisor) == true ? AuctionTermsChecker.Of(Room.Terms) : [];
+        AuctionRules.Open.Contains(Room.Stage) && Cards?.Any(card => card.Target.Role is Role.Organisation or Role.Supervisor) == true ? AuctionTermsChecker.Of(Room.Terms) : [];
 
     /// <summary>The number of supplementary notices and voided offers. The page must reload when it changes.</summary>
     public int Corrections => (Room.Amendments?.Length ?? 0) + (Room.Voided?.Length ?? 0);
@@ -137,6 +140,7 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
         if (visitor is not null)
         {
             Cards = await cards.Of(room, visitor, cancellation);
+            DrawSteps = await cards.DrawStepsOf(room, visitor, cancellation);
             foreach (var role in visitor.Roles.Intersect(DrawParties.Roles))
             {
                 Waiting ??= await grains.GetGrain<IAuctionGrain>(room.Id.Value).LotteryActionsOf(visitor.As(role)) is { } rounds

@@ -108,7 +108,9 @@ export class Alarms {
       question.showModal();
       modal.add(question);
       // Not the button: an Enter that was meant for an amount answers nothing.
-      find<HTMLElement>(question, 'h2').focus();
+      const title = find<HTMLElement>(question, 'h2');
+      title.tabIndex = -1;
+      title.focus();
     }
 
     this.bell.ring('asked');

@@ -12,10 +12,10 @@ import { Alarms } from './alarms';
 import { Announcer } from './announcer';
 import { Bell } from './bell';
 import { Board } from './board';
-import { actInAuction } from './cards';
 import { Console } from './console';
 import { offersSince } from './heard';
 import { KeyFold } from './key-fold';
+import { actInAuction } from './requests';
 import type { Offer, Room, Words } from './view';
 import { witness } from './witness';
 

@@ -7,7 +7,7 @@ import type { Room } from './view';
 
 export function witness(cards: ParentNode, room: Room | null, box: KeyBox | null): void {
   const card = cards.querySelector<HTMLElement>('[data-command=countersign_end]:not(.is-done)');
-  const text = card?.querySelector('[data-letter]')?.textContent ?? '';
+  const text = card?.querySelector('[data-text]')?.textContent ?? '';
   const [top, number] = [room?.offers[0], Number(/^number (\d+)$/m.exec(text)?.[1])];
   if (card === null || room === null || top === undefined || box?.isOpen !== true || card.dataset['tried'] !== undefined) {
     return;

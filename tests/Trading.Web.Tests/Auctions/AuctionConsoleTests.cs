@@ -94,8 +94,14 @@ public sealed class AuctionConsoleTests
         await holder.AssertNoOverflow("auction-letter-card");
         await SubmitAction(holder, "sign_letter", UserBrowser.KeysOf(scenario.Bidders[1]));
         var finance = await OpenRoom(browser, host, scenario.Finance);
-        await finance.Page.FillAsync("[data-command=return_deposit] input[data-field=reference]", "退 1");
+        await finance.Page.FillAsync("[data-command=return_deposit] input[data-name=reference]", "退 1");
+        await finance.Page.SetViewportSizeAsync(360, 740);
         await finance.DoubleClick("[data-command=return_deposit] [data-do]");
+        var facts = finance.Page.Locator("dialog.step-up .case-facts");
+        await facts.AssertContainsText("测试资产一号厂房");
+        await facts.AssertContainsText("测试竞买人1公司");
+        await facts.AssertContainsText("600,000.00");
+        await finance.AssertNoOverflow("auction-refund-confirmation-phone");
         await finance.Confirm();
         await Eventually.WaitFor("the loser's deposit is returned", async () =>
             (await scenario.Finance.Client.Deposits(AuctionApiScenario.Id)).Single(one => one.Party == scenario.Bidders[0].Party).Returned);

@@ -64,6 +64,7 @@ public sealed class AuctionFormatTests
         {
             using var visit = await BrowserLikeHttpClient.Of(host, party);
             await WaitForPageText(visit.Http, "/desk", "请参加摇号");
+            await WaitForPageText(visit.Http, $"/auctions/{AuctionApiScenario.Id}", "data-round=\"commit\"");
         }
 
         await RunLottery(scenario, AuctionApiScenario.Id);

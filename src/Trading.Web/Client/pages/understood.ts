@@ -11,7 +11,7 @@ const code_fields = 'input[data-typed=code], input[data-kind=code]';
 
 /** Each gives the words for a text; none where there is nothing to say yet. */
 const kinds: readonly (readonly [string, (text: string) => string])[] = [
-  ['input[data-typed=amount], input[data-kind=yuan], input[data-kind=money]', (text) => amountSaid(text)],
+  ['input[data-typed=amount], input[data-kind=yuan]', (text) => amountSaid(text)],
   ['[data-typed=ten-thousands]', (text) => amountSaid(text, true)],
   [code_fields, codeSaid],
   ['[data-typed=codes], [data-kind=codes]', codesSaid],

@@ -8,7 +8,7 @@ import { contextOf } from './names';
 import { summaryOf, typeOf, type Context, type Summary } from './statement';
 
 const most_rows = 2100;
-const statements = 'pre[data-text], pre[data-statement], pre[data-letter]';
+const statements = 'pre[data-text], pre[data-statement]';
 const shown = new WeakMap<Element, { readonly text: string; readonly place: HTMLElement }>();
 
 export function summaryView({ title, rows }: Summary, text: string): HTMLElement {
