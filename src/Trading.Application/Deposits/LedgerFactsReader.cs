@@ -99,8 +99,8 @@ public sealed class LedgerFactsReader(
             bonds = await Bonds(tender, lot);
         }
 
-        return bonds.HasBiddingClosed
-            ? new DepositTerms(bonds.Deadline, bonds.Needed, bonds.Kind)
-            : throw new RefusedException(LedgerRefusal.BankFileTooEarly.With("deadline", UtcText.Of(bonds.Deadline)));
+        return LotDeposits.CheckBiddingClosed(bonds) is { } early
+            ? throw new RefusedException(early)
+            : new DepositTerms(bonds.Deadline, bonds.Needed, bonds.Kind);
     }
 }

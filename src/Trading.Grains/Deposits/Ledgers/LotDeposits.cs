@@ -9,6 +9,10 @@ namespace Trading.Grains.Ledgers;
 /// <summary>Queries about bid deposits that need both the lot's state and its deposit ledger.</summary>
 public static class LotDeposits
 {
+    /// <summary>Refuses to reveal the payers while bidding is open or can reopen.</summary>
+    public static Refusal? CheckBiddingClosed(LotBonds bonds) =>
+        bonds.HasBiddingClosed ? null : LedgerRefusal.BankFileTooEarly.With("deadline", UtcText.Of(bonds.Deadline));
+
     /// <summary>
     /// Returns the lot's consortia and their members. A company's deposit payments count towards only one bid. A member
     /// is therefore omitted if it also bid alone or is already listed in an earlier consortium.
