@@ -1,5 +1,4 @@
 using System.Globalization;
-using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Papers;
 

@@ -1,4 +1,3 @@
-using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Similarity;
 using Trading.Grains.Clearings;

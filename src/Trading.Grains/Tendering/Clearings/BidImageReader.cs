@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Trading.Evaluation.Bills;
 using Trading.Evaluation.Papers;
 using Trading.Evaluation.Similarity;
 

@@ -1,5 +1,4 @@
 using Trading.Evaluation.Scoring;
-using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 
 namespace Trading.Grains.Tenders;
