@@ -78,7 +78,27 @@ public sealed class BillMappingTests
 
     [ChromiumFact]
     public Task The_committee_chair_can_fix_a_wrong_column_mapping_and_the_archive_still_verifies() =>
-        Evaluate(Mapping with { Quantity = "库存" }, "^(8|12) reports");
+        Evaluate(Mapping with { Quantity = "库存" }, "^(8|12) reports", Remap);
+
+    [Fact]
+    [Trait(TestTier.Name, TestTier.Extended)]
+    public Task The_archive_verifies_after_a_mapping_that_left_bills_unchecked_was_undone() =>
+        Evaluate(Mapping, "^(12|16) reports", RemapAndUndo);
+
+    private static async Task RemapAndUndo(CentreHost host, TestUser chair)
+    {
+        await Apply(Mapping with { UnitPrice = "库存" });
+        var findings = (await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Findings;
+        Assert.Contains(findings, one => SkippedBidCheckAlerts.IsUncheckedBill(one.Finding));
+        await Apply(Mapping);
+
+        async Task Apply(BillColumns columns)
+        {
+            await host.WaitUntilIdle();
+            await chair.Client.Execute(TenderApiScenario.Id, new RemapBill(TenderApiScenario.Lot, columns, "调整表头"));
+            await host.WaitUntilIdle();
+        }
+    }
 
     private static async Task Remap(CentreHost host, TestUser chair)
     {
@@ -101,7 +121,7 @@ public sealed class BillMappingTests
         async Task<IEnumerable<ReportFinding>> Findings() => (await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Findings;
     }
 
-    private static async Task Evaluate(BillColumns published, string reports)
+    private static async Task Evaluate(BillColumns published, string reports, Func<CentreHost, TestUser, Task>? remap = null)
     {
         await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
         var scenario = new TenderApiScenario(host) { Bill = PriceList(1_000, null), Clearing = new ClearingMethod { Columns = published } };
@@ -117,9 +137,9 @@ public sealed class BillMappingTests
         await scenario.Open(bidders);
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidders[0], "review_bids");
-        if (published != Mapping)
+        if (remap is not null)
         {
-            await Remap(host, committee[0]);
+            await remap(host, committee[0]);
         }
 
         await award.RunToResult(bidders[0], committee);
