@@ -141,10 +141,25 @@ internal sealed class ContractForms(
     };
 
     public CommandForm Payment(int number, Money open) => new(
-        typeof(NotePayment), Target, $"{t["登记付款"]} {number}", t["付款之后登记，可以分次。"],
+        typeof(NotePayment), Target, $"{t["登记付款"]} {number}",
+        winnerPays && role == Role.Bidder ? t["付款之后登记，可以分次；出让人确认到账之后才计为已付。"] : t["付款之后登记，可以分次。"],
         Amount with { Hint = $"{open}" }, Day, BankReference)
     {
         Fixed = new { number }, Suffix = $"{number}", Confirmation = new(Payee, Amount: null),
+    };
+
+    /// <param name="claim">The number of the payer's record within the payable.</param>
+    public CommandForm PaymentAnswer(int number, int claim, Money amount, DateOnly day, string reference) => new(
+        typeof(AnswerPayment), Target, $"{t["核对付款"]} {number}-{claim}",
+        t["付款方称已于 {0} 付款 {1} 元，流水号 {2}。请按银行记录核对；有争议的，由监督部门认定。", $"{day:O}", amount, reference],
+        YesOrNo("is_agreed", "核对结果", t["款项已经到账"], t["款项没有到账"]),
+        Passage("text", "理由") with
+        {
+            Hint = role == Role.Supervisor ? null : "确认到账的，可以不填。", IsOptional = role != Role.Supervisor,
+        })
+    {
+        Fixed = new { number, claim }, Suffix = $"{number}-{claim}",
+        Confirmation = new(new(t["付款方"], winnerPays ? winner : tenderee), new(t["金额（元）"], $"{amount}")),
     };
 
     public CommandForm Arrears(int year) => new(

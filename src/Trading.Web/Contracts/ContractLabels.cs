@@ -50,6 +50,15 @@ internal static class ContractLabels
         _ => ("履行中", "good"),
     };
 
+    public static (string Words, string State) Of(PaymentClaim claim) => claim switch
+    {
+        { Status: ClaimStatus.Confirmed } => ("已确认到账", "good"),
+        { Status: ClaimStatus.Rejected } => ("监督部门未予认定", "bad"),
+        { Status: ClaimStatus.Disputed } => ("收款方有异议，待监督部门认定", "wait"),
+        { IsCounted: true } => ("已计为已付", ""),
+        _ => ("待收款方确认，未计为已付", "wait"),
+    };
+
     public static string Of(ContractOutcome outcome) => outcome switch
     {
         ContractOutcome.Cancelled => "撤销合同",

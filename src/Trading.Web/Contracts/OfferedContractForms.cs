@@ -7,16 +7,23 @@ using Trading.Web.Platform.Components;
 namespace Trading.Web.Contracts;
 
 /// <summary>Selects the forms that the contract rules allow a role to use.</summary>
-internal sealed class OfferedContractForms(ContractView contract, Role role, ContractForms forms)
+internal sealed class OfferedContractForms(ContractView contract, Role role, ContractForms forms, DateTimeOffset now)
 {
     private bool IsTenderee => role != Role.Bidder;
+
+    private bool IsPayee => IsTenderee == contract.Basis.WinnerPays;
 
     /// <param name="people">The certificate holders who can sign an acceptance.</param>
     public IEnumerable<CommandForm> All(ImmutableArray<PaperSigner> people)
     {
         if (role == Role.Supervisor)
         {
-            return contract.Outcomes.IsEmpty ? [] : [forms.Decision(contract.Outcomes)];
+            var disputed = NumbersDue("answer_payment").ToHashSet();
+            return
+            [
+                .. contract.Outcomes.IsEmpty ? [] : new[] { forms.Decision(contract.Outcomes) },
+                .. PaymentAnswers(claim => disputed.Contains(claim.Payment.Number) && claim.NeedsRuling(now)),
+            ];
         }
 
         if (role is not (Role.Tenderee or Role.Agency or Role.Bidder))
@@ -34,6 +41,8 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
         [
             .. NumbersDue("publish_arrears").Select(forms.Arrears),
             .. NumbersDue("publish_supplement").Select(forms.SupplementNotice),
+            .. mayPerform && IsPayee
+                ? PaymentAnswers(claim => claim.Status is ClaimStatus.Unanswered or ClaimStatus.Disputed) : [],
             .. mayPerform ? Payments().Concat(Invoices()) : [],
             .. contract.Ended is not null ? [] : mayPerform ? Performance(people) : [forms.Termination()],
             .. IsTenderee ? Releases() : [],
@@ -47,6 +56,13 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
         from one in contract.Payables
         where one.Payable.Open.Fen > 0
         select forms.Payment(one.Payable.Number, one.Payable.Open);
+
+    private IEnumerable<CommandForm> PaymentAnswers(Func<PaymentClaim, bool> mayAnswer) =>
+        from one in contract.Payables
+        from claim in one.Payable.Claims
+        where mayAnswer(claim) && (claim.IsCounted || one.Payable.Open.Fen > 0)
+        let payment = claim.Payment
+        select forms.PaymentAnswer(payment.Number, claim.Number, payment.Amount, payment.Day, payment.Reference);
 
     private IEnumerable<CommandForm> Invoices() =>
         from one in contract.Payables

@@ -65,6 +65,7 @@ public sealed class AuctionDepositTests
         if (pays)
         {
             var price = (await scenario.Room).Outcome!.Price!.Value;
+            await ClaimAndDispute(scenario, host, contract, new NotePayment(1, price, today, "付款 1"));
             await scenario.Seller.Client.Execute(contract, new NotePayment(1, price, today, "到账 1"));
             await host.WaitUntilIdle();
             Assert.Equal(today, (await scenario.Room).Outcome!.PaidOn);
@@ -80,6 +81,27 @@ public sealed class AuctionDepositTests
         await host.WaitUntilIdle();
         Assert.Contains(await scenario.Finance.Client.Deposits(AuctionApiScenario.Id), one => one.Party == scenario.Bidders[1].Party && one.IsForfeited);
         Assert.True((await scenario.Seller.Client.PublicContract(contract)).IsTerminated);
+    }
+
+    /// <summary>The buyer's own record releases nothing, and the seller's dispute reaches the supervisor.</summary>
+    private static async Task ClaimAndDispute(AuctionApiScenario scenario, CentreHost host, ContractId contract, NotePayment claim)
+    {
+        await scenario.Bidders[1].Client.Execute(contract, claim);
+        await host.WaitUntilIdle();
+        Assert.Null((await scenario.Room).Outcome!.PaidOn);
+        Assert.Equal([false, true], await GetFrozenFlags(scenario));
+        await AssertAskedToCheck(scenario.Seller);
+
+        await scenario.Seller.Client.Execute(contract, new AnswerPayment(1, 1, IsAgreed: false, "未到账"));
+        await host.WaitUntilIdle();
+        await AssertAskedToCheck(scenario.Supervisor);
+
+        async Task AssertAskedToCheck(TestUser user)
+        {
+            using var browser = await BrowserLikeHttpClient.Of(host, user);
+            Assert.Contains("待核对付款", WebUtility.HtmlDecode(await browser.Http.GetStringAsync("desk")), StringComparison.Ordinal);
+            Assert.Contains("id=\"answer_payment-1-1\"", await browser.Http.GetStringAsync($"contracts/{contract}"), StringComparison.Ordinal);
+        }
     }
 
     /// <summary>

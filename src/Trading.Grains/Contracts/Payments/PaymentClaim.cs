@@ -29,6 +29,7 @@ public sealed record PaymentClaim(int Number, PaymentNoted Payment, ClaimStatus 
 
     internal bool IsUndecided => Status is ClaimStatus.Unanswered or ClaimStatus.Disputed;
 
-    internal bool NeedsRuling(DateTimeOffset now) =>
+    /// <summary>Whether the payee disputes the claim or has not answered in time, so that the authority decides.</summary>
+    public bool NeedsRuling(DateTimeOffset now) =>
         IsUndecided && !IsCounted && (Status == ClaimStatus.Disputed || now >= Payment.At + AnswerTime);
 }

@@ -51,6 +51,10 @@ internal static class FormFields
 
     public static CommandFormField Checkbox(string name, string label) => Of(name, "checkbox", label);
 
+    /// <summary>A choice between true and false, with neither selected.</summary>
+    public static CommandFormField YesOrNo(string name, string label, string yes, string no) =>
+        Of(name, "yes", label, "请选择一项。") with { Choices = [new("true", yes), new("false", no)] };
+
     /// <summary>A list of an enumeration's values, with none selected.</summary>
     public static CommandFormField Choice<T>(string name, string label, params IEnumerable<(T Value, string Label)> all)
         where T : struct, Enum => Of(name, "line", label, "请选择一项。") with
