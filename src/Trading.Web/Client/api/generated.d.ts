@@ -196,6 +196,12 @@ export interface components {
             readonly text: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly AnswerPayment: {
+            readonly number: number;
+            readonly claim: number;
+            readonly is_agreed: boolean;
+            readonly text?: string;
+        };
         readonly AnswerRound: {
             readonly statement: components["schemas"]["SignedText"];
             readonly certificate: string;
@@ -2897,6 +2903,7 @@ export interface components {
             readonly answer_hearing: components["schemas"]["AnswerHearing"];
             readonly answer_invitation: components["schemas"]["AnswerInvitation"];
             readonly answer_objection: components["schemas"]["AnswerObjection"];
+            readonly answer_payment: components["schemas"]["AnswerPayment"];
             readonly answer_round: components["schemas"]["AnswerRound"];
             readonly answer_validity_extension: components["schemas"]["AnswerValidityExtension"];
             readonly appeal_agency: components["schemas"]["AppealAgency"];
