@@ -111,6 +111,8 @@ public sealed partial class CommandDefinitionTests(ITestOutputHelper output)
     {
         var files = Directory.EnumerateFiles(Path.Combine(Root(), "src"), "*", SearchOption.AllDirectories)
             .Where(file => Path.GetExtension(file) is ".cs" or ".cshtml" or ".ts" && !file.Contains("node_modules", StringComparison.Ordinal))
+            // The generated request types name every command, but nobody edits them.
+            .Where(file => Path.GetFileName(file) != "generated.d.ts")
             .Select(File.ReadAllText).ToArray();
         var all = Families.SelectMany(family => family.Acts).ToArray();
         var names = all.SelectMany(act => new[] { act.Name, act.Command.Name }, (act, name) => (name, act))
