@@ -172,6 +172,7 @@ public sealed class ContractScenarioTests
         await user.AssertNoOverflow("contract-changed");
         await RecordPayment(user, scenario.Tenderee, supplier, today);
         await DraftAcceptance(user, scenario.Tenderee);
+        await DisputePayment(await UserBrowser.Open(browser, host, width: 360), supplier);
 
         var visitor = await UserBrowser.Open(browser, host, width: 360);
         await visitor.GoTo($"/contracts/{Id}");
@@ -204,6 +205,23 @@ public sealed class ContractScenarioTests
         await user.Page.WaitForLoadStateAsync();
         Assert.Equal(
             Money.FromYuan(400), Assert.Single((await purchaser.Client.Contract(Id)).Payables[0].Payable.Payments).Amount);
+    }
+
+    /// <summary>Covers the field kind <c>yes</c>.</summary>
+    private static async Task DisputePayment(UserBrowser user, TestUser supplier)
+    {
+        const string form = "#answer_payment-1-1";
+        await user.LogInAndOpen(UserBrowser.SigningKeyOf(supplier), $"/contracts/{Id}");
+        await user.Page.GetByText("核对付款").First.ClickAsync();
+        await user.Page.SelectOptionAsync($"{form}-is_agreed", "false");
+        await user.Page.FillAsync($"{form}-text", "银行没有这笔入账");
+        await user.DoubleClick($"{form} [data-do]");
+        await user.Page.Locator("dialog.step-up").AssertContainsText("款项没有到账");
+        await user.AssertNoOverflow("contract-dispute-confirmation-phone");
+        await user.Confirm();
+        await user.Page.Locator("[data-claims]").AssertContainsText("银行没有这笔入账");
+        await user.AssertNoOverflow("contract-disputed-phone");
+        Assert.Equal(Money.FromYuan(1_000), (await supplier.Client.Contract(Id)).Payables[0].Payable.Open);
     }
 
     /// <summary>Covers the field kinds <c>rows</c>, <c>files</c>, <c>selection</c> and <c>checkbox</c>.</summary>

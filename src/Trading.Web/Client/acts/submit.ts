@@ -69,18 +69,25 @@ export function submitWith(builders: RequestBuilders): Act {
 async function confirm(card: HTMLElement, { title, now }: FilledForm): Promise<void> {
   const amounts = [...card.querySelectorAll<HTMLInputElement>('input[data-kind=yuan]')].flatMap((field): Row[] => {
     const fen = readText(field.value, { kind: 'yuan' }, now());
-    return typeof fen === 'number' ? [[field.labels?.[0]?.textContent ?? '', yuan(fen)]] : [];
+    return typeof fen === 'number' ? [[labelOf(field), yuan(fen)]] : [];
   });
+  const choices = [...card.querySelectorAll<HTMLSelectElement>('select[data-name]')]
+    .filter((field) => field.value !== '')
+    .map((field): Row => [labelOf(field), field.selectedOptions[0]?.text ?? '']);
   const isConfirmed = await confirmAction({
     title: say('请核对', 'Check the details'),
     about: title,
     sentence: say('提交之后不能收回。', 'This cannot be taken back.'),
     button: say('确认提交', 'Confirm'),
-    facts: amounts,
+    facts: [...amounts, ...choices],
   });
   if (!isConfirmed) {
     throw new Sentence('没有提交；您填的内容都还在。', 'Nothing was sent; what you entered is still here.');
   }
+}
+
+function labelOf(field: HTMLInputElement | HTMLSelectElement): string {
+  return field.labels?.[0]?.textContent ?? '';
 }
 
 function noKeys(): never {
