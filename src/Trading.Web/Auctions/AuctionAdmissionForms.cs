@@ -12,7 +12,8 @@ using static Trading.Web.Platform.Components.FormFields;
 namespace Trading.Web.Auctions;
 
 /// <summary>
-/// Builds the forms for applying to an auction, confirming membership of a joint bid, and reviewing applicants.
+/// Builds the forms for applying to an auction, confirming membership of a joint bid, and admitting, rejecting or
+/// disqualifying applicants.
 /// </summary>
 internal sealed class AuctionAdmissionForms(IGrainFactory grains, IPartyNames names, PageLocalizer t)
 {
@@ -67,6 +68,12 @@ internal sealed class AuctionAdmissionForms(IGrainFactory grains, IPartyNames na
             forms.Add(Rejection(t, auction.Id, bidder.Number, await names.NameOf(bidder.By.Party)));
         }
 
+        var hasAdmitted = auction.Bidders.Values.Any(bidder => bidder.IsAdmitted);
+        if (hasAdmitted && AuctionRules.BeforeLots.Contains(auction.StageBehindPause(now)))
+        {
+            forms.Add(Disqualification(t, auction.Id));
+        }
+
         return forms;
     }
 
@@ -110,6 +117,14 @@ internal sealed class AuctionAdmissionForms(IGrainFactory grains, IPartyNames na
         Line("reason", "理由"))
     {
         Button = t["不予确认"], Fixed = new { number }, Suffix = $"{number}", IsOptional = true,
+    };
+
+    private static CommandForm Disqualification(PageLocalizer t, AuctionId auction) => new(
+        typeof(TurnAwayBidder), AuctionEndpoints.TargetOf(auction, Role.Reception), t["取消竞买资格"],
+        t["已确认的竞买人不再符合条件时使用：此后不接受其报价，已有的报价仍然有效。其报价最终为最优的，本次竞价不成交。"],
+        Whole("number", "竞买号"), Line("reason", "理由"))
+    {
+        Button = t["取消资格"], IsOptional = true,
     };
 
     private static CommandForm Review(

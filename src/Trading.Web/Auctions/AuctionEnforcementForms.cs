@@ -7,22 +7,10 @@ using static Trading.Web.Platform.Components.FormFields;
 
 namespace Trading.Web.Auctions;
 
-/// <summary>
-/// The centre's forms for disqualifying an admitted bidder whose documents or deposit are invalid, and for handling a party in
-/// default.
-/// </summary>
+/// <summary>The centre's forms for handling a party in default and deciding on its deposit.</summary>
 internal sealed class AuctionEnforcementForms(IPartyNames names, PageLocalizer t)
 {
     private static readonly CommandFormField Reason = Line("reason", "理由");
-
-    /// <summary>
-    /// Returns the form with which reception staff disqualify an admitted bidder, as long as disqualification is still
-    /// possible.
-    /// </summary>
-    public IEnumerable<CommandForm> OfReception(Auction auction, DateTimeOffset now) =>
-        auction.Bidders.Values.Any(bidder => bidder.IsAdmitted)
-            && AuctionRules.BeforeLots.Contains(auction.StageBehindPause(now))
-            ? [Disqualification(t, auction.Id)] : [];
 
     /// <summary>
     /// Returns the organiser's forms for an overdue buyer or seller: first to demand performance, then to record a
@@ -64,14 +52,6 @@ internal sealed class AuctionEnforcementForms(IPartyNames names, PageLocalizer t
 
     private async Task<FormConfirmation> ConfirmationOf(Auction auction, string label, PartyId party) =>
         new(new(label, await names.NameOf(party)), new(t["保证金（元）"], $"{auction.Terms!.Deposit}"));
-
-    private static CommandForm Disqualification(PageLocalizer t, AuctionId auction) => new(
-        typeof(TurnAwayBidder), AuctionEndpoints.TargetOf(auction, Role.Reception), t["取消竞买资格"],
-        t["已确认的竞买人不再符合条件时使用：此后不接受其报价，已有的报价仍然有效。其报价最终为最优的，本次竞价不成交。"],
-        Whole("number", "竞买号"), Reason)
-    {
-        Button = t["取消资格"], IsOptional = true,
-    };
 
     private static CommandForm Demand(PageLocalizer t, AuctionId auction, PartyId party, string title, int days) => new(
         typeof(DemandPerformance), AuctionEndpoints.TargetOf(auction, Role.Organisation), title,

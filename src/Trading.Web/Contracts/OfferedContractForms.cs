@@ -18,7 +18,7 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
     {
         if (role == Role.Supervisor)
         {
-            var disputed = NumbersDue("answer_payment").ToHashSet();
+            var disputed = contract.Tasks.Where(task => task.Command == "answer_payment").Select(task => task.Number);
             return
             [
                 .. contract.Outcomes.IsEmpty ? [] : new[] { forms.Decision(contract.Outcomes) },
@@ -28,7 +28,7 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
 
         if (role is not (Role.Tenderee or Role.Agency or Role.Bidder))
         {
-            return contract.Tasks.Any(task => task.Command == "issue_certificate") ? [forms.Certificate()] : [];
+            return Due(_ => forms.Certificate());
         }
 
         if (contract is { Ended: null, SignedOn: null })
@@ -39,8 +39,8 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
         var mayPerform = contract.Holds.IsEmpty && contract.Decided?.Outcome != ContractOutcome.Cancelled;
         return
         [
-            .. NumbersDue("publish_arrears").Select(forms.Arrears),
-            .. NumbersDue("publish_supplement").Select(forms.SupplementNotice),
+            .. Due(forms.Arrears),
+            .. Due(forms.SupplementNotice),
             .. mayPerform && IsPayee
                 ? PaymentAnswers(claim => claim.Status is ClaimStatus.Unanswered or ClaimStatus.Disputed) : [],
             .. mayPerform ? Payments().Concat(Invoices()) : [],
@@ -49,8 +49,13 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
         ];
     }
 
-    private IEnumerable<int> NumbersDue(string command) =>
-        contract.Tasks.Where(task => task.Command == command).Select(task => task.Number!.Value);
+    /// <summary>Returns a form for each of the role's tasks that the form's command carries out.</summary>
+    /// <param name="formOf">Builds the form from the task's number.</param>
+    private IEnumerable<CommandForm> Due(Func<int, CommandForm> formOf) =>
+        from task in contract.Tasks
+        let form = formOf(task.Number.GetValueOrDefault())
+        where form.Name == task.Command
+        select form;
 
     private IEnumerable<CommandForm> Payments() =>
         from one in contract.Payables
@@ -77,7 +82,7 @@ internal sealed class OfferedContractForms(ContractView contract, Role role, Con
     [
         .. IsTenderee ? new[] { forms.Acceptance(people), forms.Bond(), forms.Payer() } : [forms.FirmSize()],
         forms.Delivery(),
-        .. NumbersDue("answer_delivery").Select(forms.DeliveryAnswer),
+        .. Due(forms.DeliveryAnswer),
         .. contract.Basis.WinnerPays ? [] : new[] { forms.PaymentRequest() },
         forms.Supplement(), forms.Settlement(), forms.HandOver(), forms.Termination(),
         .. IsTenderee ? new[] { forms.Completion() } : [],
