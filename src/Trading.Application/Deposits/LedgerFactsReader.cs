@@ -89,16 +89,25 @@ public sealed class LedgerFactsReader(
         _ => throw new RefusedException(ApiRefusals.NotFound),
     };
 
-    private async Task<DepositTerms> TermsAfterClosing(TenderId tender, LotId lot)
+    /// <summary>
+    /// Returns a lot's bonds, or null if it has none. Runs the deadline's timer first if it is overdue, because only
+    /// the timer can tell a closing from an outage's hold.
+    /// </summary>
+    public async Task<LotBonds?> CurrentBonds(TenderId tender, LotId lot)
     {
-        var bonds = await Bonds(tender, lot);
-        if (!bonds.HasBiddingClosed && clock.GetUtcNow() >= bonds.Deadline)
+        var bonds = await lotDeposits.BondsOf(tender, lot);
+        if (bonds is null || bonds.HasBiddingClosed || clock.GetUtcNow() < bonds.Deadline)
         {
-            // The deadline's timer may not have fired yet. Only it can tell a closing from an outage's hold.
-            await timers.Single(timer => timer.Kind == TenderGrain.Kind).OnTimer(tender.Value);
-            bonds = await Bonds(tender, lot);
+            return bonds;
         }
 
+        await timers.Single(timer => timer.Kind == TenderGrain.Kind).OnTimer(tender.Value);
+        return await lotDeposits.BondsOf(tender, lot);
+    }
+
+    private async Task<DepositTerms> TermsAfterClosing(TenderId tender, LotId lot)
+    {
+        var bonds = await CurrentBonds(tender, lot) ?? throw new RefusedException(ApiRefusals.NotFound);
         return LotDeposits.CheckBiddingClosed(bonds) is { } early
             ? throw new RefusedException(early)
             : new DepositTerms(bonds.Deadline, bonds.Needed, bonds.Kind);

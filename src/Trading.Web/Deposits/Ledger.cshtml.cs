@@ -12,13 +12,14 @@ using Trading.Web.Tendering;
 namespace Trading.Web.Deposits;
 
 /// <summary>A lot's deposit ledger (保证金台账). Finance maintains it; supervisors and auditors read it.</summary>
-internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, AccessLog access, InstalledCentres centres, LotDepositReader deposits) : TenderPage(grains, names, clock)
+internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, AccessLog access, InstalledCentres centres, LotDepositReader deposits,
+    LedgerFactsReader facts) : TenderPage(grains, names, clock)
 {
     public LedgerViewModel Sheet { get; private set; } = null!;
 
     public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
     {
-        if (!await Load(tender, lot, cancellation) || await Grain.BondsOf(Lot.Id) is not { } bonds)
+        if (!await Load(tender, lot, cancellation) || await facts.CurrentBonds(Tender.Id, Lot.Id) is not { } bonds)
         {
             return NotFound();
         }
