@@ -146,7 +146,7 @@ public sealed class SelectionScenarioTests
         await host.WaitUntilIdle();
         Assert.Equal(credit.Full - credit.Declined, (await Member(scenario, waiting[0])).Credit(host.Clock.GetUtcNow()));
         Assert.True(await DetectsReusedSecret(host, scenario));
-        await AssertArchiveVerifies(host, scenario, "places");
+        await AssertArchiveVerifies(host, scenario, "positions");
     }
 
     [Fact]
