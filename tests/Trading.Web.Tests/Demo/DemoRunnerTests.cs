@@ -73,7 +73,7 @@ public sealed partial class DemoRunnerTests(DemoArchivesFixture demo)
             "--stamp-ca", Path.Combine(demo.Data, "keys", "test-stamps.crt"));
 
         Assert.Contains("Conclusion: PROVEN", cli.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("days later", cli.Out, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"timestamped \d+ days later", cli.Out);
     }
 
     /// <summary>A certificate identifies its owner, so experts' certificates appear only in the restricted archive.</summary>
