@@ -26,7 +26,7 @@ internal sealed class Search(int rules, int seed, int archiveEvery)
     /// <summary>The pairs of consecutive steps in the runs whose archives were verified.</summary>
     private readonly HashSet<(string, string)> _verifiedPairs = [];
 
-    private int _verifiedRuns;
+    public int VerifiedRuns { get; private set; }
 
     public List<Counterexample> Counterexamples { get; } = [];
 
@@ -77,14 +77,14 @@ internal sealed class Search(int rules, int seed, int archiveEvery)
     {
         var names = run.Steps.Where(step => step.Command is not null).Select(step => step.Name).ToList();
         var pairs = names.Zip(names.Skip(1)).ToList();
-        var isAffordable = (_verifiedRuns + 1) * archiveEvery <= number;
+        var isAffordable = (VerifiedRuns + 1) * archiveEvery <= number;
         if (!run.IsFinished || !isAffordable || _verifiedPairs.IsSupersetOf(pairs))
         {
             return false;
         }
 
         _verifiedPairs.UnionWith(pairs);
-        _verifiedRuns++;
+        VerifiedRuns++;
         return true;
     }
 

@@ -1,4 +1,5 @@
 using Trading.Grains.Law;
+using Xunit.Abstractions;
 
 namespace Trading.Grains.Tests.SingleParticipant;
 
@@ -6,7 +7,7 @@ namespace Trading.Grains.Tests.SingleParticipant;
 /// No single participant can change the winner, the price or a deposit. docs/development/testing.md describes the model
 /// and how to run more sequences.
 /// </summary>
-public sealed class SingleParticipantTests
+public sealed class SingleParticipantTests(ITestOutputHelper output)
 {
     /// <summary>The last revision of the rules under which one participant could steer a result.</summary>
     private const int SteerableRevision = 10;
@@ -32,11 +33,13 @@ public sealed class SingleParticipantTests
             Setting("TRADING_RULES", LawInForce.CurrentRules), Setting("TRADING_SEED", 1),
             Setting("TRADING_ARCHIVE_EVERY", 53));
 
-        for (var number = 1; number <= Setting("TRADING_SEQUENCES", 112); number++)
+        var sequences = Setting("TRADING_SEQUENCES", 112);
+        for (var number = 1; number <= sequences; number++)
         {
             search.Run(number, Scenario.Names);
         }
 
+        output.WriteLine($"Ran {sequences} sequences and verified the archives of {search.VerifiedRuns}.");
         Assert.True(search.Counterexamples is [], string.Join('\n', search.Counterexamples));
     }
 
