@@ -44,7 +44,10 @@ public static class AuctionWarnings
             ["qualifications_disputed"] = facts => CountHearings(facts, isDefault: false),
             ["defaults_alleged"] = facts => CountHearings(facts, isDefault: true),
             ["bidders_turned_away"] = facts => Count(facts.Bidders.Select(bidder => bidder.TurnedAwayAt)),
-            ["unsigned_amendments"] = facts => facts.Room.Outcome is null ? Count([facts.Auction?.ProposedAmendment?.At]) : null,
+            ["unsigned_amendments"] = facts =>
+                facts.Auction is { ProposedAmendment: { } proposal } auction
+                && AmendmentRules.Check(auction, proposal.Changes, proposal.Terms, facts.Now) is null
+                    ? new(1, proposal.At) : null,
             ["guarantees_too_short"] = facts => Count(
                 facts.Bidders.Where(bidder => facts.Room.Outcome is null && bidder.NeedsRenewal(facts.Room.Moments))
                     .Select(_ => facts.Auction!.Amendments.LastOrDefault()?.At ?? (DateTimeOffset?)facts.Room.AnnouncedAt)),

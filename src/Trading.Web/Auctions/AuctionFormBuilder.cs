@@ -149,6 +149,10 @@ internal sealed class AuctionFormBuilder(IGrainFactory grains, EncryptionRecipie
             {
                 Title = t["签署补充公告"], Suffix = "-amendment", ScriptData = notice, IsOptional = false,
                 Sentence = t["交易中心于 {0} 拟订了下列变更，您签署后才生效；不同意的，不必办理。", BeijingTime.Second(proposal.At)],
+                Confirmation = new(new(t["标的"], room.Terms.Asset.Name), Amount: null)
+                {
+                    Changes = [.. ChangedTerm.In(notice, proposal.Terms, t).Select(term => term.ToFact())],
+                },
             };
         }
     }

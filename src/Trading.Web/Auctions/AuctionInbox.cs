@@ -27,6 +27,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
     /// <summary>How long after the result the supervisor's inbox checks refunds against the bank.</summary>
     private static readonly TimeSpan RefundPeriod = TimeSpan.FromDays(30);
 
+    private static readonly TimeSpan ForfeitureShownFor = TimeSpan.FromDays(30);
+
     private static readonly InboxBlockReason ListingNotStarted = new("挂牌还没有开始。", "The listing has not begun.");
     private static readonly InboxBlockReason ConfirmationNotOpen = new("挂牌截止时询问；届时不确认的，不再参加。", "You must confirm when the listing ends, or you can no longer take part.");
 
@@ -140,7 +142,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
     /// </summary>
     private static bool MayConcern(AuctionRoom room, Actor actor, DateTimeOffset now) => !(now - room.Outcome?.At > TaskRetention) && actor.Role switch
     {
-        Role.Bidder => !(now - room.Outcome?.At > CountersignPeriod) || room.Outcome!.Buyer == actor.Party,
+        Role.Bidder => !(now - room.Outcome?.At > CountersignPeriod) || room.Outcome!.Buyer == actor.Party
+            || room.Outcome.IsQualified == false,
         Role.Tenderee or Role.Agency => room.Terms.Seller == actor.Party,
         Role.Reception => room.Outcome is null || room.Stage == AuctionStage.Sold,
         Role.Supervisor => room.Outcome is { IsQualified: false } or { IsSold: true, PaidOn: null }
@@ -174,8 +177,11 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
             [
                 next,
                 actions?.Terms is null ? null : Item("sign_terms", "签署公告条件") with { IsOptional = true, Due = Room.Moments.Quiet },
-                actions?.ProposedTerms is null ? null
-                    : Item("sign_terms", "签署补充公告") with { Part = "amendment", Address = $"/auctions/{Room.Id}", Detail = Auction.ProposedAmendment?.Reason },
+                actions?.ProposedTerms is null ? null : Item("sign_terms", "签署补充公告") with
+                {
+                    Part = "amendment", Address = $"/auctions/{Room.Id}", Detail = Auction.ProposedAmendment?.Reason,
+                    IsOptional = true, Sentence = "不同意的，不必办理；竞价按已公布的条件进行。",
+                },
                 actions?.End is null || Room.At - Room.Outcome?.At > CountersignPeriod ? null : Item("countersign_end", "见证竞价结束") with { IsOptional = true },
             ];
             return items.OfType<InboxItem>();
@@ -249,6 +255,16 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
                 {
                     Or = ["enter_deposit"], Address = $"/auctions/{Room.Id}/deposit", Due = Room.Moments.PayUntil, Button = "查看账户和缴款码",
                     Sentence = "保证金到账、资格确认之后才能报价。",
+                };
+            }
+
+            var voidedAt = Auction.Default?.At ?? Auction.Review?.At ?? Room.Outcome?.At;
+            var isRecent = Room.At - voidedAt < ForfeitureShownFor;
+            if (isRecent && Deposits.GetValueOrDefault(Actor.Party) is { IsForfeited: true })
+            {
+                yield return Item("read_forfeiture", "您的保证金不予退还") with
+                {
+                    IsOptional = true, Mark = "待阅", Button = "查看", Address = $"/auctions/{Room.Id}",
                 };
             }
 

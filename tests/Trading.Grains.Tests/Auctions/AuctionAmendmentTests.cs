@@ -41,6 +41,22 @@ public sealed class AuctionAmendmentTests
     }
 
     [Fact]
+    public async Task An_unsigned_proposal_lapses_with_its_warning_and_the_sale_follows_the_published_terms()
+    {
+        var proposed = Admitted(law: LawInForce.OfRelease).When(Amend(Cut));
+        var offered = proposed.When(Offer(proposed.State, 1, at: At));
+        var tooLate = Moments.Quiet.AddDays(-4);
+
+        Assert.Null(AmendmentRules.AwaitingSeller(proposed.State, tooLate));
+        Assert.Empty(WarningsOf(proposed, tooLate));
+        Assert.Empty(WarningsOf(offered, At));
+
+        var sold = offered.When(BySystem(new CloseAuction(), Moments.End));
+        Assert.Equal(Sale.Ladder.Start, Assert.IsType<AssetSold>(sold.State.Result).Price);
+        await AssertVerifies(sold);
+    }
+
+    [Fact]
     public void Only_a_postponement_applies_without_the_seller()
     {
         var open = Admitted(law: LawInForce.OfRelease);

@@ -72,8 +72,12 @@ internal sealed record CommandForm(
 
     public string? ScriptJson => ScriptData is null ? null : JsonSerializer.Serialize(ScriptData, GrainJson.Options);
 
-    /// <summary>Whether the form opens its own confirmation. A signature already opens one.</summary>
-    public bool AsksFirst => Confirmation is not null && !IsFinal && Statement is null;
+    /// <summary>
+    /// Whether the form opens its own confirmation. Signing a final command or an irrevocable statement already opens
+    /// one, but signing changed terms does not.
+    /// </summary>
+    public bool AsksFirst =>
+        Confirmation is not null && !IsFinal && (Statement is null || !Confirmation.Changes.IsEmpty);
 }
 
 /// <summary>Where a form is sent, and in which role.</summary>
@@ -82,7 +86,11 @@ internal sealed record FormTarget(string Route, Role Role);
 
 /// <summary>The party and the amount that a confirmation names, above the values that the user entered.</summary>
 /// <param name="Amount">The amount at stake; null if the user enters it.</param>
-internal sealed record FormConfirmation(FormFact Party, FormFact? Amount);
+internal sealed record FormConfirmation(FormFact Party, FormFact? Amount)
+{
+    /// <summary>The terms that the command changes, each with its old and new value.</summary>
+    public ImmutableArray<FormFact> Changes { get; init; } = [];
+}
 
 /// <summary>A localized label with its value.</summary>
 internal sealed record FormFact(string Label, string Value);
