@@ -1,4 +1,5 @@
 using Trading.Application.Deposits;
+using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
@@ -8,13 +9,20 @@ using Trading.Web.Platform.Inboxes;
 
 namespace Trading.Web.Deposits;
 
-/// <summary>The deposit tasks of tenderees and bidders: deciding on a forfeiture, and extending a guarantee.</summary>
-internal sealed class DepositInbox(ISupervisedTenders tenders, ILedgerIndex ledgers, LotDepositReader deposits, IGrainFactory grains) : IInboxSource
+/// <summary>The deposit tasks of tenderees and bidders: forfeitures and extensions of guarantees.</summary>
+internal sealed class DepositInbox(
+    ISupervisedTenders tenders, ILedgerIndex ledgers, LotDepositReader deposits, IGrainFactory grains,
+    IBidderTenderFilter index) : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
         var side = visitor.Is(Role.Agency) ? Role.Agency : Role.Tenderee;
-        return [.. visitor.Is(side) ? await Decisions(visitor.Id, side) : [], .. visitor.Is(Role.Bidder) ? await Extensions(visitor.Id) : []];
+        return
+        [
+            .. visitor.Is(side) ? await Decisions(visitor.Id, side) : [],
+            .. visitor.Is(Role.Bidder) ? await Extensions(visitor.Id) : [],
+            .. visitor.Is(Role.Bidder) ? await Forfeitures(visitor.As(Role.Bidder), cancellation) : [],
+        ];
     }
 
     private async Task<List<InboxItem>> Decisions(PartyId party, Role role)
@@ -39,6 +47,45 @@ internal sealed class DepositInbox(ISupervisedTenders tenders, ILedgerIndex ledg
         }
 
         return found;
+    }
+
+    /// <summary>Returns a bidder's forfeited deposits and claimed guarantees.</summary>
+    private async Task<List<InboxItem>> Forfeitures(Actor bidder, CancellationToken cancellation)
+    {
+        var (found, mayTakePart) = (new List<InboxItem>(), await index.FilterFor(bidder, cancellation));
+        foreach (var (tender, lot) in LotsWithDeposits().Where(one => mayTakePart(one.Tender)))
+        {
+            var own = await deposits.Ledger(tender, lot).Of(bidder.Party);
+            var forfeited = own.Payments.FirstOrDefault(payment => payment.Forfeited is not null);
+            var claim = own.Claims.LastOrDefault();
+            var isAffected = forfeited is not null || claim is not null;
+            if (isAffected && await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view)
+            {
+                found.Add(new InboxItem(
+                    "read_forfeiture", Role.Bidder, InboxSubject.OfTender(view),
+                    forfeited is null ? "您的保函被索赔" : "您的保证金不予退还", $"/tenders/{tender}/lots/{lot}/deposit")
+                {
+                    Part = lot.Value, IsOptional = true, Mark = "待阅", Button = "查看",
+                    Detail = forfeited?.Reason ?? claim?.Reason, Article = forfeited?.Forfeited ?? claim?.Article,
+                });
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>A lot with only guarantees has no listed ledger, and a ledger can outlast its tender.</summary>
+    private IEnumerable<(TenderId Tender, LotId Lot)> LotsWithDeposits()
+    {
+        var running =
+            from tender in tenders.All
+            from lot in tender.LotsInOrder
+            where lot is { Terms.Bond.Fen: > 0, Stage: > LotStage.Closed }
+            select (tender.Id, lot.Id);
+        return running.Union(
+            from listed in ledgers.Active
+            where listed is { Tender: not null, Lot: not null }
+            select (listed.Tender!.Value, listed.Lot!.Value));
     }
 
     private async Task<List<InboxItem>> Extensions(PartyId bidder)
