@@ -70,9 +70,21 @@ internal static class EvaluationTasks
                 .. OfElection(tender, lot.Id, evaluation, seat), .. OfStage(tender, lot, seat, actor, now), .. OfAlerts(tender, lot, seat),
                 .. OfPrices(tender, lot, seat), .. OfRefusalsToSign(tender, lot, seat, now),
                 .. OfLeader(tender, lot, seat, now), .. NegotiationTasks.OfMember(tender, lot, seat, now),
+                .. OfMotions(tender, lot, seat),
             ],
         };
     }
+
+    /// <summary>
+    /// Returns the tasks to consider other members' open motions. They are optional and cite no article, because a
+    /// member who disagrees does nothing.
+    /// </summary>
+    private static IEnumerable<OpenTask> OfMotions(Tender tender, Lot lot, Seat seat) => lot.Evaluation!.MotionVotes
+        .Where(vote => vote.Motion.AwaitsVoteOf(tender, lot, seat))
+        .Select(vote => vote.Motion.Columns is null ? "decide_correction" : "remap_bill")
+        .Distinct()
+        .Where(command => OfAlerts(tender, lot, seat).All(duty => duty.Command != command))
+        .Select(command => new OpenTask(lot.Id, command, null, null, null));
 
     /// <summary>
     /// Returns the task to vote for a chair. A member who has already voted gets it again only if all members have

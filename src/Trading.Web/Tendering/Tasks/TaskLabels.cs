@@ -175,9 +175,9 @@ internal static class TaskLabels
         new("answer_finding", "书面说明提示事项", "提交答复", "重要提示没有书面说明，不能形成评标报告。")
             { IsInEvaluation = true },
         new("decide_correction", "审定报价修正", "记录审定结论", "请对照原件：确属算术错误的，由组长记录同意修正。系统读错清单而不予修正的，须过半数评委各自提交。")
-            { IsInEvaluation = true },
+            { IsInEvaluation = true, IsOptional = task => task.IsMotion },
         new("remap_bill", "调整清单表头", "同意改用这些表头", "系统读错清单的列时使用，须过半数评委提交相同的表头。调整适用于全部投标，监督部门看得到；重新清标后，全体评委须重新签署评审表。")
-            { IsInEvaluation = true },
+            { IsInEvaluation = true, IsOptional = task => task.IsMotion },
         new("file_report", "提交评标报告", "提交报告", "报告由系统按评审结果形成，提交之后由全体评委签字。")
             { IsInEvaluation = true, IsCardWhileDue = true },
         new("sign_report", "签署评标报告", "签字", "同意的签字；不同意的，写明不同意见和理由后签字。")

@@ -122,6 +122,28 @@ public sealed class CommitteeAlertTests
     }
 
     [Fact]
+    public void An_open_motion_is_an_optional_task_of_each_member_who_has_not_voted()
+    {
+        var (panel, decline) = (Reviewed(isRequired: true, Corrected), Confirm with { IsConfirmed = false });
+        var moved = panel.When(2, decline);
+
+        Assert.Empty(panel.TasksOf(3));
+        Assert.Empty(moved.TasksOf(2));
+        Assert.True(moved.TasksOf(3) is [{ Command: "decide_correction", Article: null }]);
+        Assert.NotNull(Assert.Single(moved.TasksOf(1), task => task.Command == "decide_correction").Article);
+        Assert.Empty(moved.When(3, decline).When(4, decline).TasksOf(5));
+        Assert.True(panel.When(2, Remap).TasksOf(3) is [{ Command: "remap_bill", Article: null }]);
+    }
+
+    [Fact]
+    public void A_motion_that_can_no_longer_carry_is_no_task()
+    {
+        var moved = Reviewed(isRequired: true, Corrected).When(2, Confirm with { IsConfirmed = false });
+
+        Assert.Empty(Accept(moved.When(1, Confirm).When(1, Ask(moved))).TasksOf(3));
+    }
+
+    [Fact]
     public void If_the_committee_declines_a_price_correction_the_price_announced_at_the_opening_applies()
     {
         var panel = Reviewed(isRequired: true, Corrected).Carry(Confirm with { IsConfirmed = false });

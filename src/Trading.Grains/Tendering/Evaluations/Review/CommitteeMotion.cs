@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Evaluation.Bills;
 using Trading.Grains.Acts;
+using Trading.Grains.Clearings;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -40,6 +41,20 @@ public sealed record CommitteeMotion(
         }
 
         return ImmutableArray.Create(vote, carry(earlier.FirstOrDefault(vote)));
+    }
+
+    /// <summary>Whether the motion can still carry, and the member has not voted on its bid or mapping.</summary>
+    internal bool AwaitsVoteOf(Tender tender, Lot lot, Seat seat)
+    {
+        var hasVoted = lot.Evaluation!.MotionVotes.Any(one => one.Member == seat.Number && one.Motion.Bidder == Bidder);
+        if (hasVoted || seat.MotionVotes >= MaximumVotesPerMember)
+        {
+            return false;
+        }
+
+        return this is { Bidder: { } bidder, Price: { } price, IsConfirmed: { } isConfirmed }
+            ? new DecideCorrection(lot.Id, bidder, price, isConfirmed, Reason: "").IsPossible(tender, lot)
+            : BillColumnMappingRules.Check(lot) is null;
     }
 
     internal static bool IsMajority(int votes, Evaluation evaluation) => votes * 2 > evaluation.Seats.Length;

@@ -35,8 +35,7 @@ public sealed record DecideCorrection(LotId Lot, PartyId Bidder, Money Price, bo
         }
 
         var evaluation = act.Lot.Evaluation!;
-        var bid = PriceCorrectionRules.Proposed(act.Tender, act.Lot)
-            .FirstOrDefault(one => one.Bidder == Bidder && one.Price == Price);
+        var bid = FindBid(act.Tender, act.Lot);
         var overrides = !IsConfirmed || bid?.IsConfirmed == false;
         var needsMajority = overrides && evaluation.Rules.MajorityOverridesBidCheck;
         if (!needsMajority && MemberCommandContext.CheckLeader(evaluation, member.Seat) is { } notChair)
@@ -56,7 +55,7 @@ public sealed record DecideCorrection(LotId Lot, PartyId Bidder, Money Price, bo
                 : decided with { IsRecalculated = true };
         }
 
-        if (Check(act, bid) is { } refusal)
+        if (Check(act.Tender, act.Lot, bid) is { } refusal)
         {
             return refusal;
         }
@@ -65,27 +64,33 @@ public sealed record DecideCorrection(LotId Lot, PartyId Bidder, Money Price, bo
         return needsMajority ? motion.Vote(act, member.Seat, Reason, first => decided with { Reason = first.Reason }) : decided;
     }
 
-    private Refusal? Check(LotCommandContext act, CorrectedBid? bid)
+    /// <summary>Whether the correction can still be decided this way.</summary>
+    internal bool IsPossible(Tender tender, Lot lot) => Check(tender, lot, FindBid(tender, lot)) is null;
+
+    private CorrectedBid? FindBid(Tender tender, Lot lot) =>
+        PriceCorrectionRules.Proposed(tender, lot).FirstOrDefault(one => one.Bidder == Bidder && one.Price == Price);
+
+    private Refusal? Check(Tender tender, Lot lot, CorrectedBid? bid)
     {
         if (bid is null)
         {
-            return PriceCorrectionRules.WithArticle(act.Tender, EvaluationRefusal.CorrectionUnknown);
+            return PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionUnknown);
         }
 
         // The committee normally cannot decline a price correction that the bidder has accepted. It can if the
         // correction was inherited from an earlier committee, or from an earlier column mapping of the bill of
         // quantities.
-        var earlier = act.Lot.Evaluation!.Decisions.Count(one => one.Bidder == Bidder && one.Price == Price);
-        var isInherited = PriceRecalculationRules.Of(act.Lot, Bidder) is null
-            ? act.Lot.KeptCorrections.Any(one => one.Bidder == Bidder.Value) : earlier == 0;
+        var earlier = lot.Evaluation!.Decisions.Count(one => one.Bidder == Bidder && one.Price == Price);
+        var isInherited = PriceRecalculationRules.Of(lot, Bidder) is null
+            ? lot.KeptCorrections.Any(one => one.Bidder == Bidder.Value) : earlier == 0;
         var declinesAccepted = bid.Answer == CorrectionAnswer.Accepted && !IsConfirmed && !isInherited;
         if (bid.IsConfirmed == IsConfirmed || declinesAccepted || earlier >= MaximumPerCorrection)
         {
             return EvaluationRefusal.CorrectionSettled;
         }
 
-        var isOutOfScope = PartialReevaluation.ScopeOf(act.Lot)?.Includes(Bidder) == false;
-        return isOutOfScope && !PriceCorrectionDecisions.IsAwaited(act.Lot, bid)
+        var isOutOfScope = PartialReevaluation.ScopeOf(lot)?.Includes(Bidder) == false;
+        return isOutOfScope && !PriceCorrectionDecisions.IsAwaited(lot, bid)
             ? EvaluationRefusal.NotReopened.With("bidder", Bidder) : null;
     }
 }
