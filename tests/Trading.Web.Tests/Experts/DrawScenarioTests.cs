@@ -161,7 +161,7 @@ public sealed class DrawScenarioTests
         foreach (var path in new[] { "draws/ID", "draws/ID?part=live", "draws/ID/sheet", "api/draws/ID", "api/draws/ID/record" })
         {
             using var response = await visitor.Http.GetAsync(path.Replace("ID", ExpertDrawScenario.Id.Value, StringComparison.Ordinal));
-            Assert.Equal(path.StartsWith("api", StringComparison.Ordinal) ? 401 : 302, (int)response.StatusCode);
+            Assert.Equal(path.StartsWith("api", StringComparison.Ordinal) ? 404 : 302, (int)response.StatusCode);
         }
     }
 

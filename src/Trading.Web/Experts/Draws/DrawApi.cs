@@ -62,7 +62,7 @@ internal sealed class DrawApi(
     public async Task<IResult> List(ApiRequestContext call)
     {
         // The printer and the notifier poll this list. An expired token must not silently hide their draws.
-        if (call.Caller is null && call.Http.Request.Headers.Authorization.Count > 0)
+        if (HasInvalidToken(call))
         {
             throw new RefusedException(ApiRefusals.LoginNeeded);
         }
@@ -114,15 +114,19 @@ internal sealed class DrawApi(
 
     private async Task<DrawRoom> VisibleRoom(ApiRequestContext call)
     {
-        var room = await Grain(call).View() ?? throw new RefusedException(ApiRefusals.NotFound);
-        if (room.IsVisibleTo((await visitors.Find())?.InEachRole ?? [], clock.GetUtcNow()))
+        if (await Grain(call).View() is { } room
+            && room.IsVisibleTo((await visitors.Find())?.InEachRole ?? [], clock.GetUtcNow()))
         {
             return room;
         }
 
         // A client logs in again after a 401, so a participant whose token has expired still gets the draw.
-        throw new RefusedException(call.Caller is null ? ApiRefusals.LoginNeeded : ApiRefusals.NotFound);
+        // The answer is the same for a private draw and an unknown id.
+        throw new RefusedException(HasInvalidToken(call) ? ApiRefusals.LoginNeeded : ApiRefusals.NotFound);
     }
+
+    private static bool HasInvalidToken(ApiRequestContext call) =>
+        call.Caller is null && call.Http.Request.Headers.Authorization.Count > 0;
 
     private async Task<Draw> AuthorizeAndLog(ApiRequestContext call, string what) =>
         await drawnNamesAccess.AuthorizeAndLog(

@@ -41,14 +41,11 @@ internal abstract class DrawPage(IGrainFactory grains, IExpertDrawIndex draws, T
 
         // Prefer the projection, so that viewers cause no grain calls. A draw that has just been opened exists only in its grain.
         var found = draws.Find(id);
-        if ((found?.Room ?? await grains.GetGrain<IDrawGrain>(id.Value).View()) is not { } room)
-        {
-            return false;
-        }
-
+        var room = found?.Room ?? await grains.GetGrain<IDrawGrain>(id.Value).View();
         var visitor = await HttpContext.RequestServices.GetRequiredService<CurrentUserAccessor>().Find();
-        if (!room.IsVisibleTo(visitor?.InEachRole ?? [], clock.GetUtcNow()))
+        if (room is null || !room.IsVisibleTo(visitor?.InEachRole ?? [], clock.GetUtcNow()))
         {
+            // An unknown id gets the same answer, so that the answer does not disclose a private draw.
             _needsLogin = visitor is null;
             return false;
         }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using Trading.Grains.Draws;
+using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Rooms;
 
 namespace Trading.Web.Experts.Draws;
@@ -13,6 +14,11 @@ internal static class DrawRoutes
         routes.MapGet("/draws/{draw}/events", Watch).ExcludeFromDescription().DisableHttpMetrics();
     }
 
-    private static IResult Watch(string draw, HttpContext http, [FromServices] IExpertDrawIndex draws, [FromServices] ChangeNotificationStream stream) =>
-        stream.Watch(http, draws.Changes, () => DrawPage.TryParseId(draw, out var id) ? draws.Find(id)?.Version : null);
+    private static async Task<IResult> Watch(
+        string draw, HttpContext http, [FromServices] IExpertDrawIndex draws, [FromServices] TimeProvider clock,
+        [FromServices] ChangeNotificationStream stream, [FromServices] CurrentUserAccessor visitors)
+    {
+        var visitor = await visitors.Find();
+        return stream.Watch(http, draws.Changes, () => DrawHub.VisibleVersion(draws, draw, visitor, clock.GetUtcNow()));
+    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Claims;
 using Trading.Application.Parties;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
@@ -41,13 +42,15 @@ internal sealed class CurrentUserAccessor(IHttpContextAccessor accessor, IServic
     private Task<CurrentUser?>? userTask;
 
     /// <summary>Returns the user, or null if anonymous.</summary>
-    public Task<CurrentUser?> Find() => userTask ??= Load();
+    public Task<CurrentUser?> Find() => userTask ??=
+        Of(accessor.HttpContext?.User, accessor.HttpContext?.RequestAborted ?? CancellationToken.None);
 
-    private async Task<CurrentUser?> Load()
+    /// <summary>Returns a principal's user, or null if anonymous. A hub has a principal, but no request.</summary>
+    public async Task<CurrentUser?> Of(ClaimsPrincipal? principal, CancellationToken cancellation)
     {
-        if (accessor.HttpContext is not { } http || AuthenticatedUser.Of(http.User) is not { } person
+        if (principal is null || AuthenticatedUser.Of(principal) is not { } person
             || services.GetService<UserDirectory>() is not { } people
-            || await people.View(person.Party, http.RequestAborted) is not { } party || !party.IsPerson(person.Certificate))
+            || await people.View(person.Party, cancellation) is not { } party || !party.IsPerson(person.Certificate))
         {
             return null;
         }

@@ -10,7 +10,7 @@ using Trading.Web.Tests.Support;
 namespace Trading.Web.Tests.Platform.Rooms;
 
 /// <summary>
-/// Tests the public hubs that stream auctions and expert draws to anonymous viewers, using Microsoft's SignalR client.
+/// Tests the public hubs that stream auctions and expert draws, using Microsoft's SignalR client.
 /// </summary>
 public sealed class PublicHubTests : IDisposable
 {
@@ -52,7 +52,8 @@ public sealed class PublicHubTests : IDisposable
         await using var host = tender.Host;
         var scenario = new ExpertDrawScenario(tender);
         await scenario.Open();
-        await using var hub = await Connect(host, "draws");
+        using var supervisor = await BrowserLikeHttpClient.Of(host, tender.Supervisor);
+        await using var hub = await Connect(host, "draws", cookie: supervisor.Cookie);
         await using var frames = Watch(hub, ExpertDrawScenario.Id.Value).GetAsyncEnumerator();
         Assert.True(await frames.MoveNextAsync());
         var before = frames.Current.GetProperty("version").GetInt64();
@@ -61,7 +62,7 @@ public sealed class PublicHubTests : IDisposable
 
         await ReadUntil(frames, frame => frame.GetProperty("version").GetInt64() > before);
         Assert.Equal(["time", "version"], frames.Current.EnumerateObject().Select(member => member.Name));
-        await RefusesUnknownRoomsAndOtherSites(host, "draws", ExpertDrawScenario.Id.Value);
+        await RefusesUnknownRoomsAndOtherSites(host, "draws", ExpertDrawScenario.Id.Value, supervisor.Cookie);
     }
 
     private static async Task ReadUntil(IAsyncEnumerator<JsonElement> frames, Func<JsonElement, bool> isWanted)
@@ -73,7 +74,7 @@ public sealed class PublicHubTests : IDisposable
         while (!isWanted(frames.Current));
     }
 
-    private async Task RefusesUnknownRoomsAndOtherSites(CentreHost host, string kind, string known)
+    private async Task RefusesUnknownRoomsAndOtherSites(CentreHost host, string kind, string known, string cookie = "")
     {
         await using var hub = await Connect(host, kind);
         foreach (var id in new[] { "unknown", "not an id", null })
@@ -84,7 +85,7 @@ public sealed class PublicHubTests : IDisposable
 
         await Assert.ThrowsAnyAsync<Exception>(async () =>
         {
-            await using var foreign = await Connect(host, kind, origin: "https://other.example");
+            await using var foreign = await Connect(host, kind, origin: "https://other.example", cookie: cookie);
             await Watch(foreign, known).FirstAsync();
         });
     }
@@ -92,11 +93,16 @@ public sealed class PublicHubTests : IDisposable
     private IAsyncEnumerable<JsonElement> Watch(HubConnection hub, string? id) => hub.StreamAsync<JsonElement>("Watch", id, _timeout.Token);
 
     private async Task<HubConnection> Connect(
-        CentreHost host, string kind, HttpTransportType transport = HttpTransportType.WebSockets, string? origin = null)
+        CentreHost host, string kind, HttpTransportType transport = HttpTransportType.WebSockets, string? origin = null,
+        string cookie = "")
     {
         var hub = new HubConnectionBuilder().WithUrl(
             new Uri(host.Url, $"/rooms/{kind}"), transport,
-            options => options.Headers["Origin"] = origin ?? host.Url.GetLeftPart(UriPartial.Authority)).Build();
+            options =>
+            {
+                options.Headers["Origin"] = origin ?? host.Url.GetLeftPart(UriPartial.Authority);
+                options.Cookies.SetCookies(host.Url, cookie.Replace(';', ','));
+            }).Build();
         await hub.StartAsync(_timeout.Token);
         return hub;
     }
