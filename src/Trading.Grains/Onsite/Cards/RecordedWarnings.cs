@@ -69,7 +69,9 @@ public static class RecordedWarnings
         {
             IsGrave = level == WarningLevel.Red, Evidence = evidence,
         };
-        return new(finding, new CardRow(rule.Id, CardKind.Reminder, CardSide.Authority, CardSide.Authority, rule.Article, rule.Zh, rule.En));
+        var row = new CardRow(
+            rule.Id, CardKind.Reminder, CardSide.Authority, CardSide.Authority, rule.Article, rule.Zh, rule.En);
+        return new(finding, row, detail);
     }
 
     /// <summary>A further act changes the value or the time, and so raises a new alert.</summary>
@@ -79,4 +81,15 @@ public static class RecordedWarnings
 }
 
 /// <summary>A warning, as the finding and the category of its alert.</summary>
-internal sealed record RecordedWarning(CardFinding Finding, CardRow Row);
+/// <param name="Detail">The full text and its bidders; null if the rule's title is the only text.</param>
+internal sealed record RecordedWarning(CardFinding Finding, CardRow Row, EvaluationFinding? Detail)
+{
+    /// <summary>Returns the finding with company names in place of the credit codes in its text.</summary>
+    public CardFinding WithNames(IReadOnlyDictionary<PartyId, string> names)
+    {
+        return Detail is null ? Finding : Finding with { Fact = new(Named(Detail.Chinese), Named(Detail.English)) };
+
+        string Named(string text) => RuleHitAlertMapper.Sanitize(
+            names.Aggregate(text, (named, one) => named.Replace(one.Key.Value, one.Value, StringComparison.Ordinal)));
+    }
+}

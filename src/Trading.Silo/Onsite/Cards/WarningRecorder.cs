@@ -6,6 +6,7 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Parties;
 using Trading.Grains.Rounds;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
@@ -201,8 +202,19 @@ internal sealed class WarningRecorder : JournalSubscriber
     private async Task Raise(RecordedWarning warning, CardMatter matter, CancellationToken cancellation)
     {
         var id = warning.Finding.Id;
-        if (await _alerts.Find(id, cancellation) is null
-            && (await _alerts.SendSystemCommand(id, new RaiseCard(warning.Finding, warning.Row, matter), cancellation)).Refusal is { } refusal)
+        if (await _alerts.Find(id, cancellation) is not null)
+        {
+            return;
+        }
+
+        var names = new Dictionary<PartyId, string>();
+        foreach (var bidder in warning.Detail?.Bidders ?? [])
+        {
+            names[bidder] = (await _grains.GetGrain<IPartyGrain>(bidder.Value).View())?.NameTold ?? bidder.Value;
+        }
+
+        var command = new RaiseCard(warning.WithNames(names), warning.Row, matter);
+        if ((await _alerts.SendSystemCommand(id, command, cancellation)).Refusal is { } refusal)
         {
             throw new InvalidOperationException($"The alert for warning {warning.Row.Id} was refused: {refusal.Code}.");
         }

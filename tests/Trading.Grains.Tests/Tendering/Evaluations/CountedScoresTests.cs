@@ -62,6 +62,21 @@ public sealed class CountedScoresTests
         Assert.Equal(finding.Id, RecordedWarnings.IdOf("sheets_changed", TestTenderTerms.Id.Value, TestTenderTerms.Lot, 1, changed.Play.Now));
     }
 
+    [Fact]
+    public void The_alert_about_a_changed_score_states_the_act_and_names_the_company()
+    {
+        var changed = Scored.When(5, Scored.AmendmentCommand(5, "plan", 20, "笔误", A));
+        var warning = RecordedWarnings.Of(new WarningRuleInputs(changed.Play.State, changed.Lot, changed.Play.Now))
+            .Single(one => one.Row.Id == "sheets_changed");
+
+        var named = warning.WithNames(warning.Detail!.Bidders.ToDictionary(bidder => bidder, _ => "测试甲公司"));
+
+        Assert.Equal("评委在汇总后修改了评分", warning.Row.Zh);
+        Assert.Contains("测试甲公司", named.Fact.Chinese, StringComparison.Ordinal);
+        Assert.DoesNotContain(A.Value, named.Fact.Chinese + named.Fact.English, StringComparison.Ordinal);
+        Assert.Equal(warning.Finding.Id, named.Id);
+    }
+
     private static CommitteeScenario Score(int edition) =>
         CommitteeScenario.Form(TenderStageFixture.Evaluating, edition: edition).DeclareAndElectChair().SubmitReview().EndReview().After(30)
             .ScoreAll((member, bidder, item) => item != "plan" ? 8 : member == 5 && bidder == A ? 2 : 20 + member);
