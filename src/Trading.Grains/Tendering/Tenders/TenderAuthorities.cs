@@ -16,7 +16,7 @@ public static class TenderAuthorities
         tender is { Documents: { } documents, Policy: { } policy } ? Of(documents, PolicyRecord.Parse(policy)) : null;
 
     /// <summary>Whether a bureau may act on the tender. A bureau whose suspension is in force must be able to lift it.</summary>
-    internal static bool Include(Tender tender, PartyId bureau) =>
+    public static bool Include(Tender tender, PartyId bureau) =>
         !tender.RulesAtRegistration.OnlyOwnAuthorityActs
         || tender.Notice is not { } notice
         || Of(notice.Documents, notice.Policy)?.Contains(bureau) != false

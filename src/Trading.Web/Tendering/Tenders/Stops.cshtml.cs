@@ -6,14 +6,21 @@ using Trading.Web.Platform.Rooms;
 namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>The page on which the authority suspends and resumes a tender (暂停与恢复).</summary>
-internal sealed class SuspensionsModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class SuspensionsModel(
+    IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors,
+    ISupervisedTenders running) : TenderPage(grains, names, clock)
 {
     private CurrentUser _visitor = null!;
 
     /// <summary>The active suspensions ordered by the visitor's authority, which alone can lift them.</summary>
     public IEnumerable<StopView> Own => Tender.Stops.Where(stop => stop.LiftedAt is null && stop.Authority == _visitor.Id);
 
-    public bool MayStop => Tender.Documents is not null && Tender.Lots.Any(lot => lot.Stage != LotStage.RecordClosed);
+    /// <summary>Whether the tender is supervised by another bureau than the visitor's.</summary>
+    public bool HasOtherAuthority =>
+        running.All.Any(one => one.Id == Tender.Id && !TenderAuthorities.Include(one, _visitor.Id));
+
+    public bool MayStop =>
+        !HasOtherAuthority && Tender.Documents is not null && Tender.Lots.Any(lot => lot.Stage != LotStage.RecordClosed);
 
     /// <summary>Describes the statutory maximum length of a suspension; null if there is none.</summary>
     public string? Longest => Rules.IsProcurement ? "最长三十日；期满之日不是工作日的，顺延至下一工作日。" : null;

@@ -1,0 +1,34 @@
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Proofs.Records;
+using Trading.Web.Tests.Support;
+
+namespace Trading.Web.Tests.Supervision;
+
+public sealed class SuspensionFormTests
+{
+    [Fact]
+    public async Task Only_the_tenders_own_authority_is_offered_the_suspension_form()
+    {
+        await using var host = await CentreHost.StartNew();
+        var scenario = new TenderApiScenario(host);
+        await scenario.Register();
+        var notice = await scenario.Notice();
+        var documents = notice.Documents with { Authority = new("测试监督部门", Code: scenario.Supervisor.Party) };
+        var schedule = ScheduleRecord.Parse(notice.Schedule.Text) with { Documents = Notice.DigestOf(documents) };
+        notice = notice with { Documents = documents, Schedule = scenario.Tenderee.Identity.Sign(schedule) };
+        await scenario.Organiser.Client.Execute(scenario.Tender, notice);
+        var other = await host.NewParty("测试水利局", CentreHost.Code(77), PartyKind.Supervisor, Role.Supervisor);
+        await host.WaitUntilIdle();
+
+        Assert.True(await IsOffered(scenario.Supervisor));
+        Assert.False(await IsOffered(other));
+
+        async Task<bool> IsOffered(TestUser supervisor)
+        {
+            using var browser = await BrowserLikeHttpClient.Of(host, supervisor);
+            var page = await browser.Http.GetStringAsync($"tenders/{scenario.Tender}/stops");
+            return page.Contains("data-command=\"order_stop\"", StringComparison.Ordinal);
+        }
+    }
+}
