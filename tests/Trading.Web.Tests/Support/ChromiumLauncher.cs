@@ -60,7 +60,6 @@ internal static class ChromiumLauncher
 
     private static async Task<IBrowser> Start()
     {
-        PlaywrightDriver.CacheSelectorEngine();
         var playwright = await Playwright.CreateAsync();
         return await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
