@@ -162,15 +162,17 @@ internal static class DemoAwardSteps
     {
         var (reader, command) = (tender.Cast.Supervisor.Client, new PublishCandidates(tender.CurrentLot, until));
         var (report, rules) = ((await reader.Evaluation(tender.Id, tender.CurrentLot)).Report!, (await reader.Tender(tender.Id)).Rules);
-        await tender.Send(publisher ?? tender.Cast.Tenderee, rules.IsProcurement ? command with { Notice = NoticeOf(tender, report, rules) } : command with
-        {
-            Details =
-            [
-                .. report.Candidates.Select(party => new CandidateDetails(
-                    party, "合格", "180 日历天", "测试项目经理", $"一级建造师 测{party.Value[^6..]}", "市政公用工程施工总承包二级")),
-            ],
-        });
+        await tender.Send(publisher ?? tender.Cast.Tenderee, rules.IsProcurement
+            ? command with { Notice = NoticeOf(tender, report, rules) }
+            : command with { Details = DetailsOf(report) });
     }
+
+    /// <summary>Returns what the public notice of a works tender must state about each candidate.</summary>
+    public static ImmutableArray<CandidateDetails> DetailsOf(EvaluationReport report) =>
+    [
+        .. report.Candidates.Select(party => new CandidateDetails(
+            party, "合格", "180 日历天", "测试项目经理", $"一级建造师 测{party.Value[^6..]}", "市政公用工程施工总承包二级")),
+    ];
 
     private static ResultNotice NoticeOf(DemoTenderContext tender, EvaluationReport report, RulePack rules) => new(
         new ContactPlace(DemoDocuments.Contact.Address!, $"{DemoDocuments.Contact.Person} {DemoDocuments.Contact.Phone}"), null, "测试市测试路 3 号",

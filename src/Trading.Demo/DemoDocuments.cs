@@ -55,16 +55,17 @@ internal static class DemoDocuments
     /// <summary>
     /// Uploads the demo tender's files, and returns tender documents made of those files and the demo's lot terms.
     /// </summary>
-    public static Task<TenderDocuments> Publish(DemoPerson host, DateTimeOffset now, bool isAmended) =>
-        Publish(host, now, Text(Terms(), isAmended), Terms(), authority: null);
+    public static Task<TenderDocuments> Publish(DemoTenderContext tender, bool isAmended) =>
+        Publish(tender, Text(Terms(), isAmended), Terms());
 
     /// <summary>Builds documents for the same road project with a custom text and terms.</summary>
     /// <param name="period">
     /// The construction period. If omitted, the centre reminds the tenderee that the notice does not state one.
     /// </param>
     public static async Task<TenderDocuments> Publish(
-        DemoPerson host, DateTimeOffset now, string text, LotTerms terms, TenderAuthority? authority, string? period = null)
+        DemoTenderContext tender, string text, LotTerms terms, string? period = null)
     {
+        var (host, now) = (tender.Cast.Organisation, tender.Now);
         var files = ImmutableArray.CreateBuilder<PublishedFile>();
         files.Add(await Upload(host, "招标文件.md", "text/markdown", Encoding.UTF8.GetBytes(text)));
         files.Add(await Upload(
@@ -72,7 +73,7 @@ internal static class DemoDocuments
             DemoBill.Published()));
         var documents = new TenderDocuments(files.ToImmutable(), [terms])
         {
-            Authority = authority,
+            Authority = AuthorityOf(tender),
             IsGenerated = true,
             Particulars = new NoticeParticulars(
                 "施工图纸和工程量清单所列的全部工程（仅供测试）。", "最高投标限价 1,200 万元", "财政资金，已落实", "测试市测试区",
@@ -81,12 +82,24 @@ internal static class DemoDocuments
                 Period = period,
                 PerformanceBond = "不收取。",
             },
-        };
+        }.WithSafeguards();
         return documents with
         {
             FairReview = new FairReview(FairResult.Passed, "测试招标人法规科", FairCompetitionRulePack.Current.Review, BeijingDay.Of(now), FairReview.DigestOf(documents)),
         };
     }
+
+    /// <summary>Turns on the safeguards that every new draft has.</summary>
+    public static TenderDocuments WithSafeguards(this TenderDocuments documents) => documents with
+    {
+        RequiresCompleteNotices = true,
+        RequiresHearing = true,
+        RequiresWinnerConfirmation = true,
+        Lots = [.. documents.Lots.Select(lot => lot with { RequiresReviewMatrix = true, RequiresAlertAnswers = true })],
+    };
+
+    public static TenderAuthority AuthorityOf(DemoTenderContext tender) =>
+        new(tender.Cast.Supervisor.Name, "测试市测试路 2 号 000-00000002", tender.Cast.Supervisor.Party);
 
     public static LotTerms Terms() => new(
         Lot,
@@ -111,8 +124,6 @@ internal static class DemoDocuments
         FewOpened: FewOpened.Evaluate)
     {
         Review = Grounds,
-        RequiresReviewMatrix = true,
-        RequiresAlertAnswers = true,
         Objective = [new ObjectiveItem("schedule", "duration_days", [new(10, AtMost: 250), new(8, AtMost: 280), new(6, AtMost: 300)])],
     };
 

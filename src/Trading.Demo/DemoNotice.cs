@@ -21,7 +21,7 @@ internal static class DemoNotice
             $"受理科登记招标项目 {tender.Id}，签字移交组织科。", "Reception registers the tender and signs it over to the organisation department.");
 
         var policy = DemoTenderContext.SignedBy(Policy(tender), cast.Organisation, cast.Tenderee);
-        var documents = await DemoDocuments.Publish(cast.Organisation, tender.Now, isAmended: false);
+        var documents = await DemoDocuments.Publish(tender, isAmended: false);
         var times = TimesOf(days);
         var tooShort = Schedule(
             tender, documents, times with { SaleTo = times.SaleFrom.AddDays(6), Deadline = times.SaleFrom.AddDays(19) }, 1, null);
@@ -83,7 +83,7 @@ internal static class DemoNotice
         var cast = tender.Cast;
         tender.Clock.JumpTo(days.Amendment);
         var before = (await cast.Tenderee.Client.Tender(tender.Id)).Schedule!;
-        var documents = await DemoDocuments.Publish(cast.Organisation, tender.Now, isAmended: true);
+        var documents = await DemoDocuments.Publish(tender, isAmended: true);
         var schedule = Schedule(tender, documents, TimesOf(days), 2, before.Sm3);
         await tender.Send(cast.Organisation, new AmendDocuments(
             documents, DemoTenderContext.SignedBy(schedule, cast.Organisation, cast.Tenderee), "工期要求修改为不超过 280 日历天。",

@@ -39,7 +39,7 @@ internal sealed class DemoOptionalTerms(DemoTenderContext tender)
         Narrator.Chapter("下浮率报价", "Bidding a percentage off");
         var pricing = new Pricing(PriceForm.PercentOff) { Base = Ceiling, Decimals = 2 };
         var terms = OptionalTermsValidator.WithFields(Plain with { Pricing = pricing });
-        await Announce("测试零星维修工程", documents => documents with { Lots = [terms], RequiresHearing = true });
+        await Announce("测试零星维修工程", documents => documents with { Lots = [terms] });
         await Narrator.Step("按下浮率报价，计算基数 100 万元。", "Bids state a percentage off a base of 1,000,000 yuan.");
         (string Rate, long Yuan)[] bids = [("8.00", 920_000), ("6.50", 935_000), ("5.00", 950_000), ("8.00", 800_000)];
         foreach (var (bidder, (rate, yuan)) in Cast.Bidders.Zip(bids))

@@ -49,7 +49,7 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
         using var text = new MemoryStream(Encoding.UTF8.GetBytes($"{tender.Id} {name}（仅供测试）\n"));
         return new TenderDocuments([new PublishedFile($"{name}.txt", await Cast.Organisation.Client.Upload(text, DocumentClass.Public), text.Length, "text/plain")], [terms])
         {
-            Authority = new TenderAuthority(Cast.Supervisor.Name, "测试市测试路 2 号 000-00000002"),
+            Authority = DemoDocuments.AuthorityOf(tender),
             Particulars = new NoticeParticulars(
                 $"{name}所列的全部内容（仅供测试）。", $"每个标段不超过 {terms.Ceiling} 元", "财政资金，已落实", "测试市测试区", "具有独立承担民事责任的能力。", DemoDocuments.Contact)
             {
@@ -67,7 +67,8 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
         // In other procedures, documents are available until the deadline.
         var isAfterSale = pack.HasClock(RuleIds.Preparation) && pack.Clock(RuleIds.Preparation).Start == "documents_closed";
         var deadline = FirstWorkingMorning(at => at >= saleTo && MeetsTimeLimit(RuleIds.Preparation, isAfterSale ? saleTo : from, at));
-        await DemoNotice.Publish(tender, documents, new DemoNoticeTimes(from, isAfterSale ? saleTo : deadline, deadline, ReleaseWindowMinutes: 30));
+        var times = new DemoNoticeTimes(from, isAfterSale ? saleTo : deadline, deadline, ReleaseWindowMinutes: 30);
+        await DemoNotice.Publish(tender, documents.WithSafeguards(), times);
         tender.Story.PrintLine(new Uri(tender.Centre, $"tenders/{tender.Id}").ToString());
         tender.Clock.JumpTo(from.AddHours(1));
 

@@ -67,8 +67,7 @@ internal static class DemoOnsiteScenario
         tender.Clock.AdvanceTo(schedule.Registration);
         await DemoNotice.Register(tender, "测试道路改造工程", DemoNotice.RulePack, "测试核准文号（仅供测试）", new LotPlan(DemoTenderContext.Lot, "施工一标段", DemoDocuments.Estimate));
         var terms = DemoDocuments.Terms() with { Bond = Money.Zero, Marks = new MarkMethod { Items = Items }, Objective = null, IsBlind = true, IsBlindByItem = true };
-        var authority = new TenderAuthority(cast.Supervisor.Name, "测试市测试路 2 号 000-00000002", cast.Supervisor.Party);
-        await DemoNotice.Publish(tender, await DemoDocuments.Publish(cast.Organisation, tender.Now, Text, terms, authority), DemoNotice.TimesOf(schedule));
+        await DemoNotice.Publish(tender, await DemoDocuments.Publish(tender, Text, terms), DemoNotice.TimesOf(schedule));
         await tender.Story.Step("公告发布：技术标暗评，每个评分项重新排序编号。", "The notice is published. Technical bids will be scored blind and renumbered for each criterion.");
         await DemoNotice.AcceptCustody(tender);
     }

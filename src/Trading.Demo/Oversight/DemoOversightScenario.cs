@@ -56,7 +56,7 @@ internal static class DemoOversightScenario
         tender.Story.Chapter("公告与权利义务告知", "A tender and the rights-and-duties notice");
         await DemoNotice.Register(
             tender, "测试道路改造工程", DemoNotice.RulePack, "测试核准文号", new LotPlan(DemoTenderContext.Lot, "施工一标段", DemoDocuments.Estimate));
-        var documents = await DemoDocuments.Publish(cast.Organisation, tender.Now, DemoDocuments.Text(terms, isAmended: false), terms, null);
+        var documents = await DemoDocuments.Publish(tender, DemoDocuments.Text(terms, isAmended: false), terms);
         await DemoNotice.Publish(tender, documents, DemoNotice.TimesOf(schedule));
         await DemoNotice.AcceptCustody(tender);
         var alert = await DemoSupervisionAlerts.WaitForAlert(tender, cast.Tenderee, "notice_gaps");

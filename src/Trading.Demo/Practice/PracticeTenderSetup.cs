@@ -27,9 +27,8 @@ internal static class PracticeTenderSetup
             tender, $"练习项目：测试道路改造工程（第 {round} 轮）", DemoNotice.RulePack, "测试核准文号（仅供测试）",
             new LotPlan(DemoTenderContext.Lot, "施工一标段", DemoDocuments.Estimate));
         var terms = DemoDocuments.Terms() with { Bond = Money.Zero };
-        var authority = new TenderAuthority(cast.Supervisor.Name, "测试市测试路 2 号 000-00000002", cast.Supervisor.Party);
         var documents = await DemoDocuments.Publish(
-            cast.Organisation, tender.Now, DemoDocuments.Text(terms, isAmended: false), terms, authority, "开工后 300 日历天内");
+            tender, DemoDocuments.Text(terms, isAmended: false), terms, "开工后 300 日历天内");
         var times = PracticeSchedule.From(tender.Now);
         await DemoNotice.Publish(tender, documents, times);
         await DemoNotice.AcceptCustody(tender);

@@ -28,7 +28,7 @@ internal sealed class BenchmarkLot(DemoTenderContext tender, BenchmarkUser[] bid
         var tender = site.Tender with { Id = TenderId.Create(id) };
         site.Clock.AdvanceTo(BenchmarkCentre.Days.Registration);
         await DemoNotice.Register(tender, "测试道路改造工程", DemoNotice.RulePack, "测试核准文号", new LotPlan(Lot, "施工一标段", DemoDocuments.Estimate));
-        var documents = await DemoDocuments.Publish(tender.Cast.Organisation, tender.Now, isAmended: false);
+        var documents = await DemoDocuments.Publish(tender, isAmended: false);
         await DemoNotice.Publish(tender, documents, DemoNotice.TimesOf(BenchmarkCentre.Days) with { Deadline = deadline });
         await DemoNotice.AcceptCustody(tender);
         return new BenchmarkLot(tender, bidders);

@@ -49,7 +49,7 @@ internal sealed class LargeLotScenario(DemoTenderContext tender, Func<string, De
         var tender = new DemoTenderContext(Id, participants with { Bidders = [.. bidders] }, clock, narrator, BenchmarkCentre.Entropy, url);
         clock.AdvanceTo(Days.Registration);
         await DemoNotice.Register(tender, "测试道路改造工程", DemoNotice.RulePack, "测试核准文号", new LotPlan(Lot, "施工一标段", DemoDocuments.Estimate));
-        var documents = await DemoDocuments.Publish(participants.Organisation, tender.Now, isAmended: false);
+        var documents = await DemoDocuments.Publish(tender, isAmended: false);
         var (bill, sample) = (DistinctBidGenerator.UnpricedBill(), documents.Files[1]);
         var digest = await participants.Organisation.Client.Upload(new MemoryStream(bill), DocumentClass.Public);
         documents = documents with
@@ -200,7 +200,7 @@ internal sealed class LargeLotScenario(DemoTenderContext tender, Func<string, De
     private async Task Award()
     {
         tender.Clock.JumpTo(Days.Publicity);
-        await tender.Send(Participants.Organisation, new PublishCandidates(Lot, Days.PublicityEnds));
+        await DemoAwardSteps.Publish(tender, Days.PublicityEnds, Participants.Organisation);
         tender.Clock.JumpTo(Days.Award);
         await DemoCreditCheck.ImportLists(tender, Defaulter);
         await DemoCreditCheck.LookUp(Participants.Tenderee.Client, Id, Lot);
