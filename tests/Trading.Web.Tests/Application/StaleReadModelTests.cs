@@ -71,12 +71,12 @@ public sealed class StaleReadModelTests
     [Fact]
     public async Task A_credit_check_is_refused_and_records_nothing_while_the_company_read_model_lags()
     {
-        var scenario = await TenderApiScenario.Start(_subscriptions.AddTo);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead, _subscriptions.AddTo);
         await using var host = scenario.Host;
-        var bidders = await TendereeScenarioTests.SubmitAndOpenBids(scenario, 900_000_000, 880_000_000, 950_000_000);
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 2, 0, 0, TimeSpan.Zero));
-        var (reception, member) = (await host.NewStaff("测试名单受理员", Role.Reception), await PublishedTenderFixture.Connect(host, committee[0]));
+        var (reception, member) = (await host.NewStaff("测试名单受理员", Role.Reception), await host.LogIn(committee[0]));
         Task Check() => member.Client.LookUpCredit(scenario.Tender, TenderApiScenario.Lot, null, [bidders[1].Party]);
         async Task<CreditAnswer?> Recorded() =>
             (await member.Client.Mine(scenario.Tender)).Credit.Single().Bidders.Single(one => one.Bidder == bidders[1].Party).Answer;
@@ -121,9 +121,9 @@ public sealed class StaleReadModelTests
     [Fact]
     public async Task While_read_models_lag_a_bid_is_accepted_at_once_and_only_its_senders_next_read_waits()
     {
-        await using var host = await CentreHost.StartNew(_subscriptions.AddTo);
-        var scenario = new TenderApiScenario(host);
-        var rival = (await ActionFormBrowserTests.RunToBids(scenario))[0];
+        var scenario = await TenderApiScenario.Start(SavedStage.BidsSubmitted, _subscriptions.AddTo);
+        await using var host = scenario.Host;
+        var rival = scenario.Bidders[0];
         var bidder = await scenario.NewBidder(4);
         var bid = await scenario.Seal(bidder, BidPackage.Of(4));
         await host.WaitUntilIdle();

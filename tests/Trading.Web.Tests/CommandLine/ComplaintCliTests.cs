@@ -10,9 +10,8 @@ public sealed class ComplaintCliTests
     [Fact]
     public async Task A_complaint_is_lodged_answered_and_decided_with_the_CLI()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         using var complainant = await NewCliUser(host, await scenario.NewBidder(1));
         using var tenderee = await NewCliUser(host, scenario.Tenderee);

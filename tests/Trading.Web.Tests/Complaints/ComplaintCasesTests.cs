@@ -17,9 +17,8 @@ public sealed class ComplaintCasesTests
     [Fact]
     public async Task Defective_complaints_reach_the_authority_with_their_defects_noted()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         var complainant = await scenario.NewBidder(1);
 

@@ -24,12 +24,9 @@ public sealed class ContractScenarioTests
     [ChromiumFact]
     public async Task A_contract_is_drafted_signed_amended_and_cancelled_in_the_browser()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
-        var award = new AwardApiScenario(scenario);
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var won = (await scenario.Tenderee.Client.Tender(scenario.Tender)).Lots[0].Result!;
         var winner = bidders.Single(one => one.Party == won.Winner);
         await using var browser = await ChromiumLauncher.OpenScope();
@@ -141,9 +138,9 @@ public sealed class ContractScenarioTests
     [ChromiumFact]
     public async Task A_purchaser_records_an_invoice_a_change_a_payment_and_an_acceptance()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var supplier = (await ActionFormBrowserTests.RunToPrices(scenario))[0];
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var supplier = scenario.Bidders[0];
         var today = BeijingDay.Of(host.App.Services.GetRequiredService<TimeProvider>().GetUtcNow());
         await SendAsPlatform<ContractCommand>(host, ContractGrain.Kind, Id.Value, FactoryOf(host).GetGrain<IContractGrain>(Id.Value), new EnterContract(new(
             new TenderId("CG-1"), TenderApiScenario.Lot, null, "测试采购合同", ContractPack.For(TransactionKind.Procurement).Version, scenario.Tenderee.Party, null,

@@ -21,12 +21,9 @@ public sealed class DepositsAfterAwardTests
     [Fact]
     public async Task The_winners_deposit_becomes_its_performance_bond_and_other_bidders_refunds_are_recorded_automatically()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
-        var award = new AwardApiScenario(scenario);
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var ledger = new DepositLedgerScenario(scenario);
         await ledger.Open();
         foreach (var (i, bidder) in bidders.Index())

@@ -164,11 +164,15 @@ public sealed class LedgerTests
         Assert.Equal(5_000, (await ledger.View()).Payments.Length);
     }
 
-    [Fact]
-    public async Task Only_the_tenderee_can_forfeit_a_deposit_and_only_on_a_legal_ground()
+    [Theory]
+    [InlineData(false, "ForfeitureNeedsHearing")]
+    [InlineData(true, "ForfeitureNeedsEvidence")]
+    public async Task Only_the_tenderee_can_forfeit_a_deposit_and_only_on_a_legal_ground(
+        bool hasLegacyTerms, string unproven)
     {
-        var scenario = await TenderApiScenario.Start();
-        await using var host = scenario.Host;
+        await using var host = await CentreHost.StartNew();
+        var scenario = new TenderApiScenario(host) { HasLegacyTerms = hasLegacyTerms };
+        await scenario.Publish();
         var ledger = new DepositLedgerScenario(scenario);
         await ledger.Open();
         TestUser[] bidders = [await scenario.NewBidder(1), await scenario.NewBidder(2), await scenario.NewBidder(3)];
@@ -188,7 +192,18 @@ public sealed class LedgerTests
         Assert.Equal("BiddersStillSecret", await GetRefusalCode(() => scenario.Tenderee.Client.Execute(ledger.Key, forfeit)));
         await scenario.Organiser.Client.BeginOpening(TenderApiScenario.Id, TenderApiScenario.Lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
         var claimed = new ForfeitureFacts([new CheckedGround("bid_revoked", "", GroundSupport.Shown)], IsAwaited: true);
-        Assert.Equal("ForfeitureNeedsEvidence", await GetRefusalCode(() => scenario.Tenderee.Client.Execute(ledger.Key, forfeit with { Facts = claimed })));
+        Assert.Equal(unproven, await GetRefusalCode(() => scenario.Tenderee.Client.Execute(ledger.Key, forfeit with { Facts = claimed })));
+        if (!hasLegacyTerms)
+        {
+            await scenario.RunToPriceReading(bidders);
+            await new AwardApiScenario(scenario).Confirm(bidders[0]);
+            await scenario.Tenderee.Client.Execute(
+                scenario.Tender,
+                new OpenHearing(TenderApiScenario.Lot, bidders[0].Party, "截止后来函撤销投标") { Forfeiture = "bid_revoked" });
+            await bidders[0].Client.Execute(
+                scenario.Tender, new AnswerHearing(TenderApiScenario.Lot, 1, Admits: true, "属实"));
+        }
+
         var letter = await scenario.Tenderee.Client.Upload(new MemoryStream("%PDF-1.7 撤销函"u8.ToArray()), Trading.Grains.Documents.DocumentClass.Restricted);
         await scenario.Tenderee.Client.Execute(ledger.Key, forfeit with { Papers = [new LedgerPaper("撤销函.pdf", letter)] });
         var forfeited = (await ledger.View()).Payments.Single(payment => payment.Forfeited is not null);

@@ -76,11 +76,10 @@ public sealed class SharedAccountTests
     [ChromiumFact]
     public async Task A_deposit_without_a_payment_code_is_matched_manually_and_forfeited_when_the_winner_refuses_to_sign()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var (bidders, award, ledger) = (await ActionFormBrowserTests.RunToPrices(scenario), new AwardApiScenario(scenario), new DepositLedgerScenario(scenario));
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
+        var ledger = new DepositLedgerScenario(scenario);
         var won = (await scenario.Tenderee.Client.Tender(scenario.Tender)).Lots[0].Result!;
         var winner = bidders.Single(one => one.Party == won.Winner);
         await ledger.Open();

@@ -21,7 +21,7 @@ public sealed class ExchangeScenarioTests
     public async Task A_published_lot_gets_a_deal_code_and_is_reported_to_the_hub_once_its_project_details_are_entered()
     {
         var url = $"http://127.0.0.1:{DemoArchivesFixture.FreePort()}";
-        var scenario = await PublishedTenderFixture.Start(
+        var scenario = await TenderApiScenario.Start(
         [
             "--urls", url, $"--Exchange:Operator={CentreKeys.TestCreditCode()}", $"--Exchange:Service={CentreKeys.TestCreditCode()}", "--Exchange:TradePlatform=TEST0000001",
             "--Exchange:ServicePlatform=TEST0000002", "--Exchange:Division=110000", $"--Exchange:Site={url}", $"--Exchange:Url={url}/api/practice-hub", "--Exchange:OcdsPrefix=ocds-213czf",

@@ -54,9 +54,9 @@ public sealed class BadInputTests
     [Fact]
     public async Task A_drawn_expert_employed_by_a_bidder_is_replaced_once_the_bids_and_expert_names_are_unsealed()
     {
-        await using var host = await CentreHost.StartNew();
-        var tender = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(tender);
+        var tender = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = tender.Host;
+        var bidders = tender.Bidders;
         var employed = ExpertDrawScenario.Experts.Select((one, i) => i % 2 == 0 ? one with { Employer = bidders[0].Party } : one).ToList();
         await tender.Reception.Client.Execute(ExpertDrawScenario.Pool, new EnterExperts([.. employed]));
         await tender.Officer.Client.Execute(ExpertDrawScenario.Pool, new ApproveExperts([.. employed.Select(one => one.Number)], ExpertDrawScenario.Meeting.AddYears(1)));

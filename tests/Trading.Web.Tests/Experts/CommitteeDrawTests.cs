@@ -23,9 +23,9 @@ public sealed partial class CommitteeDrawTests
     [Fact]
     public async Task Experts_named_before_the_bid_opening_are_rechecked_for_conflicts_when_the_opening_begins()
     {
-        await using var host = await CentreHost.StartNew();
-        var tender = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToBids(tender);
+        var tender = await TenderApiScenario.Start(SavedStage.BidsSubmitted);
+        await using var host = tender.Host;
+        var bidders = tender.Bidders;
         host.Clock.MoveTo(TenderApiScenario.Deadline.AddHours(-5));
 
         // All but two experts work for a bidder or its parent, so any draw produces a conflict.
@@ -52,9 +52,9 @@ public sealed partial class CommitteeDrawTests
     [Fact]
     public async Task The_committee_form_preselects_drawn_experts_takes_their_employers_from_the_expert_pool_and_logs_access()
     {
-        await using var host = await CentreHost.StartNew();
-        var tender = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(tender);
+        var tender = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = tender.Host;
+        var bidders = tender.Bidders;
         await new AwardApiScenario(tender).Confirm(bidders[0]);
         var people = new List<TestUser>();
         for (var number = 1; number <= 8; number++)

@@ -205,9 +205,9 @@ public sealed class DrawConditionsTests
     [Fact]
     public async Task Recent_committee_members_are_excluded_if_the_conditions_require_it()
     {
-        await using var host = await CentreHost.StartNew();
-        var tender = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(tender);
+        var tender = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = tender.Host;
+        var bidders = tender.Bidders;
         await tender.Reception.Client.Execute(ExpertDrawScenario.Pool, new EnterExperts(ExpertDrawScenario.Experts));
         await tender.Officer.Client.Execute(
             ExpertDrawScenario.Pool, new ApproveExperts([.. ExpertDrawScenario.Experts.Select(one => one.Number)], ExpertDrawScenario.Meeting.AddYears(1)));

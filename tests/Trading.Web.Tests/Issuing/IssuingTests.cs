@@ -128,9 +128,9 @@ public sealed class IssuingTests
     [Fact]
     public async Task An_opening_host_who_did_not_seal_the_opening_record_gets_a_task_and_can_seal_it_later()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         scenario.Officer.Client.SealsDocuments = true;
         await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);
         Assert.Equal(2, CountSeals(await Download(scenario.Officer.Client, "1-KBJL-1")));

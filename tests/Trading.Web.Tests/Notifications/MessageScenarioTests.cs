@@ -120,7 +120,7 @@ public sealed partial class MessageScenarioTests
         await WaitForMail(server, nonFollower, "澄清尚未答复");
         host.Clock.MoveTo(until);
         await award.RunToResult(bidding, committee);
-        await scenario.Organiser.Client.Execute(Tender, new PublishCandidates(Lot, new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero)));
+        await award.PublishResult(new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero));
         await AssertSameMail("候选人公示");
         Assert.Contains("2026-03-28 24:00", (await WaitForMail(server, nonFollower, "评标结果已公布")).TextBody, StringComparison.Ordinal);
         await award.Decide();

@@ -29,7 +29,7 @@ public sealed class LegacyCliCompatibilityTests
         }
 
         Assert.Empty(await Violations(host, bidders[0], Role.Bidder, accept: null, Tender, $"{Tender}/mine", "/api/me"));
-        Assert.Contains(await Violations(host, bidders[0], Role.Bidder, "application/json", Tender), fault => fault.Contains("$.stops", StringComparison.Ordinal));
+        Assert.Contains(await Violations(host, bidders[0], Role.Bidder, "application/json", Tender), fault => fault.Contains("$.documents.authority", StringComparison.Ordinal));
 
         await scenario.Close();
         await scenario.Organiser.Client.BeginOpening(scenario.Tender, TenderApiScenario.Lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);

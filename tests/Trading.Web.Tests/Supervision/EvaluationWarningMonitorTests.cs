@@ -15,9 +15,9 @@ public sealed class EvaluationWarningMonitorTests
     [Fact]
     public async Task Two_simultaneous_logins_and_fast_scoring_raise_warnings_with_evidence()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);
         using var supervisor = new HttpClient { BaseAddress = host.Url };
         supervisor.DefaultRequestHeaders.Authorization =

@@ -29,7 +29,7 @@ public sealed class StatutoryCollusionIndicatorTests
         await using var host = await CentreHost.StartNew(UnrelatedUsers.CountySetting);
         var scenario = new TenderApiScenario(host)
         {
-            IsProcurement = isProcurement, ManagerOf = CollusionBids.ManagerOf, RequiresAlertAnswers = isProcurement ? null : true,
+            IsProcurement = isProcurement, ManagerOf = CollusionBids.ManagerOf, HasLegacyTerms = isProcurement,
             Method = isProcurement ? CustomEvaluationMethodScenarioTests.MethodOf("goods") : null,
             ExtraFields = CustomEvaluationMethodScenarioTests.ThirdBidderClaims("domestic", "supplier"),
         };

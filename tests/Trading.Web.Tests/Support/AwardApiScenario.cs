@@ -1,4 +1,5 @@
 using Trading.Demo;
+using Trading.Evaluation;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Draws;
@@ -10,6 +11,7 @@ namespace Trading.Web.Tests.Support;
 /// <summary>Runs the steps after an opening through the API: draw, scoring, award and archiving.</summary>
 internal sealed class AwardApiScenario(TenderApiScenario scenario)
 {
+    private static readonly ContactPlace Contact = new("测试路 1 号", "测试联系人 000-00000001");
     private static readonly DateTimeOffset PublicNoticeStart = Beijing(25, 9);
     private static readonly DateTimeOffset PublicNoticeEnd = Beijing(29, 0);
     private static readonly DateTimeOffset AwardTime = Beijing(30, 10);
@@ -25,6 +27,13 @@ internal sealed class AwardApiScenario(TenderApiScenario scenario)
     /// passes. By default, all bidders pass.
     /// </summary>
     public Func<PartyId, string?> DisqualificationOf { get; init; } = _ => null;
+
+    private ResultNotice Notice => new(
+        Contact, scenario.Agency is null ? null : Contact, "测试路 3 号",
+        [new SoldGoods("测试货物", "测试规格", "1 批", Money.FromYuan(4_500))], "本公司郑重声明：属于小型企业。")
+    {
+        AgencyFee = scenario.Agency is null ? null : "按代理合同，10,000 元",
+    };
 
     private CentreHost Host => scenario.Host;
 
@@ -57,13 +66,33 @@ internal sealed class AwardApiScenario(TenderApiScenario scenario)
     /// <summary>Publishes the candidates and awards the lot.</summary>
     public async Task RunToAward()
     {
-        await Execute(scenario.Organiser, new PublishCandidates(TenderApiScenario.Lot, PublicNoticeEnd));
+        await PublishResult(PublicNoticeEnd);
         if (scenario.Agency is { } agency)
         {
             await Execute(agency, new PrepareAward(TenderApiScenario.Lot, (await View()).Result!.Candidates[0]));
         }
 
         await Decide();
+    }
+
+    /// <summary>Publishes the result with its statutory content. In procurement, the purchaser does so itself.</summary>
+    public async Task PublishResult(DateTimeOffset until)
+    {
+        var command = new PublishCandidates(TenderApiScenario.Lot, until);
+        if (scenario.HasLegacyTerms)
+        {
+            await Execute(scenario.Organiser, command);
+            return;
+        }
+
+        if (scenario.IsProcurement)
+        {
+            await Execute(scenario.Tenderee, command with { Notice = Notice });
+            return;
+        }
+
+        var report = (await scenario.Supervisor.Client.Evaluation(scenario.Tender, TenderApiScenario.Lot)).Report!;
+        await Execute(scenario.Organiser, command with { Details = DemoAwardSteps.DetailsOf(report) });
     }
 
     /// <summary>Awards the lot to the first candidate, after a draw if there is a tie.</summary>
@@ -76,13 +105,22 @@ internal sealed class AwardApiScenario(TenderApiScenario scenario)
 
         var view = await View();
         var winner = (view.Result!.Ties?.Order ?? view.Result.Candidates)[0];
-        var price = view.Opening!.Rows.Single(row => row.Bidder == winner).Price!.Value;
         Host.Clock.MoveTo(AwardTime);
-        await Execute(scenario.Tenderee, new AwardLot(
-            TenderApiScenario.Lot,
-            scenario.Tenderee.Identity.Sign(
-                new AwardRecord(scenario.Tender.Value, TenderApiScenario.Lot.Value, winner.Value, price.Fen, Now)),
-            Pem(scenario.Tenderee)));
+        await AwardTo(winner);
+    }
+
+    /// <summary>Awards the lot to a bidder at the price that was read out.</summary>
+    public async Task AwardTo(PartyId winner)
+    {
+        var view = await View();
+        var price = view.Opening!.Rows.Single(row => row.Bidder == winner).Price!.Value;
+        var award = scenario.Tenderee.Identity.Sign(
+            new AwardRecord(scenario.Tender.Value, TenderApiScenario.Lot.Value, winner.Value, price.Fen, Now));
+        var needsNotice = scenario.IsProcurement && !scenario.HasLegacyTerms && winner != view.Result!.Candidates[0];
+        await Execute(scenario.Tenderee, new AwardLot(TenderApiScenario.Lot, award, Pem(scenario.Tenderee))
+        {
+            Notice = needsNotice ? Notice : null,
+        });
     }
 
     /// <summary>

@@ -29,10 +29,12 @@ internal sealed class CentreHost : IAsyncDisposable
 
     private readonly Action<WebApplicationBuilder>? _configure;
 
-    private CentreHost(WebApplication app, TestClock clock, string data, string[] args, Action<WebApplicationBuilder>? configure) =>
-        (App, Clock, Data, _args, _configure) = (app, clock, data, args, configure);
+    private WebApplication? _app;
 
-    public WebApplication App { get; private set; }
+    private CentreHost(WebApplication app, TestClock clock, string data, string[] args, Action<WebApplicationBuilder>? configure) =>
+        (_app, Clock, Data, _args, _configure) = (app, clock, data, args, configure);
+
+    public WebApplication App => _app ?? throw new InvalidOperationException("The server has stopped.");
 
     public TestClock Clock { get; }
 
@@ -122,12 +124,24 @@ internal sealed class CentreHost : IAsyncDisposable
     public async Task Restart(Func<Task>? whileStopped = null, params string[] settings)
     {
         var url = Url.ToString().TrimEnd('/');
-        await App.StopAsync();
-        await App.DisposeAsync();
+        await Stop();
         await (whileStopped?.Invoke() ?? Task.CompletedTask);
         _args = [.. _args.Select(arg => arg == AnyPort ? url : arg), .. settings];
-        App = CentreHostBuilder.Build(_args, Clock, _configure);
+        _app = CentreHostBuilder.Build(_args, Clock, _configure);
         await App.StartAsync();
+    }
+
+    /// <summary>Stops the server and releases its memory, but keeps its data.</summary>
+    public async Task Stop()
+    {
+        if (_app is not { } app)
+        {
+            return;
+        }
+
+        await app.StopAsync();
+        await app.DisposeAsync();
+        _app = null;
     }
 
     /// <inheritdoc cref="SubscriptionRuntime.WaitUntilIdle"/>
@@ -136,6 +150,15 @@ internal sealed class CentreHost : IAsyncDisposable
         .WaitUntilIdle(TimeSpan.FromMinutes(3)).WaitAsync(App.Lifetime.ApplicationStopping);
 
     public CentreClient Client(HttpMessageHandler? handler = null) => new(Url, Entropy, Clock, handler);
+
+    /// <summary>Logs in a user who registered with an earlier server on the same data.</summary>
+    public async Task<TestUser> LogIn(TestUser user)
+    {
+        var client = Client();
+        client.Role = user.Client.Role;
+        await client.Login(user.Identity);
+        return user with { Client = client };
+    }
 
     /// <summary>A client logged in as one of the centre's administrators.</summary>
     public async Task<CentreClient> Administrator(Role role)
@@ -232,8 +255,7 @@ internal sealed class CentreHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await App.StopAsync();
-        await App.DisposeAsync();
+        await Stop();
         Directory.Delete(Data, recursive: true);
     }
 }

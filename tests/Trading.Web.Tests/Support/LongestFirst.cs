@@ -14,7 +14,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
 {
     private static readonly string[] _slowest =
     [
-        nameof(EveryPageTests), nameof(Pilot.PilotTests), nameof(Pilot.GoodsScoringTests), nameof(Auctions.AuctionRoomTests),
+        nameof(PageSurveyFixture), nameof(Pilot.PilotTests), nameof(Pilot.GoodsScoringTests), nameof(Auctions.AuctionRoomTests),
         nameof(ProcurementMethodsFixture), nameof(TenderCrashRecoveryTests), DemoArchivesCollection.Name, nameof(NewcomerScenarioTests), nameof(ConformanceTests),
         nameof(ActionFormBrowserTests), nameof(BidAndOpeningBrowserTests),
     ];

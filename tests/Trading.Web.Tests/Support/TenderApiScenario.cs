@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Trading.Client;
+using Trading.Demo;
 using Trading.Evaluation;
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Scoring;
@@ -50,16 +51,22 @@ internal sealed class TenderApiScenario(CentreHost host)
 
     public Trading.Evaluation.Clearing.ClearingMethod? Clearing { get; init; }
 
-    public bool? RequiresAlertAnswers { get; init; }
-
-    public bool? RequiresWinnerConfirmation { get; init; }
+    /// <summary>
+    /// Whether to publish as a client of the first release does: without the safeguards of a new draft, the notice's
+    /// particulars or a supervising authority.
+    /// </summary>
+    public bool HasLegacyTerms { get; init; }
 
     /// <summary>Grounds for rejection defined by the tender documents.</summary>
     public ImmutableArray<Grains.Law.ReviewGround>? Review { get; init; }
 
     public ImmutableArray<BidDocument>? BidDocuments { get; init; }
 
-    public NoticeParticulars? Particulars { get; init; }
+    /// <summary>The qualifications that the notice requires, one per line.</summary>
+    public string Qualifications { get; init; } = "具有独立承担民事责任的能力";
+
+    /// <summary>The construction period that the notice states, if any.</summary>
+    public string? Period { get; init; }
 
     /// <summary>Additional files of the tender documents, already uploaded.</summary>
     public ImmutableArray<PublishedFile> MoreFiles { get; init; } = [];
@@ -95,6 +102,9 @@ internal sealed class TenderApiScenario(CentreHost host)
     public TestUser Supervisor { get; private set; } = null!;
 
     public ImmutableArray<TestUser> Custodians { get; private set; } = [];
+
+    /// <summary>The bidders of <see cref="SubmitBids"/>.</summary>
+    public List<TestUser> Bidders { get; private set; } = [];
 
     public PolicyRecord Policy { get; private set; } = null!;
 
@@ -178,10 +188,20 @@ internal sealed class TenderApiScenario(CentreHost host)
     }
 
     /// <summary>Starts a new centre in which the default tender has just been published.</summary>
-    public static Task<TenderApiScenario> Start(params string[] settings) => PublishedTenderFixture.Start(settings);
+    public static Task<TenderApiScenario> Start(params string[] settings) => Start(SavedStage.Published, settings);
 
     /// <summary>Starts a centre with the default tender and the test's own services.</summary>
-    public static Task<TenderApiScenario> Start(Action<WebApplicationBuilder> configure) => PublishedTenderFixture.Start([], configure);
+    public static Task<TenderApiScenario> Start(Action<WebApplicationBuilder> configure, params string[] settings) =>
+        Start(SavedStage.Published, configure, settings);
+
+    /// <summary>Starts a new centre in which the default tender has reached the given stage.</summary>
+    public static Task<TenderApiScenario> Start(SavedStage stage, params string[] settings) =>
+        stage.Start(configure: null, settings);
+
+    /// <inheritdoc cref="Start(SavedStage, string[])"/>
+    public static Task<TenderApiScenario> Start(
+        SavedStage stage, Action<WebApplicationBuilder> configure, params string[] settings) =>
+        stage.Start(configure, settings);
 
     /// <summary>
     /// Takes over the users and opening policy of an earlier scenario. This scenario's server must run on a copy of the
@@ -190,11 +210,25 @@ internal sealed class TenderApiScenario(CentreHost host)
     public async Task ContinueFrom(TenderApiScenario original)
     {
         Policy = original.Policy;
-        var people = await Task.WhenAll(
-            ((TestUser[])[original.Reception, original.Organiser, original.Officer, original.Tenderee, original.Supervisor, .. original.Custodians])
-            .Select(person => PublishedTenderFixture.Connect(host, person)));
-        (Reception, Organiser, Officer, Tenderee, Supervisor, Custodians) =
-            (people[0], people[1], people[2], people[3], people[4], [.. people[5..]]);
+        var people = await LogIn(
+            [original.Reception, original.Organiser, original.Officer, original.Tenderee, original.Supervisor]);
+        (Reception, Organiser, Officer, Tenderee, Supervisor) = (people[0], people[1], people[2], people[3], people[4]);
+        Custodians = [.. await LogIn(original.Custodians)];
+        Bidders = [.. await LogIn(original.Bidders)];
+
+        Task<TestUser[]> LogIn(IEnumerable<TestUser> users) => Task.WhenAll(users.Select(host.LogIn));
+    }
+
+    /// <summary>Submits three sealed bids with priced bills, two hours after the publication.</summary>
+    public async Task SubmitBids()
+    {
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        for (var number = 1; number <= 3; number++)
+        {
+            Bidders.Add(await NewBidder(number));
+            var package = BidPackage.Of(number, MetadataOf(number), number == LowPriceBidder ? 60 : null);
+            await (await Seal(Bidders[^1], package)).Submit();
+        }
     }
 
     private async Task CreateUsers()
@@ -379,11 +413,8 @@ internal sealed class TenderApiScenario(CentreHost host)
             UnconfirmedBid.SetAside,
             IsProcurement ? FewOpened.Retender : FewOpened.Evaluate) { IsBlind = IsBlind ? true : null, IsBlindByItem = IsBlindByItem ? true : null };
         terms = Method is null ? terms : terms with { Method = null, Marks = null, Ranking = null, OtherMethod = Method };
-        terms = terms with { RequiresAlertAnswers = RequiresAlertAnswers };
-        var documents = new TenderDocuments(files.ToImmutable(), [terms with { TieDecider = TieDecider, Clearing = Clearing, Review = Review, BidDocuments = BidDocuments }])
-        {
-            Particulars = Particulars, RequiresWinnerConfirmation = RequiresWinnerConfirmation,
-        };
+        var documents = new TenderDocuments(files.ToImmutable(), [terms with { TieDecider = TieDecider, Clearing = Clearing, Review = Review, BidDocuments = BidDocuments }]);
+        documents = HasLegacyTerms ? documents : WithNewDraftTerms(documents);
         Policy = new PolicyRecord(
             Tender.Value, [Lot.Value], HasTwoOpenings ? [.. IsBlind ? ["qualify"] : Array.Empty<string>(), "technical", "summary", "price"] : IsBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
             [
@@ -404,6 +435,14 @@ internal sealed class TenderApiScenario(CentreHost host)
         var signer = (Agency ?? Tenderee).Identity;
         return new PublishTender(documents, signer.Sign(Policy), signer.Sign(schedule), [signer.Certificate.ToPem()]);
     }
+
+    private TenderDocuments WithNewDraftTerms(TenderDocuments documents) => documents.WithSafeguards() with
+    {
+        Authority = new TenderAuthority("测试监督部门", "000-00000005", Supervisor.Party),
+        Particulars = new NoticeParticulars(
+            "文件所列的全部内容", "全长二公里", "财政资金", "测试区", Qualifications, DemoDocuments.Contact,
+            Agency is null ? null : DemoDocuments.Contact) { Period = Period },
+    };
 
     private Custodian CreateCustodian(int number, CustodianRole role)
     {

@@ -6,7 +6,8 @@ namespace Trading.Web.Tests.Survey;
 /// Checks that apply to every page. Pages are discovered automatically and opened by the roles they are for. If TRADING_PICTURES
 /// is set, screenshots and findings are saved there.
 /// </summary>
-public sealed class EveryPageTests(PageSurveyFixture survey) : IClassFixture<PageSurveyFixture>
+[Collection(nameof(PageSurveyFixture))]
+public sealed class EveryPageTests(PageSurveyFixture survey)
 {
     [ChromiumFact]
     public void Every_page_can_be_opened_by_some_user_at_some_stage_of_the_scenario()

@@ -50,6 +50,8 @@ public sealed class PageSurveyFixture : IAsyncLifetime
     /// <summary>Pages that no user could open at any stage of the scenario.</summary>
     internal string[] Unreached { get; private set; } = [];
 
+    internal OfferedActionsSurvey Actions { get; } = new();
+
     internal int Reached => reached.Count;
 
     /// <summary>The number of printable views.</summary>
@@ -72,6 +74,7 @@ public sealed class PageSurveyFixture : IAsyncLifetime
         {
             allowlist = new(() => UntranslatedTextAllowlist.Of(host.App.Services, scenes.Visitors.Select(visitor => visitor.Person?.Identity.Certificate.CommonName ?? "")));
             await SurveyPages(scene, pages, scenes.Visitors);
+            await Actions.Crawl(host, scene, scenes.Visitors);
         }
 
         // The demo page exists only in a demo centre.
@@ -82,9 +85,10 @@ public sealed class PageSurveyFixture : IAsyncLifetime
 
         // Credit checks are required only from 2027, so their pages are checked on a separate server whose clock is
         // moved to that year.
-        await using var later = await CentreHost.StartNew();
+        var opened = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var later = opened.Host;
         url = later.Url;
-        (string Name, TestUser? Person)[] members = [("anybody", null), ("expert", await PageSurveyScenario.MemberIn2027(later)), ("attestation", await Trading.Web.Tests.Onsite.Cards.SupervisionAlertFixture.CreateOfficerWithAlerts(later))];
+        (string Name, TestUser? Person)[] members = [("anybody", null), ("expert", await PageSurveyScenario.MemberIn2027(opened)), ("attestation", await Trading.Web.Tests.Onsite.Cards.SupervisionAlertFixture.CreateOfficerWithAlerts(later))];
         allowlist = new(() => UntranslatedTextAllowlist.Of(later.App.Services, [members[1].Person!.Identity.Certificate.CommonName]));
         await SurveyPages("2027", [.. pages.Where(page => page.Template is "/tenders/{tender}/lots/{lot}/credit" or "/cards" or "/cards/{card}")], members);
 

@@ -161,13 +161,10 @@ internal sealed class PageSurveyScenario(CentreHost host)
     /// Starts an evaluation, moves the clock to January 2027 while it is still in progress, and returns a committee
     /// member.
     /// </summary>
-    public static async Task<TestUser> MemberIn2027(CentreHost host)
+    public static async Task<TestUser> MemberIn2027(TenderApiScenario opened)
     {
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
-        var bidders = await TendereeScenarioTests.SubmitAndOpenBids(scenario, 900_000_000, 880_000_000, 950_000_000);
-        var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
-        host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 10, 0, 0, TimeSpan.FromHours(8)).ToUniversalTime());
+        var committee = await new AwardApiScenario(opened).RunToCommittee(opened.Bidders[0], "review_bids");
+        opened.Host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 10, 0, 0, TimeSpan.FromHours(8)).ToUniversalTime());
         return committee[0];
     }
 

@@ -83,7 +83,7 @@ public sealed class ChecklistJourneyTests
         await AcceptCorrection(user, host, committee[0], bidder);
 
         await award.RunToResult(bidders[0], committee);
-        await scenario.Organiser.Client.Execute(TenderApiScenario.Id, new PublishCandidates(TenderApiScenario.Lot, new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero)));
+        await award.PublishResult(new DateTimeOffset(2026, 3, 28, 16, 0, 0, TimeSpan.Zero));
         var attachment = await FileObjection(user, keys);
         foreach (var reader in new[] { bidder, scenario.Tenderee, scenario.Supervisor, bidders[0] })
         {

@@ -27,7 +27,7 @@ public sealed class CreditLookupScenarioTests
         PartyId[] all = [.. (await scenario.Tenderee.Client.Tender(TenderApiScenario.Id)).Lots.Single().Opening!.Rows.Where(row => row.Price is not null).Select(row => row.Bidder)];
         host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 9, 0, 0, TimeSpan.FromHours(8)));
         var reception = await host.NewStaff("测试名单受理员", Role.Reception);
-        var tenderee = await PublishedTenderFixture.Connect(host, scenario.Tenderee);
+        var tenderee = await host.LogIn(scenario.Tenderee);
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await UserBrowser.Open(browser, host);
         await Load("tax", "2027-01-03");
@@ -65,15 +65,15 @@ public sealed class CreditLookupScenarioTests
     [ChromiumFact]
     public async Task A_committee_checks_bidders_and_their_partners_in_one_click()
     {
-        var scenario = await TenderApiScenario.Start();
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
         await using var host = scenario.Host;
-        var bidders = await TendereeScenarioTests.SubmitAndOpenBids(scenario, 900_000_000, 880_000_000, 950_000_000);
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 10, 0, 0, TimeSpan.FromHours(8)).ToUniversalTime());
         var (reception, partner) = (await host.NewStaff("测试名单受理员", Role.Reception), CentreHost.Code(898));
         await LoadList(reception, "defaulters", "2027-01-03", partner);
         await LoadList(reception, "tender_bans", "2027-01-03", CentreHost.Code(899));
-        var member = await PublishedTenderFixture.Connect(host, committee[0]);
+        var member = await host.LogIn(committee[0]);
         var refused = await Assert.ThrowsAsync<CentreRefusedException>(() => member.Client.LookUpCredit(TenderApiScenario.Id, TenderApiScenario.Lot, null, [.. bidders.Select(one => one.Party)]));
         Assert.Equal("CreditSourceSilent", refused.Problem.Code);
         await LoadList(reception, "defaulters", "2027-01-04", partner);

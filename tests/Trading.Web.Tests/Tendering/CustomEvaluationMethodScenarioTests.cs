@@ -74,7 +74,7 @@ public sealed class CustomEvaluationMethodScenarioTests
         var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
         var decision = new AwardApiScenario(scenario);
         await decision.RunToResult(bidders[0]);
-        await scenario.Organiser.Client.Execute(TenderApiScenario.Id, new PublishCandidates(TenderApiScenario.Lot, host.Clock.GetUtcNow().AddDays(3), Notice: new ResultNotice(
+        await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new PublishCandidates(TenderApiScenario.Lot, host.Clock.GetUtcNow().AddDays(3), Notice: new ResultNotice(
             new ContactPlace("测试路1号", "王老师 0755-00000001"), null, "测试大道9号",
             [new SoldGoods("台式计算机", "测试型号 T1", "20 台", Evaluation.Money.FromYuan(4_500), "三年上门保修")], "本公司郑重声明：属于小型企业。")));
 

@@ -13,16 +13,16 @@ using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Tendering;
 
-public sealed class DraftApiTests
+public sealed class DraftApiTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
-    private static readonly DraftId Id = DraftId.Create("api-1");
+    private DraftId Id { get; } = DraftId.Create($"api-{centre.NextNumber()}");
 
     [Fact]
     public async Task Unrelated_users_can_neither_read_nor_change_a_draft()
     {
-        await using var host = await CentreHost.StartNew();
-        var tenderee = await Tenderee(host, 1);
-        var other = await Tenderee(host, 2);
+        var host = centre.Host;
+        var tenderee = await NewTenderee(host);
+        var other = await NewTenderee(host);
         var reception = await host.NewStaff("测试受理员", Role.Reception);
         await Start(tenderee);
 
@@ -44,8 +44,8 @@ public sealed class DraftApiTests
     [Fact]
     public async Task Knowing_a_draft_files_digest_does_not_allow_downloading_the_file()
     {
-        await using var host = await CentreHost.StartNew();
-        var (tenderee, other) = (await Tenderee(host, 1), await Tenderee(host, 2));
+        var host = centre.Host;
+        var (tenderee, other) = (await NewTenderee(host), await NewTenderee(host));
         await Start(tenderee);
         var content = Encoding.UTF8.GetBytes("尚未发布的招标文件");
         var digest = await tenderee.Client.Upload(new MemoryStream(content), DocumentClass.Restricted);
@@ -71,8 +71,8 @@ public sealed class DraftApiTests
     [Fact]
     public async Task A_user_cannot_attach_a_file_that_it_did_not_upload()
     {
-        await using var host = await CentreHost.StartNew();
-        var (tenderee, other) = (await Tenderee(host, 1), await Tenderee(host, 2));
+        var host = centre.Host;
+        var (tenderee, other) = (await NewTenderee(host), await NewTenderee(host));
         await Start(tenderee);
         var secret = await other.Client.Upload(new MemoryStream("别人的文件"u8.ToArray()), DocumentClass.Restricted);
         var sealedOne = await other.Client.Upload(new MemoryStream(new byte[100_000]), DocumentClass.Sealed);
@@ -92,8 +92,8 @@ public sealed class DraftApiTests
     [Fact]
     public async Task Checking_a_draft_does_not_save_the_input()
     {
-        await using var host = await CentreHost.StartNew();
-        var tenderee = await Tenderee(host, 1);
+        var host = centre.Host;
+        var tenderee = await NewTenderee(host);
         await Start(tenderee);
 
         var checks = await tenderee.Client.CheckDraft(Id, Fields(("sale_from", "2026-03-02T09:00"), ("deadline", "2026-03-21T23:59:59.999")));
@@ -112,7 +112,7 @@ public sealed class DraftApiTests
     {
         var scenario = await TenderApiScenario.Start();
         await using var host = scenario.Host;
-        var other = await Tenderee(host, 2);
+        var other = await NewTenderee(host);
 
         Assert.Equal("NotThisActor", await Refusal(() => other.Client.StartAmendment(Id, TenderApiScenario.Id)));
         Assert.Equal("NotFound", await Refusal(() => scenario.Tenderee.Client.StartAmendment(Id, TenderId.Create("NO-SUCH"))));
@@ -127,7 +127,7 @@ public sealed class DraftApiTests
     {
         var scenario = await TenderApiScenario.Start();
         await using var host = scenario.Host;
-        var other = await Tenderee(host, 2);
+        var other = await NewTenderee(host);
         DraftCommand.StartDraft Copy(TestUser by, TenderId tender) => new(by.Party, null, "works-comprehensive", Copies: new CopiedTender(tender, IsWhole: true));
 
         Assert.Equal("NotThisActor", await Refusal(() => other.Client.Execute(Id, Copy(other, TenderApiScenario.Id))));
@@ -155,7 +155,7 @@ public sealed class DraftApiTests
     public async Task A_retried_change_applies_once_and_survives_a_restart()
     {
         await using var host = await CentreHost.StartNew();
-        var tenderee = await Tenderee(host, 1);
+        var tenderee = await NewTenderee(host);
         await Start(tenderee);
         var id = CommandId.Create("twice");
         var change = new DraftCommand.ChangeFields([new FieldChange("name", "", "测试名称")]);
@@ -179,7 +179,7 @@ public sealed class DraftApiTests
     /// Asserts that the publish button disappears once a signed draft's dates no longer meet the statutory time limits.
     /// Publishing would be refused, and the refusal would be counted against the user.
     /// </summary>
-    private static async Task AssertStaleDraftNotOffered(TenderApiScenario scenario)
+    private async Task AssertStaleDraftNotOffered(TenderApiScenario scenario)
     {
         var (tenderee, number) = (scenario.Tenderee, TenderId.Create("COPY-1"));
         var draft = await tenderee.Client.Draft(Id);
@@ -202,14 +202,15 @@ public sealed class DraftApiTests
         }
     }
 
-    private static async Task<TestUser> Tenderee(CentreHost host, int number)
+    private async Task<TestUser> NewTenderee(CentreHost host)
     {
+        var number = centre.NextNumber();
         var tenderee = await host.NewParty($"测试招标人{number}", CentreHost.Code(number), PartyKind.Tenderee, Role.Tenderee);
         tenderee.Client.Role = Role.Tenderee;
         return tenderee;
     }
 
-    private static Task Start(TestUser tenderee) =>
+    private Task Start(TestUser tenderee) =>
         tenderee.Client.Execute(Id, new DraftCommand.StartDraft(tenderee.Party, null, "works-comprehensive"));
 
     private static DraftCheckRequest Fields(params (string Field, string Value)[] fields) =>

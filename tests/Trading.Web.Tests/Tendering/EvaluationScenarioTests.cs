@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Client;
+using Trading.Demo;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
@@ -30,9 +31,9 @@ public sealed class EvaluationScenarioTests
     [Fact]
     public async Task Score_sheets_are_validated_kept_secret_and_opened_together_even_across_a_restart()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);
         var room = await committee[0].Client.Evaluation(Target.Id, Target.Lot);
         var marks = (from bid in room.Bids from item in room.Items!.Items select new Mark(bid.Bidder.Value, item.Id, 5.5m)).ToImmutableArray();
@@ -119,9 +120,9 @@ public sealed class EvaluationScenarioTests
     [Fact]
     public async Task Only_authorised_users_read_the_report_page_and_workbook_and_every_access_is_logged()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidders[0]);
         await AwardApiScenario.SimulateCommittee(committee).RunUntil("sign_report");
@@ -166,14 +167,14 @@ public sealed class EvaluationScenarioTests
     [Fact]
     public async Task A_lot_fails_when_the_committee_reports_no_competition_and_its_archives_still_verify()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidders[0], next: "review_bids");
         foreach (var member in committee)
         {
-            await member.Client.ReviewBids(Target.Id, Target.Lot, [new ReviewFault(bidders[1].Party.Value, "law.response", "工期不响应")]);
+            await member.Client.Review(Target.Id, Target.Lot, new ReviewFault(bidders[1].Party.Value, "law.response", "工期不响应"));
         }
 
         await committee[0].Client.Execute(Target.Id, new AskClarification(
@@ -254,9 +255,9 @@ public sealed class EvaluationScenarioTests
     [Fact]
     public async Task Outsiders_cannot_tell_whether_a_committee_exists()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var stranger = await host.NewParty("测试专家九", "P00000000000000009", Trading.Proofs.Records.PartyKind.Expert, Trading.Grains.Shell.Role.Expert);
         await AssertNotFound(stranger);
         await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);

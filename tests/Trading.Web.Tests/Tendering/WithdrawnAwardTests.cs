@@ -11,12 +11,9 @@ public sealed class WithdrawnAwardTests
     [Trait(TestTier.Name, TestTier.Extended)]
     public async Task After_a_reevaluation_order_the_old_result_and_letters_stay_readable_and_are_marked_withdrawn()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
-        var award = new AwardApiScenario(scenario);
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var winner = (await scenario.Tenderee.Client.Tender(TenderApiScenario.Id)).Lots[0].Result!.Winner!.Value;
 
         await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new OrderReevaluation(TenderApiScenario.Lot, "marks", "客观分不一致", Decision: "建监决〔2026〕2号"));

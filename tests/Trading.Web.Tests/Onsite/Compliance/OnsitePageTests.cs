@@ -61,8 +61,9 @@ public sealed class OnsitePageTests
     [Fact]
     public async Task Visitors_see_only_public_event_counts_and_attestation_officers_also_see_alert_counts()
     {
-        await using var host = await CentreHost.StartNew();
-        await PageSurveyScenario.MemberIn2027(host);
+        var opened = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = opened.Host;
+        await PageSurveyScenario.MemberIn2027(opened);
         using var witness = await BrowserLikeHttpClient.Of(host, await SupervisionAlertFixture.CreateOfficerWithAlerts(host));
         using var visitor = BrowserLikeHttpClient.Of(host);
 

@@ -33,7 +33,7 @@ public sealed class FindingScenarioTests
     public async Task Automatic_checks_raise_alerts_on_the_notice_and_bids_and_the_committee_asks_for_clarification()
     {
         await using var host = await CentreHost.StartFromData(Directory.CreateTempSubdirectory("trading-web-").FullName, Day.AddHours(-1), "--ForwardedHeaders_Enabled=true");
-        var scenario = new TenderApiScenario(host) { Day = Day, ManagerOf = _ => "测试项目经理" };
+        var scenario = new TenderApiScenario(host) { HasLegacyTerms = true, Day = Day, ManagerOf = _ => "测试项目经理" };
         await scenario.Publish();
         Assert.Contains("资金来源", (await WaitForAlert(host, TenderApiScenario.Id, "notice_gaps")).Finding.Fact.Chinese, StringComparison.Ordinal);
         await AssertMissingAgencyLeaderRaisesOneReminder(scenario);

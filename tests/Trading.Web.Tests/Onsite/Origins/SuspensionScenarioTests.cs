@@ -26,8 +26,9 @@ public sealed class SuspensionScenarioTests
     {
         // Ignore background service exceptions, because the test stops two background services and the host must keep
         // running.
-        var scenario = await PublishedTenderFixture.Start(
-            AgencyMarketScenario.Settings, builder => builder.Services.Configure<HostOptions>(options => options.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore));
+        var scenario = await TenderApiScenario.Start(
+            builder => builder.Services.Configure<HostOptions>(options => options.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore),
+            AgencyMarketScenario.Settings);
         await using var host = scenario.Host;
         var market = new AgencyMarketScenario(host);
         await market.CreateParticipants(3);

@@ -8,7 +8,7 @@ using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Platform.Api;
 
-public sealed class MalformedInputTests
+public sealed class MalformedInputTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     private const string Path = "api/tenders/T1/acts/extend_window";
     private const string ValidBody = """{"command_id":"a","command":{"lot":"1","minutes":5,"reason":"x"}}""";
@@ -16,7 +16,7 @@ public sealed class MalformedInputTests
     [Fact]
     public async Task Malformed_input_is_refused_with_location_and_cause_and_is_never_echoed()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = await LogInAsOrganiser(host);
         // The valid body is parsed, and then fails only for lack of a step-up signature.
         Assert.Equal((428, "StepUpNeeded"), await Send(http, ValidBody));
@@ -55,7 +55,7 @@ public sealed class MalformedInputTests
     [Fact]
     public async Task A_body_at_the_size_limit_is_read_and_a_body_one_byte_larger_gets_413()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = await LogInAsOrganiser(host);
         Assert.Equal((428, "StepUpNeeded"), await Send(http, ValidBody.PadRight(ApiLimits.JsonBytes)));
         Assert.Equal((413, "TooLarge"), await Send(http, ValidBody.PadRight(ApiLimits.JsonBytes + 1)));
@@ -64,7 +64,7 @@ public sealed class MalformedInputTests
     [Fact]
     public async Task A_non_JSON_content_type_gets_415_and_a_malformed_path_gets_400()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = await LogInAsOrganiser(host);
         using var form = await http.PostAsync(Path, new StringContent(ValidBody, Encoding.UTF8, "text/plain"));
         Assert.Equal(HttpStatusCode.UnsupportedMediaType, form.StatusCode);
@@ -78,7 +78,7 @@ public sealed class MalformedInputTests
     [Fact]
     public async Task A_corrupted_request_never_causes_a_server_error()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = await LogInAsOrganiser(host);
         foreach (var (damaged, i) in ValidBody.Select((_, i) => (Damage(ValidBody, i), i)))
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Security.Cryptography;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Application.Platform;
@@ -16,31 +17,31 @@ using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Platform.Api;
 
-public sealed class UploadTests
+public sealed class UploadTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
-    private static readonly byte[] File = [.. Enumerable.Range(0, 100_000).Select(i => (byte)(i % 251))];
+    private readonly byte[] _file = RandomNumberGenerator.GetBytes(100_000);
 
     [Fact]
     public async Task An_interrupted_upload_resumes_at_its_offset()
     {
-        await using var host = await CentreHost.StartNew();
-        var (owner, http) = await Owner(host, 1);
-        var upload = await Begin(http, Digest.Of(File), File.Length);
-        Assert.Equal(60_000, (await Append(http, upload.Id, 0, File[..60_000])).Received);
+        var host = centre.Host;
+        var (owner, http) = await NewOwner(host);
+        var upload = await Begin(http, Digest.Of(_file), _file.Length);
+        Assert.Equal(60_000, (await Append(http, upload.Id, 0, _file[..60_000])).Received);
 
         // Beginning the same upload again returns the number of bytes already received. A chunk sent at any other
         // offset is refused and changes nothing.
-        var again = await Begin(http, Digest.Of(File), File.Length);
+        var again = await Begin(http, Digest.Of(_file), _file.Length);
         Assert.Equal((upload.Id, 60_000L), (again.Id, again.Received));
-        Assert.Equal("ChunkOutOfPlace", await GetAppendRefusal(http, upload.Id, 0, File[..10]));
+        Assert.Equal("ChunkOutOfPlace", await GetAppendRefusal(http, upload.Id, 0, _file[..10]));
         using var head = await http.SendAsync(new HttpRequestMessage(HttpMethod.Head, $"api/uploads/{upload.Id}"));
         Assert.Equal("60000", head.Headers.GetValues(UploadApi.OffsetHeader).Single());
 
-        Assert.True((await Append(http, upload.Id, 60_000, File[60_000..])).IsWhole);
+        Assert.True((await Append(http, upload.Id, 60_000, _file[60_000..])).IsWhole);
         using var done = await http.PostAsync($"api/uploads/{upload.Id}/complete", null);
         Assert.Equal(HttpStatusCode.OK, done.StatusCode);
-        Assert.Equal(File, await http.GetByteArrayAsync($"api/documents/{Digest.Of(File)}"));
-        Assert.Equal(Digest.Of(File), await owner.Client.Upload(new MemoryStream(File), DocumentClass.Public));
+        Assert.Equal(_file, await http.GetByteArrayAsync($"api/documents/{Digest.Of(_file)}"));
+        Assert.Equal(Digest.Of(_file), await owner.Client.Upload(new MemoryStream(_file), DocumentClass.Public));
     }
 
     [Fact]
@@ -49,7 +50,7 @@ public sealed class UploadTests
         var scenario = await TenderApiScenario.Start();
         await using var host = scenario.Host;
         var published = (await scenario.Tenderee.Client.Tender(TenderApiScenario.Id)).Documents!.Files.Single().Digest;
-        var unreferenced = await scenario.Tenderee.Client.Upload(new MemoryStream(File), DocumentClass.Public);
+        var unreferenced = await scenario.Tenderee.Client.Upload(new MemoryStream(_file), DocumentClass.Public);
 
         // Submit and withdraw a bid as a marker. The retention service handles events in journal order, so once it has
         // deleted that bid's files, it has also processed the earlier notice's files.
@@ -94,27 +95,27 @@ public sealed class UploadTests
     [Fact]
     public async Task A_wrong_digest_a_wrong_size_and_a_missing_byte_have_distinct_refusals()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, http) = await Owner(host, 1);
-        var wrong = await Begin(http, Digest.OfUtf8("other"), File.Length);
-        await Append(http, wrong.Id, 0, File);
+        var host = centre.Host;
+        var (_, http) = await NewOwner(host);
+        var wrong = await Begin(http, Digest.OfUtf8("other"), _file.Length);
+        await Append(http, wrong.Id, 0, _file);
         Assert.Equal("DigestDiffers", await Complete(http, wrong.Id));
 
-        var longer = await Begin(http, Digest.Of(File), File.Length - 1);
-        Assert.Equal("BeyondSize", await GetAppendRefusal(http, longer.Id, 0, File));
-        var shorter = await Begin(http, Digest.Of(File), File.Length + 1);
-        await Append(http, shorter.Id, 0, File);
+        var longer = await Begin(http, Digest.Of(_file), _file.Length - 1);
+        Assert.Equal("BeyondSize", await GetAppendRefusal(http, longer.Id, 0, _file));
+        var shorter = await Begin(http, Digest.Of(_file), _file.Length + 1);
+        await Append(http, shorter.Id, 0, _file);
         Assert.Equal("BytesMissing", await Complete(http, shorter.Id));
     }
 
     [Fact]
     public async Task A_file_and_a_chunk_one_byte_over_their_limits_are_refused()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, http) = await Owner(host, 1);
+        var host = centre.Host;
+        var (_, http) = await NewOwner(host);
         const long Limit = 4L * 1024 * 1024 * 1024;
         using var over = await http.PostAsJsonAsync(
-            "api/uploads", new BeginUpload(Digest.Of(File), Limit + 1, DocumentClass.Sealed), GrainJson.Options);
+            "api/uploads", new BeginUpload(Digest.Of(_file), Limit + 1, DocumentClass.Sealed), GrainJson.Options);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, over.StatusCode);
 
         var size = ApiLimits.ChunkBytes + 1;
@@ -126,14 +127,14 @@ public sealed class UploadTests
     [Fact]
     public async Task Another_users_upload_and_document_are_not_found()
     {
-        await using var host = await CentreHost.StartNew();
-        var (owner, http) = await Owner(host, 1);
-        var (_, thief) = await Owner(host, 2);
-        var upload = await Begin(http, Digest.Of(File), File.Length);
-        Assert.Equal("NotFound", await GetAppendRefusal(thief, upload.Id, 0, File));
+        var host = centre.Host;
+        var (owner, http) = await NewOwner(host);
+        var (_, thief) = await NewOwner(host);
+        var upload = await Begin(http, Digest.Of(_file), _file.Length);
+        Assert.Equal("NotFound", await GetAppendRefusal(thief, upload.Id, 0, _file));
         Assert.Equal("NotFound", await Complete(thief, upload.Id));
 
-        var secret = await owner.Client.Upload(new MemoryStream(File), DocumentClass.Sealed);
+        var secret = await owner.Client.Upload(new MemoryStream(_file), DocumentClass.Sealed);
         var unknown = await thief.GetAsync($"api/documents/{Digest.OfUtf8("nothing")}");
         var foreign = await thief.GetAsync($"api/documents/{secret}");
         Assert.Equal(HttpStatusCode.NotFound, foreign.StatusCode);
@@ -148,8 +149,8 @@ public sealed class UploadTests
     [Fact]
     public async Task The_client_resumes_automatically_when_chunks_are_lost()
     {
-        await using var host = await CentreHost.StartNew();
-        var (owner, _) = await Owner(host, 1);
+        var host = centre.Host;
+        var (owner, _) = await NewOwner(host);
         using var client = host.Client(new ChunkDroppingHandler());
         await client.Login(owner.Identity);
         var big = new byte[CentreClient.ChunkBytes * 2 + 5];
@@ -162,18 +163,18 @@ public sealed class UploadTests
     [Fact]
     public async Task A_small_file_is_sent_in_one_request_or_in_chunks_to_an_older_server()
     {
-        await using var host = await CentreHost.StartNew();
-        var (owner, http) = await Owner(host, 1);
+        var host = centre.Host;
+        var (owner, http) = await NewOwner(host);
         var largest = new byte[CentreClient.WholeBytes];
         Assert.Null(await UploadWhole(largest, Digest.Of(largest), "restricted"));
         Assert.Equal("TooLarge", await UploadWhole([.. largest, 0], Digest.Of([.. largest, 0]), "sealed"));
-        Assert.Equal("DigestDiffers", await UploadWhole(File, Digest.OfUtf8("other"), "sealed"));
-        Assert.Equal("Malformed", await UploadWhole(File, Digest.Of(File), "secret"));
+        Assert.Equal("DigestDiffers", await UploadWhole(_file, Digest.OfUtf8("other"), "sealed"));
+        Assert.Equal("Malformed", await UploadWhole(_file, Digest.Of(_file), "secret"));
         Assert.Equal("Malformed", await UploadWhole([], Digest.Of([]), "sealed"));
 
         using var client = host.Client(new OlderCentre());
         await client.Login(owner.Identity);
-        Assert.Equal(File, await http.GetByteArrayAsync($"api/documents/{await client.Upload(new MemoryStream(File), DocumentClass.Public)}"));
+        Assert.Equal(_file, await http.GetByteArrayAsync($"api/documents/{await client.Upload(new MemoryStream(_file), DocumentClass.Public)}"));
 
         async Task<string?> UploadWhole(byte[] bytes, Digest digest, string kind)
         {
@@ -186,8 +187,8 @@ public sealed class UploadTests
     [Fact]
     public async Task A_restricted_document_is_served_in_ranges()
     {
-        await using var host = await CentreHost.StartNew();
-        var (owner, http) = await Owner(host, 1);
+        var host = centre.Host;
+        var (owner, http) = await NewOwner(host);
         byte[] bytes = [.. Enumerable.Range(0, 200_000).Select(i => (byte)(i % 251))];
         var digest = await owner.Client.Upload(new MemoryStream(bytes), DocumentClass.Restricted);
 
@@ -209,8 +210,9 @@ public sealed class UploadTests
                 : base.SendAsync(request, cancellationToken);
     }
 
-    private static async Task<(TestUser Owner, HttpClient Http)> Owner(CentreHost host, int number)
+    private async Task<(TestUser Owner, HttpClient Http)> NewOwner(CentreHost host)
     {
+        var number = centre.NextNumber();
         var owner = await host.NewParty($"测试投标人{number}公司", CentreHost.Code(number), PartyKind.Bidder);
         var http = new HttpClient { BaseAddress = host.Url };
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(

@@ -10,13 +10,13 @@ namespace Trading.Web.Tests.Platform.Connector;
 /// Tests the /connector page, which checks key middleware (the local program that signs and decrypts for the browser).
 /// Our own middleware must pass, and faulty middleware must fail exactly the expected checks.
 /// </summary>
-public sealed class ConformanceTests
+public sealed class ConformanceTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     [ChromiumFact]
     public async Task Our_own_key_middleware_passes_every_check_including_the_user_declining_to_sign()
     {
-        await using var host = await CentreHost.StartNew();
-        var person = await new TenderApiScenario(host).NewBidder(1);
+        var host = centre.Host;
+        var person = await new TenderApiScenario(host).NewBidder(centre.NextNumber());
         await using var middleware = await KeyMiddlewareFixture.Start(
             person, host.Url, text => !text.Contains("请在中间件里拒绝", StringComparison.Ordinal));
         await using var browser = await ChromiumLauncher.OpenScope();
@@ -40,8 +40,8 @@ public sealed class ConformanceTests
     [ChromiumFact]
     public async Task A_faulty_middleware_fails_exactly_the_expected_checks()
     {
-        await using var host = await CentreHost.StartNew();
-        var person = await new TenderApiScenario(host).NewBidder(1);
+        var host = centre.Host;
+        var person = await new TenderApiScenario(host).NewBidder(centre.NextNumber());
         await using var good = await KeyMiddlewareFixture.Start(person, host.Url);
         var violation = Violations[0];
         await using var faultyProxy = await ProtocolViolatingProxy.Start(good, () => violation);
@@ -65,7 +65,7 @@ public sealed class ConformanceTests
     [ChromiumFact]
     public async Task The_key_middleware_check_shows_one_failure_if_it_cannot_connect_and_refuses_non_local_addresses()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var userBrowser = await UserBrowser.Open(browser, host);
         await Visit(userBrowser, $"ws://127.0.0.1:{KeyMiddlewareFixture.FreePort()}");

@@ -12,9 +12,8 @@ public sealed class UsbKeyScenarioTests
     public async Task A_company_registers_and_encrypts_and_decrypts_its_bid_with_a_USB_key_through_the_middleware()
     {
         var port = KeyMiddlewareFixture.FreePort();
-        await using var host = await CentreHost.StartNew($"--Centre:Middleware=ws://127.0.0.1:{port}");
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start($"--Centre:Middleware=ws://127.0.0.1:{port}");
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         using var client = host.Client();
         var company = await CentreHost.Certify(client, "测试投标人乙有限公司", CentreHost.Code(778));

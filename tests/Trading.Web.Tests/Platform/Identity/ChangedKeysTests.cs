@@ -10,9 +10,8 @@ public sealed class ChangedKeysTests
     [Fact]
     public async Task A_tender_continues_after_the_centre_and_its_users_change_their_keys()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         var (bidders, receipts) = (new List<TestUser>(), new List<Proofs.Records.Receipt>());
         for (var i = 1; i <= 3; i++)

@@ -28,9 +28,8 @@ public sealed class BidCheckPageTests
     public async Task A_supervisor_reads_filters_and_exports_the_reports_and_uninvolved_users_are_refused()
     {
         var bidChecks = new FakeBidCheckService(RunBidCheck());
-        await using var host = await CentreHost.StartNew(builder => builder.Services.AddSingleton<IBidCheckService>(bidChecks));
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start(builder => builder.Services.AddSingleton<IBidCheckService>(bidChecks));
+        await using var host = scenario.Host;
         var bidder = await scenario.NewBidder(1);
         var expert = await host.NewParty("测试专家", CentreHost.Code(9), PartyKind.Expert, Role.Expert);
 
@@ -75,9 +74,8 @@ public sealed class BidCheckPageTests
     public async Task The_page_reports_progress_and_a_missing_bill()
     {
         var bidChecks = new FakeBidCheckService(null) { Progress = new BidCheckProgress(BidCheckState.Running, 2, 5) };
-        await using var host = await CentreHost.StartNew(builder => builder.Services.AddSingleton<IBidCheckService>(bidChecks));
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start(builder => builder.Services.AddSingleton<IBidCheckService>(bidChecks));
+        await using var host = scenario.Host;
         using var client = await BrowserLikeHttpClient.Of(host, scenario.Supervisor);
 
         Assert.Contains("已清 2 家，共 5 家。", await client.Http.GetStringAsync(Page), StringComparison.Ordinal);
@@ -98,9 +96,8 @@ public sealed class BidCheckPageTests
             few.Report with { Bidders = [.. Enumerable.Range(0, 40).Select(i => few.Report.Bidders[0] with { Bidder = $"B{i}" })] },
             [.. Enumerable.Repeat(few.Bids[0] with { Findings = [] }, 40)],
             [.. Enumerable.Range(0, 30_001).Select(i => Spread($"{i:D12}", [i == 777 ? 500 : 100, .. Enumerable.Repeat<decimal?>(100, 39)]))]);
-        await using var host = await CentreHost.StartNew(builder => builder.Services.AddSingleton<IBidCheckService>(new FakeBidCheckService(lot)));
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start(builder => builder.Services.AddSingleton<IBidCheckService>(new FakeBidCheckService(lot)));
+        await using var host = scenario.Host;
         using var client = await BrowserLikeHttpClient.Of(host, scenario.Supervisor);
 
         var second = await Table(client.Http, "?at=2");

@@ -239,15 +239,8 @@ public sealed class ActionFormBrowserTests
     internal static async Task<List<TestUser>> RunToBids(TenderApiScenario scenario)
     {
         await scenario.Publish();
-        scenario.Host.Clock.Advance(TimeSpan.FromHours(2));
-        var bidders = new List<TestUser>();
-        for (var number = 1; number <= 3; number++)
-        {
-            bidders.Add(await scenario.NewBidder(number));
-            await (await scenario.Seal(bidders[^1], BidPackage.Of(number, scenario.MetadataOf(number), number == scenario.LowPriceBidder ? 60 : null))).Submit();
-        }
-
-        return bidders;
+        await scenario.SubmitBids();
+        return scenario.Bidders;
     }
 
     /// <summary>

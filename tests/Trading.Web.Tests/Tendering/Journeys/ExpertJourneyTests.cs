@@ -306,7 +306,7 @@ public sealed class ExpertJourneyTests
             Bill = DemoBill.Published(),
             ManagerOf = bidder => $"测试经理{AuthorOf(bidder)}",
             Review = [new ReviewGround("quality", GroundKind.Response, "招标文件 4.2", "★未承诺工程质量合格。")],
-            Particulars = new NoticeParticulars(Qualifications: "具有市政公用工程施工总承包资质\n具有有效的安全生产许可证\n项目负责人为注册建造师") { Period = "300 日历天" },
+            Qualifications = "具有市政公用工程施工总承包资质\n具有有效的安全生产许可证\n项目负责人为注册建造师", Period = "300 日历天",
         };
         await scenario.Publish();
         host.Clock.Advance(TimeSpan.FromHours(2));

@@ -19,12 +19,10 @@ public sealed class IncidentScenarioTests
     [ChromiumFact]
     public async Task When_the_winner_refuses_the_contract_the_next_candidate_can_be_awarded_and_gets_a_letter()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var award = new AwardApiScenario(scenario);
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
         var first = (await LotOf(scenario)).Result!.Winner!.Value;
         var refusing = bidders.Single(one => one.Party == first);
         await using var browser = await ChromiumLauncher.OpenScope();
@@ -39,11 +37,7 @@ public sealed class IncidentScenarioTests
         var view = await LotOf(scenario);
         Assert.Equal((LotStage.CandidatesPublished, null), (view.Stage, view.Result!.Winner));
         var second = view.Result.Order[0];
-        var price = view.Opening!.Rows.Single(row => row.Bidder == second).Price!.Value;
-        await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new AwardLot(
-            TenderApiScenario.Lot,
-            scenario.Tenderee.Identity.Sign(new AwardRecord(TenderApiScenario.Id.Value, TenderApiScenario.Lot.Value, second.Value, price.Fen, host.Clock.GetUtcNow())),
-            scenario.Tenderee.Identity.Certificate.ToPem()));
+        await award.AwardTo(second);
         var anybody = await UserBrowser.Open(browser, host);
         await anybody.GoTo($"{Lot}/notices");
         await anybody.AssertNoOverflow("letters-second");
@@ -114,11 +108,7 @@ public sealed class IncidentScenarioTests
         await tenderee.Page.Locator("tr:has(.state.bad)").AssertContainsText(order[0].Value);
         await tenderee.Page.ClickAsync("[data-pass] summary");
         await tenderee.AssertNoOverflow("award-successor");
-        var price = (await LotOf(scenario)).Opening!.Rows.Single(row => row.Bidder == second.Party).Price!.Value;
-        await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new AwardLot(
-            TenderApiScenario.Lot,
-            scenario.Tenderee.Identity.Sign(new AwardRecord(TenderApiScenario.Id.Value, TenderApiScenario.Lot.Value, second.Party.Value, price.Fen, host.Clock.GetUtcNow())),
-            scenario.Tenderee.Identity.Certificate.ToPem()));
+        await award.AwardTo(second.Party);
         await tenderee.GoTo($"{Lot}/results");
         await tenderee.Page.Locator("main").AssertContainsText("递补或者抽取后重新公告");
         await tenderee.Page.Locator("tr.first").AssertContainsText(second.Party.Value);
@@ -219,9 +209,8 @@ public sealed class IncidentScenarioTests
     [Fact]
     public async Task The_public_archive_of_an_unopened_lot_names_no_bidder()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         var bidders = new List<TestUser>();
         for (var number = 1; number <= 2; number++)

@@ -15,9 +15,9 @@ public sealed class ManualCreditCheckTests
     [ChromiumFact]
     public async Task A_committee_member_records_credit_checks_and_a_bid_is_not_rejected_for_a_missing_result()
     {
-        var scenario = await TenderApiScenario.Start();
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
         await using var host = scenario.Host;
-        var bidders = await TendereeScenarioTests.SubmitAndOpenBids(scenario, 900_000_000, 880_000_000, 950_000_000);
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         host.Clock.MoveTo(new DateTimeOffset(2027, 1, 4, 10, 0, 0, TimeSpan.FromHours(8)).ToUniversalTime());
 

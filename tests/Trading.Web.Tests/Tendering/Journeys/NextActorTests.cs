@@ -28,7 +28,7 @@ public sealed class NextActorTests
         var agency = await NewAgency(host);
         var scenario = new TenderApiScenario(host)
         {
-            Agency = agency, IsProcurement = true, RequiresWinnerConfirmation = true,
+            Agency = agency, IsProcurement = true,
             Method = new LowestEvaluatedPrice
             {
                 Transaction = TransactionKind.GovernmentProcurement, TieBreaks = [TieBreak.Lottery],

@@ -11,7 +11,7 @@ using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Tendering.Journeys;
 
-public sealed partial class PageRoleTests
+public sealed partial class PageRoleTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     private const string LoggedIn = "+";
 
@@ -112,11 +112,11 @@ public sealed partial class PageRoleTests
     [Fact]
     public async Task Every_page_admits_only_its_expected_roles()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         var pages = host.App.Services.GetRequiredService<IActionDescriptorCollectionProvider>().ActionDescriptors.Items
             .OfType<PageActionDescriptor>().Select(page => "/" + page.AttributeRouteInfo!.Template).ToArray();
         Assert.Empty(Expected.Keys.Except(pages));
-        var users = await TestUsersByRole.Of(host);
+        var users = await centre.UsersByRole;
         using var handler = new HttpClientHandler { AllowAutoRedirect = false, UseCookies = false };
         using var http = new HttpClient(handler) { BaseAddress = host.Url };
 
@@ -187,7 +187,7 @@ public sealed partial class PageRoleTests
     [Fact]
     public async Task A_form_post_needs_an_antiforgery_token_and_access_to_the_page()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         var loader = host.App.Services.GetRequiredService<PageLoader>();
         var found = new Dictionary<string, string>();
         foreach (var page in host.App.Services.GetRequiredService<IActionDescriptorCollectionProvider>().ActionDescriptors.Items.OfType<PageActionDescriptor>())
@@ -204,7 +204,7 @@ public sealed partial class PageRoleTests
             Forms.Select(form => $"{form.Key}: {form.Value.Handlers}").Order(StringComparer.Ordinal),
             found.Select(form => $"{form.Key}: {form.Value}").Order(StringComparer.Ordinal));
         var wrong = new List<string>();
-        foreach (var (role, user) in await TestUsersByRole.Of(host))
+        foreach (var (role, user) in await centre.UsersByRole)
         {
             using var client = await BrowserLikeHttpClient.Of(host, user);
             var token = Token().Match(await client.Http.GetStringAsync("logout")).Groups[1].Value;
@@ -237,8 +237,8 @@ public sealed partial class PageRoleTests
     [Fact]
     public async Task Personal_pages_are_never_cached()
     {
-        await using var host = await CentreHost.StartNew();
-        var bidder = await host.NewParty("测试投标人一公司", CentreHost.Code(3), Proofs.Records.PartyKind.Bidder);
+        var host = centre.Host;
+        var bidder = await host.NewParty("测试投标人一公司", CentreHost.Code(centre.NextNumber()), Proofs.Records.PartyKind.Bidder);
         using var http = new HttpClient { BaseAddress = host.Url };
         foreach (var page in new[] { "/projects", "/desk", "/me" })
         {
@@ -252,7 +252,7 @@ public sealed partial class PageRoleTests
     [Fact]
     public async Task A_login_redirects_only_to_this_site()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = new HttpClient { BaseAddress = host.Url };
         foreach (var back in new[] { "https://elsewhere.example/", "//elsewhere.example", "/\\elsewhere.example" })
         {

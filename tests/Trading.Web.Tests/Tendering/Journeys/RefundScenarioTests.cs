@@ -15,12 +15,9 @@ public sealed class RefundScenarioTests
     [ChromiumFact]
     public async Task Bid_bonds_are_tracked_from_the_contract_signing_until_they_are_refunded()
     {
-        await using var host = await CentreHost.StartNew("--Log:Interval=00:00:01");
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.Awarded);
+        await using var host = scenario.Host;
         var award = new AwardApiScenario(scenario);
-        await award.RunToResult(bidders[0]);
-        await award.RunToAward();
         await using var browser = await ChromiumLauncher.OpenScope();
         var tenderee = await UserBrowser.Open(browser, host);
         await LogIn();

@@ -43,7 +43,7 @@ public sealed class TiesScenarioTests
         await Qualify(host, scenario, bidders);
 
         await award.RunToResult(bidders[0], await award.SeatCommittee("file_report"));
-        await scenario.Organiser.Client.Execute(TenderApiScenario.Id, new PublishCandidates(TenderApiScenario.Lot, host.Clock.GetUtcNow().AddDays(3)));
+        await award.PublishResult(host.Clock.GetUtcNow().AddDays(3));
         var published = await Page(host, null, $"{Lot}/results");
         Assert.Contains("并列第 1 中标候选人", published, StringComparison.Ordinal);
         Assert.Contains("抽出之前不能定标", published, StringComparison.Ordinal);
