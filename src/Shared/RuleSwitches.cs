@@ -279,8 +279,8 @@ internal readonly struct CommitteeSwitches(int? edition)
     public bool MajorityOverridesBidCheck => edition >= 12;
 
     /// <summary>
-    /// A score that the majority finds abnormal counts as the median, and one member's change in a partial
-    /// re-evaluation does not count.
+    /// A score that the majority finds abnormal counts as the median, and votes on it outlast its correction. One
+    /// member's change does not count when the same committee re-evaluates.
     /// </summary>
     public bool MajoritySettlesScores => edition >= 12;
 

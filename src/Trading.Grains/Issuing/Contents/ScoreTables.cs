@@ -136,13 +136,14 @@ internal static class ScoreTables
 
     private static void WriteAbnormalVotes(DocumentBodyBuilder text, TenderContentContext facts, MarkMethod method) => text.OptionalTable(
         "畸高、畸低评分的认定", ["评委", "投标人", "评分项", "评分", "认定的评委", "结果"],
-        from vote in facts.Lot.Evaluation!.AbnormalVotes
-        group vote.Voter by vote.Score() into voters
-        join item in method.Items on voters.Key.Item equals item.Id
+        from votes in AbnormalScoreVotes.ByScore(facts.Lot.Evaluation!)
+        let score = votes.First().Score()
+        join item in method.Items on score.Item equals item.Id
         select new[]
         {
-            voters.Key.Expert, facts.NameOf(voters.Key.Bidder), item.Label, ScoreRuleDescription.FormatEntry(item, voters.Key.Mark), string.Join('、', voters),
-            AbnormalScoreVotes.Decided(facts.Lot.Evaluation).Contains(voters.Key) ? "过半数认定" : "未过半数",
+            score.Expert, facts.NameOf(score.Bidder), item.Label, ScoreRuleDescription.FormatEntry(item, score.Mark),
+            string.Join('、', votes.Select(vote => vote.Voter)),
+            CommitteeMotion.IsMajority(votes.Count(), facts.Lot.Evaluation!) ? "过半数认定" : "未过半数",
         });
 
     private static void WriteSummary(DocumentBodyBuilder text, TenderContentContext facts, MarkMethod method, EvaluationResult result)

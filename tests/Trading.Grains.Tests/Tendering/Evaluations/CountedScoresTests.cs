@@ -27,17 +27,42 @@ public sealed class CountedScoresTests
     [Fact]
     public void Before_edition_12_the_member_keeps_the_score() => Assert.Equal(2, CountedIn(Score(10).Carry(Vote).SubmitReport()));
 
-    [Fact]
-    public void A_correction_counts_only_within_the_other_members_range_and_a_second_vote_is_final()
-    {
-        static CommitteeScenario Correct(CommitteeScenario panel, decimal mark) =>
-            panel.When(5, panel.AmendmentCommand(5, "plan", mark, "更正", A));
-        var corrected = Correct(Scored.Carry(Vote), 21);
+    [Theory]
+    [InlineData(20)]
+    [InlineData(21)]
+    [InlineData(22)]
+    public void A_correction_does_not_undo_the_majoritys_finding(int mark) =>
+        Assert.Equal(22, CountedIn(Correct(Scored.Carry(Vote), mark).SubmitReport()));
 
-        Assert.Equal(22, CountedIn(Correct(Scored.Carry(Vote), 20).SubmitReport()));
-        Assert.Equal(21, CountedIn(corrected.SubmitReport()));
-        Assert.Equal(22, CountedIn(Correct(corrected.Carry(Vote), 21.5m).SubmitReport()));
+    [Fact]
+    public void Votes_outlast_a_correction_and_nobody_votes_twice()
+    {
+        var corrected = Correct(Scored.When(1, Vote).When(2, Vote), 3);
+        var open = Assert.Single(AbnormalScoreVotes.PendingVotes(corrected.Play.State, corrected.Lot)!.Value);
+        var filed = corrected.When(3, Vote).SubmitReport();
+
+        Assert.Equal((3, 2), (open.Score.Mark, open.Voters.Length));
+        corrected.AssertRefused(EvaluationRefusal.AbnormalVoteInvalid, 1, Vote);
+        Assert.Equal(22, CountedIn(filed));
+        Assert.Contains(
+            filed.Evaluation.Report!.Report.Findings,
+            one => one.Finding.English.Contains("A majority found 2 abnormal", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData(1, 21)]
+    [InlineData(2, 21)]
+    [InlineData(3, 15)]
+    public void A_change_in_a_full_reevaluation_by_the_same_members_needs_a_majority(int changing, int counted)
+    {
+        var again = Reevaluate(Scored, (member, before) => member <= changing ? 15 : before);
+
+        Assert.Equal(counted, CountedIn(again, seat: "5"));
+    }
+
+    [Fact]
+    public void A_full_reevaluation_does_not_restore_a_score_that_was_found_abnormal() =>
+        Assert.Equal(22, CountedIn(Reevaluate(Scored.Carry(Vote), (_, before) => before), seat: "1"));
 
     [Fact]
     public void A_quick_signature_does_not_end_the_vote_and_a_late_vote_does_not_discard_the_next_report()
@@ -79,8 +104,30 @@ public sealed class CountedScoresTests
 
     private static CommitteeScenario Score(int edition) =>
         CommitteeScenario.Form(TenderStageFixture.Evaluating, edition: edition).DeclareAndElectChair().SubmitReview().EndReview().After(30)
-            .ScoreAll((member, bidder, item) => item != "plan" ? 8 : member == 5 && bidder == A ? 2 : 20 + member);
+            .ScoreAll(FirstScore);
 
-    private static Rational CountedIn(CommitteeScenario filed) => filed.Evaluation.Report!.Report.Result!.Marks
-        .Single(mark => (mark.Expert, mark.Bidder, mark.Item) == ("5", A.Value, "plan")).Mark;
+    private static decimal FirstScore(int member, PartyId bidder, string item) =>
+        item != "plan" ? 8 : member == 5 && bidder == A ? 2 : 20 + member;
+
+    private static CommitteeScenario Correct(CommitteeScenario panel, decimal mark) =>
+        panel.When(5, panel.AmendmentCommand(5, "plan", mark, "更正", A));
+
+    /// <summary>Repeats the whole evaluation with the members seated in reverse order.</summary>
+    /// <param name="planOfA">Gives the new score from a member's earlier seat and score.</param>
+    private static CommitteeScenario Reevaluate(CommitteeScenario panel, Func<int, decimal, decimal> planOfA)
+    {
+        var reversed = panel with { People = [.. panel.People.Reverse()] };
+        var formed = panel.SubmitReport().ForEachMember((all, n) => all.Sign(n)).Play
+            .When(AwardSteps.Tenderee, new OrderReevaluation(TestTenderTerms.Lot, "marks", "评分畸低"))
+            .When(TenderStageFixture.Host, new FormCommittee(
+                TestTenderTerms.Lot, [.. reversed.People.Select(CommitteeScenario.SeatOf)], TenderStageFixture.Session(),
+                Edition: Grains.Evaluations.Evaluation.LatestEdition));
+        return (reversed with { Play = formed }).DeclareAndElectChair().SubmitReview().EndReview().After(30)
+            .ScoreAll((seat, bidder, item) => (bidder, item) == (A, "plan")
+                ? planOfA(6 - seat, FirstScore(6 - seat, bidder, item)) : FirstScore(6 - seat, bidder, item))
+            .SubmitReport();
+    }
+
+    private static Rational CountedIn(CommitteeScenario filed, string seat = "5") => filed.Evaluation.Report!.Report.Result!.Marks
+        .Single(mark => (mark.Expert, mark.Bidder, mark.Item) == (seat, A.Value, "plan")).Mark;
 }

@@ -16,11 +16,8 @@ internal static class CountedScores
     private static readonly LotComputationCache<ImmutableArray<Overruled>> _overruled = new(Find);
 
     /// <summary>Replaces each overruled score with the value that counts.</summary>
-    public static IEnumerable<ExpertMark> Apply(Tender tender, Lot lot, IEnumerable<ExpertMark> marks)
-    {
-        var counted = _overruled.Of(tender, lot).ToDictionary(one => one.Score, one => one.Counted);
-        return marks.Select(mark => counted.TryGetValue(mark, out var value) ? mark with { Mark = value } : mark);
-    }
+    public static IEnumerable<ExpertMark> Apply(Tender tender, Lot lot, IEnumerable<ExpertMark> marks) =>
+        Apply(_overruled.Of(tender, lot), marks);
 
     /// <summary>Returns a notice for each overruled score, which the room shows and the report prints.</summary>
     public static IEnumerable<EvaluationFinding> Findings(Tender tender, Lot lot) =>
@@ -31,10 +28,10 @@ internal static class CountedScores
             $"overruled {EvaluationFinding.OfMark(score.Expert, score.Bidder, score.Item)}", FindingWeight.Notice,
             int.Parse(score.Expert, CultureInfo.InvariantCulture), [new PartyId(score.Bidder)], MajorityScoreRules.Article(tender),
             $"第 {score.Expert} 号评委对 {score.Bidder} 的 {label} 评 {score.Mark}，"
-                + (one.IsAbnormal ? $"过半数评委认定其畸高或者畸低，按中位数 {one.Counted} 计分。"
+                + (one.Voted is not null ? $"过半数评委认定其所评的 {one.Voted} 畸高或者畸低，按中位数 {one.Counted} 计分。"
                     : $"重新评审中修改这项评分的评委未过半数，仍按原来的 {one.Counted} 计分。"),
             $"Member {score.Expert} gave {score.Bidder} {score.Mark} for {label}. "
-                + (one.IsAbnormal ? $"A majority found it abnormal, so the median {one.Counted} is scored."
+                + (one.Voted is not null ? $"A majority found {one.Voted} abnormal, so the median {one.Counted} is scored."
                     : $"No majority changed this score in the re-evaluation, so the earlier {one.Counted} is scored."));
 
     private static ImmutableArray<Overruled> Find(Tender tender, Lot lot)
@@ -45,64 +42,74 @@ internal static class CountedScores
         }
 
         var voted = AbnormalScoreVotes.Decided(evaluation);
-        if (voted.IsEmpty && PartialReevaluation.ScopeOf(lot) is null)
+        var isSameCommittee = lot.Former is [.., { Order.IsNew: false, Evaluation: not null }];
+        if (voted.IsEmpty && !isSameCommittee)
         {
             return [];
         }
 
         var marks = SubjectiveScoresOf(tender, lot);
-        return [.. Abnormal(marks, voted).Concat(ChangedAlone(tender, lot, marks, voted)).DistinctBy(one => one.Score)];
+        List<Overruled> changed = isSameCommittee ? [.. ChangedAlone(tender, lot, marks, voted)] : [];
+        return
+        [
+            .. Abnormal(evaluation, marks, changed).Concat(changed).DistinctBy(one => one.Score)
+                .Where(one => one.Counted != one.Score.Mark),
+        ];
     }
 
-    /// <summary>
-    /// Finds the scores that a majority found abnormal. A correction counts only within the range of the other
-    /// members' scores, and not after a second such vote.
-    /// </summary>
-    private static IEnumerable<Overruled> Abnormal(ImmutableArray<ExpertMark> marks, ImmutableHashSet<ExpertMark> voted) =>
-        from cell in marks.GroupBy(mark => (mark.Bidder, mark.Item))
+    private static IEnumerable<ExpertMark> Apply(IEnumerable<Overruled> overruled, IEnumerable<ExpertMark> marks)
+    {
+        var counted = overruled.ToDictionary(one => one.Score, one => one.Counted);
+        return marks.Select(mark => counted.TryGetValue(mark, out var value) ? mark with { Mark = value } : mark);
+    }
+
+    /// <summary>Finds the scores that a majority found abnormal, even if their members have corrected them.</summary>
+    /// <param name="changed">The changes that do not count, and so must not move a median.</param>
+    private static IEnumerable<Overruled> Abnormal(
+        Evaluation evaluation, ImmutableArray<ExpertMark> marks, List<Overruled> changed) =>
+        from votes in AbnormalScoreVotes.ByScore(evaluation)
+        where CommitteeMotion.IsMajority(votes.Count(), evaluation)
+        let cell = marks.RemoveAll(one => one.Bidder != votes.Key.Bidder || one.Item != votes.Key.Item)
         from mark in cell
-        let findings = voted.Count(one => PlaceOf(one) == PlaceOf(mark))
-        where voted.Contains(mark) || findings > 1 || (findings == 1 && IsBeyondOthers(mark, cell))
+        where mark.Expert == votes.Key.Expert
 
         // The middle entry is always a value that the criterion permits.
-        let median = cell.Select(one => one.Mark).Order().ElementAt(cell.Count() / 2)
-        where mark.Mark != median
-        select new Overruled(mark, median, IsAbnormal: true);
+        let median = Apply(changed, cell).Select(one => one.Mark).Order().ElementAt(cell.Length / 2)
+        select new Overruled(mark, median, votes.First().Mark);
 
     /// <summary>
-    /// Finds the scores that only a minority changed in a partial re-evaluation. Moving an outlier towards the median
-    /// needs no majority, as before any report.
+    /// Finds the scores that only a minority changed when the same committee re-evaluated. Moving an outlier towards
+    /// the median needs no majority, as before any report.
     /// </summary>
     private static IEnumerable<Overruled> ChangedAlone(
         Tender tender, Lot lot, ImmutableArray<ExpertMark> marks, ImmutableHashSet<ExpertMark> voted)
     {
-        if (PartialReevaluation.ScopeOf(lot) is null)
-        {
-            return [];
-        }
-
         var former = lot with { Evaluation = lot.Former[^1].Evaluation, Former = lot.Former[..^1] };
         var entered = SubjectiveScoresOf(tender, former);
-        ImmutableArray<ExpertMark> reported = [.. Apply(tender, former, entered)];
+        var reported = InCurrentSeats(lot, Apply(tender, former, entered));
         var counted = reported.ToDictionary(PlaceOf, mark => mark.Mark);
         var outliers = EvaluationFindings.FindOutliers(CommitteeRules.RulePackOf(tender, lot), lot.Terms!.Evaluation.Marking, reported, voted)
             .Where(one => one.Finding.Weight == FindingWeight.Grave).ToDictionary(one => one.Finding.Id, StringComparer.Ordinal);
-        var stayed = lot.Evaluation!.Seats.Where(seat => PartialReevaluation.FormerSeat(lot, seat) is not null)
+        var stayed = lot.Evaluation!.Seats
+            .Where(seat => seat.Member.Certificate == lot.Evaluation.Formed.Members[seat.Number - 1].Certificate)
             .Select(seat => ScoreSheetSchema.Number(seat.Number)).ToHashSet(StringComparer.Ordinal);
-        var changes = marks.Except(entered).ToLookup(mark => (mark.Bidder, mark.Item));
+        var changes = marks.Except(InCurrentSeats(lot, entered)).ToLookup(mark => (mark.Bidder, mark.Item));
         return
             from mark in marks
             where stayed.Contains(mark.Expert) && counted.TryGetValue(PlaceOf(mark), out var before) && before != mark.Mark
             where !CommitteeMotion.IsMajority(changes[(mark.Bidder, mark.Item)].Count(), lot.Evaluation)
             where outliers.GetValueOrDefault(EvaluationFinding.OfMark(mark.Expert, mark.Bidder, mark.Item))?.MayBecome(mark.Mark) != true
-            select new Overruled(mark, counted[PlaceOf(mark)], IsAbnormal: false);
+            select new Overruled(mark, counted[PlaceOf(mark)], Voted: null);
     }
 
-    private static bool IsBeyondOthers(ExpertMark mark, IEnumerable<ExpertMark> cell)
-    {
-        var others = cell.Where(one => one.Expert != mark.Expert).ToList();
-        return others.TrueForAll(one => one.Mark < mark.Mark) || others.TrueForAll(one => one.Mark > mark.Mark);
-    }
+    /// <summary>Renumbers the earlier scores, because a full re-evaluation may seat the members differently.</summary>
+    private static ImmutableArray<ExpertMark> InCurrentSeats(Lot lot, IEnumerable<ExpertMark> earlier) =>
+    [
+        .. from mark in earlier
+           join seat in lot.Former[^1].Evaluation!.Seats on mark.Expert equals ScoreSheetSchema.Number(seat.Number)
+           join now in lot.Evaluation!.Formed.Members.Index() on seat.Member.Certificate equals now.Item.Certificate
+           select mark with { Expert = ScoreSheetSchema.Number(now.Index + 1) },
+    ];
 
     private static ImmutableArray<ExpertMark> SubjectiveScoresOf(Tender tender, Lot lot) =>
         MajorityScoreRules.Subjective(lot.Terms!.Evaluation.Marking, OpenedScoreSheets.ScoresOf(tender, lot));
@@ -110,5 +117,6 @@ internal static class CountedScores
     private static (string Expert, string Bidder, string Item) PlaceOf(ExpertMark mark) => (mark.Expert, mark.Bidder, mark.Item);
 
     /// <summary>A score on a member's sheet, and the value that counts instead.</summary>
-    private sealed record Overruled(ExpertMark Score, Rational Counted, bool IsAbnormal);
+    /// <param name="Voted">The value that was first voted abnormal; null if no majority found it so.</param>
+    private sealed record Overruled(ExpertMark Score, Rational Counted, Rational? Voted);
 }

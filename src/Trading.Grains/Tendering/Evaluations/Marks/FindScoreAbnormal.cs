@@ -9,7 +9,7 @@ namespace Trading.Grains.Evaluations;
 
 /// <summary>
 /// A member's vote that one subjective score is abnormally high or low (87号令 第六十四条 第四项). With more than half of the votes, the
-/// score counts as the median unless its member corrects it.
+/// score counts as the median.
 /// </summary>
 /// <param name="Member">The seat number of the committee member who gave the score.</param>
 [Act("认定评分畸高、畸低", "Votes that one member's score is abnormally high or low. With a majority, it counts as the median.")]
@@ -28,20 +28,30 @@ public sealed record FindScoreAbnormal(LotId Lot, int Member, PartyId Bidder, st
         var isReopened = PartialReevaluation.ScopeOf(act.Lot)?.Includes(Bidder) != false;
         var marks = isReopened && AbnormalScoreVotes.Items(act.Tender, act.Lot).Contains(Item)
             ? OpenedScoreSheets.ScoresOf(act.Tender, act.Lot).RemoveAll(one => one.Bidder != Bidder.Value || one.Item != Item) : [];
-        return marks.FirstOrDefault(one => one.Expert == ScoreSheetSchema.Number(Member)) is not { } score
-            || score.Mark == AbnormalScoreVotes.Median(marks) || act.Lot.Evaluation!.AbnormalVotes.Any(one => one.IsAbout(score) && one.Voter == voter.Seat.Number)
-            ? EvaluationRefusal.AbnormalVoteInvalid
-            : new ScoreFoundAbnormal(act.Id, voter.Seat.Number, Member, Bidder, Item, score.Mark, Reason) { At = act.At, By = act.Actor };
+        var score = marks.FirstOrDefault(one => one.Expert == ScoreSheetSchema.Number(Member));
+        if (score is null || score.Mark == AbnormalScoreVotes.Median(marks))
+        {
+            return EvaluationRefusal.AbnormalVoteInvalid;
+        }
+
+        var hasVoted = AbnormalScoreVotes.On(act.Lot.Evaluation!, score).Any(one => one.Voter == voter.Seat.Number);
+        if (hasVoted)
+        {
+            return EvaluationRefusal.AbnormalVoteInvalid;
+        }
+
+        return new ScoreFoundAbnormal(act.Id, voter.Seat.Number, Member, Bidder, Item, score.Mark, Reason)
+        {
+            At = act.At, By = act.Actor,
+        };
     }
 }
 
 /// <summary>A member voted that a score is abnormally high or low.</summary>
-/// <param name="Mark">The score at the time of the vote. The vote lapses when the score changes.</param>
+/// <param name="Mark">The score at the time of the vote.</param>
 [Title("认定评分畸高、畸低", "Vote that a score is abnormal")]
 public sealed record ScoreFoundAbnormal(LotId Lot, int Voter, int Member, PartyId Bidder, string Item, Rational Mark, string Reason) : CommitteeEvent(Lot)
 {
-    internal bool IsAbout(ExpertMark score) => Score() == score;
-
     internal ExpertMark Score() => new(ScoreSheetSchema.Number(Member), Bidder.Value, Item, Mark);
 
     /// <summary>
@@ -51,7 +61,8 @@ public sealed record ScoreFoundAbnormal(LotId Lot, int Voter, int Member, PartyI
     internal override Evaluation Evolve(Evaluation evaluation)
     {
         var voted = evaluation with { AbnormalVotes = evaluation.AbnormalVotes.Add(this) };
-        var wasDecided = evaluation.Rules.MajoritySettlesScores && AbnormalScoreVotes.Decided(evaluation).Contains(Score());
+        var wasDecided = evaluation.Rules.MajoritySettlesScores
+            && CommitteeMotion.IsMajority(AbnormalScoreVotes.On(evaluation, Score()).Count(), evaluation);
         return !wasDecided && AbnormalScoreVotes.Decided(voted).Contains(Score()) ? voted with { Report = null } : voted;
     }
 
@@ -105,22 +116,44 @@ public static class AbnormalScoreVotes
         lot.Evaluation is { Stage: EvaluationStage.Signing, Rules.MajoritySettlesScores: true }
         || AmendSheet.MayReplaceReport(tender, lot);
 
+    /// <summary>Groups the votes by the score that they concern, in order of the first vote.</summary>
+    internal static ILookup<ExpertMark, ScoreFoundAbnormal> ByScore(Evaluation evaluation) =>
+        evaluation.AbnormalVotes.ToLookup(vote => SubjectOf(evaluation, vote.Score()));
+
+    internal static IEnumerable<ScoreFoundAbnormal> On(Evaluation evaluation, ExpertMark score) =>
+        ByScore(evaluation)[SubjectOf(evaluation, score)];
+
+    /// <summary>Returns the scores that a majority found abnormal, with each value that they had at a vote.</summary>
     internal static ImmutableHashSet<ExpertMark> Decided(Evaluation evaluation) =>
-        [.. evaluation.AbnormalVotes.CountBy(one => one.Score()).Where(one => one.Value * 2 > evaluation.Seats.Length).Select(one => one.Key)];
+    [
+        .. from votes in ByScore(evaluation)
+           where CommitteeMotion.IsMajority(votes.Count(), evaluation)
+           from vote in votes
+           select vote.Score(),
+    ];
 
     /// <summary>
     /// Returns the scores that some members, but not yet a majority, have voted abnormal; null if there are none.
     /// </summary>
     internal static ImmutableArray<ChallengedScore>? PendingVotes(Tender tender, Lot lot)
     {
-        var decided = Decided(lot.Evaluation!);
+        var evaluation = lot.Evaluation!;
         ImmutableArray<ChallengedScore> open =
         [
-            .. from vote in lot.Evaluation!.AbnormalVotes
-               group vote by vote.Score() into votes
-               where !decided.Contains(votes.Key) && OpenedScoreSheets.ScoresOf(tender, lot).Contains(votes.Key)
-               select new ChallengedScore(votes.Key, [.. votes.Select(one => one.Voter)], votes.First().Reason),
+            .. from votes in ByScore(evaluation)
+               where !CommitteeMotion.IsMajority(votes.Count(), evaluation)
+               let cell = OpenedScoreSheets.ScoresOf(tender, lot)
+                   .RemoveAll(one => one.Bidder != votes.Key.Bidder || one.Item != votes.Key.Item)
+               from score in cell
+               where SubjectOf(evaluation, score) == votes.Key && score.Mark != Median(cell)
+               select new ChallengedScore(score, [.. votes.Select(one => one.Voter)], votes.First().Reason),
         ];
         return open.IsEmpty ? null : open;
     }
+
+    /// <summary>
+    /// A vote concerns a member's score whatever its value, so that the member cannot void it by a small correction.
+    /// </summary>
+    private static ExpertMark SubjectOf(Evaluation evaluation, ExpertMark score) =>
+        evaluation.Rules.MajoritySettlesScores ? score with { Mark = 0 } : score;
 }
