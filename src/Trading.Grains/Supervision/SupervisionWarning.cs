@@ -51,9 +51,6 @@ public sealed record LotDepositIndicators(DateTimeOffset? Waits, DateTimeOffset?
     /// <summary>The time at which the tenderee turned a deposit into a performance bond, or null.</summary>
     public DateTimeOffset? ConvertedAt { get; init; }
 
-    /// <summary>The bidders whose deposit is in a refund batch or was refunded.</summary>
-    public ImmutableArray<PartyId> Refunded { get; init; } = [];
-
     /// <summary>The number of payments that another ledger has booked too.</summary>
     public int DoubleBookings { get; init; }
 

@@ -70,7 +70,7 @@ internal static class WarningMeasures
             ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
         ["deposit_converted"] = facts => facts is { Money.ConvertedAt: { } at, Notice: { } notice }
             && notice.Documents.Particulars?.PerformanceBond is null ? new WarningMeasurement(1, at) : null,
-        ["forfeitures_forgone"] = ForgoneForfeitures,
+        ["forfeitures_forgone"] = facts => WorstIndicator(facts, "forfeitures_forgone"),
         ["steps_unproven"] = facts => facts.Lot.UnprovenSteps is [.., var last] steps ? new WarningMeasurement(steps.Length, last) : null,
         ["hearing_pending"] = facts => WorstIndicator(facts, "hearing_pending"),
         ["allegation_withdrawn"] = facts => WorstIndicator(facts, "allegation_withdrawn"),
@@ -273,13 +273,6 @@ internal static class WarningMeasures
     private static WarningMeasurement? WorstIndicator(WarningRuleInputs facts, string rule, bool lowestIsWorst = false) =>
         facts.Evaluation.Where(sign => sign.Rule == rule).MaxBy(sign => lowestIsWorst ? -sign.Value : sign.Value) is { } worst
             ? new WarningMeasurement(worst.Value, worst.Since) : null;
-
-    /// <summary>Counts the refunds to bidders against which a hearing proved a ground for forfeiture.</summary>
-    private static WarningMeasurement? ForgoneForfeitures(WarningRuleInputs facts)
-    {
-        var count = (facts.Money?.Refunded ?? []).Count(bidder => !HearingFindings.Forfeitures(facts.Tender, facts.Lot, bidder).IsEmpty);
-        return count > 0 ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null;
-    }
 
     private static WarningMeasurement? PlatformFailures(WarningRuleInputs facts)
     {

@@ -1,4 +1,5 @@
 using Trading.Grains.Auctions;
+using Trading.Grains.Cards;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Tenders;
@@ -58,19 +59,20 @@ public sealed class ForfeitureNoticeTests
         var (ledger, bidders) = await ProveGroundAgainstLast(scenario);
         await scenario.Tenderee.Client.Execute(
             scenario.Tender, new TerminateLot(TenderApiScenario.Lot, "force_majeure", "项目因洪灾取消"));
-        await scenario.Tenderee.Client.Execute(ledger.Key, new WaiveForfeiture(bidders[^1].Party, "情节轻微"));
+        host.Clock.Advance(TimeSpan.FromDays(7));
 
-        Assert.Equal(0, await AlertsAfterRefundTo(bidders[0]));
-        Assert.Equal(1, await AlertsAfterRefundTo(bidders[^1]));
+        Assert.Empty(await AlertsAfterRefundTo(bidders[0]));
+        var alert = await scenario.Supervisor.Client.Card(Assert.Single(await AlertsAfterRefundTo(bidders[^1])).Id);
+        Assert.Matches("^测试投标人3公司.*200,000.00", alert.Fact.Chinese);
 
-        async Task<int> AlertsAfterRefundTo(TestUser bidder)
+        async Task<IEnumerable<CardLine>> AlertsAfterRefundTo(TestUser bidder)
         {
             var payment = (await ledger.View()).Payments.Single(one => one.Party == bidder.Party);
             await ledger.FirstOfficer.Client.PrepareRefunds(
                 ledger.Key, BeijingDay.Of(host.Clock.GetUtcNow()), [new RefundRequest(payment.Id)]);
             await host.WaitUntilIdle();
             var alerts = await scenario.Supervisor.Client.Cards(scenario.Tender);
-            return alerts.Cards.Count(one => one.Row.Id == "forfeitures_forgone");
+            return alerts.Cards.Where(one => one.Row.Id == "forfeitures_forgone");
         }
     }
 

@@ -33,7 +33,10 @@ public static class RecordedWarnings
     {
         var (tender, lot) = (inputs.Tender, inputs.Lot);
         var kind = RulePacks.Find(tender.Registration!.RulePack)?.Kind;
-        var facts = inputs with { Evaluation = [.. EvaluationWarnings.Of(tender, lot), .. HearingWarnings.Of(tender, lot)] };
+        var facts = inputs with
+        {
+            Evaluation = [.. inputs.Evaluation, .. EvaluationWarnings.Of(tender, lot), .. HearingWarnings.Of(tender, lot)],
+        };
         foreach (var rule in WarningRulePack.All.Where(pack => kind is not null && pack.Kind == kind).SelectMany(pack => pack.Rules))
         {
             if (rule.IsRecorded && WarningMeasures.All[rule.Id](facts) is { } measure && rule.LevelOf(measure.Value) is { } level)

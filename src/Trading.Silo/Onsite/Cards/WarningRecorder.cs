@@ -145,16 +145,16 @@ internal sealed class WarningRecorder : JournalSubscriber
         var money = new LotDepositIndicators(null, null)
         {
             UnprovenForfeitures = ledger.UnprovenForfeitures, ConvertedAt = DepositConversions.LastOf(ledger),
-            Refunded =
-            [
-                .. ledger.Payments.Values.Where(one => one.Stage is PaymentStage.Prepared or PaymentStage.Refunding or PaymentStage.Refunded)
-                    .Select(one => one.Party).OfType<PartyId>().Distinct(),
-            ],
         };
-        if (money is { UnprovenForfeitures: > 0 } or { ConvertedAt: not null } or { Refunded.IsEmpty: false }
+        var hasReleases = !ledger.Batches.IsEmpty || !ledger.Decisions.IsEmpty;
+        if ((hasReleases || money is { UnprovenForfeitures: > 0 } or { ConvertedAt: not null })
             && ledger is { Tender: { } id, Lot: { } lot } && await _subjects.Find(id, lot, cancellation) is { } tender)
         {
-            var inputs = new WarningRuleInputs(tender, tender.Lots[lot], _clock.GetUtcNow()) { Money = money };
+            var now = _clock.GetUtcNow();
+            var inputs = new WarningRuleInputs(tender, tender.Lots[lot], now)
+            {
+                Money = money, Evaluation = [.. ForgoneForfeitures.Of(tender, tender.Lots[lot], ledger, now)],
+            };
             await Raise(tender, RecordedWarnings.Of(inputs), cancellation);
         }
     }

@@ -95,14 +95,39 @@ public sealed class LotDepositTests
         var forfeited = Held.When(Forfeit(later, A, "contract_refused"));
         Assert.Equal(Money.FromYuan(50_000), forfeited.When(Refund(Bonds(later), forfeited, "1")).State.Batches[0].Refunds[0].Principal);
         Assert.Empty(ForfeitureRules.FindUnfounded(Bonds(later), forfeited.State));
+        Assert.Empty(Forgone(later, forfeited.When(Refund(Bonds(later), forfeited, "1"))));
 
         Held.AssertRefused(Waive(B), LedgerRefusal.NoForfeiturePending);
         var waived = Held.When(Waive(A));
+        Assert.Equal([A], Forgone(later, waived));
         waived.When(Refund(Bonds(later), waived, "1"));
         waived.AssertRefused(Forfeit(later, A, "contract_refused"), LedgerRefusal.ForfeitureDecided);
 
         CommandEnvelope<LedgerCommand> Waive(PartyId party) =>
             By(Tenderee, new WaiveForfeiture(party, "招标人变更了合同条件") { Facts = ForfeitureRules.FactsOf(Bonds(later), party) });
+    }
+
+    [Theory]
+    [InlineData("1", true)]
+    [InlineData("2", false)]
+    public void A_refund_in_spite_of_a_finding_alerts_the_supervisor(string payment, bool isAlerted)
+    {
+        var lapsed = AwardSteps.UnderRevision(TenderStageFixture.Candidates)
+            .When(Tenderee, new OpenHearing(TestTenderTerms.Lot, A, "业绩不实") { Forfeiture = "documents" })
+            .When(TenderStageFixture.BidderActor(0), new AnswerHearing(TestTenderTerms.Lot, 1, Admits: true, "属实"))
+            .When(Tenderee, new TerminateLot(TestTenderTerms.Lot, "force_majeure", "项目因洪灾取消"))
+            .After(TimeSpan.FromDays(200));
+
+        Assert.Empty(Forgone(lapsed, Held));
+        Assert.Equal(isAlerted ? [A] : [], Forgone(lapsed, Held.When(Refund(Bonds(lapsed), Held, payment))));
+    }
+
+    [Fact]
+    public void A_refund_also_alerts_the_supervisor_if_the_record_shows_the_ground_without_a_hearing()
+    {
+        var lapsed = RefuseContract(AwardSteps.AsProcurement(TenderStageFixture.Awarded)).After(TimeSpan.FromDays(200));
+
+        Assert.Equal([A], Forgone(lapsed, Held.When(Refund(Bonds(lapsed), Held, "1"))));
     }
 
     [Theory]
@@ -241,6 +266,10 @@ public sealed class LotDepositTests
     }
 
     private static TenderScenario RefuseContract(TenderScenario awarded) => awarded.When(TenderStageFixture.BidderActor(0), new NoteContractRefusal(TestTenderTerms.Lot, ContractSide.Winner, "资金困难"));
+
+    private static IEnumerable<PartyId> Forgone(TenderScenario scenario, Story ledger) =>
+        ForgoneForfeitures.Of(scenario.State, scenario.State.Lots[TestTenderTerms.Lot], ledger.State, scenario.Now)
+            .SelectMany(warning => warning.Finding.Bidders);
 
     private static LotBonds Bonds(TenderScenario scenario) => LotBonds.Of(scenario.State, TestTenderTerms.Lot, scenario.Now)!;
 
