@@ -61,7 +61,7 @@ internal sealed class AuctionAdmissionForms(IGrainFactory grains, IPartyNames na
     {
         if (auction.AwaitsReview)
         {
-            return await OfReviewer(auction, Role.Reception);
+            return AuctionHearingRules.Pending(auction).Any() ? [] : await OfReviewer(auction, Role.Reception);
         }
 
         var (forms, terms) = (new List<CommandForm>(), auction.Terms!);

@@ -108,6 +108,7 @@ public sealed class AuctionHearingTests
         var failed = Sold(Sale with { PostQualification = term })
             .When(By(Reception, new ReviewBuyer(false, "业绩不符"), Moments.End)).When(Answer(3, admits: true, Moments.End));
         Assert.Equal((AuctionStage.Sold, DepositDisposition.Held), Standing(failed));
+        failed.AssertRefused(By(Reception, new ReviewBuyer(true, "合格"), Later), AuctionRefusal.AuctionHearingPending);
 
         foreach (var decision in new[] { Decision(isUpheld, Later), BySupervisor(new DecideForfeiture(isUpheld, "已复核"), Later) })
         {

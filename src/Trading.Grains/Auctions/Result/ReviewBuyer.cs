@@ -14,8 +14,8 @@ public enum PostQualification
 }
 
 /// <summary>
-/// Reviews the winner's qualification after the bidding (资格后审). A pass also withdraws a pending allegation. A failure
-/// opens a hearing, and a finding voids the sale. The runner-up does not win instead, because an offer lapses once it
+/// Reviews the winner's qualification after the bidding (资格后审). A failure opens a hearing, which only the
+/// supervisor can end, and a finding voids the sale. The runner-up does not win instead, because an offer lapses once it
 /// is outbid (拍卖法 第三十六条). The supervisor may review once reception's deadline has passed.
 /// </summary>
 /// <param name="Reason">The reason, which is published: one line of 1 to 500 characters.</param>
@@ -34,6 +34,12 @@ public sealed record ReviewBuyer(bool IsQualified, string Reason) : AuctionComma
         if (act.Actor.Role == Role.Supervisor && (!hasHearings || act.ReceivedAt < auction.ReviewUntil))
         {
             return AuctionRefusal.AuctionRoleOther.With("role", act.Actor.Role);
+        }
+
+        // A pass would end the hearing, even after the buyer has admitted the allegation.
+        if (act.Actor.Role == Role.Reception && AuctionHearingRules.Pending(auction).Any())
+        {
+            return AuctionRefusal.AuctionHearingPending;
         }
 
         var reviewed = new BuyerReviewed(IsQualified, Reason) { At = act.ReceivedAt, By = act.Actor };

@@ -54,17 +54,26 @@ public sealed class HearingFindingTests
         Assert.True(BondOf(UnderRevision(found, 10), 0) is { AwaitsForfeiture: false, ProvenGrounds: [] });
     }
 
+    [Fact]
+    public void Naming_another_ground_beside_a_breach_of_the_documents_does_not_lift_the_hold()
+    {
+        var pending = AsProcurement(Published).When(Tenderee, Allege(0, PassOverGround.Withdrew, "documents"));
+
+        pending.AssertRefused(TenderRefusal.HearingPending, Tenderee, TenderStageFixture.Award(pending));
+        pending.AssertRefused(TenderRefusal.HearingPending, Tenderee, new WithdrawHearing(TestTenderTerms.Lot, 1));
+    }
+
     [Theory]
     [InlineData(0, true)]
     [InlineData(1, false)]
-    public void A_refund_in_spite_of_a_finding_alerts_the_supervisor(int refunded, bool isAlerted)
+    public void Announcing_a_disqualified_bidder_in_first_place_alerts_the_supervisor(int bidder, bool isAlerted)
     {
-        var found = Admitted(Published, Allege(0, null, "documents"));
-        var money = new LotDepositIndicators(null, null) { Refunded = [TestParticipants.Bidders[refunded].Party] };
+        var found = Admitted(Safeguarded(UnderRevision(TenderStageFixture.Evaluated)), Allege(bidder, null, "documents"));
+        var published = found.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, found.Now.AddDays(8)));
 
-        var warnings = RecordedWarnings.Of(new WarningRuleInputs(found.State, LotOf(found), found.Now) { Money = money });
+        var warnings = RecordedWarnings.Of(new WarningRuleInputs(published.State, LotOf(published), published.Now));
 
-        Assert.Equal(isAlerted, warnings.Any(one => one.Row.Id == "forfeitures_forgone"));
+        Assert.Equal(isAlerted, warnings.Any(one => one.Row.Id == "finding_against_winner"));
     }
 
     [Fact]

@@ -33,7 +33,14 @@ internal static class HearingFindings
 
     /// <summary>Whether a pending hearing could disqualify the bidder.</summary>
     public static bool MayDisqualify(Tender tender, Lot lot, PartyId bidder) =>
-        All(tender, lot).Any(one => one.Bidder == bidder && one.IsPending && PassOverGrounds.Disqualifies(one.Ground));
+        All(tender, lot).Any(one => one.Bidder == bidder && one.IsPending && MayBeMisconduct(one));
+
+    /// <summary>
+    /// Whether the allegation is, or can include, a ground for disqualification. The documents' own grounds for
+    /// forfeiture cover false papers, whichever ground for a pass-over the tenderee names beside them.
+    /// </summary>
+    public static bool MayBeMisconduct(Hearing hearing) =>
+        PassOverGrounds.Disqualifies(hearing.Ground) || hearing is { Forfeiture: "documents", Ground: not null };
 
     /// <summary>
     /// Whether hearings left the lot with too few qualified suppliers. Only disqualified bidders that are no longer
@@ -54,10 +61,16 @@ internal static class HearingFindings
         where one.IsProven && one.Bidder == lot.Award.Awarded?.Winner && !(lot.Award.Kept?.At >= one.ProvenAt)
         select one;
 
+    /// <summary>Returns the findings that already stood when their bidder was announced in first place.</summary>
+    public static IEnumerable<Hearing> AgainstAnnounced(Tender tender, Lot lot) =>
+        tender.Rules.FindingsBindAward && lot.Stage == LotStage.CandidatesPublished
+        && AwardLifecycle.LeadingCandidate(lot) is { } leader
+            ? Proven(tender, lot, leader).Where(one => one.ProvenAt <= lot.Award.Published!.At) : [];
+
     /// <summary>Returns the findings that suspend the lot's contract until the authority decides on it.</summary>
     public static IEnumerable<Hearing> AgainstContract(Tender tender, Lot lot) =>
         lot.Award is { Contract: not null, ContractEnd: null }
-            ? AgainstWinner(tender, lot).Where(one => PassOverGrounds.Disqualifies(one.Ground)) : [];
+            ? AgainstWinner(tender, lot).Where(MayBeMisconduct) : [];
 
     /// <summary>Returns the pending and proven hearings that can cost the bidder its deposit.</summary>
     public static IEnumerable<Hearing> AgainstDeposit(Tender tender, Lot lot, PartyId bidder) =>

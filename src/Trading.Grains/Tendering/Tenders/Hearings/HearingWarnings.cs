@@ -14,14 +14,15 @@ internal static class HearingWarnings
         signs.Select((sign, index) => sign with { Value = index + 1 });
 
     private static IEnumerable<EvaluationSign> Findings(Tender tender, Lot lot) =>
-        from hearing in HearingFindings.AgainstWinner(tender, lot)
+        from hearing in HearingFindings.AgainstWinner(tender, lot).Concat(HearingFindings.AgainstAnnounced(tender, lot))
         select new EvaluationSign(lot.Id, "finding_against_winner", 1, hearing.ProvenAt ?? hearing.At, new(
             $"finding {hearing.Number}", FindingWeight.Notice, null, [hearing.Bidder], PassOverGrounds.Article(tender),
-            "对中标人的告知事项已经证实，中标结果尚未处理。", "An allegation against the winner is proven, and its award is still in force."));
+            $"对 {hearing.Bidder} 的告知事项已经证实，其仍为中标人或者第一中标候选人。",
+            $"An allegation against {hearing.Bidder} is proven, and it is still the winner or first candidate."));
 
     private static IEnumerable<EvaluationSign> Withdrawals(Tender tender, Lot lot) =>
         from hearing in HearingFindings.All(tender, lot)
-        where hearing.State == HearingState.Withdrawn && PassOverGrounds.Disqualifies(hearing.Ground)
+        where hearing.State == HearingState.Withdrawn && HearingFindings.MayBeMisconduct(hearing)
         select new EvaluationSign(lot.Id, "allegation_withdrawn", 1, hearing.At, new(
             $"withdrawal {hearing.Number}", FindingWeight.Notice, null, [hearing.Bidder], EvaluationThresholdIds.PlatformDefault,
             "可能取消中标资格的告知事项未经认定即被撤回。", "An allegation that could disqualify a bidder was withdrawn undecided."));
