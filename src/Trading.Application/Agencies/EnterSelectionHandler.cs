@@ -12,20 +12,22 @@ namespace Trading.Application.Agencies;
 /// Handles an agency's entry into a selection: adds its status in the agency pool to the command, and stores its sealed
 /// quote.
 /// </summary>
-internal sealed class EnterSelectionHandler(IGrainFactory grains, CallerUploads uploads)
+internal sealed class EnterSelectionHandler(IGrainFactory grains, CallerUploads uploads, TimeProvider clock)
     : ICommandHandler<EnterSelectionRequest, EnterSelection>
 {
     public async Task<EnterSelection> Prepare(
         CommandContext context, EnterSelectionRequest request, CancellationToken cancellation)
     {
         var selection = await grains.GetGrain<ISelectionGrain>(context.Key).View() ?? throw new RefusedException(SelectionRefusal.SelectionUnknown);
-        var standings = await grains.GetGrain<IAgencyPoolGrain>(selection.Terms.Pool).StandingsOf([context.Actor.Party], selection.Terms.Service);
+        var pool = await grains.GetGrain<IAgencyPoolGrain>(selection.Terms.Pool).View();
+        var standing = pool.StandingOf(
+            context.Actor.Party, selection.Terms, selection.PublishedAt, selection.Authority, clock.GetUtcNow());
         if (request.Quote is null)
         {
-            return new EnterSelection(request.Certificate, standings[0], null);
+            return new EnterSelection(request.Certificate, standing, null);
         }
 
         var (file, header) = await uploads.StoreSealed(context.Actor, request.Quote, SelectionRefusal.QuoteWrong, cancellation);
-        return new EnterSelection(request.Certificate, standings[0], new SealedQuote(file, header));
+        return new EnterSelection(request.Certificate, standing, new SealedQuote(file, header));
     }
 }

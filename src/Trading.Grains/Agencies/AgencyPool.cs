@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Agencies;
@@ -12,6 +13,9 @@ public sealed record AgencyPool(string Region)
 {
     public ImmutableSortedDictionary<string, AgencyMember> Members { get; init; } = ImmutableSortedDictionary.Create<string, AgencyMember>(StringComparer.Ordinal);
 
+    /// <summary>The sanctions that people caused, oldest first.</summary>
+    public ImmutableArray<AgencySanction> Sanctions { get; init; } = [];
+
     public AgencyMember? Find(PartyId party) => Members.GetValueOrDefault(party.Value);
 
     /// <summary>
@@ -24,6 +28,36 @@ public sealed record AgencyPool(string Region)
         .GroupBy(given => given.Order.Selection)
         .OrderByDescending(draw => draw.Min(given => given.Order.At))
         .Select(draw => draw.Select(given => given.Party).ToImmutableArray());
+
+    /// <summary>
+    /// Returns an agency's status in a selection. Sanctions since its publication count only if its authority imposed
+    /// one of them, so that no officer or owner can take a competitor out of a running selection.
+    /// </summary>
+    /// <param name="authority">The authority that approved the selection; if null, any supervisor counts.</param>
+    public AgencyStanding StandingOf(
+        PartyId party, SelectionTerms terms, DateTimeOffset publishedAt, PartyId? authority, DateTimeOffset now)
+    {
+        if (Find(party) is not { } member)
+        {
+            return AgencyStanding.Unknown(party);
+        }
+
+        var recent = Sanctions.RemoveAll(one => one.Party != party || one.At < publishedAt);
+        var isRuled = recent.Any(one => one.By.Role == Role.Supervisor && (authority ?? one.By.Party) == one.By.Party);
+        return AgencyStanding.Of(this, recent.IsEmpty || isRuled ? member : recent[0].Undo(member), terms.Service, now);
+    }
+
+    internal AgencyPool Sanction(PartyId party, AgencyEvent cause, Func<AgencyMember, AgencyMember> change)
+    {
+        if (cause.By.Role == Role.Platform || Find(party) is not { } before)
+        {
+            return Change(party, change);
+        }
+
+        var sanction = new AgencySanction(
+            party, cause.At, cause.By, before.Assessments.Length, before.SuspendedUntil, before.Removed);
+        return Set(change(before)) with { Sanctions = Sanctions.Add(sanction) };
+    }
 
     internal AgencyPool Set(AgencyMember member) => this with { Members = Members.SetItem(member.Party.Value, member) };
 

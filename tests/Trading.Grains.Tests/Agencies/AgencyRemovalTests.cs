@@ -44,6 +44,32 @@ public sealed class AgencyRemovalTests
         Assert.Equal((70, 1, null, null), (again.Credit(BanEndsAt), again.Orders.Length, again.Removed, again.AdmittedAt));
     }
 
+    [Theory]
+    [InlineData(AgencyEligibility.Suspended)]
+    [InlineData(AgencyEligibility.NotAdmitted)]
+    [InlineData(AgencyEligibility.CreditLow)]
+    public void Only_its_authoritys_sanction_takes_an_agency_out_of_a_running_selection(string exclusion)
+    {
+        AgencyCommand sanction = exclusion switch
+        {
+            AgencyEligibility.Suspended => new SuspendAgency(AgencyParty, BanEndsAt, "接受调查"),
+            AgencyEligibility.NotAdmitted => new RemoveAgency(AgencyParty, "出具虚假报告"),
+            _ => new AssessAgency(AgencyParty, 20, "超期"),
+        };
+        var (terms, authority) = (TermsOf(SelectionMode.Draw) with { CreditLine = 90 }, TestParticipants.Supervisor);
+        var byOfficer = Admitted.When(Officer(sanction, TwoWeeksLater));
+        var bySupervisor = Admitted.When(By(authority, Role.Supervisor, sanction, TwoWeeksLater));
+
+        Assert.Null(Exclusion(byOfficer, TwoWeeksLater, authority.Party));
+        Assert.Equal(exclusion, Exclusion(byOfficer, TwoWeeksLater.AddTicks(1), authority.Party));
+        Assert.Equal(exclusion, Exclusion(bySupervisor, TwoWeeksLater, authority.Party));
+        Assert.Null(Exclusion(bySupervisor, TwoWeeksLater, TestParticipants.AgencyCode));
+
+        string? Exclusion(Pool pool, DateTimeOffset published, PartyId approver) => AgencyEligibility.FindExclusionReason(
+            terms, TestParticipants.TendereeCode,
+            pool.State.StandingOf(AgencyParty, terms, published, approver, TwoWeeksLater.AddDays(3)));
+    }
+
     [Fact]
     public void A_legacy_removal_event_does_not_bar_a_new_application()
     {

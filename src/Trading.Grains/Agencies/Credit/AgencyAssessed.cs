@@ -16,7 +16,7 @@ public sealed record AgencyAssessed(PartyId Party, int Assessment, int Points, s
 {
     public IEnumerable<Digest> ReferencedDocuments() => Evidence is { } file ? [file] : [];
 
-    internal override AgencyPool Evolve(AgencyPool pool) => pool.Change(Party, member => member with
+    internal override AgencyPool Evolve(AgencyPool pool) => pool.Sanction(Party, this, member => member with
     {
         Assessments = member.Assessments.Add(new Assessment(Assessment, At, By.Certificate, Points, Reason, Evidence)),
     });

@@ -9,5 +9,5 @@ namespace Trading.Grains.Agencies;
 public sealed record AgencyRemoved(PartyId Party, string Reason, DateTimeOffset? Until = null) : AgencyEvent
 {
     internal override AgencyPool Evolve(AgencyPool pool) =>
-        pool.Change(Party, member => member with { Removed = new AgencyRemoval(At, Reason, Until), Applied = null });
+        pool.Sanction(Party, this, member => member with { Removed = new AgencyRemoval(At, Reason, Until), Applied = null });
 }

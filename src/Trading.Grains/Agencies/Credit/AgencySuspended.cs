@@ -17,5 +17,5 @@ public sealed record AgencySuspended(PartyId Party, DateTimeOffset Until, string
     public bool? KeepsManual { get; init; }
 
     internal override AgencyPool Evolve(AgencyPool pool) =>
-        pool.Change(Party, member => member.Suspend(new AgencySuspension(At, Until, Reason), KeepsAutomatic is true, KeepsManual is true));
+        pool.Sanction(Party, this, member => member.Suspend(new AgencySuspension(At, Until, Reason), KeepsAutomatic is true, KeepsManual is true));
 }

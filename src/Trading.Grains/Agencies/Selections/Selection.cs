@@ -179,10 +179,12 @@ public sealed record Selection(SelectionId Id)
         _ => null,
     };
 
+    /// <summary>The authority that approved the terms; null until one has.</summary>
+    internal PartyId? Authority => Approvals.Values.FirstOrDefault(one => one.By.Role == Role.Supervisor)?.By.Party;
+
     /// <summary>Whether a user acts for the authority that approved the terms or, until one has, for any.</summary>
     internal bool IsSupervisedBy(Actor actor) => actor.Role == Role.Supervisor
-        && (!Law.Switches.SelectionHasOwnAuthority
-            || Approvals.Values.All(approval => approval.By.Role != Role.Supervisor || approval.By.Party == actor.Party));
+        && (!Law.Switches.SelectionHasOwnAuthority || Authority is null || Authority == actor.Party);
 
     /// <summary>Whether a user may end the selection because it has stalled.</summary>
     internal bool MayEnd(Actor actor, DateTimeOffset now) =>

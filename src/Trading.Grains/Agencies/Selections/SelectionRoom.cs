@@ -50,6 +50,9 @@ public sealed record SelectionRoom(
     /// <summary>The owning centre; null for the installation's first centre.</summary>
     public CentreId? Centre { get; init; }
 
+    /// <summary>The authority that approved the terms; null until one has.</summary>
+    public PartyId? Authority { get; init; }
+
     /// <summary>
     /// Whether the selection has ended: either it failed, or the selected agency's service has been rated and no
     /// complaint is pending.
@@ -100,6 +103,7 @@ public sealed record SelectionRoom(
         selection is { Stage: SelectionStage.Selected, Contract: not null } ? selection.MayPassOverFrom : null)
         {
             Centre = published.Centre,
+            Authority = selection.Authority,
             Deadline = selection.Deadline ?? terms.Deadline,
             Held = selection.Holds.Values.FirstOrDefault()?.Notice,
             Outages = selection.Outages,

@@ -84,12 +84,12 @@ internal sealed class SelectionStepRunner(IJournal journal, IGrainFactory grains
         switch (selection.Stage)
         {
             case SelectionStage.Entering when selection.Terms!.Mode == SelectionMode.Direct:
-                return new CloseEntries(await StandingsOf(selection.Terms, [selection.Terms.Chosen!.Value]));
+                return new CloseEntries(await StandingsOf(selection, [selection.Terms.Chosen!.Value]));
             case SelectionStage.Entering when time.GetUtcNow() >= selection.Deadline:
                 // Before closing applications, wait for commands that were received before the deadline, so that time
                 // spent in a queue cannot make them late (decision 0002).
                 await sequencer.WaitForOutstanding(StreamOf(selection.Id), selection.Deadline!.Value, cancellation);
-                return new CloseEntries(await StandingsOf(selection.Terms!, [.. selection.Entries.Values.Select(entry => entry.Party)]));
+                return new CloseEntries(await StandingsOf(selection, [.. selection.Entries.Values.Select(entry => entry.Party)]));
             case SelectionStage.Opening when selection.Halves.Count == SelectionKeyShareHolders.Roles.Length:
                 return new OpenQuotes(await quotes.Open(selection, cancellation));
             case SelectionStage.Rating when time.GetUtcNow() >= AgencyMarketRulePack.Current.Due("rating", selection.Reported!.At, law.InForce.Calendar).NotBefore:
@@ -128,8 +128,12 @@ internal sealed class SelectionStepRunner(IJournal journal, IGrainFactory grains
         _ => $"machine-{command.GetType().Name}",
     };
 
-    private Task<ImmutableArray<AgencyStanding>> StandingsOf(SelectionTerms terms, ImmutableArray<PartyId> parties) =>
-        grains.GetGrain<IAgencyPoolGrain>(terms.Pool).StandingsOf(parties, terms.Service);
+    private async Task<ImmutableArray<AgencyStanding>> StandingsOf(Selection selection, ImmutableArray<PartyId> parties)
+    {
+        var (notice, now) = (selection.Published!, time.GetUtcNow());
+        var pool = await grains.GetGrain<IAgencyPoolGrain>(notice.Terms.Pool).View();
+        return [.. parties.Select(party => pool.StandingOf(party, notice.Terms, notice.At, selection.Authority, now))];
+    }
 
     private async Task ReportToPool(Selection before, SelectionEvent @event, long version, CancellationToken cancellation)
     {
