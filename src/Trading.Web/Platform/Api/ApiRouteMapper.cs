@@ -131,6 +131,12 @@ internal sealed class ApiRouteMapper(
     private static Role ChooseRole(HttpContext http, ApiEndpoint endpoint, ImmutableArray<Role> held)
     {
         var access = endpoint.Access;
+        var managesOwnSession = endpoint.Path.StartsWith("/api/me/session", StringComparison.Ordinal);
+        if (IsWrite(endpoint) && !managesOwnSession && access.RefusesWritesOf(held.Contains))
+        {
+            throw new RefusedException(ApiRefusals.RoleNotYours);
+        }
+
         var requested = http.Request.Headers[RoleHeader];
         var permitted = access.Roles.IsEmpty ? held : [.. held.Intersect(access.Roles)];
         if (requested.Count > 0)

@@ -22,6 +22,9 @@ internal sealed record RoleAccessRule
     public static RoleAccessRule Of(ByAttribute by) =>
         by.Roles.Contains(Role.Public) ? Anybody : by.IsForItself ? LoggedIn : new([.. by.Roles.Where(role => role != Role.Platform)]);
 
+    /// <summary>A printer's key is left unattended, so its login alone permits no change.</summary>
+    public bool RefusesWritesOf(Func<Role, bool> holds) => this == LoggedIn && holds(Role.Printer);
+
     public override string ToString() =>
         this == Anybody ? "anybody" : this == LoggedIn ? "anybody logged in" : string.Join(", ", Roles);
 

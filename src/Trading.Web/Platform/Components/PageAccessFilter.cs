@@ -64,7 +64,8 @@ internal sealed class PageAccessFilter(CurrentUserAccessor visitors, IPageAccess
         {
             context.Result = ToLogin(context.HttpContext.Request);
         }
-        else if (access.Roles.IsEmpty || access.Roles.Any(visitor.Is))
+        else if ((access.Roles.IsEmpty || access.Roles.Any(visitor.Is))
+            && !(HttpMethods.IsPost(context.HttpContext.Request.Method) && access.RefusesWritesOf(visitor.Is)))
         {
             await next();
         }

@@ -729,7 +729,10 @@ public sealed partial class EndpointRoleTests
             violations.AddRange(await CheckAccess(http, endpoint, null, null, allowed == Anybody, "LoginNeeded"));
             foreach (var role in everyRole)
             {
-                var isAllowed = allowed is Anybody or LoggedIn || allowed.Split(' ').Contains(role.ToString());
+                var isPrintersWrite = role == Role.Printer && endpoint.Method is not ("GET" or "HEAD")
+                    && endpoint.Name is not ("keep_session" or "end_session" or "end_other_sessions");
+                var isAllowed = allowed is Anybody || (allowed is LoggedIn && !isPrintersWrite)
+                    || allowed.Split(' ').Contains(role.ToString());
                 violations.AddRange(await CheckAccess(http, endpoint, role, tokens[role], isAllowed, "RoleNotYours"));
             }
 

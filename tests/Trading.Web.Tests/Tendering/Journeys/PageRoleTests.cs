@@ -219,6 +219,8 @@ public sealed partial class PageRoleTests(SharedCentreFixture centre) : IClassFi
 
             // A page whose forms are sent to the API by script accepts no posts.
             Assert.Equal(HttpStatusCode.MethodNotAllowed, await Post(client, "/me/certificates", token));
+            var renewal = await Post(client, "/me/subscriptions?handler=Renew", token);
+            Assert.Equal(role == Grains.Shell.Role.Printer, renewal == HttpStatusCode.Forbidden);
         }
 
         Assert.Empty(wrong);
