@@ -38,7 +38,7 @@ internal sealed class WithheldEvaluationReconstructor(TenderArchive record)
             // this lot's evaluation. Use the first one with which the publication of the candidates replays correctly.
             var evaluated = Tender.Evolve(
                 tender, new EvaluationCompleted(published.Lot, published.Result) { At = line.RecordedAt, By = Actor.Platform });
-            var command = new PublishCandidates(published.Lot, published.Until, published.Committee, published.Ties, published.Determined, published.Notice);
+            var command = published.ToCommand();
             if (TenderReplay.Decide(new WithheldEvidenceReconstructor(record).Assume(evaluated, first, at), first, command)
                     is Decision<TenderEvent>.Accepted { Events: [.., CandidatesPublished replayed] }
                 && replayed.IsLate == published.IsLate && replayed.IsUnconfirmed == published.IsUnconfirmed)

@@ -170,6 +170,8 @@ public sealed record CandidatesPublished(
         },
     };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new PublishCandidates(Lot, Until, Committee, Ties, Determined, Notice) { Details = Details };
+    internal override TenderCommand ToCommand(IReplayContext replay) => ToCommand();
+
+    internal PublishCandidates ToCommand() =>
+        new(Lot, Until, Committee, Ties, Determined, Notice) { Details = Details };
 }
