@@ -33,7 +33,9 @@ internal sealed class DemoCommittee(TenderId tender, LotId lot, IReadOnlyList<Ce
         {
             foreach (var task in (await members[i].Mine(tender)).Tasks.Where(task => task.Lot == lot))
             {
-                if (ActionFor(task.Command, members[i], i) is { } action)
+                // A robot joins no other member's motion.
+                if (task is not { Command: "decide_correction", Article: null }
+                    && ActionFor(task.Command, members[i], i) is { } action)
                 {
                     return action;
                 }

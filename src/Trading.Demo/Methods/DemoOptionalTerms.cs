@@ -71,8 +71,9 @@ internal sealed class DemoOptionalTerms(DemoTenderContext tender)
         await DemoOpening.Decrypt(tender with { CurrentLot = other }, Cast.Bidders[..4]);
         await Purchase.Examine(5);
         await second.Purchase.Examine(5);
-        var why = await DemoTenderContext.ExpectRefusal(nameof(TermsRefusal.EarlierLotFirst), second.Purchase.PublishResult);
+        var why = await DemoTenderContext.ExpectRefusal(nameof(TermsRefusal.EarlierLotFirst), () => second.Purchase.PublishResult());
         await Narrator.Step($"投标人1 在两个标段都排名第一。先公示二标段被拒绝：{why}", "Bidder 1 ranks first in both lots. The second lot cannot be published first.");
+        await Purchase.PublishResult(other);
         await AwardTo(0);
         await second.AwardTo(1);
         await Narrator.Step("投标人1 中一标段；二标段跳过它，由投标人2 中标。", "Bidder 1 wins the first lot and is skipped in the second, which bidder 2 wins.");

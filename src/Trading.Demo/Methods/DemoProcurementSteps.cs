@@ -123,20 +123,29 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
     }
 
     /// <summary>Publishes the result and, if the award must wait for the publicity period, advances the clock past it.</summary>
-    public async Task PublishResult()
+    /// <param name="laterLots">Other lots whose results are published at the same time.</param>
+    public async Task PublishResult(params LotId[] laterLots)
     {
         var until = pack.Due(RuleIds.Publicity, tender.Now, DemoCalendar.Days).NotBefore!.Value.ToUniversalTime();
-        await DemoAwardSteps.Publish(tender, until);
+        foreach (var lot in laterLots.Prepend(tender.CurrentLot))
+        {
+            await DemoAwardSteps.Publish(tender with { CurrentLot = lot }, until);
+        }
+
         if (pack.AwardsAfterPublicity)
         {
             tender.Clock.JumpTo(until.AddHours(9));
         }
     }
 
-    /// <summary>Publishes the result and awards the lot to the first candidate.</summary>
+    /// <summary>Publishes the result if necessary, and awards the lot to the first candidate.</summary>
     public async Task<(PartyId Winner, Money Price)> Award()
     {
-        await PublishResult();
+        if ((await tender.View()).Stage != LotStage.CandidatesPublished)
+        {
+            await PublishResult();
+        }
+
         await LookUpCredit();
         var result = (await tender.View()).Result!;
         var (winner, price) = (result.Candidates[0], DemoAwardSteps.PriceOf(result));
