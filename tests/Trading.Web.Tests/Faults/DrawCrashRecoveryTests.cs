@@ -51,9 +51,11 @@ public sealed class DrawCrashRecoveryTests
         });
         using var anonymous = host.Client();
         Assert.Equal(DrawStage.Unsealed, (await anonymous.Draw(CreateDraw(9).Number)).Stage);
-        foreach (var number in new[] { 2, 4 })
+
+        // The voided draw was never unsealed, so only its participants can read it yet.
+        foreach (var (number, reader) in new[] { (2, tender.Supervisor.Client), (4, anonymous) })
         {
-            var archive = await DrawScenarioTests.WaitForArchive(host, () => anonymous.DrawRecord(CreateDraw(number).Number));
+            var archive = await DrawScenarioTests.WaitForArchive(host, () => reader.DrawRecord(CreateDraw(number).Number));
             using var record = ArchiveKinds.Open(new MemoryStream(archive));
             Assert.DoesNotContain(await ArchiveVerifier.VerifyAsync(record).ToListAsync(), check => check.IsFailed);
         }

@@ -1,5 +1,4 @@
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
 
@@ -10,14 +9,8 @@ public sealed class SuspensionFormTests
     [Fact]
     public async Task Only_the_tenders_own_authority_is_offered_the_suspension_form()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        await scenario.Register();
-        var notice = await scenario.Notice();
-        var documents = notice.Documents with { Authority = new("测试监督部门", Code: scenario.Supervisor.Party) };
-        var schedule = ScheduleRecord.Parse(notice.Schedule.Text) with { Documents = Notice.DigestOf(documents) };
-        notice = notice with { Documents = documents, Schedule = scenario.Tenderee.Identity.Sign(schedule) };
-        await scenario.Organiser.Client.Execute(scenario.Tender, notice);
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
         var other = await host.NewParty("测试水利局", CentreHost.Code(77), PartyKind.Supervisor, Role.Supervisor);
         await host.WaitUntilIdle();
 

@@ -36,6 +36,11 @@ internal sealed partial class UntranslatedTextAllowlist
             words.Add(ground.Source);
         }
 
+        foreach (var ground in DepositRulePack.All.SelectMany(pack => pack.Grounds))
+        {
+            words.Add(ground.Source);
+        }
+
         foreach (var source in AgencyMarketRulePack.Current.Modes.Select(rule => rule.Source).Append(AgencyMarketRulePack.Current.Credit.Source))
         {
             words.Add(source);

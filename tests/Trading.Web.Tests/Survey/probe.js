@@ -270,7 +270,7 @@ globalThis.probe = (() => {
   const verbatim = 'script, style, noscript, pre, textarea, select#pool, code.whole, [translate=no], .tongue, option[lang=en], td[lang=en], .guide code';
   const literals = [
     /\btrading\b[ -~]*/g, /--[a-z-]+/g, /\b(https?|wss?)\b[!-~]*/g, /[\w.@-]+\.(cn|com|example|test)\b/g, /(?<!\w)\/[a-z][\w/#?=-]*/g, /\b[0-9a-f]{6,}\b/g,
-    /[\w.-]*\.(pem|pfx|p12|sm2|cer|crt|xlsx?|docx?|wps|pdf|ofd|zip|txt|md|csv|xml|json|html|png|jpg|bin|bidseal|consortium|guarantee)\b/g,
+    /[\w.-]*\.(pem|pfx|p12|sm2|cer|crt|xlsx?|docx?|wps|pdf|ofd|zip|txt|md|csv|ics|xml|json|html|png|jpg|bin|bidseal|consortium|guarantee)\b/g,
     /\b(Edge|Chrome|Chromium|Firefox|Safari|Windows|Outlook|Excel|Word|PowerPoint|LibreOffice|OpenAPI|Atom|Key|English|Tab|Shift|Enter|Esc|Alt|Ctrl|zip|xlsx|kg|km|cm|mm)\b/g,
   ];
   const codes = () => {
