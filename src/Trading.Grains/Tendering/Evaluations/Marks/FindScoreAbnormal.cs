@@ -61,9 +61,11 @@ public sealed record ScoreFoundAbnormal(LotId Lot, int Voter, int Member, PartyI
     internal override Evaluation Evolve(Evaluation evaluation)
     {
         var voted = evaluation with { AbnormalVotes = evaluation.AbnormalVotes.Add(this) };
-        var wasDecided = evaluation.Rules.MajoritySettlesScores
-            && CommitteeMotion.IsMajority(AbnormalScoreVotes.On(evaluation, Score()).Count(), evaluation);
-        return !wasDecided && AbnormalScoreVotes.Decided(voted).Contains(Score()) ? voted with { Report = null } : voted;
+        var wasDecided = evaluation.Rules.MajoritySettlesScores && IsDecided(evaluation);
+        return !wasDecided && IsDecided(voted) ? voted with { Report = null } : voted;
+
+        bool IsDecided(Evaluation state) =>
+            CommitteeMotion.IsMajority(AbnormalScoreVotes.On(state, Score()).Count(), state);
     }
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new FindScoreAbnormal(Lot, Member, Bidder, Item, Reason);
@@ -123,13 +125,12 @@ public static class AbnormalScoreVotes
     internal static IEnumerable<ScoreFoundAbnormal> On(Evaluation evaluation, ExpertMark score) =>
         ByScore(evaluation)[SubjectOf(evaluation, score)];
 
-    /// <summary>Returns the scores that a majority found abnormal, with each value that they had at a vote.</summary>
+    /// <summary>Returns the scores that a majority found abnormal, with their values at the first vote.</summary>
     internal static ImmutableHashSet<ExpertMark> Decided(Evaluation evaluation) =>
     [
         .. from votes in ByScore(evaluation)
            where CommitteeMotion.IsMajority(votes.Count(), evaluation)
-           from vote in votes
-           select vote.Score(),
+           select votes.First().Score(),
     ];
 
     /// <summary>
