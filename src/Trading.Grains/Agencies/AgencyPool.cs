@@ -13,7 +13,7 @@ public sealed record AgencyPool(string Region)
 {
     public ImmutableSortedDictionary<string, AgencyMember> Members { get; init; } = ImmutableSortedDictionary.Create<string, AgencyMember>(StringComparer.Ordinal);
 
-    /// <summary>The sanctions that people caused, oldest first.</summary>
+    /// <summary>The deductions, suspensions and removals, oldest first.</summary>
     public ImmutableArray<AgencySanction> Sanctions { get; init; } = [];
 
     public AgencyMember? Find(PartyId party) => Members.GetValueOrDefault(party.Value);
@@ -30,8 +30,8 @@ public sealed record AgencyPool(string Region)
         .Select(draw => draw.Select(given => given.Party).ToImmutableArray());
 
     /// <summary>
-    /// Returns an agency's status in a selection. Sanctions since its publication count only if its authority imposed
-    /// one of them, so that no officer or owner can take a competitor out of a running selection.
+    /// Returns an agency's status in a selection. A sanction since its publication counts only if its authority or the
+    /// system imposed it, so that no officer or owner can take a competitor out of a running selection.
     /// </summary>
     /// <param name="authority">The authority that approved the selection; if null, any supervisor counts.</param>
     public AgencyStanding StandingOf(
@@ -42,22 +42,17 @@ public sealed record AgencyPool(string Region)
             return AgencyStanding.Unknown(party);
         }
 
-        var recent = Sanctions.RemoveAll(one => one.Party != party || one.At < publishedAt);
-        var isRuled = recent.Any(one => one.By.Role == Role.Supervisor && (authority ?? one.By.Party) == one.By.Party);
-        return AgencyStanding.Of(this, recent.IsEmpty || isRuled ? member : recent[0].Undo(member), terms.Service, now);
+        var latest = Sanctions.Where(one => one.Party == party && one.At >= publishedAt).ToList();
+        return AgencyStanding.Of(this, AgencySanction.Limit(member, latest, Counts), terms.Service, now);
+
+        bool Counts(AgencySanction sanction) => sanction.By.Role == Role.Platform
+            || (sanction.By.Role == Role.Supervisor && (authority is null || authority == sanction.By.Party));
     }
 
-    internal AgencyPool Sanction(PartyId party, AgencyEvent cause, Func<AgencyMember, AgencyMember> change)
-    {
-        if (cause.By.Role == Role.Platform || Find(party) is not { } before)
-        {
-            return Change(party, change);
-        }
-
-        var sanction = new AgencySanction(
-            party, cause.At, cause.By, before.Assessments.Length, before.SuspendedUntil, before.Removed);
-        return Set(change(before)) with { Sanctions = Sanctions.Add(sanction) };
-    }
+    internal AgencyPool Sanction(PartyId party, AgencyEvent cause, Func<AgencyMember, AgencyMember> change) =>
+        Find(party) is { } before
+            ? Set(change(before)) with { Sanctions = Sanctions.Add(AgencySanction.Of(cause, before)) }
+            : this;
 
     internal AgencyPool Set(AgencyMember member) => this with { Members = Members.SetItem(member.Party.Value, member) };
 

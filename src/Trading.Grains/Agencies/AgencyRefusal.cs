@@ -30,6 +30,9 @@ public static class AgencyRefusal
         "Local authorities may not score tender agencies or deduct points from them.", "地方部门不得自行对招标代理机构评分、扣分。", Source);
     public static readonly Refusal ScoreMalformed = Define("A score is a whole number from 0 to 100.", "评分为 0 至 100 的整数。", Source);
     public static readonly Refusal CreditPointsMalformed = Define("A deduction must be 1 to 100 points.", "一次扣 1 至 100 分。", Source);
+    public static readonly Refusal AgencySuspendedByAuthority = Define(
+        "An authority has suspended this agency for longer. Ask that authority to shorten the suspension.",
+        "监督部门已对该机构作出期限更长的暂停。需要缩短的，请由该部门办理。");
 
     public static Refusal NotThisRole => PoolRefusal.NotThisRole;
 

@@ -65,9 +65,28 @@ public sealed class AgencyRemovalTests
         Assert.Equal(exclusion, Exclusion(bySupervisor, TwoWeeksLater, authority.Party));
         Assert.Null(Exclusion(bySupervisor, TwoWeeksLater, TestParticipants.AgencyCode));
 
+        // Each sanction is judged by itself, whatever the other official adds.
+        var onePoint = new AssessAgency(AgencyParty, 1, "迟报");
+        var mixed = byOfficer.When(By(authority, Role.Supervisor, onePoint, TwoWeeksLater));
+        Assert.Null(Exclusion(mixed, TwoWeeksLater, authority.Party));
+        mixed = bySupervisor.When(Officer(onePoint, TwoWeeksLater));
+        Assert.Equal(exclusion, Exclusion(mixed, TwoWeeksLater, authority.Party));
+
         string? Exclusion(Pool pool, DateTimeOffset published, PartyId approver) => AgencyEligibility.FindExclusionReason(
             terms, TestParticipants.TendereeCode,
             pool.State.StandingOf(AgencyParty, terms, published, approver, TwoWeeksLater.AddDays(3)));
+    }
+
+    [Fact]
+    public void Only_the_authority_shortens_its_suspension_even_after_an_officer_has_extended_it()
+    {
+        static SuspendAgency For(int days) => new(AgencyParty, Monday.AddDays(days), "接受调查");
+        var extended = Admitted.When(By(TestParticipants.Supervisor, Role.Supervisor, For(30))).When(Officer(For(40)));
+
+        extended.AssertRefused(Officer(For(29)), AgencyRefusal.AgencySuspendedByAuthority);
+        Assert.Equal(Monday.AddDays(30), extended.When(Officer(For(30))).State.Find(AgencyParty)!.SuspendedUntil);
+        var shortened = extended.When(By(TestParticipants.Supervisor, Role.Supervisor, For(5)));
+        Assert.Equal(Monday.AddDays(5), shortened.State.Find(AgencyParty)!.SuspendedUntil);
     }
 
     [Fact]

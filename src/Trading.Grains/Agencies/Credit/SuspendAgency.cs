@@ -10,12 +10,31 @@ public sealed record SuspendAgency(PartyId Party, DateTimeOffset Until, string R
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(5 * 366);
 
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
-        : Until <= act.ReceivedAt || Until > act.ReceivedAt + MaxDuration ? AgencyRefusal.TimeMalformed
-        : new AgencySuspended(Party, Until, AgencyRules.EscapeReason(Reason))
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (AgencyRules.Check(pool, Party, Reason) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Until <= act.ReceivedAt || Until > act.ReceivedAt + MaxDuration)
+        {
+            return AgencyRefusal.TimeMalformed;
+        }
+
+        var shortensRuling = pool.Sanctions
+            .Where(one => one is { SuspendedUntil: not null, By.Role: Role.Supervisor } && one.Party == Party)
+            .GroupBy(one => one.By.Party)
+            .Any(rulings => rulings.Key != act.Actor.Party && rulings.Last().SuspendedUntil > Until);
+        if (shortensRuling)
+        {
+            return AgencyRefusal.AgencySuspendedByAuthority;
+        }
+
+        return new AgencySuspended(Party, Until, AgencyRules.EscapeReason(Reason))
         {
             At = act.ReceivedAt, By = act.Actor,
             KeepsAutomatic = pool.Find(Party)!.AutomaticSuspension(act.ReceivedAt) is null ? null : true,
         };
+    }
 }

@@ -21,7 +21,7 @@ internal static class RefusalStatusCodes
         "RecordingRoleOther", "NotRecordingKeeper", "NotAtThisSeat",
         "CalendarRoleOther", "HolidaysEnteredBySame", "StopOfAnother", "AuctionStopOfAnother", "AuctionAuthorityOther", "KeptPaperRoleOther", "NotThisPerson", "NotComplainant",
         "SubscriptionsOfOther", "LedgerRoleOther", "LedgerOfOthers", "BatchOfOwn", "PenaltyOfOther", "PenaltyDecidedBySame", "PapersOfOther",
-        "ContractRoleOther", "ContractPartyOther", "PaperNotYours",
+        "ContractRoleOther", "ContractPartyOther", "PaperNotYours", "AgencySuspendedByAuthority",
         "CardRoleOther", "CardWriterNoMember", "CardNeedsAnother", "FrameworkRoleOther", "FrameworkPartyOther", "PurchaserNotCovered", "VenueRoleOther", "DossierRoleOther", "OutsideOfCase", "CountersignerIsCentre", "GuestRoleOther", "GuestCentreUnknown", "GuestCertificateEnded", "ComparerOther", "DoorRoleOther",
     ];
 
