@@ -70,6 +70,7 @@ public sealed class DepositPagesTests
         await finance.Page.SetViewportSizeAsync(360, 800);
         await finance.AssertNoOverflow("ledger-phone");
 
+        await new AwardApiScenario(scenario).AdmitRevocation(bidders[2]);
         var tenderee = await UserBrowser.Open(browser, host);
         await tenderee.LogInAndOpen(UserBrowser.KeysOf(scenario.Tenderee), $"{Lot}/deposits");
         var claim = $"#claim_guarantee-{bidders[2].Party}".ToLowerInvariant();

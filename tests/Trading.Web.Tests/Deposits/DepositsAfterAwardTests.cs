@@ -6,7 +6,6 @@ using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Tenders;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Deposits;
 

@@ -96,6 +96,7 @@ public sealed class IrregularPaymentTests
         var other = await host.NewParty("另一招标人", CentreHost.Code(9), Trading.Proofs.Records.PartyKind.Tenderee, Role.Tenderee);
         other.Client.Role = Role.Tenderee;
         Assert.Equal("LedgerOfOthers", await GetRefusalCode(async () => await other.Client.Execute(key, claim with { Papers = [await UploadAttachment(other)] })));
+        await new AwardApiScenario(scenario).AdmitRevocation(bidders[0]);
         await scenario.Tenderee.Client.Execute(key, claim);
         Assert.Equal("GuaranteeClaimedAlready", await GetRefusalCode(() => scenario.Tenderee.Client.Execute(key, claim)));
         await scenario.Tenderee.Client.Execute(key, new AnswerClaim(1, claim.Amount, Trading.Grains.Law.BeijingDay.Of(host.Clock.GetUtcNow()), "银行回单 1 号", [await UploadAttachment(scenario.Tenderee)]));

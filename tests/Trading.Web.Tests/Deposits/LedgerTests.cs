@@ -196,12 +196,7 @@ public sealed class LedgerTests
         if (!hasLegacyTerms)
         {
             await scenario.RunToPriceReading(bidders);
-            await new AwardApiScenario(scenario).Confirm(bidders[0]);
-            await scenario.Tenderee.Client.Execute(
-                scenario.Tender,
-                new OpenHearing(TenderApiScenario.Lot, bidders[0].Party, "截止后来函撤销投标") { Forfeiture = "bid_revoked" });
-            await bidders[0].Client.Execute(
-                scenario.Tender, new AnswerHearing(TenderApiScenario.Lot, 1, Admits: true, "属实"));
+            await new AwardApiScenario(scenario).AdmitRevocation(bidders[0]);
         }
 
         var letter = await scenario.Tenderee.Client.Upload(new MemoryStream("%PDF-1.7 撤销函"u8.ToArray()), Trading.Grains.Documents.DocumentClass.Restricted);

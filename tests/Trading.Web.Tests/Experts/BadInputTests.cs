@@ -8,7 +8,6 @@ using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Experts;
 

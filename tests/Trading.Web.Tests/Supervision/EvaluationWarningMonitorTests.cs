@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Supervision;
 

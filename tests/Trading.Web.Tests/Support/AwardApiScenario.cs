@@ -109,6 +109,14 @@ internal sealed class AwardApiScenario(TenderApiScenario scenario)
         await AwardTo(winner);
     }
 
+    /// <summary>Holds the lot's first hearing, in which a bidder admits that it has revoked its bid.</summary>
+    public async Task AdmitRevocation(TestUser bidder)
+    {
+        var lot = TenderApiScenario.Lot;
+        await Execute(scenario.Tenderee, new OpenHearing(lot, bidder.Party, "截止后来函撤销投标") { Forfeiture = "bid_revoked" });
+        await Execute(bidder, new AnswerHearing(lot, 1, Admits: true, "属实"));
+    }
+
     /// <summary>Awards the lot to a bidder at the price that was read out.</summary>
     public async Task AwardTo(PartyId winner)
     {

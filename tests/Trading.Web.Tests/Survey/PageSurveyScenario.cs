@@ -18,7 +18,6 @@ using Trading.Web.Tests.Auctions;
 using Trading.Web.Tests.Deposits;
 using Trading.Web.Tests.Experts;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Survey;
 

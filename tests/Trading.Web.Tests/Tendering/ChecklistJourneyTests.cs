@@ -175,6 +175,9 @@ public sealed class ChecklistJourneyTests
         var page = user.Page;
         using var member = await BrowserLikeHttpClient.Of(host, chair);
         await Eventually.WaitFor("bid checking", async () => await member.Get($"/api{Lot}/clearing") == HttpStatusCode.OK ? "" : null);
+        var proposed = (await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Corrected;
+        await chair.Client.Execute(TenderApiScenario.Id, new DecideCorrection(
+            TenderApiScenario.Lot, bidder.Party, proposed.Single(one => one.Bidder == bidder.Party).Price, true, "已对照原件"));
         await chair.Client.Execute(TenderApiScenario.Id, new AskClarification(
             TenderApiScenario.Lot, bidder.Party, "请确认修正后的报价", host.Clock.GetUtcNow().AddHours(1), ConfirmsPrice: true));
         await page.Locator(".task-bar [role=timer]").AssertContainsText("59:");

@@ -1,6 +1,7 @@
 using System.Text;
 using Trading.Client;
 using Trading.Client.Messages;
+using Trading.Demo;
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
@@ -49,9 +50,9 @@ public sealed class CreditLookupScenarioTests
         await user.Page.Locator("h1").AssertContainsText("资格审查");
         Assert.Empty(user.Errors);
 
-        var refused = await Assert.ThrowsAsync<CentreRefusedException>(() => tenderee.Client.CheckQualifications(TenderApiScenario.Id, TenderApiScenario.Lot, [.. all], []));
+        var refused = await Assert.ThrowsAsync<CentreRefusedException>(() => tenderee.Client.Qualify(TenderApiScenario.Id, TenderApiScenario.Lot));
         Assert.Equal("CreditNotApplied", refused.Problem.Code);
-        await tenderee.Client.CheckQualifications(TenderApiScenario.Id, TenderApiScenario.Lot, [.. all[1..]], [new ReviewFault(all[0].Value, "law.credit", "重大税收违法失信主体")]);
+        await tenderee.Client.Qualify(TenderApiScenario.Id, TenderApiScenario.Lot, new ReviewFault(all[0].Value, "law.credit", "重大税收违法失信主体"));
 
         // Loads a credit list for a day. Only the tax list contains the first bidder.
         Task Load(string list, string day) => LoadList(reception, list, day, list == "tax" ? all[0].Value : CentreHost.Code(899));

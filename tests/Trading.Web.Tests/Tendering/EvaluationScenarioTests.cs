@@ -15,7 +15,6 @@ using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Demo;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Tendering;
 

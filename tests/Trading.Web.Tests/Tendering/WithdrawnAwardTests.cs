@@ -1,7 +1,6 @@
 using System.Net;
 using Trading.Grains.Evaluations;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Tendering;
 
@@ -16,7 +15,7 @@ public sealed class WithdrawnAwardTests
         var bidders = scenario.Bidders;
         var winner = (await scenario.Tenderee.Client.Tender(TenderApiScenario.Id)).Lots[0].Result!.Winner!.Value;
 
-        await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new OrderReevaluation(TenderApiScenario.Lot, "marks", "客观分不一致", Decision: "建监决〔2026〕2号"));
+        await scenario.Supervisor.Client.Execute(TenderApiScenario.Id, new OrderReevaluation(TenderApiScenario.Lot, "marks", "客观分不一致", Decision: "建监决〔2026〕2号"));
 
         using var visitor = await BrowserLikeHttpClient.Of(host, bidders.Single(one => one.Party == winner));
         var lot = $"/tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}";

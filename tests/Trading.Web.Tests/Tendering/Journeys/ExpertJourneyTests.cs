@@ -11,7 +11,6 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
-using Trading.Grains.Tenders;
 using Trading.Web.Tests.Demo;
 using Trading.Web.Tests.Deposits;
 using Trading.Web.Tests.Support;

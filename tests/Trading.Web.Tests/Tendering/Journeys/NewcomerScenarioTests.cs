@@ -40,6 +40,7 @@ public sealed class NewcomerScenarioTests
         await newcomer.Download(page.Locator("[data-downloads] button").Nth(1));
         await newcomer.DoubleClick("[data-register]");
         await page.Locator("[data-done] a").ClickAsync();
+        await page.Locator("#login [data-held]").AssertContainsText("测试");
         await newcomer.ChooseKeyFiles(keys);
         await page.FillAsync("#passphrase", BidderSteps.Passphrase);
         await page.ClickAsync("#login button[type=submit]");

@@ -115,6 +115,7 @@ public sealed class TiesScenarioTests
         await UserBrowser.WaitForSuccess(tenderee.Page.GetByText("候选人公示中"), tenderee.Page.Locator("[data-publish] [data-error]"));
 
         // The second of the three candidates withdraws before the award.
+        await award.AdmitRevocation(bidders[0]);
         await tenderee.ChooseKeyFiles(keys);
         await tenderee.Page.ClickAsync("[data-pass] summary");
         await tenderee.Page.SelectOptionAsync("[data-candidate]", bidders[0].Party.Value);

@@ -67,7 +67,7 @@ public sealed class OptionalTermsScenarioTests
         {
             var tender = host.Tender($"TEST-{fen}");
             var demo = new DemoOptionalTerms(tender);
-            var terms = OptionalTermsValidator.WithFields(DemoOptionalTerms.Plain with { Pricing = pricing, Reservation = new(ReservedFor.Sme) });
+            var terms = OptionalTermsValidator.WithFields(DemoOptionalTerms.Plain with { Pricing = pricing, Reservation = new(ReservedFor.Sme), Industry = "建筑业" });
             await demo.Announce("测试维修工程", documents => documents with { Lots = [terms] });
             var user = await host.Open(browser, host.Participants.Bidders[0], $"/tenders/{tender.Id}/lots/001/bid");
             await user.Page.FillAsync($"#list-{field}", wrong);
