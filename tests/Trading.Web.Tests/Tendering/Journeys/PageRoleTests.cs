@@ -21,6 +21,9 @@ public sealed partial class PageRoleTests(SharedCentreFixture centre) : IClassFi
     /// </summary>
     private static readonly Dictionary<string, string> Expected = new()
     {
+        // An unknown draw is answered like one that is still private.
+        ["/draws/{draw}"] = LoggedIn,
+        ["/draws/{draw}/sheet"] = LoggedIn,
         ["/me"] = LoggedIn,
         ["/me/certificates"] = LoggedIn,
         ["/me/subscriptions"] = LoggedIn,
