@@ -32,6 +32,12 @@ public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, Date
     /// <summary>The least time that participants have after an outage, to notice its end and log in again.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(5);
 
+    /// <summary>
+    /// True if the database was restored or rolled back, so that commands acknowledged in this period are lost. It is
+    /// not a value of <c>cause</c>, because released clients refuse a value that they do not know.
+    /// </summary>
+    public bool? IsRestore { get; init; }
+
     /// <summary>Returns a deadline with the lost time added.</summary>
     /// <param name="notedAt">When the procedure records the outage.</param>
     public DateTimeOffset Extend(DateTimeOffset deadline, DateTimeOffset notedAt)
