@@ -60,6 +60,19 @@ public sealed class CountedScoresTests
         Assert.Equal(counted, CountedIn(again, seat: "5"));
     }
 
+    [Theory]
+    [InlineData(21)]
+    [InlineData(22)]
+    public void In_a_reevaluation_a_member_moves_its_outlier_to_the_median_only_with_the_majoritys_vote(int mark)
+    {
+        var again = Rescore(Scored, (member, before) => member == 5 ? mark : before);
+        var proposed = Assert.Single(AbnormalScoreVotes.PendingVotes(again.Play.State, again.Lot)!.Value);
+
+        Assert.Equal((2, 0), (proposed.Score.Mark, proposed.Voters.Length));
+        Assert.Equal(2, CountedIn(again.SubmitReport(), seat: "1"));
+        Assert.Equal(22, CountedIn(again.Carry(Vote with { Member = 1 }).SubmitReport(), seat: "1"));
+    }
+
     [Fact]
     public void A_full_reevaluation_does_not_restore_a_score_that_was_found_abnormal() =>
         Assert.Equal(22, CountedIn(Reevaluate(Scored.Carry(Vote), (_, before) => before), seat: "1"));
@@ -112,9 +125,12 @@ public sealed class CountedScoresTests
     private static CommitteeScenario Correct(CommitteeScenario panel, decimal mark) =>
         panel.When(5, panel.AmendmentCommand(5, "plan", mark, "更正", A));
 
+    private static CommitteeScenario Reevaluate(CommitteeScenario panel, Func<int, decimal, decimal> planOfA) =>
+        Rescore(panel, planOfA).SubmitReport();
+
     /// <summary>Repeats the whole evaluation with the members seated in reverse order.</summary>
     /// <param name="planOfA">Gives the new score from a member's earlier seat and score.</param>
-    private static CommitteeScenario Reevaluate(CommitteeScenario panel, Func<int, decimal, decimal> planOfA)
+    private static CommitteeScenario Rescore(CommitteeScenario panel, Func<int, decimal, decimal> planOfA)
     {
         var reversed = panel with { People = [.. panel.People.Reverse()] };
         var formed = panel.SubmitReport().ForEachMember((all, n) => all.Sign(n)).Play
@@ -124,8 +140,7 @@ public sealed class CountedScoresTests
                 Edition: Grains.Evaluations.Evaluation.LatestEdition));
         return (reversed with { Play = formed }).DeclareAndElectChair().SubmitReview().EndReview().After(30)
             .ScoreAll((seat, bidder, item) => (bidder, item) == (A, "plan")
-                ? planOfA(6 - seat, FirstScore(6 - seat, bidder, item)) : FirstScore(6 - seat, bidder, item))
-            .SubmitReport();
+                ? planOfA(6 - seat, FirstScore(6 - seat, bidder, item)) : FirstScore(6 - seat, bidder, item));
     }
 
     private static Rational CountedIn(CommitteeScenario filed, string seat = "5") => filed.Evaluation.Report!.Report.Result!.Marks

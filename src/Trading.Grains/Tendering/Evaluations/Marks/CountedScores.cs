@@ -19,6 +19,17 @@ internal static class CountedScores
     public static IEnumerable<ExpertMark> Apply(Tender tender, Lot lot, IEnumerable<ExpertMark> marks) =>
         Apply(_overruled.Of(tender, lot), marks);
 
+    /// <summary>
+    /// Returns the earlier scores that still count although their members have moved them towards the median. The
+    /// committee can accept such a change by voting the earlier value abnormal.
+    /// </summary>
+    public static IEnumerable<ExpertMark> Retracted(Tender tender, Lot lot) =>
+        from one in _overruled.Of(tender, lot)
+        where one.Voted is null
+        let median = AbnormalScoreVotes.Median(Apply(tender, lot, AbnormalScoreVotes.CellOf(tender, lot, one.Score)))
+        where one.Counted != median && (one.Counted < median) == (one.Counted < one.Score.Mark)
+        select one.Score with { Mark = one.Counted };
+
     /// <summary>Returns a notice for each overruled score, which the room shows and the report prints.</summary>
     public static IEnumerable<EvaluationFinding> Findings(Tender tender, Lot lot) =>
         from one in _overruled.Of(tender, lot)
@@ -49,7 +60,7 @@ internal static class CountedScores
         }
 
         var marks = SubjectiveScoresOf(tender, lot);
-        List<Overruled> changed = isSameCommittee ? [.. ChangedAlone(tender, lot, marks, voted)] : [];
+        List<Overruled> changed = isSameCommittee ? [.. ChangedAlone(tender, lot, marks)] : [];
         return
         [
             .. Abnormal(evaluation, marks, changed).Concat(changed).DistinctBy(one => one.Score)
@@ -77,19 +88,13 @@ internal static class CountedScores
         let median = Apply(changed, cell).Select(one => one.Mark).Order().ElementAt(cell.Length / 2)
         select new Overruled(mark, median, votes.First().Mark);
 
-    /// <summary>
-    /// Finds the scores that only a minority changed when the same committee re-evaluated. Moving an outlier towards
-    /// the median needs no majority, as before any report.
-    /// </summary>
-    private static IEnumerable<Overruled> ChangedAlone(
-        Tender tender, Lot lot, ImmutableArray<ExpertMark> marks, ImmutableHashSet<ExpertMark> voted)
+    /// <summary>Finds the scores that only a minority changed when the same committee re-evaluated.</summary>
+    private static IEnumerable<Overruled> ChangedAlone(Tender tender, Lot lot, ImmutableArray<ExpertMark> marks)
     {
         var former = lot with { Evaluation = lot.Former[^1].Evaluation, Former = lot.Former[..^1] };
         var entered = SubjectiveScoresOf(tender, former);
         var reported = InCurrentSeats(lot, Apply(tender, former, entered));
         var counted = reported.ToDictionary(PlaceOf, mark => mark.Mark);
-        var outliers = EvaluationFindings.FindOutliers(CommitteeRules.RulePackOf(tender, lot), lot.Terms!.Evaluation.Marking, reported, voted)
-            .Where(one => one.Finding.Weight == FindingWeight.Grave).ToDictionary(one => one.Finding.Id, StringComparer.Ordinal);
         var stayed = lot.Evaluation!.Seats
             .Where(seat => seat.Member.Certificate == lot.Evaluation.Formed.Members[seat.Number - 1].Certificate)
             .Select(seat => ScoreSheetSchema.Number(seat.Number)).ToHashSet(StringComparer.Ordinal);
@@ -98,7 +103,6 @@ internal static class CountedScores
             from mark in marks
             where stayed.Contains(mark.Expert) && counted.TryGetValue(PlaceOf(mark), out var before) && before != mark.Mark
             where !CommitteeMotion.IsMajority(changes[(mark.Bidder, mark.Item)].Count(), lot.Evaluation)
-            where outliers.GetValueOrDefault(EvaluationFinding.OfMark(mark.Expert, mark.Bidder, mark.Item))?.MayBecome(mark.Mark) != true
             select new Overruled(mark, counted[PlaceOf(mark)], Voted: null);
     }
 

@@ -26,10 +26,9 @@ public sealed record FindScoreAbnormal(LotId Lot, int Member, PartyId Bidder, st
         }
 
         var isReopened = PartialReevaluation.ScopeOf(act.Lot)?.Includes(Bidder) != false;
-        var marks = isReopened && AbnormalScoreVotes.Items(act.Tender, act.Lot).Contains(Item)
-            ? OpenedScoreSheets.ScoresOf(act.Tender, act.Lot).RemoveAll(one => one.Bidder != Bidder.Value || one.Item != Item) : [];
-        var score = marks.FirstOrDefault(one => one.Expert == ScoreSheetSchema.Number(Member));
-        if (score is null || score.Mark == AbnormalScoreVotes.Median(marks))
+        var isVotable = isReopened && AbnormalScoreVotes.Items(act.Tender, act.Lot).Contains(Item);
+        var place = new ExpertMark(ScoreSheetSchema.Number(Member), Bidder.Value, Item, 0);
+        if (!isVotable || AbnormalScoreVotes.FindDeviating(act.Tender, act.Lot, place) is not { } score)
         {
             return EvaluationRefusal.AbnormalVoteInvalid;
         }
@@ -118,6 +117,18 @@ public static class AbnormalScoreVotes
         lot.Evaluation is { Stage: EvaluationStage.Signing, Rules.MajoritySettlesScores: true }
         || AmendSheet.MayReplaceReport(tender, lot);
 
+    /// <summary>Returns every member's entry for the bid and item of a score.</summary>
+    internal static ImmutableArray<ExpertMark> CellOf(Tender tender, Lot lot, ExpertMark score) =>
+        OpenedScoreSheets.ScoresOf(tender, lot).RemoveAll(one => one.Bidder != score.Bidder || one.Item != score.Item);
+
+    /// <summary>Returns a member's score for a bid and item, unless it is the median.</summary>
+    internal static ExpertMark? FindDeviating(Tender tender, Lot lot, ExpertMark place)
+    {
+        var cell = CellOf(tender, lot, place);
+        return CountedScores.Retracted(tender, lot).FirstOrDefault(one => one == place with { Mark = one.Mark })
+            ?? cell.FirstOrDefault(one => one.Expert == place.Expert && one.Mark != Median(cell));
+    }
+
     /// <summary>Groups the votes by the score that they concern, in order of the first vote.</summary>
     internal static ILookup<ExpertMark, ScoreFoundAbnormal> ByScore(Evaluation evaluation) =>
         evaluation.AbnormalVotes.ToLookup(vote => SubjectOf(evaluation, vote.Score()));
@@ -143,11 +154,12 @@ public static class AbnormalScoreVotes
         [
             .. from votes in ByScore(evaluation)
                where !CommitteeMotion.IsMajority(votes.Count(), evaluation)
-               let cell = OpenedScoreSheets.ScoresOf(tender, lot)
-                   .RemoveAll(one => one.Bidder != votes.Key.Bidder || one.Item != votes.Key.Item)
-               from score in cell
-               where SubjectOf(evaluation, score) == votes.Key && score.Mark != Median(cell)
+               let score = FindDeviating(tender, lot, votes.Key)
+               where score is not null && SubjectOf(evaluation, score) == votes.Key
                select new ChallengedScore(score, [.. votes.Select(one => one.Voter)], votes.First().Reason),
+            .. from score in CountedScores.Retracted(tender, lot)
+               where !On(evaluation, score).Any()
+               select new ChallengedScore(score, [], "该评委在重新评审中修改了这项评分；过半数认定原评分畸高、畸低的，按中位数计分。"),
         ];
         return open.IsEmpty ? null : open;
     }
