@@ -67,6 +67,12 @@ function carry(old: HTMLElement, next: HTMLElement): void {
     // A card that has become due has no summary with which to open it.
     fold.open = fold.querySelector(':scope > summary[hidden]') === null ? folds[i]?.open ?? fold.open : fold.open;
   });
+
+  // A form that nobody has begun takes the server's new suggestions.
+  if (!isEdited(old)) {
+    return;
+  }
+
   for (const field of next.querySelectorAll<HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement>('input, select, textarea')) {
     const isChoice = field instanceof HTMLInputElement && field.type === 'radio';
     const before = isChoice
@@ -85,6 +91,13 @@ function carry(old: HTMLElement, next: HTMLElement): void {
       field.value = before.value;
     }
   }
+}
+
+function isEdited(card: HTMLElement): boolean {
+  const hasEntry = [...card.querySelectorAll<HTMLInputElement>('input, textarea')].some((field) =>
+    (['radio', 'checkbox'].includes(field.type) ? field.checked !== field.defaultChecked : field.value !== field.defaultValue));
+  return hasEntry || [...card.querySelectorAll('select')].some(({ options, selectedIndex }) =>
+    selectedIndex !== Math.max(0, [...options].findIndex((option) => option.defaultSelected)));
 }
 
 /** Of an act that was done or refused its title and notice stay; the card is no longer one, and another of its kind may come. */

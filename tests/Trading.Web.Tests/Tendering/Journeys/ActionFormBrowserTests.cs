@@ -17,7 +17,7 @@ public sealed class ActionFormBrowserTests
     public async Task Officials_draw_a_price_coefficient_and_a_committee_completes_the_evaluation_in_browsers()
     {
         await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host) { HasLegacyTerms = true, Bill = DemoBill.Published(), LowPriceBidder = 3 };
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published(), LowPriceBidder = 3 };
         var bidders = await RunToPrices(scenario);
         await using var browser = await ChromiumLauncher.OpenScope();
         TestUser[] parties = [scenario.Organiser, scenario.Tenderee, scenario.Supervisor];

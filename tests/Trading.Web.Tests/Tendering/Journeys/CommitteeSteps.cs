@@ -189,12 +189,13 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
     private async Task Correct(UserBrowser user, TestUser bidder)
     {
         var page = user.Page;
-        await page.Locator("#corrections").GetByText("尚未请投标人确认").WaitForAsync();
-        await page.ClickAsync("#decide_correction summary");
+        await page.Locator("#corrections").GetByText("等待评标委员会审定").WaitForAsync();
         await page.CheckAsync("#corrects-yes");
         await page.FillAsync("#decide_correction-reason", "已对照清单原件");
         await SubmitForm(user, "decide_correction", "测试投标人", "开标报价", "%");
         await page.Locator("#corrections").AssertContainsText("评标委员会同意修正");
+        await page.Locator("#corrections").AssertContainsText("尚未请投标人确认");
+        await page.Locator("#ask-correction:checked").WaitForAsync();
         Assert.Equal((bidder.Party.Value, true), (await page.InputValueAsync("#ask-bidder"), await page.IsCheckedAsync("#ask-correction")));
         await page.FillAsync("#ask_clarification-reason", "侧平石安砌的合价与单价不符，请确认修正后的报价");
         await user.SaveScreenshot("room-corrections");
