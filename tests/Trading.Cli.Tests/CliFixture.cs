@@ -48,7 +48,7 @@ public sealed class CliFixture : IDisposable
             .Select(path => Path.GetRelativePath(Folder, path)).Order(StringComparer.Ordinal);
 
     /// <summary>The clock that the CLI uses.</summary>
-    public TimeProvider Time { get; init; } = TimeProvider.System;
+    public TimeProvider Time { get; init; } = new ClockWithoutElapsedTime();
 
     public Task<int> RunAsync(params string[] arguments) => RunAsync(arguments, CancellationToken.None);
 
@@ -92,4 +92,10 @@ public sealed class CliFixture : IDisposable
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
+
+    /// <summary>Progress lines appear only after some seconds, so a busy machine would change a command's output.</summary>
+    private sealed class ClockWithoutElapsedTime : TimeProvider
+    {
+        public override long GetTimestamp() => 0;
+    }
 }
