@@ -189,6 +189,12 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>Only the authority that approved an agency selection supervises it, and can end it if it stalls.</summary>
     public bool SelectionHasOwnAuthority => revision >= 12;
 
+    /// <summary>A long outage, a restore or a suspension stops the time limits until an announced time.</summary>
+    public bool PausesUntilAnnounced => revision >= 12;
+
+    /// <summary>A brief outage that ended before the bid deadline does not hold it.</summary>
+    public bool IgnoresBriefEarlyOutage => revision >= 12;
+
     /// <summary>Whether a rule pack applies that names this first revision in its data.</summary>
     public bool Includes(int firstRevision) => revision.GetValueOrDefault() >= firstRevision;
 }

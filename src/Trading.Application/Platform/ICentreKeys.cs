@@ -19,6 +19,9 @@ public interface ICentreKeys
 
     ImmutableArray<Certificate> Issuers { get; }
 
+    /// <summary>The replacements that lead from the centre's earlier signing keys to the current one.</summary>
+    ImmutableArray<SucceededKey> Successors => [];
+
     bool AllowTestOnly { get; }
 
     Trust Trust { get; }

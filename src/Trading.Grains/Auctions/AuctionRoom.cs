@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Evaluation;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -37,11 +38,17 @@ public sealed record AuctionRoom(
     /// <summary>The latest outage, or null.</summary>
     public InterruptionView? Interrupted { get; init; }
 
+    /// <summary>The latest outage, if it was a database restore that lost the offers of that period.</summary>
+    public ServiceOutage? LostPeriod { get; init; }
+
     /// <summary>The reason for the current pause, or null.</summary>
     public string? Paused { get; init; }
 
     /// <summary>The start of the pause, or null.</summary>
     public DateTimeOffset? PausedAt { get; init; }
+
+    /// <summary>The outage's or suspension's pause whose end has yet to be announced, or null.</summary>
+    public ProcedurePause? Pause { get; init; }
 
     /// <summary>The suspensions ordered by an authority (责令暂停), oldest first, or null.</summary>
     public ImmutableArray<AuctionStopView>? Stops { get; init; }
@@ -103,12 +110,14 @@ public sealed record AuctionRoom(
             [.. auction.Told.Reverse().Select(announcement => new LineView(announcement.At, announcement.By.Role, announcement.Text))])
         {
             Interrupted = auction.Interrupted is { } outage ? new InterruptionView(outage.Since, outage.Period().Until, terms.Times.PausesWhenDown) : null,
+            LostPeriod = auction.Interrupted?.Outage is { IsRestore: true } lost ? lost : null,
             Centre = announced.Centre,
             Amendments = auction.Notices.IsEmpty ? null : auction.Notices,
             Voided = auction.Voids.IsEmpty ? null : [.. auction.Voids.Select(one => new VoidedOffers(one.At, one.Reason, one.Offers))],
             HasStandingOffers = auction.RulesAtAnnouncement.HasStandingOffers ? true : null,
             Paused = auction.Stop?.Ordered.InWords() ?? (stage == AuctionStage.Paused ? auction.Paused?.Reason : null),
             Stops = auction.Stops.IsEmpty ? null : [.. auction.Stops.Select(AuctionStopView.Of)],
+            Pause = stage == AuctionStage.Paused && auction.GoesOnAt is null ? auction.Paused?.Pause : null,
             PausedAt = stage == AuctionStage.Paused ? auction.Paused?.At : null,
             Lottery = stage == AuctionStage.Lottery ? auction.LotteryId : null,
             OffersOutOfTime = auction.OffersOutOfTime > 0 ? auction.OffersOutOfTime : null,

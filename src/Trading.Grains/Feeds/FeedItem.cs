@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
@@ -29,6 +30,12 @@ public sealed record FeedItem(string Id, FeedKind Kind, DateTimeOffset At, Tende
 
     /// <summary>The deadline that the item announces, if any.</summary>
     public DateTimeOffset? Due { get; init; }
+
+    /// <summary>The pause that the event began, or null.</summary>
+    public ProcedurePause? Pause { get; init; }
+
+    /// <summary>The period that a database restore lost, or null.</summary>
+    public ServiceOutage? Outage { get; init; }
 
     /// <summary>The command that completes a task.</summary>
     public string? Command { get; init; }

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Trading.Grains.Journal;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -17,7 +18,7 @@ public static class PublicFeedItemBuilder
         typeof(OpeningBegan), typeof(WindowExtended), typeof(LotFailed), typeof(LotTerminated), typeof(LotAnnulled), typeof(MethodChanged), typeof(CandidatesPublished), typeof(AwardDecided),
         typeof(CandidatePassedOver), typeof(ResultWithdrawn), typeof(ShortlistNotified), typeof(LotAwarded), typeof(ContractPublished), typeof(RecordClosed),
         typeof(ValidityExtensionRequested), typeof(ContractEndNoted), typeof(DeadlineKept), typeof(TenderInterrupted),
-        typeof(SiteVisitAnnounced), typeof(SiteVisitRecorded),
+        typeof(SiteVisitAnnounced), typeof(SiteVisitRecorded), typeof(TenderResumptionAnnounced), typeof(LostPeriodDecided),
     }.Select(GrainJson.NameOf).ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>
@@ -43,8 +44,13 @@ public static class PublicFeedItemBuilder
             SiteVisitAnnounced e => item with { Number = e.Number, Text = $"{e.Place}\n{e.Text}", Due = e.Begins },
             SiteVisitRecorded e => item with { Number = e.Visit, Text = e.Text },
             StopOrdered e => item with { Number = e.Number, Text = e.Reason, Due = e.Ends },
-            StopLifted e => item with { Number = e.Stop, Text = e.Reason },
-            TenderInterrupted e => e.HoldsDeadline ? item with { Text = TenderRefusal.DeadlineHeld.Chinese } : null,
+            StopLifted e => item with
+            {
+                Number = e.Stop, Text = e.Reason, Due = e.From > e.At && e.Moved.All(one => one.Clock == StoppedClock.Window) ? e.From : null,
+            },
+            TenderInterrupted e => ItemOf(e, item),
+            TenderResumptionAnnounced e => item with { Due = e.From },
+            LostPeriodDecided e => item with { Text = e.Reason, Due = e.RestoreUntil },
             DeadlineKept e => item with { Text = e.Reason },
             OpeningCalled e => item with { Due = e.Opening },
             OpeningPostponed e => item with { Due = e.Opening, Text = e.Reason },
@@ -60,6 +66,14 @@ public static class PublicFeedItemBuilder
             _ => item,
         };
     }
+
+    private static FeedItem? ItemOf(TenderInterrupted interrupted, FeedItem item) => interrupted switch
+    {
+        { Outage.IsRestore: true } => item with { Text = OutageLabels.Of(interrupted.Outage).Chinese, Outage = interrupted.Outage },
+        { HoldsDeadline: true } => item with { Text = TenderRefusal.DeadlineHeld.Chinese, Pause = interrupted.Hold },
+        { Pause: { } pause } => item with { Pause = pause },
+        _ => null,
+    };
 
     internal static FeedItem ItemOf(RecordedEvent recorded, TenderEvent @event, FeedKind kind, string tenderName) =>
         new(FeedItem.IdOf($"{kind}\n{EventHashChain.DigestOf(recorded)}"), kind, recorded.RecordedAt, new TenderId(recorded.Stream.KeyOf(TenderGrain.Kind)!), tenderName)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Trading.Evaluation;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -61,6 +62,9 @@ public sealed record Framework(FrameworkId Id)
     /// The versions of the legal rules and working-day calendar under which the latest command was decided.
     /// </summary>
     public LawNote? NotedLaw { get; init; }
+
+    /// <summary>The latest outage that stopped the time limits, or null.</summary>
+    public RecordedOutage? Paused { get; init; }
 
     [JsonIgnore]
     public FrameworkTerms Terms => Begun!.Terms;

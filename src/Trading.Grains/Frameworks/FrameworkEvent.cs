@@ -43,7 +43,7 @@ public abstract record CallOffEvent(int Number) : FrameworkEvent
     /// </summary>
     internal abstract CallOff? Change(CallOff? callOff);
 
-    internal sealed override Framework Evolve(Framework framework) => Change(framework.Open.GetValueOrDefault(Number)) is not { } after ? framework : Beside(
+    internal override Framework Evolve(Framework framework) => Change(framework.Open.GetValueOrDefault(Number)) is not { } after ? framework : Beside(
         framework with
         {
             Open = after.Stage is CallOffStage.Bidding or CallOffStage.Awarded ? framework.Open.SetItem(Number, after) : framework.Open.Remove(Number),

@@ -10,9 +10,16 @@ namespace Trading.Grains.Frameworks;
 public interface IFrameworkGrain : IDecidingGrain<FrameworkCommand>, ITimedGrain;
 
 public sealed class FrameworkGrain(GrainServices services)
-    : DecidingGrain<Framework, FrameworkCommand, FrameworkEvent, FrameworkRules>(services, Kind), IFrameworkGrain
+    : DecidingGrain<Framework, FrameworkCommand, FrameworkEvent, FrameworkRules>(services, Kind), IFrameworkGrain, IPausableGrain
 {
     public const string Kind = "framework";
+
+    public Task<PausedProcedure?> ReadPause() => Task.FromResult(
+        State.Paused is { Pause: { } pause, ResumesAt: var resumesAt } && (resumesAt is not null || InterruptFramework.IsPaused(State))
+            ? new PausedProcedure(
+                Kind, State.Id.Value, State.Terms.Name, State.Begun!.Centre,
+                [.. State.Open.Values.SelectMany(one => one.Round?.Invited ?? []).Select(one => one.Supplier)], pause, resumesAt)
+            : null);
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(InterruptFramework.Deadlines(State).Any(at => at > since && at <= until));

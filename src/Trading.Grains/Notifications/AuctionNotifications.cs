@@ -52,6 +52,21 @@ public static class AuctionNotifications
         from bidder in auction.Bidders.Values
         select (bidder, CreatePerEvent(auction, MessageTemplates.AuctionCorrected, at) with { Until = auction.Moments!.End });
 
+    /// <summary>Returns a message for each applicant of a paused auction: the pause, or its announced end.</summary>
+    internal static IEnumerable<(AuctionBidder Bidder, Notification News)> OfPause(Auction auction, DateTimeOffset now)
+    {
+        var isCurrent = auction.GoesOnAt is { } end ? now < end + BeforeEnd : auction.Paused?.Pause is not null;
+        if (!isCurrent)
+        {
+            return [];
+        }
+
+        var news = auction.GoesOnAt is { } start
+            ? CreatePerEvent(auction, MessageTemplates.AuctionResumes, start).WithDeadline(start) with { Until = auction.Moments!.End }
+            : CreatePerEvent(auction, MessageTemplates.AuctionPaused, auction.Paused!.At);
+        return auction.Bidders.Values.Select(bidder => (bidder, news with { At = now }));
+    }
+
     /// <summary>Returns the messages due at the auction's current stage.</summary>
     /// <param name="processedHeight">
     /// The position (<c>Height</c>) in the offer history of the last offer already processed.

@@ -1,4 +1,5 @@
 using Trading.Grains.Evaluations;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -21,7 +22,7 @@ public static class BidderNotifications
         var asked = questions.Where(one => one.AnsweredAt is null && tasks.Exists(task => task.Command == "answer_clarification" && task.Lot == one.Lot && task.Due == one.Until));
         return tasks.Select(OfTask).Concat(tasks.Select(OfInvitation)).Concat(tasks.Select(OfHearing))
             .Concat(asked.SelectMany(OfQuestion)).Concat(status.Letters.Select(OfLetter)).OfType<Notification>()
-            .Where(news => status.WereBiddersPublic(new LotId(news.Part!), news.At));
+            .Where(news => !PausedClock.IsStopped(news.Until) && status.WereBiddersPublic(new LotId(news.Part!), news.At));
 
         Notification News(string key, MessageTemplate template, LotId lot, string link, DateTimeOffset at) =>
             new Notification($"{template.Name}\n{tender}\n{lot}\n{key}", template, link, at) { Role = Role.Bidder, Matter = tender.Value, Part = lot.Value }

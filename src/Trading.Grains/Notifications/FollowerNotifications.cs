@@ -1,4 +1,5 @@
 using Trading.Grains.Feeds;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Notifications;
@@ -13,6 +14,12 @@ public static class FollowerNotifications
 
     public static readonly TimeSpan BeforeSiteVisit = TimeSpan.FromHours(20);
 
+    private static readonly MessageTemplate[] DocumentHolderTemplates =
+    [
+        MessageTemplates.Amendment, MessageTemplates.SiteVisit, MessageTemplates.DataLost, MessageTemplates.Paused,
+        MessageTemplates.DeadlineHeld, MessageTemplates.DeadlineKept, MessageTemplates.RestoreBid, MessageTemplates.ResumptionSet,
+    ];
+
     /// <summary>Returns the message for a feed item, or null if it needs none.</summary>
     public static Notification? Of(FeedItem item)
     {
@@ -23,6 +30,12 @@ public static class FollowerNotifications
             "site_visit_announced" => MessageTemplates.SiteVisit,
             "opening_called" or "opening_postponed" => MessageTemplates.OpeningSet,
             "stop_ordered" => MessageTemplates.Stopped,
+            "tender_interrupted" when item.Outage is not null => MessageTemplates.DataLost,
+            "tender_interrupted" when item.Pause?.Owner == Role.Organisation => MessageTemplates.Paused,
+            "tender_interrupted" when item.Pause is not null => MessageTemplates.DeadlineHeld,
+            "deadline_kept" => MessageTemplates.DeadlineKept,
+            "lost_period_decided" when item.Due is not null => MessageTemplates.RestoreBid,
+            "tender_resumption_announced" or "stop_lifted" when item.Due is not null => MessageTemplates.ResumptionSet,
             "stop_lifted" => MessageTemplates.Resumed,
             "candidates_published" or "award_decided" => MessageTemplates.Candidates,
             "candidate_passed_over" or "result_withdrawn" => MessageTemplates.ResultChanged,
@@ -50,7 +63,7 @@ public static class FollowerNotifications
     /// <summary>
     /// Whether the message also goes to everybody who has the documents (招标投标法 第二十三条; 政府采购货物和服务招标投标管理办法 第二十六条).
     /// </summary>
-    public static bool IsForDocumentHolders(Notification news) => news.Template == MessageTemplates.Amendment || news.Template == MessageTemplates.SiteVisit;
+    public static bool IsForDocumentHolders(Notification news) => DocumentHolderTemplates.Contains(news.Template);
 
     /// <summary>Returns the reminders of pending openings and site visits.</summary>
     public static IEnumerable<Notification> Reminders(TenderView tender) => OpeningReminders(tender).Concat(
@@ -72,7 +85,8 @@ public static class FollowerNotifications
         }.With("name", tender.Name).With("tender", tender.Id.Value).WithDeadline(opening);
 
     private static DateTimeOffset? OpeningOf(TenderView tender, LotView lot) =>
-        lot.Failure is not null || tender.IsDeadlineSuspended || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening)) ? null
+        lot.Failure is not null || tender.IsDeadlineSuspended || tender.IsDeadlineHeld == true
+            || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening)) ? null
         : lot.Opening is null ? lot.NewOpening ?? tender.Schedule?.Opening
         : lot.FirstOpening is null ? lot.SecondOpening
         : null;

@@ -49,6 +49,36 @@ public static class MessageTemplates
         "{name}（{tender}）的暂停已解除，请查看新的时间安排。",
         "The suspension of {name} ({tender}) has been lifted. Please check the new schedule.");
 
+    public static readonly MessageTemplate Paused = Is(
+        MessageTopic.Followed, isUrgent: false, new("计时暂停，时间另行通知：{name}", "Time limits paused: {name}"),
+        "{name}（{tender}）办理中断，进行中的时限暂停计时，不会因此逾期。新的时间另行通知。",
+        "Any running time limits of {name} ({tender}) are paused after an interruption. You will be told the new time.");
+
+    public static readonly MessageTemplate DeadlineHeld = Is(
+        MessageTopic.Followed, isUrgent: true, new("系统中断，暂不开标：{name}", "Opening on hold: {name}"),
+        "{name}（{tender}）投标截止前发生系统中断，暂不开标。尚未截止的请照常递交；是否顺延另行通知。",
+        "The opening of {name} ({tender}) is on hold after an outage. Submit before the deadline if you can. You will be told whether it is extended.");
+
+    public static readonly MessageTemplate DeadlineKept = Is(
+        MessageTopic.Followed, isUrgent: false, new("截止时间不变：{name}", "The deadline stands: {name}"),
+        "{name}（{tender}）的投标截止时间不顺延。已递交文件的，请留意解密通知。",
+        "The bid deadline of {name} ({tender}) is not extended. If you have bid, watch for the request to decrypt.");
+
+    public static readonly MessageTemplate DataLost = Is(
+        MessageTopic.Followed, isUrgent: true, new("部分记录丢失，请核对：{name}", "Records were lost: {name}"),
+        "交易中心从备份恢复了数据，{name}（{tender}）最近办理的事项可能丢失。请登录核对，并保管好回执。",
+        "The centre restored its data from a backup, so recent actions in {name} ({tender}) may be lost. Log in to check yours, and keep your receipts.");
+
+    public static readonly MessageTemplate RestoreBid = Is(
+        MessageTopic.Followed, isUrgent: true, new("请凭回执恢复：{name}", "Restore your bid from its receipt: {name}"),
+        "{name}（{tender}）的递交、替换或者撤回有丢失的，请在 {time}（北京时间）之前到投标页面凭回执恢复。",
+        "If your submission, replacement or withdrawal in {name} ({tender}) was lost, restore it from its receipt on the bid page before {time} (Beijing time).");
+
+    public static readonly MessageTemplate ResumptionSet = Is(
+        MessageTopic.Followed, isUrgent: true, new("恢复时间已定：{name}", "Resumption scheduled: {name}"),
+        "{name}（{tender}）定于 {time}（北京时间）恢复计时。请登录查看新的期限。",
+        "The time limits of {name} ({tender}) start again at {time} (Beijing time). Log in to see the new deadlines.");
+
     public static readonly MessageTemplate Candidates = Is(
         MessageTopic.Followed, isUrgent: false, new("候选人公示：{name}", "Candidates published: {name}"),
         "{name}（{tender}）标段 {lot} 已公示候选人。有异议的，请在页面所示的期限内提出。",
@@ -148,6 +178,16 @@ public static class MessageTemplates
         MessageTopic.Auctions, isUrgent: false, new("您参加的竞价有变更", "One of your auctions has changed"),
         "您参加的竞价发布了补充公告，或者撤销了错误报价。请登录查看当前的价格和时间。",
         "One of your auctions has a supplementary notice or a voided offer. Log in to see the current price and dates.");
+
+    public static readonly MessageTemplate AuctionPaused = Is(
+        MessageTopic.Auctions, isUrgent: false, new("您参加的竞价已中止", "One of your auctions is paused"),
+        "您参加的竞价已中止计时，恢复时间另行通知。请登录查看原因，并核对您的报价。",
+        "One of your auctions is paused. You will be told when it resumes. Log in to see why, and check your offers.");
+
+    public static readonly MessageTemplate AuctionResumes = Is(
+        MessageTopic.Auctions, isUrgent: true, new("竞价恢复时间已定", "One of your auctions will resume"),
+        "您参加的竞价定于 {time}（北京时间）恢复。请提前登录，核对当前的价格和时间。",
+        "One of your auctions resumes at {time} (Beijing time). Log in beforehand to check the current price and dates.");
 
     public static readonly MessageTemplate Overtaken = Is(
         MessageTopic.Auctions, isUrgent: true, new("您的报价已被超过", "You have been outbid"),

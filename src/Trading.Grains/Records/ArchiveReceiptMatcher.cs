@@ -1,4 +1,5 @@
 using Trading.Grains.Auctions;
+using Trading.Grains.Outages;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
@@ -72,7 +73,7 @@ public static class ArchiveReceiptMatcher
 
         if (record.Events.FirstOrDefault(shown => shown.Digest == digest) is not { } found)
         {
-            return $"the receipt's event {digest} is missing from the archive";
+            return CheckRestored(record, receipt);
         }
 
         return receipt switch
@@ -83,6 +84,23 @@ public static class ArchiveReceiptMatcher
                 ? null : "the receipt's event records a different offer in the archive",
             _ => null,
         };
+    }
+
+    /// <summary>Checks a receipt whose own event the archive lacks.</summary>
+    private static string? CheckRestored(PublishedRecord record, IReceipt receipt)
+    {
+        var events = record.Said.Select(act => act.Event).ToList();
+        var isRestored = events.OfType<IRestorable>().Any(one =>
+            one.Receipt?.Read() is SignedReceipt presented && presented.Note.Text == (receipt as SignedReceipt)?.Note.Text);
+        if (isRestored)
+        {
+            return null;
+        }
+
+        var isLost = events.OfType<IInterruptionEvent>().Select(one => one.Period())
+            .Any(one => one.IsRestore == true && one.Since <= receipt.Received && receipt.Received < one.Until);
+        return $"the receipt's event {receipt.Event} is missing from the archive"
+            + (isLost ? ": a database restore lost it, and this archive does not show it restored" : "");
     }
 
     private static string? CheckSalt(ArchivedEvent found, Digest leafSalt) => found.LeafSalt == leafSalt ? null : "the receipt's leaf salt differs from the one in the archive";

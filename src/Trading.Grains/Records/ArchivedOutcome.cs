@@ -41,14 +41,21 @@ internal sealed class ArchivedOutcome(PublishedRecord record)
 
     private static VerificationSummaryLine OfOutage(ServiceOutage outage)
     {
-        var (period, cause) = ($"{UtcText.Of(outage.Since)} – {UtcText.Of(outage.Until)}", OutageLabels.Of(outage.Cause));
+        var (period, cause) = ($"{UtcText.Of(outage.Since)} – {UtcText.Of(outage.Until)}", OutageLabels.Of(outage));
         return new($"系统中断：{period}，{cause.Chinese}", $"Outage: {period}, {cause.English}");
     }
+
+    private static IEnumerable<VerificationSummaryLine> OfRestored(Lot lot) =>
+        from one in lot.Restored
+        let received = UtcText.Of(one.ReceivedAt)
+        select new VerificationSummaryLine(
+            $"凭回执恢复：{one.Bidder} 于 {received} {(one.IsWithdrawal ? "撤回" : "递交")}第 {one.Version} 版",
+            $"Restored from a receipt: {one.Bidder} {(one.IsWithdrawal ? "withdrew" : "submitted")} version {one.Version} at {received}");
 
     private IEnumerable<VerificationSummaryLine> Results() => record switch
     {
         TenderArchive { Tender: var tender } =>
-            [Subject("项目", "Tender", tender.Registration!.Name), .. tender.LotsInOrder.SelectMany(OfLot)],
+            [Subject("项目", "Tender", tender.Registration!.Name), .. tender.LotsInOrder.SelectMany(lot => OfLot(lot).Concat(OfRestored(lot)))],
         AuctionArchive { Auction: var auction } => [Subject("竞价", "Auction", auction.Terms!.Asset.Name), .. OfAuction(auction)],
         SelectionArchive { Selection: var selection } =>
         [

@@ -23,6 +23,8 @@ public static class AuctionWarnings
             // Measures the minutes by which the current pause exceeds the length of the auction's countdown.
             ["paused_beyond_timer_minutes"] = facts => facts.Room.PausedAt + facts.Room.Terms.Times.Timer is { } begun
                 ? new((facts.Now - begun).Ticks / (decimal)TimeSpan.TicksPerMinute, begun) : null,
+            ["pause_overdue_minutes"] = facts => facts.Room.Pause is { Due: var due }
+                ? new((facts.Now - due).Ticks / (decimal)TimeSpan.TicksPerMinute, due) : null,
             ["clock_offset_seconds"] = facts => facts.Clock is { } read
                 ? new(Math.Abs(read.Ahead.Ticks) / (decimal)TimeSpan.TicksPerSecond, read.At) : null,
             ["offers_out_of_time"] = facts =>

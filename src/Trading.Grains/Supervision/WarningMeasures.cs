@@ -167,6 +167,10 @@ internal static class WarningMeasures
             ? new WarningMeasurement(Days(stop.Ordered.Ends!.Value - facts.Now), stop.Ordered.At) : null,
         ["bidding_reopened"] = facts => IsFirstLot(facts) && facts.Tender.Reopenings is [.., var last] reopenings
             ? new WarningMeasurement(reopenings.Length, last) : null,
+        ["pause_overdue_minutes"] = facts => IsFirstLot(facts) && TenderPauses.Public(facts.Tender).MinBy(one => one.Due) is { } pause
+            ? Minutes(facts, pause.Due) : null,
+        ["acts_restored"] = facts => facts.Lot is { Opening: not null, Restored: [.., var last] restored }
+            ? new WarningMeasurement(restored.Length, last.RestoredAt) : null,
         ["deadline_unset_days"] = facts => IsFirstLot(facts) && facts.Now >= facts.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(facts.Tender)
             && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
             ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,

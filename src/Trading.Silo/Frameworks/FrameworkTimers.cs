@@ -20,7 +20,7 @@ internal sealed class FrameworkTimers(
     public string StreamKind => Kind;
 
     public IEnumerable<Type> EventTypes =>
-        [typeof(SecondRoundOpened), typeof(SecondRoundExtended), typeof(FrameworkStopped), typeof(FrameworkResumed)];
+        [typeof(SecondRoundOpened), typeof(SecondRoundExtended), typeof(SecondRoundResumed), typeof(FrameworkStopped), typeof(FrameworkResumed)];
 
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
         [new(Kind, @event.Stream.KeyOf(Kind)!, "changed", @event.RecordedAt)];

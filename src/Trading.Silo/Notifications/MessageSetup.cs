@@ -30,6 +30,7 @@ public static class MessageSetup
         services.AddOutbox<MessageOutbox>();
         services.AddHostedService<TenderNotificationJob>();
         services.AddHostedService<AuctionNotificationJob>();
+        services.AddHostedService<PauseNotificationJob>();
         services.AddHostedService<TaskNotificationJob>();
         return services;
     }

@@ -33,6 +33,8 @@ public static class OutageSetup
         .AddHostedService(node => node.GetRequiredService<AvailabilityMonitor>())
         .AddSingleton(node => node.GetRequiredService<CommandSequencer>().Outages = ActivatorUtilities.CreateInstance<OutageGate>(node))
         .AddSubscriber<RunningProcedureIndex>()
+        .AddSubscriber<PausedProcedureIndex>()
+        .AddSingleton<IPausedProcedures>(node => node.GetRequiredService<PausedProcedureIndex>())
         .AddSubscriber<OutageWorkflow>();
 
     internal static IServiceCollection AddProbe(this IServiceCollection services, OutageCause cause, Func<IServiceProvider, Task> test) =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
+using Trading.Grains.Outages;
 using Trading.Grains.Schedules;
 
 namespace Trading.Silo.Schedules;
@@ -12,9 +13,10 @@ internal sealed class FollowUpTimers(IServiceProvider services)
 {
     /// <summary>
     /// Adds a timer. It is named after its time, so that concurrent handlers cannot replace each other's timers.
+    /// A stopped time limit needs none.
     /// </summary>
     public ValueTask Add(string kind, string key, DateTimeOffset at, CancellationToken cancellation) =>
-        services.GetRequiredService<ITimerScheduler>()
+        PausedClock.IsStopped(at) ? default : services.GetRequiredService<ITimerScheduler>()
             .ScheduleAt(kind, key, at.UtcTicks.ToString(CultureInfo.InvariantCulture), at, cancellation);
 }
 

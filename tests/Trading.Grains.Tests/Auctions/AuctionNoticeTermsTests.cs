@@ -27,8 +27,8 @@ public sealed class AuctionNoticeTermsTests
         var apply = new ApplyToBid(Bidder(1).Pem);
         open.AssertRefused(ByBidder(1, apply, Closing), AuctionRefusal.AuctionApplicationsClosed);
         open.When(ByHost(new PauseAuction("核查"), Noon)).When(ByHost(new ResumeAuction(), Noon + Tick)).When(ByBidder(1, apply, Closing));
-        open.When(BySystem(new NoteInterruption(Closing) { Outage = new(OutageCause.Down, Closing.AddHours(-1), Closing.AddHours(1)) }, Closing.AddHours(1)))
-            .When(ByBidder(1, apply, Closing.AddHours(1)));
+        open.When(BySystem(new NoteInterruption(Closing) { Outage = new(OutageCause.Down, Closing.AddMinutes(-5), Closing.AddMinutes(5)) }, Closing.AddMinutes(5)))
+            .When(ByBidder(1, apply, Closing.AddMinutes(5)));
 
         var applied = open.When(ByBidder(1, apply, Closing - Tick));
         applied.AssertRefused(Admit(Deposit with { ArrivedAt = Closing }), AuctionRefusal.DepositArrivedLate);

@@ -9,6 +9,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
+using Trading.Grains.Tests.Outages;
 using Trading.Grains.Tests.Support;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
@@ -370,7 +371,8 @@ public sealed class FrameworkRulesTests
     [Fact]
     public void Every_event_type_has_a_golden_file_and_a_title_and_applies_in_any_state()
     {
-        var events = FullLifecycle.Events.AddRange(Awarded.Events).Add(Round.AssertSingleEvent(Outage));
+        var events = FullLifecycle.Events.AddRange(Awarded.Events).Add(Round.AssertSingleEvent(Outage))
+            .Add(Round.When(Outage with { Law = LawInForce.OfRelease }).AssertSingleEvent(Resumption));
         GoldenFiles.Write("framework", events);
         GoldenFiles.Check<FrameworkEvent>("framework");
         Assert.All(EventCodec<FrameworkEvent>.Instance.Types, type => Assert.Contains(type, AuditTrailTitles.Types));
@@ -380,6 +382,19 @@ public sealed class FrameworkRulesTests
     [Fact]
     public void An_outage_extends_a_bidding_round() =>
         Assert.Equal(RoundEnd.AddHours(3), Round.When(Outage).State.Open[1].Round!.Until);
+
+    [Fact]
+    public void After_a_long_outage_a_round_ends_four_working_hours_after_the_announced_time()
+    {
+        var paused = Round.When(Outage with { Law = LawInForce.OfRelease });
+
+        Round.AssertRefused(Resumption, OutageRefusal.NotPaused);
+        paused.AssertRefused(ByPlatform(new CloseSecondRound(1), RoundEnd.AddDays(9)), RoundRuns);
+        Assert.Equal(Resumption.ReceivedAt.AddHours(4.5), paused.When(Resumption).State.Open[1].Round!.Until);
+    }
+
+    private static CommandEnvelope<FrameworkCommand> Resumption =>
+        BySupervisor(new AnnounceFrameworkResumption(), OfficeDay.MorningAfter(RoundEnd));
 
     private static CommandEnvelope<FrameworkCommand> Outage =>
         ByPlatform(new InterruptFramework(new(OutageCause.Down, RoundEnd.AddHours(-1), RoundEnd.AddHours(2))), RoundEnd.AddHours(2));

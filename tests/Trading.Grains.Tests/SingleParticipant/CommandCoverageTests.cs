@@ -41,7 +41,8 @@ public sealed class CommandCoverageTests
         ("It needs the signatures of both the tenderee and the centre, or follows a command that does.",
             "amend_documents confirm_amendment confirm_custodian_key"),
         ("It needs two custodians or the platform to fail, which one participant cannot bring about.",
-            "close_shares decide_custody hand_in_secret keep_deadline"),
+            "close_shares decide_custody hand_in_secret keep_deadline decide_lost_period announce_tender_resumption "
+            + "announce_selection_resumption"),
         ("It needs real files, key shares or a renewed certificate.",
             "accept_custody ask_custody_test hand_in_copy cover_page present_certificate"),
         ("The scenarios are open tenders, without invitations, a single source, negotiations or a shortlist.",

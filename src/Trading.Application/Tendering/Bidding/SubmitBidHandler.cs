@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Trading.Application.Pipeline;
+using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
@@ -15,7 +16,7 @@ namespace Trading.Application.Tendering.Bidding;
 /// Handles a bid submission and signs its receipt. The headers of the sealed files are read from the stored uploads,
 /// never taken from the request.
 /// </summary>
-internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts)
+internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts, ICentreKeys keys)
     : ICommandHandler<SubmitBidRequest, SubmitBid>
 {
     private static readonly Refusal StatementUnreadable = new(
@@ -50,6 +51,7 @@ internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore docu
         return new SubmitBid(request.Lot, request.Statement, parts.ToImmutable(), request.Certificate, request.EncryptionCertificates)
         {
             HadValidBid = await HadValidBid(context, request.Lot),
+            Receipt = keys.WithSuccessors(request.Receipt),
         };
     }
 

@@ -14,7 +14,7 @@ public static class PublishedTenderReader
         await foreach (var recorded in events.Read(StreamId.Of("tender", id.Value), cancellation: cancellation))
         {
             if (EventCodec<TenderEvent>.Instance.Decode(recorded) is (TenderRegistered or TenderPublished or DocumentsAmended
-                or TenderInterrupted or DeadlineKept
+                or TenderInterrupted or DeadlineKept or LostPeriodDecided or TenderResumptionAnnounced
                 or LotFailed or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver or WrittenReportNoted or ContractNoted or RefundNoted or RecordClosed
                 or ContractDrafted or ContractSigned or ContractPublished or ContractFilingNoted or ContractEndNoted or ShortlistNotified) and var publicEvent)
             {

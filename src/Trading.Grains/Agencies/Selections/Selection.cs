@@ -109,6 +109,9 @@ public sealed record Selection(SelectionId Id)
     /// <summary>The service outages that affected the selection, oldest first; null if there were none.</summary>
     public ImmutableArray<ServiceOutage>? Outages { get; init; }
 
+    /// <summary>The latest outage that stopped the time limits, or null.</summary>
+    public RecordedOutage? Paused { get; init; }
+
     /// <summary>The application deadline (报名截止), exclusive; null before publication.</summary>
     [JsonIgnore]
     public DateTimeOffset? Deadline => MovedTo ?? Terms?.Deadline;
@@ -234,14 +237,19 @@ public sealed record Selection(SelectionId Id)
         SelectionHeld e => selection with { Holds = selection.Holds.SetItem(e.Stop, e), HeldSince = selection.HeldSince ?? e.At },
         SelectionResumed e => selection.Resume(e),
         SelectionInterrupted e => e.Evolve(selection),
+        SelectionResumptionAnnounced e => e.Evolve(selection),
         _ => selection,
     };
 
     private Selection Resume(SelectionResumed e)
     {
         var holds = Holds.Remove(e.Stop);
-        return !holds.IsEmpty ? this with { Holds = holds }
-            : this with { Holds = holds, HeldSince = null, Resumed = e, MovedTo = e.Deadline ?? MovedTo, Rounds = Rounds.Resume(e.At) };
+        var start = e.Pause is not null || PausedClock.IsStopped(Rounds.Deadline) ? PausedClock.Origin : e.At;
+        return !holds.IsEmpty ? this with { Holds = holds } : this with
+        {
+            Holds = holds, HeldSince = null, Resumed = e, MovedTo = e.Deadline ?? MovedTo, Rounds = Rounds.Resume(start),
+            Paused = e.Pause?.AsOutage(e.At) ?? Paused,
+        };
     }
 
     /// <summary>

@@ -124,6 +124,10 @@ public abstract record SelectionCommand
     /// </summary>
     public sealed record InterruptSelection(ServiceOutage Outage) : SelectionCommand;
 
+    /// <summary>Announces when the time limits that an outage stopped start again.</summary>
+    /// <param name="From">A time in working hours; null for the earliest allowed.</param>
+    public sealed record AnnounceSelectionResumption(DateTimeOffset? From = null) : SelectionCommand;
+
     /// <summary>An applicant files a complaint (投诉) about the selection.</summary>
     public sealed record MakeComplaint(string Text) : SelectionCommand;
 

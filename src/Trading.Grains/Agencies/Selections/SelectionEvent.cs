@@ -4,6 +4,7 @@ using Trading.Grains.Agencies;
 using Trading.Grains.Documents;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -114,7 +115,11 @@ public sealed record SelectionHeld(int Stop, string Notice) : SelectionEvent;
 /// The application deadline, extended by the length of the suspension; null if the deadline had already passed or
 /// another suspension is still in force.
 /// </param>
-public sealed record SelectionResumed(int Stop, DateTimeOffset? Deadline = null) : SelectionEvent;
+public sealed record SelectionResumed(int Stop, DateTimeOffset? Deadline = null) : SelectionEvent
+{
+    /// <summary>The pause that keeps the time limits stopped until their resumption is announced, or null.</summary>
+    public ProcedurePause? Pause { get; init; }
+}
 
 /// <summary>An applicant filed a complaint.</summary>
 /// <param name="Number">The complaint's number, starting at 1.</param>

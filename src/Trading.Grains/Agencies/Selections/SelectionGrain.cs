@@ -1,13 +1,21 @@
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Selections;
 
 public sealed class SelectionGrain(GrainServices services)
-    : DecidingGrain<Selection, SelectionCommand, SelectionEvent, SelectionRules>(services, Kind), ISelectionGrain
+    : DecidingGrain<Selection, SelectionCommand, SelectionEvent, SelectionRules>(services, Kind), ISelectionGrain, IPausableGrain
 {
     public const string Kind = "selection";
 
     public Task<SelectionRoom?> View() => Task.FromResult(SelectionRoom.Of(State with { Law = Law }));
+
+    public Task<PausedProcedure?> ReadPause() => Task.FromResult(
+        State.Paused is { Pause: { } pause, ResumesAt: var resumesAt } && (resumesAt is not null || SelectionInterrupted.IsPaused(State))
+            ? new PausedProcedure(
+                Kind, State.Id.Value, State.Terms!.Name, State.Published!.Centre,
+                [State.Published.By.Party, .. State.Entries.Values.Select(one => one.Party)], pause, resumesAt)
+            : null);
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(SelectionInterrupted.Deadlines(State).Any(at => at > since && at <= until));

@@ -9,17 +9,26 @@ namespace Trading.Grains.Selections;
 [Title("系统中断，选取时限顺延", "Selection extended after an outage")]
 public sealed record SelectionInterrupted(ServiceOutage Outage, DateTimeOffset? Deadline) : SelectionEvent, IInterruptionEvent
 {
+    /// <summary>The pause that stopped the time limits; null if they were only extended.</summary>
+    public ProcedurePause? Pause { get; init; }
+
     public ServiceOutage Period() => Outage;
 
     internal static DateTimeOffset?[] Deadlines(Selection selection) => [selection.Deadline, selection.Rounds.Deadline];
 
+    internal static bool IsPaused(Selection selection) => selection.Failed is null && Deadlines(selection).Any(PausedClock.IsStopped);
+
     internal static Decision<SelectionEvent> Decide(Selection selection, CommandEnvelope<SelectionCommand> act, ServiceOutage outage)
     {
-        DateTimeOffset? moved = selection is { Stage: SelectionStage.Entering, Deadline: { } deadline } && outage.Endangers(deadline)
-            ? outage.Extend(deadline, act.ReceivedAt).ToUniversalTime()
-            : null;
+        var pause = ProcedurePause.After(outage, act.ReceivedAt, selection.Law);
+        DateTimeOffset? moved = null;
+        if (selection is { Stage: SelectionStage.Entering, Deadline: { } deadline } && outage.Affects(deadline))
+        {
+            moved = pause is null ? outage.Extend(deadline, act.ReceivedAt).ToUniversalTime() : PausedClock.StopDays(deadline, outage);
+        }
+
         return moved is not null || selection.Rounds.Deadline > outage.Since
-            ? new SelectionInterrupted(outage, moved) { At = act.ReceivedAt, By = act.Actor }
+            ? new SelectionInterrupted(outage, moved) { At = act.ReceivedAt, By = act.Actor, Pause = pause }
             : ImmutableArray<SelectionEvent>.Empty;
     }
 
@@ -27,6 +36,7 @@ public sealed record SelectionInterrupted(ServiceOutage Outage, DateTimeOffset? 
     {
         Outages = [.. selection.Outages ?? [], Outage],
         MovedTo = Deadline ?? selection.MovedTo,
-        Rounds = selection.Rounds.After(new(Outage, At)),
+        Rounds = selection.Rounds.After(new(Outage, At) { Pause = Pause }),
+        Paused = Pause is null || IsPaused(selection) ? selection.Paused : new(Outage, At) { Pause = Pause },
     };
 }

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Trading.Grains.Agencies;
 using Trading.Grains.Draws;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Grains.Tenders;
@@ -83,9 +84,14 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             MakeComplaint c => Complain(state, act, c.Text),
             DecideComplaint c => Decide(state, act, c),
             InterruptSelection c => SelectionInterrupted.Decide(state, act, c.Outage),
+            AnnounceSelectionResumption c => SelectionResumptionAnnounced.Decide(state, act, c.From),
             HoldSelection c => new SelectionHeld(c.Stop, c.Notice) { At = act.ReceivedAt, By = act.Actor },
             ResumeSelection c => !state.Holds.ContainsKey(c.Stop) ? SelectionRefusal.SelectionStageOther.With("stage", state.Stage)
-                : new SelectionResumed(c.Stop, DeadlineAfter(state, act.ReceivedAt)) { At = act.ReceivedAt, By = act.Actor },
+                : new SelectionResumed(c.Stop, DeadlineAfter(state, act.ReceivedAt))
+                {
+                    At = act.ReceivedAt, By = act.Actor,
+                    Pause = state.Rounds.Deadline is null ? null : ProcedurePause.AfterSuspension(state.HeldSince!.Value, act.ReceivedAt, state.Law),
+                },
             _ => throw new ArgumentOutOfRangeException(nameof(act), act.Command, "An unknown command of a selection."),
         };
 
@@ -114,6 +120,7 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
         RateService => ([SelectionStage.Rating], [Role.Tenderee, Role.Platform]),
         MakeComplaint => ([SelectionStage.Selected, SelectionStage.Serving, SelectionStage.Rating], Agencies),
         DecideComplaint => (StagesWithResult, [Role.Supervisor]),
+        AnnounceSelectionResumption => (SuspendableStages, [Role.Organisation, Role.Supervisor]),
         HoldSelection or ResumeSelection or InterruptSelection => (SuspendableStages, [Role.Platform]),
         _ => throw new ArgumentOutOfRangeException(nameof(command), command, "An unknown command of a selection."),
     };

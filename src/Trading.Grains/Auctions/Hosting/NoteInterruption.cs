@@ -7,7 +7,7 @@ namespace Trading.Grains.Auctions;
 
 /// <summary>
 /// Records a service outage and adjusts the auction's deadlines. An interrupted countdown restarts in full, regardless
-/// of the auction's rule for resuming after a pause.
+/// of the auction's rule for resuming after a pause. A long outage pauses the auction instead.
 /// </summary>
 /// <param name="Since">The last time at which the server is known to have been running.</param>
 [Act("记录系统中断", "Records a system outage and restores the time lost.", IsAutomatic = true)]
@@ -24,11 +24,7 @@ public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
     {
         if (Outage is { } outage)
         {
-            return auction.Result is not null || auction.Announced!.At >= outage.Until ? ImmutableArray<AuctionEvent>.Empty
-                : new ServiceInterrupted(outage.Since, AuctionOutageRules.Restore(auction, outage, act.ReceivedAt))
-                {
-                    At = act.ReceivedAt, By = act.Actor, Outage = outage,
-                };
+            return Interrupt(auction, act, outage);
         }
 
         var lost = auction.LostSince(Since, act.ReceivedAt);
@@ -38,6 +34,19 @@ public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
             {
                 At = act.ReceivedAt, By = act.Actor,
             };
+    }
+
+    private static ImmutableArray<AuctionEvent> Interrupt(Auction auction, CommandEnvelope<AuctionCommand> act, ServiceOutage outage)
+    {
+        if (auction.Result is not null || auction.Announced!.At >= outage.Until)
+        {
+            return [];
+        }
+
+        var interrupted = new ServiceInterrupted(outage.Since, auction.Moments!) { At = act.ReceivedAt, By = act.Actor, Outage = outage };
+        return AuctionOutageRules.PauseOf(auction, outage, act.ReceivedAt) is { } pause
+            ? [interrupted, new AuctionPaused(OutageLabels.Of(outage).Chinese) { At = act.ReceivedAt, By = act.Actor, Pause = pause }]
+            : [interrupted with { Moments = AuctionOutageRules.Restore(auction, outage, act.ReceivedAt) }];
     }
 }
 
@@ -58,7 +67,7 @@ public sealed record ServiceInterrupted(DateTimeOffset Since, AuctionMoments Mom
     {
         // Show an outage in the auction room only if it moved a deadline, or if the terms keep the clock running during
         // outages.
-        Interrupted = Outage is null || Moments != auction.Moments || auction.Terms?.Times.PausesWhenDown == false
+        Interrupted = Outage is null or { IsRestore: true } || Moments != auction.Moments || auction.Terms?.Times.PausesWhenDown == false
             ? this : auction.Interrupted,
         Moments = Moments,
         Lottery = Outage is null ? auction.Lottery : auction.Lottery.After(new(Outage, At)),

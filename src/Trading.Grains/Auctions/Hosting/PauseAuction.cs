@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Auctions;
@@ -19,7 +20,12 @@ public sealed record PauseAuction(string Reason) : AuctionCommand
 [Title("中止竞价", "Auction paused")]
 public sealed record AuctionPaused(string Reason) : AuctionEvent
 {
-    internal override Auction Evolve(Auction auction) => auction with { Paused = this, GoesOnAt = null };
+    /// <summary>The outage's or suspension's pause; null if the host paused the auction.</summary>
+    public ProcedurePause? Pause { get; init; }
+
+    /// <summary>The clock stops at the start of an outage, although that is recorded only after its end.</summary>
+    internal override Auction Evolve(Auction auction) =>
+        auction with { Paused = Pause is null ? this : this with { At = Pause.Since }, GoesOnAt = null };
 
     internal override PauseAuction ToCommand() => new(Reason);
 }

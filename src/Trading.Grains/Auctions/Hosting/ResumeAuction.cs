@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Auctions;
@@ -21,6 +22,13 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     internal static Decision<AuctionEvent> After(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         var stage = auction.StageBehindPause(act.ReceivedAt);
+
+        // A brief suspension must not cut short the notice of a resumption that was already announced.
+        if (auction.Paused?.Pause is { } pause && (pause.NeedsNotice(act.ReceivedAt) || since > act.ReceivedAt + ProcedurePause.LongestWait))
+        {
+            return Announce(auction, act, since, requested);
+        }
+
         if (!auction.RulesAtAnnouncement.RestartsCountdownAfterPause)
         {
             return new AuctionResumed(AuctionRules.ScheduleAfterPause(auction, since, act.ReceivedAt, auction.Terms!.Times.Resume)) { At = act.ReceivedAt, By = act.Actor };
@@ -30,10 +38,26 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
         var from = requested ?? earliest;
         return from < earliest ? AuctionRefusal.ResumedTooSoon.With("earliest", UtcText.Of(earliest))
             : from > act.ReceivedAt.AddDays(MaxDelayDays) ? AuctionRefusal.AuctionTermsMalformed.With("field", "from")
-            : new AuctionResumed(auction.Moments!.After(since, from).WithWholeTime(stage, from, auction.Terms!.Times), from == act.ReceivedAt ? null : from.ToUniversalTime())
+            : new AuctionResumed(auction.Moments!.After(since, from).WithWholeTime(stage, from, auction.Terms!.Times), from == act.ReceivedAt && auction.Paused?.Pause is null ? null : from.ToUniversalTime())
             {
                 At = act.ReceivedAt, By = act.Actor,
             };
+    }
+
+    private static Decision<AuctionEvent> Announce(
+        Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
+    {
+        var (now, start, stage) = (act.ReceivedAt, act.ReceivedAt, auction.StageBehindPause(act.ReceivedAt));
+        var hasDaysLeft = AuctionRules.Open.Contains(stage)
+            && !AuctionOutageRules.Deadlines(auction).Any(at => at > since && at < since.AddDays(1));
+        var isImmediate = hasDaysLeft && (requested ?? now) == now;
+        if (!isImmediate && ProcedurePause.CheckResumption(requested, auction.Law.Calendar, now, out start) is { } refusal)
+        {
+            var isTooSoon = start < ProcedurePause.EarliestResumption(auction.Law.Calendar, now);
+            return isTooSoon ? refusal with { Code = AuctionRefusal.ResumedTooSoon.Code } : refusal;
+        }
+
+        return new AuctionResumed(AuctionOutageRules.Resume(auction, stage, since, start), start) { At = now, By = act.Actor };
     }
 }
 
@@ -43,8 +67,11 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
 [Title("恢复竞价", "Auction resumed")]
 public sealed record AuctionResumed(AuctionMoments Moments, DateTimeOffset? From = null) : AuctionEvent
 {
-    internal override Auction Evolve(Auction auction) =>
-        auction with { Paused = From is null ? null : auction.Paused, GoesOnAt = From, Moments = Moments, VoidProposal = null };
+    internal override Auction Evolve(Auction auction) => auction with
+    {
+        Paused = From is null ? null : auction.Paused, GoesOnAt = From, Moments = Moments, VoidProposal = null,
+        Lottery = auction.Paused?.Pause is null ? auction.Lottery : auction.Lottery.Resume(From ?? At),
+    };
 
     internal override ResumeAuction ToCommand() => new(From);
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Acts;
 using Trading.Grains.Documents;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -37,7 +38,10 @@ public sealed record StopAuction(string Notice, string Reason, Digest? File = nu
 
         // Record an ordinary pause too, so that code that handles pauses need not know about suspensions.
         return decision is Decision<AuctionEvent>.Accepted && AuctionStop.TimeHeldFrom(auction, act.ReceivedAt) is not null
-            ? ImmutableArray.Create<AuctionEvent>(ordered, new AuctionPaused(ordered.InWords()) { At = act.ReceivedAt, By = act.Actor })
+            ? ImmutableArray.Create<AuctionEvent>(ordered, new AuctionPaused(ordered.InWords())
+            {
+                At = act.ReceivedAt, By = act.Actor, Pause = ProcedurePause.OfSuspension(act.ReceivedAt, ends: null, auction.Law),
+            })
             : decision;
     }
 }

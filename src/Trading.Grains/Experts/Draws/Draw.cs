@@ -117,6 +117,9 @@ public sealed record Draw(DrawId Id)
     /// <summary>The service outages that affected the draw, oldest first; null if there were none.</summary>
     public ImmutableArray<ServiceOutage>? Outages { get; init; }
 
+    /// <summary>The latest outage that stopped the time limits, or null.</summary>
+    public RecordedOutage? Paused { get; init; }
+
     /// <summary>
     /// Whether the meeting time passed during a suspension. No expert is notified until it is rescheduled.
     /// </summary>
@@ -264,6 +267,7 @@ public sealed record Draw(DrawId Id)
         DrawHeld e => draw with { Holds = draw.Holds.SetItem(e.Stop, e) },
         DrawResumed e => draw.Resume(e),
         DrawInterrupted e => e.Evolve(draw),
+        DrawResumptionAnnounced e => e.Evolve(draw),
         MeetingMoved e => draw.Move(e.Meeting),
         _ => draw,
     };
@@ -271,10 +275,11 @@ public sealed record Draw(DrawId Id)
     private Draw Resume(DrawResumed e)
     {
         var holds = Holds.Remove(e.Stop);
+        var start = e.Pause is not null || Paused is { AwaitsResumption: true } ? PausedClock.Origin : e.At;
         return !holds.IsEmpty ? this with { Holds = holds } : this with
         {
-            Holds = holds, ResumedAt = e.At, Rounds = Rounds.Resume(e.At),
-            Told = Told.ToImmutableSortedDictionary(one => one.Key, one => one.Value with { At = e.At }),
+            Holds = holds, ResumedAt = e.At, Rounds = Rounds.Resume(start), Paused = e.Pause?.AsOutage(e.At) ?? Paused,
+            Told = Told.ToImmutableSortedDictionary(one => one.Key, one => one.Value with { At = Answers.ContainsKey(one.Key) ? e.At : start }),
         };
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -178,7 +179,11 @@ public sealed record UnsealNames(DrawnNames Names) : DrawCommand;
 public sealed record HoldDraw(int Stop, string Notice) : DrawCommand;
 
 /// <summary>Resumes the draw (恢复) because a suspension of the tender has ended.</summary>
-public sealed record ResumeDraw(int Stop) : DrawCommand;
+public sealed record ResumeDraw(int Stop) : DrawCommand
+{
+    /// <summary>The recorded pause, for replay.</summary>
+    public ProcedurePause? Pause { get; init; }
+}
 
 /// <summary>另定评审时间: reschedules a meeting whose time passed during a suspension.</summary>
 public sealed record MoveMeeting(DateTimeOffset Meeting) : DrawCommand;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Grains.Documents;
 using Trading.Grains.Journal;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -181,7 +182,11 @@ public sealed record DrawHeld(int Stop, string Notice) : DrawEvent;
 /// <summary>
 /// A suspension of the draw ended. The experts' reply periods and the deadlines of the commit-reveal rounds restart.
 /// </summary>
-public sealed record DrawResumed(int Stop) : DrawEvent;
+public sealed record DrawResumed(int Stop) : DrawEvent
+{
+    /// <summary>The pause that keeps the time limits stopped until their resumption is announced, or null.</summary>
+    public ProcedurePause? Pause { get; init; }
+}
 
 /// <summary>The meeting was rescheduled; experts who accepted are asked again.</summary>
 public sealed record MeetingMoved(DateTimeOffset Meeting) : DrawEvent;

@@ -1,14 +1,22 @@
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Draws;
 
 public sealed class DrawGrain(GrainServices services)
-    : DecidingGrain<Draw, DrawCommand, DrawEvent, DrawRules>(services, Kind), IDrawGrain
+    : DecidingGrain<Draw, DrawCommand, DrawEvent, DrawRules>(services, Kind), IDrawGrain, IPausableGrain
 {
     public const string Kind = "draw";
 
     public Task<DrawRoom?> View() => Task.FromResult(DrawRoom.Of(State));
+
+    public Task<PausedProcedure?> ReadPause() => Task.FromResult(
+        State.Paused is { Pause: { } pause, ResumesAt: var resumesAt } && (resumesAt is not null || InterruptDraw.IsPaused(State))
+            ? new PausedProcedure(
+                Kind, State.Id.Value, State.Id.Value, State.Opened!.Centre,
+                [.. State.Rounds.Commits.Values.Select(one => one.By.Party)], pause, resumesAt)
+            : null);
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(InterruptDraw.Deadlines(State).Any(at => at > since && at <= until));

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
@@ -149,9 +150,9 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             CancelMeeting c => Cancel(state, act, c),
             NoteDismissed c => ExpertCallRules.Dismiss(state, act, c.Place),
             HoldDraw c => new DrawHeld(c.Stop, c.Notice) { At = act.ReceivedAt, By = act.Actor },
-            ResumeDraw c => state.Holds.ContainsKey(c.Stop)
-                ? new DrawResumed(c.Stop) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawStageOther.With("stage", state.Stage),
+            ResumeDraw c => Resume(state, act, c),
             InterruptDraw c => c.Decide(state, act),
+            AnnounceDrawResumption c => c.Decide(state, act),
             MoveMeeting c => Move(state, act, c.Meeting),
             EndDraw c => new DrawEnded(c.Cause) { At = act.ReceivedAt, By = act.Actor },
             _ => throw new ArgumentOutOfRangeException(nameof(act), act.Command, "An unknown command of a draw."),
@@ -186,11 +187,23 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         CancelMeeting => ([DrawStage.Rounds, DrawStage.Sealed], DrawKeyShareHolders.Roles),
         NoteDismissed => ([DrawStage.Sealed, DrawStage.Unsealed, DrawStage.Void], [Role.Notifier]),
         HoldDraw or ResumeDraw or InterruptDraw => (ActiveStages, [Role.Platform]),
+        AnnounceDrawResumption => (ActiveStages, [Role.Organisation, Role.Supervisor]),
         MoveMeeting => (ActiveStages, [Role.Organisation]),
         EndDraw { Cause: LotFailed } => (ActiveStages, [Role.Platform]),
         EndDraw => ([DrawStage.Freezing, DrawStage.Rounds, DrawStage.Sealing], [Role.Platform]),
         _ => ([DrawStage.Rounds], DrawParties.Roles),
     };
+
+    private static Decision<DrawEvent> Resume(Draw state, CommandEnvelope<DrawCommand> act, ResumeDraw command)
+    {
+        if (!state.Holds.TryGetValue(command.Stop, out var held))
+        {
+            return DrawRefusal.DrawStageOther.With("stage", state.Stage);
+        }
+
+        var pause = act.Law is { } law ? ProcedurePause.AfterSuspension(held.At, act.ReceivedAt, law) : command.Pause;
+        return new DrawResumed(command.Stop) { At = act.ReceivedAt, By = act.Actor, Pause = pause };
+    }
 
     private static Refusal? CheckActor(Draw state, CommandEnvelope<DrawCommand> act)
     {

@@ -59,6 +59,11 @@ public static class OpeningRecordContent
                     DocumentWording.Join("\n", row.Price?.ToString(), row.Price?.ToChinese()),
                     .. fields.Select(field => row.Fields.FirstOrDefault(one => one.Name == field.Name) is { } read ? DeclarationChoices.Show(facts.Terms, read).Value : null),
                 ]))
+            .OptionalTable("数据丢失后凭回执恢复的操作", ["投标人", "操作", "原收讫时间", "恢复时间"], (opening.Restored ?? []).Select(one => new[]
+            {
+                facts.NameOf(one.Bidder), $"{(one.IsWithdrawal ? "撤回" : "递交")}第 {one.Version} 版",
+                DocumentWording.Time(one.ReceivedAt), DocumentWording.Time(one.RestoredAt),
+            }))
             .OptionalTable("未解密的责任认定", ["投标人", "理由"], FailureReasons(facts, opening))
             .OptionalTable("联合体", ["投标人", "成员", "无效的原因"], opening.Rows.Where(row => row.Members is not null || row.Invalid is not null)
                 .Select(row => new[]

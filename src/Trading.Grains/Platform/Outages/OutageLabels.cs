@@ -2,6 +2,10 @@ namespace Trading.Grains.Outages;
 
 public static class OutageLabels
 {
+    public static (string Chinese, string English) Of(ServiceOutage outage) => outage.IsRestore == true
+        ? ("数据库从备份恢复或者回退，这段时间办理的事项已丢失", "database restored from a backup or rolled back; this period's actions are lost")
+        : Of(outage.Cause);
+
     public static (string Chinese, string English) Of(OutageCause cause) => cause switch
     {
         OutageCause.Down => ("服务器停止运行", "server not running"),

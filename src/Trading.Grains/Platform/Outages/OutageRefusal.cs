@@ -17,5 +17,14 @@ public static class OutageRefusal
     public static readonly Refusal OutageReportUnknown = new(
         nameof(OutageReportUnknown), "This outage report was already decided or replaced.", "该中断报告已经处理或者已被替换。");
 
-    public static ImmutableArray<Refusal> All { get; } = [OutageMalformed, OutageRecordedAlready, OutageReportUnknown];
+    public static readonly Refusal NotPaused = new(
+        nameof(NotPaused), "No paused time limit awaits a resumption time.", "没有等待公告恢复时间的时限。");
+
+    public static readonly Refusal ResumptionTimeInvalid = new(
+        nameof(ResumptionTimeInvalid),
+        "Choose a time from 09:00 to 17:00 on a working day, at least 30 working minutes and at most 30 days from now.",
+        "请选择工作日 9:00 至 17:00 之间的时间：至少提前 30 分钟（按工作时间计），最迟在 30 日之内。");
+
+    public static ImmutableArray<Refusal> All { get; } =
+        [OutageMalformed, OutageRecordedAlready, OutageReportUnknown, NotPaused, ResumptionTimeInvalid];
 }

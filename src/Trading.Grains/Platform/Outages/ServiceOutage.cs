@@ -1,3 +1,6 @@
+using Trading.Grains.Law;
+using Trading.Grains.Shell;
+
 namespace Trading.Grains.Outages;
 
 public enum OutageCause
@@ -38,12 +41,16 @@ public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, Date
     /// </summary>
     public bool? IsRestore { get; init; }
 
+    /// <summary>Whether participants cannot be expected to continue without being told when.</summary>
+    internal bool IsLong => IsRestore == true || Until - Since > ProcedurePause.LongestWait;
+
     /// <summary>Returns a deadline with the lost time added.</summary>
     /// <param name="notedAt">When the procedure records the outage.</param>
     public DateTimeOffset Extend(DateTimeOffset deadline, DateTimeOffset notedAt)
     {
         var (resumed, lost) = (Later(Until, notedAt), (deadline < Until ? deadline : Until) - Since);
-        return deadline <= Since ? deadline : Later(Later(deadline, resumed) + lost, resumed + Grace);
+        var isRunning = deadline > Since && !PausedClock.IsStopped(deadline);
+        return isRunning ? Later(Later(deadline, resumed) + lost, resumed + Grace) : deadline;
     }
 
     /// <summary>
@@ -52,12 +59,19 @@ public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, Date
     /// that hour total at least a minute.
     /// </summary>
     /// <param name="earlier">The outages that the procedure has already recorded.</param>
-    public bool Endangers(DateTimeOffset deadline, params IEnumerable<ServiceOutage> earlier)
+    public bool Endangers(DateTimeOffset deadline, params IEnumerable<ServiceOutage> earlier) =>
+        Endangers(deadline, Grace, earlier);
+
+    /// <summary>Whether the outage endangered a deadline, or lost what was done to meet it.</summary>
+    internal bool Affects(DateTimeOffset deadline) => IsRestore == true ? deadline > Since : Endangers(deadline);
+
+    /// <param name="margin">How long before the deadline a brief outage must have ended.</param>
+    internal bool Endangers(DateTimeOffset deadline, TimeSpan margin, IEnumerable<ServiceOutage> earlier)
     {
         bool Overlaps(ServiceOutage one, TimeSpan last) => one.Since < deadline && deadline - one.Until < last;
         var hour = TimeSpan.FromHours(1);
         var lost = earlier.Append(this).Where(one => Overlaps(one, hour)).Sum(one => (one.Until - one.Since).Ticks);
-        return Overlaps(this, lost < TimeSpan.TicksPerMinute ? Grace : hour);
+        return Overlaps(this, lost < TimeSpan.TicksPerMinute ? margin : hour);
     }
 
     internal static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset? other) => other > one ? other.Value : one;
@@ -66,6 +80,18 @@ public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, Date
 /// <summary>An outage together with the time at which an affected procedure, such as a tender, recorded it.</summary>
 public sealed record RecordedOutage(ServiceOutage Outage, DateTimeOffset At)
 {
+    /// <summary>The pause that stopped the time limits; null if they were only extended.</summary>
+    public ProcedurePause? Pause { get; init; }
+
+    /// <summary>The announced end of the pause, or null.</summary>
+    public DateTimeOffset? ResumesAt { get; init; }
+
+    internal bool AwaitsResumption => Pause is not null && ResumesAt is null;
+
+    /// <summary>Checks an announcement. Its notice runs from the outage's end, which a report may place in the future.</summary>
+    internal Refusal? CheckResumption(DateTimeOffset? requested, WorkingCalendar calendar, DateTimeOffset now, out DateTimeOffset from) =>
+        ProcedurePause.CheckResumption(requested, calendar, ServiceOutage.Later(now, Outage.Until), out from);
+
     public DateTimeOffset Extend(DateTimeOffset deadline) => Outage.Extend(deadline, At);
 }
 

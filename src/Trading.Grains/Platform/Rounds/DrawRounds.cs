@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Trading.Grains.Outages;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -31,8 +32,13 @@ public sealed record DrawRounds
     /// </summary>
     public DateTimeOffset? LastStep { get; init; }
 
+    /// <summary>Whether a pause has stopped the timeout.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasPaused { get; init; }
+
     /// <summary>Restarts the timeout after a suspension, so that the suspension makes no party late.</summary>
-    public DrawRounds Resume(DateTimeOffset at) => LastStep is null ? this : this with { LastStep = at };
+    public DrawRounds Resume(DateTimeOffset at) =>
+        LastStep is null ? this : this with { LastStep = at, WasPaused = WasPaused || PausedClock.IsStopped(at) };
 
     /// <summary>
     /// The deadline after which a party that has not completed its round counts as unresponsive; null if no round is
@@ -40,8 +46,22 @@ public sealed record DrawRounds
     /// </summary>
     internal DateTimeOffset? Deadline => IsDone ? null : LastStep + DrawRoundRules.Patience;
 
-    internal DrawRounds After(RecordedOutage outage) =>
-        Deadline is { } deadline ? this with { LastStep = outage.Extend(deadline) - DrawRoundRules.Patience } : this;
+    internal DrawRounds After(RecordedOutage outage) => MoveDeadline(end =>
+        outage.Pause is null ? outage.Extend(end) : PausedClock.Stop(end, DrawRoundRules.Patience, outage.Outage));
+
+    internal DrawRounds MoveDeadline(Func<DateTimeOffset, DateTimeOffset> move)
+    {
+        if (Deadline is not { } deadline)
+        {
+            return this;
+        }
+
+        var moved = move(deadline);
+        return this with { LastStep = moved - DrawRoundRules.Patience, WasPaused = WasPaused || PausedClock.IsStopped(moved) };
+    }
+
+    /// <summary>A step does not start a timeout that is stopped, or that was announced for later.</summary>
+    private DateTimeOffset TimeoutStart(DateTimeOffset step) => WasPaused ? ServiceOutage.Later(step, LastStep) : step;
 
     public bool IsRevealing => Envelopes.Count == DrawParties.Names.Length;
 
@@ -83,11 +103,11 @@ public sealed record DrawRounds
     {
         PartyCommitted e when rounds.Record is not null =>
             rounds with { Commits = rounds.Commits.SetItem(e.Party, e), Readdressed = rounds.Readdressed.Add(e.Party) },
-        PartyCommitted e => rounds with { Commits = rounds.Commits.SetItem(e.Party, e), LastStep = e.At },
+        PartyCommitted e => rounds with { Commits = rounds.Commits.SetItem(e.Party, e), LastStep = rounds.TimeoutStart(e.At) },
         RecordFixed e => rounds with { Record = e.Record },
-        EnvelopeHandedIn e => rounds with { Envelopes = rounds.Envelopes.SetItem(e.Party, e.Statement), LastStep = e.At },
+        EnvelopeHandedIn e => rounds with { Envelopes = rounds.Envelopes.SetItem(e.Party, e.Statement), LastStep = rounds.TimeoutStart(e.At) },
         ShareOpened e => rounds with { Shares = rounds.Shares.Add(e) },
-        SecretRevealed e => rounds with { Reveals = rounds.Reveals.SetItem(e.Party, e), LastStep = e.At },
+        SecretRevealed e => rounds with { Reveals = rounds.Reveals.SetItem(e.Party, e), LastStep = rounds.TimeoutStart(e.At) },
         _ => new DrawRounds(),
     };
 }

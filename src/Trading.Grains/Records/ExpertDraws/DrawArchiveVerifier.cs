@@ -41,6 +41,6 @@ public static class DrawArchiveVerifier
         CreateReplayCheck<ExpertDrawArchive>(34, "letter", "密封函封给中心与监督部门，逐份打印，有编号和理由", "the letter was encrypted for centre and supervisor, and each copy was printed once, with its number and reason",
             "letter_sealed", "letter_half_sent", "letter_noted"),
         CreateReplayCheck<ExpertDrawArchive>(35, "stops", "招标项目暂停期间，抽取没有继续", "the draw did not continue while its tender was suspended", "draw_held", "draw_resumed", "meeting_moved",
-            "draw_interrupted"),
+            "draw_interrupted", "draw_resumption_announced"),
     ];
 }

@@ -27,7 +27,7 @@ public static class FrameworkArchiveVerifier
             "call_off_placed", "call_off_awarded", "call_off_ended", "bought_outside"),
         CreateReplayCheck<FrameworkArchive>(19, "orders", "采购人与成交供应商签署同一份合同", "purchaser and supplier signed the same contract", "call_off_signed"),
         CreateReplayCheck<FrameworkArchive>(20, "stops", "暂停由监督部门作出，不超过法定期限", "the authority ordered each suspension, within the statutory limit", "framework_stopped", "framework_resumed",
-            "second_round_extended"),
+            "second_round_extended", "second_round_resumed"),
         CreateReplayCheck<FrameworkArchive>(21, "summary", "汇总公告的笔数和金额可重算", "the summary's counts and amounts follow from the call-offs", "framework_summarised"),
         new(22, "text", "协议与合同文本即条件所载的", "the agreement and contract texts match the terms", CheckDocumentPresent),
         new(23, "places", "档案中没有来历不明的文件", "the archive contains no unexplained file",

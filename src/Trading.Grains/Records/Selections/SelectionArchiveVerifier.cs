@@ -30,7 +30,7 @@ public static class SelectionArchiveVerifier
         new(26, "places", "档案中没有来历不明的文件", "the archive contains no unexplained file", SelectionArchiveChecks.HasNoUnexpectedFiles),
         new(27, "calendars", CalendarChecks.Chinese, CalendarChecks.English, CalendarChecks.CompareWithBuiltIn),
         CreateReplayCheck<SelectionArchive>(28, "stops", "招标项目暂停期间，选取没有继续", "no agency was selected while the tender was suspended", "selection_held", "selection_resumed",
-            "selection_interrupted"),
+            "selection_interrupted", "selection_resumption_announced"),
         CreateReplayCheck<SelectionArchive>(29, "letter", "密封函经中心与监督部门确认，逐份打印，有编号和理由",
             "the centre and the supervisor approved each numbered printout", "selection_letter_approved", "selection_letter_noted"),
     ];

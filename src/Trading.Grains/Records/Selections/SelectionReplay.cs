@@ -47,6 +47,7 @@ internal sealed class SelectionReplay(SelectionArchive record)
         SelectionHeld e => new HoldSelection(e.Stop, e.Notice),
         SelectionResumed e => new ResumeSelection(e.Stop),
         SelectionInterrupted e => new InterruptSelection(e.Outage),
+        SelectionResumptionAnnounced e => new AnnounceSelectionResumption(e.From),
         ComplaintMade e => new MakeComplaint(e.Text),
         ComplaintDecided e => new DecideComplaint(e.Number, e.IsUpheld, e.Reason),
         _ => null,

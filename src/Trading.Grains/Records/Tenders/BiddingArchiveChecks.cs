@@ -50,9 +50,11 @@ internal static class BiddingArchiveChecks
                 StopLifted lifted => [.. stops.Select(stop => stop.Ordered.Number == lifted.Stop ? stop with { Lifted = lifted } : stop)],
                 _ => stops,
             };
-            if (e is BidSubmitted or BidReplaced or BidWithdrawn)
+            if (e is IRestorable bidding)
             {
-                ArchiveAssert.That(e.At < deadline || SuspensionRules.IsSuspended(stops, deadline), () => $"{e.By.Party} submitted, replaced or withdrew a bid at {e.At:O}, which is not before the deadline {deadline:O}");
+                // The replay checks a restored act's receipt.
+                var received = bidding.Receipt?.Read()?.Received ?? e.At;
+                ArchiveAssert.That(received < deadline || SuspensionRules.IsSuspended(stops, deadline), () => $"{e.By.Party} submitted, replaced or withdrew a bid at {received:O}, which is not before the deadline {deadline:O}");
                 count++;
             }
         }

@@ -78,6 +78,7 @@ internal sealed class TenderReplay(TenderArchive record)
     /// </summary>
     private Tender AssumeEvaluating(Tender state, TenderEvent first) =>
         !record.HidesOffers || first is LotFailed or TenderInterrupted || TenderOutages.IsDeadlineHeld(state)
+            || LostHistory.HoldsBidding(state, first.At)
             || state.Notice is not { Schedule.Deadline: var deadline } || first.At < deadline || SuspensionRules.IsDeadlineSuspended(state) ? state
             : state with { Lots = state.Lots.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Stage == LotStage.Bidding ? pair.Value with { Stage = LotStage.Evaluating } : pair.Value) };
 

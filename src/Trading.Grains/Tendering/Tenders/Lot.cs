@@ -177,6 +177,9 @@ public sealed record Lot
     /// <summary>The outages that extend the lot's computed time limits.</summary>
     public ImmutableArray<RecordedOutage> Outages { get; init; } = [];
 
+    /// <summary>The acts that bidders restored from their receipts, in that order.</summary>
+    public ImmutableArray<RestoredAct> Restored { get; init; } = [];
+
     public LotId Id => Plan.Id;
 
     /// <summary>The lot's shortlist; null if it has none or has failed.</summary>
@@ -274,11 +277,10 @@ public sealed record Lot
         : InOpening(step, opening => opening with { Draw = CoefficientDraw.Evolve(opening.Draw, step) });
 
     /// <summary>
-    /// Resumes the lot after a suspension, restoring the remaining time of each period that was running.
+    /// Resumes the lot after a suspension that was ordered without a pause. Each period regains its remaining time.
     /// </summary>
-    internal Lot Resume(TenderStop stop, DateTimeOffset lifted, ImmutableArray<MovedEnd> moved)
+    internal Lot Resume(TenderStop stop, DateTimeOffset lifted)
     {
-        var until = moved.FirstOrDefault(one => one.Lot == Id && one.Clock == StoppedClock.Publicity)?.At;
         var isOpening = stop.Covers(Id, TenderPhase.Opening);
         var isEvaluation = stop.Covers(Id, TenderPhase.Evaluation);
         return this with
@@ -287,10 +289,25 @@ public sealed record Lot
             Evaluation = isEvaluation ? Evaluation?.Resume(stop.Ordered.At, lifted) : Evaluation,
             Award = Award with
             {
-                Published = until is { } end && Award.Published is { } published ? published with { Until = end } : Award.Published,
                 Draw = stop.Covers(Id, TenderPhase.Award) ? Award.Draw with { Rounds = Award.Draw.Rounds.Resume(lifted) } : Award.Draw,
             },
         };
+    }
+
+    internal Lot WithNoticeEnd(ImmutableArray<MovedEnd> moved) =>
+        moved.FirstOrDefault(one => one.Lot == Id && one.Clock == StoppedClock.Publicity) is { } end && Award.Published is { } published
+            ? this with { Award = Award with { Published = published with { Until = end.At } } } : this;
+
+    /// <summary>Gives the bidder's latest act the time of its receipt, if it was restored from one.</summary>
+    internal Lot WithReceipt(PartyId bidder, PresentedReceipt? presented, DateTimeOffset now)
+    {
+        if (presented?.Read() is not { Event: { } lost, Received: var received } || !Bids.TryGetValue(bidder, out var bid))
+        {
+            return this;
+        }
+
+        var dated = bid.IsWithdrawn ? bid with { WithdrawnAt = received } : bid with { ReceivedAt = received };
+        return WithBid(dated) with { Restored = Restored.Add(new(bidder, bid.Version, bid.IsWithdrawn, received, now, lost)) };
     }
 
     internal Lot WithBid(Bid bid) => this with { Bids = Bids.SetItem(bid.Bidder, bid) };

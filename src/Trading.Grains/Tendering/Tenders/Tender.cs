@@ -57,6 +57,15 @@ public sealed record Tender
     /// </summary>
     public DateTimeOffset? HeldDeadline { get; init; }
 
+    /// <summary>The wait for the tenderee's decision on the held deadline; null if an earlier release held it.</summary>
+    public ProcedurePause? Hold { get; init; }
+
+    /// <summary>The latest announced end of a pause, or null.</summary>
+    public DateTimeOffset? ResumesAt { get; init; }
+
+    /// <summary>The periods of bidding that restores lost, oldest first.</summary>
+    public ImmutableArray<LostPeriod> LostPeriods { get; init; } = [];
+
     /// <summary>The tenderee's reason for keeping the bid deadline after an outage; null if it gave none.</summary>
     public string? DeadlineKeptReason { get; init; }
 
@@ -135,6 +144,9 @@ public sealed record Tender
 
     /// <summary>Whether the role is one of the centre's three departments, which check each other.</summary>
     public static bool IsDepartment(Role role) => role is Role.Reception or Role.Organisation or Role.Attestation;
+
+    internal Tender WithLots(Func<Lot, Lot> change) =>
+        this with { Lots = Lots.ToImmutableDictionary(pair => pair.Key, pair => change(pair.Value)) };
 
     internal Tender Register(TenderRegistered e) => this with
     {

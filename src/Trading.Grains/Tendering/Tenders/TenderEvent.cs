@@ -44,8 +44,8 @@ public abstract record TenderEvent : ILawNoted, IConfidential
 /// <summary>An event of one lot.</summary>
 public abstract record LotEvent(LotId Lot) : TenderEvent
 {
-    internal sealed override Tender Evolve(Tender tender) =>
-        tender.Lots.TryGetValue(Lot, out var lot) ? tender with { Lots = tender.Lots.SetItem(Lot, Evolve(lot)) } : tender;
+    internal override Tender Evolve(Tender tender) => tender.Lots.TryGetValue(Lot, out var lot)
+        ? tender with { Lots = tender.Lots.SetItem(Lot, LotClocks.Settle(tender, Evolve(lot), At)) } : tender;
 
     /// <summary>Applies the event to its lot.</summary>
     internal abstract Lot Evolve(Lot lot);

@@ -49,6 +49,8 @@ internal static class TenderPreconditions
         // If the lot was terminated (终止) before the deadline, the refusal may say so, because that fact is public and
         // reveals nothing about bids.
         : lot.Failed?.At < notice.Schedule.Deadline && act.ReceivedAt < notice.Schedule.Deadline ? TenderRefusal.WrongStage.With("stage", LotStage.Failed)
+        // A restored act was received earlier, so its receipt is checked against the deadline instead.
+        : act.Command is IRestorable { Receipt: not null } && lot.Stage == LotStage.Bidding && !tender.LostPeriods.IsEmpty ? null
         : (act.ReceivedAt >= notice.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender)) || lot.Stage > LotStage.Bidding
                 ? TenderOutages.LateBid(tender)
             .With("deadline", UtcText.Of(notice.Schedule.Deadline)).With("received_at", UtcText.Of(act.ReceivedAt))

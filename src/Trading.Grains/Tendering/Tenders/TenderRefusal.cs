@@ -51,6 +51,10 @@ public static class TenderRefusal
         "An outage endangered the bid deadline. The bids stay sealed until the tenderee extends or keeps it.",
         "投标截止前发生系统中断：招标人决定顺延或者维持截止时间之前，暂不开标。");
     public static readonly Refusal DeadlineNotHeld = Define("The bid deadline is not on hold because of an outage.", "投标截止时间没有因系统中断而待定。");
+    public static readonly Refusal RestorationPending = Define(
+        "A database restore lost part of the bidding. Bidding closes once bidders have had time to present their receipts.",
+        "数据库恢复丢失了部分投标记录：监督部门核实、投标人凭回执恢复的期限届满之后，方可截止。");
+    public static readonly Refusal LostPeriodUnknown = Define("No such lost period awaits a decision.", "没有等待核实的这一数据丢失时段。");
     public static readonly Refusal WrongStage = Define("This action is not available at the lot's current stage.", "标段不在该操作的阶段。");
     public static readonly Refusal Stopped = Define(
         "The authority has suspended this tender. Only bids, withdrawals, questions, objections and refunds are accepted.",
@@ -200,8 +204,12 @@ public static class TenderRefusal
         "The new deadline must restore the bidding time that remained when the tender was suspended.",
         "暂停时剩余的投标时间应当补足。", "docs/specification.md 暂停");
     public static readonly Refusal DeadlineAfterOutage = Define(
-        "A deadline that is extended after an outage must give bidders at least one more hour.",
-        "因系统中断顺延投标截止时间的，应当再给投标人至少一小时。");
+        "A deadline that is extended after an outage must give bidders at least one more hour. After a long outage, only "
+        + "09:00 to 17:00 on working days counts, and the deadline must be in those hours.",
+        "因系统中断顺延投标截止时间的，应当再给投标人至少一小时；长时间中断的，只计工作日 9:00 至 17:00，截止时间也应在其间。");
+    public static readonly Refusal ExtensionNotAllowed = Define(
+        "The deadline fell in a lost period, so the prices may be known. It can be extended only if the supervisor allows that.",
+        "投标截止时间在数据丢失时段之内，报价可能已经公开：须经监督部门同意，方可顺延。");
     public static readonly Refusal SupersedesOther = Define(
         "The schedule does not supersede the one in force.", "时间表未取代现行时间表。", "docs/sealing.md schedule/1");
     public static readonly Refusal DeadlineAdvanced = Define(
@@ -230,6 +238,13 @@ public static class TenderRefusal
     public static readonly Refusal HeaderBidderKeys = Define(
         "The file is not sealed to the bidder's encryption certificates supplied with it.",
         "密封文件的投标人证书与所附证书不符。", "docs/sealing.md B.3");
+    public static readonly Refusal ReceiptInvalid = Define(
+        "This is not one receipt that the centre signed for this act of yours, with these files.",
+        "这不是交易中心就贵单位这一操作、这些文件签发的一份回执。");
+    public static readonly Refusal ReceiptNotLost = Define(
+        "The receipt is not from a lost period that the supervisor has confirmed.", "回执的收讫时间不在监督部门已确认的数据丢失时段之内。");
+    public static readonly Refusal ReceiptSuperseded = Define(
+        "The centre already has this act or a later one of yours.", "交易中心已有这一操作或者贵单位更晚的操作，不能用较早的回执取代。");
     public static readonly Refusal VersionNotHigher = Define(
         "The version is not higher than the last one.", "版本号须高于上一版。", "电子招标投标办法 第二十七条");
 

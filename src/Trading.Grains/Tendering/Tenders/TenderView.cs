@@ -80,6 +80,15 @@ public sealed record TenderView(
     /// <summary>The tenderee's reason for keeping the bid deadline after an outage; null if it gave none.</summary>
     public string? DeadlineKeptReason { get; init; }
 
+    /// <summary>The pauses that somebody has yet to end, except those within the evaluation; null if there are none.</summary>
+    public ImmutableArray<ProcedurePause>? Pauses { get; init; }
+
+    /// <inheritdoc cref="Tender.ResumesAt"/>
+    public DateTimeOffset? ResumesAt { get; init; }
+
+    /// <summary>The periods of bidding that database restores lost; null if there are none.</summary>
+    public ImmutableArray<LostPeriod>? LostPeriods { get; init; }
+
     /// <summary>The centre's legal settings at publication, such as <c>question_days=5</c>; null for the defaults.</summary>
     public string? LawParameters { get; init; }
 

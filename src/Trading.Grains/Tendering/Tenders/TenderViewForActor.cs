@@ -173,6 +173,9 @@ public sealed record LotDrawStepInput(
 
 public sealed record OwnBid(LotId Lot, long Version, DateTimeOffset ReceivedAt, ImmutableArray<SealedPart> Parts, bool IsWithdrawn)
 {
+    /// <inheritdoc cref="Bid.WithdrawnAt"/>
+    public DateTimeOffset? WithdrawnAt { get; init; }
+
     /// <summary>The price deductions that the committee denied, once the result is published; null if it denied none.</summary>
     public ImmutableArray<OwnFault>? Denials { get; init; }
 

@@ -36,6 +36,9 @@ public static class TenderViews
         Stops = [.. tender.Stops.Reverse().Select(stop => Of(tender, stop))],
         IsDeadlineSuspended = SuspensionRules.IsDeadlineSuspended(tender),
         Outages = tender.Outages,
+        Pauses = TenderPauses.Public(tender).ToImmutableArray() is { IsEmpty: false } pauses ? pauses : null,
+        ResumesAt = tender.ResumesAt,
+        LostPeriods = tender.LostPeriods.IsEmpty ? null : tender.LostPeriods,
         IsDeadlineHeld = TenderOutages.IsDeadlineHeld(tender) ? true : null,
         DeadlineKeptReason = tender.DeadlineKeptReason,
         Enquiries = EnquiryViews.Of(tender),
@@ -101,6 +104,7 @@ public static class TenderViews
            where bid is not null
            select new OwnBid(lot.Id, bid.Version, bid.ReceivedAt, bid.Parts, bid.IsWithdrawn)
            {
+               WithdrawnAt = bid.WithdrawnAt,
                Faults = RejectionGroundsOf(lot, bid),
                Score = bid.IsWithdrawn ? null : BidderScoreViews.Of(lot, bid.Bidder),
                Denials = lot.Award.Published is not null && PriceDeductionDeclarations.DeniedTo(lot, bid.Bidder) is { IsEmpty: false } denied

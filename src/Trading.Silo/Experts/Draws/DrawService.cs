@@ -28,7 +28,8 @@ internal sealed class DrawService(
 
     public string StreamKind => Kind;
 
-    public IEnumerable<Type> EventTypes => [typeof(SeatTold), typeof(SeatAnswered), typeof(DrawResumed), typeof(DrawInterrupted)];
+    public IEnumerable<Type> EventTypes =>
+        [typeof(SeatTold), typeof(SeatAnswered), typeof(DrawResumed), typeof(DrawInterrupted), typeof(DrawResumptionAnnounced)];
 
     public IEnumerable<DrawRoom> MeetingOn(DateOnly day) => FindByTerm($"day {day:O}");
 
@@ -43,6 +44,7 @@ internal sealed class DrawService(
             SeatTold e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", e.At + DrawRules.AnswerTime)],
             SeatAnswered e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", null)],
             DrawResumed e => [new PlannedTimer(Kind, key, "answers", e.At + DrawRules.AnswerTime)],
+            DrawResumptionAnnounced e => e.Answers.Select(one => new PlannedTimer(Kind, key, $"answer-{one.Place}", one.Until)),
             DrawInterrupted e => e.Answers.Select(one => new PlannedTimer(Kind, key, $"answer-{one.Place}", one.Until)),
             _ => [],
         };

@@ -95,7 +95,7 @@ internal sealed class AuctionNotificationJob(
         // The time to answer an allegation runs during a pause.
         var news = AuctionNotifications.Allegations(auction, now).Concat(isPaused ? [] : AuctionNotifications.Admissions(auction, now)
             .Concat(AuctionNotifications.Corrections(auction)).Concat(AuctionNotifications.Of(auction, seen.Height, now)));
-        var notifications = ResolveRecipients(news).ToList();
+        var notifications = ResolveRecipients(news.Concat(AuctionNotifications.OfPause(auction, now))).ToList();
         await queue.Enqueue(notifications.Where(one => seen.Contacts != contacts || seen.Told?.Contains((one.Person.Key, one.News.Key)) != true), cancellation);
         _seen[auction.Id] = (isPaused ? seen.Height : auction.Top?.Height ?? 0, contacts, [.. notifications.Select(one => (one.Person.Key, one.News.Key))]);
     }

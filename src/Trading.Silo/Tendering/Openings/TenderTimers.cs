@@ -30,6 +30,7 @@ internal sealed class TenderTimers(
         typeof(TenderRegistered), typeof(TenderPublished), typeof(DocumentsAmended), typeof(OpeningBegan), typeof(WindowExtended),
         typeof(FailureDecided), typeof(WindowClosed), typeof(StopOrdered), typeof(StopLifted), typeof(RecordClosed),
         typeof(TenderInterrupted), typeof(DeadlineKept), typeof(SessionReopened), typeof(OpeningResumed),
+        typeof(TenderResumptionAnnounced), typeof(LostPeriodDecided),
     ];
 
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
@@ -48,6 +49,11 @@ internal sealed class TenderTimers(
         if (isPastDeadline)
         {
             await sequencer.WaitForOutstanding(StreamId.Of(TenderGrain.Kind, key).Value, schedule.Deadline, cancellation);
+        }
+
+        if (view.LostPeriods?.Max(one => one.RestoreUntil) is { } restoreUntil && restoreUntil > time.GetUtcNow())
+        {
+            await timers.Add(Kind, key, restoreUntil, cancellation);
         }
 
         foreach (var stop in view.Stops.Where(stop => stop.LiftedAt is null && stop.Ends <= time.GetUtcNow()))
@@ -109,7 +115,8 @@ internal sealed class TenderTimers(
         WindowExtended e => [At(key, WindowTimerName(e.Lot), e.WindowEnds)],
         FailureDecided { WindowEnds: { } ends } e => [At(key, WindowTimerName(e.Lot), ends)],
         WindowClosed e => [At(key, WindowTimerName(e.Lot), null)],
-        TenderInterrupted or DeadlineKept or SessionReopened or OpeningResumed => [At(key, "outage", @event.At)],
+        TenderInterrupted or DeadlineKept or SessionReopened or OpeningResumed or TenderResumptionAnnounced or LostPeriodDecided =>
+            [At(key, "outage", @event.At)],
         StopOrdered { Ends: { } ends } e => [At(key, SuspensionTimerName(e.Number), ends)],
         // When a suspension is lifted, retry the commands that were refused during it. Also move the timer of each bid
         // decryption window that the suspension postponed.

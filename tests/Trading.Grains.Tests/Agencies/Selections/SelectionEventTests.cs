@@ -62,6 +62,7 @@ public sealed class SelectionEventTests
             new ComplaintDecided(1, false, "不属实") { At = Deadline, By = by },
             new SelectionHeld(1, "测试监〔2026〕3号") { At = Deadline, By = Actor.Platform },
             new SelectionResumed(1, Deadline.AddDays(1)) { At = Deadline, By = Actor.Platform },
+            new SelectionResumptionAnnounced(Deadline.AddHours(1), Deadline.AddHours(5)) { At = Deadline, By = Actor.Platform },
             new SelectionInterrupted(new(OutageCause.Down, Deadline.AddHours(-1), Deadline), Deadline.AddHours(1))
             {
                 At = Deadline, By = Actor.Platform,

@@ -2,6 +2,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Outages;
 using static Trading.Grains.Selections.SelectionCommand;
 using static Trading.Grains.Tests.Selections.AgencySelectionFixture;
 
@@ -16,13 +17,29 @@ public sealed class SelectionSuspensionTests
     private const string Notice = "测试监〔2026〕3号";
 
     [Fact]
-    public void An_outage_spanning_the_entry_deadline_extends_the_deadline_to_restore_the_lost_time()
+    public void Under_revision_10_an_outage_spanning_the_entry_deadline_extends_the_deadline_to_restore_the_lost_time()
     {
         var outage = new ServiceOutage(OutageCause.Store, Deadline.AddMinutes(-20), Deadline.AddHours(1));
-        var open = Open(TermsOf(SelectionMode.Draw)).When(BySystem(new InterruptSelection(outage), outage.Until));
+        var open = Open(TermsOf(SelectionMode.Draw)).When(BySystem(new InterruptSelection(outage), outage.Until) with
+        {
+            Law = LawInForce.OfRelease with { Rules = 10 },
+        });
 
         open.When(Agency(1, Entry(open.State, 1, 0), outage.Until.AddMinutes(19)));
         Assert.Equal(outage.Until.AddMinutes(20), SelectionRoom.Of(open.State)!.Deadline);
+    }
+
+    [Fact]
+    public void After_a_long_outage_entries_stay_open_until_four_working_hours_after_the_announced_time()
+    {
+        var (night, morning) = (OfficeDay.NightAfter(Deadline), OfficeDay.MorningAfter(Deadline));
+        var open = Open(TermsOf(SelectionMode.Draw));
+        var paused = open.When(BySystem(new InterruptSelection(new(OutageCause.Store, Deadline.AddMinutes(-20), night)), night));
+        var announce = By(1, new AnnounceSelectionResumption(morning.AddHours(1)), morning);
+
+        open.AssertRefused(announce, OutageRefusal.NotPaused);
+        paused.When(Agency(1, Entry(paused.State, 1, 0), morning.AddDays(3)));
+        Assert.Equal(morning.AddHours(5), SelectionRoom.Of(paused.When(announce).State)!.Deadline);
     }
 
     [Fact]

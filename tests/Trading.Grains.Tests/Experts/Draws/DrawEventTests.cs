@@ -93,6 +93,7 @@ public sealed class DrawEventTests
         yield return new SeatDismissed(3) { At = Noon, By = Actor.Platform };
         yield return new DrawHeld(1, "测试监〔2026〕3号") { At = Noon, By = Actor.Platform };
         yield return new DrawResumed(1) { At = Noon, By = Actor.Platform };
+        yield return new DrawResumptionAnnounced(Noon.AddHours(1), [new(1, Meeting)]) { At = Noon, By = Actor.Platform };
         yield return new DrawInterrupted(new(OutageCause.Down, Noon.AddHours(-1), Noon), [new(1, Meeting)]) { At = Noon, By = Actor.Platform };
         yield return new PoolEscrowed(Pool.Root, Sealed.State.Sealed!.Header) { At = Noon, By = Actor.Platform };
         yield return Frozen.AssertSingleEvent(BySystem(new NotePoolLost()));

@@ -1,7 +1,9 @@
+using System.Globalization;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
 using Trading.Grains.Journal;
+using Trading.Grains.Notifications;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Auctions;
@@ -72,9 +74,14 @@ internal static class AuctionTimedPhases
             var envelope = attempt(state, now);
             return (envelope.Actor, envelope.Command);
         },
-        (state, now) => Outcome((finish ?? (scenario => scenario))(new Story(state, [])), now.AddDays(1)))
+        (state, now) => Outcome((finish ?? (scenario => scenario))(new Story(state, [])), now.AddDays(7)))
     {
         Prepare = PayDeposits,
+        Suspension = (TestParticipants.Supervisor.As(Role.Supervisor), new StopAuction("1号", "调查"), new LiftAuctionStop("2号")),
+        Duty = (auction, now) => AuctionRoom.Of(auction, now)!.Pause is null ? null : (TenderStageFixture.Host, new ResumeAuction()),
+        Told = (auction, events) => DateTimeOffset.Parse(
+            $"{AuctionNotifications.OfPause(auction, events.Last().At).First().News.Values["time"]} +08:00", CultureInfo.InvariantCulture)
+            .ToUniversalTime().AddMinutes(1),
     };
 
     private static string Outcome(Story scenario, DateTimeOffset at)

@@ -48,12 +48,31 @@ public sealed class FaultMatrixTests
         return cases;
     }
 
+    public static TheoryData<string, LongInterruption, int> LongCases()
+    {
+        var (cases, seeds) = (new TheoryData<string, LongInterruption, int>(), new Random(Seed));
+        foreach (var (phase, kind) in Phases.Keys.SelectMany(_ => Enum.GetValues<LongInterruption>(), (phase, kind) => (phase, kind)))
+        {
+            cases.Add(phase, kind, seeds.Next());
+        }
+
+        return cases;
+    }
+
+    [Theory]
+    [MemberData(nameof(LongCases))]
+    public Task A_participant_who_acts_only_when_told_and_in_working_hours_reaches_the_same_outcome(string phase, LongInterruption kind, int seed)
+    {
+        var random = new Random(seed);
+        return Phases[phase].Value.Run(kind, random.GetItems(Enum.GetValues<InjectedFaultKind>(), 1)[0], TimeSpan.FromMilliseconds(random.Next(1, 60_000)));
+    }
+
     [Theory]
     [MemberData(nameof(Cases))]
     public Task A_participant_who_retries_after_a_fault_reaches_the_same_outcome_as_without_the_fault(string phase, InjectedFaultKind fault, int seed)
     {
         var random = new Random(seed);
-        return Phases[phase].Value.Run(fault, TimeSpan.FromMilliseconds(random.Next(1, 60_000)), TimeSpan.FromSeconds(random.Next(5, 3_600)));
+        return Phases[phase].Value.Run(fault, TimeSpan.FromMilliseconds(random.Next(1, 60_000)), TimeSpan.FromSeconds(random.Next(5, 540)));
     }
 
     [Theory]
@@ -80,5 +99,10 @@ public sealed class FaultMatrixTests
         TimeSpan limit, DeciderScenario<Draw, DrawCommand, DrawEvent, DrawRules> scenario, CommandEnvelope<DrawCommand> closing) => new(
         StreamId.Of(DrawGrain.Kind, "D1"), scenario.Acts[..^1].Aggregate(ExpertDrawFixture.Unopened, (one, step) => one.When(step.Act)).Events,
         one => one.At, ExpertDrawFixture.Noon + limit, (closing.Actor, closing.Command),
-        (_, _) => (scenario.Acts[^1].Act.Actor, scenario.Acts[^1].Act.Command), (draw, _) => string.Join(' ', draw.Seated));
+        (_, _) => (scenario.Acts[^1].Act.Actor, scenario.Acts[^1].Act.Command), (draw, _) => string.Join(' ', draw.Seated))
+    {
+        Suspension = (Actor.Platform, new HoldDraw(1, "1号"), new ResumeDraw(1)),
+        Duty = (draw, _) => InterruptDraw.IsPaused(draw) ? (ExpertDrawFixture.By(1, new AnnounceDrawResumption()).Actor, new AnnounceDrawResumption()) : null,
+        Told = (draw, _) => draw.Paused!.ResumesAt!.Value.AddMinutes(1),
+    };
 }

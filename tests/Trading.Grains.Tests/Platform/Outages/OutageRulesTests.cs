@@ -32,7 +32,10 @@ public sealed class OutageRulesTests
     [InlineData(-7_200, -3_600, false)]
     [InlineData(-3_659, -3_599, true)]
     [InlineData(-359, -300, false)]
-    [InlineData(-305, -299, true)]
+    [InlineData(-305, -299, false)]
+    [InlineData(-60, -1, false)]
+    [InlineData(-61, -1, true)]
+    [InlineData(-5, 0, true)]
     [InlineData(-1, 60, true)]
     [InlineData(0, 60, false)]
     public void Only_an_outage_near_the_bid_deadline_puts_that_deadline_on_hold(int since, int until, bool holds) =>
@@ -44,6 +47,10 @@ public sealed class OutageRulesTests
     [InlineData(-3_630, 30, false)]
     public void Short_outages_totalling_a_minute_in_the_last_hour_put_the_bid_deadline_on_hold(int since, int seconds, bool holds) => Assert.Equal(
         holds, TenderViews.Of(Interrupt(Interrupt(TenderStageFixture.Published, since, since + seconds), -900, -870).State)!.IsDeadlineHeld == true);
+
+    [Fact]
+    public void Under_revision_10_any_outage_in_the_last_five_minutes_holds_the_bid_deadline() => Assert.True(
+        TenderViews.Of(Interrupt(TenderStageFixture.Published with { Law = LawInForce.OfRelease with { Rules = 10 } }, -305, -299).State)!.IsDeadlineHeld);
 
     [Fact]
     public void While_an_outage_puts_the_bid_deadline_on_hold_both_closing_the_bidding_and_late_bids_are_refused()
@@ -140,17 +147,14 @@ public sealed class OutageRulesTests
             TenderScenario.Empty with { Law = LawInForce.OfRelease }, (one, step) => one.At(step.Act.ReceivedAt).When(step.Act.Actor, step.Act.Command));
         var kept = Interrupt(bidding.When(TenderStageFixture.BidderActor(2), TestBids.Submit(TestParticipants.Bidders[2])), -60, 0).When(Tenderee, new KeepDeadline("不顺延"));
         var resumed = Interrupt(TenderStageFixture.Begin(TenderStageFixture.Close(kept)), 60, 3_600).When(Actor.Platform, new SuspendOpening(TestTenderTerms.Lot))
-            .After(TimeSpan.FromHours(1)).When(Actor.Platform, new ResumeOpening(TestTenderTerms.Lot));
+            .After(TimeSpan.FromHours(1)).When(Actor.Platform, new ResumeOpening(TestTenderTerms.Lot))
+            .When(TenderStageFixture.Host, new AnnounceTenderResumption());
         var evaluated = TenderTimedPhases.FromReleased(Enumerable.Range(0, 3).Aggregate(resumed, (one, n) => one.When(TenderStageFixture.BidderActor(n), TenderStageFixture.Release(one, n))));
-        var until = TestTenderTerms.Beijing(2026, 3, 27, 0, 0);
-        var scenario = Interrupt(evaluated, 8_000, 9_000).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, until)).At(until);
-        scenario = scenario.When(Tenderee, TenderStageFixture.Award(scenario)).After(TimeSpan.FromDays(60))
-            .When(TenderStageFixture.Host, TenderStageFixture.Recorded.Acts[^2].Act.Command)
-            .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot, "合同线下签订"));
+        var scenario = TenderTimedPhases.Archive(Interrupt(evaluated, 8_000, 9_000));
 
         SimulationArchiveVerifier.Verify(scenario, restricted);
         var hold = scenario.Events.OfType<TenderInterrupted>().First();
-        var forged = scenario with { Events = scenario.Events.Replace(hold, hold with { Outage = Outage(-9_000, -8_000) }) };
+        var forged = scenario with { Events = scenario.Events.Replace(hold, hold with { Outage = Outage(-9_000, -8_000), Hold = null }) };
         Assert.Contains("holds_deadline", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
     }
 
@@ -158,7 +162,7 @@ public sealed class OutageRulesTests
     public void If_an_offer_arrives_during_a_reported_outage_the_auction_countdown_starts_only_when_the_outage_ends()
     {
         var now = AuctionFixture.Moments.Bidding;
-        var outage = new ServiceOutage(OutageCause.Reported, now, now.AddHours(1), "光缆中断");
+        var outage = new ServiceOutage(OutageCause.Reported, now, now.AddMinutes(10), "光缆中断");
         var auction = AuctionFixture.Bidding().When(AuctionFixture.BySystem(new NoteInterruption(now) { Outage = outage }, now));
 
         Assert.Equal(outage.Until + AuctionTimes.Usual.Timer, auction.When(AuctionFixture.Offer(auction.State, 1, at: now)).State.Moments!.End);

@@ -1,5 +1,9 @@
 using Trading.Grains.Evaluations;
+using Trading.Grains.Feeds;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
+using Trading.Grains.Notifications;
+using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -32,9 +36,21 @@ internal static class TenderTimedPhases
     public static TenderScenario OneUnreleased => Begun.When(BidderActor(1), Release(Begun, 1)).When(BidderActor(2), Release(Begun, 2))
         .When(BidderActor(0), new FetchForRelease(TestTenderTerms.Lot));
 
+    private static Actor Authority => TestParticipants.Supervisor.As(Role.Supervisor);
+
+    /// <summary>Returns the message that an event sends to the holders of the tender documents, or null.</summary>
+    public static Notification? MessageOf(TenderEvent one)
+    {
+        var recorded = EventHashChain.Seal(
+            Stream, StreamHead.Empty, one.At.ToUniversalTime(), EventCodec<TenderEvent>.Instance.Encode(one), TestParticipants.Entropy("message"));
+        return PublicFeedItemBuilder.Of(recorded, "测试") is { } item && FollowerNotifications.Of(item) is { } news
+            && FollowerNotifications.IsForDocumentHolders(news) ? news : null;
+    }
+
     public static ITimedPhase Bidding() => Phase(
         TwoBids, TestTenderTerms.Deadline, (Actor.Platform, new CloseBidding(TestTenderTerms.Lot)), _ => (BidderActor(2), TestBids.Submit(TestParticipants.Bidders[2])), FromBidding) with
     {
+        WithReceipt = (command, received) => TestReceipts.Present((SubmitBid)command, received),
         Remedy = async node => Assert.Null((await node.Send<TenderCommand>(
             Stream, Host, SuspensionRulesTests.Reschedule(Published.At(node.Clock.Now), TestTenderTerms.Deadline.AddHours(3)))).Refusal),
     };
@@ -75,10 +91,20 @@ internal static class TenderTimedPhases
 
     public static TenderScenario FromReleased(TenderScenario scenario) => FromDrawn(Draw(Open(AfterWindowClosed(scenario.When(Host, new CloseWindow(TestTenderTerms.Lot))))));
 
+    /// <summary>Publishes, awards and archives an evaluated lot.</summary>
+    public static TenderScenario Archive(TenderScenario evaluated)
+    {
+        var (tenderee, until) = (TestParticipants.Tenderee.As(Role.Tenderee), BeijingDay.EndOf(BeijingDay.Of(evaluated.Now).AddDays(3)));
+        var scenario = evaluated.When(tenderee, new PublishCandidates(TestTenderTerms.Lot, until)).At(until);
+        return scenario.When(tenderee, Award(scenario)).After(TimeSpan.FromDays(60)).When(Host, Recorded.Acts[^2].Act.Command)
+            .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot, "合同线下签订"));
+    }
+
     private static CommitteeScenario FromSealed(CommitteeScenario committee) => committee.EndFinalOffers().ReleaseFinalOffers(Prices).DecryptFinalOffers();
 
     private static TenderScenario FromBidding(TenderScenario scenario) => FromReleased(Enumerable.Range(0, 3).Aggregate(
-        Begin(scenario.At(scenario.State.Notice!.Schedule.Deadline).When(Actor.Platform, new CloseBidding(TestTenderTerms.Lot))),
+        Begin(scenario.At(scenario.State.LostPeriods.Max(one => one.RestoreUntil) ?? scenario.State.Notice!.Schedule.Deadline)
+            .When(Actor.Platform, new CloseBidding(TestTenderTerms.Lot))),
         (one, n) => one.When(BidderActor(n), Release(one, n))));
 
     private static TenderScenario FromDrawn(TenderScenario scenario)
@@ -106,7 +132,32 @@ internal static class TenderTimedPhases
         TenderScenario before, DateTimeOffset deadline, (Actor, TenderCommand) closing, Func<TenderScenario, (Actor, TenderCommand)> attempt,
         Func<TenderScenario, TenderScenario> finish) => new(
         Stream, before.Events, one => one.At, deadline, closing, (state, now) => attempt(before with { State = state, Now = now }),
-        (state, now) => Outcome(finish(before with { State = state, Now = now })));
+        (state, now) => Outcome(finish(before with { State = state, Now = now })))
+    {
+        Suspension = (Authority, new OrderStop("1号", "调查"), new LiftStop(1, "2号")),
+        Duty = (state, now) => Duty(before with { State = state, Now = now }),
+        Told = (_, events) => events.Select(MessageOf).Last(news => news?.Until is not null) is { Until: { } time } news
+            ? time.AddMinutes(news.Template == MessageTemplates.ResumptionSet ? 1 : -1) : default,
+    };
+
+    private static (Actor, TenderCommand)? Duty(TenderScenario scenario)
+    {
+        var (tender, now, tenderee) = (scenario.State, scenario.Now, TestParticipants.Tenderee.As(Role.Tenderee));
+        if (tender.Lots[TestTenderTerms.Lot].Opening?.IsSuspended == true)
+        {
+            return (Actor.Platform, new ResumeOpening(TestTenderTerms.Lot));
+        }
+
+        var tasks = new[] { Authority, tenderee, Host }.SelectMany(actor => TenderTasks.Of(tender, actor, now));
+        return tasks.Select<OpenTask, (Actor, TenderCommand)?>(task => task.Command switch
+        {
+            "decide_lost_period" => (Authority, new DecideLostPeriod(tender.LostPeriods[0].Until, IsConfirmed: true, "属实")),
+            "keep_deadline" when !tender.LostPeriods.IsEmpty => (tenderee, new KeepDeadline("凭回执恢复")),
+            "keep_deadline" or "amend_documents" => (Host, SuspensionRulesTests.Reschedule(scenario, now.AddDays(2).AddHours(1))),
+            "announce_tender_resumption" => (Host, new AnnounceTenderResumption()),
+            _ => null,
+        }).FirstOrDefault(step => step is not null);
+    }
 
     private static string Outcome(TenderScenario scenario) => string.Join(' ', scenario.State.Lots[TestTenderTerms.Lot].Award.Completed!.Result.Ranking
         .Select(one => $"{one.Bid.Bidder}:{one.Bid.Price}")

@@ -1,9 +1,18 @@
 using System.Collections.Immutable;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tests.Outages;
+
+public enum LongInterruption
+{
+    Overnight,
+    Restore,
+    Promotion,
+    Suspension,
+}
 
 internal interface ITimedPhase
 {
@@ -11,6 +20,10 @@ internal interface ITimedPhase
     /// <param name="left">The time from the start of the fault to the deadline.</param>
     /// <param name="beyond">The time from the deadline to the end of the fault.</param>
     Task Run(InjectedFaultKind fault, TimeSpan left, TimeSpan beyond);
+
+    /// <summary>Runs the phase with an interruption that begins shortly before its deadline and ends at 02:00.</summary>
+    /// <param name="fault">The cause of an overnight outage.</param>
+    Task Run(LongInterruption kind, InjectedFaultKind fault, TimeSpan left);
 }
 
 /// <summary>
@@ -44,6 +57,56 @@ internal sealed record TimedPhase<TState, TCommand, TEvent, TRules>(
     /// deadline. Does nothing by default.
     /// </summary>
     public Func<FaultInjectionNode, Task> Remedy { get; init; } = _ => Task.CompletedTask;
+
+    /// <summary>The authority's order, and the command that lifts it.</summary>
+    public (Actor By, TCommand Order, TCommand Lift) Suspension { get; init; }
+
+    /// <summary>Returns the next command that somebody's task asks for after an interruption, or null.</summary>
+    public Func<TState, DateTimeOffset, (Actor By, TCommand Command)?> Duty { get; init; } = (_, _) => null;
+
+    /// <summary>Returns when the participant acts, going only by the messages that the new events cause.</summary>
+    public Func<TState, IEnumerable<TEvent>, DateTimeOffset> Told { get; init; } = (_, _) => default;
+
+    /// <summary>Adds the receipt from the given time to a command that was lost, if the phase restores it from one.</summary>
+    public Func<TCommand, DateTimeOffset, TCommand> WithReceipt { get; init; } = (command, _) => command;
+
+    public async Task Run(LongInterruption kind, InjectedFaultKind fault, TimeSpan left)
+    {
+        var (start, night, morning) = (Deadline - left, OfficeDay.NightAfter(Deadline), OfficeDay.MorningAfter(Deadline));
+        var undisturbed = Outcome(Fold(Before.AddRange(Decide(Attempt(Fold(Before), start), start))), start);
+        var events = Before;
+        if (kind == LongInterruption.Suspension)
+        {
+            Assert.Null(Send((Suspension.By, Suspension.Order), start));
+            Assert.Null(Send((Suspension.By, Suspension.Lift), night));
+        }
+        else
+        {
+            events = await Interrupt(kind, fault, start, night);
+        }
+
+        // To the node, skipped hours are another outage, so the next day is played through the rules.
+        Assert.NotNull(Send(Closing, morning));
+        for (var steps = 0; steps < 3 && Duty(Fold(events), morning) is { } duty; steps++)
+        {
+            Assert.Null(Send(duty, morning));
+        }
+
+        var at = Told(Fold(events), events[Before.Length..]);
+        OfficeDay.AssertIncludes(at);
+        Assert.InRange(at, morning.AddMinutes(30), morning.AddDays(7));
+        Assert.NotNull(Send(Closing, at));
+        var (by, command) = Attempt(Fold(events), at);
+        Assert.Null(Send((by, kind is LongInterruption.Restore or LongInterruption.Promotion ? WithReceipt(command, start) : command), at));
+        Assert.Equal(undisturbed, Outcome(Fold(events), at));
+
+        Refusal? Send((Actor By, TCommand Command) step, DateTimeOffset now)
+        {
+            var decision = TRules.Decide(Fold(events), new(CommandId.Create("c"), step.By, now, step.Command) { Law = LawInForce.OfRelease });
+            events = events.AddRange((decision as Decision<TEvent>.Accepted)?.Events ?? []);
+            return (decision as Decision<TEvent>.Refused)?.Refusal;
+        }
+    }
 
     public async Task Run(InjectedFaultKind fault, TimeSpan left, TimeSpan beyond)
     {
@@ -79,6 +142,20 @@ internal sealed record TimedPhase<TState, TCommand, TEvent, TRules>(
             var (by, command) = Attempt(Fold(await node.Events<TEvent>(Stream)), node.Clock.Now);
             return await node.Send(Stream, by, command);
         }
+    }
+
+    private async Task<ImmutableArray<TEvent>> Interrupt(LongInterruption kind, InjectedFaultKind fault, DateTimeOffset start, DateTimeOffset end)
+    {
+        await using var node = new FaultInjectionNode(start);
+        await node.Start();
+        await Prepare(node);
+        await node.Seed(Stream, Before, TimeOf);
+        var (by, command) = Attempt(Fold(Before), start);
+        await (kind == LongInterruption.Overnight
+            ? node.RunUnderFault(fault, end - start, () => Task.CompletedTask)
+            : node.LoseHistory(kind == LongInterruption.Promotion, async () => Assert.Null((await node.Send(Stream, by, command)).Refusal), end - start));
+        Assert.NotNull((await node.Send(Stream, Closing.By, Closing.Command)).Refusal);
+        return await node.Events<TEvent>(Stream);
     }
 
     private TState Fold(IEnumerable<TEvent> events) => events.Aggregate(TRules.Initial(Stream.Value.Split('-', 2)[1]), TRules.Evolve);

@@ -21,8 +21,8 @@ public sealed class SuspensionRulesTests
     [Fact]
     public void Only_the_listed_commands_are_exempt_from_suspension() => Assert.Equal(
         [
-            "accept_custody", "address_committee", "amend_documents", "announce_site_visit", "annul_lot", "answer_clarification", "answer_hearing", "answer_invitation", "answer_objection", "answer_validity_extension", "argue_source", "ask_custody_test", "ask_question", "bind_ruling", "change_method", "close_bidding",
-            "confirm_amendment", "confirm_custodian_key", "decide_hearing", "hand_over", "interrupt_tender", "keep_contract", "keep_deadline", "leave_talks", "lift_stop", "list_invitees", "look_up_credit", "note_absence", "note_contract", "note_contract_end", "note_contract_filing", "note_fees", "note_place",
+            "accept_custody", "address_committee", "amend_documents", "announce_site_visit", "announce_tender_resumption", "annul_lot", "answer_clarification", "answer_hearing", "answer_invitation", "answer_objection", "answer_validity_extension", "argue_source", "ask_custody_test", "ask_question", "bind_ruling", "change_method", "close_bidding",
+            "confirm_amendment", "confirm_custodian_key", "decide_hearing", "decide_lost_period", "hand_over", "interrupt_tender", "keep_contract", "keep_deadline", "leave_talks", "lift_stop", "list_invitees", "look_up_credit", "note_absence", "note_contract", "note_contract_end", "note_contract_filing", "note_fees", "note_place",
             "note_reevaluation_report", "note_refund", "note_site_attendance", "note_source_approval", "note_written_report", "object_to_documents", "object_to_result", "object_to_source", "open_hearing", "order_reevaluation", "order_stop", "publish_answers", "publish_contract", "publish_tender",
             "raise_objection", "record_site_visit", "register_tender", "reopen_session", "request_draw", "request_validity_extension", "resume_opening", "revoke_mandate", "sign_live_set", "sign_mandate", "state_source", "suspend_opening", "withdraw_bid", "withdraw_hearing", "withdraw_objection",
         ],
@@ -104,15 +104,17 @@ public sealed class SuspensionRulesTests
         signed.AssertRefused(TenderRefusal.WrongStage, TenderStageFixture.Host, new CallOpening(TestTenderTerms.Lot, signed.Now.AddDays(1)));
     }
 
-    [Fact]
-    public void A_suspension_extends_the_decryption_window_by_its_duration()
+    [Theory]
+    [InlineData(10, 300)]
+    [InlineData(12, 350)]
+    public void The_decryption_window_regains_its_remaining_time_or_since_revision_12_restarts_after_notice(int rules, int minutes)
     {
         var ends = TenderStageFixture.Begun.State.Lots[TestTenderTerms.Lot].Opening!.WindowEnds;
-        var suspended = TenderStageFixture.Begun.At(ends.AddMinutes(-10)).When(_authority, _suspend);
+        var suspended = (TenderStageFixture.Begun with { Law = LawInForce.OfRelease with { Rules = rules } }).At(ends.AddMinutes(-10)).When(_authority, _suspend);
         var lifted = suspended.After(TimeSpan.FromHours(5)).When(_authority, _lift);
 
-        Assert.Equal(ends.AddHours(5), lifted.State.Lots[TestTenderTerms.Lot].Opening!.WindowEnds);
-        Assert.Equal(new MovedEnd(TestTenderTerms.Lot, StoppedClock.Window, ends.AddHours(5)), Assert.Single(((StopLifted)lifted.Events[^1]).Moved));
+        Assert.Equal(ends.AddMinutes(minutes), lifted.State.Lots[TestTenderTerms.Lot].Opening!.WindowEnds);
+        Assert.Equal(new MovedEnd(TestTenderTerms.Lot, StoppedClock.Window, ends.AddMinutes(minutes)), Assert.Single(((StopLifted)lifted.Events[^1]).Moved));
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
@@ -6,6 +7,12 @@ namespace Trading.Grains.Tenders;
 /// <summary>Evaluation and award of one lot.</summary>
 public sealed record Award
 {
+    /// <summary>The pause of a period for objections that an outage took from the bidders, or null.</summary>
+    public ProcedurePause? ObjectionPause { get; init; }
+
+    /// <summary>When the period for objections last started again, or null.</summary>
+    public DateTimeOffset? ObjectionsResumedAt { get; init; }
+
     public EvaluationCompleted? Completed { get; init; }
 
     /// <summary>

@@ -22,10 +22,11 @@ public static class AwardLifecycle
     private static readonly FrozenDictionary<AwardStep, Transition> _transitions = new Dictionary<AwardStep, Transition>
     {
         [AwardStep.Publish] = new([Evaluated], NotSuspended(TenderPhase.Award), CheckUpheldChallenges, EarlierLots, DisqualifiedWinner),
-        [AwardStep.Decide] = new([Published], PanelIsDue, NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, EarlierLots),
+        [AwardStep.Decide] = new([Published], PanelIsDue, NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, EarlierLots,
+            PausedPublicity),
         [AwardStep.Award] = new(
             [Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, PanelChoice, IfStrict(Eligibility), CurrentList,
-            DisqualifiedContender, TooFewQualified, PendingDisqualification),
+            DisqualifiedContender, TooFewQualified, PendingDisqualification, PausedPublicity),
         [AwardStep.Shortlist] = new([NotEvaluated, Evaluated, Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, CheckShortlistCandidates),
         [AwardStep.Draft] = new([Awarded, Contracted, .. _contractEndedStates], NotSuspended(TenderPhase.Contract)),
         [AwardStep.Sign] = new(
@@ -48,7 +49,8 @@ public static class AwardLifecycle
         [AwardStep.ExtendValidity] = new([NotEvaluated, Evaluated, Published, Awarded, .. _contractEndedStates], EndsWithoutAward),
         [AwardStep.Close] = new(
             [Awarded, Contracted, ContractTerminated, AwardState.Shortlisted, Failed],
-            NotSuspended(TenderPhase.Record), AnyObjection, IfStrict(CheckUpheldChallenges), PendingHearing, DisqualifiedContractor),
+            NotSuspended(TenderPhase.Record), AnyObjection, IfStrict(CheckUpheldChallenges), PendingHearing, DisqualifiedContractor,
+            PausedObjections),
     }.ToFrozenDictionary();
 
     private delegate Refusal? TransitionGuard(Attempt attempt);
@@ -137,6 +139,17 @@ public static class AwardLifecycle
     private static TransitionGuard NotSuspended(TenderPhase phase) => attempt =>
         SuspensionRules.FindActive(attempt.Tender, attempt.Lot.Id, phase) is { } stop && !(attempt.SignedOn < BeijingDay.Of(stop.Ordered.At))
             ? SuspensionRules.Refuse(stop) : null;
+
+    private static Refusal? PausedPublicity(Attempt attempt) =>
+        TenderTimeLimitCalculator.FindRulePack(attempt.Tender).AwardsAfterPublicity ? PausedObjections(attempt) : null;
+
+    private static Refusal? PausedObjections(Attempt attempt) => attempt.Lot is not { Award.ObjectionPause: not null, Failed: null }
+        ? null
+        : TenderRefusal.PublicityRunning with
+        {
+            English = "An outage took the period for objections from the bidders. The centre must announce when it starts again.",
+            Chinese = "系统中断妨碍了提出异议，公示期待交易中心公告恢复时间之后重新计算。",
+        };
 
     private static Refusal? EndsWithoutAward(Attempt attempt) =>
         ProcurementMethodDefinition.Of(attempt.Tender).Shortlists is null ? null : TenderRefusal.NotOfThisMethod;

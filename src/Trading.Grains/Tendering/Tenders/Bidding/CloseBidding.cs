@@ -37,6 +37,11 @@ public sealed record CloseBidding(LotId Lot) : LotCommand(Lot)
             return TenderRefusal.DeadlineHeld;
         }
 
+        if (LostHistory.HoldsBidding(act.Tender, act.At))
+        {
+            return TenderRefusal.RestorationPending;
+        }
+
         var bids = act.Lot.LiveBids.ToImmutableArray();
         var minimum = TenderTimeLimitCalculator.FindRulePack(act.Tender).Check(RuleIds.MinimumBidders, new Rational(bids.Length, 1));
         return minimum.IsKept || MinimumSupplierRules.AreEnoughByGround(act.Tender, act.Lot, bids.Length)

@@ -24,8 +24,11 @@ namespace Trading.Grains.Tenders;
 [By(Role.Bidder), UntilDeadline]
 public sealed record SubmitBid(
     LotId Lot, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
-    ImmutableArray<string> EncryptionCertificates) : LotCommand(Lot)
+    ImmutableArray<string> EncryptionCertificates) : LotCommand(Lot), IRestorable
 {
+    /// <summary>The receipt for the same act, if a restore lost it. The act then counts from the receipt's time.</summary>
+    public PresentedReceipt? Receipt { get; init; }
+
     /// <summary>
     /// Whether the sender had a valid bid in the earlier, failed tender. The server sets this only if the lot is
     /// limited to that tender's bidders.
@@ -63,6 +66,7 @@ public sealed record SubmitBid(
             ?? CheckEncryptionCertificates(act)
             ?? CheckParts(act.Notice, read.Record)
             ?? SealedHeaderValidator.Check(act, Parts, read.Record)
+            ?? Receipt?.CheckSubmission(act, read.Record)
             ?? (last is not null && read.Record.Version <= last.Version
                 ? TenderRefusal.VersionNotHigher.With("last", last.Version)
                 : null)
@@ -76,11 +80,11 @@ public sealed record SubmitBid(
         return isLive
             ? new BidReplaced(act.Id, act.Actor.Party, version, Statement, Parts, Certificate, EncryptionCertificates)
             {
-                At = act.At, By = act.Actor, HadValidBid = HadValidBid,
+                At = act.At, By = act.Actor, HadValidBid = HadValidBid, Receipt = Receipt,
             }
             : new BidSubmitted(act.Id, act.Actor.Party, version, Statement, Parts, Certificate, EncryptionCertificates)
             {
-                At = act.At, By = act.Actor, HadValidBid = HadValidBid,
+                At = act.At, By = act.Actor, HadValidBid = HadValidBid, Receipt = Receipt,
             };
     }
 
@@ -139,32 +143,38 @@ public sealed record SubmitBid(
 [Visible(Visibility.AtOpening)]
 public sealed record BidSubmitted(
     LotId Lot, PartyId Bidder, long Version, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
-    ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments
+    ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments, IRestorable
 {
+    /// <inheritdoc cref="SubmitBid.Receipt"/>
+    public PresentedReceipt? Receipt { get; init; }
+
     /// <inheritdoc cref="SubmitBid.HadValidBid"/>
     public bool? HadValidBid { get; init; }
 
     public IEnumerable<Digest> ReferencedDocuments() => Parts.Select(part => part.File);
 
-    internal override Lot Evolve(Lot lot) => lot.WithBid(Bid.Of(this));
+    internal override Lot Evolve(Lot lot) => lot.WithBid(Bid.Of(this)).WithReceipt(Bidder, Receipt, At);
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid };
+        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid, Receipt = Receipt };
 }
 
 [Title("替换投标文件", "Bid replaced")]
 [Visible(Visibility.AtOpening)]
 public sealed record BidReplaced(
     LotId Lot, PartyId Bidder, long Version, SignedText Statement, ImmutableArray<SealedPart> Parts, string Certificate,
-    ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments
+    ImmutableArray<string> EncryptionCertificates) : LotEvent(Lot), IReferencesDocuments, IRestorable
 {
+    /// <inheritdoc cref="SubmitBid.Receipt"/>
+    public PresentedReceipt? Receipt { get; init; }
+
     /// <inheritdoc cref="SubmitBid.HadValidBid"/>
     public bool? HadValidBid { get; init; }
 
     public IEnumerable<Digest> ReferencedDocuments() => Parts.Select(part => part.File);
 
-    internal override Lot Evolve(Lot lot) => lot.WithBid(Bid.Of(this));
+    internal override Lot Evolve(Lot lot) => lot.WithBid(Bid.Of(this)).WithReceipt(Bidder, Receipt, At);
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid };
+        new SubmitBid(Lot, Statement, Parts, Certificate, EncryptionCertificates) { HadValidBid = HadValidBid, Receipt = Receipt };
 }

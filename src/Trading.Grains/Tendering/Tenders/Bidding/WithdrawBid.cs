@@ -11,8 +11,11 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 [Act("撤回投标文件", "Withdraws a bid before the deadline.")]
 [By(Role.Bidder), UntilDeadline]
-public sealed record WithdrawBid(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
+public sealed record WithdrawBid(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot), IRestorable
 {
+    /// <summary>The receipt for the same act, if a restore lost it. The act then counts from the receipt's time.</summary>
+    public PresentedReceipt? Receipt { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         if (act.Lot.LiveBidOf(act.Actor.Party) is not { } bid)
@@ -25,21 +28,27 @@ public sealed record WithdrawBid(LotId Lot, SignedText Statement, string Certifi
             ("tender", read.Record.Tender == act.Tender.Id.Value),
             ("lot", read.Record.Lot == act.Id.Value),
             ("bidder", read.Record.Bidder == act.Actor.Party.Value),
-            ("version", read.Record.Version == bid.Version));
+            ("version", read.Record.Version == bid.Version)) ?? Receipt?.CheckWithdrawal(act);
         return refusal is not null ? refusal : new BidWithdrawn(
             act.Id, act.Actor.Party, bid.Version, Statement, Certificate)
             {
                 At = act.At,
                 By = act.Actor,
+                Receipt = Receipt,
             };
     }
 }
 
 [Title("撤回投标文件", "Bid withdrawn")]
 [Visible(Visibility.AtOpening)]
-public sealed record BidWithdrawn(LotId Lot, PartyId Bidder, long Version, SignedText Statement, string Certificate) : LotEvent(Lot)
+public sealed record BidWithdrawn(LotId Lot, PartyId Bidder, long Version, SignedText Statement, string Certificate)
+    : LotEvent(Lot), IRestorable
 {
-    internal override Lot Evolve(Lot lot) => lot.Withdraw(this);
+    /// <inheritdoc cref="SubmitBid.Receipt"/>
+    public PresentedReceipt? Receipt { get; init; }
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new WithdrawBid(Lot, Statement, Certificate);
+    internal override Lot Evolve(Lot lot) => lot.Withdraw(this).WithReceipt(Bidder, Receipt, At);
+
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new WithdrawBid(Lot, Statement, Certificate) { Receipt = Receipt };
 }

@@ -39,7 +39,8 @@ public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Cert
             : null;
         ObjectionSubject[] subjects = !allowsProcessObjections ? [ObjectionSubject.Result]
             : isPublished || lot.Failed is not null ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Process];
-        return end is not null && act.At >= (end.TakenUntil ?? end.At) && !SuspensionRules.IsPublicityHeld(tender, lot)
+        var isPaused = SuspensionRules.IsPublicityHeld(tender, lot) || lot.Award.ObjectionPause is not null;
+        return end is not null && act.At >= (end.TakenUntil ?? end.At) && !isPaused
             ? TenderRefusal.PublicityOver.With("until", UtcText.Of(end.TakenUntil ?? end.At))
             : EnquiryRules.DecideObjection(tender, act.Act, act.Id, Statement, Certificate, Files, subjects);
     }

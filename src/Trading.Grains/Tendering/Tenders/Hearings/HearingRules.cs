@@ -58,7 +58,7 @@ public static class HearingRules
 
     internal static Refusal? CheckHeard(Lot lot, Hearing hearing, DateTimeOffset now)
     {
-        var allegation = hearing.Allegation with { Until = TenderOutages.Extend(lot, hearing.At, hearing.Until) };
+        var allegation = hearing.Allegation with { Until = TenderOutages.ExtendDays(lot, hearing.At, hearing.Until) };
         return allegation.IsHeard(now)
             ? null : TenderRefusal.HearingAnswerDue.With("until", UtcText.Of(allegation.Until));
     }
@@ -69,7 +69,7 @@ public static class HearingRules
     /// </summary>
     internal static Refusal? CheckWithdrawal(Tender tender, Lot lot, Hearing hearing, DateTimeOffset now)
     {
-        var until = TenderOutages.Extend(lot, hearing.At, hearing.Until).AddDays(AnswerDays);
+        var until = TenderOutages.ExtendDays(lot, hearing.At, hearing.Until).AddDays(AnswerDays);
         return tender.Rules.FindingsBindAward && HearingFindings.MayDisqualify(tender, lot, hearing.Bidder) && now < until
             ? TenderRefusal.HearingPending.With("until", UtcText.Of(until)) : null;
     }

@@ -47,6 +47,7 @@ internal static class ConfidentialOpeningViews
     {
         Rows = [.. view.Rows.Where(row => row.Bidder == supplier).Select(row => row with { Order = 1, Invalid = null })],
         Objections = [.. view.Objections.Where(one => one.Bidder == supplier)],
+        Restored = null,
         ConfirmedBy = [],
         Confirmations = [],
         Feed = [],

@@ -97,8 +97,7 @@ internal static class NoticeRules
         var period = TenderTimeLimitCalculator.FindRulePack(tender).Check(RuleIds.Clarification, at, schedule.Deadline, tender.Law.Calendar);
         return isAfterSuspension && schedule.Deadline < SuspensionRules.EarliestDeadline(tender, at)
             ? TenderRefusal.DeadlineAfterStop.With("not_before", UtcText.Of(SuspensionRules.EarliestDeadline(tender, at)))
-            : isAfterOutage && TenderOutages.EarliestDeadline(tender, at) is var earliest && schedule.Deadline < earliest
-            ? TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest))
+            : isAfterOutage && TenderOutages.CheckExtension(tender, schedule.Deadline, at) is { } tooEarly ? tooEarly
             : (needsNoNoticePeriod && period.Outcome == ClockOutcome.TooEarly ? null : TenderTimeLimitCalculator.Refuse(period, TenderRefusal.ClarificationTooLate))
             ?? NoticeTermsValidator.CheckObjections(tender, schedule, at);
     }

@@ -47,7 +47,7 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
             return refusal;
         }
 
-        var began = new OpeningBegan(act.Id, Session!, TenderOutages.AvailableFrom(act.Tender, act.At).AddMinutes(schedule.ReleaseWindowMinutes))
+        var began = new OpeningBegan(act.Id, Session!, TenderPauses.DecryptionStart(act.Tender, act.Lot, act.At).AddMinutes(schedule.ReleaseWindowMinutes))
         {
             At = act.At, By = act.Actor, AcceptDamage = AcceptDamage,
         };

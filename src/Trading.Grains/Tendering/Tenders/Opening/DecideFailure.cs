@@ -20,13 +20,14 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var release = act.Opening.ReleaseOf(Bidder);
+        var wasInterrupted = release.WasInterrupted || LostHistory.RulesOutBlame(act.Tender, act.Lot, Bidder);
         var refusal = act.Lot.BidInOpening(Bidder) is null ? TenderRefusal.NoLiveBid
             : !act.Opening.IsWindowOver(Bidder, act.At) ? TenderRefusal.WindowRunning
             : release.IsReleased ? TenderRefusal.AlreadyReleased
             : !DecryptionWindowRules.IsValidReason(Reason) || !Enum.IsDefined(Attribution) ? TenderRefusal.ReasonMissing
             : release.Decided is not null || (Attribution == Attribution.Reset && release.WindowEnds is not null)
                 ? TenderRefusal.AlreadyDecided
-            : Attribution == Attribution.Bidder && release.WasInterrupted ? TenderRefusal.BidderWasInterrupted
+            : Attribution == Attribution.Bidder && wasInterrupted ? TenderRefusal.BidderWasInterrupted
             : Attribution == Attribution.Bidder && AmendmentImpact.IsOutdated(act.Tender, act.Lot, Bidder) ? TenderRefusal.BidWasOutdated
             : null;
         if (refusal is not null)

@@ -66,7 +66,8 @@ public static class DecryptionFailureAttribution
         {
             // If an amendment made the bid outdated, the bidder may leave it sealed without being at fault. The bid
             // then counts as withdrawn.
-            var presumed = AmendmentImpact.IsOutdated(tender, lot, bid.Bidder) ? Attribution.Platform : Attribution.Bidder;
+            var isExcused = AmendmentImpact.IsOutdated(tender, lot, bid.Bidder) || LostHistory.RulesOutBlame(tender, lot, bid.Bidder);
+            var presumed = isExcused ? Attribution.Platform : Attribution.Bidder;
             return (release.LastFailure is null ? NotReleased : ReleaseBad, release.Decided?.Attribution ?? presumed);
         }
 

@@ -12,9 +12,17 @@ namespace Trading.Grains.Tenders;
 [By(Role.Bidder), During(LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease, LotStage.Opened)]
 public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = null) : LotCommand(Lot)
 {
+    /// <summary>The receipt for a bid in this lot. It entitles a bidder to object whose bid is not being opened.</summary>
+    public PresentedReceipt? Receipt { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var refusal = act.Lot.LiveBidOf(act.Actor.Party) is null ? TenderRefusal.NoLiveBid
+        if (Receipt is not null && Receipt.ReadOwnBid(act) is null)
+        {
+            return TenderRefusal.ReceiptInvalid;
+        }
+
+        var refusal = act.Lot.LiveBidOf(act.Actor.Party) is null && Receipt is null ? TenderRefusal.NoLiveBid
             : !OpeningConfirmationRules.IsValidText(Text) ? TenderRefusal.ReasonMissing
             : act.Opening.Objections.Count(objection => objection.Raised.Bidder == act.Actor.Party) >= OpeningConfirmationRules.MaximumObjections
                 ? TenderRefusal.TooManyObjections
@@ -25,6 +33,7 @@ public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = 
             {
                 At = act.At,
                 By = act.Actor,
+                Receipt = Receipt,
             };
     }
 }
@@ -37,8 +46,11 @@ public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = 
 [Title("提出异议", "Objection raised")]
 public sealed record ObjectionRaised(LotId Lot, int Number, PartyId Bidder, string Text, ShownFrame? Frame = null) : LotEvent(Lot)
 {
+    /// <inheritdoc cref="RaiseObjection.Receipt"/>
+    public PresentedReceipt? Receipt { get; init; }
+
     internal override Lot Evolve(Lot lot) =>
         lot.InOpening(this, opening => opening with { Objections = opening.Objections.Add(new Objection(this, null)) });
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new RaiseObjection(Lot, Text, Frame);
+    internal override TenderCommand ToCommand(IReplayContext replay) => new RaiseObjection(Lot, Text, Frame) { Receipt = Receipt };
 }

@@ -35,6 +35,9 @@ public sealed record OpeningView(
     /// </summary>
     public DateTimeOffset? SuspendedAt { get; init; }
 
+    /// <summary>The acts that bidders restored from their receipts; null if there are none.</summary>
+    public ImmutableArray<RestoredAct>? Restored { get; init; }
+
     /// <summary>
     /// The complete activity feed, used to page through older entries. It is not serialised with the room's state.
     /// </summary>

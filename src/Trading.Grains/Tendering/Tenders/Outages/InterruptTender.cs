@@ -5,21 +5,60 @@ using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
-[Act("记录系统中断", "Applies an outage: extends the running time limits, and holds the lots if it endangered the bid deadline.",
+[Act("记录系统中断", "Applies an outage: extends or stops the running time limits, and holds the lots if it endangered the bid deadline.",
     IsAutomatic = true)]
 [By(Role.Platform)]
 public sealed record InterruptTender(ServiceOutage Outage) : TenderCommand
 {
+    /// <summary>The time in which a client repeats a request that a brief outage cut off.</summary>
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(1);
+
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
-        var isRunning = tender.Registration!.At < Outage.Until && ResponseConfidentialityRules.PublicOf(tender).Lots.Values
-            .Any(lot => lot.Stage is > LotStage.Registered and <= LotStage.CandidatesPublished);
-        var holds = tender.Notice is { } notice && Outage.Endangers(notice.Schedule.Deadline, tender.Outages ?? [])
-            && TenderOutages.IsUnopened(tender);
-        return isRunning || tender.Lots.Values.Any(lot => lot.Invitation.Draw.Rounds.Deadline > Outage.Since)
-            ? new TenderInterrupted(Outage, holds) { At = act.ReceivedAt, By = act.Actor }
-            : ImmutableArray<TenderEvent>.Empty;
+        var (now, pauses) = (act.ReceivedAt, tender.Rules.PausesUntilAnnounced);
+        var lots = ResponseConfidentialityRules.PublicOf(tender).LotsInOrder.ToList();
+        var isRunning = tender.Registration!.At < Outage.Until
+            && lots.Exists(lot => lot.Stage is > LotStage.Registered and <= LotStage.CandidatesPublished);
+        var drawsInvitees = tender.Lots.Values.Any(lot => lot.Invitation.Draw.Rounds.Deadline > Outage.Since);
+        ImmutableArray<LotId> objections =
+            [.. lots.Where(lot => pauses && LostObjectionPeriods.IsLost(tender, lot, Outage)).Select(lot => lot.Id)];
+        if (!isRunning && !drawsInvitees && objections.IsEmpty)
+        {
+            return ImmutableArray<TenderEvent>.Empty;
+        }
+
+        var holds = AffectsBidding(tender) && TenderOutages.IsUnopened(tender);
+        var stopsClocks = pauses && Outage.IsLong && (drawsInvitees || lots.Exists(lot => MayHaveRunningLimit(tender, lot)));
+        return new TenderInterrupted(Outage, holds)
+        {
+            At = now,
+            By = act.Actor,
+            Hold = holds && pauses ? ProcedurePause.Of(Outage, Role.Tenderee, now, tender.Law.Calendar) : null,
+            Pause = stopsClocks || !objections.IsEmpty ? ProcedurePause.Of(Outage, Role.Organisation, now, tender.Law.Calendar) : null,
+            ObjectionLots = objections.IsEmpty ? null : objections,
+        };
     }
+
+    private bool AffectsBidding(Tender tender)
+    {
+        if (tender.Notice is not { Schedule.Deadline: var deadline })
+        {
+            return false;
+        }
+
+        if (Outage.IsRestore == true)
+        {
+            return deadline > Outage.Since || SuspensionRules.IsDeadlineSuspended(tender)
+                || LostHistory.HoldsBidding(tender, Outage.Since) || TenderOutages.IsDeadlineHeld(tender);
+        }
+
+        var margin = tender.Rules.IgnoresBriefEarlyOutage ? RetryTime : ServiceOutage.Grace;
+        return Outage.Endangers(deadline, margin, tender.Outages ?? []);
+    }
+
+    /// <summary>Judges by the public stage, because the event must not reveal what the committee is doing.</summary>
+    private bool MayHaveRunningLimit(Tender tender, Lot lot) => lot.Award.Draw.Rounds.Deadline > Outage.Since
+        || (lot.Stage <= LotStage.Evaluated && tender.Notice?.Schedule.Deadline <= Outage.Since && !TenderOutages.IsDeadlineHeld(tender));
 }
 
 /// <summary>
@@ -32,14 +71,42 @@ public sealed record InterruptTender(ServiceOutage Outage) : TenderCommand
 [Title("系统中断（招标项目）", "Service interrupted (tender)", InDossier = "系统中断")]
 public sealed record TenderInterrupted(ServiceOutage Outage, bool HoldsDeadline) : TenderEvent, IInterruptionEvent
 {
+    /// <summary>The wait for the tenderee's decision on the bid deadline, or null.</summary>
+    public ProcedurePause? Hold { get; init; }
+
+    /// <summary>The pause that stopped the running time limits; null if they were only extended.</summary>
+    public ProcedurePause? Pause { get; init; }
+
+    /// <summary>The lots whose period for objections must be repeated, or null.</summary>
+    public ImmutableArray<LotId>? ObjectionLots { get; init; }
+
     public ServiceOutage Period() => Outage;
 
-    internal override Tender Evolve(Tender tender) => tender with
+    internal override Tender Evolve(Tender tender) => tender.WithLots(lot => Interrupt(tender, lot)) with
     {
         Outages = [.. tender.Outages ?? [], Outage],
         HeldDeadline = HoldsDeadline ? tender.Notice?.Schedule.Deadline : tender.HeldDeadline,
-        Lots = tender.Lots.ToImmutableDictionary(pair => pair.Key, pair => TenderOutages.Apply(pair.Value, new(Outage, At))),
+        Hold = tender.Hold is not null && tender.HeldDeadline == tender.Notice?.Schedule.Deadline ? tender.Hold : Hold,
+        LostPeriods = [.. tender.LostPeriods.Select(Extend), .. NewLostPeriods()],
     };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new InterruptTender(Outage);
+
+    private Lot Interrupt(Tender tender, Lot lot)
+    {
+        if (Pause is null)
+        {
+            return TenderOutages.Apply(lot, new(Outage, At));
+        }
+
+        var paused = TenderOutages.Pause(tender, lot, new(Outage, At) { Pause = Pause });
+        return ObjectionLots?.Contains(lot.Id) == true
+            ? paused with { Award = paused.Award with { ObjectionPause = paused.Award.ObjectionPause ?? Pause } } : paused;
+    }
+
+    private LostPeriod Extend(LostPeriod period) => period.RestoreUntil is { } until && until > Outage.Since
+        ? period with { RestoreUntil = ServiceOutage.Later(Outage.Extend(until, At), Pause?.Due) } : period;
+
+    private IEnumerable<LostPeriod> NewLostPeriods() => Hold is { Cause: PauseCause.Restore }
+        ? [new(Outage.Since, Outage.Until, Hold with { Owner = Role.Supervisor })] : [];
 }

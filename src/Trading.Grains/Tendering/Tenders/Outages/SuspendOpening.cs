@@ -26,18 +26,34 @@ public sealed record OpeningSuspended(LotId Lot) : LotEvent(Lot)
 [By(Role.Platform), During(LotStage.BidderRelease, LotStage.WindowShutting, LotStage.CustodianRelease)]
 public sealed record ResumeOpening(LotId Lot) : LotCommand(Lot)
 {
-    internal override Decision<TenderEvent> Decide(LotCommandContext act) => act.Opening.SuspendedAt is { } since
-        ? new OpeningResumed(Lot, since) { At = act.At, By = act.Actor }
-        : ImmutableArray<TenderEvent>.Empty;
+    internal override Decision<TenderEvent> Decide(LotCommandContext act)
+    {
+        if (act.Opening.SuspendedAt is not { } since)
+        {
+            return ImmutableArray<TenderEvent>.Empty;
+        }
+
+        var resumed = new OpeningResumed(Lot, since) { At = act.At, By = act.Actor };
+        return act.Tender.RecordedRules.PausesUntilAnnounced
+            ? resumed with { Pause = ProcedurePause.After(resumed.Period(), act.At, act.Tender.Law) } : resumed;
+    }
 }
 
 [Title("恢复解密计时", "Decryption timer resumed")]
 public sealed record OpeningResumed(LotId Lot, DateTimeOffset Since) : LotEvent(Lot), IInterruptionEvent
 {
+    /// <inheritdoc cref="TenderInterrupted.Pause"/>
+    public ProcedurePause? Pause { get; init; }
+
     public ServiceOutage Period() => new(OutageCause.Session, Since, At);
 
-    internal override Lot Evolve(Lot lot) =>
-        TenderOutages.Apply(lot.InOpening(this, opening => opening with { SuspendedAt = null }), new(Period(), At));
+    internal override Tender Evolve(Tender tender) => base.Evolve(tender).WithLots(lot => lot.Id == Lot ? Interrupt(tender, lot) : lot);
+
+    internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { SuspendedAt = null });
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new ResumeOpening(Lot);
+
+    private Lot Interrupt(Tender tender, Lot lot) => Pause is null
+        ? TenderOutages.Apply(lot, new(Period(), At))
+        : TenderOutages.Pause(tender, lot, new(Period(), At) { Pause = Pause });
 }

@@ -32,8 +32,20 @@ internal static class TenderOutages
         Chinese = "投标截止时间已过，但截止前发生过系统中断。招标人公告顺延之后，可以继续递交。",
     };
 
-    public static DateTimeOffset EarliestDeadline(Tender tender, DateTimeOffset now) =>
-        ServiceOutage.Later(AvailableFrom(tender, now), tender.HeldDeadline) + MinExtension;
+    /// <summary>Checks the deadline that is to replace a held one.</summary>
+    public static Refusal? CheckExtension(Tender tender, DateTimeOffset deadline, DateTimeOffset now)
+    {
+        if (LostHistory.ForbidsExtension(tender))
+        {
+            return TenderRefusal.ExtensionNotAllowed;
+        }
+
+        var start = ServiceOutage.Later(AvailableFrom(tender, now), tender.HeldDeadline);
+        var isLong = tender.Hold is { } hold && tender.Outages!.Value.Any(one => one.IsLong && one.Since >= hold.Since);
+        var earliest = isLong ? WorkingHours.Add(tender.Law.Calendar, start, MinExtension) : start + MinExtension;
+        var isAllowed = deadline >= earliest && (!isLong || WorkingHours.Include(tender.Law.Calendar, deadline));
+        return isAllowed ? null : TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest));
+    }
 
     /// <summary>
     /// Returns when the system is next expected to be available: at the end of a reported outage if one is still
@@ -44,15 +56,45 @@ internal static class TenderOutages
 
     public static IEnumerable<DateTimeOffset?> Deadlines(Tender tender) => tender.Notice is not { } notice
         ? tender.Lots.Values.Select(lot => lot.Invitation.Draw.Rounds.Deadline)
-        : tender.Lots.Values.SelectMany(lot => Deadlines(tender, lot)).Append(notice.Schedule.Deadline);
+        : tender.Lots.Values.SelectMany(lot => Deadlines(tender, lot)).Append(notice.Schedule.Deadline)
+            .Concat(tender.LostPeriods.Select(one => one.RestoreUntil));
 
     /// <summary>
     /// Returns the end of the period from <c>start</c> to <c>end</c> after extending it for the lot's outages since
     /// <c>start</c>.
     /// </summary>
     public static DateTimeOffset Extend(Lot lot, DateTimeOffset start, DateTimeOffset end) =>
-        lot.Outages.Where(one => one.Outage.Until > start).Aggregate(end, (until, one) =>
-            (one.Outage with { Since = ServiceOutage.Later(start, one.Outage.Since) }).Extend(until, one.At));
+        OutagesSince(lot, start).Aggregate(end, (until, one) => one.Pause is null
+            ? one.Extend(until)
+            : PausedClock.Restart(PausedClock.Stop(until, end - start, one.Outage), one.ResumesAt ?? PausedClock.Origin));
+
+    /// <summary>
+    /// Extends a period of several days, which no pause stops. After a long outage, some working hours remain.
+    /// </summary>
+    public static DateTimeOffset ExtendDays(Lot lot, DateTimeOffset start, DateTimeOffset end) => OutagesSince(lot, start)
+        .Where(one => one.Pause?.Cause != PauseCause.Suspension)
+        .Aggregate(end, (until, one) => until > one.Outage.Since ? ServiceOutage.Later(one.Extend(until), one.Pause?.Due) : until);
+
+    /// <summary>Stops a lot's time limits. A bidder whose decryption was under way cannot be blamed for it.</summary>
+    public static Lot Pause(Tender tender, Lot lot, RecordedOutage outage)
+    {
+        var stopped = LotClocks.Stop(tender, lot, outage);
+        if (stopped.Opening is not { Closed: null } opening)
+        {
+            return stopped;
+        }
+
+        var interrupted =
+            from pair in opening.Releases
+            where pair.Value is { IsFetched: true, IsReleased: false } && opening.WindowEndsFor(pair.Key) > outage.Outage.Since
+            select KeyValuePair.Create(pair.Key, pair.Value with { WasInterrupted = true });
+        return stopped with { Opening = opening with { Releases = opening.Releases.SetItems(interrupted) } };
+    }
+
+    /// <summary>Returns the end of the wait for further key shares; null if it has not begun.</summary>
+    public static DateTimeOffset? SharesEnd(Tender tender, Lot lot) =>
+        lot.Opening is { Shut: not null } opening && (!opening.Shares.IsEmpty || lot.Gap.WaivedAt is not null)
+            ? OpeningVerdictRules.WaitEnds(tender.Notice!, lot) : null;
 
     public static Lot Apply(Lot lot, RecordedOutage outage) => lot with
     {
@@ -66,6 +108,11 @@ internal static class TenderOutages
         Invitation = lot.Invitation with { Draw = lot.Invitation.Draw with { Rounds = lot.Invitation.Draw.Rounds.After(outage) } },
         Award = lot.Award with { Draw = lot.Award.Draw with { Rounds = lot.Award.Draw.Rounds.After(outage) } },
     };
+
+    private static IEnumerable<RecordedOutage> OutagesSince(Lot lot, DateTimeOffset start) =>
+        from one in lot.Outages
+        where one.Outage.Until > start
+        select one with { Outage = one.Outage with { Since = ServiceOutage.Later(start, one.Outage.Since) } };
 
     private static Opening Apply(Opening opening, RecordedOutage outage) => opening.Closed is null
         ? opening with
@@ -108,8 +155,7 @@ internal static class TenderOutages
         AbsentCustodianRules.Of(tender, lot)?.Until,
         lot.Opening?.WindowEnds,
         .. lot.Opening?.Releases.Values.Select(one => one.WindowEnds) ?? [],
-        lot.Opening is { Shut: not null } opening && (!opening.Shares.IsEmpty || lot.Gap.WaivedAt is not null)
-            ? OpeningVerdictRules.WaitEnds(tender.Notice!, lot) : null,
+        SharesEnd(tender, lot),
         lot.Opening?.Draw.Rounds.Deadline,
         lot.Opening?.OrderDraw.Rounds.Deadline,
         .. lot.Evaluation?.Clarifications.Select(one => (DateTimeOffset?)one.Asked.Until) ?? [],

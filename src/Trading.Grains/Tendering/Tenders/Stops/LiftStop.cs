@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
@@ -16,6 +17,9 @@ namespace Trading.Grains.Tenders;
 [By(Role.Supervisor, Role.Platform)]
 public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) : TenderCommand
 {
+    /// <summary>When the stopped time limits start again in full; null for the earliest time allowed.</summary>
+    public DateTimeOffset? From { get; init; }
+
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
         var stop = tender.Stops.FirstOrDefault(one => one.Ordered.Number == Stop && one.Lifted is null);
@@ -26,11 +30,23 @@ public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) :
             : !SuspensionRules.IsValidNoticeNumber(Notice) ? TenderRefusal.NameMissing.With("field", "notice")
             : Reason is not null && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
             : null;
-        return refusal is not null ? refusal : new StopLifted(Stop, Notice, Reason, SuspensionRules.ExtendedDeadlines(ResponseConfidentialityRules.PublicOf(tender), stop!, act.ReceivedAt))
+        if (refusal is not null)
         {
-            At = act.ReceivedAt,
-            By = act.Actor,
-        };
+            return refusal;
+        }
+
+        var (now, from, pause) = (act.ReceivedAt, act.ReceivedAt, stop!.Ordered.Pause);
+
+        // A brief suspension needs no notice, unless it could cut short the notice of another pause.
+        var hasOtherPause = tender.Stops.Length > 1 || tender.Outages is not null;
+        var isAnnounced = pause is not null && (pause.NeedsNotice(now) || hasOtherPause || From > now);
+        if (isAnnounced && ProcedurePause.CheckResumption(From, tender.Law.Calendar, now, out from) is { } wrongTime)
+        {
+            return wrongTime;
+        }
+
+        var moved = SuspensionRules.ExtendedDeadlines(ResponseConfidentialityRules.PublicOf(tender), stop, now, from);
+        return new StopLifted(Stop, Notice, Reason, moved) { At = now, By = act.Actor, From = pause is null ? null : from };
     }
 }
 
@@ -42,6 +58,9 @@ public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) :
 [Title("恢复招标投标活动", "Tender resumed")]
 public sealed record StopLifted(int Stop, string? Notice, string? Reason, ImmutableArray<MovedEnd> Moved) : TenderEvent
 {
+    /// <summary>When the stopped time limits start again; null if the suspension was ordered without a pause.</summary>
+    public DateTimeOffset? From { get; init; }
+
     internal override Tender Evolve(Tender tender)
     {
         if (tender.Stops.FirstOrDefault(one => one.Ordered.Number == Stop) is not { } stop)
@@ -49,16 +68,23 @@ public sealed record StopLifted(int Stop, string? Notice, string? Reason, Immuta
             return tender;
         }
 
-        var lots = tender.Lots;
-        foreach (var lot in lots.Values.Where(lot => stop.Covers(lot.Id, TenderPhase.Evaluation) || Moved.Any(moved => moved.Lot == lot.Id)))
-        {
-            lots = lots.SetItem(lot.Id, lot.Resume(stop, At, Moved));
-        }
-
-        return tender with { Lots = lots, Stops = tender.Stops.Replace(stop, stop with { Lifted = this }) };
+        var lifted = tender with { Stops = tender.Stops.Replace(stop, stop with { Lifted = this }), ResumesAt = From ?? tender.ResumesAt };
+        return lifted.WithLots(lot => Resume(lifted, stop, lot).WithNoticeEnd(Moved));
     }
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new LiftStop(Stop, Notice, Reason);
+    internal override TenderCommand ToCommand(IReplayContext replay) => new LiftStop(Stop, Notice, Reason) { From = From };
+
+    private Lot Resume(Tender tender, TenderStop stop, Lot lot)
+    {
+        if (From is not { } start)
+        {
+            var isAffected = stop.Covers(lot.Id, TenderPhase.Evaluation) || Moved.Any(moved => moved.Lot == lot.Id);
+            return isAffected ? lot.Resume(stop, At) : lot;
+        }
+
+        var wasStopped = lot.Outages.Any(one => one.AwaitsResumption && one.Pause!.Cause == PauseCause.Suspension);
+        return wasStopped ? LotClocks.Restart(tender, lot, start, At) : lot;
+    }
 }
 
 /// <summary>A deadline extended by a suspension.</summary>

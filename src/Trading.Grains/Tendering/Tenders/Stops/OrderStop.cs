@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Acts;
 using Trading.Grains.Documents;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 
@@ -46,12 +47,16 @@ public sealed record OrderStop(
             : Until < BeijingDay.Of(act.ReceivedAt) ? TenderRefusal.StopEndImpossible
             : maxSuspension is { LastDay: { } last } && Until > last ? (TenderRefusal.StopEndImpossible with { Article = maxSuspension.Article }).With("latest", last)
             : null;
-        return refusal is not null ? refusal : new StopOrdered(
-            tender.Stops.Length + 1, Notice, Reason, Lots, Phases, Until, TenderTimeLimitCalculator.SuspensionExpiry(tender, Until, maxSuspension)?.ToUniversalTime(), File)
-            {
-                At = act.ReceivedAt,
-                By = act.Actor,
-            };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var ends = TenderTimeLimitCalculator.SuspensionExpiry(tender, Until, maxSuspension)?.ToUniversalTime();
+        return new StopOrdered(tender.Stops.Length + 1, Notice, Reason, Lots, Phases, Until, ends, File)
+        {
+            At = act.ReceivedAt, By = act.Actor, Pause = ProcedurePause.OfSuspension(act.ReceivedAt, ends, tender.Law),
+        };
     }
 }
 
@@ -68,9 +73,19 @@ public sealed record StopOrdered(
     int Number, string Notice, string Reason, ImmutableArray<LotId>? Lots, ImmutableArray<TenderPhase>? Phases, DateOnly? Until, DateTimeOffset? Ends, Digest? File)
     : TenderEvent, IReferencesDocuments
 {
+    /// <summary>The pause that stopped the running time limits; null in events of earlier releases.</summary>
+    public ProcedurePause? Pause { get; init; }
+
     public IEnumerable<Digest> ReferencedDocuments() => File is { } notice ? [notice] : [];
 
-    internal override Tender Evolve(Tender tender) => tender with { Stops = tender.Stops.Add(new TenderStop(this, null)) };
+    internal override Tender Evolve(Tender tender)
+    {
+        var stop = new TenderStop(this, null);
+        var period = Pause?.AsOutage(until: PausedClock.Origin);
+        var paused = tender.WithLots(lot =>
+            period is not null && stop.Covers(lot.Id, LotClocks.PhaseOf(lot)) ? LotClocks.Stop(tender, lot, period) : lot);
+        return paused with { Stops = tender.Stops.Add(stop) };
+    }
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new OrderStop(Notice, Reason, Lots, Phases, Until, File);
 }

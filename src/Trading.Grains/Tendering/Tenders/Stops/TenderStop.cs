@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
@@ -100,12 +101,12 @@ internal static class SuspensionRules
 
     /// <summary>
     /// Returns the deadlines extended when a suspension is lifted. Notice periods gain whole days, and decryption
-    /// windows regain their remaining time.
+    /// windows start again at <c>from</c>.
     /// </summary>
-    public static ImmutableArray<MovedEnd> ExtendedDeadlines(Tender tender, TenderStop stop, DateTimeOffset lifted) =>
-        [.. tender.LotsInOrder.SelectMany(lot => ExtendedDeadlines(tender, lot, stop, lifted))];
+    public static ImmutableArray<MovedEnd> ExtendedDeadlines(Tender tender, TenderStop stop, DateTimeOffset lifted, DateTimeOffset from) =>
+        [.. tender.LotsInOrder.SelectMany(lot => ExtendedDeadlines(tender, lot, stop, lifted, from))];
 
-    private static IEnumerable<MovedEnd> ExtendedDeadlines(Tender tender, Lot lot, TenderStop stop, DateTimeOffset lifted)
+    private static IEnumerable<MovedEnd> ExtendedDeadlines(Tender tender, Lot lot, TenderStop stop, DateTimeOffset lifted, DateTimeOffset from)
     {
         if (lot is { Stage: LotStage.CandidatesPublished, Award.Published: { } published } && stop.Covers(lot.Id, TenderPhase.Award) && stop.Ordered.At < published.Until)
         {
@@ -122,7 +123,8 @@ internal static class SuspensionRules
         if (lot is { Stage: LotStage.BidderRelease, Opening: { } opening } && stop.Covers(lot.Id, TenderPhase.Opening)
             && lot.BidsInOpening.Select(bid => opening.WindowEndsFor(bid.Bidder)).Append(opening.WindowEnds).Max() is var ends && stop.Ordered.At < ends)
         {
-            yield return new(lot.Id, StoppedClock.Window, ends + (lifted - stop.Ordered.At));
+            var end = stop.Ordered.Pause is null ? ends + (lifted - stop.Ordered.At) : PausedClock.Restart(ends, from);
+            yield return new(lot.Id, StoppedClock.Window, end);
         }
     }
 

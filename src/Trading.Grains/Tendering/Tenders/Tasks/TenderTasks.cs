@@ -18,7 +18,7 @@ public static class TenderTasks
         : !TenderPreconditions.IsOpenTo(tender, actor) ? []
         : [
             .. from task in TenderWideTasks(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
-                   .Concat(MandateTasks.Of(tender, actor, now))
+                   .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
                where !IsBlocked(tender, task)
                select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
         ];
@@ -54,16 +54,11 @@ public static class TenderTasks
             yield return new(null, "publish_tender", null, null, null);
         }
 
-        if (actor.Role == Role.Tenderee && TenderOutages.IsDeadlineHeld(tender))
-        {
-            yield return new(tender.LotsInOrder.First(lot => lot.Failed is null).Id, "keep_deadline", null, null, null);
-        }
-
         foreach (var stop in tender.Stops.Where(stop => stop.Lifted is null))
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
             {
-                yield return new(null, "lift_stop", null, stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
+                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
             }
         }
 

@@ -267,9 +267,12 @@ public sealed class NegotiationTests
         }
 
         Assert.Equal(TalkStanding.Left, round.Suspend().WithdrawSupplier(0).SeenBy(0).Own.Standing);
-        round.Suspend().After(600).Resume().After(20).Play.AssertRefused(EvaluationRefusal.RoundOver, TenderStageFixture.BidderActor(0), round.Response(0));
-        called.Suspend().After(600).Resume().After(20).Play.AssertRefused(EvaluationRefusal.LastOffersOver, TenderStageFixture.BidderActor(0), called.Offer(0, 1));
-        Assert.Equal(releasing.RoomOf(1).Talks!.ReleaseEnds!.Value.AddMinutes(600), releasing.Suspend().After(600).Resume().RoomOf(1).Talks!.ReleaseEnds);
+
+        // The suspension is lifted at night, so each 30-minute limit starts again at 09:30.
+        var end = Outages.OfficeDay.MorningAfter(round.Play.Now).AddHours(1);
+        round.Suspend().After(600).Resume().Play.At(end).AssertRefused(EvaluationRefusal.RoundOver, TenderStageFixture.BidderActor(0), round.Response(0));
+        called.Suspend().After(600).Resume().Play.At(end).AssertRefused(EvaluationRefusal.LastOffersOver, TenderStageFixture.BidderActor(0), called.Offer(0, 1));
+        Assert.Equal(end, releasing.Suspend().After(600).Resume().RoomOf(1).Talks!.ReleaseEnds);
     }
 
     [Theory]

@@ -41,6 +41,8 @@ internal static class GoldenTenderSamples
         new SiteAttendanceNoted(TestTenderTerms.Lot, 1, "测试甲") { At = _at, By = _host },
         new InvitationAnswered(TestTenderTerms.Lot, _bidder, Accepts: true) { At = _at, By = _host },
         new DeadlineKept("中断短暂，未影响投标") { At = _at, By = _host with { Role = Role.Tenderee } },
+        new TenderResumptionAnnounced(_at.AddHours(1), [new(TestTenderTerms.Lot, StoppedClock.Publicity, _at.AddDays(4))]) { At = _at, By = _host },
+        new LostPeriodDecided(_at, _at.AddHours(4), "磁盘损坏属实", AllowsExtension: false) { At = _at, By = _host with { Role = Role.Supervisor } },
         new OpeningSuspended(TestTenderTerms.Lot) { At = _at, By = Actor.Platform },
         new OpeningResumed(TestTenderTerms.Lot, _at.AddHours(-1)) { At = _at, By = Actor.Platform },
         new StopLifted(
@@ -268,6 +270,8 @@ internal static class GoldenTenderSamples
         new PostponeOpening(TestTenderTerms.Lot, _at, "理由"),
         new InterruptTender(new(OutageCause.Down, _at.AddHours(-1), _at)),
         new KeepDeadline("理由"),
+        new AnnounceTenderResumption(_at),
+        new DecideLostPeriod(_at, IsConfirmed: true, "理由"),
         new AnnounceSiteVisit(TestTenderTerms.Lot, _at, "工地南门", "请自备安全帽"),
         new RecordSiteVisit(TestTenderTerms.Lot, 1, "已查看进场道路"),
         new NoteSiteAttendance(TestTenderTerms.Lot, 1, "测试甲"),

@@ -1,0 +1,24 @@
+using Trading.Application.Pipeline;
+using Trading.Application.Platform;
+using Trading.Grains.Tenders;
+
+namespace Trading.Application.Tendering.Bidding;
+
+internal static class PresentedReceipts
+{
+    /// <summary>Adds what the rules need to check a receipt that the centre signed after changing its key.</summary>
+    public static PresentedReceipt? WithSuccessors(this ICentreKeys keys, PresentedReceipt? receipt) =>
+        receipt is null ? null : receipt with { Successors = keys.Successors.IsEmpty ? null : keys.Successors };
+}
+
+internal sealed class WithdrawBidHandler(ICentreKeys keys) : ICommandHandler<WithdrawBid, WithdrawBid>
+{
+    public Task<WithdrawBid> Prepare(CommandContext context, WithdrawBid request, CancellationToken cancellation) =>
+        Task.FromResult(request with { Receipt = keys.WithSuccessors(request.Receipt) });
+}
+
+internal sealed class RaiseObjectionHandler(ICentreKeys keys) : ICommandHandler<RaiseObjection, RaiseObjection>
+{
+    public Task<RaiseObjection> Prepare(CommandContext context, RaiseObjection request, CancellationToken cancellation) =>
+        Task.FromResult(request with { Receipt = keys.WithSuccessors(request.Receipt) });
+}

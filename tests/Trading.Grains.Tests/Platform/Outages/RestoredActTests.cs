@@ -1,0 +1,160 @@
+using Trading.Grains.Auctions;
+using Trading.Grains.Law;
+using Trading.Grains.Outages;
+using Trading.Grains.Settings;
+using Trading.Grains.Shell;
+using Trading.Grains.Supervision;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Auctions;
+using Trading.Grains.Tests.AwardModel;
+using Trading.Grains.Tests.Support;
+using Trading.Grains.Tests.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Records;
+using static Trading.Grains.Tests.Tenders.Support.TenderStageFixture;
+
+namespace Trading.Grains.Tests.Outages;
+
+/// <summary>The backup is from 16:00 on the Friday before the deadline, and is restored at 15:00 on its day.</summary>
+public sealed class RestoredActTests
+{
+    private static readonly DateTimeOffset Backup = TestTenderTerms.Beijing(2026, 3, 20, 16, 0).ToUniversalTime();
+    private static readonly DateTimeOffset Received = Backup.AddMinutes(30);
+    private static readonly DateTimeOffset Restored = TestTenderTerms.Deadline.AddHours(5).ToUniversalTime();
+    private static readonly DateTimeOffset Closing = TestTenderTerms.Beijing(2026, 3, 24, 11, 0);
+    private static readonly Actor Supervisor = TestParticipants.Supervisor.As(Role.Supervisor);
+    private static readonly Actor Tenderee = TestParticipants.Tenderee.As(Role.Tenderee);
+    private static readonly DecideLostPeriod Confirmation = new(Restored, IsConfirmed: true, "磁盘损坏属实");
+    private static readonly CloseBidding CloseLot = new(TestTenderTerms.Lot);
+    private static readonly SubmitBid ThirdBid = TestBids.Submit(TestParticipants.Bidders[2]);
+
+    private static readonly TenderScenario Lost = TenderTimedPhases.TwoBids.Acts
+        .Aggregate(TenderScenario.Empty with { Law = LawInForce.OfRelease }, (one, step) => one.At(step.Act.ReceivedAt).When(step.Act.Actor, step.Act.Command))
+        .At(Restored).When(Actor.Platform, new InterruptTender(new(OutageCause.Down, Backup, Restored) { IsRestore = true }));
+
+    private static readonly TenderScenario Accepted = Lost.When(Supervisor, Confirmation);
+
+    private static TenderScenario Opening => Begin(Accepted.When(BidderActor(2), TestReceipts.Present(ThirdBid, Received))
+        .When(Tenderee, new KeepDeadline("凭回执恢复")).At(Closing).When(Actor.Platform, CloseLot));
+
+    [Fact]
+    public void A_submission_a_replacement_and_a_withdrawal_count_with_their_original_times()
+    {
+        var lot = Accepted.When(BidderActor(2), TestReceipts.Present(ThirdBid, Received))
+            .When(BidderActor(1), Replacement(2, Received.AddMinutes(-1)))
+            .When(BidderActor(0), Withdrawal(0, Received)).State.Lots[TestTenderTerms.Lot];
+
+        Assert.Equal([(2, Received.AddMinutes(-1)), (1, Received)], lot.LiveBids.Select(bid => (bid.Version, bid.ReceivedAt)));
+        Assert.Equal(Received, lot.Bids[BidderActor(0).Party].WithdrawnAt);
+        Assert.Equal([false, false, true], lot.Restored.Select(one => one.IsWithdrawal));
+    }
+
+    [Fact]
+    public void Only_a_timely_receipt_from_a_confirmed_period_restores_a_bid()
+    {
+        var presented = TestReceipts.Present(ThirdBid, Backup);
+        Accepted.When(BidderActor(2), presented);
+        Lost.AssertRefused(TenderRefusal.ReceiptNotLost, BidderActor(2), presented);
+        Lost.When(Supervisor, Confirmation with { IsConfirmed = false }).AssertRefused(TenderRefusal.ReceiptNotLost, BidderActor(2), presented);
+        Accepted.AssertRefused(TenderRefusal.ReceiptNotLost, BidderActor(2), TestReceipts.Present(ThirdBid, Backup.AddMilliseconds(-1)));
+        Accepted.AssertRefused(TenderRefusal.DeadlinePassed, BidderActor(2), TestReceipts.Present(ThirdBid, TestTenderTerms.Deadline));
+        Accepted.AssertRefused(TenderRefusal.DeadlinePassed, BidderActor(2), ThirdBid);
+        Accepted.AssertRefused(TenderRefusal.LostPeriodUnknown, Supervisor, Confirmation);
+        Opening.AssertRefused(TenderRefusal.DeadlinePassed, BidderActor(1), Replacement(2, Received));
+    }
+
+    [Fact]
+    public void A_receipt_must_be_the_centres_and_for_the_same_bidder_act_and_files()
+    {
+        var otherFiles = ThirdBid with
+        {
+            Statement = TestParticipants.Bidders[2].SignStatement(
+                TestBids.Statement(TestParticipants.Bidders[2], 1, parts: TestBids.Parts(TestParticipants.Bidders[2], 2))),
+        };
+        var genuine = TestReceipts.Present(ThirdBid, Received).Receipt!;
+        PresentedReceipt?[] wrong =
+        [
+            TestReceipts.Present(ThirdBid, Received, TestParticipants.Bidders[2]).Receipt, TestReceipts.Present(otherFiles, Received).Receipt,
+            Replacement(1, Received).Receipt, Withdrawal(2, Received).Receipt, new("回执"), new(genuine.Text.PadRight(16_001, '\n')),
+        ];
+
+        Assert.All(wrong, receipt => Accepted.AssertRefused(TenderRefusal.ReceiptInvalid, BidderActor(2), ThirdBid with { Receipt = receipt }));
+        Accepted.AssertRefused(
+            TenderRefusal.ReceiptInvalid, BidderActor(0), TestReceipts.Present(TestBids.Withdraw(TestParticipants.Bidders[0]), Received, "question_asked"));
+    }
+
+    [Fact]
+    public void An_older_receipt_displaces_no_newer_act_and_a_withdrawal_receipt_works_once()
+    {
+        var replaced = Accepted.When(BidderActor(1), Replacement(3, Received));
+        var withdrawn = Accepted.When(BidderActor(1), Withdrawal(1, Received));
+
+        replaced.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), Replacement(2, Backup));
+        replaced.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), Withdrawal(1, Backup, version: 3));
+        withdrawn.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[1], 2), Backup));
+        withdrawn.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(0), Withdrawal(0, Received));
+    }
+
+    [Fact]
+    public void Bidding_closes_only_four_working_hours_after_the_confirmation_of_which_bidders_are_told()
+    {
+        var kept = Lost.When(Tenderee, new KeepDeadline("不顺延"));
+
+        kept.After(TimeSpan.FromDays(9)).AssertRefused(TenderRefusal.RestorationPending, Actor.Platform, CloseLot);
+        kept.When(Supervisor, Confirmation).At(Closing.AddTicks(-1)).AssertRefused(TenderRefusal.RestorationPending, Actor.Platform, CloseLot);
+        Assert.Equal(
+            [("data_lost", null), ("restore_bid", Closing)],
+            Accepted.Events[^2..].Select(TenderTimedPhases.MessageOf).Select(news => (news!.Template.Name, news.Until)));
+    }
+
+    [Fact]
+    public void A_deadline_in_the_lost_period_is_extended_only_if_the_supervisor_allows_it()
+    {
+        var extension = SuspensionRulesTests.Reschedule(Lost, Closing);
+
+        Lost.AssertRefused(TenderRefusal.ExtensionNotAllowed, Host, extension);
+        Accepted.AssertRefused(TenderRefusal.ExtensionNotAllowed, Host, extension);
+        Lost.When(Supervisor, Confirmation with { AllowsExtension = true }).When(Host, extension);
+    }
+
+    [Fact]
+    public void A_bidder_whose_withdrawal_may_be_lost_is_not_blamed_for_not_decrypting()
+    {
+        var over = Opening.When(BidderActor(0), new FetchForRelease(TestTenderTerms.Lot)).After(TimeSpan.FromHours(1));
+        var (lot, bidder) = (over.State.Lots[TestTenderTerms.Lot], BidderActor(0).Party);
+
+        over.AssertRefused(TenderRefusal.BidderWasInterrupted, Host, new DecideFailure(lot.Id, bidder, Attribution.Bidder, "未解密"));
+        Assert.Equal(Attribution.Platform, DecryptionFailureAttribution.FixedCause(over.State, lot, lot.Bids[bidder])?.Attribution);
+    }
+
+    [Fact]
+    public void A_bidder_without_a_live_bid_objects_with_its_own_receipt()
+    {
+        var objection = new RaiseObjection(TestTenderTerms.Lot, "我方投标不在名单中");
+
+        Begun.AssertRefused(TenderRefusal.NoLiveBid, BidderActor(3), objection);
+        Begun.AssertRefused(TenderRefusal.ReceiptInvalid, BidderActor(3), objection with { Receipt = Replacement(2, Received).Receipt });
+        Begun.When(BidderActor(3), objection with { Receipt = TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[3]), Received).Receipt });
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Replay_accepts_a_restored_bid_and_refuses_a_backdated_one(bool restricted)
+    {
+        var released = Enumerable.Range(0, 3).Aggregate(Opening, (one, n) => one.When(BidderActor(n), Release(one, n)));
+        var scenario = TenderTimedPhases.Archive(TenderTimedPhases.FromReleased(released));
+        var bid = scenario.Events.OfType<BidSubmitted>().Last();
+        var forged = scenario with { Events = scenario.Events.Replace(bid, bid with { Receipt = TestReceipts.Present(ThirdBid, Backup.AddDays(-1)).Receipt }) };
+
+        SimulationArchiveVerifier.Verify(scenario, restricted);
+        Assert.Equal(Received, Assert.Single(TenderViews.Of(scenario.State)!.Lots[0].Opening!.Restored!.Value).ReceivedAt);
+        Assert.Contains("ReceiptNotLost", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
+    }
+
+    private static SubmitBid Replacement(long version, DateTimeOffset received) =>
+        TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[1], version, replaces: true), received);
+
+    private static WithdrawBid Withdrawal(int bidder, DateTimeOffset received, long version = 1) =>
+        TestReceipts.Present(TestBids.Withdraw(TestParticipants.Bidders[bidder], version), received);
+}
