@@ -59,19 +59,9 @@ public sealed partial class CentreClient
     /// Submits a bid whose files are already uploaded and whose submission statement is already signed. Returns the
     /// verified receipt.
     /// </summary>
-    public async Task<Receipt> Submit(
+    public Task<Receipt> Submit(
         TenderId tender, LotId lot, SignedText statement, IReadOnlyList<Certificate> encryption, CommandId? id = null,
-        CancellationToken cancellation = default)
-    {
-        var request = new SubmitBidRequest(
-            lot, statement, Identity.Certificate.ToPem(), [.. encryption.Select(c => c.ToPem())]);
-        var answer = await PostCommand($"api/tenders/{tender}/acts/submit_bid", request, id, cancellation);
-        var receipt = answer.Receipts is [var text]
-            ? Receipt.Parse(text)
-            : throw new CentreNotTrustedException("The centre gave no receipt.");
-        await VerifyReceipt(receipt, statement, cancellation);
-        return receipt;
-    }
+        CancellationToken cancellation = default) => Submit(tender, RequestOf(lot, statement, encryption), id, cancellation);
 
     /// <summary>
     /// Returns the receipt with the public log's inclusion proof added, or null if the receipt's log entry is not
@@ -100,6 +90,40 @@ public sealed partial class CentreClient
         var statement = new WithdrawRecord(tender.Value, lot.Value, Identity.Party.Value, version, reason, Now);
         var command = new WithdrawBid(lot, Identity.Sign(statement), Identity.Certificate.ToPem());
         return Execute(tender, command, id, cancellation);
+    }
+
+    /// <summary>Restores a submission that a database restore lost. It then counts from the time on its receipt.</summary>
+    /// <param name="statement">A new statement for the receipt's version and files, which must be uploaded again.</param>
+    /// <returns>The receipt for the restoration.</returns>
+    public Task<Receipt> RestoreSubmission(
+        Receipt lost, SignedText statement, IReadOnlyList<Certificate> encryption, CommandId? id = null,
+        CancellationToken cancellation = default)
+    {
+        var request = RequestOf(new LotId(lost.Record.Lot), statement, encryption) with { Receipt = new(lost.Note.ToString()) };
+        return Submit(new TenderId(lost.Record.Tender), request, id, cancellation);
+    }
+
+    /// <summary>Restores a withdrawal that a database restore lost.</summary>
+    /// <param name="version">The version that the centre now holds.</param>
+    public Task<ActAnswer> RestoreWithdrawal(
+        TenderId tender, LotId lot, long version, ActReceipt lost, CancellationToken cancellation = default)
+    {
+        var statement = Identity.Sign(new WithdrawRecord(tender.Value, lot.Value, Identity.Party.Value, version, null, Now));
+        var command = new WithdrawBid(lot, statement, Identity.Certificate.ToPem()) { Receipt = new(lost.Note.ToString()) };
+        return Execute(tender, command, id: null, cancellation);
+    }
+
+    private SubmitBidRequest RequestOf(LotId lot, SignedText statement, IReadOnlyList<Certificate> encryption) =>
+        new(lot, statement, Identity.Certificate.ToPem(), [.. encryption.Select(c => c.ToPem())]);
+
+    private async Task<Receipt> Submit(TenderId tender, SubmitBidRequest request, CommandId? id, CancellationToken cancellation)
+    {
+        var answer = await PostCommand($"api/tenders/{tender}/acts/submit_bid", request, id, cancellation);
+        var receipt = answer.Receipts is [var text]
+            ? Receipt.Parse(text)
+            : throw new CentreNotTrustedException("The centre gave no receipt.");
+        await VerifyReceipt(receipt, request.Statement, cancellation);
+        return receipt;
     }
 
     /// <summary>Verifies that the centre signed the receipt and that it matches the submission exactly.</summary>

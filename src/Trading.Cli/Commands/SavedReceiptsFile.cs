@@ -15,6 +15,19 @@ internal sealed record SavedReceiptsFile(string Path, ImmutableArray<IReceipt> R
     public static async Task<SavedReceiptsFile> ReadAsync(string path, CancellationToken cancellation) =>
         new(path, await InputFileReader.ReadAsync(path, "a receipt", Proofs.Records.Receipts.Parse, cancellation));
 
+    /// <summary>Reads a file with exactly one receipt of the given kind; returns null if no file is named.</summary>
+    /// <param name="act">What the receipt must be for, for the error message.</param>
+    public static async Task<T?> ReadOneAsync<T>(string? path, string act, CancellationToken cancellation) where T : class, IReceipt
+    {
+        if (path is null)
+        {
+            return null;
+        }
+
+        return (await ReadAsync(path, cancellation)).Receipts is [T only]
+            ? only : throw new CliException($"{path} must contain exactly one receipt, for a {act}.");
+    }
+
     /// <summary>Checks the receipts and prints a line for each.</summary>
     /// <returns>A description of the first mismatch, or null if every checked receipt matches the archive.</returns>
     public string? CheckAndPrint(TextWriter output, PublishedRecord archive)

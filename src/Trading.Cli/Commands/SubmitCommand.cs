@@ -34,6 +34,9 @@ internal sealed class SubmitCommand : ServerCommand
     private readonly Option<string?> _receipt = CommonOptions.Text(
         "--receipt", "OUT.receipt", "where the receipt goes (default: TENDER-LOT-vVERSION.receipt here)");
 
+    private readonly Option<string?> _restore = CommonOptions.Text(
+        "--restore", "LOST.receipt", "the receipt for a submission that the centre lost; it then counts from the original time");
+
     private readonly Option<bool> _force = CommonOptions.Force();
 
     public SubmitCommand(CliEnvironment host)
@@ -43,14 +46,16 @@ internal sealed class SubmitCommand : ServerCommand
             "Submits a sealed bid, or replaces it by a higher version, and keeps the centre's signed receipt.",
             "trading submit --server https://bid.example.gov.cn --tender E4403000001000123 --lot 1 --version 1 \\\n"
             + "  --key sign.key --cert sign.crt --encrypt-cert encrypt.crt summary.bidseal all.bidseal") =>
-        AddLotOptions(_files, _version, _encryptCerts, _receipt, _force);
+        AddLotOptions(_files, _version, _encryptCerts, _receipt, _restore, _force);
 
     protected override async Task Execute(ParseResult arguments, CancellationToken cancellation)
     {
         var (tender, lot) = (Tender(arguments), Lot(arguments));
-        var version = arguments.GetValue(_version) ?? throw UsageError("--version is missing; see: trading submit --help");
+        var lost = await SavedReceiptsFile.ReadOneAsync<Receipt>(arguments.GetValue(_restore), "submission", cancellation);
+        var version = arguments.GetValue(_version) ?? lost?.Record.Version
+            ?? throw UsageError("--version is missing; see: trading submit --help");
         var receiptPath = arguments.GetValue(_receipt)
-            ?? string.Create(CultureInfo.InvariantCulture, $"{tender}-{lot}-v{version}.receipt");
+            ?? string.Create(CultureInfo.InvariantCulture, $"{tender}-{lot}-v{version}{(lost is null ? "" : "-restored")}.receipt");
         var force = arguments.GetValue(_force);
         AtomicOutputFile.CheckOutputPath(receiptPath, force);
         var identity = await Connection.IdentityAsync(arguments, cancellation);
@@ -69,10 +74,15 @@ internal sealed class SubmitCommand : ServerCommand
             var view = await client.Tender(tender, cancellation);
             var ordered = bid.Check(view, certificates);
             var store = new PendingSubmissionStore(Host, Connection.Server(arguments), bid);
-            var receipt = await SubmitAsync(client, bid, view, ordered, store, cancellation);
+            var receipt = await SubmitAsync(client, bid, view, ordered, store, lost, cancellation);
             await SaveReceiptAsync(receipt, receiptPath, force, cancellation);
             store.Delete();
             PrintReceipt(receipt.Record, receiptPath);
+            if (lost is not null)
+            {
+                Host.Out.WriteLine(string.Create(
+                    CultureInfo.InvariantCulture, $"restored: the bid counts from {lost.Record.Received:u}; keep both receipts"));
+            }
         }
         finally
         {
@@ -82,7 +92,7 @@ internal sealed class SubmitCommand : ServerCommand
 
     private async Task<Receipt> SubmitAsync(
         CentreClient client, BidToSubmit bid, TenderView view, IReadOnlyList<Certificate> certificates,
-        PendingSubmissionStore store, CancellationToken cancellation)
+        PendingSubmissionStore store, Receipt? lost, CancellationToken cancellation)
     {
         // If an interrupted run saved a signed submission, resend it before uploading. The server may already have
         // accepted it, in which case only the receipt is missing.
@@ -120,8 +130,9 @@ internal sealed class SubmitCommand : ServerCommand
             throw;
         }
 
-        Task<Receipt> SendAsync((CommandId Id, SignedText Statement) sent) =>
-            client.Submit(bid.Tender, bid.Lot, sent.Statement, certificates, sent.Id, cancellation);
+        Task<Receipt> SendAsync((CommandId Id, SignedText Statement) sent) => lost is null
+            ? client.Submit(bid.Tender, bid.Lot, sent.Statement, certificates, sent.Id, cancellation)
+            : client.RestoreSubmission(lost, sent.Statement, certificates, sent.Id, cancellation);
     }
 
     private Task UploadAsync(CentreClient client, BidToSubmit bid, CancellationToken cancellation) =>

@@ -3,6 +3,7 @@ using System.Text;
 using Trading.Cli.Files;
 using Trading.Cli.Help;
 using Trading.Grains.Shell;
+using Trading.Proofs.Records;
 using Trading.Proofs.Sealing;
 
 namespace Trading.Cli.Commands;
@@ -20,6 +21,9 @@ internal sealed class WithdrawCommand : ServerCommand
 
     private readonly Option<string?> _receipt = CommonOptions.Text("--receipt", "OUT.receipt", "where the receipt goes (default: it is printed)");
 
+    private readonly Option<string?> _restore = CommonOptions.Text(
+        "--restore", "LOST.receipt", "the receipt for a withdrawal that the centre lost; it then counts from the original time");
+
     private readonly Option<bool> _force = CommonOptions.Force();
 
     public WithdrawCommand(CliEnvironment host)
@@ -29,11 +33,12 @@ internal sealed class WithdrawCommand : ServerCommand
             "Withdraws your bid before the deadline by a signed statement, and gives the centre's signed receipt.",
             "trading withdraw --server https://bid.example.gov.cn --tender E4403000001000123 --lot 1 --key sign.key "
             + "--cert sign.crt") =>
-        AddLotOptions(_version, _reason, _receipt, _force);
+        AddLotOptions(_version, _reason, _receipt, _restore, _force);
 
     protected override async Task Execute(ParseResult arguments, CancellationToken cancellation)
     {
         var (tender, lot) = (Tender(arguments), Lot(arguments));
+        var lost = await SavedReceiptsFile.ReadOneAsync<ActReceipt>(arguments.GetValue(_restore), "withdrawal", cancellation);
         await using var file = arguments.GetValue(_receipt) is { } path ? AtomicOutputFile.Create(Host, path, arguments.GetValue(_force)) : null;
         var identity = await Connection.IdentityAsync(arguments, cancellation);
         using var client = await Connection.OpenAsync(arguments, identity, Role.Bidder, cancellation);
@@ -41,7 +46,9 @@ internal sealed class WithdrawCommand : ServerCommand
             ?? (await client.Mine(tender,
                 cancellation)).OwnBids.FirstOrDefault(b => b.Lot == lot && !b.IsWithdrawn)?.Version
             ?? throw new CliException($"You have no active bid in lot {lot}; nothing was withdrawn.");
-        var answer = await client.Withdraw(tender, lot, version, arguments.GetValue(_reason), cancellation: cancellation);
+        var answer = lost is null
+            ? await client.Withdraw(tender, lot, version, arguments.GetValue(_reason), cancellation: cancellation)
+            : await client.RestoreWithdrawal(tender, lot, version, lost, cancellation);
         PrintResponse(answer);
         var receipt = string.Concat(answer.Receipts);
         if (file is null)

@@ -38,7 +38,11 @@ public sealed record AskCustodyTestRequest;
 /// Submits (递交) or replaces (替换) a bid. Upload the files first; the server reads their headers from the stored copies.
 /// </summary>
 public sealed record SubmitBidRequest(
-    LotId Lot, SignedText Statement, string Certificate, ImmutableArray<string> EncryptionCertificates);
+    LotId Lot, SignedText Statement, string Certificate, ImmutableArray<string> EncryptionCertificates)
+{
+    /// <summary>The receipt for the same files, if a database restore lost their submission.</summary>
+    public PresentedReceipt? Receipt { get; init; }
+}
 
 /// <summary>
 /// Begins a bid opening. The server creates the session key, and encrypts one key share to the attestation officer and
