@@ -240,6 +240,10 @@ internal sealed class AuctionFormBuilder(IGrainFactory grains, EncryptionRecipie
 
             yield return forms.SuspensionEnd();
         }
+        else if (room.Pause is not null)
+        {
+            yield return forms.ResumptionAfterOutage();
+        }
         else if (room.Stage == AuctionStage.Paused)
         {
             var scheduled = room.Until is { } until ? BeijingTime.Second(until) : null;

@@ -43,6 +43,12 @@ internal sealed class AuctionHostForms(PageLocalizer t, AuctionId auction, Role 
         Button = t["恢复"],
     };
 
+    public CommandForm ResumptionAfterOutage() => new(
+        typeof(ResumeAuction), Target, t["恢复竞价"], t["参与各方会收到通知，暂停的时限届时重新起算。"], ResumptionTime())
+    {
+        Button = t["通知恢复时间"],
+    };
+
     /// <summary>Schedules the resumption in advance, because bidders have only minutes in the timed stages.</summary>
     /// <param name="warning">The minimum notice.</param>
     /// <param name="scheduled">The time that is already announced; null if there is none.</param>
@@ -64,7 +70,7 @@ internal sealed class AuctionHostForms(PageLocalizer t, AuctionId auction, Role 
 
     public CommandForm SuspensionEnd() => new(
         typeof(LiftAuctionStop), Target, t["解除竞价暂停"], t["暂停的时间不计算在内；限时竞价先通知竞买人，再重新计时。"],
-        Line("notice", "解除通知的文号"), From)
+        Line("notice", "解除通知的文号"), ResumptionTime())
     {
         Button = t["解除暂停"], Confirmation = sale,
     };

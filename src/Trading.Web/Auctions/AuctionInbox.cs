@@ -198,9 +198,9 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
             Role.Reception => Applicants.Select(AdmissionItem),
             Role.Finance => OfFinance(),
             Role.Supervisor when Room.Stop?.Authority == Actor.Party =>
-                [Item("lift_auction_stop", "解除竞价暂停") with { Or = ["terminate_auction"], Detail = Room.Paused }],
+                [Item("lift_auction_stop", "解除竞价暂停") with { Or = ["terminate_auction"], Detail = Room.Paused, Due = Room.Pause?.Due }],
             Role.Organisation or Role.Supervisor when Room is { Stage: AuctionStage.Paused, Until: null, Stop: null } =>
-                [Item("resume_auction", "恢复竞价") with { Or = ["terminate_auction"], Detail = Room.Paused }],
+                [Item("resume_auction", "恢复竞价") with { Or = ["terminate_auction"], Detail = Room.Paused, Due = Room.Pause?.Due }],
             _ => [],
         };
 

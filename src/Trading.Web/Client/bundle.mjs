@@ -33,6 +33,7 @@ const result = await build({
     'Tendering/Sealing/seal-worker.ts',
     'Tendering/Bidder/releasing.ts',
     'Tendering/Bidder/withdraw.ts',
+    'Tendering/Sealing/lost-receipt.ts',
     'Tendering/Consortia/consortium.ts',
     'Tendering/Talks/talks.ts', 'Tendering/Panels/decision.ts',
     'Tendering/Sources/sources.ts',

@@ -117,6 +117,8 @@ public sealed class LimitsPageTests
         that sheet, at 36 bytes plus the item's id for each score | Proofs.Sealing.SessionEnvelope.MaximumPayload:B | `LotFull`
         extensions of a lot's bid validity | Grains.Tenders.BidValidity.MaximumExtensions | `ValidityRequestMalformed`
         days that one extension of bid validity adds | Grains.Tenders.BidValidity.MaximumDays | `ValidityRequestMalformed`
+        characters in a presented receipt | Grains.Tenders.PresentedReceipt.MaxLength | `ReceiptInvalid`
+        days until an announced resumption | Grains.Outages.ProcedurePause.MaxDelayDays | `ResumptionTimeInvalid`
         priced items per lot | Grains.Tenders.Pricing.MaximumItems | `TermNotAllowed`
         places in a screening by price | Grains.Tenders.ScreeningRule.MaximumPlaces | `TermNotAllowed`
         unranked candidates, not counting ties | Grains.Tenders.DecisionTerms.MaximumCandidates | `TermNotAllowed`

@@ -44,6 +44,9 @@ internal static class SelectionEndpoints
         Commands.For<PublishSelection>(Owner, "发布选取公告", "The owner publishes what it needs and how an agency is selected.") with { IsFinal = true },
         Commands.For<ApproveSelection>(KeyShareHolders, "审核选取公告",
             "Approves the terms as the centre or the supervisor, who hold the key shares for the quotes."),
+        Commands.For<AnnounceSelectionResumption>(
+            RoleAccessRule.Of(Role.Organisation, Role.Supervisor), "公告恢复时间（中介选取）",
+            "Announces when the time limits that an outage stopped start again."),
         Commands.For<ReturnSelection>(KeyShareHolders, "退回选取公告", "Ends the selection: rejects its terms or, by its authority, ends it once it has stalled.") with { IsFinal = true },
         Commands.For<EnterSelection>(Agencies, "报名", "An agency applies, with its sealed quote where quotes are asked for.")
             with { BodyLimit = 256 * 1024 },

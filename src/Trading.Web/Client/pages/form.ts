@@ -1,6 +1,7 @@
 // What forms share: errors beside their field, one working line, nothing lost.
 import { sentenceFor } from '../sign/sentences';
 import { Refused, Unreachable } from './centre';
+import { isStopped } from './paused-clock';
 import { say, Sentence } from './say';
 
 export function find<T extends Element>(root: ParentNode, selector: string): T {
@@ -124,6 +125,10 @@ export function countDown(): void {
     const left = place.querySelector<HTMLElement>('[data-left]');
     const now = centreTime(place);
     const deadline = Date.parse(place.dataset['deadline'] ?? '');
+    if (isStopped(deadline)) {
+      continue;
+    }
+
     const show = (): void => {
       const seconds = Math.max(0, Math.floor((deadline - now().getTime()) / 1000));
       const pad = (value: number): string => String(value).padStart(2, '0');

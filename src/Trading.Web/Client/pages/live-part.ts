@@ -1,6 +1,7 @@
 // Replaces the live part of a page with each version that the server sends. Clocks tick by the server's time. Without
 // script such a page works by refresh.
 import { accessEnded, LivePage } from '../live/live-page';
+import { isStopped } from './paused-clock';
 
 interface Live {
   readonly root: HTMLElement;
@@ -92,8 +93,9 @@ function tick({ root, offset }: Live): void {
   }
 
   for (const place of root.querySelectorAll<HTMLElement>('[data-until]')) {
-    const left = Date.parse(place.dataset['until'] ?? '') - now;
-    set(place, left > 0 ? countdown(left) : place.dataset['over'] ?? '');
+    const until = Date.parse(place.dataset['until'] ?? '');
+    const text = until > now ? countdown(until - now) : place.dataset['over'] ?? '';
+    set(place, isStopped(until) ? '—' : text);
   }
 }
 

@@ -122,6 +122,9 @@ internal static class DrawEndpoints
         Commands.For<CancelMeeting>(RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]), "取消评审",
             "Cancels the evaluation before the names are unsealed; the other key-share holder must confirm.")
             with { IsFinal = true },
+        Commands.For<AnnounceDrawResumption>(
+            RoleAccessRule.Of(Role.Organisation, Role.Supervisor), "公告恢复时间（专家抽取）",
+            "Announces when the time limits that an outage stopped start again."),
         Commands.For<MoveMeeting>(RoleAccessRule.Of(Role.Organisation), "另定评审时间", "Reschedules an evaluation whose time passed during a suspension."),
         Commands.For<NoteDismissed>(RoleAccessRule.Of(Role.Notifier), "记录已告知取消", "Notes that an expert who knew of the meeting was told not to come."),
         Commands.For<RecoverPool>(RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]), "恢复备选名单",

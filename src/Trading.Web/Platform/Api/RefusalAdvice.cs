@@ -26,7 +26,7 @@ internal static partial class RefusalAdvice
             + "HolidayNoticeTwice HolidaysSame PenaltyTwice PenaltyAppealed PaperTwice PaperReviewed WebhookTwice GuestAnsweredAlready "
             + "CardEnded CardKnownToPool AdmittedAlready KeptPaperTwice DutyListUnchanged OutageRecordedAlready OutageReportUnknown "
             + "CertificateKnown RoleHeld RoleNotHeld CoverUnknown SessionOpen RevocationListKnown RevocationListMissedAlready MissedAlready "
-            + "GoesAgainAlready CodedAlready CardGoneOut",
+            + "GoesAgainAlready CodedAlready CardGoneOut NotPaused LostPeriodUnknown ReceiptSuperseded",
             new("这一步已经有人办理；刷新页面即可看到结果，有疑问的请联系交易中心。",
                 "Somebody has already done this. Reload the page to see the outcome, and ask the centre if in doubt.")),
         ("WrongStage NotOfThisMethod DeadlineNotHeld CustodiansThere SharesNotFailed DrawNotNeeded DrawRoundOver TiesNotAsked HearingUnknown "
@@ -132,6 +132,8 @@ internal static partial class RefusalAdvice
         ("SupersedesOther",
             new("请招标（采购）人或者代理机构从现行公告重新起草澄清修改。",
                 "The tenderee or its agency must start a new amendment from the current notice.")),
+        ("RestorationPending ExtensionNotAllowed ReceiptNotLost",
+            new("数据丢失时段由监督部门核实，结果见项目页面。", "The supervisor decides on the lost period; the tender's page shows the decision.")),
         ("DeadlineHeld",
             new("由招标（采购）人在待办中决定。", "The tenderee decides this from its inbox.")),
         ("DeadlineSuspended",

@@ -45,6 +45,10 @@ internal static class FormFields
 
     public static CommandFormField Moment(string name, string label) => Of(name, "moment", label, "请填写时间。");
 
+    /// <summary>The announced end of a pause.</summary>
+    public static CommandFormField ResumptionTime() =>
+        Moment("from", "恢复时间（北京时间；不填为最早）") with { IsOptional = true, Hint = "工作日 9:00 至 17:00，至少提前 30 分钟。" };
+
     /// <summary>A time that is entered as minutes from now.</summary>
     public static CommandFormField Minutes(string name, string label) =>
         Of(name, "minutes", label, "请填写分钟数，例如 10。");

@@ -5,7 +5,7 @@ namespace Trading.Web.Platform.Components;
 
 /// <summary>Renders a time in Beijing time, in short form or to the second or millisecond: <c>&lt;moment at="..." /&gt;</c>.</summary>
 [HtmlTargetElement("moment", TagStructure = TagStructure.WithoutEndTag)]
-public sealed class TimeTag : TagHelper
+public sealed class TimeTag(PageLocalizer texts) : TagHelper
 {
     public required DateTimeOffset At { get; set; }
 
@@ -16,7 +16,7 @@ public sealed class TimeTag : TagHelper
         output.TagName = "time";
         output.TagMode = TagMode.StartTagAndEndTag;
         output.Attributes.SetAttribute("datetime", BeijingTime.HtmlDateTime(At));
-        output.Content.SetContent(To switch
+        output.Content.SetContent(BeijingTime.Paused(At, texts.IsEnglish) ?? To switch
         {
             Precision.Day => BeijingTime.Day(At),
             Precision.Short => BeijingTime.Short(At),

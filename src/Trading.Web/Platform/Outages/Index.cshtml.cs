@@ -1,25 +1,98 @@
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Grains.Draws;
 using Trading.Grains.Outages;
+using Trading.Grains.Selections;
 using Trading.Grains.Shell;
+using Trading.Grains.Supervision;
+using Trading.Grains.Tenders;
+using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Identity;
+using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Platform.Outages;
 
-/// <summary>Lists the outages, and lets staff report one and a supervisor decide on it.</summary>
-internal sealed class OutagesModel(IGrainFactory grains, CurrentUserAccessor visitors) : PageModel
+/// <summary>Lists the outages. Staff and supervisors also report them, decide on them and end their pauses here.</summary>
+internal sealed class OutagesModel(
+    IGrainFactory grains, IPausedProcedures paused, ISupervisedTenders running, CurrentUserAccessor visitors,
+    PageLocalizer texts, TimeProvider clock) : PageModel
 {
+    private readonly OutageForms _forms = new(texts);
+
     public OutageRegister Register { get; private set; } = new();
 
-    public bool MayReport { get; private set; }
+    public List<CommandForm> Forms { get; } = [];
 
-    public bool MayDecide { get; private set; }
+    /// <summary>The tender whose task led here, or null.</summary>
+    public TenderView? Tender { get; private set; }
 
     public static bool MayActAs(CurrentUser? visitor, Role role) => visitor?.Is(role) == true && visitor.As(role).Serves(null);
 
-    public async Task OnGetAsync()
+    /// <summary>Returns the pauses that the user must end: an officer's at once, and a supervisor's when overdue.</summary>
+    public static async Task<IEnumerable<(PausedProcedure Procedure, Role Role)>> PausesOf(
+        CurrentUser visitor, IPausedProcedures paused, DateTimeOffset now, CancellationToken cancellation) =>
+        from procedure in RolesOf(visitor).Any() ? await paused.Read(cancellation) : []
+        from role in RolesOf(visitor)
+        where procedure.ResumesAt is null && visitor.As(role).Serves(procedure.Centre)
+        where role == procedure.Pause.Owner || now >= procedure.Pause.Due
+        select (procedure, role);
+
+    public async Task OnGetAsync(string? tender, CancellationToken cancellation)
     {
-        var visitor = await visitors.Find();
         Register = await grains.GetGrain<IOutageGrain>(IOutageGrain.Key).View();
-        (MayReport, MayDecide) = (MayActAs(visitor, Role.Organisation), Register.Report is not null && MayActAs(visitor, Role.Supervisor));
+        if (await visitors.Find() is not { } visitor)
+        {
+            return;
+        }
+
+        foreach (var role in RolesOf(visitor))
+        {
+            await AddTenderForms(tender, visitor.As(role));
+        }
+
+        foreach (var (procedure, role) in await PausesOf(visitor, paused, clock.GetUtcNow(), cancellation))
+        {
+            Forms.Add(procedure.Kind switch
+            {
+                DrawGrain.Kind => _forms.DrawResumption(procedure.Id, procedure.Name, role == Role.Supervisor),
+                SelectionGrain.Kind => _forms.SelectionResumption(procedure.Id, procedure.Name, role == Role.Supervisor),
+                _ => _forms.FrameworkResumption(procedure.Id, procedure.Name, role == Role.Supervisor),
+            });
+        }
+
+        if (Register.Report is { } report && MayActAs(visitor, Role.Supervisor))
+        {
+            Forms.Add(_forms.Decision(report.Report, PeriodOf(report.Outage.Since, report.Outage.Until)));
+        }
+
+        if (MayActAs(visitor, Role.Organisation) && Tender is null)
+        {
+            Forms.Add(_forms.Report());
+        }
+    }
+
+    private static IEnumerable<Role> RolesOf(CurrentUser visitor) => new[] { Role.Organisation, Role.Supervisor }.Where(visitor.Is);
+
+    private static string PeriodOf(DateTimeOffset since, DateTimeOffset until) => $"{BeijingTime.Second(since)} – {BeijingTime.Second(until)}";
+
+    private async Task AddTenderForms(string? id, Actor actor)
+    {
+        if (running.All.FirstOrDefault(one => one.Id.Value == id)?.Id is not { } tender)
+        {
+            return;
+        }
+
+        var grain = grains.GetGrain<ITenderGrain>(tender.Value);
+        var tasks = ((await grain.ViewFor(actor))?.Tasks ?? []).Select(task => task.Command).ToList();
+        Tender = await grain.View();
+        if (tasks.Contains("announce_tender_resumption"))
+        {
+            Forms.Add(_forms.TenderResumption(tender.Value, Tender!.Name, actor.Role == Role.Supervisor));
+        }
+
+        if (tasks.Contains("decide_lost_period") && Tender!.LostPeriods?.FirstOrDefault(one => one.Reason is null) is { } lost)
+        {
+            var coversDeadline = Tender.Schedule!.Deadline < lost.Until;
+            Forms.Add(_forms.LostPeriod(tender.Value, Tender.Name, PeriodOf(lost.Since, lost.Until), lost.Until, coversDeadline));
+        }
     }
 }

@@ -7,13 +7,23 @@ using Trading.Web.Platform.Inboxes;
 namespace Trading.Web.Platform.Outages;
 
 /// <summary>
-/// Supplies the supervisor's inbox items for outages: a reported outage that needs a decision, and bid deadlines that
-/// are on hold because of an outage.
+/// Supplies the inbox items for outages: a report that needs a decision, held bid deadlines, and pauses to end.
 /// </summary>
-internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tenders) : IInboxSource
+internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tenders, IPausedProcedures paused, TimeProvider clock)
+    : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation) =>
-        [.. await ReportedOutageItems(visitor), .. await HeldDeadlineItems(visitor).ToListAsync(cancellation)];
+    [
+        .. await ReportedOutageItems(visitor),
+        .. await HeldDeadlineItems(visitor).ToListAsync(cancellation),
+        .. (await OutagesModel.PausesOf(visitor, paused, clock.GetUtcNow(), cancellation)).Select(one => ItemOf(one.Procedure, one.Role)),
+    ];
+
+    private static InboxItem ItemOf(PausedProcedure procedure, Role role) =>
+        new($"announce_{procedure.Kind}_resumption", role, InboxSubject.General, "公告恢复时间", "/outages")
+        {
+            Part = procedure.Id, Detail = procedure.Name, Due = procedure.Pause.Due,
+        };
 
     private async IAsyncEnumerable<InboxItem> HeldDeadlineItems(CurrentUser visitor)
     {
@@ -25,7 +35,7 @@ internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tende
                 yield return new InboxItem(
                     "await_deadline", Role.Supervisor, InboxSubject.OfTender(view), "截止时间待定", $"/tenders/{view.Id}")
                 {
-                    Wait = InboxBlockReason.Of(TenderRefusal.DeadlineHeld),
+                    Wait = InboxBlockReason.Of(TenderRefusal.DeadlineHeld), Due = tender.Hold?.Due,
                 };
             }
         }

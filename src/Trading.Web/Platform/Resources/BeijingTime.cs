@@ -1,5 +1,6 @@
 using System.Globalization;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 
 namespace Trading.Web.Platform.Resources;
 
@@ -25,19 +26,26 @@ internal static class BeijingTime
     /// other times as in <see cref="Second"/>.
     /// </summary>
     public static string Deadline(DateTimeOffset end, bool isEnglish = false) =>
-        (isEnglish ? DeadlineText.EndOfDay(end, "yyyy-MM-dd 24:00") : DeadlineText.EndOfDay(end)) ?? Second(end);
+        Paused(end, isEnglish) ?? (isEnglish ? DeadlineText.EndOfDay(end, "yyyy-MM-dd 24:00") : DeadlineText.EndOfDay(end)) ?? Second(end);
 
     /// <summary>Formats a deadline that falls at the end of the given day.</summary>
     public static string Deadline(DateOnly last, bool isEnglish) =>
         last.ToString(isEnglish ? "yyyy-MM-dd 24:00" : "yyyy年M月d日24时", CultureInfo.InvariantCulture);
 
     public static string ShortDeadline(DateTimeOffset end, bool isEnglish) =>
-        DeadlineText.EndOfDay(end, isEnglish ? "MM-dd 24:00" : "M月d日24时") ?? Short(end);
+        Paused(end, isEnglish) ?? DeadlineText.EndOfDay(end, isEnglish ? "MM-dd 24:00" : "M月d日24时") ?? Short(end);
 
     /// <summary>Formats a time for the HTML <c>datetime</c> attribute.</summary>
     public static string HtmlDateTime(DateTimeOffset at) =>
         at.ToUniversalTime().ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
 
+    /// <summary>Returns the words that stand for the end of a stopped time limit; null for any other time.</summary>
+    public static string? Paused(DateTimeOffset at, bool isEnglish)
+    {
+        var words = isEnglish ? "paused until further notice" : "计时暂停，另行通知";
+        return PausedClock.IsStopped(at) ? words : null;
+    }
+
     private static string Format(DateTimeOffset at, string format) =>
-        at.ToOffset(Offset).ToString(format, CultureInfo.InvariantCulture);
+        PausedClock.IsStopped(at) ? "—" : at.ToOffset(Offset).ToString(format, CultureInfo.InvariantCulture);
 }

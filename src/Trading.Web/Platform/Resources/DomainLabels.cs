@@ -228,6 +228,9 @@ internal static class DomainLabels
     public static string TimeLeft(TimeSpan left, PageLocalizer texts) => left switch
     {
         { Ticks: <= 0 } => texts["已过"],
+
+        // Only a stopped time limit lies this far ahead (PausedClock).
+        { TotalDays: > 20 * 365 } => "—",
         { TotalDays: >= 1 } => texts["{0} 天", ((int)left.TotalDays).ToString(CultureInfo.InvariantCulture)],
         { TotalHours: >= 1 } => texts["{0} 小时", ((int)left.TotalHours).ToString(CultureInfo.InvariantCulture)],
         { TotalMinutes: >= 1 } => texts["{0} 分钟", ((int)left.TotalMinutes).ToString(CultureInfo.InvariantCulture)],

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -32,6 +33,7 @@ internal static partial class RoomViewBuilder
                 ? string.Join('、', notices) : null,
             Outage = tender.IsDeadlineHeld == true ? "held"
                 : lot.Opening?.SuspendedAt is not null ? "suspended"
+                : PausedClock.IsStopped(lot.Opening?.WindowEnds) ? "paused"
                 : tender.Outages?.Any(one => one.Until > lot.Opening?.Began && one.Since < lot.Opening?.WindowEnds) == true ? "restored"
                 : null,
         };

@@ -6,6 +6,7 @@ import { busy, centreTime, find, sentenceOf } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { save } from '../../Client/pages/saving';
 import { say } from '../../Client/pages/say';
+import { saveReceipt } from '../Sealing/saved-receipt';
 
 const form = document.querySelector<HTMLFormElement>('#withdraw');
 if (form !== null) {
@@ -26,6 +27,7 @@ if (form !== null) {
       const { receipts } = await tenderAct(tender, 'withdraw_bid', {
         lot, statement: (await SignedText.sign(text, key)).toWire(), certificate: certificate.toPem(),
       }, 'Bidder');
+      await saveReceipt({ tender, lot, bidder: party }, { text: receipts.join(''), files: [] });
       const keep = find<HTMLButtonElement>(form, '[data-receipt]');
       keep.addEventListener('click', () => {
         save(keep, { name: `${tender}-${lot}-v${version}.withdrawal.receipt.txt`, content: new Blob([...receipts], { type: 'text/plain' }) });

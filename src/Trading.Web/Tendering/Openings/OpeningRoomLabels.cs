@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Resources;
@@ -40,7 +41,7 @@ internal static class OpeningRoomLabels
     public static DateTimeOffset? CountdownEndOf(OpeningView? opening, ScheduleView? schedule) => opening switch
     {
         null => schedule?.Opening,
-        { Phase: OpeningPhase.BidderRelease, SuspendedAt: null } => opening.WindowEnds,
+        { Phase: OpeningPhase.BidderRelease, SuspendedAt: null } when !PausedClock.IsStopped(opening.WindowEnds) => opening.WindowEnds,
         _ => null,
     };
 

@@ -115,7 +115,7 @@ export class Board {
     this.drawStages(view);
     show(this.root, 'stopped', (view.stopped ?? null) !== null);
     fill(this.root, 'stopped', view.stopped ?? '');
-    for (const effect of ['held', 'suspended', 'restored']) {
+    for (const effect of ['held', 'suspended', 'paused', 'restored']) {
       show(this.root, `outage-${effect}`, view.outage === effect);
     }
 

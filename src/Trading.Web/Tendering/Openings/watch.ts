@@ -57,7 +57,7 @@ function start(root: HTMLElement): void {
     panel?.follow(view.lot.opening?.last ?? null);
     const phase = Board.phase(view);
     const ends = phase === 'before' ? view.schedule?.opening : phase === 'bidder_release' ? view.lot.opening?.window_ends : null;
-    deadline = view.outage === 'suspended' ? Number.NaN : Date.parse(ends ?? '');
+    deadline = view.outage === 'suspended' || view.outage === 'paused' ? Number.NaN : Date.parse(ends ?? '');
     if (before !== null && before !== phase) {
       announced = Number.POSITIVE_INFINITY;
       announce(word(words, `phase:${phase}`));

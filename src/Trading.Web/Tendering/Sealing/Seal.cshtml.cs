@@ -23,6 +23,12 @@ internal sealed class SealModel(IGrainFactory grains, IPartyNames names, TimePro
     public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation) =>
         await LoadOwn(tender, lot, cancellation) && Terms is not null && Policy is not null ? Page() : NotFound();
 
+    /// <summary>Whether the page shows the form for a receipt instead of the one for a new bid.</summary>
+    [BindProperty(Name = "receipt", SupportsGet = true)]
+    public bool PresentsReceipt { get; set; }
+
+    public bool IsOpening => Lot.Stage is >= LotStage.BidderRelease and <= LotStage.Opened;
+
     /// <summary>The new bid's version, higher than all earlier ones, including withdrawn ones.</summary>
     public long NextVersion => (Own?.Version ?? 0) + 1;
 

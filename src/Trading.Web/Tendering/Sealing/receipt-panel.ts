@@ -7,7 +7,7 @@ import type { HandedIn } from './handing-in';
 import { fileNameOf } from './making';
 import { beijing } from './submission';
 
-export function showReceipt(panel: HTMLElement, { draft, text, receipt }: HandedIn): void {
+export function showReceipt(panel: HTMLElement, { draft, text, receipt }: HandedIn, files: readonly Blob[]): void {
   panel.hidden = false;
   find<HTMLElement>(panel, '[data-received]').textContent = say(
     `第 ${draft.version} 版已递交，收到时刻 ${beijing(receipt.record.received)}（北京时间）。`,
@@ -18,6 +18,12 @@ export function showReceipt(panel: HTMLElement, { draft, text, receipt }: Handed
   keep.addEventListener('click', () => {
     save(keep, { name: `${fileNameOf(draft, draft.version)}.receipt.txt`, content: new Blob([text], { type: 'text/plain' }) });
   });
+  const sealed = find<HTMLButtonElement>(panel, '[data-sealed-save]');
+  sealed.hidden = files.length === 0;
+  sealed.addEventListener('click', () => {
+    save(sealed, ...files.map((content, i) => ({ name: `${fileNameOf(draft, draft.version)}.${draft.parts[i]?.part ?? i}.bidseal`, content })));
+  });
+
   // Whoever finds only now that the browser could not write them still has them, for as long as this page is open.
   const again = find<HTMLButtonElement>(panel, '[data-records-save]');
   again.hidden = draft.records.length === 0;

@@ -18,6 +18,7 @@ import { HeldBid } from './held-bid';
 import { helperOf } from './helper-worker';
 import { fileNameOf, make } from './making';
 import { saveRecords, showReceipt } from './receipt-panel';
+import { findSavedReceipt, saveReceipt } from './saved-receipt';
 import { ResealForm } from './reseal';
 import type { SealTasks } from './seal-desk';
 import { notice } from '../../Client/pages/sealing-view';
@@ -317,9 +318,11 @@ class SealingPage {
     if (handed !== null) {
       this.isSent = true;
       window.dispatchEvent(new Event(act_done));
+      await saveReceipt(this.name, { text: handed.text, files: this.bid.current?.files ?? [] });
+      const files = this.bid.current?.survivesReload === false ? this.bid.current.files : (await findSavedReceipt(this.name))?.files;
       await this.bid.wipe();
       this.steps.finish();
-      showReceipt(find(this.form, '[data-receipt]'), handed);
+      showReceipt(find(this.form, '[data-receipt]'), handed, files ?? []);
     }
   }
 }

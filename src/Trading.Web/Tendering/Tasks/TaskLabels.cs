@@ -74,6 +74,10 @@ internal static class TaskLabels
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标，也没有人知道谁已投标。")
             { Page = task => $"{task.LotAddress}/trouble#keep_deadline" },
+        new("announce_tender_resumption", "公告恢复时间", "去办理", "参与各方会收到通知，暂停的时限届时重新起算。")
+            { Page = task => $"/outages?tender={task.Tender}" },
+        new("decide_lost_period", "核实数据丢失时段", "去办理", "确认之后，投标人可以凭这段时间的回执恢复递交或者撤回，至少有四个工作小时。")
+            { Page = task => $"/outages?tender={task.Tender}" },
         new("lift_stop", "恢复招标投标活动", "去办理", "暂停的事由处理完毕的，以书面通知恢复。")
             { Page = task => $"/tenders/{task.Tender}/stops", IsOptional = _ => true },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")

@@ -14,6 +14,7 @@ export interface KeptReceipt {
   /** Of what it is, as a record's manifest says it. */
   readonly subject: RecordSubject;
   readonly id: string;
+  readonly received: Date;
   /** Digest of the recorded event; null of an offer that was refused. */
   readonly event: Digest | null;
   /** What unblinds the event's leaf; null where the receipt does not say it. */
@@ -47,9 +48,9 @@ export function readReceipts(text: string): readonly KeptReceipt[] {
 
 function readBid(text: string): KeptReceipt {
   const bid = Receipt.parse(text);
-  const { record: { tender, eventSm3, leafSalt } } = bid;
+  const { record: { tender, eventSm3, leafSalt, received } } = bid;
   return {
-    subject: 'tender', id: tender, event: eventSm3, leafSalt, offer: null, bid,
+    subject: 'tender', id: tender, received, event: eventSm3, leafSalt, offer: null, bid,
     check: (centre) => bid.check(centre, null), checkProof: (log) => bid.proof?.check(bid.leafEntry, log) ?? null,
   };
 }
@@ -60,7 +61,7 @@ function readOffer(text: string): KeptReceipt {
   const body = text.slice(0, parting + 1);
   const [record, proof] = [readOfferReceipt(body), LogProof.parse(text.slice(parting + 2))];
   return {
-    subject: 'auction', id: record.auction, event: record.event, leafSalt: null, offer: record.offer, bid: null,
+    subject: 'auction', id: record.auction, received: record.received, event: record.event, leafSalt: null, offer: record.offer, bid: null,
     check: (centre) => proof.check(sm3(utf8(body)), new NoteKey(offers_key_name, centre)), checkProof: () => null,
   };
 }

@@ -3,9 +3,9 @@ import { hex, sameBytes, utf8 } from '../primitives/bytes';
 import { sm3 } from '../primitives/sm3';
 import { readReceipts, type KeptReceipt } from '../log/receipts';
 import { readSubmit } from '../records/bidding';
-import { centreOf } from './acts';
 import { expect, held, type Finding } from './finding';
 import type { OpenedRecord } from './opened-record';
+import { isSignedByCentre, restoredReceipts } from './restored-acts';
 import type { ShownEvent } from './shown-event';
 
 /** A file of receipts: one, or many of which those of this record count. Throws a CheckFault with the first difference. */
@@ -34,15 +34,18 @@ async function receiptFinding(record: OpenedRecord, receipt: KeptReceipt): Promi
   expect(
     receipt.subject === subject && receipt.id === id, `回执是 ${receipt.id} 的，档案是 ${id} 的`,
     `the receipt is for ${receipt.subject} ${receipt.id}, but the archive is for ${subject} ${id}`);
-  const centre = await centreOf(record);
-  const signers = [...(await record.certificates()).values()].filter((one) => one.creditCode === centre && one.usage.sign);
-  expect(signers.some(({ publicKey }) => receipt.check(publicKey) === null), '回执不是这份档案的中心签发的', 'the receipt was not signed by this archive\'s centre');
+  expect(await isSignedByCentre(record, receipt), '回执不是这份档案的中心签发的', 'the receipt was not signed by this archive\'s centre');
   const { event: digest, leafSalt } = receipt;
   if (digest === null) {
     return held('由本中心签发：这次报价被拒绝，档案里没有它的事件', 'signed by this archive\'s centre: the offer was refused, so it has no event');
   }
 
   const event = (await record.events()).find((one) => sameBytes(one.digest, digest));
+  const restored = event === undefined && subject === 'tender' ? [...(await restoredReceipts(record)).values()] : [];
+  if (restored.some((one) => one.event !== null && sameBytes(one.event, digest))) {
+    return held('由本中心签发，所指的操作已凭回执恢复', 'signed by this archive\'s centre, for an act that was restored from it');
+  }
+
   expect(
     event !== undefined && (leafSalt === null || sameBytes(event.leafSalt, leafSalt)), `回执所指的事件 ${hex(digest)} 不在档案里`,
     `the receipt's event ${hex(digest)} is missing from the archive`);

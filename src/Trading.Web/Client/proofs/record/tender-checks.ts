@@ -17,6 +17,7 @@ import { haveTheirPlaces } from './common-checks';
 import { expect, found, held } from './finding';
 import type { JsonFields } from './json-fields';
 import { failuresAreProved, filesAreTheSubmitted, filesOpenAgain, releasesMatch, verdictsAreComplete } from './sealed-checks';
+import { restoredReceipts } from './restored-acts';
 import { rulingFileOf, rulingPaths, rulingsAreTheAuthoritys, rulingsOf } from './rulings';
 import { signaturesHold } from './signatures';
 import { fewestOf, lastOffersAreTheSealed } from './talks';
@@ -43,6 +44,7 @@ export const tenderChecks: Checks = {
     let [deadline, count] = [Number.POSITIVE_INFINITY, 0];
     // A deadline that passed while the authority had stopped the opening holds no more: bids were taken until the next one.
     const stops = new Map<number, { readonly from: number; to: number }>();
+    const restored = await restoredReceipts(record);
     const isSuspended = (): boolean => [...stops.values()].some(({ from, to }) => from < deadline && to >= deadline);
     for (const { event: { type, version }, body, at } of await actsOf(record)) {
       if (type === 'tender_published' || type === 'documents_amended') {
@@ -55,12 +57,14 @@ export const tenderChecks: Checks = {
           stop.to = at.getTime();
         }
       } else if (bidding.includes(type)) {
-        expect(at.getTime() < deadline || isSuspended(), `事件 ${version} 在截止时间或之后`, `event ${version} is not before the deadline`);
+        expect((restored.get(version)?.received ?? at).getTime() < deadline || isSuspended(), `事件 ${version} 在截止时间或之后`, `event ${version} is not before the deadline`);
         count++;
       }
     }
 
-    return held(`${count} 次递交、替换、撤回都在截止之前`, `${count} submissions, replacements and withdrawals before the deadline`);
+    const events = [...restored.keys()].join(', ');
+    const [chinese, english] = events === '' ? ['', ''] : [`；事件 ${events} 是凭回执恢复的`, `; restored from receipts: events ${events}`];
+    return held(`${count} 次递交、替换、撤回都在截止之前${chinese}`, `${count} submissions, replacements and withdrawals before the deadline${english}`);
   },
   'versions-rise': async ({ record }) => {
     const last = new Map<string, number>();

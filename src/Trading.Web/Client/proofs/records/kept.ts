@@ -7,10 +7,17 @@ import { shapeOf } from './shapes';
 import { timeText } from './times';
 
 /** 报价回执: what became of one offer. */
-export function readOfferReceipt(text: string): { readonly auction: string; readonly offer: Digest; readonly event: Digest | null } {
+export function readOfferReceipt(text: string): Received & { readonly auction: string; readonly offer: Digest; readonly event: Digest | null } {
   const group = readLines(shapeOf('offer-receipt/1'), text);
   const event = fromBase64(group.optional('event-sm3') ?? '');
-  return { auction: group.text('auction'), offer: group.digest('offer-sm3'), event: event === null || event.length === 0 ? null : asDigest(event) };
+  return {
+    auction: group.text('auction'), offer: group.digest('offer-sm3'), event: event === null || event.length === 0 ? null : asDigest(event),
+    received: new Date(group.text('received')),
+  };
+}
+
+interface Received {
+  readonly received: Date;
 }
 
 interface Named {
@@ -19,9 +26,9 @@ interface Named {
 }
 
 /** 办理回执: an act was recorded. */
-export function readActReceipt(text: string): Named & { readonly event: Digest; readonly leafSalt: Digest } {
+export function readActReceipt(text: string): Named & Received & { readonly event: Digest; readonly leafSalt: Digest } {
   const group = readLines(shapeOf('act-receipt/1'), text);
-  return { ...subjectIn(group), event: group.digest('event-sm3'), leafSalt: group.digest('leaf-salt') };
+  return { ...subjectIn(group), event: group.digest('event-sm3'), leafSalt: group.digest('leaf-salt'), received: new Date(group.text('received')) };
 }
 
 /** 条件确认书: its signer agrees to exactly these conditions. */
