@@ -178,6 +178,7 @@ public static class SiloSetup
             services.AddReadModels(options);
             services.AddSingleton<ArchiveStore>();
             services.AddHostedService<StandbyArchiveSync>();
+            services.AddHostedService<StandbyCheckpointWatcher>();
         }
 
         return services;
@@ -194,11 +195,8 @@ public static class SiloSetup
         services.TryAddSingleton(FaultInjectionPoints.None);
         services.AddSingleton(options);
         services.AddSingleton(provider => DatabasesOf(options, provider.GetService<ILogger<SqliteDatabases>>()));
-        services.AddSingleton(provider => new SqlJournal(
-            provider.GetRequiredService<IDatabases>(),
-            provider.GetRequiredService<IAtRestKey>(),
-            options.Journal,
-            provider.GetRequiredService<FaultInjectionPoints>()));
+        services.AddSingleton<RollbackGuard>();
+        services.AddSingleton(provider => OpenJournal(provider, options));
         services.AddSingleton<SubscriptionRuntime>();
         services.AddSingleton(_ => new QuartzJobs(new MonotonicTime(options.MachineTime), options.Nudges));
         services.AddSingleton<JobScheduler>();
@@ -214,6 +212,25 @@ public static class SiloSetup
         services.AddSingleton<ILawProvider>(provider => provider.GetRequiredService<LawProvider>());
         services.AddHostedService(provider => provider.GetRequiredService<LawProvider>());
         return services;
+    }
+
+    private static SqlJournal OpenJournal(IServiceProvider provider, SiloOptions options)
+    {
+        var journal = new SqlJournal(
+            provider.GetRequiredService<IDatabases>(),
+            provider.GetRequiredService<IAtRestKey>(),
+            options.Journal,
+            provider.GetRequiredService<FaultInjectionPoints>());
+        try
+        {
+            provider.GetRequiredService<RollbackGuard>().Attach(journal);
+            return journal;
+        }
+        catch
+        {
+            journal.Dispose();
+            throw;
+        }
     }
 
     private static IServiceCollection AddReadModels(this IServiceCollection services, SiloOptions options)
@@ -275,7 +292,10 @@ public static class SiloSetup
                 provider.GetRequiredKeyedService<ISm2PrivateKey>(LogKey),
                 provider.GetRequiredService<Entropy>(),
                 options.Log,
-                provider.GetRequiredService<FaultInjectionPoints>());
+                provider.GetRequiredService<FaultInjectionPoints>())
+            {
+                Guard = provider.GetRequiredService<RollbackGuard>(),
+            };
             UsedLogNames.Add(options.Data, options.Log.Origin);
             return log;
         });

@@ -332,6 +332,11 @@ public static class CentreHostBuilder
             ? new TestRevocationSources(ca, options.KeyFolder, keys.Issuers, time) : new ConfiguredRevocationSources(silo.Revocations, keys.Issuers));
         builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
         builder.Services.AddOutages(keys.Signer);
+        if (options.ProbeOrigin)
+        {
+            builder.Services.AddOriginProbe(options.Origin);
+        }
+
         builder.Services.AddEvaluations();
         builder.Services.AddBidChecks();
         builder.Services.AddOpeningReadiness(keys.Centre.Encryption);

@@ -61,7 +61,8 @@ internal static class StorageMaintenanceCommand
             var logKey = CentreKeyFile.Open(Path.Combine(keyFolder, $"{CentreKeys.Log}.key"));
             var (manifest, damage) = CentreRestore.Run(restore, keys, options, logKey, time, args.Contains(AcceptDamage));
             output.WriteLine(
-                $"Restored the backup of {manifest.MadeAt:u} into {options.Data}. Later commands are not in it: ask users for their receipts.");
+                $"Restored the backup of {manifest.MadeAt:u} into {options.Data}. Later commands are not in it. "
+                + "The first start publishes the lost period, so that bidders can present their receipts.");
             if (options.Log.Origin != manifest.LogOrigin)
             {
                 output.WriteLine(

@@ -45,8 +45,10 @@ public static class CentreBackup
         try
         {
             var archives = ArchiveFiles.ListIn(options.Data).ToArray();
+            var acknowledged = HistoryMark.ReadFrom(options.Data).Journal;
             Copy(options, databases, folder);
-            return Finish(options, folder, archives, time, withRecordings);
+            var outdated = RemoveLostHistory(options.Data, folder, acknowledged);
+            return Finish(options, folder, [.. archives.Except(outdated)], time, withRecordings);
         }
         catch (SqliteException e) when (RebuildableSqliteFile.IsCorrupt(e))
         {
@@ -88,6 +90,30 @@ public static class CentreBackup
         {
             File.Delete(Path.Combine(folder, "views.db"));
         }
+    }
+
+    /// <summary>
+    /// If the database was rolled back, removes the read models and the newer archives from the copy, because they may
+    /// show lost events. A restored centre builds them again. Returns the archives that it removed.
+    /// </summary>
+    private static string[] RemoveLostHistory(string data, string folder, JournalMark acknowledged)
+    {
+        var path = Path.Combine(folder, SqlJournal.Store + ".db");
+        using var journal = SqliteSnapshotCopier.Open(path, SqliteOpenMode.ReadOnly);
+        if (!acknowledged.IsMissingFrom(journal))
+        {
+            return [];
+        }
+
+        var since = DateTimeOffset.FromUnixTimeMilliseconds(JournalMark.ReadLast(journal).RecordedAt);
+        string[] newer =
+        [
+            .. ArchiveFiles.ListIn(folder).GroupBy(name => Path.ChangeExtension(name, null))
+                .Where(files => files.Any(name => File.GetLastWriteTimeUtc(Path.Combine(data, name)) > since))
+                .SelectMany(files => files),
+        ];
+        Array.ForEach([.. newer, "views.db"], name => File.Delete(Path.Combine(folder, name)));
+        return newer;
     }
 
     /// <summary>Verifies the copy and writes its manifest.</summary>

@@ -13,6 +13,9 @@ namespace Trading.Silo.Backups;
 /// </summary>
 public static class CentreRestore
 {
+    /// <summary>Exists during a restore, so that an interrupted one cannot start without recording its loss.</summary>
+    internal const string UnfinishedFile = "restore.unfinished";
+
     /// <summary>
     /// The files and folders that the restore's target directory may already contain: the keys, the failed
     /// installation's public log, and <c>lost+found</c>.
@@ -52,6 +55,9 @@ public static class CentreRestore
         var recordings = new RecordingBackup(options, folder);
         recordings.CheckTarget();
 
+        var unfinished = Path.Combine(Folders.Create(options.Data), UnfinishedFile);
+        TextFile.Replace(unfinished);
+        Folders.Flush(options.Data);
         CopyFiles(folder, keys, options.Data, isNewLog);
         recordings.Restore();
         var place = new DocumentStorageLocation(options.Documents.Place, files.Initialize());
@@ -64,6 +70,9 @@ public static class CentreRestore
         var index = databases.Open(DocumentIndex.Store, DocumentIndex.Migrations);
         index.Write(connection => DocumentIndex.MoveTo(connection, place, former: null));
         index.Close();
+        var journal = databases.Open(SqlJournal.Store, JournalSchema.Migrations);
+        journal.Write(connection => RecoveryPoint.MarkRestored(connection, manifest.MadeAt));
+        journal.Close();
         if (isNewLog)
         {
             SqlPublicLog.OpenOrCreate(databases, options.Log.Origin, logKey).Close();
@@ -72,6 +81,8 @@ public static class CentreRestore
 
         new RestoreMarker(manifest.MadeAt, time.GetUtcNow(), isNewLog ? manifest.LogSize + options.Log.BatchSize : 0).Write(options.Data);
         FolderCopy.Flush();
+        File.Delete(unfinished);
+        Folders.Flush(options.Data);
         return (manifest, damage);
     }
 
@@ -130,7 +141,6 @@ public static class CentreRestore
 
     private static void CopyFiles(string folder, string? keys, string data, bool isNewLog)
     {
-        Folders.Create(data);
         if (keys is not null)
         {
             File.Copy(StorageCompletenessCheck.DataKeyOf(keys), StorageCompletenessCheck.DataKeyOf(data));

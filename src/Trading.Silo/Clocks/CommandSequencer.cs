@@ -53,6 +53,15 @@ public sealed class CommandSequencer(TimeProvider time, DateTimeOffset floor = d
         }
     }
 
+    /// <summary>Returns the earliest receive time of all commands in flight, at most the given time.</summary>
+    internal DateTimeOffset EarliestOutstanding(DateTimeOffset orElse)
+    {
+        lock (_gate)
+        {
+            return _keys.Values.Select(tickets => tickets.Earliest).Append(orElse).Min();
+        }
+    }
+
     public async Task WaitForOutstanding(string key, DateTimeOffset before, CancellationToken cancellation = default)
     {
         while (true)

@@ -1,13 +1,20 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Trading.Grains.Journal;
+using Trading.Silo.Journal;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Health;
 
-internal sealed class JournalHealthCheck(IJournal journal) : IHealthCheck
+/// <summary>Reports a journal that does not answer, has lost history, or could lose some in a failover.</summary>
+internal sealed class JournalHealthCheck(SqlJournal journal, RollbackGuard guard) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         await journal.Head(StreamId.Of("health", "none"), cancellationToken).ConfigureAwait(false);
-        return HealthCheckResult.Healthy();
+        await journal.Database.ReadAsync(guard.CheckJournal, cancellationToken).ConfigureAwait(false);
+        var risk = journal.Database is PostgresDatabase postgres
+            ? await postgres.ReadAsync(PostgresReplication.FindRisk, cancellationToken).ConfigureAwait(false)
+            : null;
+        return risk is null ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(risk);
     }
 }

@@ -161,6 +161,7 @@ internal sealed class JournalFanOut(SqlJournal store) : IJournal
 
     private void Broadcast(List<RecordedEvent> page)
     {
+        store.Guard?.Remember(new JournalMark(page[^1].Position, page[^1].RecordedAt.ToUnixTimeMilliseconds()));
         foreach (var subscriber in Volatile.Read(ref _subscribers))
         {
             if (!subscriber.TryWrite(page))

@@ -35,6 +35,10 @@ internal static class JournalSchema
         create table if not exists data_key (id integer primary key check (id = 1), word blob not null);
         """,
         "create index if not exists event_recorded on event (recorded_at)",
+        """
+        create table if not exists recovery_point (
+          id integer primary key check (id = 1), complete_until integer not null, restored_position integer)
+        """,
     ];
 
     public const string CommandColumns = "stream, command_id, content_digest, answer";

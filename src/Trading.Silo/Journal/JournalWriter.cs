@@ -33,6 +33,8 @@ internal sealed class JournalWriter : IDisposable
     /// <summary>Whether the last write failed.</summary>
     public bool IsFailing => _isFailing;
 
+    public RollbackGuard? Guard { get; set; }
+
     public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation)
     {
         PreparedEntry prepared;
@@ -127,14 +129,32 @@ internal sealed class JournalWriter : IDisposable
 
     private bool TryWrite(List<PreparedEntry> batch, bool[] accepted)
     {
+        Guard?.ThrowIfRejected();
         var position = _database.RetryDuringOutage(() => Begin(batch));
+        if (position < Guard?.Position)
+        {
+            // Either the session has not yet seen another node's write, or the journal has shrunk.
+            _database.Read(Guard.CheckJournal);
+        }
+
+        var last = default(JournalMark);
         for (var i = 0; i < batch.Count; i++)
         {
             accepted[i] = TryInsert(_session!, batch[i], ref position);
+            if (accepted[i] && batch[i].Events is [.., var newest])
+            {
+                last = new JournalMark(position, newest.Event.RecordedAt.ToUnixTimeMilliseconds());
+            }
         }
 
         _faults.At("journal.before-commit");
-        return _session!.Commit();
+        if (!_session!.Commit())
+        {
+            return false;
+        }
+
+        Guard?.Remember(last);
+        return true;
     }
 
     /// <summary>

@@ -52,6 +52,9 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
 
     internal Database Database => _database;
 
+    /// <summary>Is told of every event that this node commits or follows. It is set before the node starts.</summary>
+    internal RollbackGuard? Guard { get => _writer.Guard; set => _writer.Guard = value; }
+
     /// <summary>Returns the streams that are long enough to have a snapshot.</summary>
     internal ValueTask<List<StreamId>> LongStreams(CancellationToken cancellation) => Snapshots.Streams(cancellation);
 

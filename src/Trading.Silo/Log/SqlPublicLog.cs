@@ -61,6 +61,8 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
 
     public NoteKey Key { get; }
 
+    internal RollbackGuard? Guard { get; init; }
+
     /// <summary>
     /// The number of times that this process has rebuilt damaged Merkle tree tiles before signing a checkpoint.
     /// </summary>
@@ -93,10 +95,13 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         try
         {
             _faults.At("log.begin");
+            Guard?.ThrowIfRejected();
             var before = await _database.ReadAsync(ReadHead, cancellation).ConfigureAwait(false);
             var (waiting, position) = await ReadUnpublished(before.Position, count, cancellation).ConfigureAwait(false);
             var batch = LeafBatch.Next(waiting, count, _entropy);
             var note = await _database.WriteAsync(connection => Write(connection, before, position, batch.Entries)).ConfigureAwait(false);
+            Guard?.Remember(
+                new LogMark(LogMark.NameOf(_options.Origin), before.Size + batch.Entries.Length, batch.Entries[^1]));
             _faults.At("log.after-commit");
             _database.WriteSignal.Notify();
             return note;

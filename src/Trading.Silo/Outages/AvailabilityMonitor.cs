@@ -14,7 +14,13 @@ namespace Trading.Silo.Outages;
 /// </param>
 internal sealed record AvailabilitySnapshot(DateTimeOffset VerifiedAt, OutageCause? Failure, OutageRegister Register)
 {
+    /// <summary>The start of the period that a restore lost, for as long as it is not in <c>Register</c>.</summary>
+    public DateTimeOffset? LostSince { get; init; }
+
     public bool Covers(DateTimeOffset at) => Failure is null && at - VerifiedAt < AvailabilityMonitor.ShortestOutage;
+
+    /// <summary>Whether the checks succeed on schedule. If not, a probe may be hanging and about to fail.</summary>
+    public bool IsFresh(DateTimeOffset at) => Failure is null && at - VerifiedAt < TimeSpan.FromSeconds(1.5);
 }
 
 /// <summary>
@@ -39,6 +45,8 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
     private readonly OutageLog _outages;
     private readonly BriefOutageTracker _brief;
     private readonly LastAvailableTimeStore _lastAvailable;
+    private readonly RecoveryPointWriter _recoveryPoint;
+    private readonly RecoveryPoint? _atStartup;
     private readonly TimeProvider _time;
     private readonly JobScheduler _jobs;
     private readonly AvailabilityProbe[] _probes;
@@ -50,12 +58,14 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
 
     public AvailabilityMonitor(
         OutageLog outages, BriefOutageTracker brief, LastAvailableTimeStore lastAvailable, SqlJournal journal, RunningProcedureIndex procedures,
-        IEnumerable<AvailabilityProbe> probes, TimeProvider time, JobScheduler jobs, ILogger<AvailabilityMonitor> log)
+        RecoveryPointWriter recoveryPoint, IEnumerable<AvailabilityProbe> probes, TimeProvider time, JobScheduler jobs,
+        ILogger<AvailabilityMonitor> log)
     {
         (_outages, _brief, _lastAvailable, _time, _jobs, _log) = (outages, brief, lastAvailable, time, jobs, log);
         _probes = time is JumpGuardedClock ? [.. probes] : [];
+        (_recoveryPoint, _atStartup) = (recoveryPoint, journal.Database.Read(RecoveryPoint.Read));
         var last = journal.LastRecordedAt();
-        if (last == DateTimeOffset.UnixEpoch)
+        if (last == DateTimeOffset.UnixEpoch && LostSince is null)
         {
             _current = new(Now, null, new());
             return;
@@ -65,12 +75,16 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
         // of the last event instead could reveal when a bid was submitted.
         var since = lastAvailable.Read() is { } marked && last - marked < ShortestOutage ? marked : last;
         (time as JumpGuardedClock)?.SetTrustedRange(since, procedures.Streams.Any() ? LongestDowntime : TimeSpan.MaxValue);
-        _current = new(since, OutageCause.Down, new());
+        _current = new(since, OutageCause.Down, new()) { LostSince = LostSince };
     }
 
     public AvailabilitySnapshot Current => _current;
 
     public bool HasOngoingOutage => _loggedCause is not null && Now - _current.VerifiedAt >= ShortestOutage;
+
+    /// <summary>Only the recorded outage ends this, so a crash can neither skip nor repeat it.</summary>
+    private DateTimeOffset? LostSince =>
+        _atStartup?.RestoredPosition >= _outages.LastRestorePosition ? _atStartup.CompleteUntil : null;
 
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(_time.GetUtcNow().ToUnixTimeMilliseconds());
 
@@ -130,7 +144,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
         {
             var register = await _outages.Read();
             var since = register.Ongoing?.Since ?? ServiceOutage.Later(_current.VerifiedAt, register.RecoveredAt);
-            _current = _current with { VerifiedAt = since, Register = register };
+            _current = _current with { VerifiedAt = since, Register = register, LostSince = LostSince };
             foreach (var probe in _probes)
             {
                 cause = probe.Cause;
@@ -153,15 +167,17 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
         var isOutage = _time is JumpGuardedClock
             ? now - since >= ShortestOutage || failure is OutageCause.Down or OutageCause.Clock || register.Ongoing is not null
             : failure == OutageCause.Down && now > since;
-        if (isOutage)
+        if (isOutage || LostSince is not null)
         {
             // Test that the disk is writable by saving the time when the platform was last available, unchanged. That
             // time must not advance until the outage is recorded in the journal.
             await _lastAvailable.Write(since);
-            var outage = new ServiceOutage(failure ?? OutageCause.Frozen, since, now);
+            var outage = LostSince is { } lost
+                ? new ServiceOutage(OutageCause.Down, lost, ServiceOutage.Later(now, lost)) { IsRestore = true }
+                : new ServiceOutage(failure ?? OutageCause.Frozen, since, now);
             await _outages.Send(new RecordOutage(outage));
             register = await _outages.Read();
-            OutageWasRecorded(_log, outage.Cause, since, now);
+            OutageWasRecorded(_log, outage.IsRestore is true ? "Restore" : $"{outage.Cause}", outage.Since, now);
         }
         else if (failure is { } cause && now > since)
         {
@@ -175,6 +191,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
         }
 
         _current = new(now, null, register);
+        await _recoveryPoint.Advance(now);
     }
 
     private async Task MarkUnavailable(OutageCause cause, Exception error)
@@ -199,5 +216,6 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
 
     [LoggerMessage(Level = LogLevel.Information,
         Message = "Recorded an outage ({Cause}) from {Since:O} to {Until:O}; running procedures get the time back.")]
-    private static partial void OutageWasRecorded(ILogger log, OutageCause cause, DateTimeOffset since, DateTimeOffset until);
+    private static partial void OutageWasRecorded(
+        ILogger log, string cause, DateTimeOffset since, DateTimeOffset until);
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
 using Trading.Grains.Journal;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
@@ -12,9 +13,11 @@ namespace Trading.Silo.Outages;
 /// Tells a procedure, such as a tender or auction, about recent service outages before it handles its next command. An
 /// outage can extend deadlines, and the command must be checked against the extended ones. There is one exception: a
 /// command received during the outage, before any deadline passed, is handled first and keeps its receive time.
+/// A restore has no such exception, because the procedure may lack commands that were acknowledged.
 /// </summary>
-internal sealed class OutageGate(
-    AvailabilityMonitor monitor, BriefOutageTracker brief, GrainOutageNotifier notifier, ICommandSequencer sequencer, IJournal journal, TimeProvider time)
+internal sealed partial class OutageGate(
+    AvailabilityMonitor monitor, BriefOutageTracker brief, GrainOutageNotifier notifier, ICommandSequencer sequencer,
+    IJournal journal, TimeProvider time, ILogger<OutageGate> log)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
@@ -38,7 +41,8 @@ internal sealed class OutageGate(
     /// </summary>
     /// <exception cref="RetryCommandException">A deadline has passed during an outage that has not ended.</exception>
     public Task Admit(string stream, DateTimeOffset receivedAt) =>
-        (monitor.Current is { Register.Pending.IsEmpty: true } current && current.Covers(receivedAt) && brief.Observe().IsEmpty)
+        (monitor.Current is { Register.Pending.IsEmpty: true } current && current.IsFresh(receivedAt)
+            && brief.Observe().IsEmpty)
         || notifier.Find(stream) is not { } grain
             ? Task.CompletedTask
             : Admit(stream, grain, receivedAt);
@@ -53,7 +57,8 @@ internal sealed class OutageGate(
         foreach (var recorded in pending.Where(one => !_appliedStreams.GetOrCreateValue(one).ContainsKey(stream)))
         {
             var at = receivedAt < recorded.At ? receivedAt : recorded.At;
-            if (at < recorded.At && !await grain.HasDeadlineBetween(recorded.Outage.Since, at))
+            var mayGoFirst = at < recorded.At && recorded.Outage.IsRestore is not true;
+            if (mayGoFirst && !await grain.HasDeadlineBetween(recorded.Outage.Since, at))
             {
                 continue;
             }
@@ -65,13 +70,19 @@ internal sealed class OutageGate(
     private async Task Admit(string stream, ITimedGrain grain, DateTimeOffset receivedAt)
     {
         // If the last availability check does not cover the time at which the command was received, wait for a new
-        // check. Skip the wait if the platform is running with a known failure and no deadline has passed since it was
-        // last verified as available.
+        // check. If the platform is running with a known failure, or the check is only a little late, wait only if a
+        // deadline has passed since it was last verified as available.
         var current = monitor.Current;
-        if (!current.Covers(receivedAt) && (current.Failure is null or OutageCause.Down || await IsBlocked()))
+        var isUnknown = !current.Covers(receivedAt) && current.Failure is null or OutageCause.Down;
+        if (isUnknown || (!current.IsFresh(receivedAt) && await IsBlocked()))
         {
             await monitor.Check().WaitAsync(Timeout);
             current = monitor.Current;
+        }
+
+        if (current.LostSince is not null)
+        {
+            throw new RetryCommandException("The period that a restore lost is not recorded yet.") { IsOutage = true };
         }
 
         await Apply(stream, current.Register.Pending, receivedAt);
@@ -93,6 +104,7 @@ internal sealed class OutageGate(
             if (!register.Recent.Any(known => known.Outage.Since <= one.Outage.Since && one.At <= known.Outage.Until)
                 && await grain.HasDeadlineBetween(one.Outage.Since, receivedAt < end ? receivedAt : end))
             {
+                BriefOutageApplied(log, one.Outage.Cause, one.Outage.Since, one.Outage.Until, stream);
                 await Interrupt(stream, grain, one, receivedAt);
             }
             else if (receivedAt >= end)
@@ -111,4 +123,9 @@ internal sealed class OutageGate(
             _appliedStreams.GetOrCreateValue(recorded)[stream] = true;
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Warning,
+        Message = "A brief outage ({Cause}) from {Since:O} to {Until:O} touched a deadline of {Stream}.")]
+    private static partial void BriefOutageApplied(
+        ILogger log, OutageCause cause, DateTimeOffset since, DateTimeOffset until, string stream);
 }

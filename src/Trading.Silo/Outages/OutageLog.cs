@@ -12,6 +12,9 @@ internal sealed class OutageLog(SqlJournal journal, IGrainFactory grains, IComma
     private OutageRegister _register = new();
     private long _version;
 
+    /// <summary>The journal position of the latest outage read that records a restore; 0 if there is none.</summary>
+    public long LastRestorePosition { get; private set; }
+
     /// <summary>
     /// Reads the outage register from the database, which also tests that the database is available. Calls must not
     /// overlap.
@@ -20,7 +23,13 @@ internal sealed class OutageLog(SqlJournal journal, IGrainFactory grains, IComma
     {
         await foreach (var recorded in journal.Read(OutageGrain.Stream, _version + 1))
         {
-            _register = OutageRules.Evolve(_register, EventCodec<OutageEvent>.Instance.Decode(recorded));
+            var @event = EventCodec<OutageEvent>.Instance.Decode(recorded);
+            if (@event is OutageRecorded { Outage.IsRestore: true })
+            {
+                LastRestorePosition = recorded.Position;
+            }
+
+            _register = OutageRules.Evolve(_register, @event);
             _version = recorded.Version;
         }
 

@@ -4,6 +4,7 @@ using Trading.Grains.Outages;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Clocks;
 using Trading.Silo.Journal;
+using Trading.Silo.Outboxes;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
@@ -22,9 +23,13 @@ public static class OutageSetup
         .AddSingleton<ClockJumpConfirmation>()
         .AddProbe(OutageCause.Clock, node => Task.Run(() =>
             node.GetRequiredService<ClockJumpConfirmation>().Require((JumpGuardedClock)node.GetRequiredService<TimeProvider>())))
+        .AddProbe(OutageCause.Store, node => PostgresReplication.Probe(node.GetRequiredService<SqlJournal>().Database))
         .AddProbe(OutageCause.Store, node => node.GetRequiredService<SqlJournal>().ProbeWrite())
         .AddProbe(OutageCause.Store, async node => await node.GetRequiredService<IDocumentStore>().CheckAvailability(CancellationToken.None))
         .AddProbe(OutageCause.SigningKey, _ => Task.FromResult(signer.Sign("availability probe"u8)))
+        .AddSingleton<ClusterProbe>()
+        .AddProbe(OutageCause.Frozen, node => node.GetRequiredService<ClusterProbe>().Run())
+        .AddSingleton<RecoveryPointWriter>()
         .AddSingleton<OutageLog>()
         .AddSingleton<BriefOutageTracker>()
         .AddSingleton<GrainOutageNotifier>()
@@ -34,6 +39,23 @@ public static class OutageSetup
         .AddSingleton(node => node.GetRequiredService<CommandSequencer>().Outages = ActivatorUtilities.CreateInstance<OutageGate>(node))
         .AddSubscriber<RunningProcedureIndex>()
         .AddSubscriber<OutageWorkflow>();
+
+    /// <summary>Counts it as an outage when the centre cannot be reached at its public address.</summary>
+    /// <exception cref="InvalidDataException">The origin is not an HTTP or HTTPS address.</exception>
+    public static IServiceCollection AddOriginProbe(this IServiceCollection services, string? origin)
+    {
+        if (!Uri.TryCreate(origin, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
+        {
+            throw new InvalidDataException(
+                "Centre:ProbeOrigin needs Centre:Origin, such as https://bid.example.gov.cn.");
+        }
+
+        services.AddOutboundClient(OriginProbe.Client)
+            .ConfigureHttpClient(http => http.Timeout = AvailabilityMonitor.ShortestOutage);
+        return services
+            .AddSingleton(node => ActivatorUtilities.CreateInstance<OriginProbe>(node, address))
+            .AddProbe(OutageCause.Frozen, node => node.GetRequiredService<OriginProbe>().Run());
+    }
 
     internal static IServiceCollection AddProbe(this IServiceCollection services, OutageCause cause, Func<IServiceProvider, Task> test) =>
         services.AddSingleton(node => new AvailabilityProbe(cause, () => test(node)));

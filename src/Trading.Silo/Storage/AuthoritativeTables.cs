@@ -21,6 +21,6 @@ internal sealed record AuthoritativeTables(string Store, string[] Steps, params 
     [
         new(SqlPublicLog.Store, SqlPublicLog.Migrations, "leaf", "tile", "head"),
         new(DocumentIndex.Store, DocumentIndex.Migrations, DocumentIndex.Tables),
-        new(SqlJournal.Store, JournalSchema.Migrations, "event", "command", "data_key"),
+        new(SqlJournal.Store, JournalSchema.Migrations, "event", "command", "data_key", "recovery_point"),
     ];
 }

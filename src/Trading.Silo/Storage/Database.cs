@@ -110,6 +110,11 @@ public abstract class Database
     {
     }
 
+    /// <summary>Has the new connections of all stores inspected. Does nothing on SQLite, which has no server.</summary>
+    internal virtual void GuardConnections(IConnectionGuard guard)
+    {
+    }
+
     /// <summary>Converts a provider's exception into the one that callers receive.</summary>
     internal abstract IOException Translate(DbException e);
 

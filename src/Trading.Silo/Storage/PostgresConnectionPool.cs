@@ -28,7 +28,9 @@ internal sealed class PostgresConnectionPool : IDisposable
         // The notification listener holds one asynchronous connection permanently, and Orleans needs another.
         var asynchronous = Math.Clamp(settings.MaxPoolSize / 4, 2, MaxAsyncConnections);
         var blocking = Math.Max(1, settings.MaxPoolSize - asynchronous);
-        (AsyncSource, _blockingSource) = (CreateSource(settings, asynchronous), CreateSource(settings, blocking));
+        AsyncSource = SourceBuilder(settings, asynchronous).Build();
+        _blockingSource = SourceBuilder(settings, blocking)
+            .UsePhysicalConnectionInitializer(Inspect, connection => Task.Run(() => Inspect(connection))).Build();
         _freeConnections = new SemaphoreSlim(blocking, blocking);
         _openTimeout = settings.Timeout == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(settings.Timeout);
         Threads = new DatabaseThreads("database", Math.Max(1, blocking - ReservedConnections));
@@ -45,7 +47,25 @@ internal sealed class PostgresConnectionPool : IDisposable
     /// <summary>This node's lease; null unless it is the leader.</summary>
     public FencingToken? Lease { get; set; }
 
+    public IConnectionGuard? Guard { get; set; }
+
     public DatabaseThreads Threads { get; }
+
+    /// <summary>Opens a connection, unless the guard has rejected the database.</summary>
+    public NpgsqlConnection OpenGuarded()
+    {
+        var connection = Open();
+        try
+        {
+            Guard?.ThrowIfRejected();
+            return connection;
+        }
+        catch
+        {
+            connection.Dispose();
+            throw;
+        }
+    }
 
     /// <summary>Opens a connection, blocking until one is free.</summary>
     /// <exception cref="NpgsqlException">The server is unreachable, or no connection became free in time.</exception>
@@ -84,8 +104,28 @@ internal sealed class PostgresConnectionPool : IDisposable
         AsyncSource.Dispose();
     }
 
-    private static NpgsqlDataSource CreateSource(NpgsqlConnectionStringBuilder settings, int size) => NpgsqlDataSource.Create(
-        new NpgsqlConnectionStringBuilder(settings.ToString()) { MaxPoolSize = size, MinPoolSize = Math.Min(settings.MinPoolSize, size) });
+    private void Inspect(NpgsqlConnection connection)
+    {
+        if (Guard is not { } guard)
+        {
+            return;
+        }
+
+        // A replica may still catch up, so it cannot be judged yet. Its connections would survive its promotion.
+        if (connection.ReadNumber("select pg_is_in_recovery()::int") == 1)
+        {
+            throw new NpgsqlException("The server is a replica that has not been promoted.");
+        }
+
+        guard.Inspect(connection);
+    }
+
+    private static NpgsqlDataSourceBuilder SourceBuilder(NpgsqlConnectionStringBuilder settings, int size) => new(
+        new NpgsqlConnectionStringBuilder(settings.ToString())
+        {
+            MaxPoolSize = size,
+            MinPoolSize = Math.Min(settings.MinPoolSize, size),
+        }.ToString());
 
     /// <summary>Releases the semaphore on an open connection's first state change, when it is closed or breaks.</summary>
     private void ReleaseOnClose(object sender, StateChangeEventArgs change)

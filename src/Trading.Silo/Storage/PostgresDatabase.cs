@@ -96,7 +96,8 @@ internal sealed class PostgresDatabase : Database
     {
         try
         {
-            return _pool.Open();
+            // A leader keeps its lease on a rejected database, so that a standby that knows less does not take over.
+            return _store == NodeLease.Store ? _pool.Open() : _pool.OpenGuarded();
         }
         catch (NpgsqlException e)
         {
@@ -168,6 +169,8 @@ internal sealed class PostgresDatabase : Database
     }
 
     internal override void FenceWrites(FencingToken lease) => _pool.Lease = lease;
+
+    internal override void GuardConnections(IConnectionGuard guard) => _pool.Guard = guard;
 
     internal override T RetryDuringOutage<T>(Func<T> work) => _pool.RetryPolicy.Execute(work);
 

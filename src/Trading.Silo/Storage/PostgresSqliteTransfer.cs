@@ -21,9 +21,12 @@ internal static class PostgresSqliteTransfer
             var path = Path.Combine(folder, stored.Store + ".db");
             File.Delete(path);
             var file = new SqliteFile(path, stored.Steps);
+
+            // A backup may precede the first start of this release, which creates the newer tables.
+            var isCurrent = PostgresDatabase.VersionOf(from, stored.Store) == stored.Steps.Length;
             file.Write(to =>
             {
-                foreach (var table in stored.Names)
+                foreach (var table in stored.Names.Where(table => isCurrent || Exists(from, table)))
                 {
                     Export(from, (SqliteConnection)to, table);
                 }
@@ -51,6 +54,9 @@ internal static class PostgresSqliteTransfer
             }
         }
     }
+
+    private static bool Exists(NpgsqlConnection connection, string table) =>
+        connection.ReadNumber("select count(to_regclass(@table))", ("@table", table)) > 0;
 
     private static void Export(NpgsqlConnection from, SqliteConnection to, string table)
     {

@@ -20,6 +20,13 @@ internal static class StorageCompletenessCheck
     /// </exception>
     public static void Check(string data, IDatabases databases, string documentLocation)
     {
+        if (File.Exists(Path.Combine(data, CentreRestore.UnfinishedFile)))
+        {
+            throw new InvalidDataException(
+                $"The restore into {data} did not finish. Repeat it with an empty directory and database. "
+                + "Nothing was changed.");
+        }
+
         var hasJournal = databases.Exists(SqlJournal.Store);
         if (hasJournal && !File.Exists(DataKeyOf(data)))
         {

@@ -45,6 +45,45 @@ public sealed class OutageProcessTests
         Assert.Equal((2, 4L, true), (sold.Top!.Number, sold.Height, sold.Interrupted!.IsGivenBack));
     }
 
+    [PostgresFact]
+    public async Task The_death_of_a_joined_node_restarts_an_auctions_countdown()
+    {
+        var database = PostgresServer.NewSchema();
+        await using var host = await CentreHost.StartNew("--database", database);
+        var (scenario, url) = (new AuctionApiScenario(host), host.Url);
+        await scenario.Announce(bidders: 2, terms => terms with { Times = new(TimerSeconds: 10) });
+        await scenario.Admit();
+        host.Clock.MoveTo(AuctionApiScenario.ListingStart);
+        await scenario.Offer(1);
+        await scenario.Offer(2);
+        await scenario.ContinueToTimedAuction();
+        await host.Stop();
+        var data = Directory.CreateDirectory(Path.Combine(host.Data, "joined")).FullName;
+        File.Copy(Path.Combine(host.Data, "data.key"), Path.Combine(data, "data.key"));
+        await using var leader = await StartNode(url);
+        await using (await StartNode(FreeAddress.Find(), "--data", data, "--join", $"{url}"))
+        {
+            await scenario.Offer(1);
+        }
+
+        // The clock runs at its real pace, because a jump would count as an outage by itself.
+        var (end, step) = (host.Clock.GetUtcNow().AddSeconds(11), TimeSpan.FromMilliseconds(50));
+        using var ticks = new PeriodicTimer(step);
+        while (host.Clock.GetUtcNow() < end && await ticks.WaitForNextTickAsync())
+        {
+            await leader.Advance(step);
+        }
+
+        await Eventually.WaitFor("the outage is listed", async () =>
+            await Get(url, "outages") is var page && page.Contains("服务器无响应", StringComparison.Ordinal) ? page : null);
+        await scenario.WaitForStage(AuctionStage.Bidding);
+        await scenario.Offer(2);
+        Assert.Equal(2, (await scenario.Room).Top!.Number);
+
+        Task<ClockGuardedCentreProcess> StartNode(Uri address, params string[] more) => ClockGuardedCentreProcess.Start(
+            host, address, ["--database", database, $"--Engine:Port={FreeAddress.NonEphemeralPort()}", .. more]);
+    }
+
     [Fact]
     public async Task Bidders_refused_after_a_server_crash_can_decrypt_once_the_session_key_is_restored()
     {

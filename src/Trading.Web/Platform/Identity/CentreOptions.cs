@@ -26,6 +26,12 @@ public sealed record CentreOptions
     /// </summary>
     public string? Origin { get; init; }
 
+    /// <summary>
+    /// Whether the leader requests its health report through <c>Centre:Origin</c> every second, so that a failed proxy
+    /// counts as an outage.
+    /// </summary>
+    public bool ProbeOrigin { get; init; }
+
     /// <summary>The centre's name, in its certificate and on its pages.</summary>
     public string Name { get; init; } = "测试公共资源交易中心";
 

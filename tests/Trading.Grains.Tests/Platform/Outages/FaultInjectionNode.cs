@@ -10,11 +10,14 @@ using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
 using Trading.Silo;
 using Trading.Silo.Auctions;
+using Trading.Silo.Backups;
 using Trading.Silo.Clocks;
 using Trading.Silo.Engines;
 using Trading.Silo.Faults;
+using Trading.Silo.Log;
 using Trading.Silo.Outages;
 using Trading.Silo.Revocations;
+using Trading.Silo.Storage;
 using Trading.Silo.Tendering.Clearings;
 using Trading.Silo.Tendering.Evaluations;
 using Trading.Silo.Tendering.Openings;
@@ -36,12 +39,18 @@ internal sealed class FaultInjectionNode(DateTimeOffset start) : FaultInjectionP
 {
     private IHost? _host;
     private volatile object? _fault;
+    private LogOptions _log = new();
 
     public FakeSystemClock Clock { get; } = new(start);
 
     public string Data { get; } = Directory.CreateTempSubdirectory("trading-outage-").FullName;
 
     public Sm2PublicKey PublicKey => TestParticipants.CentreKey.SignKey.PublicKey;
+
+    /// <summary>Lets a test make the signing key hang or fail, also across restarts.</summary>
+    public Action? BeforeSigning { get; set; }
+
+    private SiloOptions Options => new() { Data = Data, Log = _log };
 
     public T Get<T>() where T : notnull => _host!.Services.GetRequiredService<T>();
 
@@ -50,7 +59,7 @@ internal sealed class FaultInjectionNode(DateTimeOffset start) : FaultInjectionP
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddLogging().AddSingleton<TimeProvider>(new JumpGuardedClock(Clock)).AddSingleton<FaultInjectionPoints>(this)
             .AddKeyedSingleton<ISm2PrivateKey>(SiloSetup.LogKey, TestParticipants.CentreKey.SignKey)
-            .AddTradingSilo(new SiloOptions { Data = Data });
+            .AddTradingSilo(Options);
         builder.AddOrleansGrains();
         builder.Services.AddOutages(this).AddAuctions().AddOpenings(new OpeningOptions(this, TestParticipants.Entropy("node"))).AddEvaluations();
         builder.Services.AddSingleton<IBidCheckFileSource, BidCheckFileSource>()
@@ -98,6 +107,41 @@ internal sealed class FaultInjectionNode(DateTimeOffset start) : FaultInjectionP
         Clock.SetError(TimeSpan.Zero);
     }
 
+    /// <summary>
+    /// Takes a snapshot, runs <c>lostWork</c>, and loses it as an operator would: by restoring the snapshot, or by
+    /// accepting it as a promoted replica. The node starts again after <c>downtime</c>.
+    /// </summary>
+    public async Task LoseHistory(bool isPromotion, Func<Task> lostWork, TimeSpan downtime)
+    {
+        var folder = Directory.CreateTempSubdirectory("trading-restore-").FullName;
+        var (backup, old) = (Path.Combine(folder, "snapshot"), Path.Combine(folder, "old"));
+        await Get<RecoveryPointWriter>().Writing;
+        await Check();
+        await Get<RecoveryPointWriter>().Writing;
+        CentreBackup.Make(Options, backup, Clock);
+        await lostWork();
+        await Stop();
+        Clock.Advance(downtime);
+        if (isPromotion)
+        {
+            // Only the databases go back. The rest of the data directory stays ahead of them.
+            foreach (var file in AuthoritativeTables.All.Select(one => one.Store + ".db"))
+            {
+                Array.ForEach(Directory.GetFiles(Data, file + "*"), File.Delete);
+                File.Copy(Path.Combine(backup, file), Path.Combine(Data, file));
+            }
+
+            CentreBackup.Make(Options, backup = Path.Combine(folder, "promoted"), Clock);
+        }
+
+        Directory.Move(Data, old);
+        Directory.CreateDirectory(Path.Combine(old, "keys"));
+        _log = _log with { Origin = _log.Origin + "/2" };
+        CentreRestore.Run(backup, old, Options, TestParticipants.CentreKey.SignKey, Clock);
+        Directory.Delete(folder, recursive: true);
+        await Start();
+    }
+
     public async Task Seed<TEvent>(StreamId stream, IEnumerable<TEvent> events, Func<TEvent, DateTimeOffset> timeOf)
         where TEvent : class
     {
@@ -132,8 +176,13 @@ internal sealed class FaultInjectionNode(DateTimeOffset start) : FaultInjectionP
         }
     }
 
-    public byte[] Sign(ReadOnlySpan<byte> message) =>
-        _fault is InjectedFaultKind.SigningKey ? throw new IOException("The key is unavailable.") : TestParticipants.CentreKey.SignKey.Sign(message);
+    public byte[] Sign(ReadOnlySpan<byte> message)
+    {
+        BeforeSigning?.Invoke();
+        return _fault is InjectedFaultKind.SigningKey
+            ? throw new IOException("The key is unavailable.")
+            : TestParticipants.CentreKey.SignKey.Sign(message);
+    }
 
     public byte[]? Unwrap(ReadOnlySpan<byte> sm2Cipher) => throw new NotSupportedException();
 
