@@ -161,5 +161,6 @@ internal static class TenderTimedPhases
 
     private static string Outcome(TenderScenario scenario) => string.Join(' ', scenario.State.Lots[TestTenderTerms.Lot].Award.Completed!.Result.Ranking
         .Select(one => $"{one.Bid.Bidder}:{one.Bid.Price}")
-        .Concat(LotBonds.Of(scenario.State, TestTenderTerms.Lot, scenario.Now, _ => true)!.Bonds!.Value.Select(one => $"{one with { Due = null }}")));
+        .Concat(LotBonds.Of(scenario.State, TestTenderTerms.Lot, scenario.Now, _ => true)!.Bonds!.Value.Select(one =>
+            $"{one with { Due = null, ValidUntil = null }} {one.ValidUntil?.DayNumber - BeijingDay.Of(scenario.State.Notice!.Schedule.Deadline).DayNumber}")));
 }
