@@ -27,7 +27,7 @@ public sealed partial class WebAreaDependencyTests
         ("Platform/Connector", ["Platform/Components"]),
         ("Platform/Administration", ["Platform/Resources", "Platform/Identity", "Platform/Api", "Platform/Components"]),
         ("Platform/Calendars", ["Platform/Identity", "Platform/Api", "Platform/Components", "Platform/Inboxes"]),
-        ("Platform/Outages", ["Platform/Identity", "Platform/Components", "Platform/Inboxes"]),
+        ("Platform/Outages", ["Platform/Resources", "Platform/Identity", "Platform/Components", "Platform/Inboxes"]),
         ("Startup", ["Platform"]),
         ("Parties", ["Platform"]),
         ("Experts", ["Platform"]),

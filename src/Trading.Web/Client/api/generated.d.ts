@@ -131,12 +131,24 @@ export interface components {
             readonly centre?: components["schemas"]["CentreId"];
             readonly is_host_unlisted?: boolean;
         };
+        readonly AnnounceDrawResumption: {
+            readonly from?: components["schemas"]["Time"];
+        };
+        readonly AnnounceFrameworkResumption: {
+            readonly from?: components["schemas"]["Time"];
+        };
+        readonly AnnounceSelectionResumption: {
+            readonly from?: components["schemas"]["Time"];
+        };
         readonly AnnounceSiteVisit: {
             readonly begins: components["schemas"]["Time"];
             readonly place: string;
             readonly text: string;
             readonly file?: components["schemas"]["SiteVisitFile"];
             readonly lot: components["schemas"]["LotId"];
+        };
+        readonly AnnounceTenderResumption: {
+            readonly from?: components["schemas"]["Time"];
         };
         readonly AnnulLot: {
             readonly decision: string;
@@ -1013,6 +1025,12 @@ export interface components {
             readonly reason: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly DecideLostPeriod: {
+            readonly until: components["schemas"]["Time"];
+            readonly is_confirmed: boolean;
+            readonly reason: string;
+            readonly allows_extension?: boolean;
+        };
         readonly DecideOutage: {
             readonly report: number;
             readonly is_confirmed: boolean;
@@ -1119,6 +1137,10 @@ export interface components {
             readonly has_committee?: boolean;
         } | {
             /** @enum {string} */
+            readonly type: "announce_draw_resumption";
+            readonly from?: components["schemas"]["Time"];
+        } | {
+            /** @enum {string} */
             readonly type: "ask_appointment";
             readonly case: string;
             readonly reason: string;
@@ -1180,6 +1202,7 @@ export interface components {
             /** @enum {string} */
             readonly type: "interrupt_draw";
             readonly outage: components["schemas"]["ServiceOutage"];
+            readonly pause?: components["schemas"]["ProcedurePause"];
         } | {
             /** @enum {string} */
             readonly type: "join_draw";
@@ -1261,6 +1284,7 @@ export interface components {
             /** @enum {string} */
             readonly type: "resume_draw";
             readonly stop: number;
+            readonly pause?: components["schemas"]["ProcedurePause"];
         } | {
             /** @enum {string} */
             readonly type: "reveal_secret";
@@ -1858,6 +1882,7 @@ export interface components {
             readonly stop: number;
             readonly notice?: string;
             readonly reason?: string;
+            readonly from?: components["schemas"]["Time"];
         };
         readonly ListInvitees: {
             readonly source: components["schemas"]["InviteeSource"];
@@ -2343,6 +2368,8 @@ export interface components {
         readonly PauseAuction: {
             readonly reason: string;
         };
+        /** @enum {string} */
+        readonly PauseCause: "outage" | "restore" | "suspension";
         readonly PayOutDeposit: {
             readonly party: components["schemas"]["PartyId"];
             readonly reference: string;
@@ -2438,6 +2465,10 @@ export interface components {
         readonly PresentCertificate: {
             readonly certificate: string;
         };
+        readonly PresentedReceipt: {
+            readonly text: string;
+            readonly successors?: readonly components["schemas"]["SucceededKey"][];
+        };
         readonly PriceBasis: {
             readonly area?: components["schemas"]["Rational"];
             readonly area_unit?: components["schemas"]["AreaUnit"];
@@ -2489,6 +2520,12 @@ export interface components {
         };
         readonly PrintSheet: {
             readonly reason?: string;
+        };
+        readonly ProcedurePause: {
+            readonly cause: components["schemas"]["PauseCause"];
+            readonly since: components["schemas"]["Time"];
+            readonly owner: components["schemas"]["Role"];
+            readonly due: components["schemas"]["Time"];
         };
         readonly ProcuredItem: {
             readonly name: string;
@@ -2622,6 +2659,7 @@ export interface components {
         readonly RaiseObjection: {
             readonly text: string;
             readonly frame?: components["schemas"]["ShownFrame"];
+            readonly receipt?: components["schemas"]["PresentedReceipt"];
             readonly lot: components["schemas"]["LotId"];
         };
         readonly RankingMethod: {
@@ -2914,7 +2952,11 @@ export interface components {
             readonly amend_documents: components["schemas"]["AmendDocuments"];
             readonly amend_sheet: components["schemas"]["AmendSheet"];
             readonly announce_auction: components["schemas"]["AnnounceAuction"];
+            readonly announce_draw_resumption: components["schemas"]["AnnounceDrawResumption"];
+            readonly announce_framework_resumption: components["schemas"]["AnnounceFrameworkResumption"];
+            readonly announce_selection_resumption: components["schemas"]["AnnounceSelectionResumption"];
             readonly announce_site_visit: components["schemas"]["AnnounceSiteVisit"];
+            readonly announce_tender_resumption: components["schemas"]["AnnounceTenderResumption"];
             readonly annul_lot: components["schemas"]["AnnulLot"];
             readonly answer_auction_hearing: components["schemas"]["AnswerAuctionHearing"];
             readonly answer_card: components["schemas"]["AnswerCard"];
@@ -3016,6 +3058,7 @@ export interface components {
             readonly decide_failure: components["schemas"]["DecideFailure"];
             readonly decide_forfeiture: components["schemas"]["DecideForfeiture"];
             readonly decide_hearing: components["schemas"]["DecideHearing"];
+            readonly decide_lost_period: components["schemas"]["DecideLostPeriod"];
             readonly decide_outage: components["schemas"]["DecideOutage"];
             readonly decide_penalty_appeal: components["schemas"]["DecidePenaltyAppeal"];
             readonly declare_interest: components["schemas"]["DeclareInterest"];
@@ -3584,6 +3627,7 @@ export interface components {
             readonly since: components["schemas"]["Time"];
             readonly until: components["schemas"]["Time"];
             readonly reason?: string;
+            readonly is_restore?: boolean;
         };
         readonly SetOffDeposit: {
             readonly party: components["schemas"]["PartyId"];
@@ -3798,10 +3842,21 @@ export interface components {
             readonly statement: components["schemas"]["SignedText"];
             readonly certificate: string;
             readonly encryption_certificates: readonly string[];
+            readonly receipt?: components["schemas"]["PresentedReceipt"];
         };
         readonly SucceedKeyRequest: {
             readonly statement: components["schemas"]["SignedText"];
             readonly certificate: string;
+        };
+        readonly SucceededKey: {
+            readonly succession: components["schemas"]["Succession"];
+            readonly certificate: string;
+        };
+        readonly Succession: {
+            readonly former: components["schemas"]["Digest"];
+            readonly successor: components["schemas"]["Digest"];
+            readonly statement: components["schemas"]["SignedText"];
+            readonly offices?: readonly string[];
         };
         readonly SummariseFramework: Record<string, never>;
         readonly SupplementedDraw: {
@@ -3951,6 +4006,7 @@ export interface components {
         readonly WithdrawBid: {
             readonly statement: components["schemas"]["SignedText"];
             readonly certificate: string;
+            readonly receipt?: components["schemas"]["PresentedReceipt"];
             readonly lot: components["schemas"]["LotId"];
         };
         readonly WithdrawHearing: {

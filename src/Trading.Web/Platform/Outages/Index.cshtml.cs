@@ -61,7 +61,7 @@ internal sealed class OutagesModel(
 
         if (Register.Report is { } report && MayActAs(visitor, Role.Supervisor))
         {
-            Forms.Add(_forms.Decision(report.Report, PeriodOf(report.Outage.Since, report.Outage.Until)));
+            Forms.Add(_forms.Decision(report.Report, report.Outage.Reason!, PeriodOf(report.Outage.Since, report.Outage.Until)));
         }
 
         if (MayActAs(visitor, Role.Organisation) && Tender is null)

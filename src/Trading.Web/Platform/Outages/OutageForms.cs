@@ -28,11 +28,11 @@ internal sealed class OutageForms(PageLocalizer t)
         Button = t["报告系统中断"],
     };
 
-    public CommandForm Decision(int report, string period) => new(
+    public CommandForm Decision(int report, string reason, string period) => new(
         typeof(DecideOutage), new(Register, Role.Supervisor), t["核实系统中断"], t["确认之后，进行中的时限随即顺延，不能收回。"],
         YesOrNo("is_confirmed", "核实意见", "中断属实", "中断不属实"))
     {
-        Fixed = new { report }, Button = t["签名并提出意见"], Confirmation = new(new(t["中断时段"], period), Amount: null),
+        Fixed = new { report }, Button = t["签名并提出意见"], Confirmation = new(new(t["理由"], reason), new(t["中断时段"], period)),
     };
 
     /// <param name="coversDeadline">Whether the bid deadline had passed by the end of the period.</param>
@@ -46,7 +46,7 @@ internal sealed class OutageForms(PageLocalizer t)
             Reason,
         ])
     {
-        Fixed = new { until }, Button = t["签名并提出意见"], Confirmation = new(new(t["中断时段"], period), Amount: null),
+        Fixed = new { until }, Button = t["签名并提出意见"], Confirmation = new(new(t["项目"], name), new(t["中断时段"], period)),
     };
 
     public CommandForm TenderResumption(string id, string name, bool isSupervisor) => new(

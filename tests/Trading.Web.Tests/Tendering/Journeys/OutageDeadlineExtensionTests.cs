@@ -23,6 +23,8 @@ public sealed class OutageDeadlineExtensionTests
         await supervisor.SaveScreenshot("outage-report");
         await supervisor.Page.SelectOptionAsync("#decide_outage--is_confirmed", "true");
         await IncidentScenarioTests.SubmitForm(supervisor, "decide_outage", null);
+        await supervisor.Page.Locator("[aria-labelledby=recorded]").GetByText("外网光缆中断").WaitForAsync();
+        await supervisor.Page.WaitForLoadStateAsync();
 
         host.Clock.MoveTo(TenderApiScenario.Deadline.AddMinutes(10));
         await WaitForDeadlineHold();
@@ -52,6 +54,8 @@ public sealed class OutageDeadlineExtensionTests
         await OpenTaskPage(tenderee, scenario.Tenderee, "keep_deadline");
         await tenderee.SaveScreenshot("outage-hold");
         await IncidentScenarioTests.SubmitForm(tenderee, "keep_deadline", null, ("#keep_deadline-reason", "已经顺延过一次"));
+        await tenderee.Page.Locator("main").AssertContainsText("招标人决定维持投标截止时间");
+        await tenderee.Page.WaitForLoadStateAsync();
         await Eventually.WaitFor("the lot closes with too few bids", async () => (await scenario.Tenderee.Client.Tender(scenario.Tender)).Lots[0].Failure);
         await tenderee.GoTo($"/tenders/{scenario.Tender}");
         Assert.Contains("已经顺延过一次", await tenderee.Page.Locator("details[data-outages]:not([open])").TextContentAsync(), StringComparison.Ordinal);
