@@ -69,6 +69,11 @@ public static class MessageTemplates
         "交易中心从备份恢复了数据，{name}（{tender}）最近办理的事项可能丢失。请登录核对，并保管好回执。",
         "The centre restored its data from a backup, so recent actions in {name} ({tender}) may be lost. Log in to check yours, and keep your receipts.");
 
+    public static readonly MessageTemplate CentreRestored = Is(
+        MessageTopic.Bids, isUrgent: false, new("交易中心部分记录丢失", "The centre has lost some records"),
+        "交易中心从备份恢复了数据，{time}（北京时间）之后办理的事项可能丢失。请尽快登录核对；投标可以在截标之前凭回执恢复。",
+        "The centre restored its data from a backup, so what you did after {time} (Beijing time) may be lost. Log in soon to check. A bid can be restored from its receipt until bidding closes.");
+
     public static readonly MessageTemplate RestoreBid = Is(
         MessageTopic.Followed, isUrgent: true, new("请凭回执恢复：{name}", "Restore your bid from its receipt: {name}"),
         "{name}（{tender}）的递交、替换或者撤回有丢失的，请在 {time}（北京时间）之前到投标页面凭回执恢复。",

@@ -171,6 +171,8 @@ internal static class WarningMeasures
             ? Minutes(facts, pause.Due) : null,
         ["acts_restored"] = facts => facts.Lot is { Opening: not null, Restored: [.., var last] restored }
             ? new WarningMeasurement(restored.Length, last.RestoredAt) : null,
+        ["receipts_shared"] = facts => LostHistory.WithSharedReceipts(facts.Tender, facts.Lot) is [.., var last] shared
+            ? new WarningMeasurement(shared.Length, last.RestoredAt) : null,
         ["deadline_unset_days"] = facts => IsFirstLot(facts) && facts.Now >= facts.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(facts.Tender)
             && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
             ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,

@@ -46,6 +46,10 @@ internal sealed class ContactIndex : JournalSubscriber, IContactIndex
     /// </summary>
     public IEnumerable<UserContactSettings> OfStaff => _parties.Open.Keys.SelectMany(party => Of(new PartyId(party)));
 
+    /// <summary>The contact settings of everyone who has entered an address.</summary>
+    public IEnumerable<UserContactSettings> Everybody =>
+        _parties.All().SelectMany(row => row.People).Select(one => Read(one.Key, one.Value)).Where(one => !one.Addresses.IsEmpty);
+
     /// <summary>
     /// Returns the contact settings of the party's people who have entered at least one contact address.
     /// </summary>

@@ -22,14 +22,23 @@ internal sealed class PausedProcedureIndex : JournalSubscriber, IPausedProcedure
         | EventFilter.Kind(
             SelectionGrain.Kind, typeof(SelectionInterrupted), typeof(SelectionResumptionAnnounced), typeof(SelectionFailed),
             typeof(SelectionResumed), typeof(ContractConfirmed))
-        | EventFilter.Kind(FrameworkGrain.Kind, typeof(SecondRoundExtended), typeof(SecondRoundResumed), typeof(FrameworkSummarised));
+        | EventFilter.Kind(FrameworkGrain.Kind, typeof(SecondRoundExtended), typeof(SecondRoundResumed), typeof(FrameworkSummarised))
+        | EventFilter.Kind(IOutageGrain.Kind, typeof(OutageRecorded));
 
     private readonly ReadTable<Interruption> _interrupted;
+    private readonly ReadTable<ServiceOutage> _restores;
     private readonly GrainOutageNotifier _grains;
 
     public PausedProcedureIndex(SubscriptionRuntime runtime, GrainOutageNotifier grains)
-        : base(runtime, "paused-procedures", 1, Events) =>
-        (_interrupted, _grains) = (Table<Interruption>("streams", isOpen: _ => true), grains);
+        : base(runtime, "paused-procedures", 1, Events)
+    {
+        _interrupted = Table<Interruption>("streams", isOpen: _ => true);
+        _restores = Table<ServiceOutage>("restores");
+        _grains = grains;
+    }
+
+    /// <summary>The period that the latest restore lost, or null.</summary>
+    public ServiceOutage? LastRestore => _restores.Get(IOutageGrain.Key);
 
     public async Task<ImmutableArray<PausedProcedure>> Read(CancellationToken cancellation)
     {
@@ -40,7 +49,14 @@ internal sealed class PausedProcedureIndex : JournalSubscriber, IPausedProcedure
 
     protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {
-        if (!Ends.Any(type => GrainJson.NameOf(type) == recorded.Type))
+        if (recorded.Stream == OutageGrain.Stream)
+        {
+            if (EventCodec<OutageEvent>.Instance.Decode(recorded) is OutageRecorded { Outage: { IsRestore: true } lost })
+            {
+                _restores.Put(IOutageGrain.Key, lost);
+            }
+        }
+        else if (!Ends.Any(type => GrainJson.NameOf(type) == recorded.Type))
         {
             _interrupted.Put(recorded.Stream.Value, new(recorded.Version));
         }

@@ -164,7 +164,7 @@ public sealed class AuctionScenarioTests
         var end = (await scenario.Room).Until!.Value;
         await host.Restart(() =>
         {
-            host.Clock.MoveTo(end.AddMinutes(20));
+            host.Clock.MoveTo(end.AddMinutes(2));
             if (!hasHeartbeat)
             {
                 File.Delete(Path.Combine(host.Data, "auctions.alive"));

@@ -19,7 +19,8 @@ internal sealed class ClockGuardedCentreProcess(Process process, CentreHost host
         var process = CentreProcess.Launch(
         [
             CommandName, $"{host.Clock.GetUtcNow():O}", "--urls", url.ToString().TrimEnd('/'), "--data", host.Data, "--Centre:TestCa=true",
-            "--Logging:LogLevel:Default=None", "--Logging:LogLevel:Orleans=None", "--Limits:RequestsPerMinute=100000", .. settings,
+            "--Logging:LogLevel:Default=None", "--Logging:LogLevel:Orleans=None", "--Logging:LogLevel:Polly=None",
+            "--Limits:RequestsPerMinute=100000", .. settings,
         ]);
         var centre = new ClockGuardedCentreProcess(process, host);
         await centre.SetClockError(TimeSpan.Zero);

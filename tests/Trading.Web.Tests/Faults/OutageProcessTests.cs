@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Trading.Client;
 using Trading.Grains.Auctions;
+using Trading.Grains.Outages;
 using Trading.Grains.Tenders;
 using Trading.Silo.Tests.Storage;
 using Trading.Web.Tests.Auctions;
@@ -113,7 +114,10 @@ public sealed class OutageProcessTests
             await scenario.Supervisor.Client.ReopenSession(scenario.Tender, TenderApiScenario.Lot, scenario.Supervisor.EncryptionKey);
             var resumed = await Eventually.WaitFor("the window resumes", async () =>
                 await scenario.Tenderee.Client.Opening(scenario.Tender, TenderApiScenario.Lot) is { SuspendedAt: null } opening ? opening : null);
-            Assert.Equal(host.Clock.GetUtcNow().AddMinutes(30), resumed.WindowEnds);
+            Assert.True(PausedClock.IsStopped(resumed.WindowEnds));
+            await scenario.Organiser.Client.Execute(scenario.Tender, new AnnounceTenderResumption());
+            var announced = await scenario.Tenderee.Client.Opening(scenario.Tender, TenderApiScenario.Lot);
+            Assert.Equal(host.Clock.GetUtcNow().AddMinutes(30 + 30), announced!.WindowEnds);
             await scenario.RunToPriceReading(bids.Skip(1).Select(bid => bid.Bidder));
         });
 

@@ -39,7 +39,10 @@ internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore docu
         foreach (var part in Parse(request.Statement).Parts)
         {
             var document = await documents.Describe(part.FileSm3, cancellation);
-            if (document is not { Class: DocumentClass.Sealed } || document.Owner != context.Actor.Party)
+
+            // A receipt proves whose file it is. Somebody else with a copy must not block it by uploading first.
+            var isOwn = document?.Owner == context.Actor.Party || request.Receipt is not null;
+            if (document is not { Class: DocumentClass.Sealed } || !isOwn)
             {
                 throw new RefusedException(FileNotUploaded.With("part", part.Part).With("file_sm3", part.FileSm3));
             }

@@ -72,7 +72,7 @@ internal static class TaskLabels
             { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
-        new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标，也没有人知道谁已投标。")
+        new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标。截止时间在数据丢失时段之内的，顺延须经监督部门同意。")
             { Page = task => $"{task.LotAddress}/trouble#keep_deadline" },
         new("announce_tender_resumption", "公告恢复时间", "去办理", "参与各方会收到通知，暂停的时限届时重新起算。")
             { Page = task => $"/outages?tender={task.Tender}" },
@@ -84,6 +84,8 @@ internal static class TaskLabels
             { Page = task => $"/tenderee/tenders/{task.Tender}/answers" },
         new("submit_bid", "加密并递交", "去投标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
             { Page = task => $"{task.LotAddress}/bid", IsOptional = task => task.Bid is not null || task.HasWithdrawn, Or = ["withdraw_bid"] },
+        new("restore_bid", "核对投标是否丢失", "去办理", "交易中心的部分记录丢失。贵单位最近的递交或者撤回不在的，请凭回执恢复；记录无误的不必办理。")
+            { Page = task => $"{task.LotAddress}/bid?receipt=true" },
         new("replace_bid", "重新递交投标文件", "去投标", "您递交之后，限价、保证金或者否决条款已经修改；原投标可能不再符合要求。")
             { Page = task => $"{task.LotAddress}/bid" },
         new("confirm_amendment", "确认招标文件的修改", "签署确认书", "确认您已收到修改后的招标文件。")

@@ -84,7 +84,7 @@ public sealed class RestoredActTests
     }
 
     [Fact]
-    public void An_older_receipt_displaces_no_newer_act_and_a_withdrawal_receipt_works_once()
+    public void An_older_receipt_displaces_no_newer_act()
     {
         var replaced = Accepted.When(BidderActor(1), Replacement(3, Received));
         var withdrawn = Accepted.When(BidderActor(1), Withdrawal(1, Received));
@@ -92,7 +92,28 @@ public sealed class RestoredActTests
         replaced.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), Replacement(2, Backup));
         replaced.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), Withdrawal(1, Backup, version: 3));
         withdrawn.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(1), TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[1], 2), Backup));
-        withdrawn.AssertRefused(TenderRefusal.ReceiptSuperseded, BidderActor(0), Withdrawal(0, Received));
+    }
+
+    [Theory]
+    [InlineData(0, 2)]
+    [InlineData(1, 0)]
+    public void A_borrowed_withdrawal_receipt_does_not_block_its_owner_and_is_reported_after_the_opening(int minutesApart, int shared)
+    {
+        var tender = Accepted.When(BidderActor(0), Withdrawal(0, Received)).When(BidderActor(1), Withdrawal(1, Received.AddMinutes(minutesApart))).State;
+        var opened = tender.WithLots(lot => lot with { Opening = Begun.State.Lots[lot.Id].Opening });
+
+        Assert.Empty(LostHistory.WithSharedReceipts(tender, tender.Lots[TestTenderTerms.Lot]));
+        Assert.Equal(shared, LostHistory.WithSharedReceipts(opened, opened.Lots[TestTenderTerms.Lot]).Length);
+    }
+
+    [Fact]
+    public void A_bidder_has_a_task_from_the_confirmation_until_it_has_restored_its_act()
+    {
+        TenderScenario[] steps = [Lost, Accepted, Accepted.When(BidderActor(1), Replacement(2, Received)), Accepted.At(Closing)];
+
+        Assert.Equal(
+            [null, Closing, null, null],
+            steps.Select(one => TenderTasks.Of(one.State, BidderActor(1), one.Now).SingleOrDefault(task => task.Command == "restore_bid")?.Due));
     }
 
     [Fact]

@@ -32,7 +32,10 @@ public sealed record PresentedReceipt(string Text)
             ? CheckTime(act, record.Received) : TenderRefusal.ReceiptInvalid;
     }
 
-    /// <summary>The receipt for a withdrawal names no bidder, so it is accepted only once.</summary>
+    /// <summary>
+    /// A withdrawal's receipt names no bidder or lot, so each bidder can use it once. If two bidders present it, the
+    /// rules cannot tell whose it is: both withdraw, and the supervisor is alerted.
+    /// </summary>
     internal Refusal? CheckWithdrawal(LotCommandContext act)
     {
         if (Verify(act) is not ActReceipt { Record: var record } || record.Act != GrainJson.NameOf(typeof(BidWithdrawn)))
@@ -40,7 +43,8 @@ public sealed record PresentedReceipt(string Text)
             return TenderRefusal.ReceiptInvalid;
         }
 
-        var isUsed = act.Tender.Lots.Values.Any(lot => lot.Restored.Any(one => one.LostEvent == record.Event));
+        var isUsed = act.Tender.Lots.Values.SelectMany(lot => lot.Restored)
+            .Any(one => one.LostEvent == record.Event && one.Bidder == act.Actor.Party);
         return isUsed ? TenderRefusal.ReceiptSuperseded : CheckTime(act, record.Received);
     }
 

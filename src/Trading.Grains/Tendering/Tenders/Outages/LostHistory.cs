@@ -27,6 +27,25 @@ internal static class LostHistory
     public static bool HoldsBidding(Tender tender, DateTimeOffset now) =>
         tender.LostPeriods.Any(one => one.Reason is null || now < one.RestoreUntil);
 
+    /// <summary>Returns an opened lot's restored acts whose receipts another bidder presented too.</summary>
+    public static RestoredAct[] WithSharedReceipts(Tender tender, Lot lot)
+    {
+        var uses = tender.Lots.Values.Where(one => one.Opening is not null).SelectMany(one => one.Restored).ToLookup(one => one.LostEvent);
+        return [.. lot.Restored.Where(one => lot.Opening is not null && uses[one.LostEvent].Count() > 1)];
+    }
+
+    /// <summary>Asks a bidder to check each lot in which it has done nothing since the restore.</summary>
+    public static IEnumerable<OpenTask> TasksOf(Tender tender, PartyId bidder, DateTimeOffset now) =>
+        from period in tender.LostPeriods.TakeLast(1)
+        let due = ServiceOutage.Later(tender.Notice!.Schedule.Deadline, period.RestoreUntil)
+        where period.RestoreUntil is not null && now < due && !BiddingRules.IsBarred(tender, bidder)
+        from lot in tender.LotsInOrder
+        let last = lot.Bids.GetValueOrDefault(bidder)
+        let hasActed = (last?.WithdrawnAt ?? last?.ReceivedAt) >= period.Until
+            || lot.Restored.Any(one => one.Bidder == bidder && one.RestoredAt >= period.Until)
+        where lot.Stage == LotStage.Bidding && !hasActed
+        select new OpenTask(lot.Id, "restore_bid", null, due, null);
+
     /// <summary>If the deadline passed before the restore, the bids may have been opened and their prices be known.</summary>
     public static bool ForbidsExtension(Tender tender) =>
         tender.LostPeriods.Any(one => tender.Notice!.Schedule.Deadline < one.Until && !one.AllowsExtension);

@@ -19,6 +19,7 @@ public static class TenderTasks
         : [
             .. from task in TenderWideTasks(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
                    .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
+                   .Concat(actor.Role == Role.Bidder ? LostHistory.TasksOf(tender, actor.Party, now) : [])
                where !IsBlocked(tender, task)
                select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
         ];
