@@ -370,5 +370,26 @@ internal static class ReaderSwitches
 
         /// <summary>The device that made a package is read.</summary>
         public bool ReadsDevice => edition >= ReaderEdition.Fourth;
+
+        /// <summary>The reading is judged before the checks, and doubtful findings stay as unconfirmed.</summary>
+        public bool ProvesReadingFirst => edition >= ReaderEdition.Fifth;
+
+        /// <summary>Protected fees and provisional materials are checked against the rest of the bid.</summary>
+        public bool ChecksProtectedAmounts => edition >= ReaderEdition.Fifth;
+
+        /// <summary>Hidden cells, number formats, formulas and added remarks are checked.</summary>
+        public bool ChecksDisplay => edition >= ReaderEdition.Fifth;
+
+        /// <summary>Variants of fee names, punctuation and amounts in words are not differences.</summary>
+        public bool AllowsOtherWording => edition >= ReaderEdition.Fifth;
+
+        /// <summary>A rounded unit price excuses only a limited amount.</summary>
+        public bool LimitsRoundingNotes => edition >= ReaderEdition.Fifth;
+
+        /// <summary>Published prices are no sign of collusion, and a near-constant ratio is one.</summary>
+        public bool ComparesOwnPrices => edition >= ReaderEdition.Fifth;
+
+        /// <summary>The bid letter's price is compared with the opening list.</summary>
+        public bool ComparesBidLetter => edition >= ReaderEdition.Fifth;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Evaluation.Bills.Display;
 
 namespace Trading.Evaluation.Bills;
 
@@ -44,6 +45,8 @@ public sealed record BillItem(
     /// The tax rate in percent, for an item whose amount includes tax but whose unit price excludes it.
     /// </summary>
     internal decimal TaxRate { get; init; }
+
+    internal RowRemark[]? Remarks { get; init; }
 
     internal Forms.ItemFactor? Factor { get; init; }
 
@@ -168,6 +171,11 @@ public sealed record Resource(
     BillNumber Price = default,
     BillNumber Amount = default)
 {
+    /// <summary>The quantity in an exported form, which does not bind bidders; zero if there is none.</summary>
+    internal decimal ListedQuantity { get; init; }
+
+    internal RowRemark[]? Remarks { get; init; }
+
     /// <summary>Returns the resource as it appears in the unpriced bill, which keeps only provisional and owner-supplied prices.</summary>
     public Resource Unpriced() => Supply == Supply.Contractor
         ? this with { Price = default, Amount = default }

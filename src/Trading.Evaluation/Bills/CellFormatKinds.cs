@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml;
+using Trading.Evaluation.Bills.Display;
 
 namespace Trading.Evaluation.Bills;
 
@@ -20,7 +21,7 @@ internal sealed class CellFormatKinds
 
     public CellFormatKind this[int style] => style < _kinds.Count ? _kinds[style] : CellFormatKind.Plain;
 
-    public static CellFormatKinds Read(WorkbookParts parts)
+    public static CellFormatKinds Read(WorkbookParts parts, DisplayStyles? display = null)
     {
         var formats = new CellFormatKinds();
         if (!parts.Has(parts.Styles))
@@ -33,6 +34,11 @@ internal sealed class CellFormatKinds
         using var reader = parts.Open(parts.Styles);
         while (reader.Read())
         {
+            if (reader.NodeType == XmlNodeType.Element)
+            {
+                display?.Observe(reader);
+            }
+
             switch (reader.NodeType, reader.LocalName)
             {
                 case (XmlNodeType.Element, "numFmt") when Number(reader.GetAttribute("numFmtId")) is { } id

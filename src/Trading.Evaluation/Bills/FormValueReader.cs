@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Evaluation.Bills.Display;
 
 namespace Trading.Evaluation.Bills;
 
@@ -122,6 +123,30 @@ internal sealed class FormValueReader(
 
         Mended = (Mended.Count + 1, Mended.Count == 0 ? code.At : Mended.First);
         return code with { Written = "0" + code.Text };
+    }
+
+    /// <summary>Returns the row's words outside the known columns; null if there are none.</summary>
+    /// <param name="headings">The headings of an exported table; null for the centre's template.</param>
+    public RowRemark[]? Remarks(Forms.FormHeadings? headings = null)
+    {
+        List<RowRemark>? remarks = null;
+        for (var column = 1; column <= rows.LastColumn; column++)
+        {
+            if (rows[column] is not { Content: CellValueKind.Text, Length: > 1 }
+                || (headings?.IsCompared(column) ?? columns.ContainsValue(column)))
+            {
+                continue;
+            }
+
+            var text = rows.Text(column).Trim();
+            var words = Intern(text[..Math.Min(text.Length, BillLimits.TextLength)]);
+            if (words.Count(char.IsLetter) > 1)
+            {
+                (remarks ??= []).Add(new RowRemark(headings?.LabelAt(column) ?? "", new BillText(words, Place(column))));
+            }
+        }
+
+        return remarks?.ToArray();
     }
 
     public string DescribeLocation(CellPlace at) => string.Create(CultureInfo.InvariantCulture, $"{sheet}!{at}");

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Evaluation.Bills.Display;
 using Trading.Evaluation.Bills.Forms;
 
 namespace Trading.Evaluation.Bills;
@@ -76,6 +77,17 @@ public sealed record ProjectBill(
     /// <summary>The headings by which the first table of items was read.</summary>
     internal BillColumns? Columns { get; init; }
 
+    /// <summary>The headings of the name, description, unit and quantity on each sheet of items.</summary>
+    internal ImmutableArray<BillText> ItemHeadings { get; init; } = [];
+
+    internal ImmutableArray<DisplayedCell> DisplayProblems { get; init; } = [];
+
+    /// <inheritdoc cref="SheetDisplay.Reservations"/>
+    internal ImmutableArray<BillText> Reservations { get; init; } = [];
+
+    /// <summary>Whether the file has a format from which only stored values are read.</summary>
+    internal bool HasUnreadFormulas { get; init; }
+
     /// <summary>The faults and notes from reading the bill.</summary>
     internal ImmutableArray<BillFault> Faults { get; init; } = [];
 
@@ -129,12 +141,23 @@ public sealed record ProjectBill(
         }
 
         var sums = FigureRows.SelectMany(row => row.Figures).Concat(Subtotals.Select(sum => sum.Amount));
-        return Cover.Total.IsBlank && IsPrice(RowsSum())
+        var bill = Cover.Total.IsBlank && IsPrice(RowsSum())
             ? this with { IsPartial = false, Cover = Cover with { Total = sums.LastOrDefault(IsPrice, Cover.Total).InFen() } }
             : new TotalDerivation(this).Reconcile(price?.Fen / 100m);
+        return edition.ProvesReadingFirst && bill.IsCompletedBySummaries() ? bill with { IsPartial = false } : bill;
 
         bool IsPrice(BillNumber sum) => !sum.IsUncertain && sum.Value - (price?.Fen / 100m) is > -0.015m and < 0.015m;
     }
+
+    /// <summary>Adds up the parts that the summaries list; null if a unit works has no summary.</summary>
+    internal decimal? SummarisedSum() => Units.Aggregate(
+        (decimal?)0, (sum, unit) => sum + (unit.Stated.HasFurtherParts ? unit.Stated.Total.Value : unit.Stated.PartsSum));
+
+    /// <summary>Whether the summaries account for the rows and the whole total, so that no unread sheet adds to it.</summary>
+    private bool IsCompletedBySummaries() => IsPartial && Carried == 0 && !IsTotalUnclear
+        && !Units.Any(unit => unit.IsTotalUnclear)
+        && SummarisedSum() is { } sum && Math.Abs(sum - ExplainedSum()) <= 1 + SumRounding
+        && (AddsUp() || (OtherFigures is null && Cover.Total.Value < sum));
 
     internal bool AddsUp() => Cover.Total.Value is { } total && Math.Abs(total - ExplainedSum()) <= 1 + SumRounding;
 
@@ -222,6 +245,8 @@ public sealed record UnitWorks(
     /// </summary>
     internal bool IsCombined { get; init; }
 
+    internal ImmutableArray<CostColumn> Costs { get; init; } = [];
+
     internal IEnumerable<Charge> AllCharges => Charges.Concat(Details);
 
     internal BillNumber RowsSum() => BillNumber.Sum(Items.Select(item => item.Amount).Concat(Charges.Select(charge => charge.Amount)));
@@ -255,7 +280,12 @@ public sealed record UnitSums(
     /// tax.
     /// </summary>
     internal bool HasFurtherParts { get; init; }
+
+    internal decimal? PartsSum => BillNumber.Sum([Items, Measures, Others, Fees, Tax]).Value;
 }
+
+/// <summary>The sum of a column that states the labour or machinery included in the items' amounts.</summary>
+internal sealed record CostColumn(ItemKind Kind, string Heading, decimal Sum);
 
 /// <summary>A form's total row (合计) for one unit works or, if the unit is blank, for the whole form.</summary>
 public sealed record BillSum(BillFormKind Form, BillText Unit, BillNumber Amount);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Text;
 using System.Xml;
+using Trading.Evaluation.Bills.Display;
 using Trading.Evaluation.Bills.Forms;
 using Trading.Evaluation.Bills.Xml;
 
@@ -16,7 +17,7 @@ public static class ProjectBillReader
     private const int TemplateHeadingRows = 50;
 
     /// <summary>Reads a workbook with the default edition of the reader.</summary>
-    public static ProjectBillReading Read(Stream workbook) => Read(workbook, ReaderEdition.Fourth);
+    public static ProjectBillReading Read(Stream workbook) => Read(workbook, ReaderEdition.Fifth);
 
     /// <summary>Reads a workbook from a stream that can seek; the stream is left open.</summary>
     /// <param name="edition">
@@ -68,6 +69,7 @@ public static class ProjectBillReader
                 ? XmlBillReader.Read(workbook) : throw new BillRefusedException(BillFaultKind.UnsupportedFormat, "file");
         }
 
+        var isConverted = WorkbookFormat.IsCompound(workbook);
         using var package = OpenPackage(workbook, edition);
         ValidatePackage(package, edition);
 
@@ -79,11 +81,13 @@ public static class ProjectBillReader
             throw new BillRefusedException(BillFaultKind.DuplicateSheetName, duplicate.Key);
         }
 
-        var (strings, formats) = (parts.SharedStrings(), CellFormatKinds.Read(parts));
+        var display = edition.ChecksDisplay ? new WorkbookDisplay(sheets) : null;
+        var (strings, formats) = (parts.SharedStrings(), CellFormatKinds.Read(parts, display?.Styles));
         var bill = !edition.ReadsExportedForms || sheets.Any(sheet => IsTemplate(parts, sheet, strings))
-            ? ReadTemplate(parts, sheets, strings, formats, edition)
-            : !edition.TestsReading ? ReadExported(parts, sheets, strings, formats, columns, null)
-            : MultiPassBillReader.Run(search => ReadExported(parts, sheets, strings, formats, columns, search));
+            ? ReadTemplate(parts, sheets, strings, formats, edition, display)
+            : !edition.TestsReading ? ReadExported(parts, sheets, strings, formats, columns, null, display)
+            : MultiPassBillReader.Run(search => ReadExported(parts, sheets, strings, formats, columns, search, display));
+        bill = display?.AddTo(bill with { HasUnreadFormulas = isConverted }) ?? bill;
         return (bill, WorkbookProperties.Read(parts));
     }
 
@@ -112,7 +116,7 @@ public static class ProjectBillReader
 
     private static ProjectBill ReadExported(
         WorkbookParts parts, IReadOnlyList<SheetPart> sheets, IReadOnlyList<string> strings, CellFormatKinds formats,
-        BillColumns? columns, MultiPassBillReader? search)
+        BillColumns? columns, MultiPassBillReader? search, WorkbookDisplay? display)
     {
         var (bill, scanned) = (new ExportedBillBuilder(columns, search), new List<SheetScanner>());
         foreach (var (i, sheet) in sheets.Index().Where(one => columns?.SkippedSheets?.Contains(one.Item.Name.Trim()) != true))
@@ -124,7 +128,10 @@ public static class ProjectBillReader
             }
 
             using var xml = parts.Open(sheet.Path);
-            var rows = new WorksheetRowReader(xml, strings, new MergedCellFiller(merged)) { ListsMerged = false };
+            var rows = new WorksheetRowReader(xml, strings, new MergedCellFiller(merged))
+            {
+                ListsMerged = false, Display = display?.Open(i),
+            };
             scanned.Add(new SheetScanner(bill, (short)(i + 1), sheet, rows, formats));
             scanned[^1].Scan();
         }
@@ -134,13 +141,17 @@ public static class ProjectBillReader
 
     private static ProjectBill ReadTemplate(
         WorkbookParts parts, IReadOnlyList<SheetPart> sheets, IReadOnlyList<string> strings, CellFormatKinds formats,
-        ReaderEdition edition)
+        ReaderEdition edition, WorkbookDisplay? display)
     {
         var faults = new BillErrorList();
         var builder = new BillBuilder(edition, faults);
         FormReader Open(int i, XmlReader xml) => FormReader.Of(
             edition, (short)(i + 1), sheets[i].Name,
-            new WorksheetRowReader(xml, strings, !edition.ToleratesVariations ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path))), formats, faults);
+            new WorksheetRowReader(xml, strings, !edition.ToleratesVariations ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path)))
+            {
+                Display = display?.Open(i),
+            },
+            formats, faults);
         var untitled = new List<(int Sheet, bool HasFigures)>();
         for (var i = 0; i < sheets.Count; i++)
         {

@@ -26,4 +26,7 @@ public enum ReaderEdition
     /// makes the figures add up.
     /// </summary>
     Fourth,
+
+    /// <summary>Also reads how cells are displayed: hidden content, number formats, formulas and remarks.</summary>
+    Fifth,
 }

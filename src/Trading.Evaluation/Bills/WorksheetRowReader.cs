@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml;
+using Trading.Evaluation.Bills.Display;
 
 namespace Trading.Evaluation.Bills;
 
@@ -32,7 +33,7 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
 {
     public const int MaxColumns = 64;
 
-    private const int MaxRow = 1_048_576;
+    public const int MaxRow = 1_048_576;
     private const int MaxSheetColumn = 16_384;
     public const int MaxMerged = 20_000;
 
@@ -40,12 +41,16 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
     private readonly char[] _attribute = new char[64];
     private char[] _texts = new char[4096];
     private int _used;
-    private int _lastColumn;
 
     /// <summary>The one-based number of the current row.</summary>
     public int Row { get; private set; }
 
     public bool IsHidden { get; private set; }
+
+    public int LastColumn { get; private set; }
+
+    /// <summary>Receives the sheet's formulas and layout, if they are needed.</summary>
+    public SheetDisplay? Display { get; init; }
 
     /// <summary>The hidden columns, which the file lists before its first row.</summary>
     public HashSet<int> HiddenColumns { get; } = [];
@@ -82,11 +87,14 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
                 continue;
             }
 
+            Display?.ObserveElement(sheet);
             switch (sheet.LocalName)
             {
                 case "row":
+                    var height = DisplayStyles.Number(sheet, "ht");
                     ReadRow();
-                    _lastColumn = Math.Max(_lastColumn, merged?.Fill(this, _cells) ?? 0);
+                    LastColumn = Math.Max(LastColumn, merged?.Fill(this, _cells) ?? 0);
+                    Display?.ObserveRow(this, height);
                     return true;
                 case "col" when IsTrue(sheet.GetAttribute("hidden")):
                     ReadHiddenColumns();
@@ -97,6 +105,7 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
             }
         }
 
+        Display?.Values.LastRow = MaxRow;
         return false;
     }
 
@@ -109,8 +118,8 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
         }
 
         (Row, IsHidden) = (row, IsTrue(sheet.GetAttribute("hidden")));
-        Array.Clear(_cells, 0, _lastColumn + 1);
-        (_lastColumn, _used) = (0, 0);
+        Array.Clear(_cells, 0, LastColumn + 1);
+        (LastColumn, _used) = (0, 0);
         if (sheet.IsEmptyElement)
         {
             return;
@@ -145,9 +154,9 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
             }
         }
 
-        // The format matters only for numeric cells.
+        // The format matters only for numeric cells, unless a style disguises text.
         var format = 0;
-        if (style >= 0 && kind.Content == CellValueKind.Number)
+        if (style >= 0 && (kind.Content == CellValueKind.Number || Display?.NeedsTextStyles == true))
         {
             sheet.MoveToAttribute(style);
             format = Number(Attribute()) ?? 0;
@@ -161,11 +170,11 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
 
         column = next;
         var from = _used;
-        var isFormula = !sheet.IsEmptyElement && ReadContent(from);
+        var isFormula = !sheet.IsEmptyElement && ReadContent(from, column);
         if (column <= MaxColumns)
         {
             _cells[column] = Cell(kind, from, format, isFormula);
-            _lastColumn = column;
+            LastColumn = column;
         }
         else
         {
@@ -175,7 +184,7 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
 
     // Reads a cell's value into the buffer and returns whether the cell has a formula. It handles <c
     // t="s"><v>index</v></c>, <c t="inlineStr"><is><t>text</t></is></c> and <c><f>…</f><v>number</v></c>.
-    private bool ReadContent(int from)
+    private bool ReadContent(int from, int column)
     {
         var (isFormula, inValue, hints) = (false, false, 0);
         while (sheet.Read())
@@ -202,6 +211,7 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
                     return isFormula;
                 case "f":
                     isFormula = true;
+                    ReadFormula(column);
                     break;
                 case "rPh":
                     hints += begins ? 1 : node == XmlNodeType.EndElement ? -1 : 0;
@@ -210,6 +220,27 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
         }
 
         return isFormula;
+    }
+
+    private void ReadFormula(int column)
+    {
+        if (Display is null || column > MaxColumns)
+        {
+            return;
+        }
+
+        var (sharedId, depth, from) = (sheet.GetAttribute("si"), sheet.Depth, _used);
+        var hasText = !sheet.IsEmptyElement;
+        while (hasText && sheet.Read() && sheet.Depth > depth)
+        {
+            if (sheet.HasValue)
+            {
+                Append(from);
+            }
+        }
+
+        Display.Values.AddFormula(new CellFormula(new string(_texts, from, _used - from), Row, column), sharedId);
+        _used = from;
     }
 
     /// <summary>
@@ -316,7 +347,7 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
     private static int? RowOf(string reference) =>
         Number(reference.AsSpan().TrimStart("ABCDEFGHIJKLMNOPQRSTUVWXYZ"));
 
-    private static int Column(ReadOnlySpan<char> reference)
+    public static int Column(ReadOnlySpan<char> reference)
     {
         var column = 0;
         for (var i = 0; i < reference.Length && char.IsAsciiLetterUpper(reference[i]); i++)

@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Xml;
 using ExcelDataReader;
+using Trading.Evaluation.Bills.Display;
 using Trading.Evaluation.Tables;
 
 namespace Trading.Evaluation.Bills;
@@ -13,14 +14,17 @@ namespace Trading.Evaluation.Bills;
 /// </summary>
 internal sealed class XlsWorkbookConverter
 {
-    // Cell styles in the order of CellFormatKind: plain, percent, date.
-    private const string Styles =
-        """<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="14"/></cellXfs></styleSheet>""";
+    // Cell styles: plain, percent, and a misleading variant of each.
+    private const string Styles = """
+        <styleSheet><numFmts><numFmt numFmtId="164" formatCode="9;9;9;9"/><numFmt numFmtId="165" formatCode="9%;9;9;9"/></numFmts>
+        <cellXfs><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="164"/><xf numFmtId="165"/></cellXfs></styleSheet>
+        """;
 
     private const int MaxRows = 1_000_000;
     private const int MarkupPerCell = 30;
 
     private readonly IExcelDataReader _reader;
+    private readonly Dictionary<string, FormatSections> _misleading = [];
     private long _size;
     private int _rows;
 
@@ -90,6 +94,7 @@ internal sealed class XlsWorkbookConverter
     private void WriteSheet(XmlWriter xml)
     {
         xml.WriteStartElement("worksheet");
+        WriteColumns(xml);
         var merged = _reader.MergeCells ?? [];
         while (_reader.Read())
         {
@@ -100,6 +105,7 @@ internal sealed class XlsWorkbookConverter
 
             xml.WriteStartElement("row");
             xml.WriteAttributeString("hidden", _reader.RowHeight == 0 ? "1" : "0");
+            xml.WriteAttributeString("ht", XmlConvert.ToString(_reader.RowHeight));
             for (var column = 0; column < Math.Min(_reader.FieldCount, WorksheetRowReader.MaxColumns); column++)
             {
                 if (_reader.GetValue(column) is { } value)
@@ -121,6 +127,31 @@ internal sealed class XlsWorkbookConverter
         static CellPlace Cell(int row, int column) => new(1, row + 1, (short)(column + 1));
     }
 
+    private void WriteColumns(XmlWriter xml)
+    {
+        for (var column = 1; column <= Math.Min(_reader.FieldCount, WorksheetRowReader.MaxColumns); column++)
+        {
+            xml.WriteStartElement("col");
+            xml.WriteAttributeString("min", XmlConvert.ToString(column));
+            xml.WriteAttributeString("max", XmlConvert.ToString(column));
+            xml.WriteAttributeString("width", XmlConvert.ToString(_reader.GetColumnWidth(column - 1)));
+            xml.WriteEndElement();
+        }
+    }
+
+    private int StyleOf(string format, object value)
+    {
+        if (!_misleading.TryGetValue(format, out var misleading))
+        {
+            _misleading[format] = misleading = NumberFormat.Misleading(format);
+        }
+
+        var number = value as double? ?? value as int?;
+        var isPercent = number is not null && CellFormatKinds.Kind(format) == CellFormatKind.Percent;
+        var section = number is null ? FormatSections.Text : NumberFormat.SectionOf(number.Value);
+        return (isPercent ? 1 : 0) + (misleading.HasFlag(section) ? 2 : 0);
+    }
+
     private void WriteCell(XmlWriter xml, int column, object value)
     {
         var text = XmlCharacters.RemoveInvalid(System.Convert.ToString(value, CultureInfo.InvariantCulture) ?? "");
@@ -135,9 +166,10 @@ internal sealed class XlsWorkbookConverter
         {
             xml.WriteAttributeString("t", value is DateTime or TimeSpan ? "d" : "str");
         }
-        else if (CellFormatKinds.Kind(_reader.GetNumberFormatString(column) ?? "") == CellFormatKind.Percent)
+
+        if (StyleOf(_reader.GetNumberFormatString(column) ?? "", value) is > 0 and var style)
         {
-            xml.WriteAttributeString("s", "1");
+            xml.WriteAttributeString("s", XmlConvert.ToString(style));
         }
 
         xml.WriteElementString("v", text);

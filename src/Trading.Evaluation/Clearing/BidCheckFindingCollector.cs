@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Evaluation.Bills;
 
@@ -14,6 +15,8 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
         pack.Rules.ToDictionary(rule => (rule.Id, rule.Case));
 
     private readonly List<(CellPlace At, CellPlace Tender, Finding Finding)> _found = [];
+    private readonly Dictionary<string, int> _compared = [];
+    private readonly HashSet<string> _skipped = [];
     private decimal? _sumTolerance;
 
     public ClearingParameters Parameters => pack.Parameters;
@@ -38,7 +41,7 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
 
     /// <summary>
     /// Whether the layout of the bid's bill was inferred, and must therefore be verified by
-    /// <see cref="ReadingReliabilityCheck"/>.
+    /// <see cref="BillReadingProof"/>.
     /// </summary>
     public bool TestsReading => pack.Reader.TestsReading && bid?.IsExported == true;
 
@@ -47,6 +50,52 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     public decimal SumTolerance => _sumTolerance ??= Rows.SumTolerance(bid!);
 
     public IEnumerable<Finding> Findings => _found.Select(found => found.Finding);
+
+    /// <summary>Records that a rule compared values. A rule that compared nothing does not pass.</summary>
+    public void Compared(string rule, int count = 1) => _compared[rule] = _compared.GetValueOrDefault(rule) + count;
+
+    /// <summary>Records why a check could not run in full. Reports list only the reasons that their pack defines.</summary>
+    public void Skip(string reason) => _skipped.Add(reason);
+
+    public void SkipIf(bool applies, string reason) => _ = applies && _skipped.Add(reason);
+
+    /// <summary>Runs checks on the bid's bill, and marks the findings in cells that may have been misread.</summary>
+    public void CheckAsRead(Money? openingPrice, Action check)
+    {
+        var proof = TestsReading && Reader.ProvesReadingFirst ? new BillReadingProof(tender!, bid!, openingPrice, this) : null;
+        proof?.Report();
+        check();
+        if (proof is not null)
+        {
+            MarkUnconfirmed(proof);
+        }
+        else if (TestsReading)
+        {
+            new Replay.ReadingReliabilityCheck(tender!, bid!, openingPrice, this).Apply();
+        }
+    }
+
+    /// <param name="findings">The findings that remain after those copied from the tender are removed.</param>
+    public ClearingReport ToReport(ClearingFacts facts, Money? total, ImmutableArray<Finding> findings)
+    {
+        var byRule = findings.ToLookup(finding => finding.Rule);
+        _skipped.UnionWith(bid is null ? [] : byRule["R1"].Select(finding => $"doubtful_{finding.Case}"));
+        SkipIf(byRule["R1"].Any(finding => finding.Case == "letter"), "doubtful_letter");
+        var skipped = pack.SkippedChecks.RemoveAll(check => !_skipped.Contains(check.Reason));
+        var outcomes = from check in pack.Checks
+                       let count = _compared.GetValueOrDefault(check.Rule)
+                       let result = BidCheckOutcome.ResultOf(byRule[check.Rule], count > 0 && !skipped.Any(one => one.Covers(check.Rule)))
+                       select new BidCheckOutcome(check.Rule, result, count, check.Zh, check.En);
+        return new ClearingReport(pack.Version, pack.Parameters, facts, total, findings)
+        {
+            Skipped = pack.SkippedChecks.IsEmpty ? null : skipped,
+            Checks = pack.Checks.IsEmpty ? null : outcomes.ToImmutableArray(),
+        };
+    }
+
+    /// <summary>Appends the number of further matches to a subject, such as "(+3)".</summary>
+    public static string? WithMore(string? subject, int more) =>
+        more == 0 ? subject : FormattableString.Invariant($"{subject} (+{more})").TrimStart();
 
     public void Remove(Func<CellPlace, Finding, bool> matches) => _found.RemoveAll(found => matches(found.At, found.Finding));
 
@@ -59,6 +108,11 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
         first(one);
         second(other);
         _found.AddRange(other._found.IntersectBy(one._found.Select(Key), Key));
+        _skipped.UnionWith(other._skipped);
+        foreach (var (rule, count) in other._compared)
+        {
+            Compared(rule, count);
+        }
 
         static (CellPlace, string, string?, string?) Key((CellPlace At, CellPlace, Finding Finding) found) =>
             (found.At, found.Finding.Case, found.Finding.Unit, found.Finding.Found);
@@ -78,8 +132,7 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
         if (_found.Find(found => matches(found.Finding)) is (var at, var from, { } first))
         {
             var more = _found.RemoveAll(found => matches(found.Finding)) - 1;
-            var subject = more == 0 ? first.Subject : FormattableString.Invariant($"{first.Subject} (+{more})").TrimStart();
-            Add(rule, @case, at, from, first.Unit, subject, first.Expected, first.Found);
+            Add(rule, @case, at, from, first.Unit, WithMore(first.Subject, more), first.Expected, first.Found);
         }
     }
 
@@ -118,6 +171,34 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
             {
                 var added = _found[^1].Finding;
                 _found[^1] = (fault.At, default, added with { Zh = added.Zh + remedy.Zh, En = $"{added.En} {remedy.En}" });
+            }
+        }
+    }
+
+    private void MarkUnconfirmed(BillReadingProof proof)
+    {
+        var reported = Findings.Where(one => one.IsReadingProblem()).Select(one => one.Case).ToHashSet();
+        for (var i = 0; i < _found.Count; i++)
+        {
+            var (at, from, one) = _found[i];
+            var cause = one switch
+            {
+                { Severity: Severity.Red } => proof.DoubtAbout(one.Rule, one.Case, at, from, one.Unit),
+                { Rule: "C2" } => proof.TotalDoubt,
+                _ => null,
+            };
+            if (cause is null)
+            {
+                continue;
+            }
+
+            _found[i] = (at, from, one with
+            {
+                IsUnconfirmed = true, Severity = Severity.Yellow, Correction = null, Zh = $"待核实：{one.Zh}", En = $"Unconfirmed: {one.En}",
+            });
+            if (reported.Add(cause))
+            {
+                Add("R1", cause, at, from, one.Unit, one.Subject, one.Expected, one.Found);
             }
         }
     }

@@ -1,4 +1,5 @@
 using Trading.Evaluation.Bills;
+using Trading.Evaluation.Similarity;
 
 namespace Trading.Evaluation.Clearing;
 
@@ -8,7 +9,7 @@ public static class BidClearing
     public static ClearingReport Check(ClearingInput input, ClearingPack pack)
     {
         var tender = new TenderBillBaseline(input.Tender, pack);
-        return Check(tender, input.Bid with { Bill = tender.Align(input.Bid.Bill) }, input.Facts, totalStands: false, pack);
+        return Check(tender, input.Bid with { Bill = tender.Align(input.Bid.Bill) }, input.Facts, totalStands: false, pack, []);
     }
 
     /// <param name="reading">The bid, aligned with the tender's bill.</param>
@@ -16,28 +17,31 @@ public static class BidClearing
     /// Whether the tender documents resolve a mismatch in a line by keeping its amount and correcting its unit price.
     /// </param>
     internal static ClearingReport Check(
-        TenderBillBaseline tender, ProjectBillReading reading, ClearingFacts facts, bool totalStands, ClearingPack pack)
+        TenderBillBaseline tender, ProjectBillReading reading, ClearingFacts facts, bool totalStands, ClearingPack pack,
+        IEnumerable<ComparedDocument> documents)
     {
         reading = reading with { Bill = reading.Bill?.ReconciledWith(facts.OpeningPrice, pack.Reader) };
         var collector = new BidCheckFindingCollector(pack, tender.Bill, reading.Bill);
         collector.AddReadingErrors(reading.Faults);
+        collector.SkipIf(reading.Bill is null, "unread");
         if (reading.Bill is { } bid)
         {
-            new BillConformityChecker(tender.Bill, bid, facts, collector).Check();
-            new BillArithmeticChecker(bid, collector) { TotalStands = totalStands && collector.TrustsTender }.Check();
-            if (collector.TestsReading)
+            collector.CheckAsRead(facts.OpeningPrice, () =>
             {
-                new ReadingReliabilityCheck(tender.Bill, bid, facts.OpeningPrice, collector).Apply();
+                new BillConformityChecker(tender.Bill, bid, facts, collector).Check();
+                new BillArithmeticChecker(bid, collector) { TotalStands = totalStands && collector.TrustsTender }.Check();
+            });
+            if (pack.Reader.ChecksDisplay)
+            {
+                new PrintedBillChecker(tender.Bill, bid, collector).Check();
             }
         }
 
+        BidLetterChecker.Check(documents, facts.OpeningPrice, collector);
         var findings = tender.WithoutCopied(collector.InOrder()).ToList();
         var isDoubtful = findings.Exists(finding => finding.PreventsCorrection());
-        return new ClearingReport(
-            pack.Version, pack.Parameters, facts, reading.Bill?.Cover.Total.Money,
-            [.. findings.Select(finding => isDoubtful ? finding with { Correction = null } : finding)])
-        {
-            Skipped = SkippedCheck.Of(tender.Bill, reading.Bill, facts, findings, pack),
-        };
+        return collector.ToReport(
+            facts, reading.Bill?.Cover.Total.Money,
+            [.. findings.Select(finding => isDoubtful ? finding with { Correction = null } : finding)]);
     }
 }

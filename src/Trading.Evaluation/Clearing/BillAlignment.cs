@@ -28,7 +28,7 @@ internal static class BillAlignment
     });
 
     /// <param name="tender">The result of <see cref="WithItemKeys"/>.</param>
-    public static ProjectBill Align(ProjectBill tender, ProjectBill bid)
+    public static ProjectBill Align(ProjectBill tender, ProjectBill bid, ReaderEdition reader)
     {
         if (tender.Cover.StandardText.IsBlank || bid.Cover.StandardText.IsBlank)
         {
@@ -38,7 +38,7 @@ internal static class BillAlignment
         bid = tender.IsExported || bid.IsExported ? AlignUnits(tender, WithUniqueUnitCodes(bid)) : bid;
         var wanted = tender.Units.ToDictionary(unit => unit.Code.Text, StringComparer.Ordinal);
         return bid.WithUnits(unit => wanted.TryGetValue(unit.Code.Text, out var own) && own.Items.Any(item => item.Key is not null)
-            ? unit with { Items = AlignItems(own.Items, unit.Items) } : unit);
+            ? unit with { Items = AlignItems(own.Items, unit.Items, reader) } : unit);
     }
 
     private static ProjectBill AlignUnits(ProjectBill tender, ProjectBill bid)
@@ -77,12 +77,20 @@ internal static class BillAlignment
     /// Matches the bid's bill items to the tender's. The most similar rows are paired first. Otherwise one missing row
     /// would put all later rows of the same name out of step.
     /// </summary>
-    private static ImmutableArray<BillItem> AlignItems(ImmutableArray<BillItem> wanted, ImmutableArray<BillItem> found)
+    private static ImmutableArray<BillItem> AlignItems(
+        ImmutableArray<BillItem> wanted, ImmutableArray<BillItem> found, ReaderEdition reader)
     {
         var items = found.ToArray();
         var unmatched = wanted.Where(item => item.Key is not null).ToList();
         var codes = wanted.Where(item => !item.Code.IsBlank).Select(Identity).ToHashSet(StringComparer.Ordinal);
         Pair(item => (Id(item), BillEquality.Key(item.Name) + BillEquality.Key(item.Feature), item.Quantity.Value));
+        if (reader.AllowsOtherWording)
+        {
+            Pair(item => (
+                codes.Contains(Identity(item)) ? Identity(item) : "",
+                BillWording.WithoutPunctuation($"{item.Name}|{item.Feature}"), item.Quantity.Value));
+        }
+
         Pair(item => (Id(item), BillEquality.Key(item.Name) + BillEquality.Key(item.Feature), null));
         Pair(item => (Id(item), "", item.Quantity.Value));
         Pair(item => (Id(item), "", null));

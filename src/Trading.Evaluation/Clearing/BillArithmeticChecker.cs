@@ -59,6 +59,11 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
 
     private void CheckItem(UnitWorks unit, BillItem item)
     {
+        collector.SkipIf(item.Quantity.IsUncertain, "unread_quantities");
+        collector.SkipIf(item.UnitPrice.IsUncertain || item.Amount.IsUncertain, "unread_prices");
+        collector.Compared("C1", item is { Quantity.Value: not null, UnitPrice.Value: not null, Amount.Value: not null } ? 1 : 0);
+        collector.Compared("C5");
+
         // An item without a quantity may have no price, and a deduction may have a negative amount. A quantity that the
         // bidder changed is reported separately, by rule F6.
         var isOptional = (collector.TrustsTender && item.Quantity.Value is null or 0) || item.IsPricedElsewhere || item.HasOtherFormula;
@@ -102,6 +107,10 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
 
     private void CheckCharge(UnitWorks unit, Charge charge)
     {
+        var hasFactors = charge is { Base.Value: not null, Rate.Value: not null } or { Quantity.Value: not null, UnitPrice.Value: not null };
+        collector.Compared(charge.Kind == ChargeKind.Tax ? "C9" : "C4", hasFactors && charge.Amount.Value is not null ? 1 : 0);
+        collector.SkipIf(charge is { Rate.Value: > 0, Base.Value: null }, "no_base");
+
         // The national standard's forms list every possible charge, and most stay empty. So unless the bill uses the
         // centre's template, require an amount only if the charge's quantity or rate implies one.
         var isDue = (charge.Kind == ChargeKind.Daywork && charge.Quantity.Value > 0)

@@ -12,6 +12,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
 {
     public void Check()
     {
+        SkipWithoutReference();
         CheckCodes();
         var hasWrongMagnitude = notes.Reader.ChecksPriceMagnitude && FlagPriceMagnitude(facts, bid.Cover.Total, notes);
         CheckTotals(hasWrongMagnitude);
@@ -25,6 +26,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
             return;
         }
 
+        notes.Compared("F16");
         CheckNames();
         var units = bid.Units.ToDictionary(unit => unit.Code.Text, StringComparer.Ordinal);
         foreach (var wanted in tender.Units)
@@ -34,7 +36,26 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
                 new ItemConformityChecker(wanted, unit, bid.UnknownHeadings, notes).Check();
                 new ChargeConformityChecker(wanted, unit, notes).Check();
             }
+            else
+            {
+                notes.Skip("missing_unit");
+            }
         }
+    }
+
+    private void SkipWithoutReference()
+    {
+        var items = tender.Units.SelectMany(unit => unit.Items);
+        var charges = tender.Units.SelectMany(unit => unit.AllCharges.Concat(unit.SummaryRows));
+        notes.SkipIf(tender.Cover.Standard != bid.Cover.Standard, "other_standard");
+        notes.SkipIf(tender.Cover.StandardText.IsBlank || bid.Cover.StandardText.IsBlank, "no_standard");
+        notes.SkipIf(items.Any(item => item.Code.IsBlank), "no_codes");
+        notes.SkipIf(items.Any(item => item.Quantity.Value is null), "no_quantity");
+        notes.SkipIf(!charges.Any(charge => charge.IsSetByTender && charge.Amount.Value is not null), "no_provisional_sums");
+        notes.SkipIf(!charges.Any(charge => charge.Rate.Value is not null), "no_rates");
+        notes.SkipIf(tender.Units.All(unit => unit.Resources.All(one => one.Supply == Supply.Contractor)), "no_materials");
+        notes.SkipIf(tender.IsXml || bid.IsXml, "xml");
+        notes.SkipIf(BillReadingProof.HasUnreadTable(tender), "unread_tender_sheets");
     }
 
     /// <summary>
@@ -57,6 +78,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
 
             foreach (var item in unit.Items.Where(item => !notes.IsExported || (item.Key is null && !item.Code.IsBlank)))
             {
+                notes.Compared("F1");
                 var code = CellText.Heading(item.Code.Text);
                 if ((code.Length != 12 || code.AsSpan().ContainsAnyExceptInRange('0', '9')) && !(notes.Reader.AcceptsSupplementaryCodes && IsSupplement(code)))
                 {
@@ -110,6 +132,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
 
     private void CompareLists((BillText Code, BillText Name)[] wanted, (BillText Code, BillText Name)[] found)
     {
+        notes.Compared("F2", wanted.Length);
         var isUnnamed = found.Any(one => one.Code.IsUncertain);
         foreach (var (code, name) in wanted)
         {
@@ -164,9 +187,14 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
     private void CheckTotals(bool hasWrongMagnitude)
     {
         var total = bid.Cover.Total;
+        notes.SkipIf(total.Value is null, "no_total");
+        notes.SkipIf(facts.Ceiling is null, "no_ceiling");
+        notes.SkipIf(facts.OpeningPrice is null, "no_opening_price");
+        notes.SkipIf(bid is { IsTotalUnclear: true, OtherFigures: not null }, "assumed_total");
         if (total.Value is not { } stated)
         {
-            if (bid.IsExported && facts.OpeningPrice is { } opening && bid.RowsSum() is { IsUncertain: false, Value: { } rows }
+            if (bid.IsExported && !notes.Reader.ProvesReadingFirst
+                && facts.OpeningPrice is { } opening && bid.RowsSum() is { IsUncertain: false, Value: { } rows }
                 && Math.Abs(rows - (opening.Fen / 100m)) > ExactArithmetic.ToDecimal(notes.Parameters.SumTolerance))
             {
                 notes.Add("F14", "rows", default, expected: Yuan(opening), found: BillNumber.Text(rows));
@@ -177,10 +205,12 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
 
         ReportIfAbove("F13", "ceiling", total, facts.Ceiling, null);
         ReportIfDifferent("opening", facts.OpeningPrice);
-        var areRead = Money.TryParseChinese(CellText.Heading(bid.Cover.TotalInWords.Text), out var words);
+        var areRead = BillWording.TryReadAmount(bid.Cover.TotalInWords.Text, notes.Reader, out var words);
+        notes.Compared("F14", (facts.OpeningPrice is null ? 0 : 1) + (areRead ? 1 : 0));
         if (!areRead && !bid.Cover.TotalInWords.IsBlank && notes.Reader.KeepsUnknownValues)
         {
-            notes.Add("R1", "cell", bid.Cover.TotalInWords.At, subject: "words", found: bid.Cover.TotalInWords.Text);
+            notes.Add("R1", notes.Reader.AllowsOtherWording ? "words" : "cell", bid.Cover.TotalInWords.At,
+                subject: "words", found: bid.Cover.TotalInWords.Text);
         }
         else if (!bid.Cover.TotalInWords.IsBlank && !(areRead && (words == total.Money || BillEquality.MatchesRoundedTotal(bid, words, notes.Reader))))
         {
@@ -226,6 +256,7 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
 
     private void ReportIfAbove(string rule, string @case, BillNumber found, Money? atMost, string? unit)
     {
+        notes.Compared(rule, atMost is null || found.Value is null ? 0 : 1);
         if (atMost is { } limit && found.Value > limit.Fen / 100m)
         {
             notes.Add(rule, @case, found.At, unit: unit, expected: Yuan(limit), found: found.ToString());

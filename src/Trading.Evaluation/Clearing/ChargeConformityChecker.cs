@@ -6,6 +6,9 @@ namespace Trading.Evaluation.Clearing;
 /// <summary>Checks the charges and resources of one unit works against the tender's bill: rules F7 to F12.</summary>
 internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, BidCheckFindingCollector collector)
 {
+    /// <summary>A shorter code is only a serial number.</summary>
+    private const int MinCodeLength = 4;
+
     private readonly FeeConformityChecker _fees = new(tender, bid, collector);
     private readonly HashSet<Charge> _details = new(tender.Details.Concat(bid.Details), ReferenceEqualityComparer.Instance);
     private readonly HashSet<ChargeKind> _tenderBreakdowns = [.. tender.Details.Select(charge => charge.Kind)];
@@ -18,8 +21,14 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
     {
         var found = IndexCharges(bid);
         var wanted = IndexCharges(tender);
+        if (collector.Reader.AllowsOtherWording)
+        {
+            PairRenamed(wanted, found);
+        }
+
         foreach (var (key, charge) in wanted)
         {
+            collector.Compared("F12", charge.Kind == ChargeKind.LumpMeasure ? 1 : 0);
             if (found.TryGetValue(key, out var one))
             {
                 Compare(charge, one);
@@ -31,6 +40,7 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
             else if (Rule(charge.Kind) is { } rule)
             {
                 Add(rule, "missing", default, charge.Name.At, charge.Name, charge.Amount.ToString());
+                collector.SkipIf(_fees.IsSafety(charge), "fee_base");
             }
             else
             {
@@ -49,6 +59,25 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
 
         CheckSummaryRows();
         CheckResources();
+        if (collector.Reader.ChecksProtectedAmounts)
+        {
+            ProvisionalMaterialChecker.Check(tender, bid, collector);
+        }
+    }
+
+    /// <summary>Pairs the fees whose names differ by their item codes. A provisional sum must keep its name.</summary>
+    private static void PairRenamed(
+        Dictionary<(ChargeKind, string, int), Charge> wanted, Dictionary<(ChargeKind, string, int), Charge> found)
+    {
+        var renamed = found.Where(one => !wanted.ContainsKey(one.Key) && !one.Value.IsSetByTender)
+            .ToLookup(one => (one.Value.Kind, one.Value.Code.Text), one => one.Key);
+        foreach (var (key, charge) in wanted.Where(one => one.Value.Code.Text.Length >= MinCodeLength && !found.ContainsKey(one.Key)))
+        {
+            if (renamed[(charge.Kind, charge.Code.Text)].Take(2).ToArray() is [var only] && found.Remove(only, out var own))
+            {
+                found.Add(key, own);
+            }
+        }
     }
 
     /// <summary>
@@ -124,7 +153,7 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
         {
             "增值税" or "销项税额" or "增值税销项税额" => "税金",
             "暂列金" => "暂列金额",
-            var name => name,
+            var name => collector.Reader.AllowsOtherWording ? BillWording.FeeStem(name) : name,
         };
 
     private static string? Rule(ChargeKind kind) => kind switch
@@ -179,6 +208,7 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
                 break;
             case ChargeKind.Tax:
                 ReportIfDifferent("F9", "tax", wanted.Rate, found.Rate, wanted.Name);
+                _fees.CheckTax(wanted, found);
                 break;
         }
     }
@@ -190,6 +220,9 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
         {
             found.TryAdd(Key(resource), resource);
         }
+
+        collector.Compared("F8", tender.Resources.Count(one => one is { Supply: Supply.Provisional, Price.Value: not null }));
+        collector.Compared("F11", tender.Resources.Count(one => one is { Supply: Supply.Owner, Price.Value: not null }));
 
         // Match materials by price as well as by name, because exported forms may list one material several times at
         // different prices.
@@ -219,6 +252,12 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
     // may set it.
     private void ReportIfDifferent(string rule, string @case, BillNumber wanted, BillNumber found, BillText name)
     {
+        collector.Compared(rule, wanted.Value is null || found.IsUncertain || rule is "F8" or "F11" ? 0 : 1);
+        if (wanted.Value > 0 && found.Unreadable is not null && collector.Reader.ChecksProtectedAmounts)
+        {
+            Add("R1", "protected", found.At, wanted.At, name, wanted.ToString(), found.ToString());
+        }
+
         if (wanted.Value is { } value && !found.IsUncertain && found.Value != value && !IsRounded())
         {
             Add(rule, @case, found.At, wanted.At, name, wanted.ToString(), found.ToString());

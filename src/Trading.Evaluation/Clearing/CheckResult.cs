@@ -1,6 +1,9 @@
+using System.Text.Json.Serialization;
+
 namespace Trading.Evaluation.Clearing;
 
 /// <summary>The outcome of one check on one bid.</summary>
+[JsonConverter(typeof(SnakeCaseEnumConverter<CheckResult>))]
 public enum CheckResult
 {
     Passed,

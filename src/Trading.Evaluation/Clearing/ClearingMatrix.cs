@@ -12,6 +12,8 @@ public readonly record struct MatrixCell(int Reds, int Yellows);
 public sealed record MatrixRow(string Bidder, ImmutableArray<MatrixCell> Cells)
 {
     internal ImmutableArray<SkippedCheck> Skipped { get; init; } = [];
+
+    internal ImmutableArray<BidCheckOutcome> Checks { get; init; } = [];
 }
 
 /// <summary>The data for a heat map of bidders and checks. Every rule of the pack has a column, even without findings.</summary>
@@ -31,15 +33,27 @@ public sealed record ClearingMatrix(ImmutableArray<string> Rules, ImmutableArray
                 .. rules.Select(rule => new MatrixCell(
                     counts.GetValueOrDefault((bidder.Bidder, rule, Severity.Red)),
                     counts.GetValueOrDefault((bidder.Bidder, rule, Severity.Yellow)))),
-            ]) { Skipped = lot.Bids[i].Skipped ?? [] }),
+            ]) { Skipped = lot.Bids[i].Skipped ?? [], Checks = lot.Bids[i].Checks ?? [] }),
         ]);
     }
 
     /// <summary>
-    /// Returns a bidder's outcome for one of the <see cref="Rules"/>. A rule without findings counts as passed only if
-    /// its check was not skipped.
+    /// Returns a bidder's outcome for one of the <see cref="Rules"/>. Comparisons across bids, and reports that record
+    /// no results, pass if they have no finding and were not skipped.
     /// </summary>
-    public CheckResult ResultOf(MatrixRow row, string rule) =>
-        row.Cells[Rules.IndexOf(rule)] != default ? (rule == "R1" ? CheckResult.NotChecked : CheckResult.Failed)
-        : row.Skipped.Any(check => check.Covers(rule)) ? CheckResult.NotChecked : CheckResult.Passed;
+    public CheckResult ResultOf(MatrixRow row, string rule)
+    {
+        if (row.Checks.FirstOrDefault(check => check.Rule == rule) is { } outcome)
+        {
+            return outcome.Result;
+        }
+
+        if (row.Cells[Rules.IndexOf(rule)] != default)
+        {
+            return rule == "R1" ? CheckResult.NotChecked : CheckResult.Failed;
+        }
+
+        var isSkipped = rule == "F17" || row.Skipped.Any(check => check.Covers(rule)); // F17 always records its result.
+        return isSkipped ? CheckResult.NotChecked : CheckResult.Passed;
+    }
 }

@@ -128,6 +128,9 @@ public sealed record ClearingPack(
     /// <summary>The reasons for which a report lists checks as not run.</summary>
     internal ImmutableArray<SkippedCheck> SkippedChecks { get; init; } = [];
 
+    /// <summary>The rules that record their own result, each with the values that it compares.</summary>
+    internal ImmutableArray<CheckSubject> Checks { get; init; } = [];
+
     /// <summary>Whether pairs of similar bids that share a bidder are reported as one group.</summary>
     internal bool GroupsSignals { get; init; }
 
@@ -140,13 +143,14 @@ public sealed record ClearingPack(
     private static readonly ClearingPack _eighth = ApplyRevision(_seventh, 8);
     private static readonly ClearingPack _ninth = ApplyRevision(_eighth, 9);
     private static readonly ClearingPack _tenth = ApplyRevision(_ninth, 10);
+    private static readonly ClearingPack _eleventh = ApplyRevision(_tenth, 11);
 
     /// <summary>The current rule pack for construction works.</summary>
-    public static ClearingPack Works2026 { get; } = ApplyRevision(_tenth, 11);
+    public static ClearingPack Works2026 { get; } = ApplyRevision(_eleventh, 12);
 
     /// <summary>Earlier revisions, kept to verify published records.</summary>
     private static readonly ImmutableArray<ClearingPack> _earlierRevisions =
-        [_tenth, _ninth, _eighth, _seventh, .. EarlyRevisions(_seventh with { Revision = 6, HandsPrices = false })];
+        [_eleventh, _tenth, _ninth, _eighth, _seventh, .. EarlyRevisions(_seventh with { Revision = 6, HandsPrices = false })];
 
     /// <summary>Finds a pack by the version in a report; null if this release does not include it.</summary>
     public static ClearingPack? Find(string version) => _earlierRevisions.Prepend(Works2026).FirstOrDefault(pack => pack.Version == version);
@@ -211,6 +215,9 @@ internal sealed record BidCheckPackRevision(int From, int Revision, ImmutableArr
     /// <inheritdoc cref="ClearingPack.SkippedChecks"/>
     public ImmutableArray<SkippedCheck>? SkippedChecks { get; init; }
 
+    /// <inheritdoc cref="ClearingPack.Checks"/>
+    public ImmutableArray<CheckSubject>? Checks { get; init; }
+
     /// <inheritdoc cref="ClearingPack.AllowsForChance"/>
     public bool AllowsForChance { get; init; }
 
@@ -227,6 +234,7 @@ internal sealed record BidCheckPackRevision(int From, int Revision, ImmutableArr
                 AllowsForChance = AllowsForChance,
                 GroupsSignals = GroupsSignals || pack.GroupsSignals,
                 Remedies = pack.Remedies.SetItems(Remedies ?? pack.Remedies),
+                Checks = Checks ?? pack.Checks,
                 SkippedChecks = [.. pack.SkippedChecks, .. SkippedChecks ?? []],
                 Rules =
                 [

@@ -19,6 +19,9 @@ public sealed record ClearingReport(
     /// </summary>
     public ImmutableArray<SkippedCheck>? Skipped { get; init; }
 
+    /// <summary>The result of each conformity and arithmetic rule. Null before pack revision 12.</summary>
+    public ImmutableArray<BidCheckOutcome>? Checks { get; init; }
+
     /// <summary>
     /// Whether the bill could not be read. If so, a lack of findings does not mean that the bill is correct.
     /// </summary>

@@ -24,6 +24,8 @@ internal sealed class FeeConformityChecker(UnitWorks tender, UnitWorks bid, BidC
 
     private readonly decimal _tolerance = ExactArithmetic.ToDecimal(notes.Parameters.SumTolerance);
 
+    private FeeAmountChecker Amounts => field ??= new(bid, notes);
+
     /// <summary>
     /// Whether a charge is a safety measure or another non-competitive fee, which the law forbids bidders to reduce.
     /// </summary>
@@ -42,6 +44,7 @@ internal sealed class FeeConformityChecker(UnitWorks tender, UnitWorks bid, BidC
     /// <param name="case">The variant of the rule to name in the finding if the rate is too low.</param>
     public void Check(string @case, Charge wanted, Charge found)
     {
+        notes.Compared("F9");
         var minimum = notes.ComparesFees ? wanted.Base.Value ?? EvaluateBasis(wanted) - _tolerance : null;
         if (IsBelow(wanted.Rate.Value, found.Rate))
         {
@@ -55,9 +58,23 @@ internal sealed class FeeConformityChecker(UnitWorks tender, UnitWorks bid, BidC
         {
             Add("amount", wanted.Amount, found.Amount, amount);
         }
+        else if (notes.Reader.ChecksProtectedAmounts)
+        {
+            Amounts.Check(wanted, found, isBaseChecked: minimum > 0);
+        }
 
         void Add(string which, BillNumber from, BillNumber at, decimal? expected) => notes.Add(
             "F9", which, at.At, from.At, tender.Code.Text, wanted.Name.Text, BillNumber.Text(expected!.Value), at.ToString());
+    }
+
+    /// <summary>Checks the amount of a tax that prints no base. Rule C9 checks one that does.</summary>
+    public void CheckTax(Charge wanted, Charge found)
+    {
+        var isRateKept = wanted.Rate.Value > 0 && found.Rate.Value == wanted.Rate.Value;
+        if (notes.Reader.ChecksProtectedAmounts && isRateKept && found.Base.IsBlank)
+        {
+            Check("tax", wanted, found);
+        }
     }
 
     /// <summary>

@@ -29,6 +29,12 @@ public sealed record Finding(
     string En)
 {
     /// <summary>
+    /// True if the cells may have been misread; otherwise null. The finding is then yellow, and a finding of rule R1
+    /// gives the cause.
+    /// </summary>
+    public bool? IsUnconfirmed { get; init; }
+
+    /// <summary>
     /// Whether this finding only says that something could not be checked, rather than that the bid is wrong. Such
     /// findings have the rule id R1.
     /// </summary>

@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Evaluation.Bills;
+using Trading.Evaluation.Bills.Display;
 
 namespace Trading.Evaluation.Clearing;
 
@@ -52,13 +53,16 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
             Add("F3", "missing", default, tender.Items[at].Code.At, tender.Items[at], expected: tender.Items[at].Name.Text);
         }
 
+        collector.Compared("F3", wanted.Count);
+        collector.Compared("F4", order.Count);
+        collector.Compared("F5", order.Count);
         CheckOrder(order);
     }
 
     private void Compare(BillItem wanted, BillItem item)
     {
-        CompareText("name", wanted.Name, item.Name, BillEquality.SameText(wanted.Name, item.Name), item);
-        CompareText("feature", wanted.Feature, item.Feature, BillEquality.SameText(wanted.Feature, item.Feature), item);
+        CompareText("name", wanted.Name, item.Name, SameWords(wanted.Name, item.Name), item);
+        CompareText("feature", wanted.Feature, item.Feature, SameWords(wanted.Feature, item.Feature), item);
         CompareText("unit", wanted.Unit, item.Unit, BillEquality.SameUnit(wanted.Unit, item.Unit, collector.Parameters), item);
         if (wanted.Kind != item.Kind && !collector.IsExported)
         {
@@ -80,12 +84,17 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
 
         // Pricing software exports a blank quantity as zero.
         var isStillBlank = collector.TrustsTender && wanted.Quantity.Value is null or 0 && item.Quantity.Value is null or 0;
+        collector.Compared("F6", wanted.Quantity.IsUncertain || item.Quantity.IsUncertain ? 0 : 1);
         if (!isStillBlank && wanted.Quantity.Value != item.Quantity.Value && !wanted.Quantity.IsUncertain && !item.Quantity.IsUncertain)
         {
             Add("F6", "quantity", item.Quantity.At, wanted.Quantity.At, item,
                 wanted.Quantity.ToString(), item.Quantity.ToString());
         }
     }
+
+    private bool SameWords(BillText wanted, BillText found) => BillEquality.SameText(wanted, found)
+        || (collector.Reader.AllowsOtherWording
+            && BillWording.WithoutPunctuation(wanted.Text) == BillWording.WithoutPunctuation(found.Text));
 
     private void ComparePrices(BillItem wanted, BillItem item)
     {
@@ -121,6 +130,10 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
         else if (!isSame && !found.IsUncertain && !wanted.IsUncertain && !(collector.IsExported && wanted.IsBlank))
         {
             Add("F5", @case, found.At, wanted.At, item, wanted.Text, found.Text);
+        }
+        else if (!isSame && wanted.IsBlank && collector.Reader.ChecksDisplay && SheetDisplay.Reservation().IsMatch(found.Text))
+        {
+            Add("R1", "remark", found.At, wanted.At, item, found: found.Text);
         }
     }
 

@@ -69,7 +69,7 @@ public static class LotClearing
             new LotReport(
                 pack.Version, lot.Method,
                 [.. lot.Bids.Select((bid, i) => BidderSummary.Of(bid.Bidder, bids[i].Report, findings[i]))],
-                DetectCollusion(lot, bids, prices, totals, texts, pack))
+                DetectCollusion(lot with { Tender = reference?.Bill }, bids, prices, totals, texts, pack))
             {
                 // Sort the files, so that a file's position in the list does not reveal who submitted an anonymous bid.
                 UnreadFiles = !pack.Reader.ReportsUnreadFiles || lot.UnreadFiles.IsEmpty ? null :
@@ -110,8 +110,9 @@ public static class LotClearing
         {
             var (facts, collector) = (new ClearingFacts(lot.Method.Ceiling, bid.OpeningPrice), new BidCheckFindingCollector(pack, null, null));
             _ = pack.Reader.ChecksPriceMagnitude && BillConformityChecker.FlagPriceMagnitude(facts, default, collector);
+            BidLetterChecker.Check(bid.Documents, bid.OpeningPrice, collector);
             return new CheckedBidResult(
-                null, new ClearingReport(pack.Version, pack.Parameters, facts, bid.OpeningPrice, [.. collector.InOrder()]),
+                null, collector.ToReport(facts, bid.OpeningPrice, [.. collector.InOrder()]),
                 null, [.. bid.Facts, .. reading.Properties.Facts()]);
         }
 
@@ -129,7 +130,7 @@ public static class LotClearing
     private static CheckedBidResult CheckBill(ClearingLot lot, TenderBillBaseline tender, LotBid bid, ProjectBillReading reading, ClearingPack pack)
     {
         var facts = new ClearingFacts(lot.Method.Ceiling, bid.OpeningPrice) { SubCeilings = lot.Method.SubCeilings };
-        var report = BidClearing.Check(tender, reading, facts, lot.Corrections.Contains(CorrectionRule.TotalFirst), pack);
+        var report = BidClearing.Check(tender, reading, facts, lot.Corrections.Contains(CorrectionRule.TotalFirst), pack, bid.Documents);
         var stated = pack.CorrectsPrices && reading.Bill is { } bill && bid.OpeningPrice is { Fen: > 0 } price
             && !report.Findings.Any(finding => finding.PreventsCorrection())
             ? new OpeningPriceComparer(bill.ReconciledWith(price, pack.Reader), lot.Corrections, pack).FindConflictingTotals(price) : null;
@@ -138,13 +139,22 @@ public static class LotClearing
         // own bill is XML. Otherwise the tenderee's computers cannot be told apart from the bidder's.
         var properties = tender.Bill.IsXml ? reading.Properties : reading.Properties with { EarlierMachines = null };
         var isMisread = report.Findings.Any(finding => finding is { Rule: "R1", Case: "reading" });
-        return new CheckedBidResult(isMisread ? null : WithoutAnalyses(reading.Bill), report, stated, [.. bid.Facts, .. properties.Facts()]);
+        var compared = isMisread ? WithoutMisreadSheets(tender.Bill, reading.Bill!, pack) : reading.Bill;
+        return new CheckedBidResult(WithoutAnalyses(compared), report, stated, [.. bid.Facts, .. properties.Facts()]);
+    }
+
+    private static ProjectBill? WithoutMisreadSheets(ProjectBill tender, ProjectBill bill, ClearingPack pack)
+    {
+        var sheets = SheetReading.Of(tender, bill, new RowArithmeticChecker(pack, bill.IsExported));
+        return !pack.Reader.ProvesReadingFirst ? null
+            : bill.WithUnits(unit => unit with { Items = unit.Items.RemoveAll(item => sheets[item.Name.At.Sheet].RefutesPrices) });
     }
 
     // Drop the price analyses to save memory: they are most of a bill, and only the bid's own report needs them.
     private static ProjectBill? WithoutAnalyses(ProjectBill? bill) => bill is null ? null : bill with
     {
         FigureRows = [],
+        DisplayProblems = [],
         Singles = [.. bill.Singles.Select(single => single with { Units = [.. single.Units.Select(unit => unit with { Analyses = [] })] })],
     };
 
@@ -156,7 +166,7 @@ public static class LotClearing
         var collector = new CollusionIndicatorCollector(pack, bidders);
         var brands = new OfferedBrands([.. lot.Bids.Select(bid => bid.Brand)]);
         new SharedMetadataDetector([.. bids.Select(bid => bid.Facts)], lot.TenderFacts, collector, brands).Check();
-        new PricePatternDetector(prices, totals, collector, lot.Method.Ceiling).Check();
+        new PricePatternDetector(prices, totals, collector, lot.Method.Ceiling) { Tender = lot.Tender }.Check();
         SharedErrorDetector.Check([.. bids.Select(bid => bid.Report)], collector);
         texts.Check(collector, brands);
         CoverBidderDetector.Check(bidders, lot.Past, collector);

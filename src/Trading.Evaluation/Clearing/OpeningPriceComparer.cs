@@ -35,7 +35,7 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
         var isSummed = !_isUncertain && !(bid.IsPartial && (bid.IsExported || sum < total.Fen / 100m)) && (Differs(sum, total) || (!rules.Contains(CorrectionRule.OpeningListFirst) && Differs(sum, price)));
         var otherPrices = new StatedPrice
         {
-            Words = Money.TryParseChinese(CellText.Heading(bid.Cover.TotalInWords.Text), out var words) && words.Fen > 0 && words != total
+            Words = BillWording.TryReadAmount(bid.Cover.TotalInWords.Text, pack.Reader, out var words) && words.Fen > 0 && words != total
                 && !BillEquality.MatchesRoundedTotal(bid, words, pack.Reader)
                 ? words.ToChinese() : null,
             Elsewhere = total == price ? null : total,
@@ -83,6 +83,14 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
             var isTax = unit.Charges.ToLookup(charge => charge.Kind == ChargeKind.Tax);
             var net = unit.Items.Sum(Amount) + isTax[false].Sum(Amount);
             var stated = (unit.RowsSum().Value ?? 0) - isTax[true].Sum(tax => tax.Amount.Value ?? 0);
+
+            if (pack.Reader.ProvesReadingFirst && unit.Carried != 0)
+            {
+                // Fees that only the summary lists count as stated, and the summary may also hold the tax rate.
+                var rate = TaxRate(unit with { Details = unit.Details.AddRange(unit.SummaryRows) });
+                _isUncertain |= net != stated && rate is null;
+                return net + unit.Carried + isTax[true].Sum(Amount) + ExactArithmetic.Percent(net - stated, rate ?? 0);
+            }
 
             // Mark the sum as uncertain if amounts were corrected but the unit works has no single tax rate, because
             // the tax on the correction is then unknown.

@@ -13,6 +13,8 @@ internal sealed class PriceAnalysisChecker(ProjectBill bid, BidCheckFindingColle
 
     public void Check()
     {
+        collector.SkipIf(bid.Units.All(unit => unit.Analyses.IsEmpty), "no_analyses");
+        collector.SkipIf(bid.IsExported, "no_resource_uses");
         foreach (var unit in bid.Units.Where(unit => !unit.Analyses.IsEmpty))
         {
             var items = new Dictionary<string, BillItem>(StringComparer.Ordinal);
@@ -52,6 +54,7 @@ internal sealed class PriceAnalysisChecker(ProjectBill bid, BidCheckFindingColle
 
     private void CheckAnalysis(UnitWorks unit, PriceAnalysis analysis)
     {
+        collector.SkipIf(analysis.Labour.IsUncertain, "unknown_parts");
         ImmutableArray<BillNumber> parts = [analysis.Labour, analysis.Material, analysis.Machine, analysis.Overhead, analysis.Profit, analysis.Risk];
         if (!parts.Any(part => part.IsUncertain))
         {
@@ -168,6 +171,7 @@ internal sealed class PriceAnalysisChecker(ProjectBill bid, BidCheckFindingColle
         foreach (var resource in uses)
         {
             var priced = resource.Where(one => one.Use.Price.Value is not null).ToImmutableArray();
+            collector.Compared("C7", priced.Length);
             if (priced.IsEmpty)
             {
                 continue;
@@ -192,6 +196,7 @@ internal sealed class PriceAnalysisChecker(ProjectBill bid, BidCheckFindingColle
     private void ReportIfDifferent(
         string rule, string @case, BillNumber found, decimal expected, decimal tolerance, UnitWorks unit, string code)
     {
+        collector.Compared(rule, found.Value is null ? 0 : 1);
         if (found.Value is { } value && Math.Abs(value - expected) > tolerance)
         {
             collector.Add(rule, @case, found.At, unit: unit.Code.Text, subject: code, expected: BillNumber.Text(expected),

@@ -18,6 +18,9 @@ internal sealed class RowArithmeticChecker(ClearingPack pack, bool isExported)
 
     public const int NotedPercent = 5;
 
+    /// <summary>The most that a rounding note may excuse in one line, in yuan.</summary>
+    public const int NotedYuan = 1_000;
+
     // A rounded unit price makes quantity times price differ from the line amount. These limits on that difference are
     // fractions of the line amount. Up to PassedShare it is ignored, and up to NotedShare it is reported only as a
     // note.
@@ -44,6 +47,10 @@ internal sealed class RowArithmeticChecker(ClearingPack pack, bool isExported)
     public bool Fails(BillItem item) => Deviation(item) is { } fault ? !IsRounding(item, fault.Amount)
         : item is { HasOtherFormula: true, Amount.Value: null or 0 }
             or { UnitPrice: { Value: null, IsUncertain: false }, Amount.Value: not (null or 0), Quantity.Value: not (null or 0 or 1) };
+
+    /// <summary>Whether a row is close enough to quantity times unit price to confirm its columns.</summary>
+    public bool MultipliesOut(BillItem item) =>
+        !Fails(item) || (Deviation(item) is { } fault && IsRounding(item, fault.Amount, isLimited: false));
 
     /// <summary>
     /// Returns the bill with its amounts recomputed from the unit prices; the same instance if all are correct.
@@ -119,13 +126,15 @@ internal sealed class RowArithmeticChecker(ClearingPack pack, bool isExported)
     private decimal Tolerance(decimal quantity, decimal exact, decimal share = PassedShare) =>
         _lineTolerance + (_usesPrecision ? Math.Min(_tolerancePerUnit * Math.Abs(quantity), share * Math.Abs(exact)) : _tolerancePerUnit * Math.Abs(quantity));
 
-    private bool IsRounding(BillItem item, decimal exact)
+    private bool IsRounding(BillItem item, decimal exact, bool isLimited = true)
     {
         var (quantity, amount) = (item.Quantity.Value!.Value, item.Amount.Value!.Value);
         var isMeasured = quantity % 1 != 0 || item.Unit.Text.AsSpan().ContainsAny("mMtTg㎡吨米方");
         var printed = !isExported ? 0
             : (isMeasured ? HalfStep(quantity, 2) * Math.Abs(item.UnitPrice.Value!.Value) : 0) + (item.IsInWan ? 50 : 2 * HalfStep(amount, 0));
-        return _usesPrecision && Math.Abs(amount - exact) <= Tolerance(quantity, exact, NotedShare) + printed;
+        var noted = Tolerance(quantity, exact, NotedShare);
+        noted = isLimited && pack.Reader.LimitsRoundingNotes ? Math.Min(noted, NotedYuan) : noted;
+        return _usesPrecision && Math.Abs(amount - exact) <= noted + printed;
     }
 
     /// <summary>

@@ -14,6 +14,10 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
 
     public void Check()
     {
+        collector.SkipIf(bid.Summary is null && bid.Units.Any(unit => unit.Stated.Total.Value is null), "no_summary");
+        collector.SkipIf(bid.IsPartial || bid.RowsSum().IsUncertain, "partial");
+        collector.SkipIf(bid.IsExported && bid.Units.SelectMany(unit => unit.Charges).Any(HasDeductions), "tax_deductions");
+        collector.SkipIf(bid.HasCarried, "carried");
         foreach (var unit in bid.Units)
         {
             CheckUnit(unit);
@@ -69,9 +73,14 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
             default, default, bid.Summary ?? new UnitSums(), [.. bid.Units.SelectMany(unit => unit.Items)],
             [.. bid.Units.SelectMany(unit => unit.Charges)], [], []);
         CheckUnit(project);
-        foreach (var unit in bid.IsPartial ? [] : bid.Units)
+        foreach (var unit in bid.IsPartial ? [] : bid.Units.Where(unit => !HasSummaryFees(unit)))
         {
             CheckExportedTaxBase(unit, unit.Items.IsEmpty && bid.Summary is not null ? project : unit);
+        }
+
+        if (bid.IsPartial && collector.Reader.ProvesReadingFirst)
+        {
+            return; // TotalReading has reported any gap between the rows and the total.
         }
 
         var total = bid.Summary is { Total.Value: not null } summary ? summary.Total
@@ -98,6 +107,7 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
     {
         if (unit.Charges.Where(charge => charge.Kind == ChargeKind.Tax).ToArray() is not [{ Rate.Value: < 100 } tax] || HasDeductions(tax))
         {
+            collector.SkipIf(unit.Charges.Any(charge => charge.Kind == ChargeKind.Tax && !HasDeductions(charge)), "tax_base");
             return;
         }
 
@@ -144,12 +154,14 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
         // Rows that add up to more than the summary are still an error.
         void CheckPart(BillNumber summary, BillNumber sum)
         {
-            if (!bid.IsPartial || summary.Value < sum.Value)
+            if (!(bid.IsPartial || HasSummaryFees(unit)) || summary.Value < sum.Value)
             {
                 ReportIfDifferent("C2", "unit", summary, sum, code);
             }
         }
     }
+
+    private bool HasSummaryFees(UnitWorks unit) => collector.Reader.ProvesReadingFirst && unit.Carried != 0;
 
     private bool Agrees(BillNumber stated, decimal? sum) => stated.Value - sum is { } difference && Math.Abs(difference) <= _tolerance;
 
@@ -193,6 +205,7 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
 
     private void ReportIfDifferent(string rule, string @case, BillNumber stated, BillNumber sum, string? unit = null)
     {
+        collector.Compared(rule, stated.Value is null || sum.IsUncertain ? 0 : 1);
         if (stated.Value is { } value && !sum.IsUncertain && Math.Abs(value - sum.Value!.Value) > _tolerance)
         {
             collector.Add(rule, @case, stated.At, unit: unit, expected: sum.ToString(), found: stated.ToString(),

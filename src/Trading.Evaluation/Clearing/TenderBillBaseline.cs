@@ -9,12 +9,12 @@ namespace Trading.Evaluation.Clearing;
 /// </summary>
 internal sealed class TenderBillBaseline
 {
-    private readonly bool _isAligned;
+    private readonly ReaderEdition _reader;
 
     public TenderBillBaseline(ProjectBill tender, ClearingPack pack)
     {
-        (Bill, _isAligned) = (tender, pack.Reader.FollowsTenderBill);
-        if (!_isAligned)
+        (Bill, _reader) = (tender, pack.Reader);
+        if (!_reader.FollowsTenderBill)
         {
             return;
         }
@@ -36,10 +36,14 @@ internal sealed class TenderBillBaseline
         var collector = new BidCheckFindingCollector(pack, Bill, keyed);
         collector.AddReadingErrors(tender.Faults.Where(fault => !prices.Contains(fault.At)));
         new BillConformityChecker(Bill, keyed, new ClearingFacts(), collector).CheckCodes();
-        new BillArithmeticChecker(keyed, collector) { ChecksBlanks = false }.Check();
-        if (collector.TestsReading && isPriced)
+        var arithmetic = new BillArithmeticChecker(keyed, collector) { ChecksBlanks = false };
+        if (isPriced)
         {
-            new ReadingReliabilityCheck(Bill, keyed, null, collector).Apply();
+            collector.CheckAsRead(null, arithmetic.Check);
+        }
+        else
+        {
+            arithmetic.Check();
         }
 
         OwnFindings = [.. collector.InOrder().Where(finding => isPriced || finding.Rule is not ("C2" or "C6" or "C9"))];
@@ -57,7 +61,8 @@ internal sealed class TenderBillBaseline
     /// <summary>The irregularities of the tender's bill itself.</summary>
     public ImmutableArray<Finding> OwnFindings { get; } = [];
 
-    public ProjectBill? Align(ProjectBill? bid) => _isAligned && bid is not null ? BillAlignment.Align(Bill, bid) : bid;
+    public ProjectBill? Align(ProjectBill? bid) =>
+        _reader.FollowsTenderBill && bid is not null ? BillAlignment.Align(Bill, bid, _reader) : bid;
 
     /// <summary>
     /// Removes the findings that a bid inherited from the tender's bill. Each finding in the tender's bill cancels at

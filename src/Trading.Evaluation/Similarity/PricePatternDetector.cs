@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 
 namespace Trading.Evaluation.Similarity;
@@ -18,10 +19,23 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
     private const int TightToleranceDivisor = 10_000; // 0.01 %
     private const long MaxSum = long.MaxValue / 2; // adding one more price cannot overflow
 
+    private OwnPrices[]? _own;
+
+    /// <summary>The tender's bill, whose prices are public like those of the ceiling's bill.</summary>
+    public ProjectBill? Tender { get; init; }
+
     public void Check()
     {
         CheckTotals();
         var columns = Enumerable.Range(0, totals.Length).Select(UnitPricesOf).ToArray();
+        if (indicators.ComparesOwnPrices)
+        {
+            var published = PublishedPrices();
+            _own = Array.ConvertAll(columns, column => new OwnPrices(column, published));
+            columns = Array.ConvertAll(_own, own => own.Prices);
+            indicators.MayShareUnpublishedPrices = published.Count(price => price > 0) * 2 < published.Length;
+        }
+
         for (var one = 0; one < columns.Length; one++)
         {
             var matches = ParallelEnumerable.Range(one + 1, columns.Length - one - 1).AsOrdered()
@@ -36,8 +50,16 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
 
     // Returns a bid's unit prices in ten-thousandths of a yuan, so that the millions of comparisons use integers. A
     // missing price is zero.
-    private long[] UnitPricesOf(int bid) =>
-        [.. prices.Rows.Select(row => row.Bids[bid]?.UnitPrice.Value is > 0 and < 100_000_000_000m and var price ? (long)(price * 10_000) : 0)];
+    private long[] UnitPricesOf(int bid) => [.. prices.Rows.Select(row => PriceOf(row.Bids[bid]))];
+
+    private static long PriceOf(BillItem? item) =>
+        item?.UnitPrice.Value is > 0 and < 100_000_000_000m and var price ? (long)(price * 10_000) : 0;
+
+    private long[] PublishedPrices()
+    {
+        var stated = PriceTable.Of([Tender]).Rows.ToDictionary(row => (row.Unit, row.Code), row => row.Bids[0]);
+        return [.. prices.Rows.Select(row => PriceOf(row.Ceiling ?? stated.GetValueOrDefault((row.Unit, row.Code))))];
+    }
 
     private (string Rule, string Case, string Expected, string Found)? ComparePair(long[][] columns, int one, int other)
     {
@@ -52,14 +74,27 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
             }
         }
 
-        if (common >= indicators.Limits.SamePriceFrom && same >= indicators.Limits.SamePriceShare * common)
+        var areMostEqual = same >= indicators.Limits.SamePriceShare * common;
+        if (common >= indicators.Limits.SamePriceFrom && areMostEqual)
         {
             return ("S8", "same_prices", Percent(indicators.Limits.SamePriceShare),
                 string.Create(CultureInfo.InvariantCulture, $"{same}/{common} ({Percent(new Rational(same, common))})"));
         }
 
-        return common >= indicators.Limits.RatioFrom && !indicators.IsSettled("S10", "ratio", one, other)
-            && MaxItemsWithSameRatio(left, right) >= indicators.Limits.RatioShare * common ? FindConstantRatio(left, right, common) : null;
+        if (indicators.IsSettled("S10", "ratio", one, other))
+        {
+            return null;
+        }
+
+        if (common >= indicators.Limits.RatioFrom && MaxItemsWithSameRatio(left, right) >= indicators.Limits.RatioShare * common
+            && FindConstantRatio(left, right, common) is { } exact)
+        {
+            return exact;
+        }
+
+        var isOpen = common >= OwnPrices.MinItems && !indicators.IsSettled("S10", "near_ratio", one, other);
+        return isOpen && _own?[one].FindNearRatio(_own[other], areMostEqual) is { } near
+            ? ("S10", "near_ratio", FormattableString.Invariant($"{OwnPrices.MinItems}; {OwnPrices.MinPercent}%"), near) : null;
     }
 
     /// <summary>
@@ -119,12 +154,13 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
         return other > 0 ? (sum, other) : (above, below);
     }
 
-    private static int Count(long[] left, long[] right, long above, long below)
+    private int Count(long[] left, long[] right, long above, long below)
     {
         var count = 0;
         for (var i = 0; i < left.Length; i++)
         {
-            count += left[i] > 0 && right[i] > 0 && IsNear(left[i], right[i], above, below, TightToleranceDivisor) ? 1 : 0;
+            var isEvidence = left[i] > 0 && right[i] > 0 && (_own is null || left[i] != right[i]);
+            count += isEvidence && IsNear(left[i], right[i], above, below, TightToleranceDivisor) ? 1 : 0;
         }
 
         return count;

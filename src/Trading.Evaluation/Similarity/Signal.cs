@@ -53,6 +53,11 @@ internal sealed class CollusionIndicatorCollector(ClearingPack pack, ImmutableAr
     /// <inheritdoc cref="ClearingPack.AllowsForChance"/>
     public bool AllowsForChance => pack.AllowsForChance;
 
+    public bool ComparesOwnPrices => pack.Reader.ComparesOwnPrices;
+
+    /// <summary>Whether the lot has no published unit prices that could rule out a common source, such as a quota.</summary>
+    public bool MayShareUnpublishedPrices { get; set; }
+
     public bool IsBidder(string value) => bidders.Contains(value);
 
     public void Add(
@@ -108,5 +113,7 @@ internal sealed class CollusionIndicatorCollector(ClearingPack pack, ImmutableAr
     private IEnumerable<(ClearingRule Rule, int[] Bidders, string? Expected, string? Found, List<string> Evidence)> Grouped() =>
         from rule in _groups
         from one in rule.Value.All()
-        select (pack.Rule(rule.Key.Rule, rule.Key.Case), one.Bidders, (string?)one.Expected, one.Found, one.Evidence);
+        let isWidespread = one.Bidders.Length > Math.Max(2, bidders.Length / 2)
+        let @case = rule.Key.Rule == "S10" && MayShareUnpublishedPrices && isWidespread ? "common_source" : rule.Key.Case
+        select (pack.Rule(rule.Key.Rule, @case), one.Bidders, (string?)one.Expected, one.Found, one.Evidence);
 }

@@ -16,7 +16,7 @@ internal static partial class TextBillFixture
 
     public static ClearedLot Check(byte[] tender, byte[] bid, Money? price, ClearingMethod? method = null)
     {
-        var bill = ProjectBillReader.Read(new MemoryStream(tender), ReaderEdition.Fourth, method?.Columns).Bill;
+        var bill = ProjectBillReader.Read(new MemoryStream(tender), ClearingPack.Works2026.Reader, method?.Columns).Bill;
         Assert.NotNull(bill);
         return LotClearing.Run(
             new ClearingLot(bill, [new LotBid("A", () => new MemoryStream(bid)) { OpeningPrice = price }]) { Method = method ?? new() },

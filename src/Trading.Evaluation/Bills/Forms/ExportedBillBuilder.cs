@@ -138,6 +138,7 @@ internal sealed class ExportedBillBuilder(BillColumns? columns, MultiPassBillRea
             ],
             OtherFigures = search is null || IsOnlyCover(bill.Cover.Total) ? null : [.. _figures],
             IsPartial = !addsUp && (bill.IsPartial || bill.HasCarried || unread.Length > 0),
+            ItemHeadings = [.. tables.Select(sheet => Describe(sheet.ItemHeadings!))],
             UnknownHeadings = [.. tables.SelectMany(sheet => sheet.ItemHeadings!.UnknownLabels).Distinct()],
             Columns = BillColumns.From(
                 column => tables.FirstOrDefault()?.ItemHeadings!.LabelOf((BillColumnRole)BillColumns.Mappable.TakeWhile(one => one.Column != column).Count()),
@@ -152,6 +153,12 @@ internal sealed class ExportedBillBuilder(BillColumns? columns, MultiPassBillRea
     private bool HasNewCodes(UnitWorksForms list) => search is not null && list.Table.Items.TrueForAll(item => ItemTable.IsNational(item.Code))
         && !list.Table.Items.Select(item => item.Code.Text).ToHashSet(StringComparer.Ordinal)
             .Overlaps(_units.Values.SelectMany(unit => unit.Table.Items).Select(item => item.Code.Text));
+
+    private static BillText Describe(FormHeadings headings)
+    {
+        BillColumnRole[] roles = [BillColumnRole.Name, BillColumnRole.Feature, BillColumnRole.Unit, BillColumnRole.Quantity];
+        return new BillText(string.Join('|', roles.Select(headings.LabelOf)), headings.At);
+    }
 
     private bool IsOnlyCover(BillNumber total) => !total.IsBlank && Covers.Exists(cover => cover.Total.At == total.At)
         && Covers.Where(cover => cover.Total.Value > 0).DistinctBy(cover => cover.Total.Value).Count() <= 1;

@@ -112,6 +112,13 @@ internal sealed class FormHeadings
     /// </summary>
     public Heading[] Factors => field ??= [.. Unused.Where(ItemFactor.IsHeading)];
 
+    /// <summary>The columns that state the labour or machinery included in the amount (其中).</summary>
+    public Heading[] Costs => field ??=
+    [
+        .. All.Where(one => one.Column > this[BillColumnRole.Amount] && one.Label.Has("其中")
+            && (one.Text.Has("人工") || one.Text.Has("机械"))).DistinctBy(one => one.Text),
+    ];
+
     public IEnumerable<Heading> All => _headings.Values;
 
     public IEnumerable<Heading> Unused => All.Where(heading => !_chosen.Contains(heading));
@@ -120,6 +127,20 @@ internal sealed class FormHeadings
 
     /// <summary>The one-based number of the column with the given role; zero if there is none.</summary>
     public int this[BillColumnRole field] => _chosen[(int)field]?.Column ?? 0;
+
+    public string? LabelAt(int column) => _headings.GetValueOrDefault(column)?.Label;
+
+    /// <summary>Whether a column's text is read as one of an item's values.</summary>
+    public bool IsCompared(int column)
+    {
+        var role = BillColumnRole.Code;
+        while (role < BillColumnRole.Supply && this[role] != column)
+        {
+            role++;
+        }
+
+        return role < BillColumnRole.Supply;
+    }
 
     public bool Has(BillColumnRole field) => this[field] > 0;
 

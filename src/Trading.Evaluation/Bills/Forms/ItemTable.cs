@@ -58,6 +58,8 @@ internal sealed partial class ItemTable
     /// </summary>
     public OrderedDictionary<string, decimal> ColumnSums { get; } = [];
 
+    public OrderedDictionary<(ItemKind Kind, string Heading), decimal> Costs { get; } = [];
+
     public void BeginPage() => _starts.Add(_runningTotal);
 
     public void Read(FormRow row, bool isList)
@@ -161,6 +163,7 @@ internal sealed partial class ItemTable
             row.OptionalNumber(BillColumnRole.Provisional))
         {
             MayRoundToYuan = row.Headings!.LabelOf(BillColumnRole.Code) is "子目号" or "细目号",
+            Remarks = row.Values.Remarks(row.Headings),
         };
         Items.Add(item);
         Add(row, item.Amount);
@@ -184,6 +187,11 @@ internal sealed partial class ItemTable
         };
         LastItem = row.Values.Place(1);
         _numbering.NoteItem(row);
+        foreach (var cost in headings.Costs)
+        {
+            Costs[(item.Kind, cost.Text)] = Costs.GetValueOrDefault((item.Kind, cost.Text)) + row.Figure(cost.Column);
+        }
+
         foreach (var heading in headings.FurtherAmounts)
         {
             ColumnSums[heading.Label] = ColumnSums.GetValueOrDefault(heading.Label) + row.Figure(heading.Column);

@@ -383,5 +383,9 @@ internal sealed class SheetScanner
             _ => BillColumnLabels.Find(BillColumnLabels.Supplies, _row.Text(BillColumnRole.Supply).Text) ?? Supply.Contractor,
         },
         _row.Text(BillColumnRole.Code), _row.Text(BillColumnRole.Name), _row.Text(BillColumnRole.Feature), _row.Text(BillColumnRole.Unit), BillNumber.Unknown,
-        _row.OptionalNumber(BillColumnRole.Price));
+        _row.OptionalNumber(BillColumnRole.Price))
+    {
+        ListedQuantity = _row.Figure(_row.Headings![BillColumnRole.Quantity]),
+        Remarks = _type == FormType.ProvisionalMaterials ? _row.Values.Remarks(_row.Headings) : null,
+    };
 }

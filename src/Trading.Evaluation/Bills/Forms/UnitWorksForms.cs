@@ -74,6 +74,7 @@ internal sealed class UnitWorksForms(BillText name)
         return unit with
         {
             Stated = stated with { HasFurtherParts = stated.HasFurtherParts || repeatsPart || (summaries.Length == 0 && !total.IsBlank) },
+            Costs = [.. Table.Costs.Select(cost => new CostColumn(cost.Key.Kind, cost.Key.Heading, cost.Value))],
             SummaryRows = [.. printed],
             Carried = fees.Amount,
             IsTotalUnclear = fees.ReplacesForms,

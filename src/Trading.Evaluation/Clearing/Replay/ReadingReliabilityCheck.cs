@@ -1,11 +1,10 @@
 using Trading.Evaluation.Bills;
 
-namespace Trading.Evaluation.Clearing;
+namespace Trading.Evaluation.Clearing.Replay;
 
 /// <summary>
-/// Verifies that a bill's layout was interpreted correctly before findings count against the bidder. Findings that
-/// depend on a doubtful interpretation are replaced by one "could not be read" finding (R1). The centre's template is
-/// unambiguous and needs no such check.
+/// Reproduces reports of pack revision 11, which replaced doubtful findings by one reading problem (R1). It must not
+/// change. Later revisions use <see cref="BillReadingProof"/>.
 /// </summary>
 internal sealed class ReadingReliabilityCheck(ProjectBill tender, ProjectBill bid, Money? openingPrice, BidCheckFindingCollector collector)
 {

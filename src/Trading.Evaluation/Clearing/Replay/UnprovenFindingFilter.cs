@@ -1,6 +1,6 @@
 using Trading.Evaluation.Bills;
 
-namespace Trading.Evaluation.Clearing;
+namespace Trading.Evaluation.Clearing.Replay;
 
 /// <summary>
 /// Filters out arithmetic findings that may result from misreading a bill whose columns or total are unconfirmed. A

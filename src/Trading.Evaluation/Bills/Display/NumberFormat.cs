@@ -1,0 +1,76 @@
+using System.Text.RegularExpressions;
+
+namespace Trading.Evaluation.Bills.Display;
+
+/// <summary>The kinds of value for which a number format has separate sections.</summary>
+[Flags]
+internal enum FormatSections
+{
+    None = 0,
+    Positive = 1,
+    Negative = 2,
+    Zero = 4,
+    Text = 8,
+}
+
+/// <summary>Recognises number formats that display something other than the stored value, rounding aside.</summary>
+internal static partial class NumberFormat
+{
+    private const int MaxLength = 255;
+    private const FormatSections Numbers = FormatSections.Positive | FormatSections.Negative | FormatSections.Zero;
+
+    public static FormatSections SectionOf(double value) => value switch
+    {
+        > 0 => FormatSections.Positive,
+        < 0 => FormatSections.Negative,
+        _ => FormatSections.Zero,
+    };
+
+    /// <summary>Returns the kinds of value that a format code misrepresents.</summary>
+    public static FormatSections Misleading(string code)
+    {
+        if (code.Length > MaxLength)
+        {
+            return Numbers | FormatSections.Text;
+        }
+
+        if (code is "" or "General" or "@")
+        {
+            return FormatSections.None;
+        }
+
+        // A literal that could be read as part of a figure becomes the digit 9. Other literals are dropped.
+        var sections = Literal().Replace(code, literal => Numeral().IsMatch(literal.Groups["text"].Value) ? "9" : "")
+            .Split(';');
+        var hasConditions = Condition().IsMatch(code);
+        var text = sections.ElementAtOrDefault(3) ?? Array.Find(sections, section => section.Contains('@')) ?? "@";
+        return When(hasConditions && sections.Any(Distortion().IsMatch), Numbers)
+            | When(hasConditions && sections.Take(3).Any(Misstates), FormatSections.Positive | FormatSections.Negative)
+            | When(Misstates(sections[0]), FormatSections.Positive)
+            | When(Misstates(sections.ElementAtOrDefault(1) ?? sections[0]), FormatSections.Negative)
+            | When(Distortion().IsMatch(sections.ElementAtOrDefault(2) ?? sections[0]), FormatSections.Zero)
+            | When(Misstates(text), FormatSections.Text);
+
+        static FormatSections When(bool applies, FormatSections kinds) => applies ? kinds : FormatSections.None;
+    }
+
+    private static bool Misstates(string section) => !Placeholder().IsMatch(section) || Distortion().IsMatch(section);
+
+    [GeneratedRegex("""
+        \\?m\\?[23]|"(?<text>[^"]*)"|[\\!*](?<text>.)|_.|\[\$(?<text>[^\]-]*)[^\]]*\]|\[[^\]]*\]
+        """)]
+    private static partial Regex Literal();
+
+    [GeneratedRegex(@"(?<![mM])\d|^\.$|[万亿壹贰叁肆伍陆柒捌玖]")]
+    private static partial Regex Numeral();
+
+    [GeneratedRegex(@"\[[<>]|\[=(?!0\])")]
+    private static partial Regex Condition();
+
+    [GeneratedRegex("[0#?@]|[Gg]eneral|GENERAL|通用格式")]
+    private static partial Regex Placeholder();
+
+    // A comma after the last digit placeholder divides by a thousand.
+    [GeneratedRegex("[1-9０-９万亿]|[0#?],+(?![0#?,])")]
+    private static partial Regex Distortion();
+}

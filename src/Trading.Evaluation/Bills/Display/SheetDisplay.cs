@@ -1,0 +1,149 @@
+using System.Text.RegularExpressions;
+using System.Xml;
+
+namespace Trading.Evaluation.Bills.Display;
+
+/// <summary>Records how a sheet displays its cells, during the pass that reads their values.</summary>
+internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayStyles styles, SheetValues values)
+{
+    private const double MinRowPoints = 3;
+    private const double MinColumnCharacters = 1;
+    private const int MaxRanges = 100;
+    private const int MaxReservations = 200;
+
+    private readonly HashSet<int> _hiddenRows = [];
+    private readonly bool[] _hiddenColumns = new bool[WorksheetRowReader.MaxColumns + 1];
+    private readonly Dictionary<int, DisplayProblem> _styled = [];
+    private readonly List<MergedCells> _conditional = [];
+    private readonly Dictionary<int, MergedCells> _mergedFromHidden = [];
+    private string _ranges = "";
+
+    public SheetValues Values => values;
+
+    public bool NeedsTextStyles => styles.AffectsText;
+
+    /// <summary>The texts outside priced rows that exclude something from the price.</summary>
+    public List<BillText> Reservations { get; } = [];
+
+    /// <summary>Whether every cell is known to display its stored value.</summary>
+    public bool IsPlain => !isHidden && !values.HasFormulas && !_hiddenColumns.Contains(true)
+        && _hiddenRows.Count + _styled.Count + _conditional.Count == 0;
+
+    public DisplayProblem? ProblemAt(CellPlace at)
+    {
+        var key = SheetValues.KeyOf(at.Row, at.Column);
+        var isCollapsed = _hiddenRows.Contains(at.Row) || _hiddenColumns[at.Column];
+        if (isHidden || (isCollapsed && !(_mergedFromHidden.TryGetValue(key, out var merged) && IsVisible(merged))))
+        {
+            return DisplayProblem.Hidden;
+        }
+
+        foreach (var range in _conditional)
+        {
+            if (at.Row >= range.Top && at.Row <= range.Bottom && at.Column >= range.Left && at.Column <= range.Right)
+            {
+                return DisplayProblem.Format;
+            }
+        }
+
+        return _styled.TryGetValue(key, out var problem) ? problem : null;
+    }
+
+    /// <summary>Takes an element outside the rows.</summary>
+    public void ObserveElement(XmlReader xml)
+    {
+        switch (xml.LocalName)
+        {
+            case "col" when xml["hidden"] is "1" or "true" || DisplayStyles.Number(xml, "width") < MinColumnCharacters:
+                var (first, last) = (DisplayStyles.Number(xml, "min"), DisplayStyles.Number(xml, "max"));
+                for (var column = 1; column < _hiddenColumns.Length; column++)
+                {
+                    _hiddenColumns[column] |= column >= first && column <= last;
+                }
+
+                break;
+            case "conditionalFormatting":
+                _ranges = xml["sqref"] ?? "";
+                break;
+            case "cfRule" when _ranges.Length > 0 && styles.IsMisleadingRule(xml):
+                var whole = new MergedCells(1, 1, int.MaxValue, int.MaxValue);
+                _conditional.AddRange(_ranges.Split(' ').Select(range => WorksheetRowReader.RangeOf(range) ?? whole));
+                _ranges = "";
+                if (_conditional.Count > MaxRanges)
+                {
+                    _conditional.Clear();
+                    _conditional.Add(whole);
+                }
+
+                break;
+        }
+    }
+
+    public void ObserveRow(WorksheetRowReader row, double? height)
+    {
+        var (isCollapsed, figures) = (row.IsHidden || height < MinRowPoints, 0);
+        if (isCollapsed)
+        {
+            _hiddenRows.Add(row.Row);
+        }
+
+        values.LastRow = row.Row;
+        for (var column = 1; column <= row.LastColumn; column++)
+        {
+            if (row[column].Length == 0)
+            {
+                continue;
+            }
+
+            var merged = row.MergedAt(column);
+            if (merged is { } range && (isCollapsed || _hiddenColumns[column]))
+            {
+                _mergedFromHidden[SheetValues.KeyOf(row.Row, column)] = range;
+            }
+
+            figures += !(merged?.Top < row.Row) && ObserveCell(row, column) ? 1 : 0;
+        }
+
+        // A note may have a serial number, or stand beside a total.
+        for (var column = 1; figures <= 1 && column <= row.LastColumn && Reservations.Count < MaxReservations; column++)
+        {
+            if (row[column].Length > 3 && Reservation().IsMatch(row.Text(column)))
+            {
+                Reservations.Add(new(row.Text(column).ToString(), new CellPlace(number, row.Row, (short)column)));
+            }
+        }
+    }
+
+    /// <returns>Whether the cell holds a figure.</returns>
+    private bool ObserveCell(WorksheetRowReader row, int column)
+    {
+        var text = row.Text(column);
+        var (key, isText) = (SheetValues.KeyOf(row.Row, column), row[column].Content != CellValueKind.Number);
+        var value = 0m;
+        var isFigure = text is [<= '9', ..] and [.., <= '9'] && CellText.TryNumberCell(text, out value);
+        if (isFigure)
+        {
+            values.Add(key, (double)value, isText);
+        }
+
+        var (misleading, isInvisible) = styles[row[column].Style];
+        if (isInvisible)
+        {
+            _styled[key] = DisplayProblem.Hidden;
+        }
+        else if (misleading != FormatSections.None
+            && misleading.HasFlag(isText ? FormatSections.Text : NumberFormat.SectionOf((double)value)))
+        {
+            _styled[key] = DisplayProblem.Format;
+        }
+
+        return isFigure;
+    }
+
+    private bool IsVisible(MergedCells range) =>
+        !(_hiddenRows.Contains(range.Top) && _hiddenRows.Contains(range.Bottom))
+        && _hiddenColumns.Take(range.Left..(range.Right + 1)).Contains(false);
+
+    [GeneratedRegex("[不未](包?含|包括)(?!税|增值税|进项|可抵扣)|另行?(计|付|收|支付|结算|报价|议)|除外|由(发包人|甲方|招标人|业主|采购人)(承担|负责|支付)")]
+    public static partial Regex Reservation();
+}

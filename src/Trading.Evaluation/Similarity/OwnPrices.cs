@@ -1,0 +1,105 @@
+namespace Trading.Evaluation.Similarity;
+
+/// <summary>
+/// The unit prices that a bidder set itself, rather than derived from published ones. Prices are in ten-thousandths of
+/// a yuan, and zero means none. Only basic floating-point operations are used, which are the same on every platform.
+/// </summary>
+internal sealed class OwnPrices
+{
+    /// <summary>The fewest different prices from which a near-constant ratio is unlikely to be chance.</summary>
+    public const int MinItems = 12;
+
+    public const int MinPercent = 75;
+
+    /// <summary>The deviation from the common ratio that counts as noise, beyond rounding.</summary>
+    private const double Noise = 0.005;
+
+    /// <summary>A price that rounding may have changed by more than this share would match by chance.</summary>
+    private const double MaxRounding = 0.01;
+
+    private const int ScreenedItems = 200;
+
+    private readonly float[] _rounding;
+    private readonly bool[] _isNearPublished;
+
+    public OwnPrices(long[] prices, long[] published)
+    {
+        (Prices, _isNearPublished) = ([.. prices], new bool[prices.Length]);
+        _rounding = Array.ConvertAll(prices, price => price == 0 ? 1 : (float)HalfStep(price) / price);
+        var rows = Enumerable.Range(0, prices.Length).Where(i => prices[i] > 0 && published[i] > 0).ToArray();
+        var median = rows.OrderBy(Discount).ElementAtOrDefault(rows.Length / 2);
+        foreach (var (at, row) in rows.Index())
+        {
+            // A bidder may give each section its own discount, which neighbouring rows then share.
+            var (before, after) = (rows[Math.Max(0, at - 1)], rows[Math.Min(rows.Length - 1, at + 1)]);
+            var isDerived = prices[row] == published[row] || Agree(row, median, 0)
+                || (published[before] != published[row] && Agree(row, before, 0))
+                || (published[after] != published[row] && Agree(row, after, 0));
+            Prices[row] = isDerived ? 0 : prices[row];
+            _isNearPublished[row] = Agree(row, median, 2 * Noise);
+        }
+
+        double Discount(int row) => (double)prices[row] / published[row];
+
+        bool Agree(int row, int other, double noise) =>
+            Math.Abs((Discount(row) / Discount(other)) - 1) <= noise + _rounding[row] + Math.Min(_rounding[other], Noise);
+    }
+
+    public long[] Prices { get; }
+
+    /// <summary>Describes the ratio that most prices of two bids nearly share; null if there is none.</summary>
+    /// <param name="countsEqual">Whether equal prices count. Bidders who use the same quota have many.</param>
+    public string? FindNearRatio(OwnPrices other, bool countsEqual)
+    {
+        if (!MayShareRatio(other, countsEqual))
+        {
+            return null;
+        }
+
+        // An item that recurs at the same price is one piece of evidence.
+        var rows = Enumerable.Range(0, Prices.Length).Where(row => IsEvidence(other, row, countsEqual))
+            .DistinctBy(row => (Prices[row], other.Prices[row])).OrderBy(row => Ratio(other, row)).ToArray();
+        if (Math.Min(rows.DistinctBy(row => Prices[row]).Count(), rows.DistinctBy(row => other.Prices[row]).Count()) < MinItems / 2)
+        {
+            return null;
+        }
+
+        var median = Ratio(other, rows[rows.Length / 2]);
+        var count = rows.Count(row => Math.Abs((Ratio(other, row) / median) - 1) <= Tolerance(other, row));
+        return count >= MinItems && count * 100L >= rows.Length * (long)MinPercent
+            ? FormattableString.Invariant($"{count}/{rows.Length} × {median:0.000}") : null;
+    }
+
+    // If three quarters of the rows share a ratio, half of the neighbours agree. Most pairs fail this without sorting.
+    private bool MayShareRatio(OwnPrices other, bool countsEqual)
+    {
+        var (compared, agreeing, lastRatio, lastTolerance) = (0, 0, 0d, 0d);
+        for (var row = 0; row < Prices.Length; row += 1 + (Prices.Length / ScreenedItems))
+        {
+            if (IsEvidence(other, row, countsEqual))
+            {
+                var (ratio, tolerance) = (Ratio(other, row), Tolerance(other, row));
+                agreeing += compared++ == 0 || Math.Abs(ratio - lastRatio) <= ratio * (tolerance + lastTolerance) ? 1 : 0;
+                (lastRatio, lastTolerance) = (ratio, tolerance);
+            }
+        }
+
+        return agreeing * 5 >= compared * 2;
+    }
+
+    private bool IsEvidence(OwnPrices other, int row, bool countsEqual) =>
+        Prices[row] > 0 && other.Prices[row] > 0 && (countsEqual || Prices[row] != other.Prices[row])
+        && _rounding[row] <= MaxRounding && other._rounding[row] <= MaxRounding
+        && !(_isNearPublished[row] && other._isNearPublished[row]);
+
+    private double Ratio(OwnPrices other, int row) => (double)Prices[row] / other.Prices[row];
+
+    private double Tolerance(OwnPrices other, int row) => Noise + Math.Max(_rounding[row], other._rounding[row]);
+
+    private static int HalfStep(long price) => (price % 10_000, price % 1_000) switch
+    {
+        (0, _) => 5_000,
+        (_, 0) => 500,
+        _ => 50,
+    };
+}
