@@ -123,7 +123,8 @@ public static class KeyFile
             throw new AsnContentException("ECPrivateKey version");
         }
 
-        var key = Sm2PrivateKey.FromScalar(sequence.ReadOctetString(), entropy);
+        var key = FromNumber(sequence.ReadOctetString(), entropy)
+            ?? throw new FormatException("The private key is not in the range 1 to n−2.");
         var parameters = new Asn1Tag(TagClass.ContextSpecific, 0, isConstructed: true);
         if (sequence.HasData && sequence.PeekTag().HasSameClassAndValue(parameters))
         {

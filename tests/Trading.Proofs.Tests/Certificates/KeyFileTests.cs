@@ -95,6 +95,16 @@ public sealed class KeyFileTests
     }
 
     [Fact]
+    public void A_scalar_with_a_leading_zero_as_its_33rd_byte_is_read()
+    {
+        var bytes = Convert.FromBase64String(string.Concat(Sm2Pem.Split('\n')[1..^1]));
+        byte[] padded = [bytes[0], (byte)(bytes[1] + 1), .. bytes[2..6], 33, 0, .. bytes[7..]];
+        var pem = $"-----BEGIN EC PRIVATE KEY-----\n{Convert.ToBase64String(padded)}\n-----END EC PRIVATE KEY-----\n";
+
+        Assert.Equal(bytes[7..39], KeyFile.Read(pem).ExportScalar());
+    }
+
+    [Fact]
     public void Pbkdf2_matches_BouncyCastle_and_rejects_rounds_out_of_range()
     {
         var oracle = new Org.BouncyCastle.Crypto.Generators.Pkcs5S2ParametersGenerator(
