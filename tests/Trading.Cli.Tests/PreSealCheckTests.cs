@@ -38,6 +38,16 @@ public sealed class PreSealCheckTests : IDisposable
     }
 
     [Fact]
+    public async Task Sealing_warns_about_a_package_that_the_centre_cannot_unpack()
+    {
+        await TestTender.MakeAsync(_cli);
+
+        await _cli.SucceedsAsync([.. Seal(_cli.Write("bid.7z", "7z"), "all")]);
+
+        Assert.Contains("cannot unpack", _cli.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Sealing_refuses_a_bid_price_far_above_the_total_of_the_bill_of_quantities()
     {
         await TestTender.MakeAsync(_cli);

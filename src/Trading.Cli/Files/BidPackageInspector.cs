@@ -19,11 +19,24 @@ internal static class BidPackageInspector
 
     public static async Task PrintSummary(CliEnvironment host, string path, CancellationToken cancellation)
     {
-        if (await Inspect(path, cancellation) is not { Bill: { } bill } result)
+        if (await Inspect(path, cancellation) is not { } result)
         {
-            // Nothing to report: bids for goods and services have no bill of quantities, and a bid part may be any kind
-            // of file.
+            host.Warn(
+                $"{path} is neither a zip nor a readable bill of quantities. "
+                + "The centre cannot unpack it or check a bill in it.");
             return;
+        }
+
+        foreach (var file in result.Unreadable.Take(MaxWarnings))
+        {
+            host.Warn(BidCheckReportPrinter.Printable(
+                $"The centre cannot unpack {file}. "
+                + "Use one ordinary zip (Deflate), without a password or inner archives."));
+        }
+
+        if (result.Bill is not { } bill)
+        {
+            return; // Bids for goods and services need no bill of quantities.
         }
 
         var name = bill.Length == 0 ? path : bill;

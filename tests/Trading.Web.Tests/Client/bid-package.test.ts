@@ -30,9 +30,20 @@ test('a package says which file is its bill, and the total', async () => {
   ]));
   assert.deepEqual(look, {
     files: ['A 投标报价初稿.xlsx', '投标函.txt', '标书/已标价工程量清单.xlsx'], left: 0, bill: '标书/已标价工程量清单.xlsx', rivals: [], isOld: false,
-    isLocked: false, total: 17_735_668, lot: null, arithmetic: { lines: 0, wrong: [] },
+    isLocked: false, unreadable: [], total: 17_735_668, lot: null, arithmetic: { lines: 0, wrong: [] },
   });
   assert.equal((await lookInto(new Blob([await workbook('<c t="s"><v>1</v></c>')])))?.total, 17_735_668);
+});
+
+test('files that the centre cannot read are named', async () => {
+  for (const name of ['清单.xlsx', '清单.xls', '清单.xml', '工程量清单.pdf', '道路.cjz']) {
+    assert.deepEqual((await lookInto(zipOf([file(name), file('方案.pdf')])))?.unreadable, [name]);
+  }
+
+  assert.deepEqual((await lookInto(zipOf([file('清单.xml', utf8('<JingJiBiao >'))])))?.unreadable, []);
+  const lzma = await bytesOf(zipOf([file('方案.pdf')]));
+  lzma[lzma.findIndex((byte, at) => byte === 0x4b && lzma[at + 1] === 1 && lzma[at + 2] === 2) + 9] = 14;
+  assert.deepEqual((await lookInto(new Blob([lzma])))?.unreadable, ['方案.pdf']);
 });
 
 test('names in GBK are read, and a bill in an old format is said to be one', async () => {
@@ -85,13 +96,15 @@ test('loose papers are packed to the same bytes in any order, up to the limit', 
 
 test('what would count against a bid is said before it is sealed', () => {
   const [one, two] = [{ id: '1', name: '一标段' }, { id: '2', name: '二标段' }];
-  const right: PackageLook = { files: ['清单.xlsx'], left: 0, bill: '清单.xlsx', rivals: [], isOld: false, isLocked: false, total: 500, lot: '1', arithmetic: { lines: 0, wrong: [] } };
+  const right: PackageLook = { files: ['清单.xlsx'], left: 0, bill: '清单.xlsx', rivals: [], isOld: false, isLocked: false, unreadable: [], total: 500, lot: '1', arithmetic: { lines: 0, wrong: [] } };
   const said = (change: Partial<PackageLook>, part = 'all'): string => doubtsOf(
     [{ part, look: { ...right, ...change } }, ...part === 'qualify' ? [{ part: 'price', look: null }] : []], one, [two]).join('|');
   assert.deepEqual([said({}), said({ lot: '别的写法' }), said({}, 'technical'), said({ total: null }, 'qualify')], ['', '', '', '']);
   assert.match(said({ lot: '二标段' }), /^清单封面写的是“二标段”，而您在投“一标段”。$/);
   assert.match(said({ files: ['图纸.7z', '方案.docx'] }), /不能在线查阅这些文件：图纸.7z。/);
   assert.match(said({ isLocked: true }), /设了密码/);
+  assert.match(said({ unreadable: ['清单.xlsx'] }), /无法读取这些文件：清单.xlsx/);
+  assert.match(said({ total: null }), /也可能读不了/);
   assert.match(said({ isOld: true }), /旧格式/);
   assert.match(said({ rivals: ['清单2.xlsx'] }), /清单2/);
   assert.match(said({ files: [], bill: null }), /没有文件/);

@@ -23,6 +23,12 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
 
     private const string WholePackageName = "";
 
+    /// <summary>
+    /// The files that the centre cannot unpack, at most <see cref="Most"/>: encrypted files, files with an unsupported
+    /// compression method, and archives within the package.
+    /// </summary>
+    public ImmutableArray<string> Unreadable { get; init; } = [];
+
     /// <summary>Builds the preview of a bid package.</summary>
     /// <param name="package">The package to be sealed, as a seekable stream.</param>
     /// <returns>The preview, or null if the package is neither a zip nor a workbook.</returns>
@@ -34,12 +40,14 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
 
     private static BidPackagePreview? Read(Stream package)
     {
-        ImmutableArray<string> files;
+        ImmutableArray<string> files, unreadable;
         var isSingleFile = WorkbookFormat.IsCompound(package) || WorkbookFormat.IsXml(package);
         try
         {
             using var opened = isSingleFile ? null : BidPackage.Open(package);
             files = opened is null || opened.IsPaper ? [] : [.. opened.Files.Select(file => file.Path).Order(StringComparer.Ordinal)];
+            unreadable =
+                [.. (opened?.Files ?? []).Where(file => !CanUnpack(file)).Select(file => file.Path).Take(Most)];
         }
         catch (Exception e) when (BidPackage.IsDamage(e))
         {
@@ -47,7 +55,7 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
         }
 
         using var spool = new MemoryStream();
-        var bill = PricedBillLocator.Copy(package, WholePackageName, spool, ReaderEdition.Fourth);
+        var bill = PricedBillLocator.Copy(package, WholePackageName, spool, ReaderEdition.Fifth);
         var reading = bill is null ? null : ProjectBillReader.Read(spool);
         if (reading?.Bill is null && isSingleFile)
         {
@@ -56,6 +64,29 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
 
         return new BidPackagePreview(
             [.. files.Take(Most)], Math.Max(0, files.Length - Most), bill, reading?.Bill?.Cover.Total.Money,
-            [.. (reading?.Faults ?? []).Where(fault => !fault.IsNote)]);
+            [.. (reading?.Faults ?? []).Where(fault => !fault.IsNote)])
+        {
+            Unreadable = unreadable,
+        };
+    }
+
+    private static bool CanUnpack(BidPackageFile file)
+    {
+        if (file.Entry.IsEncrypted
+            || Path.GetExtension(file.Name).ToUpperInvariant() is ".7Z" or ".RAR" or ".ZIP" or ".TAR" or ".GZ")
+        {
+            return false;
+        }
+
+        try
+        {
+            using var content = file.Entry.Open();
+            content.ReadByte();
+            return true;
+        }
+        catch (Exception e) when (BidPackage.IsDamage(e))
+        {
+            return false;
+        }
     }
 }

@@ -2,6 +2,7 @@
 // looks on its own machine, before it seals, when all can still be mended. The centre's BidPackage and PackedBill choose by the same words.
 import { checkArithmetic, not_checked, type BillArithmetic } from './bill-arithmetic';
 import { coverOf, no_cover, type BillCover } from './bill-cover';
+import { longest_bill, unreadableFiles } from './unreadable-files';
 import { entriesOf, isLitter, unpack, type Entry } from './zip-entries';
 
 export interface PackageLook extends BillCover {
@@ -17,13 +18,14 @@ export interface PackageLook extends BillCover {
   readonly isOld: boolean;
   /** Whether a file of it needs a password, which nobody will have. */
   readonly isLocked: boolean;
+  /** Files with an unsupported compression method, and a bill that is damaged or has an unsupported format. */
+  readonly unreadable: readonly string[];
   readonly arithmetic: BillArithmetic;
 }
 
 export const mostFiles = 2_000;
 
-/** As PackedBill has them: bytes of a workbook, and how many of equal names are read. */
-const longest_bill = 64 * 1024 ** 2;
+/** The most workbooks with equally good names that are read, as in PricedBillLocator.cs. */
 const most_read = 10;
 
 const bill_names = ['已标价工程量清单', '已标价', '投标报价清单', '工程量清单', '投标报价', '报价', '清单', ''];
@@ -38,7 +40,10 @@ export async function lookInto(file: Blob): Promise<PackageLook | null> {
   }
 
   if (entries.some(({ name }) => name === '[Content_Types].xml')) {
-    return { files: [], left: 0, bill: '', rivals: [], isOld: false, isLocked: false, arithmetic: await checkArithmetic(file), ...await coverOf(file) };
+    return {
+      files: [], left: 0, bill: '', rivals: [], isOld: false, isLocked: false, unreadable: [],
+      arithmetic: await checkArithmetic(file), ...await coverOf(file),
+    };
   }
 
   const own = entries.filter(({ name }) => !isLitter(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -59,7 +64,7 @@ export async function lookInto(file: Blob): Promise<PackageLook | null> {
   return {
     files: own.slice(0, mostFiles).map(({ name }) => name), left: Math.max(0, own.length - mostFiles), bill: bill?.name ?? null,
     rivals: likely.filter((one) => one !== bill && isRead(one)).map(({ name }) => name), isOld: bill !== undefined && !isRead(bill),
-    isLocked: own.some(({ isLocked }) => isLocked), arithmetic, ...cover,
+    isLocked: own.some(({ isLocked }) => isLocked), unreadable: await unreadableFiles(file, own, bill), arithmetic, ...cover,
   };
 }
 

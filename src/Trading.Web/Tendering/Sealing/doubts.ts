@@ -45,9 +45,13 @@ export function doubtsOf(parts: readonly LookedPart[], own: LotName, others: rea
     }
 
     const unviewable = look.files.filter((path) => not_viewable.test(path)).slice(0, most_named).join('、');
+    const unreadable = look.unreadable.filter((path) => path !== look.bill || !look.isOld).slice(0, most_named).join('、');
     const doubts: (string | false)[] = [
       look.isLocked && say(`${name}的 zip 设了密码，开标后没有人打得开：请不设密码重新打包。`, `${name}: the zip has a password, and nobody could open it after the opening. Pack it again without one.`),
       look.bill !== '' && look.files.length === 0 && say(`${name}的 zip 里没有文件。`, `${name}: the zip holds no file.`),
+      unreadable !== '' && !look.isLocked && say(
+        `中心可能无法读取这些文件：${unreadable}。请按普通方式（标准压缩）打包；清单请导出为不带密码和宏的 .xlsx。`,
+        `The centre may be unable to read these files: ${unreadable}. Use ordinary zip compression, and export a bill as .xlsx without a password or macros.`),
       unviewable !== '' && say(
         `评委不能在线查阅这些文件：${unviewable}。压缩包请先解压，其他文件建议另存为 PDF。`,
         `Experts cannot view these files online: ${unviewable}. Unpack archives, and save other files as PDF.`),
@@ -58,6 +62,9 @@ export function doubtsOf(parts: readonly LookedPart[], own: LotName, others: rea
       doubts.push(
         ...wrongCells(look.arithmetic.wrong),
         look.isOld && say(`清单“${look.bill}”是旧格式，清标时读不了：请另存为 .xlsx。`, `The bill “${look.bill}” is in an old format, which is not read: save it as .xlsx.`),
+        unreadable === '' && look.arithmetic.lines === 0 && look.total === null && /(?:清单|报价).*\.xlsx$/i.test(look.bill ?? '') && say(
+          `没有从“${look.bill}”读到总价或清单行，清标时也可能读不了：请沿用招标清单的表头。`,
+          `No total or priced line was found in “${look.bill}”, so the centre may be unable to read it. Keep the headings of the tender's bill.`),
         look.rivals.length > 0 && say(
           `从文件名看不出哪一份是清单（还有 ${look.rivals.join('、')}），中心将取填了单价的第一份：请只把清单命名为“已标价工程量清单.xlsx”。`,
           `The names do not say which is the bill (there is also ${look.rivals.join(', ')}), and the centre takes the first with prices: name the bill alone 已标价工程量清单.xlsx.`),

@@ -122,6 +122,7 @@ export class Overview {
         words(say(`本次只投这一个；本项目另外 ${others.length} 个要分别加密。`, `This lot alone; each of the tender's ${others.length} others is sealed separately.`))]],
       [say('投标截止', 'Deadline'), `${facts.deadline}${say('（北京时间）', ' Beijing time')}`],
       ...fields.flatMap((field) => field === priceField && look !== null ? [fieldRow(field), billRow(look, price), ...arithmeticRows(look)] : [fieldRow(field)]),
+      ...price === null ? [] : [letterRow()],
       ...parts.map(partRow),
     ];
     const doubts = [
@@ -164,6 +165,11 @@ function billRow({ bill, total }: PackageLook, price: number | null): Row {
   const verdict = price === null ? ''
     : price === total ? made('span', 'state good', say('✓ 与报价一致', '✓ same as the price')) : made('span', 'state bad', say('✗ 与报价不一致', '✗ differs from the price'));
   return [name, figure, ' ', verdict, inWords, from];
+}
+
+function letterRow(): Row {
+  return [say('投标函', 'Bid letter'), made('span', 'soft', say(
+    '此处未比对函中的金额，请确认它与所填报价相同。', 'Its amount is not compared here. Make sure that it equals the price entered.'))];
 }
 
 function arithmeticRows({ bill, arithmetic: { lines, wrong } }: PackageLook): Row[] {
