@@ -290,6 +290,7 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// <summary>The reader that decided whether the tender documents contain a bill.</summary>
     public ReaderEdition BillReader => edition switch
     {
+        >= 12 => ReaderEdition.Fifth,
         >= 11 => ReaderEdition.Fourth,
         >= 9 => ReaderEdition.Third,
         >= 7 => ReaderEdition.Second,

@@ -7,7 +7,8 @@ internal static class BillRowFactory
     public static BillItem Item(FormValueReader form, ItemKind defaultKind) => new(
         form.Choice("类别", BillColumnLabels.Items, defaultKind), form.Text(ItemFormLabels.Code), form.Text(ItemFormLabels.Name),
         form.Text(ItemFormLabels.Feature), form.Text(ItemFormLabels.Unit), form.Number(ItemFormLabels.Quantity),
-        form.Number(ItemFormLabels.UnitPrice), form.Number(ItemFormLabels.Amount), form.Number(ItemFormLabels.Provisional))
+        form.Number(ItemFormLabels.UnitPrice), form.Number(ItemFormLabels.Amount),
+        form.Number(ItemFormLabels.Provisional))
     {
         Remarks = form.Remarks(),
     };

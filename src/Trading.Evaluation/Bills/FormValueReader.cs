@@ -142,7 +142,8 @@ internal sealed class FormValueReader(
             var words = Intern(text[..Math.Min(text.Length, BillLimits.TextLength)]);
             if (words.Count(char.IsLetter) > 1)
             {
-                (remarks ??= []).Add(new RowRemark(headings?.LabelAt(column) ?? "", new BillText(words, Place(column))));
+                remarks ??= [];
+                remarks.Add(new RowRemark(headings?.LabelAt(column) ?? "", new BillText(words, Place(column))));
             }
         }
 

@@ -68,6 +68,9 @@ public sealed record ProjectBill(
     /// </summary>
     internal bool IsTotalUnclear { get; init; }
 
+    /// <summary>Whether a summary's parts add up to the bill's rows, but the total below them is lower.</summary>
+    internal bool IsTotalBelowItsParts { get; init; }
+
     /// <summary>
     /// The summary of the whole project, as opposed to the summaries of its parts (unit works, 单位工程); null if the bill
     /// has none.
@@ -150,14 +153,30 @@ public sealed record ProjectBill(
     }
 
     /// <summary>Adds up the parts that the summaries list; null if a unit works has no summary.</summary>
-    internal decimal? SummarisedSum() => Units.Aggregate(
-        (decimal?)0, (sum, unit) => sum + (unit.Stated.HasFurtherParts ? unit.Stated.Total.Value : unit.Stated.PartsSum));
+    internal decimal? SummarisedSum() => Summary is { HasFurtherParts: false } ? Summary.PartsSum : Units.Aggregate(
+        (decimal?)0,
+        (sum, unit) => sum + (unit.Stated.HasFurtherParts ? unit.Stated.Total.Value : unit.Stated.PartsSum));
 
-    /// <summary>Whether the summaries account for the rows and the whole total, so that no unread sheet adds to it.</summary>
-    private bool IsCompletedBySummaries() => IsPartial && Carried == 0 && !IsTotalUnclear
-        && !Units.Any(unit => unit.IsTotalUnclear)
-        && SummarisedSum() is { } sum && Math.Abs(sum - ExplainedSum()) <= 1 + SumRounding
-        && (AddsUp() || (OtherFigures is null && Cover.Total.Value < sum));
+    /// <summary>
+    /// Whether the summaries account for the rows and the whole total, so that no unread sheet adds to it.
+    /// </summary>
+    private bool IsCompletedBySummaries()
+    {
+        if (!IsPartial || Carried != 0 || IsTotalUnclear || Units.Any(unit => unit.IsTotalUnclear))
+        {
+            return false;
+        }
+
+        var rows = ExplainedSum();
+        var areRowsConfirmed = SummarisedSum() is { } sum && Math.Abs(sum - rows) <= 1 + SumRounding;
+        var isCoverBelowRows = OtherFigures is null && Cover.Total.Value < rows;
+        return IsTotalBelowItsParts || (areRowsConfirmed && (AddsUp() || isCoverBelowRows));
+    }
+
+    /// <summary>Returns all rows as one unit works, with the summary of the whole project.</summary>
+    internal UnitWorks AsOneUnit() => new(
+        default, default, Summary ?? new UnitSums(),
+        [.. Units.SelectMany(unit => unit.Items)], [.. Units.SelectMany(unit => unit.Charges)], [], []);
 
     internal bool AddsUp() => Cover.Total.Value is { } total && Math.Abs(total - ExplainedSum()) <= 1 + SumRounding;
 

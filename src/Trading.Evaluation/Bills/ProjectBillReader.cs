@@ -86,7 +86,8 @@ public static class ProjectBillReader
         var bill = !edition.ReadsExportedForms || sheets.Any(sheet => IsTemplate(parts, sheet, strings))
             ? ReadTemplate(parts, sheets, strings, formats, edition, display)
             : !edition.TestsReading ? ReadExported(parts, sheets, strings, formats, columns, null, display)
-            : MultiPassBillReader.Run(search => ReadExported(parts, sheets, strings, formats, columns, search, display));
+            : MultiPassBillReader.Run(
+                search => ReadExported(parts, sheets, strings, formats, columns, search, display));
         bill = display?.AddTo(bill with { HasUnreadFormulas = isConverted }) ?? bill;
         return (bill, WorkbookProperties.Read(parts));
     }
@@ -147,7 +148,8 @@ public static class ProjectBillReader
         var builder = new BillBuilder(edition, faults);
         FormReader Open(int i, XmlReader xml) => FormReader.Of(
             edition, (short)(i + 1), sheets[i].Name,
-            new WorksheetRowReader(xml, strings, !edition.ToleratesVariations ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path)))
+            new WorksheetRowReader(xml, strings,
+                !edition.ToleratesVariations ? null : new MergedCellFiller(parts.ReadMergedRanges(sheets[i].Path)))
             {
                 Display = display?.Open(i),
             },

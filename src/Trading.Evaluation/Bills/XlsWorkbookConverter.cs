@@ -16,7 +16,8 @@ internal sealed class XlsWorkbookConverter
 {
     // Cell styles: plain, percent, and a misleading variant of each.
     private const string Styles = """
-        <styleSheet><numFmts><numFmt numFmtId="164" formatCode="9;9;9;9"/><numFmt numFmtId="165" formatCode="9%;9;9;9"/></numFmts>
+        <styleSheet>
+        <numFmts><numFmt numFmtId="164" formatCode="9;9;9;9"/><numFmt numFmtId="165" formatCode="9%;9;9;9"/></numFmts>
         <cellXfs><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="164"/><xf numFmtId="165"/></cellXfs></styleSheet>
         """;
 

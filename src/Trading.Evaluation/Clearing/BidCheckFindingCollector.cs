@@ -54,7 +54,9 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     /// <summary>Records that a rule compared values. A rule that compared nothing does not pass.</summary>
     public void Compared(string rule, int count = 1) => _compared[rule] = _compared.GetValueOrDefault(rule) + count;
 
-    /// <summary>Records why a check could not run in full. Reports list only the reasons that their pack defines.</summary>
+    /// <summary>
+    /// Records why a check could not run in full. Reports list only the reasons that their pack defines.
+    /// </summary>
     public void Skip(string reason) => _skipped.Add(reason);
 
     public void SkipIf(bool applies, string reason) => _ = applies && _skipped.Add(reason);
@@ -62,7 +64,8 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
     /// <summary>Runs checks on the bid's bill, and marks the findings in cells that may have been misread.</summary>
     public void CheckAsRead(Money? openingPrice, Action check)
     {
-        var proof = TestsReading && Reader.ProvesReadingFirst ? new BillReadingProof(tender!, bid!, openingPrice, this) : null;
+        var proof = TestsReading && Reader.ProvesReadingFirst
+            ? new BillReadingProof(tender!, bid!, openingPrice, this) : null;
         proof?.Report();
         check();
         if (proof is not null)
@@ -84,7 +87,8 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
         var skipped = pack.SkippedChecks.RemoveAll(check => !_skipped.Contains(check.Reason));
         var outcomes = from check in pack.Checks
                        let count = _compared.GetValueOrDefault(check.Rule)
-                       let result = BidCheckOutcome.ResultOf(byRule[check.Rule], count > 0 && !skipped.Any(one => one.Covers(check.Rule)))
+                       let result = BidCheckOutcome.ResultOf(
+                           byRule[check.Rule], count > 0 && !skipped.Any(one => one.Covers(check.Rule)))
                        select new BidCheckOutcome(check.Rule, result, count, check.Zh, check.En);
         return new ClearingReport(pack.Version, pack.Parameters, facts, total, findings)
         {
@@ -194,7 +198,8 @@ internal sealed class BidCheckFindingCollector(ClearingPack pack, ProjectBill? t
 
             _found[i] = (at, from, one with
             {
-                IsUnconfirmed = true, Severity = Severity.Yellow, Correction = null, Zh = $"待核实：{one.Zh}", En = $"Unconfirmed: {one.En}",
+                IsUnconfirmed = true, Severity = Severity.Yellow, Correction = null,
+                Zh = $"待核实：{one.Zh}", En = $"Unconfirmed: {one.En}",
             });
             if (reported.Add(cause))
             {

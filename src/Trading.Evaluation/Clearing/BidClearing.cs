@@ -9,7 +9,8 @@ public static class BidClearing
     public static ClearingReport Check(ClearingInput input, ClearingPack pack)
     {
         var tender = new TenderBillBaseline(input.Tender, pack);
-        return Check(tender, input.Bid with { Bill = tender.Align(input.Bid.Bill) }, input.Facts, totalStands: false, pack, []);
+        return Check(
+            tender, input.Bid with { Bill = tender.Align(input.Bid.Bill) }, input.Facts, totalStands: false, pack, []);
     }
 
     /// <param name="reading">The bid, aligned with the tender's bill.</param>
@@ -29,7 +30,8 @@ public static class BidClearing
             collector.CheckAsRead(facts.OpeningPrice, () =>
             {
                 new BillConformityChecker(tender.Bill, bid, facts, collector).Check();
-                new BillArithmeticChecker(bid, collector) { TotalStands = totalStands && collector.TrustsTender }.Check();
+                var keepsTotal = totalStands && collector.TrustsTender;
+                new BillArithmeticChecker(bid, collector) { TotalStands = keepsTotal }.Check();
             });
             if (pack.Reader.ChecksDisplay)
             {

@@ -21,7 +21,8 @@ internal static partial class BidLetterChecker
 
         // Quoting an anonymous technical bid would reveal its author.
         var offers = documents.Where(file => file is not { Name: "*", IsTechnical: true })
-            .SelectMany(file => OffersIn(file, collector.Reader)).DistinctBy(offer => (offer.Words, offer.Figures)).ToList();
+            .SelectMany(file => OffersIn(file, collector.Reader)).DistinctBy(offer => (offer.Words, offer.Figures))
+            .ToList();
         if (offers.Count == 0 || price is not { } opening)
         {
             collector.Skip("no_letter");
@@ -33,7 +34,8 @@ internal static partial class BidLetterChecker
         if (offers.Find(offer => offer.OtherThan(yuan) is not null) is { } other)
         {
             // Of several prices, one may belong to another lot or to a part of the work.
-            collector.Add(offers.Count == 1 ? "F17" : "R1", "letter", default, where: other.File == "*" ? "投标函" : other.File,
+            collector.Add(
+                offers.Count == 1 ? "F17" : "R1", "letter", default, where: other.File == "*" ? "投标函" : other.File,
                 expected: BillNumber.Text(yuan), found: BillNumber.Text(other.OtherThan(yuan)!.Value));
         }
     }
@@ -44,7 +46,8 @@ internal static partial class BidLetterChecker
         foreach (var start in Title().IsMatch(file.Name) ? titles.Prepend(0) : titles)
         {
             var letter = CellText.Heading(file.Text.Substring(start, Math.Min(LetterLength, file.Text.Length - start)));
-            foreach (var sentence in PriceSentence().Matches(letter.Replace("_", "", StringComparison.Ordinal)).Select(one => one.Value))
+            foreach (var sentence in PriceSentence().Matches(letter.Replace("_", "", StringComparison.Ordinal))
+                .Select(one => one.Value))
             {
                 var hasWords = BillWording.TryReadAmount(Words().Match(sentence).Value, edition, out var words);
                 var figures = Figures().Match(sentence);
@@ -53,7 +56,8 @@ internal static partial class BidLetterChecker
                 var precision = new decimal(scale, 0, 0, isNegative: false, Math.Max(number.Scale, (byte)2));
                 if (hasWords || hasFigures)
                 {
-                    yield return new(file.Name, hasWords ? words.Fen / 100m : null, hasFigures ? number * scale : null, precision);
+                    yield return new(
+                        file.Name, hasWords ? words.Fen / 100m : null, hasFigures ? number * scale : null, precision);
                 }
             }
         }
@@ -70,7 +74,9 @@ internal static partial class BidLetterChecker
     [GeneratedRegex("(?>[壹贰貳叁參肆伍陆陸柒捌玖拾][零壹贰貳叁參肆伍陆陸柒捌玖拾佰仟万萬亿億元圆圓角分整正]+)(?<=[元圆圓角分整正])(?![/每])")]
     private static partial Regex Words();
 
-    [GeneratedRegex(@"(?>(?<sign>[¥￥]:?|小写\)?:?)?(?<![0-9.])(?<number>[0-9]+(,[0-9]{3})*(\.[0-9]+)?)\)?\(?(?<wan>万)?(?(sign)元?|元))(?![/每%亿])")]
+    [GeneratedRegex(
+        @"(?>(?<sign>[¥￥]:?|小写\)?:?)?(?<![0-9.])(?<number>[0-9]+(,[0-9]{3})*(\.[0-9]+)?)"
+        + @"\)?\(?(?<wan>万)?(?(sign)元?|元))(?![/每%亿])")]
     private static partial Regex Figures();
 
     /// <param name="Precision">The value of the last digit of the figures, which may be in 万元.</param>

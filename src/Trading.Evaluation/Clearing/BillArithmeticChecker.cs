@@ -61,7 +61,8 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
     {
         collector.SkipIf(item.Quantity.IsUncertain, "unread_quantities");
         collector.SkipIf(item.UnitPrice.IsUncertain || item.Amount.IsUncertain, "unread_prices");
-        collector.Compared("C1", item is { Quantity.Value: not null, UnitPrice.Value: not null, Amount.Value: not null } ? 1 : 0);
+        collector.Compared(
+            "C1", item is { Quantity.Value: not null, UnitPrice.Value: not null, Amount.Value: not null } ? 1 : 0);
         collector.Compared("C5");
 
         // An item without a quantity may have no price, and a deduction may have a negative amount. A quantity that the
@@ -107,8 +108,10 @@ internal sealed class BillArithmeticChecker(ProjectBill bid, BidCheckFindingColl
 
     private void CheckCharge(UnitWorks unit, Charge charge)
     {
-        var hasFactors = charge is { Base.Value: not null, Rate.Value: not null } or { Quantity.Value: not null, UnitPrice.Value: not null };
-        collector.Compared(charge.Kind == ChargeKind.Tax ? "C9" : "C4", hasFactors && charge.Amount.Value is not null ? 1 : 0);
+        var hasFactors = charge is { Base.Value: not null, Rate.Value: not null }
+            or { Quantity.Value: not null, UnitPrice.Value: not null };
+        collector.Compared(
+            charge.Kind == ChargeKind.Tax ? "C9" : "C4", hasFactors && charge.Amount.Value is not null ? 1 : 0);
         collector.SkipIf(charge is { Rate.Value: > 0, Base.Value: null }, "no_base");
 
         // The national standard's forms list every possible charge, and most stay empty. So unless the bill uses the

@@ -51,9 +51,11 @@ internal sealed class BillConformityChecker(ProjectBill tender, ProjectBill bid,
         notes.SkipIf(tender.Cover.StandardText.IsBlank || bid.Cover.StandardText.IsBlank, "no_standard");
         notes.SkipIf(items.Any(item => item.Code.IsBlank), "no_codes");
         notes.SkipIf(items.Any(item => item.Quantity.Value is null), "no_quantity");
-        notes.SkipIf(!charges.Any(charge => charge.IsSetByTender && charge.Amount.Value is not null), "no_provisional_sums");
+        notes.SkipIf(
+            !charges.Any(charge => charge.IsSetByTender && charge.Amount.Value is not null), "no_provisional_sums");
         notes.SkipIf(!charges.Any(charge => charge.Rate.Value is not null), "no_rates");
-        notes.SkipIf(tender.Units.All(unit => unit.Resources.All(one => one.Supply == Supply.Contractor)), "no_materials");
+        notes.SkipIf(
+            tender.Units.All(unit => unit.Resources.All(one => one.Supply == Supply.Contractor)), "no_materials");
         notes.SkipIf(tender.IsXml || bid.IsXml, "xml");
         notes.SkipIf(BillReadingProof.HasUnreadTable(tender), "unread_tender_sheets");
     }

@@ -16,9 +16,11 @@ internal sealed class BillReadingProof
     private readonly bool _hasRefutedSheet;
     private readonly HashSet<short> _unpairedTenderSheets;
     private readonly HashSet<short> _unpairedBidSheets;
+    private readonly HashSet<CellPlace> _leftOpen;
     private readonly Dictionary<CellPlace, string> _cells = [];
 
-    public BillReadingProof(ProjectBill tender, ProjectBill bid, Money? openingPrice, BidCheckFindingCollector collector)
+    public BillReadingProof(
+        ProjectBill tender, ProjectBill bid, Money? openingPrice, BidCheckFindingCollector collector)
     {
         (_tender, _bid, _collector) = (tender, bid, collector);
         _sheets = SheetReading.Of(tender, bid, collector.Rows);
@@ -26,6 +28,7 @@ internal sealed class BillReadingProof
         _total = new TotalReading(bid, openingPrice, collector.Rows, collector.SumTolerance);
         _unpairedTenderSheets = HasUnreadTable(bid) ? UnpairedSheets(tender, bid) : [];
         _unpairedBidSheets = HasUnreadTable(tender) ? UnpairedSheets(bid, tender) : [];
+        _leftOpen = [.. tender.Units.SelectMany(OpenCells)];
         JudgeUnpricedItems();
         JudgeCharges();
         JudgeAnalyses();
@@ -61,9 +64,9 @@ internal sealed class BillReadingProof
             ("F3", "missing") when !_sheets.Values.Any(one => one.ProvesDescriptions) && _sheets.Count > 0 => "items",
             ("F3", "extra") when _unpairedBidSheets.Contains(at.Sheet) => "items",
             ("F3" or "F5", _) when sheet is { ProvesDescriptions: false } => "items",
-            ("F6", _) when sheet is { ProvesQuantities: false } => "items",
+            ("F6", _) when sheet is { ProvesQuantities: false } || _leftOpen.Contains(from) => "items",
             ("F8" or "F10" or "F11", "missing") when _bid.IsXml && !_tender.IsXml => "items",
-            ("F7", "amount") when IsLeftOpen(from) => "fee",
+            ("F7", "amount") when _leftOpen.Contains(from) => "fee",
             ("F13" or "F14", _) when _total.IsGuessed && TotalDoubt != "sum" => TotalDoubt,
             ("C1" or "C5", _) when sheet is { RefutesPrices: true } => "reading",
             ("C1", _) when sheet is { ProvesPrices: false } && TotalDoubt is not null => "row",
@@ -75,9 +78,16 @@ internal sealed class BillReadingProof
         };
     }
 
-    /// <summary>Whether the tender prints zero for an amount, as pricing programs do for one that is left open.</summary>
-    private bool IsLeftOpen(CellPlace at) => _tender.Units.SelectMany(unit => unit.AllCharges.Concat(unit.SummaryRows))
-        .Any(charge => charge.Amount.At == at && charge.Amount.Value == 0);
+    /// <summary>
+    /// Returns the cells that the tender may leave to the bidder: a blank quantity of an item without a code, or an
+    /// amount of zero, which pricing programs print for a blank.
+    /// </summary>
+    private static IEnumerable<CellPlace> OpenCells(UnitWorks tender) =>
+    [
+        .. tender.Items.Where(item => item.Code.IsBlank && item.Quantity.IsBlank).Select(item => item.Quantity.At),
+        .. tender.AllCharges.Concat(tender.SummaryRows).Where(fee => fee.Amount.Value == 0)
+            .Select(fee => fee.Amount.At),
+    ];
 
     public static bool HasUnreadTable(ProjectBill bill) =>
         bill.Faults.Any(fault => fault.Kind is BillFaultKind.FiguresLeftOut or BillFaultKind.NoHeadings);
@@ -85,9 +95,11 @@ internal sealed class BillReadingProof
     /// <summary>Returns the sheets of a bill whose counterpart may be a table that was not read in the other.</summary>
     private static HashSet<short> UnpairedSheets(ProjectBill bill, ProjectBill other)
     {
-        var broken = other.Faults.Where(fault => fault.Kind == BillFaultKind.NoHeadings).Select(fault => fault.At.Sheet).ToHashSet();
+        var broken = other.Faults.Where(fault => fault.Kind == BillFaultKind.NoHeadings)
+            .Select(fault => fault.At.Sheet).ToHashSet();
         var read = Items(other).Where(item => !broken.Contains(item.Sheet)).Select(item => item.Key).ToHashSet();
-        return [.. Items(bill).GroupBy(item => item.Sheet, item => item.Key).Where(keys => !read.Overlaps(keys)).Select(keys => keys.Key)];
+        return [.. Items(bill).GroupBy(item => item.Sheet, item => item.Key).Where(keys => !read.Overlaps(keys))
+            .Select(keys => keys.Key)];
 
         static IEnumerable<(short Sheet, (string, string) Key)> Items(ProjectBill one) => one.Units.SelectMany(
             unit => unit.Items, (unit, item) => (item.Name.At.Sheet, (unit.Code.Text, BillEquality.ItemKey(item))));
@@ -132,7 +144,9 @@ internal sealed class BillReadingProof
         }
     }
 
-    /// <summary>Pricing programs print a base and a rate even for optional fees that the bidder does not charge.</summary>
+    /// <summary>
+    /// Pricing programs print a base and a rate even for optional fees that the bidder does not charge.
+    /// </summary>
     private bool MayBeUncharged(Charge charge, bool isSheetProven)
     {
         if (charge.IsNonCompetitive || FeeConformityChecker.IsProtected($"{charge.PartOf} {charge.Name}", _collector))
@@ -143,7 +157,8 @@ internal sealed class BillReadingProof
         return charge.Kind switch
         {
             _ when charge is { PartOf: not null, Amount.Value: < 0 } => true,
-            ChargeKind.LumpMeasure or ChargeKind.Other => IsRated(charge) && (!isSheetProven || charge.Amount.Value is null or 0),
+            ChargeKind.LumpMeasure or ChargeKind.Other =>
+                IsRated(charge) && (!isSheetProven || charge.Amount.Value is null or 0),
             ChargeKind.MainContractorService => IsRated(charge) && !isSheetProven,
             _ => false,
         };
@@ -151,7 +166,9 @@ internal sealed class BillReadingProof
 
     private static bool IsRated(Charge charge) => charge is { Base.Value: > 0, Rate.Value: > 0 };
 
-    /// <summary>Analyses are proved if at least half give an item's price. A typed price has an empty analysis.</summary>
+    /// <summary>
+    /// Analyses are proved if at least half give an item's price. A typed price has an empty analysis.
+    /// </summary>
     private void JudgeAnalyses()
     {
         foreach (var unit in _bid.Units.Where(unit => !unit.Analyses.IsEmpty))
@@ -161,7 +178,8 @@ internal sealed class BillReadingProof
                 && (one.Labour.IsUncertain || Parts(one) - one.UnitPrice.Value is > -0.1m and < 0.1m));
             foreach (var one in unit.Analyses)
             {
-                if (agreeing * 2 < unit.Analyses.Length || one.UnitPrice.Value == 0 || prices.Contains((one.Code.Text, 0)))
+                if (agreeing * 2 < unit.Analyses.Length || one.UnitPrice.Value == 0
+                    || prices.Contains((one.Code.Text, 0)))
                 {
                     _cells[one.UnitPrice.At] = "analyses";
                 }

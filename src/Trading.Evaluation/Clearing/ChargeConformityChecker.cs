@@ -71,9 +71,11 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
     {
         var renamed = found.Where(one => !wanted.ContainsKey(one.Key) && !one.Value.IsSetByTender)
             .ToLookup(one => (one.Value.Kind, one.Value.Code.Text), one => one.Key);
-        foreach (var (key, charge) in wanted.Where(one => one.Value.Code.Text.Length >= MinCodeLength && !found.ContainsKey(one.Key)))
+        foreach (var (key, charge) in wanted.Where(
+            one => one.Value.Code.Text.Length >= MinCodeLength && !found.ContainsKey(one.Key)))
         {
-            if (renamed[(charge.Kind, charge.Code.Text)].Take(2).ToArray() is [var only] && found.Remove(only, out var own))
+            if (renamed[(charge.Kind, charge.Code.Text)].Take(2).ToArray() is [var only]
+                && found.Remove(only, out var own))
             {
                 found.Add(key, own);
             }
@@ -221,8 +223,10 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
             found.TryAdd(Key(resource), resource);
         }
 
-        collector.Compared("F8", tender.Resources.Count(one => one is { Supply: Supply.Provisional, Price.Value: not null }));
-        collector.Compared("F11", tender.Resources.Count(one => one is { Supply: Supply.Owner, Price.Value: not null }));
+        collector.Compared(
+            "F8", tender.Resources.Count(one => one is { Supply: Supply.Provisional, Price.Value: not null }));
+        collector.Compared(
+            "F11", tender.Resources.Count(one => one is { Supply: Supply.Owner, Price.Value: not null }));
 
         // Match materials by price as well as by name, because exported forms may list one material several times at
         // different prices.

@@ -21,7 +21,8 @@ public sealed record ClearingMatrix(ImmutableArray<string> Rules, ImmutableArray
 {
     public static ClearingMatrix Of(ClearedLot lot, ClearingPack pack)
     {
-        var rules = pack.Rules.Select(rule => rule.Id).Distinct().ToImmutableArray();
+        var rules = pack.Rules.Select(rule => rule.Id).Distinct().GroupBy(id => id[0]).SelectMany(ids => ids)
+            .ToImmutableArray();
         var findings = lot.Findings().Select(one => (one.Bidder, one.Finding.Rule, one.Finding.Severity));
         var signals = lot.Report.Signals.SelectMany(signal =>
             signal.Bidders.Select(bidder => (Bidder: bidder, signal.Rule, signal.Severity)));

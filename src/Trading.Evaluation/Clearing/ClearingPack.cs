@@ -150,7 +150,8 @@ public sealed record ClearingPack(
 
     /// <summary>Earlier revisions, kept to verify published records.</summary>
     private static readonly ImmutableArray<ClearingPack> _earlierRevisions =
-        [_eleventh, _tenth, _ninth, _eighth, _seventh, .. EarlyRevisions(_seventh with { Revision = 6, HandsPrices = false })];
+        [_eleventh, _tenth, _ninth, _eighth, _seventh,
+            .. EarlyRevisions(_seventh with { Revision = 6, HandsPrices = false })];
 
     /// <summary>Finds a pack by the version in a report; null if this release does not include it.</summary>
     public static ClearingPack? Find(string version) => _earlierRevisions.Prepend(Works2026).FirstOrDefault(pack => pack.Version == version);

@@ -14,7 +14,8 @@ internal sealed class FeeAmountChecker(UnitWorks bid, BidCheckFindingCollector c
     private const decimal MinRate = 0.01m;
 
     private readonly ILookup<string?, Charge> _parts = bid.Details.ToLookup(fee => fee.PartOf);
-    private readonly ILookup<(string?, string), Charge> _names = bid.AllCharges.ToLookup(fee => (fee.PartOf, fee.Name.Text));
+    private readonly ILookup<(string?, string), Charge> _names =
+        bid.AllCharges.ToLookup(fee => (fee.PartOf, fee.Name.Text));
 
     private readonly Dictionary<string, decimal?> _largestBases = bid.AllCharges
         .Where(fee => fee is { Kind: not ChargeKind.Tax, Rate.Value: >= MinRate and < 100 })
@@ -26,7 +27,8 @@ internal sealed class FeeAmountChecker(UnitWorks bid, BidCheckFindingCollector c
         // A fee that is listed once for each trade has only a share of the base in each row.
         var isSplit = bid.IsCombined || _names[(found.PartOf, found.Name.Text)].Skip(1).Any();
         var parts = _parts[BillEquality.Key(found.Name)]
-            .Where(part => part.Name.Text != found.Name.Text && !part.Name.Text.Contains("其中", StringComparison.Ordinal))
+            .Where(part => part.Name.Text != found.Name.Text
+                && !part.Name.Text.Contains("其中", StringComparison.Ordinal))
             .Sum(part => part.Amount.Value);
         var product = collector.Rows.Of(found).Select(error => (decimal?)error.Exact).FirstOrDefault();
         if (found.Amount.IsUncertain || found.Base.IsUncertain || (isSplit && parts > 0))

@@ -22,7 +22,8 @@ internal static partial class FeeBasis
         decimal? sum = 0;
         foreach (var term in key.Split('+').Select(term => CostTerm().Match(term)))
         {
-            var columns = unit.Costs.Where(cost => term.Success && Key(cost.Heading) == term.Groups["cost"].Value).ToList();
+            var columns =
+                unit.Costs.Where(cost => term.Success && Key(cost.Heading) == term.Groups["cost"].Value).ToList();
             var kind = term.Groups["measures"].Success ? ItemKind.Measure : ItemKind.Works;
             sum += columns.Count == 0 ? null : columns.Where(cost => cost.Kind == kind).Sum(cost => cost.Sum);
         }

@@ -131,7 +131,8 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
         {
             Add("F5", @case, found.At, wanted.At, item, wanted.Text, found.Text);
         }
-        else if (!isSame && wanted.IsBlank && collector.Reader.ChecksDisplay && SheetDisplay.Reservation().IsMatch(found.Text))
+        else if (!isSame && wanted.IsBlank && collector.Reader.ChecksDisplay
+            && SheetDisplay.Reservation().IsMatch(found.Text))
         {
             Add("R1", "remark", found.At, wanted.At, item, found: found.Text);
         }

@@ -130,7 +130,8 @@ public static class LotClearing
     private static CheckedBidResult CheckBill(ClearingLot lot, TenderBillBaseline tender, LotBid bid, ProjectBillReading reading, ClearingPack pack)
     {
         var facts = new ClearingFacts(lot.Method.Ceiling, bid.OpeningPrice) { SubCeilings = lot.Method.SubCeilings };
-        var report = BidClearing.Check(tender, reading, facts, lot.Corrections.Contains(CorrectionRule.TotalFirst), pack, bid.Documents);
+        var report = BidClearing.Check(
+            tender, reading, facts, lot.Corrections.Contains(CorrectionRule.TotalFirst), pack, bid.Documents);
         var stated = pack.CorrectsPrices && reading.Bill is { } bill && bid.OpeningPrice is { Fen: > 0 } price
             && !report.Findings.Any(finding => finding.PreventsCorrection())
             ? new OpeningPriceComparer(bill.ReconciledWith(price, pack.Reader), lot.Corrections, pack).FindConflictingTotals(price) : null;
@@ -147,7 +148,8 @@ public static class LotClearing
     {
         var sheets = SheetReading.Of(tender, bill, new RowArithmeticChecker(pack, bill.IsExported));
         return !pack.Reader.ProvesReadingFirst ? null
-            : bill.WithUnits(unit => unit with { Items = unit.Items.RemoveAll(item => sheets[item.Name.At.Sheet].RefutesPrices) });
+            : bill.WithUnits(
+                unit => unit with { Items = unit.Items.RemoveAll(item => sheets[item.Name.At.Sheet].RefutesPrices) });
     }
 
     // Drop the price analyses to save memory: they are most of a bill, and only the bid's own report needs them.

@@ -35,7 +35,8 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
         var isSummed = !_isUncertain && !(bid.IsPartial && (bid.IsExported || sum < total.Fen / 100m)) && (Differs(sum, total) || (!rules.Contains(CorrectionRule.OpeningListFirst) && Differs(sum, price)));
         var otherPrices = new StatedPrice
         {
-            Words = BillWording.TryReadAmount(bid.Cover.TotalInWords.Text, pack.Reader, out var words) && words.Fen > 0 && words != total
+            Words = BillWording.TryReadAmount(bid.Cover.TotalInWords.Text, pack.Reader, out var words) && words.Fen > 0
+                && words != total
                 && !BillEquality.MatchesRoundedTotal(bid, words, pack.Reader)
                 ? words.ToChinese() : null,
             Elsewhere = total == price ? null : total,

@@ -8,7 +8,8 @@ namespace Trading.Evaluation.Clearing;
 /// Asks the committee about differences between the checked and the printed bill: hidden cells, misleading formats,
 /// formulas and added remarks. Anything that the bidder took over from the tender's bill is left out.
 /// </summary>
-internal sealed partial class PrintedBillChecker(ProjectBill tender, ProjectBill bid, BidCheckFindingCollector collector)
+internal sealed partial class PrintedBillChecker(
+    ProjectBill tender, ProjectBill bid, BidCheckFindingCollector collector)
 {
     /// <summary>The most rows listed for each cause. The last one states how many more there are.</summary>
     public const int MaxListed = 50;
@@ -27,7 +28,8 @@ internal sealed partial class PrintedBillChecker(ProjectBill tender, ProjectBill
         Report("remark", AddedRemarks().Concat(AddedReservations()));
 
         static (DisplayProblem, string, int, string, string?) Identity(DisplayedCell cell) => (
-            cell.Problem, cell.Subject, cell.Field, cell.Problem == DisplayProblem.Hidden ? "" : cell.Stored, cell.Calculated);
+            cell.Problem, cell.Subject, cell.Field, cell.Problem == DisplayProblem.Hidden ? "" : cell.Stored,
+            cell.Calculated);
     }
 
     private IEnumerable<DisplayedCell> AddedRemarks() =>
@@ -46,7 +48,7 @@ internal sealed partial class PrintedBillChecker(ProjectBill tender, ProjectBill
 
     private IEnumerable<DisplayedCell> AddedReservations()
     {
-        var added = bid.Reservations.ExceptBy(tender.Reservations.Select(text => text.Text), text => text.Text).ToList();
+        var added = bid.Reservations.ExceptBy(tender.Reservations.Select(Words), Words).ToList();
         if (added.Count == 0)
         {
             return [];
@@ -54,8 +56,12 @@ internal sealed partial class PrintedBillChecker(ProjectBill tender, ProjectBill
 
         // A description that a page break has split looks like a note.
         var published = BillWording.Letters(
-            string.Concat(tender.Reservations) + string.Concat(tender.Units.SelectMany(unit => unit.Items).Select(TextOf)));
+            string.Concat(tender.Reservations)
+                + string.Concat(tender.Units.SelectMany(unit => unit.Items).Select(TextOf)));
         return added.Where(text => !Quotes(published, text)).Take(MaxListed).Select(text => Cell("", text));
+
+        // The tender's note may have a gap for an amount.
+        static string Words(BillText note) => string.Concat(note.Text.Where(char.IsLetter));
     }
 
     private void Report(string cause, IEnumerable<DisplayedCell> cells)
@@ -63,7 +69,8 @@ internal sealed partial class PrintedBillChecker(ProjectBill tender, ProjectBill
         var rows = cells.DistinctBy(cell => (cell.At.Sheet, cell.At.Row)).ToList();
         foreach (var (i, cell) in rows.Take(MaxListed).Index())
         {
-            var subject = BidCheckFindingCollector.WithMore(cell.Subject, i == MaxListed - 1 ? rows.Count - MaxListed : 0);
+            var subject =
+                BidCheckFindingCollector.WithMore(cell.Subject, i == MaxListed - 1 ? rows.Count - MaxListed : 0);
             collector.Add("R1", cause, cell.At, subject: subject, expected: cell.Calculated, found: cell.Stored);
         }
     }

@@ -30,14 +30,16 @@ internal static partial class ProvisionalMaterialChecker
         }
 
         var (included, due) = (BillNumber.Sum(bid.Items.Select(item => item.Provisional)), materials.Sum(Cost));
-        collector.SkipIf(!(included.Value >= due - collector.SumTolerance) || materials.Exists(one => Cost(one) == 0), "material_use");
+        collector.SkipIf(!(included.Value >= due - collector.SumTolerance) || materials.Exists(one => Cost(one) == 0),
+            "material_use");
         if (included.Value < due * (1 - Waste))
         {
             Add("R1", "protected", included, materials[0], due);
         }
 
         void Add(string rule, string @case, BillNumber found, Resource material, decimal expected) => collector.Add(
-            rule, @case, found.At, material.Price.At, tender.Code.Text, material.Name.Text, BillNumber.Text(expected), found.ToString());
+            rule, @case, found.At, material.Price.At, tender.Code.Text, material.Name.Text, BillNumber.Text(expected),
+            found.ToString());
     }
 
     private static decimal Cost(Resource material) =>

@@ -51,7 +51,8 @@ internal sealed class SheetReading
     public static Dictionary<short, SheetReading> Of(ProjectBill tender, ProjectBill bid, RowArithmeticChecker rows)
     {
         var published = tender.ItemHeadings.Select(sheet => sheet.Text).ToHashSet();
-        var same = bid.ItemHeadings.Where(sheet => published.Contains(sheet.Text)).Select(sheet => sheet.At.Sheet).ToHashSet();
+        var same =
+            bid.ItemHeadings.Where(sheet => published.Contains(sheet.Text)).Select(sheet => sheet.At.Sheet).ToHashSet();
         return bid.Units.SelectMany(unit => unit.Items).GroupBy(item => item.Name.At.Sheet).ToDictionary(
             sheet => sheet.Key, sheet => new SheetReading(sheet, bid.IsXml || same.Contains(sheet.Key), rows));
     }

@@ -26,7 +26,8 @@ internal sealed class SkippedComparisons(
         var skipped = pack.SkippedChecks.Select(check => check.Reason switch
         {
             "few_prices" when lot.Tender is not null => IfBelow(check, priced, _limits.SamePriceFrom),
-            "few_ratios" when pack.Reader.ComparesOwnPrices => IfBelow(check, priced, Math.Min(OwnPrices.MinItems, _limits.RatioFrom)),
+            "few_ratios" when pack.Reader.ComparesOwnPrices =>
+                IfBelow(check, OwnPrices.CountUsable(prices.Rows.Select(row => row.Bids[bid])), OwnPrices.MinItems),
             "few_ratios" => IfBelow(check, priced, _limits.RatioFrom),
             "few_totals" => IfBelow(check, _totals, _limits.ProgressionFrom),
             "short_history" => IfBelow(check, lot.Past.Length, _limits.CompanionFrom),

@@ -16,7 +16,8 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
     {
         collector.SkipIf(bid.Summary is null && bid.Units.Any(unit => unit.Stated.Total.Value is null), "no_summary");
         collector.SkipIf(bid.IsPartial || bid.RowsSum().IsUncertain, "partial");
-        collector.SkipIf(bid.IsExported && bid.Units.SelectMany(unit => unit.Charges).Any(HasDeductions), "tax_deductions");
+        collector.SkipIf(
+            bid.IsExported && bid.Units.SelectMany(unit => unit.Charges).Any(HasDeductions), "tax_deductions");
         collector.SkipIf(bid.HasCarried, "carried");
         foreach (var unit in bid.Units)
         {
@@ -69,9 +70,7 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
 
     private void CheckExportedTotal()
     {
-        var project = new UnitWorks(
-            default, default, bid.Summary ?? new UnitSums(), [.. bid.Units.SelectMany(unit => unit.Items)],
-            [.. bid.Units.SelectMany(unit => unit.Charges)], [], []);
+        var project = bid.AsOneUnit();
         CheckUnit(project);
         foreach (var unit in bid.IsPartial ? [] : bid.Units.Where(unit => !HasSummaryFees(unit)))
         {
@@ -107,7 +106,8 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
     {
         if (unit.Charges.Where(charge => charge.Kind == ChargeKind.Tax).ToArray() is not [{ Rate.Value: < 100 } tax] || HasDeductions(tax))
         {
-            collector.SkipIf(unit.Charges.Any(charge => charge.Kind == ChargeKind.Tax && !HasDeductions(charge)), "tax_base");
+            collector.SkipIf(
+                unit.Charges.Any(charge => charge.Kind == ChargeKind.Tax && !HasDeductions(charge)), "tax_base");
             return;
         }
 

@@ -19,7 +19,7 @@ internal sealed class TotalReading
         _isOtherTotal = MayHaveOtherTotal();
         var isConfirmed = (Total ?? _price) is null || Explains(Total)
             || (Explains(_price) && (Total is null || !bid.IsPartial))
-            || (!bid.IsPartial && (Explains(bid.SummarisedSum()) || IsUnderstatedList()));
+            || (!bid.IsPartial && (bid.IsTotalBelowItsParts || Explains(bid.SummarisedSum()) || IsUnderstatedList()));
         if (_isOtherTotal || !isConfirmed)
         {
             Doubt = "total";
@@ -45,7 +45,8 @@ internal sealed class TotalReading
     {
         if (Doubt == "total")
         {
-            collector.Add("R1", Doubt, _bid.Cover.Total.At, subject: _isOtherTotal ? $"清单总价 {Yuan(Total)} ≠ 开标报价" : null,
+            collector.Add(
+                "R1", Doubt, _bid.Cover.Total.At, subject: _isOtherTotal ? $"清单总价 {Yuan(Total)} ≠ 开标报价" : null,
                 expected: Yuan(_isOtherTotal ? _price : Total ?? _price), found: Yuan(_rows));
         }
         else if (Doubt is not null)
@@ -59,10 +60,13 @@ internal sealed class TotalReading
         static string Yuan(decimal? amount) => new BillNumber(amount ?? 0).InFen().ToString();
     }
 
-    /// <summary>Returns the doubt about which rows a sum covers, for a case of rule C2; null if there is none.</summary>
+    /// <summary>
+    /// Returns the doubt about which rows a sum covers, for a case of rule C2; null if there is none.
+    /// </summary>
     public string? DoubtAboutSum(string @case, CellPlace at, string? unitCode)
     {
-        var unit = _bid.Units.FirstOrDefault(unit => unit.Code.Text == unitCode);
+        var unit = unitCode is null && _bid.Summary is not null ? _bid.AsOneUnit()
+            : _bid.Units.FirstOrDefault(unit => unit.Code.Text == (unitCode ?? ""));
         if (@case == "unit_total" && Doubt != "sum" && _bid.Carried == 0 && unit is not null && IsBelowOwnParts(unit))
         {
             return null;
@@ -87,11 +91,14 @@ internal sealed class TotalReading
     private bool IsBelowOwnParts(UnitWorks unit) => !unit.IsCombined && unit.Stated.Total.Value < unit.Stated.PartsSum
         && !Agree(unit.Stated.Total.Value, unit.RowsSum().Value + unit.Carried);
 
-    /// <summary>Whether a summary has the same parts as the forms, and does not merely group the fees differently.</summary>
+    /// <summary>
+    /// Whether a summary has the same parts as the forms, and does not merely group the fees differently.
+    /// </summary>
     private bool HasUsualParts(UnitWorks unit)
     {
         var (stated, rows) = (unit.Stated, SumArithmeticChecker.Of(unit));
-        return !stated.HasFurtherParts && Agree(stated.Total.Value, unit.RowsSum().Value) && !Agree(stated.PartsSum, stated.Total.Value)
+        return !stated.HasFurtherParts && Agree(stated.Total.Value, unit.RowsSum().Value)
+            && !Agree(stated.PartsSum, stated.Total.Value)
             && Both(stated.Items, rows.Items) && Both(stated.Measures, rows.Measures)
             && Both(stated.Others, rows.Others) && Both(stated.Fees, rows.Fees);
 
@@ -104,7 +111,8 @@ internal sealed class TotalReading
     /// </summary>
     private bool IsUnderstatedList()
     {
-        if (_bid.Units.ToArray() is not [{ Charges.IsEmpty: true } list] || !(Total < Math.Min(_rows, _corrected))
+        if (_bid.Units.ToArray() is not [var list] || list.Charges.Any(charge => charge.Kind != ChargeKind.Tax)
+            || !(Total < Math.Min(_rows, _corrected))
             || Agree(Total, _rows / 10_000) || list.Items.Any(item => item.Amount.Value > 0 && item.Product is null))
         {
             return false;
@@ -134,8 +142,10 @@ internal sealed class TotalReading
         }
 
         var at = _bid.Cover.Total.At;
-        var below = _bid.FigureRows.Where(row => row.At.Sheet == at.Sheet && row.At.Row >= at.Row).SelectMany(row => row.Figures);
-        return _bid.IsPartial || Agree(Total, _price / 10_000) || _bid.OtherFigures!.Value.Any(figure => Agree(figure, _price))
+        var below = _bid.FigureRows.Where(row => row.At.Sheet == at.Sheet && row.At.Row >= at.Row)
+            .SelectMany(row => row.Figures);
+        return _bid.IsPartial || Agree(Total, _price / 10_000)
+            || _bid.OtherFigures!.Value.Any(figure => Agree(figure, _price))
             || below.Any(figure => figure.At != at && Agree(Math.Abs(figure.Value!.Value), Math.Abs(gap)));
     }
 

@@ -1,3 +1,5 @@
+using Trading.Evaluation.Bills;
+
 namespace Trading.Evaluation.Similarity;
 
 /// <summary>
@@ -42,10 +44,20 @@ internal sealed class OwnPrices
         double Discount(int row) => (double)prices[row] / published[row];
 
         bool Agree(int row, int other, double noise) =>
-            Math.Abs((Discount(row) / Discount(other)) - 1) <= noise + _rounding[row] + Math.Min(_rounding[other], Noise);
+            Math.Abs((Discount(row) / Discount(other)) - 1) <= noise + _rounding[row]
+                + Math.Min(_rounding[other], Noise);
     }
 
     public long[] Prices { get; }
+
+    public static long PriceOf(BillItem? item) =>
+        item?.UnitPrice.Value is > 0 and < 100_000_000_000m and var price ? (long)(price * 10_000) : 0;
+
+    /// <summary>
+    /// Counts the different prices that are precise enough to show a ratio, up to the minimum needed.
+    /// </summary>
+    public static int CountUsable(IEnumerable<BillItem?> items) =>
+        items.Select(PriceOf).Where(price => HalfStep(price) <= price * MaxRounding).Distinct().Take(MinItems).Count();
 
     /// <summary>Describes the ratio that most prices of two bids nearly share; null if there is none.</summary>
     /// <param name="countsEqual">Whether equal prices count. Bidders who use the same quota have many.</param>
@@ -59,7 +71,8 @@ internal sealed class OwnPrices
         // An item that recurs at the same price is one piece of evidence.
         var rows = Enumerable.Range(0, Prices.Length).Where(row => IsEvidence(other, row, countsEqual))
             .DistinctBy(row => (Prices[row], other.Prices[row])).OrderBy(row => Ratio(other, row)).ToArray();
-        if (Math.Min(rows.DistinctBy(row => Prices[row]).Count(), rows.DistinctBy(row => other.Prices[row]).Count()) < MinItems / 2)
+        if (Math.Min(rows.DistinctBy(row => Prices[row]).Count(),
+            rows.DistinctBy(row => other.Prices[row]).Count()) < MinItems / 2)
         {
             return null;
         }
@@ -79,7 +92,8 @@ internal sealed class OwnPrices
             if (IsEvidence(other, row, countsEqual))
             {
                 var (ratio, tolerance) = (Ratio(other, row), Tolerance(other, row));
-                agreeing += compared++ == 0 || Math.Abs(ratio - lastRatio) <= ratio * (tolerance + lastTolerance) ? 1 : 0;
+                agreeing += compared++ == 0 || Math.Abs(ratio - lastRatio) <= ratio * (tolerance + lastTolerance)
+                    ? 1 : 0;
                 (lastRatio, lastTolerance) = (ratio, tolerance);
             }
         }

@@ -50,15 +50,13 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
 
     // Returns a bid's unit prices in ten-thousandths of a yuan, so that the millions of comparisons use integers. A
     // missing price is zero.
-    private long[] UnitPricesOf(int bid) => [.. prices.Rows.Select(row => PriceOf(row.Bids[bid]))];
-
-    private static long PriceOf(BillItem? item) =>
-        item?.UnitPrice.Value is > 0 and < 100_000_000_000m and var price ? (long)(price * 10_000) : 0;
+    private long[] UnitPricesOf(int bid) => [.. prices.Rows.Select(row => OwnPrices.PriceOf(row.Bids[bid]))];
 
     private long[] PublishedPrices()
     {
         var stated = PriceTable.Of([Tender]).Rows.ToDictionary(row => (row.Unit, row.Code), row => row.Bids[0]);
-        return [.. prices.Rows.Select(row => PriceOf(row.Ceiling ?? stated.GetValueOrDefault((row.Unit, row.Code))))];
+        return [.. prices.Rows.Select(
+            row => OwnPrices.PriceOf(row.Ceiling ?? stated.GetValueOrDefault((row.Unit, row.Code))))];
     }
 
     private (string Rule, string Case, string Expected, string Found)? ComparePair(long[][] columns, int one, int other)
@@ -86,7 +84,8 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
             return null;
         }
 
-        if (common >= indicators.Limits.RatioFrom && MaxItemsWithSameRatio(left, right) >= indicators.Limits.RatioShare * common
+        if (common >= indicators.Limits.RatioFrom
+            && MaxItemsWithSameRatio(left, right) >= indicators.Limits.RatioShare * common
             && FindConstantRatio(left, right, common) is { } exact)
         {
             return exact;
@@ -94,7 +93,8 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
 
         var isOpen = common >= OwnPrices.MinItems && !indicators.IsSettled("S10", "near_ratio", one, other);
         return isOpen && _own?[one].FindNearRatio(_own[other], areMostEqual) is { } near
-            ? ("S10", "near_ratio", FormattableString.Invariant($"{OwnPrices.MinItems}; {OwnPrices.MinPercent}%"), near) : null;
+            ? ("S10", "near_ratio", FormattableString.Invariant($"{OwnPrices.MinItems}; {OwnPrices.MinPercent}%"),
+                near) : null;
     }
 
     /// <summary>

@@ -13,7 +13,9 @@ internal static class SharedErrorDetector
     public static void Check(ImmutableArray<ClearingReport> reports, CollusionIndicatorCollector indicators)
     {
         var errors = reports.Select(report => report.Findings
-            .Where(finding => finding is { Found: not null, IsUnconfirmed: not true } && indicators.Limits.ErrorRules.Contains(finding.Rule) && !(indicators.AllowsForChance && IsRoundingError(finding)))
+            .Where(finding =>
+            finding is { Found: not null, IsUnconfirmed: not true } && indicators.Limits.ErrorRules.Contains(
+            finding.Rule) && !(indicators.AllowsForChance && IsRoundingError(finding)))
             .Select(finding => (finding.Rule, finding.Case, finding.Unit, finding.Subject, finding.Found)).ToHashSet()).ToArray();
         var common = errors.Length > 2 ? errors.Skip(1).Aggregate(errors[0].ToHashSet(), (all, next) =>
         {

@@ -55,7 +55,9 @@ internal sealed class CollusionIndicatorCollector(ClearingPack pack, ImmutableAr
 
     public bool ComparesOwnPrices => pack.Reader.ComparesOwnPrices;
 
-    /// <summary>Whether the lot has no published unit prices that could rule out a common source, such as a quota.</summary>
+    /// <summary>
+    /// Whether the lot has no published unit prices that could rule out a common source, such as a quota.
+    /// </summary>
     public bool MayShareUnpublishedPrices { get; set; }
 
     public bool IsBidder(string value) => bidders.Contains(value);
@@ -114,6 +116,7 @@ internal sealed class CollusionIndicatorCollector(ClearingPack pack, ImmutableAr
         from rule in _groups
         from one in rule.Value.All()
         let isWidespread = one.Bidders.Length > Math.Max(2, bidders.Length / 2)
-        let @case = rule.Key.Rule == "S10" && MayShareUnpublishedPrices && isWidespread ? "common_source" : rule.Key.Case
+        let @case = rule.Key.Rule == "S10" && MayShareUnpublishedPrices && isWidespread
+            ? "common_source" : rule.Key.Case
         select (pack.Rule(rule.Key.Rule, @case), one.Bidders, (string?)one.Expected, one.Found, one.Evidence);
 }

@@ -268,7 +268,10 @@ public sealed class BillConformityCheckerTests
             Cover = cover with { TotalInWords = cover.TotalInWords.WithValue("壹佰万元整") }, // the amount in words prevails over the figures
         }).AssertSingle("F14", "words");
         Assert.Equal("1000000.00", words.Correction);
-        Assert.Equal("words", BidCheckFixture.CheckBill(BidCheckFixture.Bid with { Cover = cover with { TotalInWords = "约一百万" } }).AssertSingle("R1", "cell").Subject);
+        Assert.Equal(
+            "words", BidCheckFixture.CheckBill(
+            BidCheckFixture.Bid with { Cover = cover with { TotalInWords = "约一百万" } }).AssertSingle("R1", "words")
+            .Subject);
     }
 
     [Theory]

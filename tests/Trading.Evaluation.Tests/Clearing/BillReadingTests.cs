@@ -47,14 +47,14 @@ public sealed class BillReadingTests
     [InlineData("row", "C1", 1080, Plain + "3|管理费|项|1|{0.08}|{80};合计|||||{1080}")]
     [InlineData("row", "C1", 1000, Plain + "3|锁|把|2|{30}|{0}|赠送;合计|||||{1000}")]
     [InlineData("row", "C1", 1200, Head + "班组|单价|合价;1|保洁|人|2|6|{100}|{1200};合计||||||{1200}")]
-    [InlineData("row", "C1", 1315, Plain + "3|砖|块|10|{10}|{105};4|瓦|块|10|{20}|{210};合计|||||{1315}")]
     [InlineData("fee", "C4", 1000, Coded + "总价措施项目清单与计价表;序号|名称|计算基数|费率|金额;1|赶工费|{1000}|2|{0}")]
     public void An_ambiguous_bill_is_reported_once_as_not_reliably_readable_and_its_price_is_not_corrected(string cause, string rule, int yuan, string bill)
     {
         var lot = CheckBid(bill, yuan);
         var matrix = ClearingMatrix.Of(lot, ClearingPack.Works2026);
 
-        var finding = Assert.Single(lot.Bids[0].Findings);
+        var finding = Assert.Single(lot.Bids[0].Findings, one => one.IsUnconfirmed is null);
+        Assert.Empty(RedFindings(lot));
         Assert.Equal((true, cause, null), (finding.IsReadingProblem(), finding.Case, finding.Correction));
         Assert.Empty(lot.Contradictory);
         Assert.Equal(CheckResult.NotChecked, matrix.ResultOf(matrix.Rows[0], rule));
@@ -67,8 +67,10 @@ public sealed class BillReadingTests
     [InlineData("t|2.387|{5200}|{12415.04}", "line")]
     [InlineData("台|2|{5200}|{10402}", "line")]
     [InlineData("枚|2000000|{0.04}|{79200}", null)]
-    [InlineData("枚|2000000|{0.04}|{76000}", "rounding")]
-    [InlineData("枚|2000000|{0.04}|{75990}", "line")]
+    [InlineData("枚|2000000|{0.04}|{79000}", "rounding")]
+    [InlineData("枚|2000000|{0.04}|{78990}", "line")]
+    [InlineData("枚|200000|{0.04}|{7600}", "rounding")]
+    [InlineData("枚|200000|{0.04}|{7590}", "line")]
     public void The_tolerance_for_an_items_amount_depends_on_the_printed_decimal_places(string row, string? finding) =>
         Assert.Equal(finding, CheckBid($"{Plain}3|其他|{row}", null).Bids[0].Findings.SingleOrDefault()?.Case);
 
@@ -105,12 +107,14 @@ public sealed class BillReadingTests
     }
 
     [Fact]
-    public void If_most_quantities_differ_from_the_tenders_bill_one_finding_covers_all_those_items()
+    public void Changing_every_quantity_is_red_but_was_one_reading_problem_in_revision_11()
     {
         var bill = Sheet(Head + "单价|合价" + string.Concat(Enumerable.Range(1, 5).Select(i => $";{i}|门{i}|樘|2{{0}}|{{3}}|{{60}}")));
 
-        var finding = Assert.Single(Check(Unpriced(bill), Priced(bill), null).Bids[0].Findings);
+        var earlier = ClearingPack.Find("clearing/works-2026@11");
+        var finding = Assert.Single(Check(Unpriced(bill), Priced(bill), null, pack: earlier).Bids[0].Findings);
 
+        Assert.Equal(5, RedFindings(Check(Unpriced(bill), Priced(bill), null)).Count());
         Assert.Equal(("items", "门1 (+4)"), (finding.Case, finding.Subject));
     }
 

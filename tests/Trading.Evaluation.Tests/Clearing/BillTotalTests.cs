@@ -76,7 +76,8 @@ public sealed class BillTotalTests
         var lot = CheckBid(bill, yuan);
         var matrix = ClearingMatrix.Of(lot, ClearingPack.Works2026);
 
-        Assert.Equal("sum", Assert.Single(lot.Bids[0].Findings, one => one.Rule != "R2").Case);
+        Assert.Equal(
+            "sum", Assert.Single(lot.Bids[0].Findings, one => one is { Rule: not "R2", IsUnconfirmed: null }).Case);
         Assert.Equal((Money.FromYuan(yuan), CheckResult.NotChecked), (lot.Bids[0].Total, matrix.ResultOf(matrix.Rows[0], "C2")));
         Assert.Equal(bill.StartsWith(Summary, StringComparison.Ordinal), matrix.ResultOf(matrix.Rows[0], "F14") == CheckResult.Passed);
         Assert.Empty(lot.Contradictory);
@@ -103,7 +104,7 @@ public sealed class BillTotalTests
     [InlineData("C1 表!F4", 10777, Plain + "3|锁|把|2|{30}|{70}")]
     [InlineData("", 777, Head + "单价|合价;1|锁|把|2|{30}|{70}")]
     [InlineData("C1 表!I6", 1370, Pairs + "4|砖|块|2|{40}|{80}|{10}|{20}|{170};|合计|||||||{1370}")]
-    [InlineData("C4 表!E6", 10500, Coded + "规费计价表;序号|名称|计算基数|费率|金额;1|规费|{10000}|5|{300}")]
+    [InlineData("F9 表!E6,C4 表!E6", 10500, Coded + "规费计价表;序号|名称|计算基数|费率|金额;1|规费|{10000}|5|{300}")]
     [InlineData("", 10777, Coded + "规费计价表;序号|名称|计算基数|费率|金额;1|规费|{10000}|5|{300}")]
     [InlineData("", 10000, Plain + "# 附件;" + Head + "单价|合价;1|锁|把|2;2|合页|副|3")]
     [InlineData("", 10300, Coded + "措施项目计价表;序号|名称|计算基数|费率|金额;1|赶工费|{10000}|5|{300}")]

@@ -321,6 +321,9 @@ public sealed class ExportedBillLayoutTests
 
         var lot = Check(Unpriced(Forms2013), xls.ToArray(), new Money(41_420_00));
 
+        var skipped = lot.Bids[0].Skipped!.Value;
+        var formulas = Assert.Single(skipped, check => check.Reason == "unread_formulas");
+        lot = lot with { Bids = [lot.Bids[0] with { Skipped = skipped.Remove(formulas) }] };
         Assert.Equal(CheckLayout("2013", text => text).ToCanonicalJson(), lot.ToCanonicalJson());
         Assert.Equal("12-1", WorkbookPage.Read(xls)!.Sheets[5]);
         Assert.Equal(BillFaultKind.OldFormat, ProjectBillReader.Read(xls, ReaderEdition.Second).Faults[0].Kind);

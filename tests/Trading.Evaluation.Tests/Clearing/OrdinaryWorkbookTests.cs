@@ -80,6 +80,12 @@ public sealed class OrdinaryWorkbookTests
         Assert.Equal(4, lot.Spreads.Length);
     }
 
+    [Fact]
+    public void Words_added_beside_the_templates_items_go_to_the_committee() => Assert.Equal(
+        Enumerable.Repeat("remark", Items.Length),
+        CheckWorkbook(Workbook([Title, Headings, .. Items.Select(row => (object?[])[.. row, null, "按实结算"])]))
+            .Findings().Select(one => one.Finding.Case));
+
     [Theory]
     [InlineData(9, "见附件")]
     [InlineData(9, "148,80")]
@@ -169,7 +175,7 @@ public sealed class OrdinaryWorkbookTests
         pack ?? ClearingPack.Works2026);
 
     private static IEnumerable<object?[]> ShiftRightWithNotes(object?[][] rows) =>
-        rows.Select(row => (object?[])[null, null, .. row, .. row.Length == 10 ? [null, "已核对"] : Array.Empty<object?>()]);
+        rows.Select(row => (object?[])[null, null, .. row, .. row.Length == 10 ? [null, "√"] : Array.Empty<object?>()]);
 
     private static object?[] Row(string label, decimal amount) => [null, null, null, null, label, null, null, null, null, amount];
 

@@ -14,13 +14,15 @@ internal static partial class TextBillFixture
     public static IEnumerable<string> RedFindings(ClearedLot lot) =>
         lot.Bids[0].Findings.Where(one => one.Severity == Severity.Red).Select(one => $"{one.Rule} {one.Cell}");
 
-    public static ClearedLot Check(byte[] tender, byte[] bid, Money? price, ClearingMethod? method = null)
+    public static ClearedLot Check(
+        byte[] tender, byte[] bid, Money? price, ClearingMethod? method = null, ClearingPack? pack = null)
     {
-        var bill = ProjectBillReader.Read(new MemoryStream(tender), ClearingPack.Works2026.Reader, method?.Columns).Bill;
+        pack ??= ClearingPack.Works2026;
+        var bill = ProjectBillReader.Read(new MemoryStream(tender), pack.Reader, method?.Columns).Bill;
         Assert.NotNull(bill);
         return LotClearing.Run(
             new ClearingLot(bill, [new LotBid("A", () => new MemoryStream(bid)) { OpeningPrice = price }]) { Method = method ?? new() },
-            ClearingPack.Works2026);
+            pack);
     }
 
     /// <summary>Makes a sheet from rows that end with a semicolon.</summary>

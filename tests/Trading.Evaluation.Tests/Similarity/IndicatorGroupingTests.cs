@@ -11,7 +11,7 @@ public sealed class IndicatorGroupingTests
 
         var signal = Assert.Single(CollusionCheckFixture.OfPrices([.. discounted, Prices(2)]));
 
-        Assert.Equal(("ratio", null), (signal.Case, signal.Found));
+        Assert.Equal(("common_source", null), (signal.Case, signal.Found));
         Assert.Equal(Enumerable.Range(0, 30).Select(CollusionCheckFixture.Name), signal.Bidders);
         Assert.Equal("A, B: 200/200 × 0.9859", signal.Evidence[0]);
     }
@@ -61,10 +61,10 @@ public sealed class IndicatorGroupingTests
     }
 
     [Theory]
-    [InlineData(19, "few_prices few_ratios")]
-    [InlineData(20, "few_ratios")]
-    [InlineData(49, "few_ratios")]
-    [InlineData(50, "")]
+    [InlineData(11, "few_prices few_ratios")]
+    [InlineData(12, "few_prices")]
+    [InlineData(19, "few_prices")]
+    [InlineData(20, "")]
     public void The_report_lists_price_comparisons_as_skipped_if_the_bill_of_quantities_has_too_few_items(int items, string reasons)
     {
         var (bill, pack) = (CollusionCheckFixture.Bill(Prices(1)[..items]), ClearingPack.Works2026);

@@ -53,8 +53,10 @@ internal sealed class FormulaAudit(IReadOnlyList<SheetPart> names, SheetDisplay?
     public double?[]? Read(short sheet, MergedCells range, string? function)
     {
         var (height, width) = (range.Bottom - range.Top + 1, range.Right - range.Left + 1);
-        var isInSheet = range is { Top: > 0, Left: > 0, Right: <= WorksheetRowReader.MaxColumns } && height > 0 && width > 0;
-        if (!isInSheet || sheets.ElementAtOrDefault(sheet - 1)?.Values is not { } values || range.Bottom > values.LastRow
+        var isInSheet = range is { Top: > 0, Left: > 0, Right: <= WorksheetRowReader.MaxColumns } && height > 0
+            && width > 0;
+        if (!isInSheet || sheets.ElementAtOrDefault(sheet - 1)?.Values is not { } values
+            || range.Bottom > values.LastRow
             || (_steps += (long)height * width) > MaxSteps)
         {
             return null;
@@ -65,7 +67,8 @@ internal sealed class FormulaAudit(IReadOnlyList<SheetPart> names, SheetDisplay?
         {
             var at = new CellPlace(sheet, range.Top + (i / width), (short)(range.Left + (i % width)));
             var (formula, figure) = (Visit(at), values.FigureAt(at));
-            var isNestedSubtotal = function == "SUBTOTAL" && formula?.Text.StartsWith(function, StringComparison.Ordinal) == true;
+            var isNestedSubtotal = function == "SUBTOTAL"
+                && formula?.Text.StartsWith(function, StringComparison.Ordinal) == true;
             figures[i] = isNestedSubtotal || (function is not null && figure?.IsText == true) ? null : figure?.Value;
         }
 

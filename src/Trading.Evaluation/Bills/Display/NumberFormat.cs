@@ -42,6 +42,11 @@ internal static partial class NumberFormat
         // A literal that could be read as part of a figure becomes the digit 9. Other literals are dropped.
         var sections = Literal().Replace(code, literal => Numeral().IsMatch(literal.Groups["text"].Value) ? "9" : "")
             .Split(';');
+        if (code.StartsWith("[=0]", StringComparison.Ordinal) && sections is [var zero, var other])
+        {
+            sections = [other, other, zero];
+        }
+
         var hasConditions = Condition().IsMatch(code);
         var text = sections.ElementAtOrDefault(3) ?? Array.Find(sections, section => section.Contains('@')) ?? "@";
         return When(hasConditions && sections.Any(Distortion().IsMatch), Numbers)

@@ -61,6 +61,7 @@ internal static class SpreadsheetFunctions
     private static double Round(double value, double digits, MidpointRounding mode)
     {
         var scale = Power(10, digits);
-        return Math.Abs(value * scale) < 1e25 ? (double)decimal.Round((decimal)(value * scale), mode) / scale : double.NaN;
+        return Math.Abs(value * scale) < 1e25
+            ? (double)decimal.Round((decimal)(value * scale), mode) / scale : double.NaN;
     }
 }

@@ -156,7 +156,8 @@ internal sealed class ExportedBillBuilder(BillColumns? columns, MultiPassBillRea
 
     private static BillText Describe(FormHeadings headings)
     {
-        BillColumnRole[] roles = [BillColumnRole.Name, BillColumnRole.Feature, BillColumnRole.Unit, BillColumnRole.Quantity];
+        BillColumnRole[] roles =
+            [BillColumnRole.Name, BillColumnRole.Feature, BillColumnRole.Unit, BillColumnRole.Quantity];
         return new BillText(string.Join('|', roles.Select(headings.LabelOf)), headings.At);
     }
 
@@ -237,6 +238,10 @@ internal sealed class ExportedBillBuilder(BillColumns? columns, MultiPassBillRea
             SumRounding = search is null || units.Count == 1 ? 0 : 0.5m * units.Count(
                 unit => (unit.Stated.Total.Value ?? cover.Total.Value) % 1 == 0 && (unit.RowsSum().Value + unit.Carried) % 1 > 0),
             Summary = summary,
+            IsTotalBelowItsParts = cover.Total.Value < rows - 1
+                && forms.SelectMany(unit => unit.Of(FormType.Overview, FormType.Summary)).Any(table =>
+                    table.Total.Value - cover.Total.Value is > -1 and < 1
+                    && OutlineTable.Sum(table.Rows).Value - rows is > -1 and < 1),
             Subtotals = [.. subtotals],
             IsPartial = !isExplained || forms.Exists(unit => unit.Table.IsPartial),
         };

@@ -1,0 +1,81 @@
+using ClosedXML.Excel;
+using Trading.Evaluation.Bills.Display;
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Tests.Bills;
+
+namespace Trading.Evaluation.Tests.Clearing;
+
+public sealed class PrintedBillTests
+{
+    private static readonly Dictionary<string, Action<IXLWorksheet>> Disguises = new()
+    {
+        ["row"] = sheet => sheet.Row(4).Hide(),
+        ["flat row"] = sheet => sheet.Row(4).Height = 1,
+        ["column"] = sheet => sheet.Column("F").Hide(),
+        ["sheet"] = sheet => sheet.Hide(),
+        ["white"] = sheet => sheet.Cell("F4").Style.Font.FontColor = XLColor.White,
+        ["format"] = sheet => sheet.Cell("F4").Style.NumberFormat.Format = "\"8\"",
+        ["text format"] = sheet => sheet.Cell("D4").Style.NumberFormat.Format = ";;;\"丙级\"",
+        ["conditional"] = sheet =>
+            sheet.Cell("F4").AddConditionalFormat().WhenGreaterThan(0).NumberFormat.Format = "\"8\"",
+        ["remark"] = sheet => sheet.Cell("L4").Value = "按实结算",
+        ["footnote"] = sheet => sheet.Cell("A8").Value = "注：以上报价不含运费",
+    };
+
+    [Theory]
+    [InlineData("row", "hidden 清单!F4")]
+    [InlineData("flat row", "hidden 清单!F4")]
+    [InlineData("column", "hidden 清单!F3")]
+    [InlineData("sheet", "hidden 清单!F3")]
+    [InlineData("white", "hidden 清单!F4")]
+    [InlineData("format", "format 清单!F4")]
+    [InlineData("text format", "format 清单!D4")]
+    [InlineData("conditional", "format 清单!F4")]
+    [InlineData("remark", "remark 清单!L4")]
+    [InlineData("footnote", "remark 清单!A8")]
+    public void A_disguise_goes_to_the_committee_unless_the_tender_has_it_too(string disguise, string finding)
+    {
+        var lot = StandardFormsFixture.Check(Disguises[disguise]);
+
+        Assert.Equal(finding, lot.Bids[0].Findings.Select(one => $"{one.Case} {one.Cell}").FirstOrDefault());
+        Assert.Equal(CheckResult.NotChecked, lot.OutcomeOf("F5").Result);
+        Assert.Empty(StandardFormsFixture.Check(Disguises[disguise], isInTenderToo: true).Bids[0].Findings);
+    }
+
+    [Theory]
+    [InlineData("_ \"¥\"* #,##0.00_ ;[Red]\\-#,##0.00_ ;_ * \"-\"??_ ;_ @_ ", false)]
+    [InlineData("[$¥-804]0.00\"元/m3\";;", false)]
+    [InlineData("[DBNum2][$-804]General", false)]
+    [InlineData("[=0]\"\";0.00", false)]
+    [InlineData(";;;", true)]
+    [InlineData("0\"0\"", true)]
+    [InlineData("\\10.00", true)]
+    [InlineData("0.00,", true)]
+    [InlineData("[<5]0;\"990\"", true)]
+    public void A_format_is_misleading_if_it_hides_or_changes_digits(string code, bool isMisleading) =>
+        Assert.Equal(isMisleading, NumberFormat.Misleading(code).HasFlag(FormatSections.Positive));
+
+    [Theory]
+    [InlineData("<f>B3*$C$3</f>", "")]
+    [InlineData("<f t=\"shared\" si=\"0\"/>", "")]
+    [InlineData("<f>IF(C3=\"\",\"\",ROUND('表'!B3 * C3+0.4, 0))</f>", "")]
+    [InlineData("<f>SUMPRODUCT(B2:B3,C2:C3)+SUM(D1:D2)/3*-(-100%)^3</f>", "")]
+    [InlineData("<f>B3*C3*1.2</f>", "Formula D3")]
+    [InlineData("<f>E3</f>", "Formula E3")]
+    [InlineData("<f>IFERROR(VLOOKUP(A3,A1:C3,3),80)</f>", "UnknownFormula D3")]
+    [InlineData("<f>SUM(E1:BL1000000)</f>", "UnknownFormula D3")]
+    [InlineData("<f>[1]其他!A1</f>", "UnknownFormula D3")]
+    [InlineData("<f>----------------------------------80</f>", "UnknownFormula D3")]
+    public void A_formula_must_give_its_stored_value(string formula, string problems)
+    {
+        var rows = $"<row>{Text("名称")}{Text("数量")}{Text("单价")}{Text("合价")}</row>"
+            + $"<row>{Text("门")}<c><v>2</v></c><c><v>30</v></c><c><f t=\"shared\" si=\"0\">B2*C2</f><v>60</v></c></row>"
+            + $"<row>{Text("窗")}<c><v>4</v></c>{Text("20")}<c>{formula}<v>80</v></c><c><f>99</f><v>80</v></c></row>";
+
+        var bill = SampleBillBuilder.Read(RawWorkbookBuilder.Build([("表", rows, null)])).Bill!;
+
+        Assert.Equal(problems, string.Join(',', bill.DisplayProblems.Select(cell => $"{cell.Problem} {cell.At}")));
+
+        static string Text(string text) => $"<c t=\"str\"><v>{text}</v></c>";
+    }
+}

@@ -1,0 +1,88 @@
+using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Similarity;
+using Xunit.Abstractions;
+
+namespace Trading.Evaluation.Tests.Similarity;
+
+/// <summary>Measures price signals on seeded pairs of bids with 20 to 119 items, priced from 5 to 5,000 yuan.</summary>
+public sealed class CopiedPricesTests(ITestOutputHelper output)
+{
+    private const int Pairs = 200;
+
+    [Theory]
+    [InlineData(11, 98, false)]
+    [InlineData(12, 98, true)]
+    [InlineData(49, 98, true)]
+    [InlineData(19, 100, true)]
+    public void A_copy_of_a_short_bill_is_a_yellow_signal(int items, int percent, bool isSignal)
+    {
+        var prices = Enumerable.Range(0, items).Select(i => 12.37m + (i * 31.13m)).ToArray();
+
+        var signals = CollusionCheckFixture.OfPrices(
+            prices, [.. prices.Select(price => decimal.Round(price * percent / 100, 2))]);
+
+        Assert.Equal(isSignal ? ["S10/near_ratio AB"] : [], signals.Names());
+    }
+
+    [Theory]
+    [InlineData(0, 0, false)]
+    [InlineData(1, 0, false)]
+    [InlineData(2, 0.005, false)]
+    [InlineData(1, 0.002, true)]
+    public void A_copy_is_found_despite_rounding_and_noise(int decimals, double noise, bool isPublished) =>
+        Assert.InRange(CountSignals(isPublished, (random, source) =>
+        {
+            var rival = Scale(source, _ => Around(random, 0.95, 0.1));
+            return (rival, Scale(rival, _ => Around(random, 0.98, noise), decimals));
+        }), Pairs * 95 / 100, Pairs);
+
+    [Theory]
+    [InlineData(2, 0, 1)]
+    [InlineData(0, 0, 1)]
+    [InlineData(2, 0.003, 1)]
+    [InlineData(2, 0, 3)]
+    public void Discounting_the_published_ceiling_is_no_signal(int decimals, double noise, int sections) =>
+        Assert.Equal(0, CountSignals(isPublished: true, (random, ceiling) =>
+        {
+            return (Bid(random.Next(92, 97)), Bid(random.Next(92, 97)));
+
+            decimal[] Bid(int percent) =>
+                Scale(ceiling, i => Around(random, (percent - (3 * (i * sections / ceiling.Length))) / 100d, noise),
+                    decimals);
+        }));
+
+    [Theory]
+    [InlineData(0, 0.02)]
+    [InlineData(4, 0.03)]
+    [InlineData(7, 0.05)]
+    public void Adjusting_the_same_quota_prices_independently_is_no_signal(int unchangedOfTen, double spread) =>
+        Assert.Equal(0, CountSignals(isPublished: false, (random, quota) =>
+        {
+            return (Bid(), Bid());
+
+            decimal[] Bid() => Scale(quota, i => i % 10 >= 10 - unchangedOfTen ? 1 : Around(random, 1, spread));
+        }));
+
+    private int CountSignals(bool isPublished, Func<Random, decimal[], (decimal[] One, decimal[] Other)> bids)
+    {
+        var count = Enumerable.Range(0, Pairs).Count(seed =>
+        {
+            var random = new Random(seed);
+            var source = Scale([.. Enumerable.Repeat(5m, 20 + (seed % 100))], _ => Math.Pow(1000, random.NextDouble()));
+            var (one, other) = bids(random, source);
+            var table = PriceTable.Of(
+                [CollusionCheckFixture.Bill(one), CollusionCheckFixture.Bill(other)],
+                    isPublished ? CollusionCheckFixture.Bill(source) : null);
+            return !CollusionCheckFixture.Of(
+                2, collector => new PricePatternDetector(table, [null, null], collector).Check()).IsEmpty;
+        });
+        output.WriteLine($"{count} of {Pairs} pairs have a signal");
+        return count;
+    }
+
+    private static double Around(Random random, double centre, double spread) =>
+        centre * (1 + (spread * ((2 * random.NextDouble()) - 1)));
+
+    private static decimal[] Scale(decimal[] prices, Func<int, double> factor, int decimals = 2) =>
+        [.. prices.Select((price, i) => decimal.Round(price * (decimal)factor(i), decimals))];
+}
