@@ -33,6 +33,12 @@ internal static class BidCheckReportPrinter
             {
                 Line(Format(finding));
             }
+
+            foreach (var check in (report.Checks ?? []).Where(check => check.Result == CheckResult.Passed))
+            {
+                Line(FormattableString.Invariant(
+                    $"  通过 passed {check.Rule,-3} {check.Zh} {check.En} ({check.Compared})"));
+            }
         }
 
         foreach (var signal in lot.Report.Signals)

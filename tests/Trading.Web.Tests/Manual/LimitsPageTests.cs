@@ -312,6 +312,8 @@ public sealed class LimitsPageTests
         sheets or unit works per bill | Evaluation.Bills.BillLimits.Sheets | the bill is refused
         merged ranges | Evaluation.Bills.WorksheetRowReader.MaxMerged | the bill is refused
         errors retained per bill | Evaluation.Bills.ProjectBillReading.MaxFaults |
+        cells and formula characters recalculated per bill | Evaluation.Bills.Display.FormulaAudit.MaxSteps | the committee checks the formulas
+        hidden, disguised or annotated rows listed per cause | Evaluation.Clearing.PrintedBillChecker.MaxListed | the rest are counted
         bids per lot in bid checking | Evaluation.Clearing.LotClearing.MaxBids |
         required documents listed per lot | Grains.Tenders.BidChecklist.MaximumDocuments | `TermsMalformed`
         page marks per part of a bid | Grains.Packages.BidManifest.MaximumMarks | the marks are ignored

@@ -37,8 +37,8 @@ public static class BidCheckFindings
                 .Concat(prices.Where(one => one.Weight == FindingWeight.Grave))
                 .Concat((lot.Report.UnreadFiles ?? []).Where(file => file.IsOverBudget()).GroupBy(file => file.Bidder).Select(OfUnread))
                 .Concat(notices.Select(Of))
-                .Concat(lot.Findings().Where(one => one.Finding is { Rule: "R1", Severity: Severity.Yellow }).GroupBy(one => one.Bidder)
-                    .Select(OfReading))
+                .Concat(lot.Findings().Where(one => one.Finding is { Rule: "R1", Severity: Severity.Yellow })
+                    .GroupBy(one => (one.Bidder, Cause: OwnAlertOf(one.Finding))).Select(OfReading))
                 .Concat(prices.Where(one => one.Weight == FindingWeight.Notice))
                 .Take(EvaluationReportRules.MaximumFindings),
         ];
@@ -68,11 +68,27 @@ public static class BidCheckFindings
     /// Whether a parsing problem left rows or totals of a bill of quantities unchecked. The committee must respond to
     /// such a finding.
     /// </summary>
-    internal static bool LeavesBillUnchecked(Finding finding) => finding is { Rule: "R1", Case: not ("cell" or "column" or "form") };
+    internal static bool LeavesBillUnchecked(Finding finding) =>
+        finding is { Rule: "R1", Case: not ("cell" or "column" or "form" or "letter") };
 
-    private static EvaluationFinding OfReading(IGrouping<string, LotFinding> problems) =>
-        problems.FirstOrDefault(one => LeavesBillUnchecked(one.Finding)) is { } worst ? Of(problems.Key, worst.Finding, problems.Count())
-        : Of(problems.Key, problems.First().Finding, problems.Count()) with { Weight = FindingWeight.Notice };
+    /// <summary>
+    /// Returns the cause if it needs its own answer, so that a harmless reading problem cannot cover it.
+    /// </summary>
+    private static string? OwnAlertOf(Finding finding) =>
+        finding.Case is "hidden" or "format" or "formula" or "remark" or "words" or "protected" or "letter"
+            ? finding.Case : null;
+
+    private static EvaluationFinding OfReading(IGrouping<(string Bidder, string? Cause), LotFinding> problems)
+    {
+        var worst = problems.FirstOrDefault(one => LeavesBillUnchecked(one.Finding));
+        var alert = Of(problems.Key.Bidder, (worst ?? problems.First()).Finding, problems.Count());
+        if (problems.Key.Cause is { } cause)
+        {
+            return alert with { Id = $"{alert.Id} {cause}" };
+        }
+
+        return worst is null ? alert with { Weight = FindingWeight.Notice } : alert;
+    }
 
     /// <summary>
     /// Creates a finding that asks the committee to inspect the files that exceeded the parser's resource limits. This
@@ -95,11 +111,20 @@ public static class BidCheckFindings
     /// </param>
     private static EvaluationFinding Of(Signal signal, int at) => new(
         string.Create(CultureInfo.InvariantCulture, $"{Prefix}{signal.Rule} {(signal.Severity == Severity.Red ? "" : "notice ")}{at + 1}"),
-        signal.Severity == Severity.Red ? FindingWeight.Grave : FindingWeight.Notice, null,
+        signal is { Severity: Severity.Red } or { Case: "near_ratio" or "common_source" }
+            ? FindingWeight.Grave : FindingWeight.Notice, null,
         [.. signal.Bidders.Select(bidder => new PartyId(bidder))], signal.Source, signal.Zh, signal.En);
 
     private static EvaluationFinding Of(string bidder, Finding first, int count) => new(
         $"{Prefix}{first.Rule} {bidder}", FindingWeight.Grave, null, [new PartyId(bidder)], first.Source,
-        string.Create(CultureInfo.InvariantCulture, $"清标 {first.Rule}，{count} 处，首处 {(first.Cell == "file" ? "整个文件" : first.Cell ?? first.TenderCell)}：{first.Zh}"),
-        string.Create(CultureInfo.InvariantCulture, $"Clearing {first.Rule}, {count} in all, first at {first.Cell ?? first.TenderCell}: {first.En}"));
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"清标 {first.Rule}，{count} 处，首处 {(first.Cell == "file" ? "整个文件" : first.Cell ?? first.TenderCell)}：{first.Zh}{LetterPrices(first).Zh}"),
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"Clearing {first.Rule}, {count} in all, first at {first.Cell ?? first.TenderCell}: {first.En}{LetterPrices(first).En}"));
+
+    private static (string Zh, string En) LetterPrices(Finding finding) => finding.Case != "letter" ? ("", "") : (
+        $"投标函 {finding.Found} 元，开标一览表 {finding.Expected} 元。",
+        $" The letter says {finding.Found} yuan, and the opening list {finding.Expected}.");
 }

@@ -27,6 +27,7 @@ internal static partial class BidCheckNames
         ["F14"] = ("报价一致性", "Consistent totals"),
         ["F15"] = ("分项限价", "Partial ceilings"),
         ["F16"] = ("计价标准", "Pricing standard"),
+        ["F17"] = ("投标函报价", "Bid letter's price"),
         ["C1"] = ("合价计算", "Line amounts"),
         ["C2"] = ("汇总计算", "Sums"),
         ["C3"] = ("单价组成", "Price components"),

@@ -20,6 +20,7 @@ internal sealed class BidCheckModel(
     private const int PageSize = 50;
 
     private ImmutableArray<ClearedBid> _bills = [];
+    private Role _role;
 
     public BidCheckProgress Progress { get; private set; } = null!;
 
@@ -49,6 +50,21 @@ internal sealed class BidCheckModel(
     /// </summary>
     public string? BillOf(string bidder) => _bills.FirstOrDefault(one => one.Bidder.Value == bidder)?.Bill is { } bill && bill.Contains('.') ? bill : null;
 
+    /// <summary>
+    /// Returns the URL that opens a finding's cell in the viewer; null if it has no cell, and for auditors, who read
+    /// bids in the archive.
+    /// </summary>
+    public string? ViewerOf(string bidder, Finding finding)
+    {
+        var bill = _bills.FirstOrDefault(one => one.Bidder.Value == bidder)?.Bill;
+        if (_role == Role.Auditor || bill is null || finding.Cell?.Split('!') is not [_, .., [>= 'A' and <= 'Z', ..]])
+        {
+            return null;
+        }
+
+        return $"{LotAddress}/viewer{QueryString.Create("bid", bidder).Add("file", bill).Add("cell", finding.Cell)}";
+    }
+
     public string Here => $"{LotAddress}/clearing";
 
     public bool HasMoreFindings => Number * PageSize < FindingCount;
@@ -76,7 +92,7 @@ internal sealed class BidCheckModel(
             return NotFound();
         }
 
-        Progress = progress;
+        (Progress, _role) = (progress, role);
         if (part == "progress")
         {
             return Partial("_Progress", this);

@@ -20,8 +20,17 @@ internal static class LegacyBidCheckSerializer
     {
         var isOld = LegacyCliCompatibility.IsLegacyLibrary(request);
         return LegacyCliCompatibility.IsLegacyCli(request) || (isOld && servesSecondRelease) ? BeforeThirdRelease(lot, request)
-            : (isOld ? ForThirdRelease(WithLegacyMapping(lot)) : lot).ToCanonicalJson();
+            : (isOld ? ForThirdRelease(WithLegacyMapping(WithoutOutcomes(lot))) : lot).ToCanonicalJson();
     }
+
+    /// <summary>Removes the results of the checks. An unconfirmed finding still says so in its text.</summary>
+    private static ClearedLot WithoutOutcomes(ClearedLot lot) => lot with
+    {
+        Bids = [.. lot.Bids.Select(bid => bid with
+        {
+            Checks = null, Findings = [.. bid.Findings.Select(finding => finding with { IsUnconfirmed = null })],
+        })],
+    };
 
     private static ClearedLot WithLegacyMapping(ClearedLot lot) => lot.Report.Method.Columns is not { } columns ? lot : lot with
     {

@@ -28,6 +28,9 @@ internal sealed class PriceRatioPlot
         CommonRatio = Items.CountBy(item => decimal.Round(RatioOf(item, right)!.Value, 3))
             .OrderByDescending(ratio => ratio.Value).FirstOrDefault().Key;
         CommonCount = Items.Count(item => Math.Abs(RatioOf(item, right)!.Value - CommonRatio) <= 0.0005m + (0.005m / item.Prices[left]));
+        var ratios = Items.Select(item => RatioOf(item, right)!.Value).Order().ToArray();
+        MedianRatio = ratios.ElementAtOrDefault(ratios.Length / 2);
+        NearCount = ratios.Count(ratio => Math.Abs(ratio - MedianRatio) <= MedianRatio * 0.005m);
         var widest = Plotted.SelectMany(item => Others.Add(right).Select(bid => Math.Abs((RatioOf(item, bid) ?? 1) - 1)))
             .DefaultIfEmpty().Max();
         Percent = 10 * (int)Math.Clamp(decimal.Ceiling(widest * 10), 1, 10);
@@ -51,6 +54,11 @@ internal sealed class PriceRatioPlot
     /// caused by rounding to the fen.
     /// </summary>
     public int CommonCount { get; }
+
+    public decimal MedianRatio { get; }
+
+    /// <summary>The number of items whose ratio is within 0.5% of the median.</summary>
+    public int NearCount { get; }
 
     /// <summary>
     /// The price difference at the outer grid lines, in percent. Larger differences are clamped to those lines.

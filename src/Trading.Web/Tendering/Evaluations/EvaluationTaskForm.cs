@@ -139,10 +139,11 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
 
     /// <summary>
     /// Returns the key by which findings are grouped. Findings from automatic bid checking share a key if they have the
-    /// same rule and severity, even for different bidders. Every other finding has its own key.
+    /// same rule, cause and severity, even for different bidders. Every other finding has its own key.
     /// </summary>
     public static string GroupKeyOf(EvaluationFinding finding) =>
-        finding.Id.Split(' ') is ["clearing", var rule, ..] && finding.Bidders.Length == 1 ? $"{rule} {finding.Weight}" : finding.Id;
+        finding.Id.Split(' ') is ["clearing", var rule, .. var rest] && finding.Bidders.Length == 1
+            ? $"{rule} {finding.Weight}{rest.ElementAtOrDefault(1)}" : finding.Id;
 
     /// <summary>Whether the finding asks a member to correct or confirm the scores that a re-evaluation reopened.</summary>
     public static bool IsRecheck(EvaluationFinding finding) => finding.Id.Split(' ') is ["reevaluation", ..];

@@ -35,7 +35,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         ReviewCheckKinds.Declaration => Claims(row.Id),
         ReviewCheckKinds.Search or ReviewCheckKinds.Unsearched => page.Search.FactsOf(row, texts),
         _ => [],
-    });
+    }).Concat(row.Id == "law.several" ? LetterPrices() : []);
 
     public static IEnumerable<ReviewFact> Credit(CreditLookUpView? lookUps, TenderPage page, PageLocalizer texts) =>
         (lookUps?.Bidders ?? []).Select(credit => credit.Answer switch
@@ -83,6 +83,11 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         from finding in page.Room.Findings.Select(one => one.Finding)
         where EvaluationFinding.KindOf(finding.Id) == kind
         select new ReviewFact(finding.Bidders, texts.IsEnglish ? finding.English : finding.Chinese, finding.Weight == FindingWeight.Grave);
+
+    private IEnumerable<ReviewFact> LetterPrices() =>
+        from finding in page.Room.Findings.Select(one => one.Finding)
+        where finding.Id.Split(' ') is ["clearing", "F17", _] or ["clearing", "R1", _, "letter"]
+        select new ReviewFact(finding.Bidders, texts.IsEnglish ? finding.English : finding.Chinese, IsFlagged: true);
 
     private IEnumerable<ReviewFact> Unchecked(Func<EvaluationFinding, bool> isRelevant) =>
         from alert in page.Room.Findings

@@ -10,6 +10,8 @@ export interface ViewerTarget {
   readonly find?: string;
   /** Words to find and highlight in the file. */
   readonly search?: string;
+  /** A cell of a workbook, such as 表-08!H12. */
+  readonly cell?: string;
 }
 
 export interface ViewerPosition {

@@ -84,6 +84,10 @@ export class FileViewer {
       await view.show(page, target.search === undefined ? undefined : normalize(target.search));
     }
 
+    if (target.cell !== undefined) {
+      await view.showCell?.(target.cell);
+    }
+
     if (this.view !== view) {
       return false;
     }

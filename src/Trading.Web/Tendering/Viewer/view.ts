@@ -18,6 +18,8 @@ export interface View {
   text(page: number): Promise<string>;
   /** Shows a page. With normalized words, highlights them and scrolls to that occurrence on the page, from 0. */
   show(page: number, words?: string, occurrence?: number): Promise<void>;
+  /** Shows a cell of a workbook, such as 表-08!H12. */
+  showCell?(cell: string): Promise<void>;
   /** Null fits the width. */
   zoom(scale: number | null): void;
   rotate?(): void;

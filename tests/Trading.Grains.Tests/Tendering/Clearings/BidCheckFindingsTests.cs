@@ -34,6 +34,26 @@ public sealed class BidCheckFindingsTests
         Assert.All(findings, one => Assert.True(BidCheckFindings.IsFromBidCheck(one)));
     }
 
+    [Fact]
+    public void A_near_copy_and_each_kind_of_disguise_need_their_own_answer()
+    {
+        var pack = ClearingPack.Works2026;
+        var report = new ClearingReport(
+            pack.Version, pack.Parameters, new(), null, [Problem("sum"), Problem("hidden"), Problem("letter")]);
+        var signal = Of("S10", Severity.Yellow) with { Case = "near_ratio" };
+
+        var findings =
+            BidCheckFindings.Of(new(new(pack.Version, new(), [new("A", null, 0, 3, 0, [])], [signal]), [report], []));
+
+        Assert.Equal(["clearing S10 notice 1", "clearing R1 A", "clearing R1 A hidden", "clearing R1 A letter"],
+            findings.Select(one => one.Id));
+        Assert.All(findings, one => Assert.Equal(FindingWeight.Grave, one.Weight));
+        Assert.EndsWith("投标函 90 元，开标一览表 100 元。", findings[^1].Chinese, StringComparison.Ordinal);
+
+        static Finding Problem(string cause) =>
+            new("R1", cause, Severity.Yellow, "", null, null, null, null, "100", "90", null, null, "", "");
+    }
+
     /// <summary>A company's history of bidding alongside others is for supervisors only.</summary>
     [Theory]
     [InlineData("clearing/works-2026@9", 0)]

@@ -47,6 +47,9 @@ public sealed class BidCheckPageTests
             Assert.DoesNotContain("工程量被修改。", one, StringComparison.Ordinal);
             Assert.Equal(Findings(whole), Findings(await client.Http.GetStringAsync(Page + "?bidder=%00&rule=X&severity=blue&page=-1&items=x")));
 
+            Assert.Contains(
+                "合价与工程量乘以单价", await client.Http.GetStringAsync(Page + "?bidder=B"), StringComparison.Ordinal);
+
             await AssertPriceTable(client.Http, bidChecks.Lot);
             Assert.Equal(bidChecks.Lot.ToCanonicalJson(), await client.Http.GetByteArrayAsync("api/" + Page));
             Assert.Equal("PK"u8.ToArray(), (await client.Http.GetByteArrayAsync($"api/{Page}.xlsx"))[..2]);

@@ -106,6 +106,11 @@ public sealed class ViewerBrowserTests
                 .Sum(one => long.Parse(one.Headers["content-length"], CultureInfo.InvariantCulture)),
             500_000, 2_500_000);
 
+        await page.GotoAsync(
+            $"{host.Url}tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}/clearing?bidder={bidders[1].Party}");
+        await page.Locator("a[data-cell]:has-text('表-08')").First.ClickAsync();
+        await page.Sandbox().Locator("tr[aria-current] .hit").First.WaitForAsync();
+
         await page.GotoAsync($"{host.Url}tenders/{TenderApiScenario.Id}/viewer?file=工程量清单.xlsx&search=挖一般土方");
         await page.Sandbox().Locator(".paper-table mark.current").WaitForAsync();
         Assert.DoesNotContain(responses, one => one.Url.EndsWith("/probe", StringComparison.Ordinal));

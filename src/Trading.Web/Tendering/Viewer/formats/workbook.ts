@@ -91,6 +91,24 @@ export class Workbook implements View {
     }
   }
 
+  public async showCell(cell: string): Promise<void> {
+    const [, name = '', row] = /^(.*)![A-Z]+(\d+)/.exec(cell) ?? [];
+    const page = this.loaded[0].table.sheets.indexOf(name) + 1;
+    await this.show(page);
+    const sheet = this.loaded[page - 1];
+    const index = sheet?.table.rows.findIndex(({ number }) => number === Number(row)) ?? -1;
+    if (sheet === undefined || index < 0 || this.page !== page) {
+      return;
+    }
+
+    this.draw(sheet, index - index % rowsAtOnce);
+    const line = this.grid.querySelectorAll<HTMLElement>('tbody tr:not(.found)')[index % rowsAtOnce];
+    if (line !== undefined) {
+      line.setAttribute('aria-current', 'location');
+      reveal(this.grid, line.querySelector<HTMLElement>('.hit') ?? line);
+    }
+  }
+
   public zoom(scale: number | null): void {
     this.scale = scale ?? 1;
     this.grid.style.fontSize = `${this.scale}em`;

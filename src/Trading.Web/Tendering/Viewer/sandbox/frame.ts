@@ -40,6 +40,10 @@ function handlersFor(parent: WorkerLink<PageTasks>): Handlers<FrameTasks> {
       await view?.show(page, words, occurrence);
       return position();
     },
+    async showCell(cell) {
+      await view?.showCell?.(cell);
+      return position();
+    },
     zoom(scale) {
       view?.zoom(scale);
       return Promise.resolve(null);

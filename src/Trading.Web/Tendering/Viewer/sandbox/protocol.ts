@@ -31,6 +31,7 @@ export interface FrameTasks {
   ping: Call<null>;
   open: Call<Opening, Opened>;
   show: Call<{ page: number; words: string | undefined; occurrence: number | undefined }, Position>;
+  showCell: Call<string, Position>;
   zoom: Call<number | null>;
   rotate: Call<null>;
   text: Call<number, string>;

@@ -30,6 +30,7 @@ export async function openSandboxedView(source: Source, opening: Opening, host: 
       position.page = page >= 1 && page <= pages ? page : position.page;
       return link.run('show', { page, words, occurrence }).then(moved, fail);
     },
+    showCell: (cell: string) => link.run('showCell', cell).then(moved, fail),
     zoom(scale: number | null) {
       position.scale = scale ?? position.scale;
       link.run('zoom', scale).catch(fail);
