@@ -1,5 +1,5 @@
+using System.Buffers;
 using System.Globalization;
-using System.Text.RegularExpressions;
 
 namespace Trading.Evaluation.Bills.Display;
 
@@ -7,12 +7,12 @@ namespace Trading.Evaluation.Bills.Display;
 /// Calculates one formula from the stored values of the cells that it names. The result is NaN for anything but
 /// arithmetic, comparisons and <see cref="SpreadsheetFunctions"/>.
 /// </summary>
-internal sealed partial class CellFormulaEvaluator(FormulaAudit cells, CellPlace at, CellFormula formula)
+internal sealed class CellFormulaEvaluator(FormulaAudit cells, CellPlace at, CellFormula formula)
 {
     private const int MaxDepth = 32;
+    private const int UnaryPrecedence = 5;
 
-    private static readonly string[][] OperatorsByPrecedence =
-        [["<=", ">=", "<>", "=", "<", ">"], ["+", "-"], ["*", "/"], ["^"]];
+    private static readonly SearchValues<char> Delimiters = SearchValues.Create("+-*/^%<=>(),:! \n");
 
     private readonly string _text = formula.Text;
     private int _position;
@@ -21,59 +21,62 @@ internal sealed partial class CellFormulaEvaluator(FormulaAudit cells, CellPlace
 
     public double Evaluate()
     {
-        Take("=");
+        Take('=');
         var value = Expression(0);
         return _hasFailed || _position < _text.Length ? double.NaN : value;
     }
 
-    private double Expression(int level)
+    private double Expression(int outerPrecedence)
     {
-        if (level == OperatorsByPrecedence.Length)
+        var value = ++_depth > MaxDepth ? Fail() : Operand();
+        _depth--;
+        value = Take('%') ? value / 100 : value;
+        while (PrecedenceOf(Peek()) is var precedence && precedence > outerPrecedence)
         {
-            var operand = ++_depth > MaxDepth ? Fail() : Operand();
-            _depth--;
-            return Take("%") ? operand / 100 : operand;
-        }
-
-        var value = Expression(level + 1);
-        while (_position < _text.Length && Array.Find(OperatorsByPrecedence[level], Take) is { } symbol)
-        {
-            value = SpreadsheetFunctions.Operate(symbol, value, Expression(level + 1));
+            var symbol = _text.AsSpan(_position, _text.AsSpan(_position) is ['<' or '>', '=' or '>', ..] ? 2 : 1);
+            _position += symbol.Length;
+            value = SpreadsheetFunctions.Operate(symbol, value, Expression(precedence));
         }
 
         return value;
     }
 
+    private static int PrecedenceOf(char symbol) => symbol switch
+    {
+        '<' or '=' or '>' => 1,
+        '+' or '-' => 2,
+        '*' or '/' => 3,
+        '^' => 4,
+        _ => 0,
+    };
+
     private double Operand()
     {
-        if (Take("-") || Take("+"))
+        switch (Peek())
         {
-            return (_text[_position - 1] == '-' ? -1 : 1) * Expression(OperatorsByPrecedence.Length);
+            case '-' or '+':
+                return (_text[_position++] == '-' ? -1 : 1) * Expression(UnaryPrecedence);
+            case '(':
+                _position++;
+                var inner = Expression(0);
+                return Take(')') ? inner : Fail();
+            case '"':
+                _position++;
+                return Take('"') ? 0 : Fail(); // Formulas use the empty text for a blank cell.
         }
 
-        if (Take("("))
+        if (TakeRange() is var (sheet, range))
         {
-            var inner = Expression(0);
-            return Take(")") ? inner : Fail();
+            return cells.Read(sheet, range, function: null) is [var only] ? only ?? 0 : Fail();
         }
 
-        if (Take(Reference()) is { } reference)
+        var word = TakeWord();
+        if (Take('('))
         {
-            return Read(reference, function: null) is [var only] ? only ?? 0 : Fail();
+            return Call(word.ToString().ToUpperInvariant());
         }
 
-        if (Take(Function()) is { } function)
-        {
-            return Call(function.Value[..^1].ToUpperInvariant());
-        }
-
-        // Formulas use the empty text for a blank cell.
-        if (Take("\"\""))
-        {
-            return 0;
-        }
-
-        return Take(Number()) is { } number ? double.Parse(number.ValueSpan, CultureInfo.InvariantCulture) : Fail();
+        return CellText.TryNumberCell(word, out var number) ? (double)number : Fail();
     }
 
     private double Call(string function)
@@ -81,47 +84,81 @@ internal sealed partial class CellFormulaEvaluator(FormulaAudit cells, CellPlace
         var arguments = new List<double?[]>();
         do
         {
-            var reference = Reference().Match(_text, _position);
-            var isRange = reference.Success && _text.AsSpan(_position + reference.Length) is [',' or ')', ..]
-                && SpreadsheetFunctions.TakesRanges(function);
-            _position += isRange ? reference.Length : 0;
-            arguments.Add(isRange ? Read(reference, function) : [Expression(0)]);
+            var start = _position;
+            if (SpreadsheetFunctions.TakesRanges(function) && TakeRange() is var (sheet, range) && Peek() is ',' or ')')
+            {
+                arguments.Add(cells.Read(sheet, range, function) ?? [Fail()]);
+                continue;
+            }
+
+            _position = start;
+            arguments.Add([Expression(0)]);
         }
-        while (Take(","));
-        return Take(")") ? SpreadsheetFunctions.Call(function, arguments) : Fail();
+        while (Take(','));
+        return Take(')') ? SpreadsheetFunctions.Call(function, arguments) : Fail();
     }
 
-    private double?[] Read(Match reference, string? function)
+    /// <summary>Reads a reference such as <c>'Sheet 1'!A1:$B$2</c>, if one follows.</summary>
+    private (short Sheet, MergedCells Range)? TakeRange()
     {
-        var (rows, columns) = (reference.Groups["row"].Captures, reference.Groups["column"].Captures);
-        var range = new MergedCells(Row(rows[0]), Column(columns[0]), Row(rows[^1]), Column(columns[^1]));
-        var sheet = reference.Groups["sheet"] is { Success: true } name ? cells.SheetNamed(name.Value) : at.Sheet;
-        return cells.Read(sheet, range, function) ?? [Fail()];
+        var (start, sheet) = (_position, at.Sheet);
+        var word = TakeWord();
+        if (Take('!'))
+        {
+            sheet = cells.SheetNamed(word.Trim('\'').ToString());
+            word = TakeWord();
+        }
 
-        int Row(Capture row) => int.Parse(row.ValueSpan.TrimStart('$'), CultureInfo.InvariantCulture)
-            + (row.ValueSpan[0] == '$' ? 0 : at.Row - formula.Row);
+        if (CellOf(word) is var (top, left) && (Take(':') ? CellOf(TakeWord()) : (top, left)) is var (bottom, right))
+        {
+            return (sheet, new MergedCells(top, left, bottom, right));
+        }
 
-        int Column(Capture column) => WorksheetRowReader.Column(column.ValueSpan.TrimStart('$'))
-            + (column.ValueSpan[0] == '$' ? 0 : at.Column - formula.Column);
+        _position = start;
+        return null;
     }
 
-    private bool Take(string symbol)
+    private (int Row, int Column)? CellOf(ReadOnlySpan<char> word)
     {
-        while (_position < _text.Length && char.IsWhiteSpace(_text[_position]))
+        var digits = word.IndexOfAnyInRange('0', '9');
+        if (digits < 1 || word[..digits].Trim('$') is not { Length: > 0 and <= 3 } letters
+            || letters.ContainsAnyExceptInRange('A', 'Z')
+            || !int.TryParse(word[digits..], CultureInfo.InvariantCulture, out var row)
+            || row > WorksheetRowReader.MaxRow)
+        {
+            return null;
+        }
+
+        return (
+            row + (word[digits - 1] == '$' ? 0 : at.Row - formula.Row),
+            WorksheetRowReader.Column(letters) + (word[0] == '$' ? 0 : at.Column - formula.Column));
+    }
+
+    private ReadOnlySpan<char> TakeWord()
+    {
+        var isQuoted = Peek() == '\'';
+        var rest = _text.AsSpan(_position);
+        var end = isQuoted ? rest[1..].IndexOf('\'') + 2 : rest.IndexOfAny(Delimiters);
+        var word = end < 0 ? rest : rest[..end];
+        _position += word.Length;
+        return word;
+    }
+
+    private char Peek()
+    {
+        while (_position < _text.Length && _text[_position] <= ' ')
         {
             _position++;
         }
 
-        var isNext = _text.AsSpan(_position).StartsWith(symbol, StringComparison.Ordinal);
-        _position += isNext ? symbol.Length : 0;
-        return isNext;
+        return _position < _text.Length ? _text[_position] : default;
     }
 
-    private Match? Take(Regex token)
+    private bool Take(char symbol)
     {
-        var match = token.Match(_text, _position);
-        _position += match.Length;
-        return match.Success ? match : null;
+        var isNext = Peek() == symbol;
+        _position += isNext ? 1 : 0;
+        return isNext;
     }
 
     private double Fail()
@@ -129,14 +166,4 @@ internal sealed partial class CellFormulaEvaluator(FormulaAudit cells, CellPlace
         (_hasFailed, _position) = (true, _text.Length);
         return double.NaN;
     }
-
-    [GeneratedRegex(@"\G(?:'(?<sheet>[^']+)'!|(?<sheet>[\w.]+)!)?"
-        + @"(?::?(?<column>\$?[A-Z]{1,3})(?<row>\$?[0-9]{1,7})(?![\w(])){1,2}")]
-    private static partial Regex Reference();
-
-    [GeneratedRegex(@"\G[A-Za-z]+\(")]
-    private static partial Regex Function();
-
-    [GeneratedRegex(@"\G(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[Ee][-+]?[0-9]{1,3})?")]
-    private static partial Regex Number();
 }

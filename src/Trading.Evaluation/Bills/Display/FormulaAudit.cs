@@ -11,7 +11,7 @@ internal sealed class FormulaAudit(IReadOnlyList<SheetPart> names, SheetDisplay?
     // A workbook may store its results as displayed, to the fen.
     private const double Tolerance = 0.0101;
 
-    private readonly HashSet<CellPlace> _seen = [];
+    private readonly HashSet<long> _seen = [];
     private readonly Queue<CellPlace> _pending = [];
     private long _steps;
 
@@ -55,7 +55,7 @@ internal sealed class FormulaAudit(IReadOnlyList<SheetPart> names, SheetDisplay?
         var (height, width) = (range.Bottom - range.Top + 1, range.Right - range.Left + 1);
         var isInSheet = range is { Top: > 0, Left: > 0, Right: <= WorksheetRowReader.MaxColumns } && height > 0
             && width > 0;
-        if (!isInSheet || sheets.ElementAtOrDefault(sheet - 1)?.Values is not { } values
+        if (!isInSheet || sheet == 0 || sheets[sheet - 1]?.Values is not { } values
             || range.Bottom > values.LastRow
             || (_steps += (long)height * width) > MaxSteps)
         {
@@ -78,7 +78,7 @@ internal sealed class FormulaAudit(IReadOnlyList<SheetPart> names, SheetDisplay?
     private CellFormula? Visit(CellPlace at)
     {
         var formula = sheets[at.Sheet - 1]!.Values.FormulaAt(at);
-        if (formula is not null && _seen.Add(at))
+        if (formula is not null && _seen.Add(((long)at.Sheet << 32) + SheetValues.KeyOf(at.Row, at.Column)))
         {
             _pending.Enqueue(at);
         }

@@ -117,16 +117,17 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
     /// <returns>Whether the cell holds a figure.</returns>
     private bool ObserveCell(WorksheetRowReader row, int column)
     {
+        ref readonly var cell = ref row[column];
         var text = row.Text(column);
-        var (key, isText) = (SheetValues.KeyOf(row.Row, column), row[column].Content != CellValueKind.Number);
+        var (key, isText) = (SheetValues.KeyOf(row.Row, column), cell.Content != CellValueKind.Number);
         var value = 0m;
-        var isFigure = text is [<= '9', ..] and [.., <= '9'] && CellText.TryNumberCell(text, out value);
+        var isFigure = text[0] <= '9' && text[^1] <= '9' && CellText.TryNumberCell(text, out value);
         if (isFigure)
         {
             values.Add(key, (double)value, isText);
         }
 
-        var (misleading, isInvisible) = styles[row[column].Style];
+        var (misleading, isInvisible) = styles[cell.Style];
         if (isInvisible)
         {
             _styled[key] = DisplayProblem.Hidden;

@@ -7,16 +7,14 @@ internal sealed record CellFormula(string Text, int Row, int Column);
 
 /// <summary>A figure in a cell. Arithmetic converts a figure that is stored as text, but a sum ignores it.</summary>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct StoredFigure(int Key, double Value, bool IsText) : IComparable<StoredFigure>
-{
-    public int CompareTo(StoredFigure other) => Key.CompareTo(other.Key);
-}
+internal readonly record struct StoredFigure(double Value, bool IsText);
 
 /// <summary>The stored figures and formulas of a sheet. The limit on a workbook's unpacked size bounds them.</summary>
 internal sealed class SheetValues
 {
     private const int KeysPerRow = 128;
 
+    private readonly List<int> _keys = [];
     private readonly List<StoredFigure> _figures = [];
     private readonly Dictionary<int, CellFormula> _formulas = [];
     private readonly Dictionary<string, CellFormula> _shared = [];
@@ -28,7 +26,11 @@ internal sealed class SheetValues
 
     public static int KeyOf(int row, int column) => (row * KeysPerRow) + column;
 
-    public void Add(int key, double value, bool isText) => _figures.Add(new StoredFigure(key, value, isText));
+    public void Add(int key, double value, bool isText)
+    {
+        _keys.Add(key);
+        _figures.Add(new StoredFigure(value, isText));
+    }
 
     public void AddFormula(CellFormula formula, string? sharedId)
     {
@@ -41,9 +43,9 @@ internal sealed class SheetValues
             sharedId is null ? formula : _shared.GetValueOrDefault(sharedId, formula);
     }
 
-    public CellFormula? FormulaAt(CellPlace at) => _formulas.GetValueOrDefault(KeyOf(at.Row, at.Column));
+    public CellFormula? FormulaAt(CellPlace at) =>
+        _formulas.TryGetValue(KeyOf(at.Row, at.Column), out var formula) ? formula : null;
 
     public StoredFigure? FigureAt(CellPlace at) =>
-        _figures.BinarySearch(new StoredFigure(KeyOf(at.Row, at.Column), 0, IsText: false)) is >= 0 and var index
-            ? _figures[index] : null;
+        _keys.BinarySearch(KeyOf(at.Row, at.Column)) is >= 0 and var index ? _figures[index] : null;
 }

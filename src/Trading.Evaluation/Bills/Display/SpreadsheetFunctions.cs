@@ -8,7 +8,7 @@ internal static class SpreadsheetFunctions
     public static bool TakesRanges(string name) =>
         name is "SUM" or "SUBTOTAL" or "PRODUCT" or "SUMPRODUCT" or "MIN" or "MAX" or "AVERAGE";
 
-    public static double Operate(string symbol, double left, double right) => symbol switch
+    public static double Operate(ReadOnlySpan<char> symbol, double left, double right) => symbol switch
     {
         _ when !double.IsFinite(left) || !double.IsFinite(right) => double.NaN,
         "+" => left + right,
@@ -21,11 +21,22 @@ internal static class SpreadsheetFunctions
 
     public static double Call(string name, List<double?[]> arguments)
     {
-        var values = arguments.SelectMany(argument => argument).OfType<double>().ToArray();
+        var values = new List<double>();
+        foreach (var argument in arguments)
+        {
+            foreach (var figure in argument)
+            {
+                if (figure is { } known)
+                {
+                    values.Add(known);
+                }
+            }
+        }
+
         return (name, values) switch
         {
             ("IF", [var test, var then, var otherwise]) when !double.IsNaN(test) => test != 0 ? then : otherwise,
-            _ when !Array.TrueForAll(values, double.IsFinite) => double.NaN,
+            _ when !values.TrueForAll(double.IsFinite) => double.NaN,
             ("IFERROR", [var value, _]) => value,
             ("SUM", _) => values.Sum(),
             ("SUBTOTAL", [9 or 109, .. var rest]) => rest.Sum(),
