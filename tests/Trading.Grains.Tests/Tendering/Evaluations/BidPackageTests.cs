@@ -101,12 +101,10 @@ public sealed class BidPackageTests
     public async Task The_preview_names_files_with_an_unsupported_compression_method_and_inner_archives()
     {
         const byte Lzma = 14;
-        using var copy = new MemoryStream();
-        await Zip(null, ("清单.xlsx", "x"), ("图纸.7z", "x"), ("投标函.txt", "x")).CopyToAsync(copy);
-        var bytes = copy.ToArray();
+        var bytes = Zip(null, ("清单.xlsx", "x"), ("图纸.7z", "x"), ("投标函.txt", "x")).ToArray();
         bytes[bytes.AsSpan().IndexOf("PK\u0001\u0002"u8) + 10] = Lzma;
 
-        Assert.Equal(["清单.xlsx", "图纸.7z"], (await ReadPreview(new MemoryStream(bytes))).Unreadable);
+        Assert.Equal(["清单.xlsx", "图纸.7z"], (await ReadPreview(new MemoryStream(bytes))).Unreadable.ToList());
     }
 
     private static async Task<BidPackagePreview> ReadPreview(Stream package) => (await BidPackagePreview.ReadAsync(package))!;
