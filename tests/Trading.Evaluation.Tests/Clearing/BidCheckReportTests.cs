@@ -28,7 +28,7 @@ public sealed class BidCheckReportTests
 
         Assert.Equal(document.RootElement.EnumerateObject().Select(one => one.Name).Order(StringComparer.Ordinal),
             document.RootElement.EnumerateObject().Select(one => one.Name));
-        Assert.Equal("clearing/works-2026@11", document.RootElement.GetProperty("pack").GetString());
+        Assert.Equal("clearing/works-2026@12", document.RootElement.GetProperty("pack").GetString());
         Assert.DoesNotContain("null", Encoding.UTF8.GetString(json), StringComparison.Ordinal);
     }
 
@@ -64,7 +64,7 @@ public sealed class BidCheckReportTests
     [Fact]
     public void Every_rule_has_a_source_and_a_Chinese_and_an_English_message()
     {
-        Assert.Equal(134, ClearingPack.Works2026.Rules.Length);
+        Assert.Equal(147, ClearingPack.Works2026.Rules.Length);
         Assert.All(ClearingPack.Works2026.Rules, rule => Assert.True(
             rule.Source.Length > 0 && rule.Zh.EndsWith('。') && rule.En.EndsWith('.')));
     }
