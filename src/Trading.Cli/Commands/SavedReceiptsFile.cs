@@ -51,7 +51,7 @@ internal sealed record SavedReceiptsFile(string Path, ImmutableArray<IReceipt> R
     private static string? CheckAndPrint(TextWriter output, PublishedRecord archive, IReceipt receipt, string name)
     {
         var fault = ArchiveReceiptMatcher.FindMismatch(archive, receipt);
-        output.WriteLine($"{(fault is null ? "holds" : "FAILED")}  {name}: {fault ?? ArchiveReceiptMatcher.DescribeMatch(receipt)}");
+        output.WriteLine($"{(fault is null ? "holds" : "FAILED")}  {name}: {fault ?? ArchiveReceiptMatcher.DescribeMatch(archive, receipt)}");
         return fault;
     }
 }

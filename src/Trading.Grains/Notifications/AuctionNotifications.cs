@@ -1,4 +1,6 @@
+using System.Globalization;
 using Trading.Grains.Auctions;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Notifications;
@@ -61,10 +63,13 @@ public static class AuctionNotifications
             return [];
         }
 
+        var listingEnd = auction.Moments!.Asking.ToOffset(BeijingDay.Offset).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+        var details = auction.GoesOnAt < auction.Moments.Asking
+            ? new Wording($"挂牌截止时间顺延至 {listingEnd}。", $"The listing now ends at {listingEnd}.") : null;
         var news = auction.GoesOnAt is { } start
             ? CreatePerEvent(auction, MessageTemplates.AuctionResumes, start).WithDeadline(start) with { Until = auction.Moments!.End }
             : CreatePerEvent(auction, MessageTemplates.AuctionPaused, auction.Paused!.At);
-        return auction.Bidders.Values.Select(bidder => (bidder, news with { At = now }));
+        return auction.Bidders.Values.Select(bidder => (bidder, news with { At = now, Details = details }));
     }
 
     /// <summary>Returns the messages due at the auction's current stage.</summary>

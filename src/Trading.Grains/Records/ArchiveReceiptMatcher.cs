@@ -1,5 +1,6 @@
 using Trading.Grains.Auctions;
 using Trading.Grains.Outages;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
@@ -52,6 +53,12 @@ public static class ArchiveReceiptMatcher
         _ => "signed by this archive's centre, for an event that the archive contains",
     };
 
+    /// <summary>Describes a match, which may be with the act that made up for one that a restore lost.</summary>
+    public static string DescribeMatch(PublishedRecord record, IReceipt receipt) =>
+        receipt.Event is { } digest && record.Events.All(shown => shown.Digest != digest)
+            ? "signed by this archive's centre: a database restore lost its event, and the act was restored or superseded"
+            : DescribeMatch(receipt);
+
     private static string? Compare(PublishedRecord record, IReceipt receipt)
     {
         if (StreamOf(receipt) != record.Stream)
@@ -99,6 +106,14 @@ public static class ArchiveReceiptMatcher
 
         var isLost = events.OfType<IInterruptionEvent>().Select(one => one.Period())
             .Any(one => one.IsRestore == true && one.Since <= receipt.Received && receipt.Received < one.Until);
+        var latest = record is TenderArchive archive && receipt is Receipt { Record: var bid }
+            ? archive.Tender.Lots.GetValueOrDefault(new LotId(bid.Lot))?.Bids.GetValueOrDefault(new PartyId(bid.Bidder)) : null;
+        var isSuperseded = (latest?.WithdrawnAt ?? latest?.ReceivedAt) > receipt.Received;
+        if (isLost && isSuperseded)
+        {
+            return null;
+        }
+
         return $"the receipt's event {receipt.Event} is missing from the archive"
             + (isLost ? ": a database restore lost it, and this archive does not show it restored" : "");
     }

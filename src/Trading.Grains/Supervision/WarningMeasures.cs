@@ -173,6 +173,9 @@ internal static class WarningMeasures
             ? new WarningMeasurement(restored.Length, last.RestoredAt) : null,
         ["receipts_shared"] = facts => LostHistory.WithSharedReceipts(facts.Tender, facts.Lot) is [.., var last] shared
             ? new WarningMeasurement(shared.Length, last.RestoredAt) : null,
+        ["objections_with_receipts"] = facts =>
+            facts.Opening?.Objections.RemoveAll(one => one.Raised.Receipt is null) is [.., var last] objections
+                ? new WarningMeasurement(objections.Length, last.Raised.At) : null,
         ["deadline_unset_days"] = facts => IsFirstLot(facts) && facts.Now >= facts.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(facts.Tender)
             && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
             ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,
@@ -210,13 +213,15 @@ internal static class WarningMeasures
         facts is { Notice.Schedule.Opening: var set, Opening: null, Lot.Stage: LotStage.Bidding or LotStage.Closed }
             // Check public openings only, because the events that a supervisor can see do not show whether a non-public
             // opening has begun.
-            && ProcurementMethodDefinition.Of(facts.Tender).HasPublicOpening && (facts.Lot.Called?.Opening ?? set) is var opening && facts.Now >= opening
+            && ProcurementMethodDefinition.Of(facts.Tender).HasPublicOpening
+            && !TenderOutages.IsDeadlineHeld(facts.Tender) && LostHistory.Undecided(facts.Tender) is null
+            && TenderPauses.OpeningDue(facts.Tender, facts.Lot.Called?.Opening ?? set) is var opening && facts.Now >= opening
             ? Minutes(facts, opening)
             : null;
 
     private static WarningMeasurement? OpeningLate(WarningRuleInputs facts) =>
         facts is { Notice.Schedule.Opening: var set, Opening.Begun.At: var began, Lot.Stage: <= LotStage.Opened }
-            ? new WarningMeasurement((began - (facts.Lot.Called?.Opening ?? set)).Ticks / _ticksPerMinute, began)
+            ? new WarningMeasurement((began - TenderPauses.OpeningDue(facts.Tender, facts.Lot.Called?.Opening ?? set)).Ticks / _ticksPerMinute, began)
             : null;
 
     private static WarningMeasurement? FailureUndecided(WarningRuleInputs facts)

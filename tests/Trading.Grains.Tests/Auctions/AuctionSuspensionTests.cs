@@ -53,11 +53,11 @@ public sealed class AuctionSuspensionTests
         Assert.Equal("设备检查", AuctionRoom.Of(lifted.State, Morning.AddHours(2))!.Paused);
         Assert.Equal(Moments.Asking.AddHours(3), lifted.When(ByHost(new ResumeAuction(), Morning.AddHours(3))).State.Moments!.Asking);
 
-        // The pause is scheduled to end after five hours, which falls within the suspension. The listing then ends at 17:00,
-        // and the suspension moves that by a whole day.
+        // The pause is scheduled to end after five hours, which falls within the suspension. The listing would end at 17:00,
+        // so the pause and the rest of the suspension each move it by a whole day.
         var stopped = paused.When(ByHost(new ResumeAuction(Morning.AddHours(5)), Morning.AddHours(1))).When(BySupervisor(Stop, Morning.AddHours(2)));
         Assert.Equal(AuctionStage.Paused, stopped.State.StageAt(Morning.AddHours(6)));
-        Assert.Equal(Moments.Asking.AddHours(5).AddDays(1), stopped.When(BySupervisor(Lift, Morning.AddHours(8))).State.Moments!.Asking);
+        Assert.Equal(Moments.Asking.AddDays(2), stopped.When(BySupervisor(Lift, Morning.AddHours(8))).State.Moments!.Asking);
     }
 
     [Fact]

@@ -15,6 +15,8 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
 {
     private const int MaxDelayDays = 366;
 
+    private static readonly TimeSpan LongestBreak = TimeSpan.FromHours(1);
+
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act) => After(auction, act, auction.GoesOnAt ?? auction.Paused!.At, From);
 
     /// <param name="since">The start of the pause.</param>
@@ -22,9 +24,7 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     internal static Decision<AuctionEvent> After(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         var stage = auction.StageBehindPause(act.ReceivedAt);
-
-        // A brief suspension must not cut short the notice of a resumption that was already announced.
-        if (auction.Paused?.Pause is { } pause && (pause.NeedsNotice(act.ReceivedAt) || since > act.ReceivedAt + ProcedurePause.LongestWait))
+        if (MayCatchBiddersAway(auction, act.ReceivedAt, since, requested))
         {
             return Announce(auction, act, since, requested);
         }
@@ -44,17 +44,48 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
             };
     }
 
+    /// <summary>Whether the resumption needs notice in working hours, unlike a break that bidders wait out.</summary>
+    private static bool MayCatchBiddersAway(Auction auction, DateTimeOffset now, DateTimeOffset since, DateTimeOffset? requested)
+    {
+        if (auction.Paused is not { } paused || !auction.Rules.PausesUntilAnnounced)
+        {
+            return false;
+        }
+
+        var isLong = now - paused.At > ProcedurePause.LongestWait || ServiceOutage.Later(since, requested) - now > LongestBreak;
+        if (paused.Pause is { } pause)
+        {
+            return isLong || pause.NeedsNotice(now);
+        }
+
+        var isValid = (requested ?? now) >= now && (requested ?? now) <= now.AddDays(MaxDelayDays);
+        var endsByDay = isValid && HasDaysLeft(auction, now, since)
+            && WorkingHours.Include(auction.Law.Calendar, auction.Moments!.After(since, requested ?? now).Asking);
+        return isLong && isValid && !endsByDay && auction.RulesAtAnnouncement.RestartsCountdownAfterPause;
+    }
+
+    private static bool HasDaysLeft(Auction auction, DateTimeOffset now, DateTimeOffset since) =>
+        AuctionRules.Open.Contains(auction.StageBehindPause(now))
+        && !AuctionOutageRules.Deadlines(auction).Any(at => at > since && at < since.AddDays(1));
+
     private static Decision<AuctionEvent> Announce(
         Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         var (now, start, stage) = (act.ReceivedAt, act.ReceivedAt, auction.StageBehindPause(act.ReceivedAt));
-        var hasDaysLeft = AuctionRules.Open.Contains(stage)
-            && !AuctionOutageRules.Deadlines(auction).Any(at => at > since && at < since.AddDays(1));
-        var isImmediate = hasDaysLeft && (requested ?? now) == now;
+        var isImmediate = HasDaysLeft(auction, now, since) && (requested ?? now) == now;
         if (!isImmediate && ProcedurePause.CheckResumption(requested, auction.Law.Calendar, now, out start) is { } refusal)
         {
             var isTooSoon = start < ProcedurePause.EarliestResumption(auction.Law.Calendar, now);
             return isTooSoon ? refusal with { Code = AuctionRefusal.ResumedTooSoon.Code } : refusal;
+        }
+
+        if (start < auction.GoesOnAt && act.Actor.Role != Role.Supervisor)
+        {
+            return AuctionRefusal.ResumedTooSoon.With("earliest", UtcText.Of(since)) with
+            {
+                English = "Bidders rely on the announced time. Only the supervisor can bring it forward.",
+                Chinese = "竞买人已按公告的恢复时间作出安排，只有监督人员可以提前。",
+            };
         }
 
         return new AuctionResumed(AuctionOutageRules.Resume(auction, stage, since, start), start) { At = now, By = act.Actor };

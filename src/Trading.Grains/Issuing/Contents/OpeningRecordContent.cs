@@ -59,6 +59,8 @@ public static class OpeningRecordContent
                     DocumentWording.Join("\n", row.Price?.ToString(), row.Price?.ToChinese()),
                     .. fields.Select(field => row.Fields.FirstOrDefault(one => one.Name == field.Name) is { } read ? DeclarationChoices.Show(facts.Terms, read).Value : null),
                 ]))
+            .OptionalTable("数据丢失时段", ["自", "至", "监督部门的意见"], facts.Tender.LostPeriods.Select(one =>
+                new[] { DocumentWording.Time(one.Since), DocumentWording.Time(one.Until), one.Reason }))
             .OptionalTable("数据丢失后凭回执恢复的操作", ["投标人", "操作", "原收讫时间", "恢复时间"], (opening.Restored ?? []).Select(one => new[]
             {
                 facts.NameOf(one.Bidder), $"{(one.IsWithdrawal ? "撤回" : "递交")}第 {one.Version} 版",
@@ -78,6 +80,12 @@ public static class OpeningRecordContent
                 facts.NameOf(one.Bidder), DocumentWording.Time(one.At), one.Frame is { } frame ? $"第 {frame.Number} 条记录" : null,
                 one.Text, one.Answer ?? "待答复",
             }))
+            .OptionalTable(
+                "异议人出示的回执（中心签名已核验）", ["投标人", "收讫时间"],
+                from one in facts.Lot.Opening.Objections
+                let receipt = one.Raised.Receipt?.Read()
+                where receipt is not null && opening.Objections.Any(shown => shown.Bidder == one.Raised.Bidder)
+                select new[] { facts.NameOf(one.Raised.Bidder), DocumentWording.Time(receipt.Received) })
             .Paragraph($"开标记录校验码：{opening.RecordSm3}", ParagraphStyle.Note)
             .Seals(opening.Began, new(PlaceOf(Role.Organisation), "主持人", host, true), new(PlaceOf(Role.Attestation), "见证人员", facts.Context.Centre, true));
     }

@@ -69,6 +69,8 @@ public sealed record Tender
     /// <summary>The tenderee's reason for keeping the bid deadline after an outage; null if it gave none.</summary>
     public string? DeadlineKeptReason { get; init; }
 
+    public DateTimeOffset? DeadlineKeptAt { get; init; }
+
     /// <summary>The complaint rulings that must be implemented in this tender, oldest first.</summary>
     public ImmutableArray<RulingBound> Rulings { get; init; } = [];
 

@@ -204,9 +204,9 @@ public static class TenderRefusal
         "The new deadline must restore the bidding time that remained when the tender was suspended.",
         "暂停时剩余的投标时间应当补足。", "docs/specification.md 暂停");
     public static readonly Refusal DeadlineAfterOutage = Define(
-        "A deadline that is extended after an outage must give bidders at least one more hour. After a long outage, only "
+        "A deadline that is extended after an outage must give bidders at least one more hour. Only "
         + "09:00 to 17:00 on working days counts, and the deadline must be in those hours.",
-        "因系统中断顺延投标截止时间的，应当再给投标人至少一小时；长时间中断的，只计工作日 9:00 至 17:00，截止时间也应在其间。");
+        "因系统中断顺延投标截止时间的，应当再给投标人至少一小时：只计工作日 9:00 至 17:00，截止时间也应在其间。");
     public static readonly Refusal ExtensionNotAllowed = Define(
         "The deadline fell in a lost period, so the prices may be known. It can be extended only if the supervisor allows that.",
         "投标截止时间在数据丢失时段之内，报价可能已经公开：须经监督部门同意，方可顺延。");

@@ -32,7 +32,8 @@ internal sealed class WarningRecorder : JournalSubscriber
         typeof(BillRemapped), typeof(CorrectionDecided), typeof(SheetsRevealed), typeof(SheetAmended), typeof(MemberReplaced),
         typeof(ReportFiled), typeof(EvaluationCompleted), typeof(CandidatesPublished), typeof(CandidatePassedOver),
         typeof(HearingAnswered), typeof(HearingDecided), typeof(ResultWithdrawn), typeof(LotAwarded), typeof(LotAnnulled),
-        typeof(LotTerminated), typeof(LotFailed), typeof(RecordClosed), typeof(QualificationsChecked), typeof(HearingWithdrawn));
+        typeof(LotTerminated), typeof(LotFailed), typeof(RecordClosed), typeof(QualificationsChecked), typeof(HearingWithdrawn),
+        typeof(ObjectionRaised));
 
     /// <summary>An auction's state keeps these acts, so the latest state is examined and no offer starts a check.</summary>
     private static readonly EventFilter AuctionEvents = EventFilter.Kind(

@@ -35,7 +35,8 @@ internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tende
                 yield return new InboxItem(
                     "await_deadline", Role.Supervisor, InboxSubject.OfTender(view), "截止时间待定", $"/tenders/{view.Id}")
                 {
-                    Wait = InboxBlockReason.Of(TenderRefusal.DeadlineHeld), Due = tender.Hold?.Due,
+                    Wait = clock.GetUtcNow() >= tender.Hold?.Due ? null : InboxBlockReason.Of(TenderRefusal.DeadlineHeld),
+                    Due = tender.Hold?.Due,
                 };
             }
         }

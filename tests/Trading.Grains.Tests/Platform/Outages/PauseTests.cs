@@ -2,17 +2,12 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Outages;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Auctions;
-using Trading.Grains.Tests.AwardModel;
-using Trading.Grains.Tests.Evaluations;
-using Trading.Grains.Tests.Support;
 using Trading.Grains.Tests.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
-using Trading.Proofs.Records;
 using static Trading.Grains.Tests.Tenders.Support.TenderStageFixture;
 
 namespace Trading.Grains.Tests.Outages;
@@ -79,7 +74,7 @@ public sealed class PauseTests
     }
 
     [Fact]
-    public void A_deadline_that_a_long_outage_held_gives_bidders_notice_whether_it_is_extended_or_kept()
+    public void A_deadline_that_an_outage_held_gives_bidders_notice_whether_it_is_extended_or_kept()
     {
         var bids = TenderTimedPhases.TwoBids.When(BidderActor(2), TestBids.Submit(TestParticipants.Bidders[2]));
         var held = Interrupt(bids with { Law = LawInForce.OfRelease }, March(23, 9, 50), March(24, 2));
@@ -88,6 +83,8 @@ public sealed class PauseTests
         held.AssertRefused(TenderRefusal.DeadlineAfterOutage, Host, SuspensionRulesTests.Reschedule(held, March(24, 9, 59)));
         held.AssertRefused(TenderRefusal.DeadlineAfterOutage, Host, SuspensionRulesTests.Reschedule(held, March(24, 22)));
         held.When(Host, SuspensionRulesTests.Reschedule(held, March(24, 10)));
+        var brief = Interrupt(bids, March(23, 10).AddSeconds(-1), March(23, 10)).At(March(25, 23));
+        brief.AssertRefused(TenderRefusal.DeadlineAfterOutage, Host, SuspensionRulesTests.Reschedule(brief, March(26, 0, 5)));
         Assert.Equal(
             March(24, 10), WindowEnd(Begin(held.When(Tenderee, new KeepDeadline("不顺延")).When(Actor.Platform, new CloseBidding(TestTenderTerms.Lot)))));
     }
@@ -146,6 +143,21 @@ public sealed class PauseTests
         Assert.Equal(end.UtcDateTime.TimeOfDay, moved.UtcDateTime.TimeOfDay);
         Assert.InRange(moved, end.AddHours(62), end.AddDays(7));
         OfficeDay.AssertIncludes(moved);
+    }
+
+    [Fact]
+    public void A_host_can_neither_resume_its_own_long_pause_at_night_nor_bring_the_announced_time_forward()
+    {
+        var (at, asking) = (AuctionFixture.Moments.Bidding, AuctionFixture.Moments.Asking);
+        var (night, morning) = (OfficeDay.NightAfter(at), OfficeDay.MorningAfter(at));
+        var paused = AuctionFixture.Listed(law: LawInForce.OfRelease).When(AuctionFixture.ByBidder(1, new GoOn(), asking))
+            .When(AuctionFixture.ByBidder(2, new GoOn(), asking)).When(AuctionFixture.ByHost(new PauseAuction("核查"), at));
+        var announced = paused.When(AuctionFixture.ByHost(new ResumeAuction(morning.AddHours(5)), at));
+
+        paused.AssertRefused(AuctionFixture.ByHost(new ResumeAuction(night), at), OutageRefusal.ResumptionTimeInvalid);
+        Assert.Equal(morning.AddMinutes(30), paused.When(AuctionFixture.ByHost(new ResumeAuction(), night)).State.GoesOnAt);
+        announced.AssertRefused(AuctionFixture.ByHost(new ResumeAuction(), at), AuctionRefusal.ResumedTooSoon);
+        announced.When(AuctionFixture.BySupervisor(new ResumeAuction(), morning));
     }
 
     private static DateTimeOffset March(int day, int hour, int minute = 0) =>

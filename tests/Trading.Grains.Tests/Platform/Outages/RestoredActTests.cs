@@ -1,16 +1,11 @@
-using Trading.Grains.Auctions;
 using Trading.Grains.Law;
 using Trading.Grains.Outages;
-using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
-using Trading.Grains.Tests.Auctions;
 using Trading.Grains.Tests.AwardModel;
-using Trading.Grains.Tests.Support;
 using Trading.Grains.Tests.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
-using Trading.Proofs.Records;
 using static Trading.Grains.Tests.Tenders.Support.TenderStageFixture;
 
 namespace Trading.Grains.Tests.Outages;
@@ -149,13 +144,24 @@ public sealed class RestoredActTests
     }
 
     [Fact]
+    public void The_supervisor_learns_of_a_restored_act_and_the_prescribed_wait_does_not_make_the_opening_late()
+    {
+        var rules = TenderWarnings.Of(Opening.State, Closing).Select(one => one.Rule.Id).ToList();
+
+        Assert.Contains("acts_restored", rules);
+        Assert.DoesNotContain("opening_late_minutes", rules);
+    }
+
+    [Fact]
     public void A_bidder_without_a_live_bid_objects_with_its_own_receipt()
     {
         var objection = new RaiseObjection(TestTenderTerms.Lot, "我方投标不在名单中");
 
         Begun.AssertRefused(TenderRefusal.NoLiveBid, BidderActor(3), objection);
         Begun.AssertRefused(TenderRefusal.ReceiptInvalid, BidderActor(3), objection with { Receipt = Replacement(2, Received).Receipt });
-        Begun.When(BidderActor(3), objection with { Receipt = TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[3]), Received).Receipt });
+        var raised = Begun.When(
+            BidderActor(3), objection with { Receipt = TestReceipts.Present(TestBids.Submit(TestParticipants.Bidders[3]), Received).Receipt });
+        Assert.Contains(TenderWarnings.Of(raised.State, raised.Now), one => one.Rule.Id == "objections_with_receipts");
     }
 
     [Theory]

@@ -3,7 +3,6 @@ using Trading.Grains.Feeds;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Notifications;
-using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -162,5 +161,5 @@ internal static class TenderTimedPhases
     private static string Outcome(TenderScenario scenario) => string.Join(' ', scenario.State.Lots[TestTenderTerms.Lot].Award.Completed!.Result.Ranking
         .Select(one => $"{one.Bid.Bidder}:{one.Bid.Price}")
         .Concat(LotBonds.Of(scenario.State, TestTenderTerms.Lot, scenario.Now, _ => true)!.Bonds!.Value.Select(one =>
-            $"{one with { Due = null, ValidUntil = null }} {one.ValidUntil?.DayNumber - BeijingDay.Of(scenario.State.Notice!.Schedule.Deadline).DayNumber}")));
+            $"{one with { Due = null, ValidUntil = default }} {one.ValidUntil.DayNumber - BeijingDay.Of(scenario.State.Notice!.Schedule.Deadline).DayNumber}")));
 }

@@ -82,7 +82,7 @@ public sealed class SuspensionScenarioTests
         await desk.Page.Locator("a[href$='#lift_auction_stop-supervisor']").First.ClickAsync();
         await desk.Page.FillAsync("#lift_auction_stop-supervisor-notice", "测试监复〔2026〕1号");
         await AuctionBrowserSteps.SubmitAction(desk, "lift_auction_stop", UserBrowser.KeysOf(scenario.Supervisor));
-        Assert.Equal(AuctionApiScenario.ListingEnd.AddHours(3), (await scenario.WaitForStage(AuctionStage.Listing)).Moments.Asking);
+        Assert.Equal(AuctionApiScenario.ListingEnd.AddDays(1), (await scenario.WaitForStage(AuctionStage.Listing)).Moments.Asking);
         await scenario.Offer(1);
         Assert.Empty(desk.Errors);
     }

@@ -54,7 +54,7 @@ public sealed class OutageDeadlineExtensionTests
         await OpenTaskPage(tenderee, scenario.Tenderee, "keep_deadline");
         await tenderee.SaveScreenshot("outage-hold");
         await IncidentScenarioTests.SubmitForm(tenderee, "keep_deadline", null, ("#keep_deadline-reason", "已经顺延过一次"));
-        await tenderee.Page.Locator("main").AssertContainsText("招标人决定维持投标截止时间");
+        await tenderee.Page.Locator("#keep_deadline").AssertCount(0);
         await tenderee.Page.WaitForLoadStateAsync();
         await Eventually.WaitFor("the lot closes with too few bids", async () => (await scenario.Tenderee.Client.Tender(scenario.Tender)).Lots[0].Failure);
         await tenderee.GoTo($"/tenders/{scenario.Tender}");

@@ -21,7 +21,8 @@ public sealed record KeepDeadline(string Reason) : TenderCommand
 [Title("维持投标截止时间", "Bid deadline kept after an outage")]
 public sealed record DeadlineKept(string Reason) : TenderEvent
 {
-    internal override Tender Evolve(Tender tender) => tender with { HeldDeadline = null, DeadlineKeptReason = Reason };
+    internal override Tender Evolve(Tender tender) =>
+        tender with { HeldDeadline = null, DeadlineKeptReason = Reason, DeadlineKeptAt = At };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new KeepDeadline(Reason);
 }

@@ -41,9 +41,9 @@ internal static class TenderOutages
         }
 
         var start = ServiceOutage.Later(AvailableFrom(tender, now), tender.HeldDeadline);
-        var isLong = tender.Hold is { } hold && tender.Outages!.Value.Any(one => one.IsLong && one.Since >= hold.Since);
-        var earliest = isLong ? WorkingHours.Add(tender.Law.Calendar, start, MinExtension) : start + MinExtension;
-        var isAllowed = deadline >= earliest && (!isLong || WorkingHours.Include(tender.Law.Calendar, deadline));
+        var needsWorkingHours = tender.Hold is not null;
+        var earliest = needsWorkingHours ? WorkingHours.Add(tender.Law.Calendar, start, MinExtension) : start + MinExtension;
+        var isAllowed = deadline >= earliest && (!needsWorkingHours || WorkingHours.Include(tender.Law.Calendar, deadline));
         return isAllowed ? null : TenderRefusal.DeadlineAfterOutage.With("not_before", UtcText.Of(earliest));
     }
 

@@ -45,6 +45,10 @@ internal static class TenderPauses
         }
     }
 
+    /// <summary>Returns when an opening is due: at its published time, or when the pause that held it ended.</summary>
+    public static DateTimeOffset OpeningDue(Tender tender, DateTimeOffset published) =>
+        ServiceOutage.Later(ServiceOutage.Later(published, tender.DeadlineKeptAt), tender.LostPeriods.Max(one => one.RestoreUntil));
+
     /// <summary>
     /// Returns when the decryption window of an opening that begins now starts to run. If an outage made the opening
     /// miss its time, bidders first get notice in working hours.

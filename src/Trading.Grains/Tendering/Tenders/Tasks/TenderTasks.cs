@@ -156,7 +156,8 @@ public static class TenderTasks
 
         if (lot.Stage == LotStage.Closed && !lot.LiveSetSignatures.ContainsKey(custodian.Number))
         {
-            yield return new(lot.Id, "sign_live_set", lot.Closed?.LiveSet, tender.Notice.Schedule.Opening, "招标投标法 第三十四条");
+            var due = TenderPauses.OpeningDue(tender, tender.Notice.Schedule.Opening);
+            yield return new(lot.Id, "sign_live_set", lot.Closed?.LiveSet, due, "招标投标法 第三十四条");
         }
 
         if (lot.Stage == LotStage.WindowShutting && !lot.Opening!.ShutSignatures.ContainsKey(custodian.Number))

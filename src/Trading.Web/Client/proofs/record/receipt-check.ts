@@ -5,7 +5,7 @@ import { readReceipts, type KeptReceipt } from '../log/receipts';
 import { readSubmit } from '../records/bidding';
 import { expect, held, type Finding } from './finding';
 import type { OpenedRecord } from './opened-record';
-import { isSignedByCentre, restoredReceipts } from './restored-acts';
+import { isMadeUpFor, isSignedByCentre } from './restored-acts';
 import type { ShownEvent } from './shown-event';
 
 /** A file of receipts: one, or many of which those of this record count. Throws a CheckFault with the first difference. */
@@ -41,9 +41,8 @@ async function receiptFinding(record: OpenedRecord, receipt: KeptReceipt): Promi
   }
 
   const event = (await record.events()).find((one) => sameBytes(one.digest, digest));
-  const restored = event === undefined && subject === 'tender' ? [...(await restoredReceipts(record)).values()] : [];
-  if (restored.some((one) => one.event !== null && sameBytes(one.event, digest))) {
-    return held('由本中心签发，所指的操作已凭回执恢复', 'signed by this archive\'s centre, for an act that was restored from it');
+  if (event === undefined && subject === 'tender' && await isMadeUpFor(record, receipt)) {
+    return held('由本中心签发，所指的操作丢失后已凭回执恢复或者被取代', 'signed by this archive\'s centre, for a lost act that was restored or superseded');
   }
 
   expect(

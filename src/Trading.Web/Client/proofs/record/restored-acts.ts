@@ -28,7 +28,7 @@ export async function restoredReceipts(record: OpenedRecord): Promise<ReadonlyMa
       const at = receipt?.received.getTime() ?? Number.NaN;
       const isLost = [...starts].some(([until, since]) => confirmed.has(until) && since <= at && at < until);
       expect(
-        receipt !== undefined && receipt.id === id && isLost && await isSignedByCentre(record, receipt)
+        receipt?.id === id && isLost && await isSignedByCentre(record, receipt)
           && (type === 'bid_withdrawn' ? receipt.bid === null : hasSameFiles(receipt, body.one('statement').text('text'))),
         `事件 ${version} 所附回执不是中心在已确认的数据丢失时段就这一操作签发的`,
         `event ${version}: the centre did not sign its receipt for this act within a confirmed lost period`);
@@ -37,6 +37,20 @@ export async function restoredReceipts(record: OpenedRecord): Promise<ReadonlyMa
   }
 
   return found;
+}
+
+/** Whether a lost act was restored from this receipt, or its bidder's later act superseded it. */
+export async function isMadeUpFor(record: OpenedRecord, { event: lost, received, bid }: KeptReceipt): Promise<boolean> {
+  const [restored, acts] = [await restoredReceipts(record), await actsOf(record)];
+  if ([...restored.values()].some(({ event }) => event !== null && lost !== null && sameBytes(event, lost))) {
+    return true;
+  }
+
+  const isLost = acts.filter(({ event }) => event.type === 'tender_interrupted').map(({ body }) => body.one('outage'))
+    .some((outage) => outage.has('is_restore') && new Date(outage.text('since')) <= received && received < new Date(outage.text('until')));
+  return isLost && bid !== null && acts.some(({ event, body, at }) => restorable.includes(event.type)
+    && body.text('lot') === bid.record.lot && body.text('bidder') === bid.record.bidder
+    && (restored.get(event.version)?.received ?? at) > received);
 }
 
 function hasSameFiles({ bid }: KeptReceipt, statement: string): boolean {
