@@ -48,6 +48,9 @@ public sealed record BillItem(
 
     internal RowRemark[]? Remarks { get; init; }
 
+    /// <summary>The figure in the table's second amount column; zero if there is none.</summary>
+    internal (decimal Yuan, CellPlace At) SecondAmount { get; init; }
+
     internal Forms.ItemFactor? Factor { get; init; }
 
     /// <summary>

@@ -169,7 +169,9 @@ public sealed record ProjectBill(
 
         var rows = ExplainedSum();
         var areRowsConfirmed = SummarisedSum() is { } sum && Math.Abs(sum - rows) <= 1 + SumRounding;
-        var isCoverBelowRows = OtherFigures is null && Cover.Total.Value < rows;
+        var isSumOfUnits = Units.Sum(unit => unit.Stated.Total.Value) - Cover.Total.Value is > -1 and < 1
+            && Units.All(unit => unit.Stated.Total.Value is not null);
+        var isCoverBelowRows = (OtherFigures is null || isSumOfUnits) && Cover.Total.Value < rows;
         return IsTotalBelowItsParts || (areRowsConfirmed && (AddsUp() || isCoverBelowRows));
     }
 
@@ -248,6 +250,9 @@ public sealed record UnitWorks(
     /// </summary>
     internal ImmutableArray<Charge> SummaryRows { get; init; } = [];
 
+    /// <summary>All rows of the summary, including those that repeat an amount from another table.</summary>
+    internal ImmutableArray<Charge> PrintedSummary { get; init; } = [];
+
     /// <summary>
     /// The sum of the fees that are listed only in a summary or rate table and are included in the total.
     /// </summary>
@@ -273,6 +278,7 @@ public sealed record UnitWorks(
     internal UnitWorks Unpriced() => this with
     {
         Details = [.. Details.Select(charge => charge.Unpriced())],
+        PrintedSummary = [],
         SummaryRows = [.. SummaryRows.Select(charge => charge.Unpriced())],
         Stated = new UnitSums(),
         Items = [.. Items.Select(item => item with { UnitPrice = default, Amount = default, Provisional = default })],

@@ -87,7 +87,7 @@ public static class ProjectBillReader
             ? ReadTemplate(parts, sheets, strings, formats, edition, display)
             : !edition.TestsReading ? ReadExported(parts, sheets, strings, formats, columns, null, display)
             : MultiPassBillReader.Run(
-                search => ReadExported(parts, sheets, strings, formats, columns, search, display));
+                edition, search => ReadExported(parts, sheets, strings, formats, columns, search, display));
         bill = display?.AddTo(bill with { HasUnreadFormulas = isConverted }) ?? bill;
         return (bill, WorkbookProperties.Read(parts));
     }

@@ -42,6 +42,9 @@ internal static partial class BillWording
             && Money.TryParseChinese(text.AsSpan().ContainsAny("元角分") ? text : text + "元", out amount);
     }
 
+    [GeneratedRegex("^(应[纳交缴])?(销项(增值)?税|增值税(销项)?)税?[额金费]?$")]
+    public static partial Regex ValueAddedTax();
+
     [GeneratedRegex("""[\s,.;:()\[\]"'·]+""")]
     private static partial Regex Punctuation();
 

@@ -23,7 +23,8 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
         var wanted = IndexCharges(tender);
         if (collector.Reader.AllowsOtherWording)
         {
-            PairRenamed(wanted, found);
+            PairRenamed(wanted, found, fee => fee.Code.Text.Length >= MinCodeLength ? fee.Code.Text : null);
+            PairRenamed(wanted, found, fee => fee is { Kind: ChargeKind.Tax, Rate.Value: > 0 } ? fee.Rate.Value : null);
         }
 
         foreach (var (key, charge) in wanted)
@@ -62,19 +63,21 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
         if (collector.Reader.ChecksProtectedAmounts)
         {
             ProvisionalMaterialChecker.Check(tender, bid, collector);
+            new SummaryAmountChecker(bid, NameOf, collector).Check();
         }
     }
 
-    /// <summary>Pairs the fees whose names differ by their item codes. A provisional sum must keep its name.</summary>
-    private static void PairRenamed(
-        Dictionary<(ChargeKind, string, int), Charge> wanted, Dictionary<(ChargeKind, string, int), Charge> found)
+    /// <summary>Pairs renamed fees by another mark, if it is unique. A provisional sum must keep its name.</summary>
+    private static void PairRenamed<TMark>(
+        Dictionary<(ChargeKind, string, int), Charge> wanted, Dictionary<(ChargeKind, string, int), Charge> found,
+        Func<Charge, TMark?> markOf)
     {
         var renamed = found.Where(one => !wanted.ContainsKey(one.Key) && !one.Value.IsSetByTender)
-            .ToLookup(one => (one.Value.Kind, one.Value.Code.Text), one => one.Key);
+            .ToLookup(one => (one.Value.Kind, markOf(one.Value)), one => one.Key);
         foreach (var (key, charge) in wanted.Where(
-            one => one.Value.Code.Text.Length >= MinCodeLength && !found.ContainsKey(one.Key)))
+            one => markOf(one.Value) is not null && !found.ContainsKey(one.Key)))
         {
-            if (renamed[(charge.Kind, charge.Code.Text)].Take(2).ToArray() is [var only]
+            if (renamed[(charge.Kind, markOf(charge))].Take(2).ToArray() is [var only]
                 && found.Remove(only, out var own))
             {
                 found.Add(key, own);
@@ -154,6 +157,7 @@ internal sealed class ChargeConformityChecker(UnitWorks tender, UnitWorks bid, B
         : RowLabelClassifier.StripRemarks(BillEquality.Key(charge.Name)).Replace("其中:", "", StringComparison.Ordinal) switch
         {
             "增值税" or "销项税额" or "增值税销项税额" => "税金",
+            var name when collector.Reader.AllowsOtherWording && BillWording.ValueAddedTax().IsMatch(name) => "税金",
             "暂列金" => "暂列金额",
             var name => collector.Reader.AllowsOtherWording ? BillWording.FeeStem(name) : name,
         };

@@ -21,6 +21,10 @@ internal sealed class FeeAmountChecker(UnitWorks bid, BidCheckFindingCollector c
         .Where(fee => fee is { Kind: not ChargeKind.Tax, Rate.Value: >= MinRate and < 100 })
         .GroupBy(fee => FeeBasis.Key(fee.Basis)).ToDictionary(same => same.Key, same => same.Max(LowestBase));
 
+    private readonly bool _lacksSafetyFee = bid.Items.Any(item => item.Amount.Value > 0)
+        && !bid.AllCharges.Concat(bid.SummaryRows).Any(fee => NamesSafety(fee) && fee.Amount.Value > 0
+            && FeeConformityChecker.IsProtected(fee.Name.Text, collector));
+
     /// <param name="isBaseChecked">Whether the tender's figures or the bid's subtotals have confirmed the base.</param>
     public void Check(Charge wanted, Charge found, bool isBaseChecked)
     {
@@ -51,8 +55,18 @@ internal sealed class FeeAmountChecker(UnitWorks bid, BidCheckFindingCollector c
         else if (parts == 0 && wanted.Amount.Value is null or 0)
         {
             collector.Skip("fee_rate");
+            if (IsUnpricedSafetyFee(found))
+            {
+                Add("R1", "protected", wanted, found.Amount, null);
+            }
         }
     }
+
+    /// <summary>Whether priced works have nothing for safety, which is doubtful whatever the rate.</summary>
+    private bool IsUnpricedSafetyFee(Charge fee) =>
+        _lacksSafetyFee && NamesSafety(fee) && !FeeConformityChecker.IsProtected(fee.PartOf ?? "", collector);
+
+    private static bool NamesSafety(Charge fee) => fee.Name.Text.Contains("安全", StringComparison.Ordinal);
 
     private void CheckRated(Charge wanted, Charge found, bool isBaseChecked, bool isSplit)
     {
@@ -81,7 +95,8 @@ internal sealed class FeeAmountChecker(UnitWorks bid, BidCheckFindingCollector c
         {
             Add("R1", "protected", wanted, found.Amount, due);
         }
-        else if (amount == 0 && wanted.Rate.Value > 0 && bid.Items.Any(item => item.Amount.Value > 0))
+        else if (IsUnpricedSafetyFee(found)
+            || (amount == 0 && wanted.Rate.Value > 0 && bid.Items.Any(item => item.Amount.Value > 0)))
         {
             Add("R1", "protected", wanted, found.Amount, null);
         }

@@ -26,11 +26,25 @@ internal sealed partial class PrintedBillChecker(
         }
 
         Report("remark", AddedRemarks().Concat(AddedReservations()));
+        Report("row", DifferingSecondAmounts());
 
         static (DisplayProblem, string, int, string, string?) Identity(DisplayedCell cell) => (
             cell.Problem, cell.Subject, cell.Field, cell.Problem == DisplayProblem.Hidden ? "" : cell.Stored,
             cell.Calculated);
     }
+
+    /// <summary>Finds the exceptions in a column that repeats the amount in most rows of its sheet.</summary>
+    private IEnumerable<DisplayedCell> DifferingSecondAmounts() =>
+        from item in bid.Units.SelectMany(unit => unit.Items)
+        where item.SecondAmount.Yuan != 0 && item.Amount.Value is not null && !collector.Rows.Fails(item)
+        group item by item.SecondAmount.At.Sheet into sheet
+        let differing = sheet.Where(item => item.SecondAmount.Yuan - item.Amount.Value is < -1 or > 1).ToList()
+        where differing.Count * 2 < sheet.Count()
+        from item in differing
+        select new DisplayedCell(default, item.SecondAmount.At, item.Label, 0, BillNumber.Text(item.SecondAmount.Yuan))
+        {
+            Calculated = item.Amount.ToString(),
+        };
 
     private IEnumerable<DisplayedCell> AddedRemarks() =>
         from unit in bid.Units
@@ -71,7 +85,8 @@ internal sealed partial class PrintedBillChecker(
         {
             var subject =
                 BidCheckFindingCollector.WithMore(cell.Subject, i == MaxListed - 1 ? rows.Count - MaxListed : 0);
-            collector.Add("R1", cause, cell.At, subject: subject, expected: cell.Calculated, found: cell.Stored);
+            collector.Add("R1", cause, cell.At, subject: subject, expected: cell.Calculated,
+                found: cell.FormatCode is null ? cell.Stored : $"{cell.Stored} → {cell.FormatCode}");
         }
     }
 

@@ -109,8 +109,20 @@ internal sealed class CollusionIndicatorCollector(ClearingPack pack, ImmutableAr
             .ThenBy(one => string.Join(',', one.Bidders.Select(bidder => (char)bidder)), StringComparer.Ordinal)
             .Select(one => new Signal(
                 one.Rule.Id, one.Rule.Case, one.Rule.Severity, one.Rule.Source, [.. one.Bidders.Select(bidder => bidders[bidder])],
-                one.Expected, one.Found, [.. one.Evidence], one.Rule.Zh, one.Rule.En)),
+                one.Expected, one.Found, [.. one.Evidence], one.Rule.Zh, one.Rule.En))
+            .Select(WithQuotaCaveat),
     ];
+
+    private Signal WithQuotaCaveat(Signal signal)
+    {
+        var mayComeFromQuota = MayShareUnpublishedPrices && signal.Case is "same_prices" or "ratio";
+        return !mayComeFromQuota ? signal : signal with
+        {
+            Zh = $"{signal.Zh}套用同一定额或信息价也可能如此；没有公布的单价可供排除，请核实其来源。",
+            En = $"{signal.En} Using the same quota or price list can also cause this, and no published prices rule "
+                + "that out. Check their source.",
+        };
+    }
 
     private IEnumerable<(ClearingRule Rule, int[] Bidders, string? Expected, string? Found, List<string> Evidence)> Grouped() =>
         from rule in _groups

@@ -9,6 +9,9 @@ public sealed class BillWordingTests
     [InlineData("011707001001|安全文明施工费", "|安全文明施工", null)]
     [InlineData("安全文明施工费", "绿色施工安全防护措施费", null)]
     [InlineData("1.厚4.5 2.松木", "1、厚4.5；2、松木。", null)]
+    [InlineData("税金|", "销项增值税额|", null)]
+    [InlineData("2|税金|", "2|工程税费|", null)]
+    [InlineData("1|规费|", "1|其他费用|", "F9")]
     [InlineData("厚4.5", "厚45", "F5")]
     public void Only_a_change_in_substance_is_a_finding(string from, string to, string? rule) =>
         Assert.Equal(rule, StandardFormsFixture.Check(11_663, from, to).Bids[0].Findings.SingleOrDefault()?.Rule);

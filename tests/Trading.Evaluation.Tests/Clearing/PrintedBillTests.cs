@@ -20,6 +20,14 @@ public sealed class PrintedBillTests
             sheet.Cell("F4").AddConditionalFormat().WhenGreaterThan(0).NumberFormat.Format = "\"8\"",
         ["remark"] = sheet => sheet.Cell("L4").Value = "按实结算",
         ["footnote"] = sheet => sheet.Cell("A8").Value = "注：以上报价不含运费",
+        ["pale"] = sheet => sheet.Cell("F4").Style.Font.FontColor = XLColor.FromArgb(250, 254, 245),
+        ["conditional white"] = sheet =>
+            sheet.Cell("F4").AddConditionalFormat().WhenGreaterThan(0).Font.FontColor = XLColor.White,
+        ["white if ten"] = sheet =>
+            sheet.Cell("F4").AddConditionalFormat().WhenEquals(10).Font.FontColor = XLColor.White,
+        ["added words"] = sheet => sheet.Cell("D4").Style.NumberFormat.Format = "@\"（仅门扇）\"",
+        ["supplies"] = sheet => sheet.Cell("A8").Value = "钢材由招标人免费提供",
+        ["any note"] = sheet => sheet.Cell("A8").Value = "注：价格仅在本月有效",
     };
 
     [Theory]
@@ -33,6 +41,12 @@ public sealed class PrintedBillTests
     [InlineData("conditional", "format 清单!F4")]
     [InlineData("remark", "remark 清单!L4")]
     [InlineData("footnote", "remark 清单!A8")]
+    [InlineData("pale", "hidden 清单!F4")]
+    [InlineData("conditional white", "hidden 清单!F4")]
+    [InlineData("white if ten", "hidden 清单!F4")]
+    [InlineData("added words", "format 清单!D4")]
+    [InlineData("supplies", "remark 清单!A8")]
+    [InlineData("any note", "remark 清单!A8")]
     public void A_disguise_goes_to_the_committee_unless_the_tender_has_it_too(string disguise, string finding)
     {
         var lot = StandardFormsFixture.Check(Disguises[disguise]);
@@ -40,6 +54,42 @@ public sealed class PrintedBillTests
         Assert.Equal(finding, lot.Bids[0].Findings.Select(one => $"{one.Case} {one.Cell}").FirstOrDefault());
         Assert.Equal(CheckResult.NotChecked, lot.OutcomeOf("F5").Result);
         Assert.Empty(StandardFormsFixture.Check(Disguises[disguise], isInTenderToo: true).Bids[0].Findings);
+    }
+
+    [Fact]
+    public void White_zeros_highlights_and_a_forms_instructions_are_no_disguise() =>
+        Assert.Empty(StandardFormsFixture.Check(sheet =>
+        {
+            sheet.Cell("F4").AddConditionalFormat().WhenEquals(0).Font.FontColor = XLColor.White;
+            sheet.Cell("F5").AddConditionalFormat().WhenGreaterThan(0).Fill.BackgroundColor = XLColor.Yellow;
+            sheet.Cell("A8").Value = "注：为计取规费等的使用，可在表中增设其中：定额人工费。";
+        }).Bids[0].Findings);
+
+    [Fact]
+    public void A_misleading_format_is_quoted_beside_the_stored_value() =>
+        Assert.Equal("10 → \"8\"", StandardFormsFixture.Check(Disguises["format"]).Bids[0].Findings[0].Found);
+
+    [Theory]
+    [InlineData("{90}|{90}", null)]
+    [InlineData("{60}|{90}", "表!E4")]
+    [InlineData("{90}|{60}", "表!F4")]
+    public void Both_columns_that_print_the_amount_are_checked(string amounts, string? cell)
+    {
+        var lot = TextBillFixture.CheckBid(
+            $"名称|单位|数量|单价|合价（税前）|合价（含税）;门|樘|2|{{10}}|{{20}}|{{20}};窗|樘|2|{{20}}|{{40}}|{{40}};锁|把|3|{{30}}|{amounts}",
+            150);
+
+        Assert.Equal(cell, lot.Bids[0].Findings.FirstOrDefault()?.Cell);
+    }
+
+    [Fact]
+    public void Mostly_wrong_amounts_are_listed_against_the_price_that_fits_best()
+    {
+        var rows = Enumerable.Range(1, 7).Select(i => $";门{i}|樘|10|{{100}}|{{7}}|{{{(i <= 3 ? 1000 : 812)}}}");
+
+        var lot = TextBillFixture.CheckBid("名称|单位|数量|综合单价（税前）|综合单价（含税）|合价" + string.Concat(rows), null);
+
+        Assert.Equal("4/7", lot.Bids[0].Findings.Single(one => one.Case == "reading").Found);
     }
 
     [Theory]

@@ -31,4 +31,47 @@ public sealed class ProtectedAmountTests
     public void Protected_money_is_checked_against_the_rest_of_the_bid(
         string rule, CheckResult result, params string[] changes) =>
         Assert.Equal(result, StandardFormsFixture.Check(11_663, changes).OutcomeOf(rule).Result);
+
+    [Theory]
+    [InlineData(500, 500, CheckResult.Passed)]
+    [InlineData(250, 250, CheckResult.Failed)]
+    [InlineData(500, 250, CheckResult.NotChecked)]
+    [InlineData(250, 500, CheckResult.NotChecked)]
+    public void The_summary_must_carry_the_whole_provisional_sum(int others, int repeated, CheckResult result)
+    {
+        var lot = StandardFormsFixture.CheckVariant(
+            11_663 + others, "11663", $"{11_663 + others}",
+            "合计||", $"5|其他项目|{{{others}}}\n5.1|其中：暂列金额|{{{repeated}}}\n合计||",
+            "# 材料", "# 其他\n其他项目清单与计价汇总表\n序号|项目名称|金额\n1|暂列金额|500\n# 材料");
+
+        Assert.Equal(result, lot.OutcomeOf("F7").Result);
+    }
+
+    [Theory]
+    [InlineData(null, "3|规费", "2.1|其中：安全文明施工费|{400}\n3|规费")]
+    [InlineData("汇总!C5", "3|规费", "2.1|其中：安全文明施工费|{40}\n3|规费")]
+    [InlineData(null, "人工费|20|{400}", "||{400}")]
+    [InlineData("措施!F3", "人工费|20|{400}", "||{0}")]
+    [InlineData("措施!F4", "人工费|20|{400}", "||{0}", "1|011707", "||通用措施项目\n1|011707")]
+    [InlineData(null, "+规费|", "+规费-甲供材料费|")]
+    [InlineData("规费!D4", "+规费|{10700}", "+规费-甲供材料费|{9700}")]
+    [InlineData(null, "+规费|{10700}", "+规费-甲供材料费|{9700}", "2|措施", "1.1|其中：甲供材料费|{1000}\n2|措施")]
+    public void An_unexplained_shortfall_goes_to_the_committee(string? cell, params string[] changes) => Assert.Equal(
+        cell,
+        StandardFormsFixture.CheckVariant(11_663, changes).Bids[0].Findings
+            .SingleOrDefault(one => one.Case == "protected")?.Cell);
+
+    [Fact]
+    public void A_total_below_its_parts_is_no_reading_problem_beside_an_unread_sheet()
+    {
+        var lot = StandardFormsFixture.CheckVariant(
+            11_000, "# 扉页\n投标总价\n小写：|{11663}", "# 附表\n甲|12|34\n乙|56|78", "11663", "11000");
+
+        Assert.Equal(CheckResult.Failed, lot.OutcomeOf("C2").Result);
+        Assert.DoesNotContain(lot.Bids[0].Findings, one => one is { Rule: "R1", Case: "total" });
+    }
+
+    [Fact]
+    public void A_total_whose_formula_names_the_price_before_tax_is_checked() => Assert.Equal(
+        CheckResult.Passed, StandardFormsFixture.Check(11_663, "合计||", "合计=税前造价+税金||").OutcomeOf("C2").Result);
 }

@@ -44,11 +44,12 @@ internal static class StandardFormsFixture
     private static readonly byte[] Tender = TextBillFixture.Unpriced(Forms);
 
     /// <summary>Checks the bid after replacing each text by the one that follows it.</summary>
-    public static ClearedLot Check(int yuan, params string[] changes) => TextBillFixture.Check(
-        Tender,
-        TextBillFixture.Priced(changes.Chunk(2)
-            .Aggregate(Forms, (text, pair) => text.Replace(pair[0], pair[1], StringComparison.Ordinal))),
-        Money.FromYuan(yuan));
+    public static ClearedLot Check(int yuan, params string[] changes) =>
+        TextBillFixture.Check(Tender, TextBillFixture.Priced(Replaced(changes)), Money.FromYuan(yuan));
+
+    /// <summary>Checks the bid after making the replacements in the tender's bill too.</summary>
+    public static ClearedLot CheckVariant(int yuan, params string[] changes) => TextBillFixture.Check(
+        TextBillFixture.Unpriced(Replaced(changes)), TextBillFixture.Priced(Replaced(changes)), Money.FromYuan(yuan));
 
     public static ClearedLot Check(Action<IXLWorksheet> changeItems, bool isInTenderToo = false)
     {
@@ -61,4 +62,7 @@ internal static class StandardFormsFixture
 
     public static BidCheckOutcome OutcomeOf(this ClearedLot lot, string rule) =>
         lot.Bids[0].Checks!.Value.Single(one => one.Rule == rule);
+
+    private static string Replaced(string[] changes) =>
+        changes.Chunk(2).Aggregate(Forms, (text, pair) => text.Replace(pair[0], pair[1], StringComparison.Ordinal));
 }

@@ -63,6 +63,18 @@ public sealed class CopiedPricesTests(ITestOutputHelper output)
             decimal[] Bid() => Scale(quota, i => i % 10 >= 10 - unchangedOfTen ? 1 : Around(random, 1, spread));
         }));
 
+    [Theory]
+    [InlineData(100)]
+    [InlineData(98)]
+    public void Without_published_prices_a_signal_names_a_common_quota_as_a_possible_cause(int percent)
+    {
+        var prices = Enumerable.Range(0, 60).Select(i => 12.37m + (i * 31.13m)).ToArray();
+
+        var signal = Assert.Single(CollusionCheckFixture.OfPrices(prices, Scale(prices, _ => percent / 100d)));
+
+        Assert.Contains("no published prices", signal.En, StringComparison.Ordinal);
+    }
+
     private int CountSignals(bool isPublished, Func<Random, decimal[], (decimal[] One, decimal[] Other)> bids)
     {
         var count = Enumerable.Range(0, Pairs).Count(seed =>

@@ -8,14 +8,21 @@ internal sealed class DisplayStyles
 {
     private const int MaxStyles = 100_000;
     private const double MinFontPoints = 3;
-    private const string White = "FFFFFF";
+    private const int White = 0xFFFFFF;
+    private const int Black = 0;
+
+    /// <summary>Two colours look alike if no channel differs by this much, out of 255.</summary>
+    private const int MinContrast = 32;
 
     private readonly Dictionary<int, FormatSections> _formats = [];
-    private readonly List<(string? Colour, bool IsTiny)> _fonts = [];
-    private readonly List<string?> _fills = [];
+    private readonly List<(int? Colour, bool IsTiny)> _fonts = [];
+    private readonly List<int?> _fills = [];
     private readonly List<(FormatSections Misleading, bool IsInvisible)> _cells = [];
-    private readonly List<FormatSections> _conditional = [];
+    private readonly List<(FormatSections Misleading, int? Font, int? Fill)> _conditional = [];
+    private readonly Dictionary<int, string?> _codes = [];
+    private readonly List<string?> _cellCodes = [];
     private string _list = "";
+    private string _part = "";
     private bool _isSolid;
 
     /// <summary>Whether any style disguises text. If none does, the styles of text cells need not be read.</summary>
@@ -29,7 +36,18 @@ internal sealed class DisplayStyles
 
     /// <summary>Whether the conditional formatting rule at the reader can display another figure.</summary>
     public bool IsMisleadingRule(XmlReader rule) =>
-        _conditional.ElementAtOrDefault(Index(rule, "dxfId")).HasFlag(FormatSections.Positive);
+        _conditional.ElementAtOrDefault(Index(rule, "dxfId")).Misleading is var sections
+        && (sections.HasFlag(FormatSections.Positive) || sections.HasFlag(FormatSections.Text));
+
+    /// <summary>Whether the conditional formatting rule at the reader can make a value invisible.</summary>
+    public bool IsHidingRule(XmlReader rule)
+    {
+        var (_, font, fill) = _conditional.ElementAtOrDefault(Index(rule, "dxfId"));
+        var affectsValues = rule["dxfId"] is not null && rule["type"] is not ("containsErrors" or "containsBlanks");
+        return affectsValues && LookAlike(font, fill);
+    }
+
+    public string? FormatCodeOf(int style) => _cellCodes.ElementAtOrDefault(style);
 
     /// <summary>Takes the next element of the styles part.</summary>
     public void Observe(XmlReader xml)
@@ -40,9 +58,11 @@ internal sealed class DisplayStyles
         }
 
         _list = xml.Depth == 1 ? xml.LocalName : _list;
+        _part = xml.Depth == 3 ? xml.LocalName : _part;
         switch (_list, xml.LocalName)
         {
             case ("numFmts", "numFmt"):
+                _codes[Index(xml, "numFmtId")] = xml["formatCode"];
                 _formats[Index(xml, "numFmtId")] = NumberFormat.Misleading(xml["formatCode"] ?? "");
                 break;
             case ("fonts", "font"):
@@ -67,10 +87,17 @@ internal sealed class DisplayStyles
                 AddCellStyle(xml);
                 break;
             case ("dxfs", "dxf"):
-                _conditional.Add(FormatSections.None);
+                _conditional.Add((FormatSections.None, Black, White));
+                break;
+            case ("dxfs", "color") when _part == "font" && _conditional.Count > 0:
+                _conditional[^1] = _conditional[^1] with { Font = ColourOf(xml) };
+                break;
+            case ("dxfs", "bgColor") when _conditional.Count > 0:
+                _conditional[^1] = _conditional[^1] with { Fill = ColourOf(xml) };
                 break;
             case ("dxfs", "numFmt") when _conditional.Count > 0:
-                _conditional[^1] = NumberFormat.Misleading(xml["formatCode"] ?? "");
+                _conditional[^1] =
+                    _conditional[^1] with { Misleading = NumberFormat.Misleading(xml["formatCode"] ?? "") };
                 break;
         }
     }
@@ -78,23 +105,29 @@ internal sealed class DisplayStyles
     private void AddCellStyle(XmlReader xml)
     {
         var (colour, isTiny) = _fonts.ElementAtOrDefault(Index(xml, "fontId"));
-        var isInvisible = isTiny || (colour is not null && colour == _fills.ElementAtOrDefault(Index(xml, "fillId")));
+        var isInvisible = isTiny || LookAlike(colour, _fills.ElementAtOrDefault(Index(xml, "fillId")));
         var misleading = _formats.GetValueOrDefault(Index(xml, "numFmtId"));
         _cells.Add((misleading, isInvisible));
+        _cellCodes.Add(_codes.GetValueOrDefault(Index(xml, "numFmtId")));
         AffectsText |= isInvisible || misleading.HasFlag(FormatSections.Text);
     }
 
     private static int Index(XmlReader xml, string attribute) =>
         int.TryParse(xml[attribute], CultureInfo.InvariantCulture, out var index) ? index : 0;
 
-    private static string? ColourOf(XmlReader xml)
+    private static bool LookAlike(int? font, int? fill) => font is { } one && fill is { } other
+        && Array.TrueForAll([0, 8, 16], bit => Math.Abs(((one >> bit) & 0xFF) - ((other >> bit) & 0xFF)) < MinContrast);
+
+    private static int? ColourOf(XmlReader xml)
     {
         if (xml["rgb"] is { Length: >= 6 } rgb)
         {
-            return rgb[^6..].ToUpperInvariant();
+            return int.TryParse(rgb.AsSpan(^6..), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var colour)
+                ? colour : null;
         }
 
-        var isWhite = xml["indexed"] is "1" or "9" || (xml["theme"] == "0" && !(Number(xml, "tint") < 0));
+        var isDarkened = Number(xml, "tint") * byte.MaxValue <= -MinContrast;
+        var isWhite = xml["indexed"] is "1" or "9" || (xml["theme"] == "0" && !isDarkened);
         return isWhite ? White : null;
     }
 }

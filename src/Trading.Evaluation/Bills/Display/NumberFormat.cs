@@ -39,9 +39,7 @@ internal static partial class NumberFormat
             return FormatSections.None;
         }
 
-        // A literal that could be read as part of a figure becomes the digit 9. Other literals are dropped.
-        var sections = Literal().Replace(code, literal => Numeral().IsMatch(literal.Groups["text"].Value) ? "9" : "")
-            .Split(';');
+        var sections = Literal().Replace(code, literal => StandIn(literal.Groups["text"].Value)).Split(';');
         if (code.StartsWith("[=0]", StringComparison.Ordinal) && sections is [var zero, var other])
         {
             sections = [other, other, zero];
@@ -49,15 +47,25 @@ internal static partial class NumberFormat
 
         var hasConditions = Condition().IsMatch(code);
         var text = sections.ElementAtOrDefault(3) ?? Array.Find(sections, section => section.Contains('@')) ?? "@";
+        var addsWords = text.Contains('@') && text.Any(char.IsLetter);
         return When(hasConditions && sections.Any(Distortion().IsMatch), Numbers)
             | When(hasConditions && sections.Take(3).Any(Misstates), FormatSections.Positive | FormatSections.Negative)
             | When(Misstates(sections[0]), FormatSections.Positive)
             | When(Misstates(sections.ElementAtOrDefault(1) ?? sections[0]), FormatSections.Negative)
             | When(Distortion().IsMatch(sections.ElementAtOrDefault(2) ?? sections[0]), FormatSections.Zero)
-            | When(Misstates(text), FormatSections.Text);
+            | When(SheetDisplay.Reservation().IsMatch(code.Replace("\\", "", StringComparison.Ordinal)), Numbers)
+            | When(Misstates(text) || addsWords, FormatSections.Text);
 
         static FormatSections When(bool applies, FormatSections kinds) => applies ? kinds : FormatSections.None;
     }
+
+    /// <summary>Reduces a literal to a digit if it could be part of a figure, or to a letter if it has words.</summary>
+    private static string StandIn(string literal) => literal switch
+    {
+        _ when Numeral().IsMatch(literal) => "9",
+        not "元" when literal.Any(char.IsLetter) => "x",
+        _ => "",
+    };
 
     private static bool Misstates(string section) => !Placeholder().IsMatch(section) || Distortion().IsMatch(section);
 

@@ -12,17 +12,20 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
     private const int MaxReservations = 200;
 
     private readonly HashSet<int> _hiddenRows = [];
+    private readonly HashSet<string> _notes = [];
     private readonly bool[] _hiddenColumns = new bool[WorksheetRowReader.MaxColumns + 1];
     private readonly Dictionary<int, DisplayProblem> _styled = [];
-    private readonly List<MergedCells> _conditional = [];
+    private readonly List<(MergedCells Range, DisplayProblem Problem)> _conditional = [];
+    private readonly Dictionary<int, string?> _formatCodes = [];
     private readonly Dictionary<int, MergedCells> _mergedFromHidden = [];
     private string _ranges = "";
+    private bool _hidesOneValue;
 
     public SheetValues Values => values;
 
     public bool NeedsTextStyles => styles.AffectsText;
 
-    /// <summary>The texts outside priced rows that exclude something from the price.</summary>
+    /// <summary>The texts outside priced rows that may put a condition on the price.</summary>
     public List<BillText> Reservations { get; } = [];
 
     /// <summary>Whether every cell is known to display its stored value.</summary>
@@ -38,16 +41,19 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
             return DisplayProblem.Hidden;
         }
 
-        foreach (var range in _conditional)
+        foreach (var (range, conditional) in _conditional)
         {
             if (at.Row >= range.Top && at.Row <= range.Bottom && at.Column >= range.Left && at.Column <= range.Right)
             {
-                return DisplayProblem.Format;
+                return conditional;
             }
         }
 
         return _styled.TryGetValue(key, out var problem) ? problem : null;
     }
+
+    /// <summary>Returns a cell's own number format if it is misleading.</summary>
+    public string? FormatCodeAt(CellPlace at) => _formatCodes.GetValueOrDefault(SheetValues.KeyOf(at.Row, at.Column));
 
     /// <summary>Takes an element outside the rows.</summary>
     public void ObserveElement(XmlReader xml)
@@ -65,16 +71,21 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
             case "conditionalFormatting":
                 _ranges = xml["sqref"] ?? "";
                 break;
-            case "cfRule" when _ranges.Length > 0 && styles.IsMisleadingRule(xml):
-                var whole = new MergedCells(1, 1, int.MaxValue, int.MaxValue);
-                _conditional.AddRange(_ranges.Split(' ').Select(range => WorksheetRowReader.RangeOf(range) ?? whole));
-                _ranges = "";
-                if (_conditional.Count > MaxRanges)
+            case "cfRule" when styles.IsMisleadingRule(xml):
+                AddConditional(DisplayProblem.Format);
+                break;
+            case "cfRule":
+                _hidesOneValue = styles.IsHidingRule(xml) && xml["type"] == "cellIs" && xml["operator"] == "equal";
+                if (styles.IsHidingRule(xml) && !_hidesOneValue)
                 {
-                    _conditional.Clear();
-                    _conditional.Add(whole);
+                    AddConditional(DisplayProblem.Hidden);
                 }
 
+                break;
+
+            // Printing zeros in white is a common way to leave them blank.
+            case "formula" when _hidesOneValue && !xml.IsEmptyElement && xml.Read() && xml.Value != "0":
+                AddConditional(DisplayProblem.Hidden);
                 break;
         }
     }
@@ -107,10 +118,27 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
         // A note may have a serial number, or stand beside a total.
         for (var column = 1; figures <= 1 && column <= row.LastColumn && Reservations.Count < MaxReservations; column++)
         {
-            if (row[column].Length > 3 && Reservation().IsMatch(row.Text(column)))
+            if (row[column].Length > 3 && MayBeCondition(row.Text(column)) && _notes.Add(row.Text(column).ToString()))
             {
                 Reservations.Add(new(row.Text(column).ToString(), new CellPlace(number, row.Row, (short)column)));
             }
+        }
+    }
+
+    /// <summary>Any note counts, except the instructions that pricing programs print under the forms.</summary>
+    private static bool MayBeCondition(ReadOnlySpan<char> text) =>
+        Reservation().IsMatch(text) || (Note().IsMatch(text) && !FormInstruction().IsMatch(text));
+
+    private void AddConditional(DisplayProblem problem)
+    {
+        var whole = new MergedCells(1, 1, int.MaxValue, int.MaxValue);
+        _conditional.AddRange(_ranges.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(range => (WorksheetRowReader.RangeOf(range) ?? whole, problem)));
+        _ranges = "";
+        if (_conditional.Count > MaxRanges)
+        {
+            _conditional.Clear();
+            _conditional.Add((whole, problem));
         }
     }
 
@@ -136,6 +164,7 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
             && misleading.HasFlag(isText ? FormatSections.Text : NumberFormat.SectionOf((double)value)))
         {
             _styled[key] = DisplayProblem.Format;
+            _formatCodes[key] = styles.FormatCodeOf(cell.Style);
         }
 
         return isFigure;
@@ -145,6 +174,13 @@ internal sealed partial class SheetDisplay(short number, bool isHidden, DisplayS
         !(_hiddenRows.Contains(range.Top) && _hiddenRows.Contains(range.Bottom))
         && _hiddenColumns.Take(range.Left..(range.Right + 1)).Contains(false);
 
-    [GeneratedRegex("[不未](包?含|包括)(?!税|增值税|进项|可抵扣)|另行?(计|付|收|支付|结算|报价|议)|除外|由(发包人|甲方|招标人|业主|采购人)(承担|负责|支付)")]
+    [GeneratedRegex(@"^\s*([备附]?注|\w{0,2}[说声]明)\s*[:：]\s*\S")]
+    private static partial Regex Note();
+
+    [GeneratedRegex("[本此]表(适用|由|中)|表中增设|填[写列入报]|[不可应只]填|不汇总")]
+    private static partial Regex FormInstruction();
+
+    [GeneratedRegex("[不未](包?含|包括)(?!税|增值税|进项|可抵扣)|另行?(计|付|收|支付|结算|报价|议)|除外"
+        + @"|[按据]实\w{0,6}(结算|调整)|由(发包[人方]|甲方|招标[人方]|业主|采购[人方]|建设单位)(免费|无偿)?(承担|负责|支付|提供|供应)")]
     public static partial Regex Reservation();
 }

@@ -32,7 +32,10 @@ internal sealed class WorkbookDisplay(IReadOnlyList<SheetPart> parts)
 
                 if (sheet.ProblemAt(cell.At) is { } problem)
                 {
-                    yield return new DisplayedCell(problem, cell.At, subject, field, cell.ToString());
+                    yield return new DisplayedCell(problem, cell.At, subject, field, cell.ToString())
+                    {
+                        FormatCode = sheet.FormatCodeAt(cell.At),
+                    };
                 }
 
                 var isCalculated = cell.Value is not null && sheet.Values.FormulaAt(cell.At) is not null;

@@ -119,6 +119,14 @@ internal sealed class FormHeadings
             && (one.Text.Has("人工") || one.Text.Has("机械"))).DistinctBy(one => one.Text),
     ];
 
+    /// <summary>The columns that are named like the amount, apart from a remark such as (含税).</summary>
+    public Heading[] SecondAmounts => field ??=
+    [
+        .. All.Where(one => one.Column != this[BillColumnRole.Amount] && one.Label != LabelOf(BillColumnRole.Amount)
+            && RowLabelClassifier.StripRemarks(one.Label)
+                == RowLabelClassifier.StripRemarks(LabelOf(BillColumnRole.Amount))),
+    ];
+
     public IEnumerable<Heading> All => _headings.Values;
 
     public IEnumerable<Heading> Unused => All.Where(heading => !_chosen.Contains(heading));

@@ -182,6 +182,8 @@ internal sealed partial class ItemTable
             TaxRate = headings.AmountAddsRate ? row.TaxRate().Value ?? 0 : 0,
             Factor = ItemFactor.Of(row),
             IsInWan = headings.IsInWan(BillColumnRole.Amount),
+            SecondAmount = headings.SecondAmounts is [var second]
+                ? (row.Figure(second.Column), row.Values.Place(second.Column)) : default,
             HasOtherFormula = ItemRowClassifier.HasOtherFormula(row, item)
                 || (isFreeForm && item.Code.IsBlank && ItemRowClassifier.MayBeUncharged(row, item, _numbering.IsUnnumbered(row))),
         };

@@ -4,7 +4,7 @@ namespace Trading.Evaluation.Bills.Forms;
 /// Reads a workbook up to six times with different column choices, until each row's amount equals quantity times price
 /// and the rows add up to the total.
 /// </summary>
-internal sealed class MultiPassBillReader
+internal sealed class MultiPassBillReader(ReaderEdition edition)
 {
     private const int MaxLayouts = 5_000;
     private const int MaxAlternatives = 3;
@@ -17,9 +17,11 @@ internal sealed class MultiPassBillReader
     /// </summary>
     public bool IsLenient { get; private set; }
 
-    public static ProjectBill Run(Func<MultiPassBillReader, ProjectBill> read)
+    public ReaderEdition Edition => edition;
+
+    public static ProjectBill Run(ReaderEdition edition, Func<MultiPassBillReader, ProjectBill> read)
     {
-        var search = new MultiPassBillReader();
+        var search = new MultiPassBillReader(edition);
         ProjectBill bill;
         try
         {
@@ -31,7 +33,7 @@ internal sealed class MultiPassBillReader
             bill = read(search);
         }
 
-        bill = search.UpdateDetectors(detector => detector.Choose()) ? read(search) : bill;
+        bill = search.UpdateDetectors(detector => detector.Choose(edition)) ? read(search) : bill;
         for (var i = 0; i < MaxAlternatives && search.UpdateDetectors(detector => detector.ChooseOther()); i++)
         {
             // Try reading with another choice of columns. Count extra columns towards a row's amount only if the

@@ -42,7 +42,7 @@ internal sealed class OutlineTable(FormType type)
     public static BillNumber Sum(IEnumerable<OutlineRow> rows) =>
         BillNumber.Sum(rows.Where(row => !RowLabelClassifier.IsMaterialEstimate(row.Label)).Select(row => row.Amount));
 
-    public void Read(FormRow row)
+    public void Read(FormRow row, ReaderEdition edition)
     {
         var name = row.Text(BillColumnRole.Name);
         var label = name.IsBlank ? row.Cells().Find(cell => !row.IsFigure(cell.Column)).Text ?? "" : CellText.Heading(name.Text);
@@ -50,7 +50,12 @@ internal sealed class OutlineTable(FormType type)
         if (IsSum(label, depth))
         {
             var isMemo = row.IsTested && Total.Value is not null && RowLabelClassifier.Memo().IsMatch(RowLabelClassifier.StripRemarks(label));
-            Total = isMemo || RowLabelClassifier.PartialSum().IsMatch(label) || !row.IsFigure(BillColumnRole.Amount) ? Total : row.Number(BillColumnRole.Amount);
+
+            // A total's formula may name a partial sum, as in 合计=税前造价+税金.
+            var isPartial =
+                RowLabelClassifier.PartialSum().IsMatch(edition.ProvesReadingFirst ? label.Split('=')[0] : label);
+            Total = isMemo || isPartial || !row.IsFigure(BillColumnRole.Amount)
+                ? Total : row.Number(BillColumnRole.Amount);
             return;
         }
 

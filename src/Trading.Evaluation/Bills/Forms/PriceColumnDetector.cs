@@ -12,6 +12,7 @@ internal sealed partial class PriceColumnDetector
     private const int MaxRows = 200;
     private const int MaxCandidates = 6;
     private const int MaxUnnamed = 3;
+    private const int MinAgreeing = 3;
     private const decimal MaxTaxFactor = 1.2m;
 
     private readonly ColumnCandidate[] _candidates;
@@ -98,10 +99,16 @@ internal sealed partial class PriceColumnDetector
     /// most rows. Otherwise the best pair that passes this test is used.
     /// </summary>
     /// <returns>Whether the table must be read again.</returns>
-    public bool Choose()
+    public bool Choose(ReaderEdition edition)
     {
         var valid = _candidates.Where(one => IsMajority(one.Agreeing)).ToArray();
         _chosen = valid.Length == 0 || valid[0] == _candidates[0] ? _candidates.FirstOrDefault() : valid.MaxBy(one => one.Agreeing);
+        if (valid.Length == 0 && edition.ProvesReadingFirst)
+        {
+            // The reading stays in doubt, but the differences are listed against the price that fits far more rows.
+            _chosen = _candidates.Where(one => one.Amount == _chosen!.Amount && one.Agreeing >= MinAgreeing
+                && one.Agreeing > 2 * _chosen.Agreeing).MaxBy(one => one.Agreeing) ?? _chosen;
+        }
 
         // A unit price may be split across several columns. If the column chosen so far is only one of them, prefer the
         // column combination that adds them up.

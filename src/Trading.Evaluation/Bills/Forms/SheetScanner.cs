@@ -367,7 +367,7 @@ internal sealed class SheetScanner
                     _unit!.Outlines.Add(_outlines[(_unit, _type)] = table = new OutlineTable(_type));
                 }
 
-                table.Read(_row);
+                table.Read(_row, _bill.Search?.Edition ?? ReaderEdition.Third);
                 break;
         }
     }

@@ -76,6 +76,11 @@ internal sealed class UnitWorksForms(BillText name)
             Stated = stated with { HasFurtherParts = stated.HasFurtherParts || repeatsPart || (summaries.Length == 0 && !total.IsBlank) },
             Costs = [.. Table.Costs.Select(cost => new CostColumn(cost.Key.Kind, cost.Key.Heading, cost.Value))],
             SummaryRows = [.. printed],
+            PrintedSummary =
+            [
+                .. Of(FormType.Summary).SelectMany(table => table.Rows).SelectMany(row => row.Descendants.Prepend(row))
+                    .Select(row => row.Charge),
+            ],
             Carried = fees.Amount,
             IsTotalUnclear = fees.ReplacesForms,
             Analyses = unit.Analyses.RemoveAll(analysis => repeatedCodes.Contains(analysis.Code.Text)),
