@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
@@ -24,7 +25,7 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     internal static Decision<AuctionEvent> After(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         var stage = auction.StageBehindPause(act.ReceivedAt);
-        if (MayCatchBiddersAway(auction, act.ReceivedAt, since, requested))
+        if (MayCatchBiddersAway(auction, act, since, requested))
         {
             return Announce(auction, act, since, requested);
         }
@@ -45,24 +46,38 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     }
 
     /// <summary>Whether the resumption needs notice in working hours, unlike a break that bidders wait out.</summary>
-    private static bool MayCatchBiddersAway(Auction auction, DateTimeOffset now, DateTimeOffset since, DateTimeOffset? requested)
+    private static bool MayCatchBiddersAway(
+        Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
         if (auction.Paused is not { } paused || !auction.Rules.PausesUntilAnnounced)
         {
             return false;
         }
 
+        var (now, start) = (act.ReceivedAt, requested ?? act.ReceivedAt);
         var isLong = now - paused.At > ProcedurePause.LongestWait || ServiceOutage.Later(since, requested) - now > LongestBreak;
         if (paused.Pause is { } pause)
         {
             return isLong || pause.NeedsNotice(now);
         }
 
-        var isValid = (requested ?? now) >= now && (requested ?? now) <= now.AddDays(MaxDelayDays);
-        var endsByDay = isValid && HasDaysLeft(auction, now, since)
-            && WorkingHours.Include(auction.Law.Calendar, auction.Moments!.After(since, requested ?? now).Asking);
-        return isLong && isValid && !endsByDay && auction.RulesAtAnnouncement.RestartsCountdownAfterPause;
+        var isValid = start >= now && start <= now.AddDays(MaxDelayDays);
+        if (!isLong || !isValid || !auction.RulesAtAnnouncement.RestartsCountdownAfterPause)
+        {
+            return false;
+        }
+
+        if (HasDaysLeft(auction, now, since))
+        {
+            return !WorkingHours.Include(auction.Law.Calendar, auction.Moments!.After(since, start).Asking);
+        }
+
+        var isSameWorkingDay = BeijingDay.Of(start) == BeijingDay.Of(paused.At) && WorkingHours.Include(auction.Law.Calendar, start);
+        return !isSameWorkingDay || IsBroughtForwardByHost(auction, act, start);
     }
+
+    private static bool IsBroughtForwardByHost(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset start) =>
+        start < auction.GoesOnAt && act.Actor.Role != Role.Supervisor;
 
     private static bool HasDaysLeft(Auction auction, DateTimeOffset now, DateTimeOffset since) =>
         AuctionRules.Open.Contains(auction.StageBehindPause(now))
@@ -71,15 +86,15 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
     private static Decision<AuctionEvent> Announce(
         Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset since, DateTimeOffset? requested)
     {
-        var (now, start, stage) = (act.ReceivedAt, act.ReceivedAt, auction.StageBehindPause(act.ReceivedAt));
-        var isImmediate = HasDaysLeft(auction, now, since) && (requested ?? now) == now;
-        if (!isImmediate && ProcedurePause.CheckResumption(requested, auction.Law.Calendar, now, out start) is { } refusal)
+        var (now, start, stage) = (act.ReceivedAt, (requested ?? act.ReceivedAt).ToUniversalTime(), auction.StageBehindPause(act.ReceivedAt));
+        var needsNoNotice = HasDaysLeft(auction, now, since) && (start == now || auction.Paused!.Pause is null);
+        if (!needsNoNotice && ProcedurePause.CheckResumption(requested, auction.Law.Calendar, now, out start) is { } refusal)
         {
             var isTooSoon = start < ProcedurePause.EarliestResumption(auction.Law.Calendar, now);
             return isTooSoon ? refusal with { Code = AuctionRefusal.ResumedTooSoon.Code } : refusal;
         }
 
-        if (start < auction.GoesOnAt && act.Actor.Role != Role.Supervisor)
+        if (IsBroughtForwardByHost(auction, act, start))
         {
             return AuctionRefusal.ResumedTooSoon.With("earliest", UtcText.Of(since)) with
             {

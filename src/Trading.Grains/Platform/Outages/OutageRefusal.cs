@@ -17,6 +17,9 @@ public static class OutageRefusal
     public static readonly Refusal OutageReportUnknown = new(
         nameof(OutageReportUnknown), "This outage report was already decided or replaced.", "该中断报告已经处理或者已被替换。");
 
+    public static readonly Refusal ClockPaused = new(
+        nameof(ClockPaused), "The time limit is paused. Announce the resumption first.", "计时已暂停，请先公告恢复时间。");
+
     public static readonly Refusal NotPaused = new(
         nameof(NotPaused), "No paused time limit awaits a resumption time.", "没有等待公告恢复时间的时限。");
 
@@ -26,5 +29,5 @@ public static class OutageRefusal
         "请选择工作日 9:00 至 17:00 之间的时间：至少提前 30 分钟（按工作时间计），最迟在 30 日之内。");
 
     public static ImmutableArray<Refusal> All { get; } =
-        [OutageMalformed, OutageRecordedAlready, OutageReportUnknown, NotPaused, ResumptionTimeInvalid];
+        [OutageMalformed, OutageRecordedAlready, OutageReportUnknown, ClockPaused, NotPaused, ResumptionTimeInvalid];
 }

@@ -3,7 +3,6 @@ using Trading.Grains.Draws;
 using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
-using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Identity;

@@ -53,6 +53,10 @@ public sealed class PauseTests
     }
 
     [Fact]
+    public void A_paused_window_cannot_be_extended() =>
+        Overnight.AssertRefused(OutageRefusal.ClockPaused, Host, new ExtendWindow(TestTenderTerms.Lot, 10, "网络故障"));
+
+    [Fact]
     public void A_pause_lapses_if_everybody_acts_without_waiting()
     {
         var closed = Overnight.When(BidderActor(0), Release(Overnight, 0)).When(Host, new CloseWindow(TestTenderTerms.Lot));

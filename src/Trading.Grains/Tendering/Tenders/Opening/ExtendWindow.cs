@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -16,6 +17,11 @@ public sealed record ExtendWindow(LotId Lot, int Minutes, string Reason) : LotCo
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
+        if (PausedClock.IsStopped(act.Opening.WindowEnds))
+        {
+            return OutageRefusal.ClockPaused;
+        }
+
         var refusal = act.At >= act.Opening.WindowEnds ? TenderRefusal.WindowOver
             : !act.Notice.Policy.Remedies.Contains(Remedy.ExtendOnce) || Minutes is < 1 or > DecryptionWindowRules.MaxExtensionMinutes
                 ? TenderRefusal.RemedyNotAllowed.With("maximum_minutes", DecryptionWindowRules.MaxExtensionMinutes)

@@ -203,7 +203,7 @@ public static class TenderTasks
         }
 
         if (lot is { Stage: LotStage.BidderRelease, Opening: { IsExtended: false } window } && now < window.WindowEnds
-            && tender.Notice!.Policy.Remedies.Contains(Remedy.ExtendOnce))
+            && !Outages.PausedClock.IsStopped(window.WindowEnds) && tender.Notice!.Policy.Remedies.Contains(Remedy.ExtendOnce))
         {
             yield return new(lot.Id, "extend_window", null, window.WindowEnds, "电子招标投标办法 第三十一条");
         }
