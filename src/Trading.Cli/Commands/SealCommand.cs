@@ -119,6 +119,10 @@ internal sealed class SealCommand : CliCommand
             ? SealRecordFile.Write(record, phrase, Host.Entropy)
             : SealRecordFile.Write(record);
         await recordFile.Stream.WriteAsync(Encoding.UTF8.GetBytes(text), cancellation);
+        if (request.Part is SealPart.All or SealPart.Price)
+        {
+            await BidPackageInspector.PrintSummary(Host, path, cancellation);
+        }
 
         // Save the seal record, which holds the encryption secrets, before the sealed file, so that a crash cannot
         // leave a sealed file without its secrets.
@@ -141,10 +145,6 @@ internal sealed class SealCommand : CliCommand
         if (request.Part == SealPart.Summary && arguments.GetValue(_terms) is { } terms)
         {
             await new OpeningListCheck(terms, arguments.GetValue(_bill)).CheckAsync(path, request.Lot, arguments.GetValue(_isPriceMeant), cancellation);
-        }
-        else if (request.Part is SealPart.All or SealPart.Price)
-        {
-            await BidPackageInspector.PrintSummary(Host, path, cancellation);
         }
         else if (request.Part == SealPart.Technical && arguments.GetValue(_policy) is { } policy
             && BidEnvelopeParts.IsBlind((await KeyFileReader.ReadPolicyAsync(policy, cancellation)).Policy.Parts))
