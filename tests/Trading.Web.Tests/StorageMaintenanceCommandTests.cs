@@ -1,3 +1,4 @@
+using Trading.Grains.Tenders;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Tests.Support;
 
@@ -35,6 +36,12 @@ public sealed class StorageMaintenanceCommandTests
                 return Task.CompletedTask;
             },
             NewLogOrigin, documentsSetting);
+        await host.WaitUntilIdle();
+
+        // After a restore, bidding cannot close until the supervisor has decided on the lost period.
+        var supervisor = scenario.Supervisor.Client;
+        var lost = Assert.Single((await supervisor.Tender(scenario.Tender)).LostPeriods ?? []);
+        await supervisor.Execute(scenario.Tender, new DecideLostPeriod(lost.Until, IsConfirmed: true, "磁盘损坏属实"));
         await scenario.Open(bidders);
         folder.Delete(recursive: true);
     }

@@ -106,7 +106,7 @@ public sealed class BidAndOpeningBrowserTests
         await phone.GoTo($"{lot}/bid");
         await SealAndSubmit(phone, keys, "9500000");
         await phone.GoTo($"{lot}/bid");
-        await page.Locator("main > .notice").First.AssertContainsText("version 1");
+        await page.Locator("main > .notice:visible").First.AssertContainsText("version 1");
         await phone.AssertNoOverflow("sealing-phone");
         await SealAndSubmit(phone, keys, "9400000.50");
         await phone.GoTo($"{lot}/withdraw");
