@@ -38,10 +38,11 @@ public sealed class StorageMaintenanceCommandTests
             NewLogOrigin, documentsSetting);
         await host.WaitUntilIdle();
 
-        // After a restore, bidding cannot close until the supervisor has decided on the lost period.
+        // After a restore, bidding cannot close until the supervisor and the tenderee have decided.
         var supervisor = scenario.Supervisor.Client;
         var lost = Assert.Single((await supervisor.Tender(scenario.Tender)).LostPeriods ?? []);
         await supervisor.Execute(scenario.Tender, new DecideLostPeriod(lost.Until, IsConfirmed: true, "磁盘损坏属实"));
+        await scenario.Tenderee.Client.Execute(scenario.Tender, new KeepDeadline("距截止时间尚早，不顺延"));
         await scenario.Open(bidders);
         folder.Delete(recursive: true);
     }
