@@ -9,6 +9,12 @@ public sealed record ParserBudget(TimeSpan Time, long Memory)
     private const double Mebibyte = 1 << 20;
     private const int ReplayFactor = 8;
 
+    /// <summary>Whether the memory limit covers the whole worker, and not only its managed heap.</summary>
+    public bool CountsNativeMemory { get; init; }
+
+    /// <summary>Whether the job runs only while a processor has nothing else to do.</summary>
+    public bool HasIdlePriority { get; init; }
+
     internal int Stack { get; init; } = 4 << 20;
 
     /// <summary>

@@ -40,6 +40,17 @@ public sealed class ParserQueue
     public int BudgetFactor => _pool.Options.BudgetFactor;
 
     /// <summary>
+    /// Creates a queue with its own workers, for jobs that pass files to native libraries. On Linux these workers can
+    /// reach neither the network nor, with Landlock, the centre's data.
+    /// </summary>
+    public static ParserQueue CreateSandboxed(int workers, int budgetFactor = 1)
+    {
+        // A queue uses all but two of its pool's workers.
+        var options = new ParserOptions { Workers = workers + 2, BudgetFactor = budgetFactor };
+        return new ParserPool(options, WorkerStartInfoFactory.CreateSandboxed).Requests;
+    }
+
+    /// <summary>
     /// Runs a job in a worker process. An exception thrown while reading <paramref name="file"/> propagates to the
     /// caller and is never seen by the parser.
     /// </summary>

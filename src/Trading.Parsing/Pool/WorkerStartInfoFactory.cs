@@ -46,6 +46,16 @@ internal static class WorkerStartInfoFactory
         return start;
     }
 
+    public static ProcessStartInfo CreateSandboxed()
+    {
+        var start = Create();
+        start.Environment[WorkerLimits.SandboxVariable] = "1";
+
+        // Otherwise ONNX Runtime stores a device id and reports to its maker.
+        start.Environment["ORT_DISABLE_TELEMETRY"] = "1";
+        return start;
+    }
+
     /// <summary>
     /// Returns the start info for the running application. It uses the dependencies file, which names the application
     /// even when a test host is the entry assembly.

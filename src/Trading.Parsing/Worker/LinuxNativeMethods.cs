@@ -5,13 +5,20 @@ namespace Trading.Parsing;
 /// <summary>The Linux calls for which .NET has no API.</summary>
 internal static class LinuxNativeMethods
 {
-    public const int SetDumpable = 4, KillSignal = 9;
+    public const int SetDumpable = 4, KillSignal = 9, IdlePolicy = 5;
 
     [DllImport("libc", EntryPoint = "getpriority")]
     public static extern int GetPriority(int which, int id);
 
     [DllImport("libc", EntryPoint = "setpriority")]
     public static extern int SetPriority(int which, int id, int niceness);
+
+    [DllImport("libc", EntryPoint = "sched_setscheduler")]
+    public static extern int SetScheduler(int id, int policy, int[] parameters);
+
+    [DllImport("libc", EntryPoint = "execve", SetLastError = true)]
+    public static extern int Execute(
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string program, string?[] arguments, string?[] environment);
 
     [DllImport("libc", EntryPoint = "setpgid")]
     public static extern int SetProcessGroup(int id, int group);

@@ -72,6 +72,11 @@ internal sealed class WorkerJob(JobRequest request, ParentChannel parent)
             {
                 return new(ParserFailure.TimeLimit, CpuTimeUsed);
             }
+
+            if (request.Budget.CountsNativeMemory && Environment.WorkingSet > request.Budget.Memory)
+            {
+                return new(ParserFailure.MemoryLimit, CpuTimeUsed);
+            }
         }
 
         if (_isOutOfMemory || _exception is OutOfMemoryException || _value.Length > request.MaximumResult)
@@ -93,6 +98,11 @@ internal sealed class WorkerJob(JobRequest request, ParentChannel parent)
 
     private void Parse(MethodInfo method, object? arguments)
     {
+        if (request.Budget.HasIdlePriority)
+        {
+            WorkerLimits.UseIdlePriority();
+        }
+
         try
         {
             var (file, output) = (new ParentInputStream(request, parent), new BufferedStream(new ParentOutputStream(parent), Frame.BlockSize));

@@ -5,6 +5,11 @@ namespace Trading.Parsing;
 /// <summary>The limits that a worker sets on its own process.</summary>
 internal static class WorkerLimits
 {
+    /// <summary>The environment variable that tells a starting worker to enter the sandbox.</summary>
+    public const string SandboxVariable = "TRADING_WORKER_SANDBOX";
+
+    public const string OomScoreFile = "/proc/self/oom_score_adj";
+
     private const int AddedNiceness = 5;
     private const long RetainedBytes = 256L << 20;
 
@@ -19,6 +24,12 @@ internal static class WorkerLimits
             return;
         }
 
+        if (Environment.GetEnvironmentVariable(SandboxVariable) is not null)
+        {
+            var names = Environment.GetEnvironmentVariables().Keys.Cast<string>().Except([SandboxVariable]);
+            Sandbox.Restart([.. names.Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}")]);
+        }
+
         // Lower the priority of every existing thread, because Linux sets priorities per thread. New threads inherit
         // the lower priority.
         var niceness = LinuxNativeMethods.GetPriority(0, 0) + AddedNiceness;
@@ -31,7 +42,7 @@ internal static class WorkerLimits
         {
             // Make this worker the OOM killer's first choice, so that the kernel kills it rather than the server when
             // memory runs out.
-            File.WriteAllText("/proc/self/oom_score_adj", "1000");
+            File.WriteAllText(OomScoreFile, "1000");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -41,6 +52,16 @@ internal static class WorkerLimits
         // Disable core dumps, because a dump would write the parsed file's plaintext to disk.
         LinuxNativeMethods.Control(LinuxNativeMethods.SetDumpable, 0, 0, 0, 0);
         _parentProcessId = LinuxNativeMethods.ParentId();
+    }
+
+    /// <summary>Lets the calling thread run only while a processor has nothing else to do.</summary>
+    public static void UseIdlePriority()
+    {
+        Thread.CurrentThread.Priority = ThreadPriority.Lowest;
+        if (OperatingSystem.IsLinux())
+        {
+            LinuxNativeMethods.SetScheduler(0, LinuxNativeMethods.IdlePolicy, [0]);
+        }
     }
 
     /// <summary>Limits the managed heap. A 32-bit process has only the limit of its address space.</summary>
