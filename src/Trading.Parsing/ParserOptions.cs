@@ -17,9 +17,15 @@ public sealed record ParserOptions
     /// <summary>The LibreOffice program that converts Word files to PDF for the viewer, if it is installed. Empty disables it.</summary>
     public string LibreOffice { get; init; } = "soffice";
 
+    /// <summary>
+    /// The number of further workers that read scanned pages for searching (OCR), up to 64. 0 turns OCR off.
+    /// </summary>
+    public int OcrWorkers { get; init; } = 1;
+
     public IEnumerable<string?> Errors() =>
     [
         Workers is >= 3 and <= 64 ? null : $"{nameof(Workers)} must be from 3 to 64",
         BudgetFactor is >= 1 and <= 4 ? null : $"{nameof(BudgetFactor)} must be from 1 to 4",
+        OcrWorkers is >= 0 and <= 64 ? null : $"{nameof(OcrWorkers)} must be from 0 to 64",
     ];
 }

@@ -65,8 +65,12 @@ public sealed record PagedPaper(ImmutableArray<PaperPage> Pages, bool HasPages)
             var (pages, characters) = (ImmutableArray.CreateBuilder<PaperPage>(), 0);
             for (var number = 1; number <= Math.Min(document.NumberOfPages, mostPages) && characters < PaperReader.MaximumText; number++)
             {
-                var text = CjkRadicalNormalizer.Normalise(ContentOrderTextExtractor.GetText(document.GetPage(number)));
-                pages.Add(PaperPage.Of(number, text) with { Bookmarks = [.. marked[number]] });
+                var page = document.GetPage(number);
+                var text = CjkRadicalNormalizer.Normalise(ContentOrderTextExtractor.GetText(page));
+                pages.Add(PaperPage.Of(number, text) with
+                {
+                    Bookmarks = [.. marked[number]], IsScan = PdfScanDetector.IsScan(page),
+                });
                 characters += pages[^1].Text.Length;
             }
 
@@ -90,9 +94,15 @@ public sealed record PagedPaper(ImmutableArray<PaperPage> Pages, bool HasPages)
 /// </param>
 public sealed partial record PaperPage(int Number, string Text, ImmutableArray<string> Headings, bool IsContents)
 {
+    /// <summary>The share of a page that pictures must cover to count as a scan. An identity card covers 7%.</summary>
+    public const double ScanShare = 0.05;
+
     private const int HeadingCharacters = 48;
 
     public ImmutableArray<string> Bookmarks { get; init; } = [];
+
+    /// <summary>Whether the page may show words that the file does not hold as text.</summary>
+    public bool IsScan { get; init; }
 
     public static PaperPage Of(int number, string text)
     {

@@ -37,7 +37,7 @@ public sealed partial class ParserIsolationTests
         // Check that the analysis can detect a violation: each of these types must be reported when its worker jobs are
         // treated as direct parser calls.
         Assert.All(
-            ["TechnicalBidText", "ViewerPage", "ExpertPoolFileApi", "CreditListParser", "BidPackageInspector"],
+            ["TechnicalBidText", "ViewerPage", "ExpertPoolFileApi", "CreditListParser", "BidPackageInspector", "ScanWorkers"],
             type => Assert.NotEmpty(PathsToParsers(parsers, callers, withoutWorkers: type)));
     }
 
@@ -104,6 +104,7 @@ public sealed partial class ParserIsolationTests
     private static string NameOf(MethodReference method) => $"{OwnerOf(method.DeclaringType)}.{method.Name}";
 
     [GeneratedRegex(@"(Document|PdfReader|^Package)::Open\(|ZipArchive::(get_Entries|GetEntry)|ZipFile::|XLWorkbook::\.ctor\([12]"
+        + "|^(Conversion|Tiff|SKImage|TextDetector)::"
         + "|(ExcelReaderFactory|HtmlParser|OfdToSvgConverter|OfdReader|PictureMetadataCleaner|ExifReader|XImage)::")]
     private static partial Regex Parser();
 

@@ -248,6 +248,14 @@ public sealed class LimitsPageTests
         size of a searched document | Web.Tendering.Evaluations.BidTextExtractor.MaxFileBytes:B | the page shows how many were skipped
         characters per bid after which further documents are skipped | Web.Tendering.Evaluations.BidTextExtractor.MaxCharacters | the page shows how many were skipped
         pages searched per document | Evaluation.Papers.PagedPaper.MaximumPages | later pages are not searched
+        scanned pages read per bid (OCR) | Web.Tendering.Scans.ScanBacklog.MaxPagesPerBid | the page shows how many are unread
+        CPU minutes of OCR per bid | Web.Tendering.Scans.ScanBacklog.MaxMinutesPerBid | the page shows how many pages are unread
+        pages of a bid's files with scans, after which further files are skipped | Web.Tendering.Scans.ScanFinder.MaxListedPages | the page shows how many were skipped
+        marked pages per bid that OCR reads first | Web.Tendering.Scans.ScanBacklog.MaxMarkedPages | the others wait for an idle processor
+        CPU seconds of OCR per page | Scans.ScanReader.MaxPageSeconds | the page counts as unread
+        memory of an OCR worker | Scans.ScanReader.MaxMemory:B | the page counts as unread
+        pixels of a picture file for OCR | Scans.PageRasterizer.MaxPicturePixels | the page counts as unread
+        memory for recognized text | Web.Tendering.Scans.ScanBacklog.MaxBytes:B | the least recently opened bids are read again when needed
         characters in a bid search | Web.Onsite.Assist.SideBySideReadingModel.MaxQueryLength | the query is truncated
         characters of page text per model request | Grains.Assist.LanguageModelInput.MostCharacters | the best-matching pages are sent
         size of a model's answer | Web.Onsite.Assist.LanguageModelHttpClient.AnswerBytes:B | `ModelAnswerWrong`
@@ -365,7 +373,7 @@ public sealed class LimitsPageTests
 
     private static readonly Assembly[] ProductAssemblies =
     [
-        typeof(Parsing.ParserBudget).Assembly, typeof(ApiLimits).Assembly,
+        typeof(Parsing.ParserBudget).Assembly, typeof(ApiLimits).Assembly, typeof(Scans.ScanReader).Assembly,
         typeof(SealLimits).Assembly, typeof(Money).Assembly, typeof(CommandEnvelope<>).Assembly, typeof(SiloOptions).Assembly, typeof(CentreHostBuilder).Assembly,
         typeof(Trading.Demo.DemoClock).Assembly, typeof(Trading.Documents.OfficialDocument).Assembly,
     ];

@@ -1,6 +1,7 @@
 using Trading.Application.Onsite.Assist;
 using Trading.Application.Tendering.Evaluations;
 using Trading.Web.Tendering.Evaluations;
+using Trading.Web.Tendering.Scans;
 
 namespace Trading.Web.Onsite.Assist;
 
@@ -10,6 +11,8 @@ internal static class AssistSetup
     public static IServiceCollection AddAssist(this IServiceCollection services) => services
         .AddSingleton(provider => AssistOptions.Of(provider.GetRequiredService<IConfiguration>()))
         .AddSingleton<BidTextExtractor>()
+        .AddSingleton<IScanWorkers, ScanWorkers>()
+        .AddSingleton<ScanQueue>()
         .AddSingleton<BlindBidAnonymityCheck>()
         .AddSingleton<ILanguageModel, LanguageModelHttpClient>()
         .AddSingleton<LanguageModelAssistant>()

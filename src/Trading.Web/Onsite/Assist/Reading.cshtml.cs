@@ -61,6 +61,8 @@ internal sealed class SideBySideReadingModel(
 
     public AssistOptions Options => options;
 
+    public bool ReadsScans => bids.ReadsScans;
+
     public EvaluationView Room { get; private set; } = null!;
 
     public ImmutableArray<BidSearchCriterion> Criteria { get; private set; } = [];
@@ -223,17 +225,24 @@ internal sealed class SideBySideReadingModel(
                 .. marked.Select(one => ($"{one.Place.Paper.Name} {texts["第 {0} 页", one.Page]}", LinkTo(one.Place, one.Page), texts["投标人所指"])),
                 .. files.Where(one => one.IsNamedAfter(words)).Take(PageSearch.MostPlaces).Select(one => (one.Paper.Name, LinkTo(one, 1), texts["文件名"])),
             ],
-            Unsearched = [.. files.Select(one => one.Paper.Name).Where(name => !PaperReader.Reads(name))],
+            Unsearched =
+            [
+                .. files.Where(one => bid.Text?.ScansOf(one) is null).Select(one => one.Paper.Name)
+                    .Where(name => !PaperReader.Reads(name)),
+            ],
         };
 
         string LinkTo(BidFileLocation place, int page) =>
             $"{LotAddress}/viewer{new Trading.Web.Tendering.Viewer.ViewerLocation(Trading.Web.Tendering.Viewer.ViewerFile.IdOf(place.Part.Content, place.Paper.Number), page).ToQuery()}";
     }
 
-    /// <summary>Builds the model's input from the relevant pages of one bid, excluding the price part.</summary>
+    /// <summary>
+    /// Builds the model's input from the relevant pages of one bid, excluding the price part. Scans are excluded too,
+    /// because a name with one misread character would escape redaction.
+    /// </summary>
     private LanguageModelInput InputOf(LanguageModelUseCase use, BidText text) => LanguageModelInput.Of(
         use, _redactor.Redact(use == LanguageModelUseCase.Compare || Chosen!.Name == Chosen.Requirement ? Chosen!.Requirement! : $"{Chosen.Name}：{Chosen.Requirement}".TrimEnd('：')),
-        PageSearch.Nearest(text.Papers, Chosen!.Name, Chosen.Requirement ?? "").Where(one => text.Places[one.Paper].Part.Part != "price")
+        PageSearch.Nearest(text.WithoutScans().Papers, Chosen!.Name, Chosen.Requirement ?? "").Where(one => text.Places[one.Paper].Part.Part != "price")
             .Select(one => new SourcePage(one.Paper + 1, one.Page.Number, _redactor.Redact(SearchedText.Cut(one.Page.Text, 0, 2 * LanguageModelInput.PageCharacters)))));
 
     private LanguageModelInput SummaryInput() => LanguageModelInput.Of(LanguageModelUseCase.Summary, "", OwnWords.Select((one, at) => new SourcePage(1, at + 1, _redactor.Redact(one.Words))));

@@ -141,6 +141,7 @@ internal static class SettingDescriptions
         ["Issuing:Interval"] = "后台出具签章文书的间隔",
         ["Parsers:Workers"] = "解析上传文件的工作进程数上限，3 至 64；一个标段最多占用的进程数比它少 2",
         ["Parsers:BudgetFactor"] = "每个文件的 CPU 时间和内存限额的倍数，1 至 4；处理器较慢时调大",
+        ["Parsers:OcrWorkers"] = "识别扫描件文字（OCR）以供查找的工作进程数，最多 64；设为 0 时不识别",
         ["Parsers:LibreOffice"] = "把 Word 文件转为 PDF 供在线查阅的 LibreOffice 程序；未安装或设为空时不转换",
         ["Dossier:Converter"] = "把卷宗中的 PDF 转为 OFD 的程序：从标准输入读 PDF，向标准输出写 OFD；不设时卷宗只有 PDF",
         ["Dossier:ConverterTime"] = "转换程序处理一件材料的时限",

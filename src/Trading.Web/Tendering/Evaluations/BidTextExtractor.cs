@@ -6,28 +6,20 @@ using Trading.Grains.Evaluations;
 using Trading.Parsing;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
+using Trading.Web.Tendering.Scans;
+using Trading.Web.Tendering.Viewer;
 
 namespace Trading.Web.Tendering.Evaluations;
-
-/// <summary>A bid's searchable files and their pages.</summary>
-/// <param name="Left">The number of files that were skipped because a count, size or time limit was reached.</param>
-internal sealed record BidText(ImmutableArray<BidFileLocation> Places, ImmutableArray<PagedPaper> Papers, int Left)
-{
-    private readonly ConcurrentDictionary<string, ImmutableArray<FoundPlace>> _found = new(StringComparer.Ordinal);
-
-    /// <summary>Files without text, such as scans (扫描件), in which a search finds nothing.</summary>
-    public IEnumerable<BidFileLocation> WithoutText => Places.Where((_, at) => !Papers[at].HasText);
-
-    /// <summary>Searches the bid (系统查找) for an item of the tender documents, and caches the result.</summary>
-    public ImmutableArray<FoundPlace> Find(string item) => _found.GetOrAdd(item, _ => PageSearch.Item(Papers, item));
-}
 
 /// <summary>
 /// Extracts bid text for searching, two bids at a time, and caches it in memory. It reads the same files that committee
 /// members see. For a bid scored anonymously, that is the anonymised copy, without bookmarks or hidden pages.
 /// </summary>
-internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDisposable
+internal sealed class BidTextExtractor(
+    OpenedBidFileReader fileReader, WordToPdfCache conversions, ScanQueue scans, ParserOptions options) : IDisposable
 {
+    public const int MaxBidsAhead = 20;
+
     public const int MaxFiles = 100;
 
     public const int MaxCharacters = 5_000_000;
@@ -44,6 +36,18 @@ internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDispos
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedCharacters, CompactionPercentage = 0.25 });
     private readonly ConcurrentDictionary<Digest, Lazy<Task<BidText>>> _reading = new();
     private readonly SemaphoreSlim _extractionSlots = new(2);
+
+    public bool ReadsScans => options.OcrWorkers > 0;
+
+    /// <summary>Starts OCR on the bids that a reader is likely to open next.</summary>
+    public void ReadScansAhead(IEnumerable<MarkedBid> bids) => _ = Task.Run(async () =>
+    {
+        // One at a time, which leaves a slot for a bid that somebody is waiting for.
+        foreach (var bid in bids.Take(ReadsScans ? MaxBidsAhead : 0))
+        {
+            await ((Task)Of(bid)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    });
 
     /// <summary>Returns the bids' texts. An entry is null if extraction is still running at the timeout; a later call returns it.</summary>
     public async Task<BidText?[]> Of(IEnumerable<MarkedBid> bids, TimeSpan timeout, CancellationToken cancellation)
@@ -91,10 +95,12 @@ internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDispos
         _extractionSlots.Dispose();
     }
 
-    private Task<BidText> Of(MarkedBid bid)
+    private async Task<BidText> Of(MarkedBid bid)
     {
         var key = CanonicalJson.DigestOf(bid.Parts);
-        return _cache.Get<BidText>(key) is { } text ? Task.FromResult(text) : _reading.GetOrAdd(key, _ => new(() => Task.Run(() => ExtractAndCache(key, bid)))).Value;
+        var text = _cache.Get<BidText>(key)
+            ?? await _reading.GetOrAdd(key, _ => new(() => Task.Run(() => ExtractAndCache(key, bid)))).Value;
+        return text.Sources.IsEmpty ? text : text.With(scans.Request(key, text.Sources));
     }
 
     private async Task<BidText> ExtractAndCache(Digest key, MarkedBid bid)
@@ -103,7 +109,8 @@ internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDispos
         try
         {
             var text = await Read(bid);
-            return _cache.Set(key, text, new MemoryCacheEntryOptions { Size = 1_000 + text.Papers.Sum(paper => paper.Characters), SlidingExpiration = TimeSpan.FromHours(4) });
+            text = ReadsScans ? await new ScanFinder(fileReader, conversions).AddTo(text, bid) : text;
+            return _cache.Set(key, text, new MemoryCacheEntryOptions { Size = text.Size, SlidingExpiration = TimeSpan.FromHours(4) });
         }
         finally
         {

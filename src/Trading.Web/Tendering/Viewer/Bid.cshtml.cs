@@ -18,7 +18,7 @@ using Trading.Web.Tendering.Evaluations;
 namespace Trading.Web.Tendering.Viewer;
 
 /// <summary>Shows one opened bid to its committee, the purchaser that checks qualifications, or the supervisor.</summary>
-internal sealed class BidViewerModel(
+internal sealed partial class BidViewerModel(
     IGrainFactory grains, IPartyNames names, TimeProvider clock, ViewerResources resources, CurrentUserAccessor visitors, OpenedBidFileReader fileReader,
     BidTextExtractor bidTexts, ConfirmedCredentialMatcher confirmed, BidCheckReportAccess checkReports, AccessLog accessLog, CentreOptions centre, PageLocalizer texts,
     CentreKeys keys)
@@ -37,7 +37,7 @@ internal sealed class BidViewerModel(
     private readonly OrderedDictionary<string, BidFileLocation> _locations = [];
     private CurrentUser _visitor = null!;
     private MarkedBid _bid = null!;
-    private MarkedBid? _nextBid;
+    private IEnumerable<MarkedBid> _laterBids = [];
     private Role _role;
 
     /// <summary>
@@ -84,7 +84,8 @@ internal sealed class BidViewerModel(
             return NotFound();
         }
 
-        foreach (var bid in new[] { _bid, _nextBid }.OfType<MarkedBid>())
+        bidTexts.ReadScansAhead(_laterBids);
+        foreach (var bid in _laterBids.Take(1).Prepend(_bid))
         {
             var places = new List<BidFileLocation>();
             foreach (var part in bid.Parts)
@@ -176,17 +177,8 @@ internal sealed class BidViewerModel(
     protected override Task<Stream?> Open(ViewerFile file) =>
         fileReader.OpenRanges(_locations[file.Id].Part, _locations[file.Id].Paper.Number, Aborted);
 
-    /// <summary>
-    /// Opens a Word file converted to PDF. The cache key covers the whole bid part, so an anonymized or redacted file
-    /// never shares a conversion with its original.
-    /// </summary>
-    protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file)
-    {
-        var (part, paper) = _locations[file.Id];
-        return resources.Conversions.Open(
-            $"{CanonicalJson.DigestOf(part)} {paper.Number}", isPublished: false,
-            stopping => fileReader.OpenRanges(part, paper.Number, stopping), Aborted);
-    }
+    protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file) =>
+        resources.Conversions.Open(_locations[file.Id], fileReader, Aborted);
 
     protected override async Task<CellFinding[]> FindingsIn(string sheet)
     {
@@ -223,7 +215,7 @@ internal sealed class BidViewerModel(
                 ? await Grain.SupervisedBids(Lot.Id, actor) : [.. await DocumentApi.PurchasersBids(Grain, Lot.Id, actor)]);
             if (bids.FirstOrDefault(one => bidder.Length > 0 ? one.Bidder.Value == bidder : file.Length == 0 || HasFile(one)) is { } bid)
             {
-                (_bid, _nextBid, _role) = (bid, bids.ElementAtOrDefault(bids.IndexOf(bid) + 1), role);
+                (_bid, _laterBids, _role) = (bid, bids.Skip(bids.IndexOf(bid) + 1), role);
                 await LoadPartyNames(room?.IsBlind == true ? [] : [bid.Bidder], Aborted);
                 Title = room?.IsBlind == true ? texts["暗标 {0}", bids.IndexOf(bid) + 1] : NameOf(bid.Bidder);
                 Source = $"{LotAddress}/viewer{QueryString.Create("bid", bid.Bidder.Value).Add("item", room?.ByItem is null ? "" : item)}";

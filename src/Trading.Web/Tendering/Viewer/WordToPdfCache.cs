@@ -2,8 +2,11 @@ using Microsoft.Extensions.Caching.Memory;
 using Trading.Documents.Word;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Packages;
 using Trading.Parsing;
+using Trading.Proofs.Records;
+using Trading.Web.Tendering.Evaluations;
 
 namespace Trading.Web.Tendering.Viewer;
 
@@ -25,9 +28,20 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
     private readonly (ParserQueue Queue, SeekableCopyCache Copies) _bids = (new(), new(CachedBytes));
     private readonly (ParserQueue Queue, SeekableCopyCache Copies) _published = (ParserQueue.Public, new(CachedBytes));
 
+    public bool IsInstalled => _converter is not null;
+
     /// <summary>Marks a Word file as available in PDF form, if LibreOffice is installed to convert it.</summary>
     public ViewerFile MarkIfConvertible(ViewerFile file, string extension) =>
-        _converter is not null && extension is "docx" or "doc" or "wps" ? file with { Format = file.Format ?? "doc", Converted = true } : file;
+        IsInstalled && extension is "docx" or "doc" or "wps" ? file with { Format = file.Format ?? "doc", Converted = true } : file;
+
+    /// <summary>
+    /// Opens a bid's Word file converted to PDF. The cache key covers the whole bid part, so an anonymized or redacted
+    /// file never shares a conversion with its original.
+    /// </summary>
+    public Task<ConvertedWordFile?> Open(
+        BidFileLocation place, OpenedBidFileReader fileReader, CancellationToken cancellation) => Open(
+        $"{CanonicalJson.DigestOf(place.Part)} {place.Paper.Number}", isPublished: false,
+        stopping => fileReader.OpenRanges(place.Part, place.Paper.Number, stopping), cancellation);
 
     /// <summary>Opens a Word file converted to PDF.</summary>
     /// <param name="key">Identifies the content that <paramref name="open"/> returns.</param>

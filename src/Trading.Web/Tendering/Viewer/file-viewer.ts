@@ -6,6 +6,7 @@ import { button, make } from './elements';
 import type { ViewerPosition, ViewerTarget } from './embedding';
 import { normalize } from './matching';
 import { openSandboxedView } from './sandbox/sandboxed-view';
+import { Scans } from './scans';
 import { showSeals } from './seals';
 import { Search } from './search';
 import { describe, serverSource, type Source, type ViewerFile } from './source';
@@ -21,6 +22,7 @@ export class FileViewer {
   public file: ViewerFile | undefined;
   public view: View | null = null;
   private readonly search = new Search();
+  public readonly scans = new Scans(this.search);
   private readonly lastPages = new Map<string, number>();
   private closing = new AbortController();
   private opening: Promise<View | null> = Promise.resolve(null);
@@ -30,6 +32,7 @@ export class FileViewer {
     this.files = JSON.parse(root.dataset['files'] ?? '[]') as ViewerFile[];
     this.address = root.dataset['viewer'] ?? '';
     const controls = this.controls = new Controls(root, this.files);
+    controls.note.before(this.scans.note);
     controls.file.onchange = (): void => void this.go({ file: controls.file.value });
     controls.page.onchange = (): void => {
       const page = Number.parseInt(normalize(controls.page.value), 10);
@@ -44,7 +47,7 @@ export class FileViewer {
     controls.rotate.onclick = (): void => this.view?.rotate?.();
     controls.words.onkeydown = (event): void => {
       if (event.key === 'Enter' && !event.isComposing && this.view !== null && controls.words.value !== '') {
-        controls.showSide(this.search.status, this.search.list);
+        controls.showSide(this.search.status, this.search.caveat, this.search.list);
         if (!this.search.step(controls.words.value, event.shiftKey ? -1 : 1)) {
           void this.search.run(this.view, controls.words.value, this.view.page);
         }
@@ -71,6 +74,9 @@ export class FileViewer {
     const wanted = target.page ?? this.lastPages.get(file.id) ?? 1;
     if (file !== this.file) {
       this.opening = this.open(file);
+      if (file.part !== null) {
+        void this.scans.follow(this.address, file.id, this.opening);
+      }
     }
 
     const view = await this.opening;

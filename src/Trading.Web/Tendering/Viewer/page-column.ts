@@ -1,9 +1,10 @@
 // Shows a document's pages in a scrolling column, and draws only those near the window.
 import { say } from '../../Client/pages/say';
 import { button, make, reveal } from './elements';
+import type { ScanLayer } from './formats/scan-layer';
 import { highlight } from './matching';
 import { describe } from './source';
-import type { Bookmark, PagedDocument, Sheet, View, ViewHost } from './view';
+import type { Bookmark, PagedDocument, ScanText, Sheet, View, ViewHost } from './view';
 
 const gap = 10;
 const slow_ms = 8_000;
@@ -42,7 +43,7 @@ export class PageColumn implements View {
   /** The position that this class scrolled to. Any other comes from the reader. */
   private ownScroll = 0;
 
-  public constructor(private readonly host: ViewHost, private readonly content: PagedDocument) {
+  public constructor(private readonly host: ViewHost, private readonly content: PagedDocument, private readonly scans: ScanLayer) {
     this.width = host.element.clientWidth;
     this.slots = Array.from({ length: content.pages }, (_, index) => {
       const sheet = content.laidOut?.sheets[index] ?? null;
@@ -87,8 +88,16 @@ export class PageColumn implements View {
     return await this.content.bookmarks?.() ?? [];
   }
 
-  public text(page: number): Promise<string> {
-    return this.content.text(page);
+  public async text(page: number): Promise<string> {
+    return await this.content.text(page) + (this.scans.texts.get(page) ?? '');
+  }
+
+  public async addScans(texts: readonly ScanText[]): Promise<void> {
+    // A Word file that the browser laid out has other pages than the PDF that the server read.
+    for (const { page, text } of this.content.laidOut === undefined ? texts : []) {
+      this.scans.texts.set(page, text);
+      await this.highlightPage(page);
+    }
   }
 
   public async show(page: number, words?: string, occurrence = 0): Promise<void> {
@@ -100,6 +109,7 @@ export class PageColumn implements View {
     [this.page, this.words] = [page, words ?? this.words];
     this.scrollTo(slot.box.offsetTop - gap);
     await (slot.drawing ??= this.draw(slot, page));
+    await Promise.all(this.slots.map((other, index) => this.coverScan(other, index + 1)));
     if (this.page === page && words !== undefined) {
       for (const other of this.slots.filter(({ drawing }) => drawing !== null)) {
         const mark = highlight(other.box, words, other === slot ? occurrence : -1);
@@ -218,6 +228,20 @@ export class PageColumn implements View {
       this.layOut();
     }
 
-    highlight(slot.box, this.words);
+    await this.highlightPage(page);
+  }
+
+  private async highlightPage(page: number): Promise<void> {
+    const slot = this.slots[page - 1];
+    if (slot?.element) {
+      await this.coverScan(slot, page);
+      highlight(slot.box, this.words);
+    }
+  }
+
+  private async coverScan({ element, size }: Slot, page: number): Promise<void> {
+    if (element !== null && size !== null) {
+      await this.scans.cover(page, { ...size, element }, this.words);
+    }
   }
 }

@@ -37,14 +37,14 @@ export class Source {
   }
 }
 
-export function serverSource(address: string, file: string, signal: AbortSignal): Source {
+export function serverSource(address: string, file: string, signal: AbortSignal, headers: Query = {}): Source {
   return new Source(async function request(handler, query): Promise<Reply> {
     const url = new URL(address, window.location.href);
     for (const [name, value] of Object.entries({ handler, file, ...query })) {
       url.searchParams.set(name, value);
     }
 
-    const response = await fetch(url, { headers: { 'Trading-Viewer': '1' }, signal }).catch(unreachable);
+    const response = await fetch(url, { headers: { 'Trading-Viewer': '1', ...headers }, signal }).catch(unreachable);
     if (response.status === 429) {
       await new Promise((resolve) => setTimeout(resolve, 1000 * Number(response.headers.get('Retry-After') ?? 1)));
       return request(handler, query);

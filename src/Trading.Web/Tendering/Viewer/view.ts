@@ -6,6 +6,12 @@ export interface Bookmark {
   page(): Promise<number>;
 }
 
+/** What OCR read on a page. */
+export interface ScanText {
+  readonly page: number;
+  readonly text: string;
+}
+
 export interface View {
   readonly pages: number;
   readonly page: number;
@@ -16,6 +22,7 @@ export interface View {
   readonly warning?: string;
   bookmarks(): Promise<Bookmark[]>;
   text(page: number): Promise<string>;
+  addScans?(texts: readonly ScanText[]): Promise<unknown>;
   /** Shows a page. With normalized words, highlights them and scrolls to that occurrence on the page, from 0. */
   show(page: number, words?: string, occurrence?: number): Promise<void>;
   /** Shows a cell of a workbook, such as 表-08!H12. */

@@ -1,5 +1,7 @@
 // Starts the document viewer, and connects it to its URL and to the page that embeds it.
+import { say } from '../../Client/pages/say';
 import { findCriterion } from './criteria';
+import { button } from './elements';
 import type { ViewerPosition, ViewerTarget } from './embedding';
 import { FileViewer } from './file-viewer';
 import { watermark } from './watermark';
@@ -32,7 +34,25 @@ async function go(target: ViewerTarget): Promise<void> {
   viewer.controls.places.replaceChildren();
   await viewer.go(target);
   if (target.find?.trim() && !signal.aborted) {
-    await findCriterion(viewer, target.find, signal);
+    await findWhileScansAreRead(target.find, signal);
+  }
+}
+
+/** Searches again when more scans have been read, but asks first if that could move the reader. */
+async function findWhileScansAreRead(label: string, signal: AbortSignal): Promise<void> {
+  const { scans, controls: { places } } = viewer;
+  const { read } = scans;
+  await findCriterion(viewer, label, signal);
+  const position = reported;
+  await (signal.aborted ? null : scans.beyond(read));
+  if (signal.aborted) {
+    return;
+  }
+
+  if (position === reported && places.querySelector('button') === null) {
+    await findWhileScansAreRead(label, signal);
+  } else if (scans.hasAdvanced) {
+    places.append(button(say('又识别了扫描件，重新查找', 'More scans were read: search again'), () => go({ find: label })));
   }
 }
 

@@ -7,7 +7,8 @@ namespace Trading.Web.Tests.Tendering.Viewer;
 internal static class ScannedPdf
 {
     /// <summary>Writes a PDF in which each page is an image of 500,000 random, incompressible bytes.</summary>
-    public static void Write(Stream output, int pages)
+    /// <param name="picture">625 by 800 grey pixels to show on every page instead.</param>
+    public static void Write(Stream output, int pages, byte[]? picture = null)
     {
         var (offsets, position, pixels, random) = (new List<long>(), 0L, new byte[500_000], new Random(1));
         void Put(byte[] bytes)
@@ -34,7 +35,7 @@ internal static class ScannedPdf
         {
             random.NextBytes(pixels);
             Add($"/Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 3 0 R/Resources<</XObject<</Scan {5 + (2 * i)} 0 R>>>>");
-            Add("/Type/XObject/Subtype/Image/Width 625/Height 800/ColorSpace/DeviceGray/BitsPerComponent 8", pixels);
+            Add("/Type/XObject/Subtype/Image/Width 625/Height 800/ColorSpace/DeviceGray/BitsPerComponent 8", picture ?? pixels);
         }
 
         var table = string.Concat(offsets.Select(offset => string.Create(CultureInfo.InvariantCulture, $"{offset:D10} 00000 n \n")));

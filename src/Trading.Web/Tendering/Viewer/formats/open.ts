@@ -6,6 +6,7 @@ import type { View, ViewHost } from '../view';
 import { openImage, openTiff } from './images';
 import { openOfd } from './ofd';
 import { openPdf, type PdfContext } from './pdf';
+import { ScanLayer } from './scan-layer';
 import { openFields, openText } from './text';
 import { openWord } from './word';
 import { Workbook } from './workbook';
@@ -21,5 +22,5 @@ export async function openView(format: Format, source: Source, host: ViewHost, c
     throw new Sentence('这份文件没有可读的页面，或超过 10,000 页。', 'This file has no readable pages, or more than 10,000.');
   }
 
-  return new PageColumn(host, content);
+  return new PageColumn(host, content, new ScanLayer(source));
 }

@@ -58,6 +58,10 @@ function handlersFor(parent: WorkerLink<PageTasks>): Handlers<FrameTasks> {
       return bookmarks.map(({ title, depth }) => ({ title, depth }));
     },
     bookmarkPage: async (index) => await bookmarks[index]?.page() ?? 0,
+    async addScans(texts) {
+      await view?.addScans?.(texts);
+      return null;
+    },
     async pdfTexts() {
       const pdf = await openPdf(source, context);
       const texts = [];

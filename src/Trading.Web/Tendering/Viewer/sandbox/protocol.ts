@@ -1,5 +1,6 @@
 // The messages between a page and its sandboxed frame. The page trusts nothing that the frame sends.
 import type { Format, Query, Reply } from '../source';
+import type { ScanText } from '../view';
 
 interface Call<Input, Output = null> {
   readonly input: Input;
@@ -36,6 +37,7 @@ export interface FrameTasks {
   rotate: Call<null>;
   text: Call<number, string>;
   bookmarks: Call<null, { title: string; depth: number }[]>;
+  addScans: Call<readonly ScanText[]>;
   bookmarkPage: Call<number, number>;
   /** Extracts the text of each page of a PDF, without drawing it. */
   pdfTexts: Call<null, string[]>;

@@ -14,7 +14,7 @@ export interface SandboxHost {
   failed(failure: unknown): void;
 }
 
-const contentHandlers = ['Bytes', 'Text', 'Fields', 'Sheet', 'Outline', 'Drawing', 'Words'];
+const contentHandlers = ['Bytes', 'Text', 'Fields', 'Sheet', 'Outline', 'Drawing', 'Words', 'ScanLines'];
 
 /** A frame that shows the browser's error page also fires `load`, but never answers. */
 const answer_ms = 20_000;

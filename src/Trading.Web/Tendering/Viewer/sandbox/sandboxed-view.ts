@@ -1,6 +1,6 @@
 // The page's proxy for a file that is shown in a sandboxed frame.
 import type { Source } from '../source';
-import type { View } from '../view';
+import type { ScanText, View } from '../view';
 import type { Opening, Position } from './protocol';
 import { openSandbox, type SandboxHost } from './sandbox';
 
@@ -23,6 +23,7 @@ export async function openSandboxedView(source: Source, opening: Opening, host: 
   return Object.assign(position, {
     pages: within(pages, 1, 10_000), note, warning,
     text: (page: number) => link.run('text', page),
+    addScans: (texts: readonly ScanText[]) => link.run('addScans', texts),
     bookmarks: async () => (await link.run('bookmarks', null))
       .map(({ title, depth }, index) => ({ title, depth, page: () => link.run('bookmarkPage', index).catch(() => 0) })),
     show(page: number, words?: string, occurrence?: number) {

@@ -1,0 +1,110 @@
+using System.Numerics;
+using PDFtoImage;
+using PDFtoImage.Exceptions;
+using SkiaSharp;
+
+namespace Trading.Scans;
+
+/// <summary>Draws a page the way the viewer shows it, so that recognized boxes fit. Null means unreadable.</summary>
+internal static class PageRasterizer
+{
+    public const int MaxPicturePixels = 64_000_000;
+
+    /// <summary>An A4 page at 200 dots per inch.</summary>
+    private const float PagePixels = 3_900_000;
+
+    private const int MaxSide = 12_000;
+
+    /// <summary>Chooses the format by content, because pictures are often renamed.</summary>
+    public static SKBitmap? Draw(Stream file, int page)
+    {
+        var start = new byte[Math.Min(file.Length, 1024)];
+        file.Position = 0;
+        file.ReadExactly(start);
+        file.Position = 0;
+        if (start.AsSpan().IndexOf("%PDF-"u8) >= 0)
+        {
+            return DrawPdf(file, page);
+        }
+
+        using var picture = TiffPages.IsTiff(start) ? TiffPages.Decode(file, page) : Decode(file);
+        if (picture is null)
+        {
+            return null;
+        }
+
+        var bitmap = CreateBlank(Fit(picture.Width, picture.Height));
+        Paint(bitmap, picture, Matrix3x2.CreateScale(bitmap.Width, bitmap.Height));
+        return bitmap;
+    }
+
+    public static SKBitmap? Compose(Vector2 size, IEnumerable<PlacedPicture> pictures)
+    {
+        var bitmap = CreateBlank(Fit(size.X, size.Y));
+        foreach (var (content, placement) in pictures)
+        {
+            using var picture = Decode(new MemoryStream(content));
+            if (picture is null)
+            {
+                bitmap.Dispose();
+                return null;
+            }
+
+            Paint(bitmap, picture, placement * Matrix3x2.CreateScale(bitmap.Width / size.X, bitmap.Height / size.Y));
+        }
+
+        return bitmap;
+    }
+
+    public static SKBitmap CreateBlank(SKSizeI size)
+    {
+        var bitmap = new SKBitmap(size.Width, size.Height, SKColorType.Bgra8888, SKAlphaType.Premul);
+        bitmap.Erase(SKColors.White);
+        return bitmap;
+    }
+
+    /// <param name="placement">Maps the unit square to the picture's place in the bitmap.</param>
+    public static void Paint(SKBitmap bitmap, SKImage picture, Matrix3x2 placement)
+    {
+        using var canvas = new SKCanvas(bitmap);
+        canvas.SetMatrix(new SKMatrix(
+            placement.M11, placement.M21, placement.M31, placement.M12, placement.M22, placement.M32, 0, 0, 1));
+        canvas.DrawImage(
+            picture, SKRect.Create(1, 1), new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Nearest));
+    }
+
+    private static SKBitmap? DrawPdf(Stream file, int page)
+    {
+        if (!OperatingSystem.IsLinux() && !OperatingSystem.IsWindows() && !OperatingSystem.IsMacOS())
+        {
+            return null;
+        }
+
+        try
+        {
+            var points = Conversion.GetPageSize(file, page - 1, leaveOpen: true);
+            var size = Fit(points.Width, points.Height);
+            var options = new RenderOptions(Width: size.Width, Height: size.Height);
+            return Conversion.ToImage(file, page - 1, leaveOpen: true, options: options);
+        }
+        catch (Exception e) when (e is PdfException or ArgumentOutOfRangeException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Applies a photograph's EXIF orientation, as browsers do.</summary>
+    private static SKImage? Decode(Stream file)
+    {
+        using var data = SKData.Create(file);
+        using var encoded = data is null ? null : SKImage.FromEncodedData(data);
+        var isReadable = encoded is not null && (long)encoded.Width * encoded.Height <= MaxPicturePixels;
+        return isReadable ? encoded!.ToRasterImage(ensurePixelData: true) : null;
+    }
+
+    private static SKSizeI Fit(float width, float height)
+    {
+        var scale = MathF.Min(MathF.Sqrt(PagePixels / width / height), MaxSide / MathF.Max(width, height));
+        return new(Math.Max(1, (int)(width * scale)), Math.Max(1, (int)(height * scale)));
+    }
+}

@@ -1,0 +1,103 @@
+using System.Numerics;
+using System.Text.RegularExpressions;
+using RapidOcrNet;
+using SkiaSharp;
+
+namespace Trading.Scans;
+
+/// <summary>
+/// Finds and reads the lines of a drawn page. Horizontal and vertical lines are oriented separately, because a
+/// certificate often lies sideways below an upright caption.
+/// </summary>
+internal sealed partial class PageRecognizer(OcrModels models, SKBitmap page)
+{
+    private const float DetectorPixels = 700_000;
+    private const float MinConfidence = 0.5f;
+    private const int LineHeight = 48, MaxLineLength = 4_000, VotingLines = 4;
+
+    /// <summary>Time grows with a line's width, and Chinese characters stay legible at this share of theirs.</summary>
+    private const float Narrow = 0.7f;
+
+    public ScanLine[] Read()
+    {
+        page.SetImmutable();
+        using var image = SKImage.FromBitmap(page);
+        var boxes = Detect(image);
+        var isMostlyVertical = boxes.Sum(box => box.Height - box.Length) > 0;
+        var rows = boxes.GroupBy(box => isMostlyVertical ? !box.IsLong : box.Turn().IsLong)
+            .OrderByDescending(group => group.Key == isMostlyVertical)
+            .Select(group => Orient(image, [.. group.Select(box => group.Key ? box.Turn() : box)]))
+            .SelectMany(LineBox.InRows);
+        return [.. rows.SelectMany((row, at) => row.Select(box => ReadLine(image, box, at))).OfType<ScanLine>()];
+    }
+
+    [GeneratedRegex("[0-9]{2}")]
+    private static partial Regex Number();
+
+    private TextLine Recognize(SKImage image, LineBox box, float width = 1)
+    {
+        var length = (int)Math.Clamp(width * box.Length / box.Height * LineHeight, LineHeight, MaxLineLength);
+        using var crop = PageRasterizer.CreateBlank(new(length, LineHeight));
+        Matrix3x2.Invert(box.Matrix, out var toBox);
+        PageRasterizer.Paint(
+            crop, image,
+            Matrix3x2.CreateScale(image.Width, image.Height) * toBox * Matrix3x2.CreateScale(length, LineHeight));
+        return models.Recognizer.GetTextLine(crop);
+    }
+
+    private LineBox[] Detect(SKImage image)
+    {
+        var (scale, usual) = (MathF.Sqrt(DetectorPixels / image.Width / image.Height), RapidOcrOptions.Default);
+
+        // The library's own resizing is several times slower.
+        using var small = PageRasterizer.CreateBlank(new(Side(image.Width), Side(image.Height)));
+        PageRasterizer.Paint(small, image, Matrix3x2.CreateScale(small.Width, small.Height));
+        var found = models.Detector.GetTextBoxes(
+            small, new ScaleParam(image.Width, image.Height, small.Width, small.Height),
+            usual.BoxScoreThresh, usual.BoxThresh, usual.UnClipRatio);
+        return
+        [
+            .. from one in found ?? []
+               let corners = Array.ConvertAll(one.BoxPoints, point => new Vector2(point.X, point.Y))
+               let box = new LineBox(corners[0], corners[1] - corners[0], corners[3] - corners[0])
+               where box.Matrix.GetDeterminant() > 0
+               select box,
+        ];
+
+        // The detector needs multiples of 32.
+        int Side(int pixels) => 32 * Math.Max(1, (int)MathF.Round(pixels * Math.Min(1, scale) / 32));
+    }
+
+    /// <summary>Turns the boxes around if the starts of the longest lines read better that way.</summary>
+    private LineBox[] Orient(SKImage image, LineBox[] boxes)
+    {
+        var gain = boxes.OrderByDescending(box => box.Length).Take(VotingLines)
+            .Select(box => box with { Along = box.Along * Math.Min(1, 4 * box.Height / box.Length) })
+            .Sum(start => Legibility(start.Turn().Turn()) - Legibility(start));
+        return gain > 0 ? Array.ConvertAll(boxes, box => box.Turn().Turn()) : boxes;
+
+        float Legibility(LineBox box) =>
+            Recognize(image, box, Narrow).CharScores?.Sum(score => MathF.Pow(score, 4)) ?? 0;
+    }
+
+    private ScanLine? ReadLine(SKImage image, LineBox box, int row)
+    {
+        var line = Recognize(image, box, Narrow);
+
+        // A narrowed number can lose one of two equal digits.
+        var isSure = line.CharScores is [_, ..] && line.CharScores.Average() >= 0.9f
+            && !Number().IsMatch(string.Concat(line.Chars ?? []));
+        line = isSure ? line : Recognize(image, box);
+        if (line is not { Chars: [_, ..], CharScores: { } scores, CharCols: { } columns }
+            || scores.Average() < MinConfidence)
+        {
+            return null;
+        }
+
+        var place = box.Matrix * Matrix3x2.CreateScale(1f / page.Width, 1f / page.Height);
+        return new ScanLine(
+            string.Concat(line.Chars), row, box.Height,
+            [place.M11, place.M12, place.M21, place.M22, place.M31, place.M32],
+            Array.ConvertAll(columns, column => (short)(1000 * (column + 0.5f) / line.ColCount)));
+    }
+}

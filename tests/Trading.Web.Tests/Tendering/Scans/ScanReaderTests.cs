@@ -1,0 +1,86 @@
+using Trading.Evaluation.Papers;
+using Trading.Parsing;
+using Trading.Parsing.Tests;
+using Trading.Scans;
+using Trading.Web.Tendering.Scans;
+
+namespace Trading.Web.Tests.Tendering.Scans;
+
+[Trait(TestTier.Name, TestTier.Extended)]
+public sealed class ScanReaderTests
+{
+    private static readonly ParserQueue Workers = ParserQueue.CreateSandboxed(1);
+
+    [Fact]
+    public async Task A_sideways_certificate_below_a_typed_caption_is_found_by_its_title()
+    {
+        var pdf = ScanSamples.Pdf(degrees: 270);
+        var typed = PagedPaper.Read(new MemoryStream(pdf), "a.pdf");
+        Assert.Equal([false, true], typed.Pages.Select(page => page.IsScan));
+
+        var lines = RecognizedPage.WithoutTyped((await Read(pdf, 2))!, typed.Pages[1].Text);
+        var page = RecognizedPage.Merge(typed.Pages[1], lines);
+
+        AssertTitleAt(0.22, 0.5, lines);
+        Assert.Contains(ScanSamples.Title, page.Headings);
+        Assert.Contains(ScanSamples.Number, page.Text, StringComparison.Ordinal);
+        Assert.Equal(1, page.Text.AsSpan().Count(ScanSamples.Caption));
+    }
+
+    [Fact]
+    public async Task An_upside_down_page_of_a_tiff_file_is_read()
+    {
+        var tiff = ScanSamples.TiffOf(0, 180);
+        Assert.Equal(2, TiffPages.Count(new MemoryStream(tiff), 10));
+        AssertTitleAt(0.5, 0.78, await Read(tiff, 2));
+    }
+
+    [Fact]
+    public async Task A_photograph_is_turned_as_the_browser_turns_it()
+    {
+        var turnClockwise = Convert.FromHexString(
+            "FFD8FFE100224578696600004D4D002A00000008000101120003000000010006000000000000");
+        AssertTitleAt(0.78, 0.5, await Read([.. turnClockwise, .. ScanSamples.Jpeg()[2..]], 1));
+    }
+
+    [Fact]
+    public async Task A_picture_in_an_ofd_file_is_read_at_its_place()
+    {
+        var ofd = new MemoryStream(ScanDocuments.Ofd());
+        Assert.Equal([false, true], OfdScans.Find(ofd, 100).Pages.Select(page => page.IsScan));
+        AssertTitleAt(0.5, 0.61, (await Workers.Run(ofd, 2, OfdScans.Read, default, ScanReader.Budget)).Value);
+    }
+
+    [Fact]
+    public async Task Damaged_and_oversized_files_are_unread_rather_than_empty()
+    {
+        byte[][] files = [[], [1, 2], [.. "%PDF-1.4"u8], [.. "II*"u8], PathologicalFileBuilder.Png(8_001)];
+        foreach (var file in files)
+        {
+            Assert.Null(await Read(file, 1));
+        }
+    }
+
+    [Fact]
+    public void A_changed_model_is_refused()
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        File.WriteAllText(Path.Combine(folder.FullName, "ppocr_keys_v1.txt"), "一");
+        Assert.Throws<ParserUnavailableException>(() => OcrModels.Verify(folder.FullName, "ppocr_keys_v1.txt"));
+        folder.Delete(recursive: true);
+    }
+
+    private static async Task<ScanLine[]?> Read(byte[] file, int page)
+    {
+        var result = await Workers.Run(new MemoryStream(file), page, ScanReader.Read, default, ScanReader.Budget);
+        Assert.True(result.Failure is null, result.Trace);
+        return result.Value;
+    }
+
+    private static void AssertTitleAt(double x, double y, ScanLine[]? lines)
+    {
+        var box = Assert.Single(lines!, line => line.Text == ScanSamples.Title).Matrix;
+        Assert.Equal(x, box[4] + ((box[0] + box[2]) / 2), tolerance: 0.02);
+        Assert.Equal(y, box[5] + ((box[1] + box[3]) / 2), tolerance: 0.02);
+    }
+}
