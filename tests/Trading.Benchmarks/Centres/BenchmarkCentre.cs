@@ -60,7 +60,7 @@ internal sealed class BenchmarkCentre : IAsyncDisposable
     {
         var app = CentreHostBuilder.Build(
             [
-                "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01",
+                "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01", "--Parsers:OcrWorkers=0",
                 "--Logging:LogLevel:Default=Error", "--Logging:LogLevel:Orleans=Error", "--Logging:Console:LogToStandardErrorThreshold=Trace",
                 "--Limits:DoorRequestsPerMinute=1000000", "--Limits:RequestsPerMinute=10000000", "--Limits:OffersPerSecond=10000000", "--Limits:AddressRequestsPerMinute=10000000",
             ],

@@ -21,6 +21,8 @@ internal static class BenchmarkCatalog
         OpeningRoomLoadBenchmark.Scenario,
         OpeningRoomLoadBenchmark.Failover,
         PeakMorningBenchmark.Scenario,
+        PeakMorningBenchmark.WithOcr,
+        OcrBenchmark.Scenario,
         PortalListBenchmark.Scenario,
         BrowserSealingBenchmark.Scenario,
         FirstPaintBenchmark.Scenario,

@@ -6,6 +6,7 @@ using Trading.Benchmarks.Kernel;
 using Trading.Demo;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
+using Trading.Web.Tests.Tendering.Scans;
 using Trading.Web.Tests.Tendering.Viewer;
 
 namespace Trading.Benchmarks.Scenarios;
@@ -14,25 +15,45 @@ namespace Trading.Benchmarks.Scenarios;
 /// Simulates a busy morning: twelve lots with twenty 10 MB bids each are opened at the same time, while five committees
 /// read bids and an auction runs. The default rate limits apply, and 100 users share one IP address.
 /// </summary>
-internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDeployment site)
+internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDeployment site, bool hasOcr)
 {
     private const string BaselineLabel = "the same alone";
 
     public static readonly BenchmarkDefinition Scenario = new("morning", "openings, committees and an auction at once", Run) { Limit = TimeSpan.FromHours(1) };
+
+    public static readonly BenchmarkDefinition WithOcr =
+        new("morning-ocr", "the same morning without OCR, and then with it", RunBoth) { Limit = TimeSpan.FromHours(2) };
 
     private static readonly DateTimeOffset Deadline = BenchmarkCentre.Days.Deadline.AddHours(1);
 
     private readonly int _pages = bench.Scale(20, 2);
     private readonly TimeSpan _period = TimeSpan.FromSeconds(bench.Scale(60, 4));
     private readonly List<BenchmarkLot> _lots = [];
+    private readonly Dictionary<string, double> _latencies = [];
     private readonly List<(BenchmarkLot Lot, BenchmarkUser[] Members)> _committees = [];
 
     private DemoParticipants Participants => site.Tender.Cast;
 
-    private static async Task Run(BenchmarkContext bench, CancellationToken cancellation)
+    private static Task Run(BenchmarkContext bench, CancellationToken cancellation) =>
+        RunOnce(bench, ocrWorkers: 0, checksPages: true);
+
+    private static async Task RunBoth(BenchmarkContext bench, CancellationToken cancellation)
     {
-        using var site = await BenchmarkDeployment.Start(bench.NewFolder("data"));
-        await new PeakMorningBenchmark(bench, site).Measure();
+        var without = await RunOnce(bench, ocrWorkers: 0, checksPages: false);
+        foreach (var (name, latency) in await RunOnce(bench, ocrWorkers: 1, checksPages: false))
+        {
+            bench.Report.Add($"{name} with OCR", "ms", "without OCR", [(latency, without[name])]);
+        }
+    }
+
+    private static async Task<Dictionary<string, double>> RunOnce(
+        BenchmarkContext bench, int ocrWorkers, bool checksPages)
+    {
+        var folder = bench.NewFolder($"data-{ocrWorkers}");
+        using var site = await BenchmarkDeployment.Start(folder, $"--Parsers:OcrWorkers={ocrWorkers}");
+        var morning = new PeakMorningBenchmark(bench, site, hasOcr: ocrWorkers > 0);
+        await morning.Measure(checksPages);
+        return morning._latencies;
     }
 
     /// <summary>
@@ -56,7 +77,7 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         }
     }
 
-    private async Task Measure()
+    private async Task Measure(bool checksPages)
     {
         var baseline = await Prepare();
         var auction = (await BenchmarkAuction.Begin(site.Tender, "MORNING", 1, [.. Participants.Bidders]))[0];
@@ -82,7 +103,7 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         var watch = Stopwatch.StartNew();
         var openings = Task.WhenAll(_lots.Select(Open));
         var offers = SendOffers(auction, openings);
-        await Task.WhenAll([openings, offers, .. readers.Select(one => SimulatedBidReader.Read(one.Page, one.Lot, _pages, openings))]);
+        await Task.WhenAll([openings, offers, .. readers.Select(one => SimulatedBidReader.Read(one.Page, one.Lot, _pages, openings, hasOcr))]);
 
         var report = bench.Report;
         report.Add("deadline to all bids opened", "s", watch.Elapsed.TotalSeconds);
@@ -95,8 +116,10 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         ReportRefusals();
         Compare("offer", await offers, offersAlone);
         Compare("decryption", (await openings).SelectMany(all => all, (_, one) => one.Milliseconds), decryptionsAlone.Select(one => one.Milliseconds));
+        var recognized = _committees.Select(one => SimulatedBidReader.CountRecognized(one.Members[0], one.Lot));
+        report.Add("read by OCR", "pages", (await Task.WhenAll(recognized)).Sum());
         await SimulatedPage.Close(pages);
-        await CheckPages(auction, buyers[0]);
+        await (checksPages ? CheckPages(auction, buyers[0]) : Task.CompletedTask);
     }
 
     private static SimulatedPage RoomOf(BenchmarkLot lot, BenchmarkUser member) => new(member, "evaluation", $"{lot.Address}/evaluation");
@@ -143,11 +166,12 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
             _committees.Add((lot, await RegisterCommittee(number)));
         }
 
-        var package = Package();
+        using var text = ScanSamples.Page(625, 800, Enumerable.Repeat("投标人应当按照招标文件的要求编制投标文件，并对实质性要求作出响应。", 25));
+        var (package, readable) = (Package(picture: null), Package(text.Bytes));
         await baseline.Submit();
         foreach (var lot in _lots.Concat(_committees.Select(one => one.Lot)))
         {
-            await lot.Submit(package);
+            await lot.Submit(_lots.Contains(lot) ? package : readable);
         }
 
         site.Clock.JumpTo(BenchmarkCentre.Days.Deadline.AddSeconds(1));
@@ -176,13 +200,13 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         return [.. members.Select(InHall)];
     }
 
-    private byte[] Package()
+    private byte[] Package(byte[]? picture)
     {
         using var package = new MemoryStream();
         using (var zip = new ZipArchive(package, ZipArchiveMode.Create))
         {
             using var entry = zip.CreateEntry("scan.pdf", CompressionLevel.NoCompression).Open();
-            ScannedPdf.Write(entry, _pages);
+            ScannedPdf.Write(entry, _pages, picture);
         }
 
         return package.ToArray();
@@ -202,7 +226,8 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
     {
         foreach (var (label, share) in new[] { ("p50", 0.5), ("p99", 0.99) })
         {
-            bench.Report.Add($"{name} {label}", "ms", BaselineLabel, [(BenchmarkMeasurement.Percentile([.. together], share), BenchmarkMeasurement.Percentile([.. alone], share))]);
+            var latency = _latencies[$"{name} {label}"] = BenchmarkMeasurement.Percentile([.. together], share);
+            bench.Report.Add($"{name} {label}", "ms", BaselineLabel, [(latency, BenchmarkMeasurement.Percentile([.. alone], share))]);
         }
     }
 
