@@ -31,7 +31,7 @@ internal sealed partial class PageRecognizer(OcrModels models, SKBitmap page)
         return [.. rows.SelectMany((row, at) => row.Select(box => ReadLine(image, box, at))).OfType<ScanLine>()];
     }
 
-    [GeneratedRegex("[0-9]{2}")]
+    [GeneratedRegex("[0-9]{4}")]
     private static partial Regex Number();
 
     private TextLine Recognize(SKImage image, LineBox box, float width = 1)
@@ -68,12 +68,15 @@ internal sealed partial class PageRecognizer(OcrModels models, SKBitmap page)
         int Side(int pixels) => 32 * Math.Max(1, (int)MathF.Round(pixels * Math.Min(1, scale) / 32));
     }
 
-    /// <summary>Turns the boxes around if the starts of the longest lines read better that way.</summary>
+    /// <summary>
+    /// Turns the boxes around if the starts of the longest lines read clearly better that way. A column of upright
+    /// characters is legible from both ends, and must be read from the top.
+    /// </summary>
     private LineBox[] Orient(SKImage image, LineBox[] boxes)
     {
         var gain = boxes.OrderByDescending(box => box.Length).Take(VotingLines)
             .Select(box => box with { Along = box.Along * Math.Min(1, 4 * box.Height / box.Length) })
-            .Sum(start => Legibility(start.Turn().Turn()) - Legibility(start));
+            .Sum(start => Legibility(start.Turn().Turn()) - (1.3f * Legibility(start)));
         return gain > 0 ? Array.ConvertAll(boxes, box => box.Turn().Turn()) : boxes;
 
         float Legibility(LineBox box) =>

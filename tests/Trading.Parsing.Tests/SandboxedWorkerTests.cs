@@ -34,7 +34,8 @@ public sealed class SandboxedWorkerTests
     public async Task Native_memory_counts_against_the_budget()
     {
         var budget = new ParserBudget(TimeSpan.FromSeconds(10), 128 << 20) { CountsNativeMemory = true };
-        Assert.Equal(ParserFailure.MemoryLimit, (await Queue.Run(Stream.Null, 1 << 27, Touch, default, budget)).Failure);
+        var result = await Queue.Run(Stream.Null, 1 << 27, Touch, default, budget);
+        Assert.Equal(ParserFailure.MemoryLimit, result.Failure);
     }
 
     private static int Touch(Stream file, int bytes)

@@ -6,7 +6,6 @@ using Trading.Evaluation.Papers;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Parsing;
-using Trading.Proofs.Records;
 using Trading.Web.Parties.Papers;
 using Trading.Web.Platform.Api;
 using Trading.Web.Platform.Identity;

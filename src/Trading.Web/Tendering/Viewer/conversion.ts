@@ -22,7 +22,7 @@ export async function renditionOf({ format, converted }: ViewerFile, source: Sou
     return { format: format ?? 'text', source, note: '' };
   }
 
-  const pdf = new Source((_, query) => source.request('Pdf', query), source.signal);
+  const pdf = new Source((handler, query) => source.request(handler === 'Bytes' ? 'Pdf' : handler, query), source.signal);
   try {
     await pdf.bytes('0-0');
     return {

@@ -82,7 +82,8 @@ public sealed class ScanQueueTests
     [Fact]
     public async Task A_page_that_ends_its_worker_pauses_only_its_own_file()
     {
-        using var queue = QueueOf(new((step, _) => NameOf(step) == "a1" ? throw new IOException() : Task.CompletedTask));
+        using var queue = QueueOf(new((step, _) =>
+            NameOf(step) == "a1" ? throw new IOException() : Task.CompletedTask));
         Assert.Equal(new ScanProgress(2, 0, 0), await Settle(queue, "a", 2));
         Assert.Equal(new ScanProgress(2, 2, 0), await Settle(queue, "b", 2));
 

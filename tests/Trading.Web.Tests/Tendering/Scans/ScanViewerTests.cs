@@ -80,13 +80,15 @@ public sealed class ScanViewerTests
         page = await browser.NewPageAsync(new() { ExtraHTTPHeaders = [new("Cookie", member.Cookie)] });
         await page.GotoAsync($"{host.Url}{viewer}");
         await page.Locator("#scans").AssertContainsText("2 页扫描件中有 1 页未能识别");
-        await Assert.AllAsync(addresses, async address => Assert.Equal("[]", await member.Http.GetStringAsync(address)));
+        await Assert.AllAsync(addresses, async address =>
+            Assert.Equal("[]", await member.Http.GetStringAsync(address)));
     }
 
     private static async Task<MarkedBid> FindBidWithPdf(TestUser expert, BrowserLikeHttpClient member)
     {
         var bids = (await expert.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Bids;
-        var pages = await Task.WhenAll(bids.Select(bid => member.Http.GetStringAsync($"{Lot}/viewer?bid={bid.Bidder}")));
+        var pages = await Task.WhenAll(bids.Select(bid =>
+            member.Http.GetStringAsync($"{Lot}/viewer?bid={bid.Bidder}")));
         return bids[Array.FindIndex(pages, page => page.Contains("1.pdf", StringComparison.Ordinal))];
     }
 
