@@ -121,7 +121,7 @@ public readonly struct Rational : IEquatable<Rational>, IComparable<Rational>
     public Rational HalfUp(int decimals)
     {
         var scale = Scale(decimals);
-        if (IsWhole)
+        if (IsWhole || (scale % Denominator).IsZero)
         {
             return this;
         }
@@ -145,8 +145,11 @@ public readonly struct Rational : IEquatable<Rational>, IComparable<Rational>
     /// Formats the value with exactly <paramref name="decimals"/> decimal places, rounding half up, such as
     /// <c>59.92</c>.
     /// </summary>
-    public string ToFixed(int decimals) => Decimal(HalfUp(decimals).Numerator * (Scale(decimals) /
-        HalfUp(decimals).Denominator), decimals);
+    public string ToFixed(int decimals)
+    {
+        var rounded = HalfUp(decimals);
+        return Decimal(rounded.Numerator * (Scale(decimals) / rounded.Denominator), decimals);
+    }
 
     /// <summary>
     /// Formats the value exactly: as a decimal if possible (<c>911.412</c>), and otherwise as a fraction (<c>2/3</c>).

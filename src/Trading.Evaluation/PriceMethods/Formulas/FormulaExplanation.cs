@@ -46,10 +46,11 @@ internal static class FormulaExplanation
     public static WorkedFormula Worked(ExpressionEvaluator evaluator, FormulaNode expression, BidFormulaVariables bid)
     {
         var operands = new List<(string Letter, FormulaNode Node)>();
+        var branches = new List<(Call Condition, FormulaNode Taken)>();
         var template = Write(expression is Call { Name: "mean" } mean
             ? new Call("÷", [mean with { Name = "sum" }, mean with { Name = "count" }])
             : expression);
-        return new(template, [.. operands.DistinctBy(one => one.Letter)]);
+        return new(template, [.. operands.DistinctBy(one => one.Letter)], [.. branches]);
 
         // For an "if", write only the branch taken, because the other may have no value. The step's sentence states the
         // conditions.
@@ -57,7 +58,7 @@ internal static class FormulaExplanation
         {
             Literal literal => literal.Text,
             Variable variable => Placeholder(variable.Label ?? variable.Name, node),
-            Call { Name: "if" } call => evaluator.Branch(call, bid)! is var branch && branch is Call { Function.IsOperator: true }
+            Call { Name: "if" } call => Take(call) is var branch && branch is Call { Function.IsOperator: true }
                 ? $"({Write(branch)})"
                 : Write(branch),
             Call { Function.ReadsList: true, Arguments: [Variable { Label: null } list, ..] } call => Placeholder(
@@ -68,6 +69,12 @@ internal static class FormulaExplanation
             Call call => $"{call.Name}({string.Join("; ", call.Arguments.Select(Write))})",
             _ => throw new UnreachableException(),
         };
+
+        FormulaNode Take(Call condition)
+        {
+            branches.Add((condition, evaluator.Branch(condition, bid)!));
+            return branches[^1].Taken;
+        }
 
         string Placeholder(string letter, FormulaNode node)
         {
@@ -119,8 +126,15 @@ internal static class FormulaExplanation
 }
 
 /// <summary>An expression as a template, with the operand behind each placeholder.</summary>
-internal sealed record WorkedFormula(string Template, ImmutableArray<(string Letter, FormulaNode Node)> Operands)
+internal sealed record WorkedFormula(
+    string Template,
+    ImmutableArray<(string Letter, FormulaNode Node)> Operands,
+    ImmutableArray<(Call Condition, FormulaNode Taken)> Branches)
 {
+    /// <summary>Whether a bid takes the same branches. Outer conditions come first, so no other branch is read.</summary>
+    public bool AppliesTo(ExpressionEvaluator evaluator, BidFormulaVariables bid) =>
+        Branches.All(one => ReferenceEquals(evaluator.Branch(one.Condition, bid), one.Taken));
+
     public ImmutableArray<StepNumber> NumbersFor(ExpressionEvaluator evaluator, BidFormulaVariables bid) =>
         ImmutableArray.CreateRange(Operands, one => new StepNumber(one.Letter, evaluator.Evaluate(one.Node, bid)!.Value));
 }

@@ -5,6 +5,8 @@ namespace Trading.Evaluation.Scoring;
 /// <summary>Computes a number, a list or a column over the remaining bids. Later exclusions do not change it.</summary>
 internal sealed record LetStep(string Name, FormulaNode Expression) : MethodStep
 {
+    private const int MaxSharedFormulas = 4;
+
     private static readonly Rational _largestOutput = new(Money.MaxFen, 100);
 
     protected override IEnumerable<FormulaNode> Expressions => [Expression];
@@ -26,9 +28,8 @@ internal sealed record LetStep(string Name, FormulaNode Expression) : MethodStep
         var column = values.Define(Name, Question(Expression, "") with { Name = label });
         BidRow?[] rows = shape.IsPerBid ? [.. table.Remaining] : [null];
 
-        // The worked formula shows only the branches taken. Without branches, it is the same for every bid.
-        var hasBranches = Nodes().Any(node => node is FormulaNode.Call { Name: "if" });
-        WorkedFormula? worked = null;
+        // The worked formula shows only the branches taken, so bids that take the same branches share it.
+        var formulas = new List<WorkedFormula>();
         foreach (var row in rows)
         {
             // A value that cannot be computed stays empty. The committee is asked only if a later step reads it.
@@ -39,11 +40,17 @@ internal sealed record LetStep(string Name, FormulaNode Expression) : MethodStep
             }
 
             column[row?.Bidder ?? ""] = value;
-            worked = worked is null || hasBranches ? FormulaExplanation.Worked(values, Expression, bid) : worked;
-            var (template, numbers) = (worked.Template, worked.NumbersFor(values, bid));
+            if (formulas.Find(one => one.AppliesTo(values, bid)) is not { } worked)
+            {
+                worked = FormulaExplanation.Worked(values, Expression, bid);
+                worked = worked with { Template = $"{label} = {worked.Template}" };
+                formulas.AddRange(formulas.Count < MaxSharedFormulas ? [worked] : []);
+            }
+
+            var numbers = worked.NumbersFor(values, bid);
             var shown = ScoreStep.ShowAny(value);
             var chinese = Source!.Wording is { } wording ? $"{label}为 {shown}（{wording}）" : $"{sentence.Zh}：{shown}";
-            table.Explain(row, new(Name, $"{label} = {template}", numbers, value, [], chinese, $"{sentence.En}: {shown}"));
+            table.Explain(row, new(Name, worked.Template, numbers, value, [], chinese, $"{sentence.En}: {shown}"));
         }
     }
 
