@@ -141,7 +141,7 @@ internal static class TaskLabels
             { IsInEvaluation = true },
         new("look_up_credit", "查询投标人信用", "保存查询结果", "评标时和定标当日逐家查询公共信用信息；查询不到的记明原因，不因此否决投标。")
             { Page = task => $"{task.LotAddress}/credit" },
-        new("close_review", "结束初步评审", "结束评审", "否决投标由全体评委的评审表得出；结束之后开始评分。")
+        new("close_review", "结束初步评审", "结束评审", "否决投标由全体评委的评审表得出；仍有有效投标的，结束之后继续评标。")
             { IsInEvaluation = true },
         new("ask_clarification", "要求投标人澄清", "发出要求", "澄清不得超出投标文件的范围，也不得暗示或者诱导投标人。")
             { IsInEvaluation = true },

@@ -191,6 +191,20 @@ public sealed class StepMethodEvaluationTests
         VerifyArchives(published);
     }
 
+    [Fact]
+    public void The_notice_of_a_failed_check_names_the_rule_and_the_benchmark()
+    {
+        var steps = "stage review|let benchmark = mean(quoted)|check benchmark > 9500000 else fail # 均价过低|rank quoted up";
+        var reviewed = Begin(steps, 900, 910, 920, 930).SubmitReview();
+
+        var end = Finish(reviewed.EndReview()).Play;
+
+        Assert.Contains(reviewed.RoomOf(1).Findings, one => one.Finding.Chinese.Contains("9,150,000.00", StringComparison.Ordinal));
+        IssuedDocumentFixture.AssertContains(end.Text(IssuedKind.FailureNotice), "按评标办法没有可以排序的投标", "均价过低", "9,150,000.00");
+        IssuedDocumentFixture.AssertOmits(end.Text(IssuedKind.FailureNotice), "否决全部投标");
+        VerifyArchives(end);
+    }
+
     private static LotTerms TermsOf(string steps)
     {
         var terms = Works with

@@ -81,7 +81,11 @@ internal static class StepMethodRules
             from bid in result.Bids
             where bid.Exclusion is not null
             group new PartyId(bid.Bidder) by bid.Exclusion! into bids
-            select Notice($"excluded {bids.First()}", bids, $"按评标办法排除：{bids.Key.Zh}。", $"Excluded by the method: {bids.Key.En}.");
+            select Notice(
+                $"excluded {bids.First()}",
+                bids,
+                $"按评标办法排除：{bids.Key.Zh}。{BenchmarkOf(result).Zh}",
+                $"Excluded by the method: {bids.Key.En}.{BenchmarkOf(result).En}");
         var entries = FigureRules.EntriesOf(lot.Evaluation!);
         var figures =
             from asked in result.Established
@@ -106,8 +110,15 @@ internal static class StepMethodRules
     /// <summary>Returns the rules that left no bid to rank, for the public notice; null if no step excluded a bid.</summary>
     public static string? FailureReason(Tender tender, Lot lot)
     {
-        string[] rules = [.. (Current(tender, lot)?.Bids ?? []).Select(bid => bid.Exclusion?.Zh).OfType<string>().Distinct()];
-        return rules.Length == 0 ? null : $"按评标办法没有可以排序的投标：{string.Join('；', rules)}。";
+        var result = Current(tender, lot);
+        string[] rules = [.. (result?.Bids ?? []).Select(bid => bid.Exclusion?.Zh).OfType<string>().Distinct()];
+        if (rules.Length == 0)
+        {
+            return null;
+        }
+
+        var arePricesPublic = ProcurementMethodDefinition.Of(tender).HasPublicOpening;
+        return $"{string.Join('；', rules)}。{(arePricesPublic ? BenchmarkOf(result!).Zh : "")}";
     }
 
     /// <summary>Returns the lot as it would be if the review closed with these rejections.</summary>
@@ -121,6 +132,12 @@ internal static class StepMethodRules
         };
         return lot with { Evaluation = lot.Evaluation with { Review = review } };
     }
+
+    /// <summary>States the benchmark if the lot failed on a check; otherwise the ranking explains it.</summary>
+    private static (string Zh, string En) BenchmarkOf(MethodResult result) =>
+        result.Steps.Any(step => step.Name == "failed") && result.Steps.FirstOrDefault(step => step.Name == "benchmark") is { } found
+            ? ($"{found.Zh}。", $" {found.En}.")
+            : ("", "");
 
     private static EvaluationFinding Notice(string id, IEnumerable<PartyId> bidders, string chinese, string english) =>
         new($"method {id}", FindingWeight.Notice, null, [.. bidders], Article, chinese, english);

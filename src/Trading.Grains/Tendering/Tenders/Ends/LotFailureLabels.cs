@@ -5,6 +5,10 @@ namespace Trading.Grains.Tenders;
 /// <summary>Describes the causes of failure in Chinese, for pages and official documents.</summary>
 public static class LotFailureLabels
 {
+    /// <summary>Describes a failure. A committee's failure has a reason only if the method's steps caused it.</summary>
+    public static string Describe(FailureView failure, RulePack rules) =>
+        failure is { Cause: FailureCause.NoneLeft, Reason: not null } ? "按评标办法没有可以排序的投标" : Of(failure.Cause, rules);
+
     public static string Of(FailureCause cause, RulePack rules) => cause switch
     {
         // For methods without a public opening, these labels do not say whether the responses were opened, because the
