@@ -5,6 +5,7 @@ using Trading.Client;
 using Trading.Demo.BidDocuments;
 using Trading.Evaluation;
 using Trading.Evaluation.Bills;
+using Trading.Grains.Packages;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
@@ -12,7 +13,7 @@ using Trading.Proofs.Sealing;
 
 namespace Trading.Demo;
 
-/// <summary>A demo bid, sealed on the client: the opening list, and a zip with a priced bill, a PDF and a .docx.</summary>
+/// <summary>A demo bid, sealed on the client: the opening list, and a zip with a priced bill, documents and scans.</summary>
 /// <param name="Files">
 /// The sealed files, one per bid part, in the order in which the opening policy lists the parts.
 /// </param>
@@ -77,6 +78,8 @@ internal sealed record DemoBid(Money Price, ImmutableArray<SealedFile> Files, Im
                 Add(zip, "施工组织设计.pdf", ConstructionPlan.Write(bidder.Name));
             }
 
+            Add(zip, ScannedCertificates.FileName, ScannedCertificates.Write(bidder.Name));
+            Add(zip, BidManifest.Name, ScannedCertificates.Manifest());
             if (guarantee is not null)
             {
                 Add(zip, "投标保函.guarantee", guarantee);

@@ -1,4 +1,5 @@
 using Trading.Cli.Letters;
+using Trading.Drawing;
 using Trading.Grains.Draws;
 
 namespace Trading.Cli.Tests;

@@ -1,5 +1,6 @@
 using SixLabors.Fonts;
 using Trading.Documents;
+using Trading.Drawing;
 
 namespace Trading.Cli.Letters;
 

@@ -26,6 +26,15 @@ public sealed class BidDocumentsTests
     }
 
     [Fact]
+    public void The_certificates_are_three_different_pictures_without_text()
+    {
+        using var pdf = PdfDocument.Open(ScannedCertificates.Write(Bidder));
+
+        Assert.Equal(["", "", ""], pdf.GetPages().Select(page => page.Text));
+        Assert.Distinct(pdf.GetPages().Select(page => Convert.ToBase64String(page.GetImages().Single().RawBytes)));
+    }
+
+    [Fact]
     public void The_commercial_document_is_valid_and_states_the_bid_in_a_letter_and_tables()
     {
         using var file = new MemoryStream(CommercialDocument.Write(Bidder, new(Money.FromYuan(9_400_000), 280, "合格", "测试负责人")));

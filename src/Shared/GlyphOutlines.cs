@@ -1,7 +1,7 @@
 using System.Numerics;
 using SixLabors.Fonts;
 
-namespace Trading.Cli.Letters;
+namespace Trading.Drawing;
 
 /// <summary>Flattens the outlines of a text into polygons.</summary>
 internal sealed class GlyphOutlines : IGlyphRenderer
