@@ -284,6 +284,9 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// <summary>Overriding bid checking takes a majority: a new bill mapping, or a declined price correction.</summary>
     public bool MajorityOverridesBidCheck => edition >= 12;
 
+    /// <summary>A price correction that the committee confirmed answers the arithmetic findings that it corrects.</summary>
+    public bool CorrectionsAnswerFindings => edition >= 12;
+
     /// <summary>
     /// A score that the majority finds abnormal counts as the median, and votes on it outlast its correction. One
     /// member's change does not count when the same committee re-evaluates.

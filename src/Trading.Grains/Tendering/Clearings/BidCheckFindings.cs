@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Trading.Evaluation;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Papers;
@@ -14,7 +15,7 @@ namespace Trading.Grains.Clearings;
 /// details. Serious findings come first: collusion indicators, rule violations (one per bidder and rule) and unbalanced
 /// prices. Informational findings and unreadable content follow.
 /// </summary>
-public static class BidCheckFindings
+public static partial class BidCheckFindings
 {
     private const string Prefix = "clearing ";
 
@@ -23,6 +24,15 @@ public static class BidCheckFindings
 
     /// <summary>Whether the finding with this id asks where several bids' similar unit prices come from.</summary>
     public static bool AsksForPriceSource(string? id) => id?.Split(' ') is [.., "clearing", ['S', ..], "source", _];
+
+    /// <summary>
+    /// Returns the first cell of a finding about a bill, and the number of such faults; null if it names no cell. They
+    /// are read from the text, because a new field would change the report's digest for older clients.
+    /// </summary>
+    public static (string Cell, int Count)? PlaceOf(EvaluationFinding finding) =>
+        Place().Match(finding.Chinese) is { Success: true, Groups: var groups }
+            ? (groups[2].Value, int.Parse(groups[1].Value, CultureInfo.InvariantCulture))
+            : null;
 
     public static ImmutableArray<EvaluationFinding> Of(ClearedLot lot)
     {
@@ -133,6 +143,9 @@ public static class BidCheckFindings
         string.Create(
             CultureInfo.InvariantCulture,
             $"Clearing {first.Rule}, {count} in all, first at {first.Cell ?? first.TenderCell}: {first.En}{BothValues(first).En}"));
+
+    [GeneratedRegex("^清标 [A-Z0-9]+，([0-9]{1,9}) 处，首处 (.+?![A-Z]+[0-9]+)：")]
+    private static partial Regex Place();
 
     /// <summary>Quotes both values if the committee must establish which one holds.</summary>
     private static (string Zh, string En) BothValues(Finding finding) => (finding.Rule, finding.Case) switch

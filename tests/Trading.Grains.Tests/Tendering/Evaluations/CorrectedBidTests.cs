@@ -194,6 +194,35 @@ public sealed class CorrectedBidTests
         Assert.Equal(_openingPrice, EvaluatedBidSelector.Of(closed.State, closed.State.Lots[TestTenderTerms.Lot]).Single(bid => bid.Bidder == _party).Price);
     }
 
+    [Theory]
+    [InlineData("C1", "1 处，首处 表-08!H9", true, true)]
+    [InlineData("C2", "3 处，首处 表-04!C5", true, true)]
+    [InlineData("F14", "1 处，首处 封面!B2", false, true)]
+    [InlineData("C9", "1 处，首处 表-08!H9", true, true)]
+    [InlineData("C9", "2 处，首处 表-08!H9", true, false)]
+    [InlineData("C9", "1 处，首处 表-13!F6", true, false)]
+    [InlineData("C1", "1 处，首处 表-08!H9", false, false)]
+    [InlineData("F6", "1 处，首处 表-08!H9", true, false)]
+    [InlineData("C1", "1 处，首处 表-08!H9", true, false, 10)]
+    public void A_confirmed_correction_answers_only_the_findings_that_it_corrects(
+        string rule, string place, bool isSummed, bool isAnswered, int edition = Grains.Evaluations.Evaluation.LatestEdition)
+    {
+        var finding = new EvaluationFinding(
+            $"clearing {rule} {_party}", FindingWeight.Grave, null, [_party], "清标", $"清标 {rule}，{place}：不一致。", "A difference.");
+        var found = Reviewed(edition: edition, bill: isSummed ? new StatedPrice { Sum = _corrected, Cells = ["表-08!H9"] } : null)
+            .When(Actor.Platform, new RecordFindings(TestTenderTerms.Lot, [finding]));
+        static (bool IsDue, bool IsFlagged) StateIn(TenderScenario scenario)
+        {
+            var room = EvaluationViews.Of(scenario.State, TestTenderTerms.Lot, CommitteeFixture.MemberActor(1))!;
+            return (room.Findings.Single().IsDue(), room.Matrix!.Rows.Any(row => row.Id is "law.response" or "law.correction" && row.Flagged.Contains(_party)));
+        }
+
+        var decided = found.When(CommitteeFixture.MemberActor(0), new DecideCorrection(TestTenderTerms.Lot, _party, _corrected, true, "已对照原件"));
+
+        Assert.Equal((true, true), StateIn(found));
+        Assert.Equal((!isAnswered, !isAnswered), StateIn(decided));
+    }
+
     [Fact]
     public void Every_evaluation_rule_pack_has_a_rejection_ground_for_an_unaccepted_price_correction() => Assert.All(
         EvaluationRulePack.All, pack => Assert.Contains(pack.Grounds, ground => ground.Id == PriceCorrectionRules.Ground));
@@ -204,9 +233,9 @@ public sealed class CorrectedBidTests
     /// </summary>
     private static TenderScenario Reviewed(
         Money? words = null, EvaluationMethod? method = null, int edition = Grains.Evaluations.Evaluation.LatestEdition, bool? hasBill = null,
-        bool isCleared = true)
+        bool isCleared = true, StatedPrice? bill = null)
     {
-        var stated = new ContradictoryPrice(_party.Value, new StatedPrice { Words = (words ?? _corrected).ToChinese() });
+        var stated = new ContradictoryPrice(_party.Value, bill ?? new StatedPrice { Words = (words ?? _corrected).ToChinese() });
         var lot = TenderStageFixture.Drawn.State.Lots[TestTenderTerms.Lot];
         lot = lot with
         {

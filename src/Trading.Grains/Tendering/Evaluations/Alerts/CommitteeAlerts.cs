@@ -16,7 +16,7 @@ internal static class CommitteeAlerts
     /// </summary>
     public static ImmutableArray<ReportFinding> InReview(Tender tender, Lot lot) =>
     [
-        .. WithAnswers(lot, EvaluationFindings.Recorded(tender, lot).Concat(StepMethodRules.Findings(tender, lot))),
+        .. WithAnswers(tender, lot, EvaluationFindings.Recorded(tender, lot).Concat(StepMethodRules.Findings(tender, lot))),
         .. BillColumnMappingRules.AlertsOf(lot),
     ];
 
@@ -25,7 +25,7 @@ internal static class CommitteeAlerts
     /// </summary>
     public static ImmutableArray<ReportFinding> All(Tender tender, Lot lot)
     {
-        var current = WithAnswers(lot, EvaluationFindings.Of(tender, lot)).ToArray();
+        var current = WithAnswers(tender, lot, EvaluationFindings.Of(tender, lot)).ToArray();
 
         // Findings about rejected bids are hidden, but must not be reported as closed. So treat every recorded finding
         // as active, not only the displayed ones.
@@ -42,7 +42,7 @@ internal static class CommitteeAlerts
     {
         var sources = lot.Terms!.RequiresAlertAnswers != true ? []
             : EvaluationFindings.Recorded(tender, lot).Where(one => BidCheckFindings.AsksForPriceSource(one.Id));
-        return WithAnswers(lot, sources)
+        return WithAnswers(tender, lot, sources)
             .FirstOrDefault(one => one.Kind is AlertKind.Sign or AlertKind.Indicator && one.IsDue())?.Finding;
     }
 
@@ -102,13 +102,15 @@ internal static class CommitteeAlerts
                });
     }
 
-    private static IEnumerable<ReportFinding> WithAnswers(Lot lot, IEnumerable<EvaluationFinding> findings)
+    private static IEnumerable<ReportFinding> WithAnswers(Tender tender, Lot lot, IEnumerable<EvaluationFinding> findings)
     {
+        var corrections = new ConfirmedCorrections(tender, lot);
         var external = ExternalAlerts.Of(lot).Select(ApplyAnswerRequirement).ToArray();
         var signs = external.Where(one => one is { Kind: AlertKind.Sign, Answer: not null }).ToArray();
         return external.Concat(findings.Select(WithAnswer).Select(InheritCollusionAnswer)).Concat(SkippedBidCheckAlerts.In(lot).Select(ApplyAnswerRequirement));
 
-        ReportFinding WithAnswer(EvaluationFinding one) => new(one, lot.Evaluation!.Answers.GetValueOrDefault(one.Id)?.Text);
+        ReportFinding WithAnswer(EvaluationFinding one) =>
+            new(one, lot.Evaluation!.Answers.GetValueOrDefault(one.Id)?.Text ?? corrections.AnswerTo(one));
 
         ReportFinding ApplyAnswerRequirement(EvaluationFinding one) =>
             WithAnswer(lot.Terms!.RequiresAlertAnswers == true ? one : one with { Weight = FindingWeight.Notice });

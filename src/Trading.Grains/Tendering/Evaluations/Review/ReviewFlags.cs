@@ -12,6 +12,8 @@ namespace Trading.Grains.Evaluations;
 /// </summary>
 internal sealed class ReviewFlags(Tender tender, Lot lot)
 {
+    private readonly ConfirmedCorrections _corrections = new(tender, lot);
+
     private string SizeRow => ReviewMatrixRules.HasReservationRow(tender) ? ReviewCriteria.ReservationRow : "law.qualification";
 
     public IEnumerable<PartyId> Of(ReviewRow row) => row.Checks.SelectMany(check => check switch
@@ -22,7 +24,8 @@ internal sealed class ReviewFlags(Tender tender, Lot lot)
         ReviewCheckKinds.Bill => Findings(AlertKind.Finding).Concat(WithUnreadFiles()),
         ReviewCheckKinds.Collusion => Findings(AlertKind.Indicator),
         ReviewCheckKinds.Correction => PriceCorrectionRules.Proposed(tender, lot)
-            .Where(bid => bid.Answer != CorrectionAnswer.Accepted || bid.IsConfirmed == false).Select(bid => bid.Bidder).Concat(WithUnreadFiles()),
+            .Where(bid => bid.Answer != CorrectionAnswer.Accepted || bid.IsConfirmed == false).Select(bid => bid.Bidder)
+            .Where(bidder => !_corrections.Includes(bidder)).Concat(WithUnreadFiles()),
         _ when lot.Evaluation.HidesLastOffers => [],
         ReviewCheckKinds.Ceiling => AboveCeiling(),
         ReviewCheckKinds.LowPrice => AbnormallyLowPriceRules.InReview(tender, lot).SelectMany(low => low.Bidders),
@@ -52,5 +55,6 @@ internal sealed class ReviewFlags(Tender tender, Lot lot)
 
     private IEnumerable<PartyId> Findings(AlertKind kind) => EvaluationFindings.Recorded(tender, lot)
         .Where(finding => finding.Weight == FindingWeight.Grave && EvaluationFinding.KindOf(finding.Id) == kind)
+        .Where(finding => _corrections.AnswerTo(finding) is null)
         .SelectMany(finding => finding.Bidders);
 }
