@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 
@@ -20,9 +21,9 @@ public static partial class PageSearch
     private const int ExcerptLength = 120;
 
     /// <summary>
-    /// Finds the pages that match an evaluation criterion. It looks for the criterion's name in bookmarks and headings,
-    /// then in the page text. Failing that, it returns pages that contain more than half of the name's terms, best
-    /// match first.
+    /// Finds the pages that match an evaluation criterion. Headings that contain its name or cover its topics come
+    /// first, then pages that contain the name, then headings that are only similar. Failing all that, it returns pages
+    /// that contain more than half of the name's terms.
     /// </summary>
     public static ImmutableArray<FoundPlace> Item(IReadOnlyList<PagedPaper> papers, string item)
     {
@@ -33,18 +34,9 @@ public static partial class PageSearch
         }
 
         var pages = PagesOf(papers).Where(one => !one.Page.IsContents).ToArray();
-        var titled = Take(
-            from one in pages
-            let isMarked = one.Page.Bookmarks.Any(mark => Has(mark, name))
-            where isMarked || one.Page.Headings.Any(heading => Has(heading, name))
-            orderby isMarked descending
-            select CreateMatch(one, isMarked ? FoundBy.Bookmark : FoundBy.Heading, name));
-        if (!titled.IsEmpty)
-        {
-            return titled;
-        }
-
-        var named = Take(pages.Where(one => Has(one.Page.Text, name)).Select(one => CreateMatch(one, FoundBy.Words, name)));
+        var headings = MatchHeadings(papers, name);
+        var mentions = pages.Where(one => Has(one.Page.Text, name)).Select(one => CreateMatch(one, FoundBy.Words, name));
+        var named = Take(headings[true].Concat(mentions).Concat(headings[false]).DistinctBy(one => (one.Paper, one.Page)));
         var terms = TermsOf(item);
         return !named.IsEmpty ? named : Take(
             from one in pages
@@ -75,6 +67,35 @@ public static partial class PageSearch
             .ThenByDescending(one => terms.Count(term => Has(one.Page.Text, term)));
     }
 
+    /// <summary>Returns the matching headings, best first, by whether they match fully.</summary>
+    private static ILookup<bool, FoundPlace> MatchHeadings(IReadOnlyList<PagedPaper> papers, string name)
+    {
+        var wanted = new CriterionTopics(name);
+        var words = SearchValues.Create([name, .. wanted.Words], StringComparison.OrdinalIgnoreCase);
+        var matches =
+            from paper in papers.Index()
+            from heading in DocumentHeading.Of(paper.Item)
+            where heading.Line.AsSpan().ContainsAny(words)
+            let topics = new CriterionTopics(heading.Title)
+            let isExact = Has(heading.Line, name)
+            let coverage = isExact ? 100 : wanted.PercentIn(topics)
+            let isNumbered = heading.Level < DocumentHeading.Unnumbered
+            where isExact || (coverage >= 50 && !CertificateName().IsMatch(name + " " + heading.Title) && (isNumbered || heading.Title.Length >= 4))
+            let isChapter = isNumbered && coverage == 100
+
+            // A line on a page, such as a certificate's title, is better evidence than a cell of a Word table.
+            orderby isChapter descending, isExact descending, coverage descending, heading.Level,
+                isExact && paper.Item.HasPages descending, topics.PercentIn(wanted) descending
+            select (IsFull: isExact || isChapter, Paper: paper.Index, Heading: heading, Words: isExact ? name : heading.Title);
+        return matches.DistinctBy(one => (one.Paper, one.Heading.Page.Number)).Take(MostPlaces).ToLookup(one => one.IsFull, one =>
+        {
+            // Search backwards, because a table of contents may precede the heading.
+            var (page, line, by) = one.Heading;
+            var start = page.Text.LastIndexOf(line, StringComparison.Ordinal);
+            return CreateMatch((one.Paper, page), by, one.Words, Math.Max(0, start));
+        });
+    }
+
     private static ImmutableArray<string> TermsOf(string item) => [.. SearchedText.Terms(StopWords().Replace(item, " ")).Take(MaxTerms)];
 
     private static IEnumerable<(int Paper, PaperPage Page)> PagesOf(IReadOnlyList<PagedPaper> papers) =>
@@ -90,8 +111,16 @@ public static partial class PageSearch
 
     private static ImmutableArray<FoundPlace> Take(IEnumerable<FoundPlace> places) => [.. places.Take(MostPlaces)];
 
-    private static FoundPlace CreateMatch((int Paper, PaperPage Page) one, FoundBy by, string words) =>
-        new(one.Paper, one.Page.Number, by, SearchedText.Cut(one.Page.Text, Math.Max(0, IndexOf(one.Page.Text, words) - (by == FoundBy.Words ? ExcerptLeadLength : 0)), ExcerptLength));
+    private static FoundPlace CreateMatch((int Paper, PaperPage Page) one, FoundBy by, string words, int from = 0)
+    {
+        var offset = from + Math.Max(0, IndexOf(one.Page.Text[from..], words));
+        var start = Math.Max(0, offset - (by == FoundBy.Words ? ExcerptLeadLength : 0));
+        return new(one.Paper, one.Page.Number, by, SearchedText.Cut(one.Page.Text, start, ExcerptLength)) { Words = words, Offset = offset };
+    }
+
+    /// <summary>A certificate is found by its name only: a chapter on safety is not the safety licence.</summary>
+    [GeneratedRegex("许可证|证书|执照|资质|认证|承包")]
+    private static partial Regex CertificateName();
 
     [GeneratedRegex(@"以及|[与及和或的]|\b(?:and|or|of|the)\b")]
     private static partial Regex StopWords();
@@ -99,7 +128,14 @@ public static partial class PageSearch
 
 /// <param name="Paper">The zero-based index of the document among those searched.</param>
 /// <param name="Excerpt">The text at the match.</param>
-public sealed record FoundPlace(int Paper, int Page, FoundBy By, string Excerpt);
+public sealed record FoundPlace(int Paper, int Page, FoundBy By, string Excerpt)
+{
+    /// <summary>The words that matched.</summary>
+    public string Words { get; init; } = "";
+
+    /// <summary>The position of the words in the page's text.</summary>
+    public int Offset { get; init; }
+}
 
 public enum FoundBy
 {
