@@ -326,6 +326,8 @@ public sealed class LimitsPageTests
         bids per lot in bid checking | Evaluation.Clearing.LotClearing.MaxBids |
         required documents listed per lot | Grains.Tenders.BidChecklist.MaximumDocuments | `TermsMalformed`
         page marks per part of a bid | Grains.Packages.BidManifest.MaximumMarks | the marks are ignored
+        marks per criterion in a part of a bid | Web.Tendering.Evaluations.BidCriteria.MaxMarks | the further marks are ignored
+        characters of a marked heading | Grains.Packages.BidManifest.MaximumHeading | the mark is ignored
         size of a bid's manifest | Grains.Packages.BidManifest.MaximumBytes:B | the marks are ignored
         size of a bid document displayed to members | Grains.Evaluations.OpenedBidFileReader.MaximumBytes:B | the document is not displayed
         size of a Word document, picture or workbook in the viewer | Web.Tendering.Viewer.ViewerFile.MaximumWholeBytes:B | the document is not displayed

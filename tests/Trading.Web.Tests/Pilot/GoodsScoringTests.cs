@@ -105,6 +105,7 @@ public sealed class GoodsScoringTests
             }
         }
 
+        await agency.Page.PassUnchecked();
         await agency.CheckPage("goods-qualification");
         await pilot.Agency.Send("check_qualifications");
     }

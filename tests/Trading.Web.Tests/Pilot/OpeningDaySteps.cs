@@ -191,12 +191,12 @@ internal static class OpeningDaySteps
         // Wait for the results of the chair's credit check, because they arrive as a live update that redraws the
         // review table.
         await expert.Page.Locator("[data-matrix]").GetByText("没有限制投标的信息").AssertCount(creditChecks);
-        await expert.Page.Locator("[data-matrix]").GetByText("正在检索文件").AssertCount(0);
-        foreach (var row in await rows.EvaluateAllAsync<string[]>("(all) => all.map((one) => one.dataset.confirm)"))
+        foreach (var row in await rows.EvaluateAllAsync<string[]>("(all) => all.filter((one) => !one.disabled).map((one) => one.dataset.confirm)"))
         {
             await expert.Click($"[data-matrix] [data-confirm='{row}']");
         }
 
+        await expert.Page.PassUnchecked();
         while (await expert.Page.Locator(Flagged).CountAsync() > 0)
         {
             var bidder = await expert.Page.GetAttributeAsync(Flagged, "data-bidder");

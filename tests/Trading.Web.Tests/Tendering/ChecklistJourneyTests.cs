@@ -134,6 +134,13 @@ public sealed class ChecklistJourneyTests
             await page.FillAsync($"[data-criterion={criterion}] input", number);
         }
 
+        foreach (var heading in new[] { "项目班子", "请关照某某" })
+        {
+            await page.ClickAsync("[data-criterion=plan] button");
+            await page.Locator("[data-criterion=plan] select").Last.SelectOptionAsync("all:技术标/施工组织设计/方案.pdf");
+            await page.Locator("[data-criterion=plan] input").Last.FillAsync(heading);
+        }
+
         await user.ChooseKeyFiles(keys);
         await page.FillAsync("#passphrase", SealingPageSteps.Passphrase);
         await AssertFitsScreens(user, "checklist");
@@ -148,6 +155,7 @@ public sealed class ChecklistJourneyTests
         await page.ReloadAsync();
         await page.Locator("[data-notice=restored]").AssertVisible();
         Assert.Equal((price, "３"), (await page.InputValueAsync("#list-price_fen"), await page.InputValueAsync("[data-criterion=plan] input")));
+        await page.Locator("[data-criterion=plan] input").AssertCount(3);
     }
 
     private static async Task CheckPageReferences(UserBrowser user, TestUser expert, TestUser[] bidders)
@@ -156,6 +164,11 @@ public sealed class ChecklistJourneyTests
         await user.LogInAndOpen(UserBrowser.KeysOf(expert), $"{Lot}/viewer?bid={bidders[1].Party}&find=施工组织设计");
         await first.AssertContainsText("投标人所指：方案.pdf 第 3 页");
         Assert.Equal("3", await page.InputValueAsync("#page"));
+        await page.Locator("#places button").Nth(1).AssertContainsText("投标人所指：方案.pdf 第 1 页");
+
+        // A marked heading reaches the expert only if the file contains it.
+        Assert.Equal(",项目班子,", await page.EvaluateAsync<string>(
+            "fetch(location.href + '&handler=Marks&label=施工组织设计').then((one) => one.json()).then((all) => all.map((one) => one.search).join())"));
         Assert.DoesNotContain("投标文件.json", await page.InnerHTMLAsync("#file"), StringComparison.Ordinal);
 
         // The viewer falls back to a text search if the bidder points to a page that does not exist, or if the bid

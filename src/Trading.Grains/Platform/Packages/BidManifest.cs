@@ -4,7 +4,11 @@ using System.Text.Json;
 namespace Trading.Grains.Packages;
 
 /// <summary>A bidder's pointer to the file and page where its bid addresses an evaluation criterion (评审点).</summary>
-public sealed record CriterionPageReference(string Criterion, string File, int Page);
+public sealed record CriterionPageReference(string Criterion, string File, int Page)
+{
+    /// <summary>The heading to open instead of the page, for files whose page breaks vary.</summary>
+    public string? Heading { get; init; }
+}
 
 /// <summary>
 /// Reads the optional manifest in a bid's zip file, which points to the pages that address each evaluation criterion.
@@ -20,6 +24,8 @@ public static class BidManifest
 
     public const int MaximumPage = 99_999;
 
+    public const int MaximumHeading = 60;
+
     private const int HeadBytes = 256;
 
     /// <summary>
@@ -29,7 +35,8 @@ public static class BidManifest
     internal static bool IsManifest(BidPackageFile file) => file.Path == Name && Read(file, HeadBytes).IndexOf("\"bid-manifest/1\""u8) >= 0;
 
     internal static ImmutableArray<CriterionPageReference> PageReferencesOf(BidPackageFile file) => Parse<Content>(file)?.Anchors is { Length: <= MaximumMarks } references
-        ? [.. references.Where(reference => reference is { Criterion.Length: > 0 and <= 100, File: not null, Page: > 0 and <= MaximumPage }).Distinct()]
+        ? [.. references.Where(reference => reference is { Criterion.Length: > 0 and <= 100, File: not null, Page: > 0 and <= MaximumPage })
+            .Where(reference => reference.Heading is null or { Length: <= MaximumHeading }).Distinct()]
         : [];
 
     internal static string? DeviceOf(BidPackageFile file) =>

@@ -6,6 +6,7 @@ using System.Text;
 using Trading.Evaluation.Papers;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
+using Trading.Grains.Packages;
 using Trading.Parsing;
 using Trading.Proofs.Primitives;
 
@@ -64,11 +65,15 @@ public sealed class OpenedBidFileReader(IBidCheckFileSource files) : IDisposable
     /// <summary>
     /// Returns the pages that the bidder cited for each criterion, with files numbered as this viewer sees them.
     /// </summary>
-    public async ValueTask<ImmutableArray<(string Criterion, int Number, int Page)>> PageReferencesOf(OpenedPart part, CancellationToken cancellation)
+    public async ValueTask<ImmutableArray<(string Criterion, int Number, int Page)>> PageReferencesOf(OpenedPart part, CancellationToken cancellation) =>
+        [.. (await MarksOf(part, cancellation)).Select(one => (one.Mark.Criterion, one.Number, one.Mark.Page))];
+
+    /// <summary>Returns the bidder's marks as written, each with the number of its file as this viewer sees it.</summary>
+    public async ValueTask<ImmutableArray<(CriterionPageReference Mark, int Number)>> MarksOf(OpenedPart part, CancellationToken cancellation)
     {
         var (list, shown) = (await List(part.Stored(), part.Part, cancellation), await GetVisibleFiles(part, cancellation));
         return [.. list.Marks.Join(
-            shown.Index().DistinctBy(one => one.Item.Name), mark => mark.File, one => one.Item.Name, (mark, one) => (mark.Criterion, one.Index, mark.Page))];
+            shown.Index().DistinctBy(one => one.Item.Name), mark => mark.File, one => one.Item.Name, (mark, one) => (mark, one.Index))];
     }
 
     /// <summary>

@@ -34,8 +34,6 @@ internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDispos
 
     public const long MaxFileBytes = 256L << 20;
 
-    private const int ExcerptLength = 50;
-
     private const long MaxCachedCharacters = 60_000_000;
 
     /// <summary>The CPU time after which a bid's remaining files are left out, so that other bids get their turn.</summary>
@@ -51,38 +49,6 @@ internal sealed class BidTextExtractor(OpenedBidFileReader fileReader) : IDispos
         Task<BidText>[] texts = [.. bids.Select(Of)];
         await Task.WhenAll((Task[])texts).WaitAsync(timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return await Task.WhenAll(texts.Select(async text => text.IsCompletedSuccessfully ? await text : null));
-    }
-
-    /// <summary>
-    /// Finds a search term in a bid's text or file names. Returns null while the text is still being extracted. The
-    /// cache evicts extracted texts before these results, so that polling a lot with many bids does not extract the
-    /// texts again and again.
-    /// </summary>
-    public async Task<BidTermMatch?> FindMention(MarkedBid bid, string term)
-    {
-        var key = (CanonicalJson.DigestOf(bid.Parts), term);
-        if (_cache.TryGetValue(key, out BidTermMatch? known))
-        {
-            return known;
-        }
-
-        if (Of(bid) is not { IsCompletedSuccessfully: true } reading)
-        {
-            return null;
-        }
-
-        var text = await reading;
-        var mention = PageSearch.Words(text.Papers, term).Places is [var first, ..]
-            ? new BidTermMatch(text.Places[first.Paper].Paper.Name, first.Page, string.Concat(first.Excerpt.EnumerateRunes().Take(ExcerptLength))) : null;
-        foreach (var part in bid.Parts)
-        {
-            mention ??= (await fileReader.List(part, default)).FirstOrDefault(file => file.Name.Contains(term, StringComparison.Ordinal)) is { } named ? new(named.Name) : null;
-        }
-
-        return _cache.Set(key, mention ?? new BidTermMatch(null), new MemoryCacheEntryOptions
-        {
-            Size = 100, Priority = CacheItemPriority.High, SlidingExpiration = TimeSpan.FromHours(4),
-        });
     }
 
     public void Dispose()

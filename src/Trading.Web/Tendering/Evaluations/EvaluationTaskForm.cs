@@ -104,6 +104,7 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         var isRecheck = AwaitsRecheck(room);
         Add("amend_sheet", mayAmend && isRecheck);
         cards.AddRange(findings);
+        Add("calculation", page.Calculation is not null && room.Report is null);
         cards.AddRange(tasks.Select(task => task.Command).Distinct().Where(command => TaskLabels.Find(command)?.IsCardWhileDue == true).Select(command => new EvaluationTaskForm(command) { DueIn = room.Stage }));
         Add("talks", room.Talks is not null && room.Stage > EvaluationStage.Review);
         Add("closed_sheet", room.Stage == EvaluationStage.Scoring && room.Own is not null && !due.Contains("commit_sheet") && room.Bids.Length > 0);
@@ -129,7 +130,7 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         Add("signs", room.Signs.Length > 0);
         Add("clarifications", room.Clarifications.Length > 0);
         Add("report", room.Report is not null);
-        Add("calculation", page.Calculation is not null);
+        Add("calculation", page.Calculation is not null && room.Report is not null);
         // Omit the summary panel while the chair is closing the review, because the closing form already shows the
         // summary.
         Add("summary", room.Report is null && !due.Contains("close_review") && (room.AwaitsClearing || room.Marks.Length > 0 || room.Stage >= EvaluationStage.Summary && room.Findings.Length > 0 || room.Rejections.Length > 0));

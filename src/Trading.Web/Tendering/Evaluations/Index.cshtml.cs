@@ -31,7 +31,7 @@ namespace Trading.Web.Tendering.Evaluations;
 /// </summary>
 internal sealed class CommitteeModel(
     CurrentUserAccessor visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, CommitteeCandidatesQuery people, ReportAccess reports,
-    MemberLocationMonitor locationMonitor, CommitteePresenceTracker attendance, IPartyIndex parties, PageLocalizer texts, AlertReader alertReader, BidTextExtractor bidTexts, BlindBidAnonymityCheck blindCheck,
+    MemberLocationMonitor locationMonitor, CommitteePresenceTracker attendance, IPartyIndex parties, PageLocalizer texts, AlertReader alertReader, BlindBidAnonymityCheck blindCheck,
     IBidCheckService bidChecks, ReviewFlagReader flags, IOpenedLotIndex openedLots)
     : TenderPage(grains, names, clock)
 {
@@ -91,8 +91,6 @@ internal sealed class CommitteeModel(
     /// <summary>The highest valid price. In government procurement, the budget limits it too.</summary>
     public Money Ceiling => Rules.IsProcurement && Lot.Estimate < Terms!.Ceiling ? Lot.Estimate : Terms!.Ceiling;
 
-    public QualificationSearch Search { get; } = new();
-
     /// <summary>
     /// The bidders with files that automated bid checking could not read. This list is available as soon as bid
     /// checking has run once. Findings appear later, after the price coefficients are drawn and bid checking runs
@@ -112,7 +110,7 @@ internal sealed class CommitteeModel(
     /// <summary>The filed report; null if there is none or the visitor cannot see scores yet.</summary>
     public ReportWithPartyNames? Report { get; private set; }
 
-    /// <summary>The calculation of a step method; null for another method, or until the visitor may see scores.</summary>
+    /// <summary>The ranking and its calculation; null until the visitor may see scores.</summary>
     public MethodResult? Calculation { get; private set; }
 
     /// <summary>The bids on this page.</summary>
@@ -189,12 +187,7 @@ internal sealed class CommitteeModel(
         // To detect changes when the browser polls, compare only the deposits of the bids shown on this page.
         var deposits = Room.Stage == EvaluationStage.Review ? await DepositsOf(Bids.Items) : null;
         var standings = string.Join(' ', deposits?.Standings.Select(one => $"{one.State} {one.Paid}") ?? []);
-        if (Room.Matrix is { } matrix)
-        {
-            await Search.Run(bidTexts, matrix, Room.Bids);
-        }
-
-        Version += Digest.OfUtf8($"{string.Concat(Hints.Select(hint => hint.Fact + hint.Alert.IsUnverified))} {standings} {Search.Pending}").ToString()[..8];
+        Version += Digest.OfUtf8($"{string.Concat(Hints.Select(hint => hint.Fact + hint.Alert.IsUnverified))} {standings}").ToString()[..8];
         BlindWarnings = await blindCheck.Of(this);
         Version += $"-{BlindWarnings.Files.Length}-{Math.Sign(BlindWarnings.Pending)}";
         await attendance.RecordPoll(Tender.Id, Room);
@@ -209,7 +202,8 @@ internal sealed class CommitteeModel(
         Room = await alertReader.AddTo(Tender.Id, Visitor.As(Role), Room, alerts);
         Room = (await flags.AddTo(Tender.Id, Room, alerts)).OfItem(Item?.Id);
         Deposits = await DepositsOf(Room.Bids);
-        Calculation = Terms?.OtherMethod is StepMethod ? (await ScoresApi.Find(Grain, Lot.Id, [Visitor.As(Role)]))?.Rank() : null;
+        var showsCalculation = Terms?.OtherMethod is StepMethod || Room.Stage == EvaluationStage.Summary;
+        Calculation = showsCalculation ? (await ScoresApi.Find(Grain, Lot.Id, [Visitor.As(Role)]))?.Rank() : null;
         Cards = EvaluationTaskForm.Of(this);
         People = Cards.Any(card => card.Name == "replace_member") ? await FindReplacementCandidates(cancellation) : [];
         Report = Room.Report is null ? null : await reports.Read(HttpContext, Visitor.Person, Visitor.Roles, Tender.Id, Lot.Id);

@@ -10,9 +10,16 @@ namespace Trading.Web.Tendering.Evaluations;
 
 /// <summary>A fact about one or more bids, shown beside a criterion.</summary>
 /// <param name="IsFlagged">
-/// Whether each member must judge the bid on this criterion individually, instead of passing all bids at once.
+/// Whether each member must judge the bid on this criterion individually, and give a reason for a pass.
 /// </param>
-internal sealed record ReviewFact(ImmutableArray<PartyId> Bidders, string Text, bool IsFlagged = false, string? Evidence = null);
+internal sealed record ReviewFact(ImmutableArray<PartyId> Bidders, string Text, bool IsFlagged = false, string? Evidence = null)
+{
+    /// <summary>Whether nothing has checked these bids, so that each needs its own verdict, though no reason.</summary>
+    public bool IsUnchecked { get; init; }
+
+    /// <summary>The cell of the priced bill that the fact is about.</summary>
+    public string? Cell { get; init; }
+}
 
 /// <summary>
 /// Collects the facts that the platform shows beside each criterion of the preliminary review. They never decide
@@ -28,24 +35,31 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         ReviewCheckKinds.LowPrice => page.Room.LowPrices.Select(low => new ReviewFact(low.Bidders, texts["报价异常偏低"], true)),
         ReviewCheckKinds.Correction => page.Room.Corrected.Concat(page.Room.Declined ?? []).Select(Of)
             .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()),
-        ReviewCheckKinds.Credit => Credit(page.Credit, page, texts),
+        ReviewCheckKinds.Credit => Credit(page.Credit, page.Room.Matrix!, page, texts),
         ReviewCheckKinds.Bill => Findings(AlertKind.Finding).Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()),
         ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)),
         ReviewCheckKinds.Consortium => Consortia(),
         ReviewCheckKinds.Declaration => Claims(row.Id),
-        ReviewCheckKinds.Search or ReviewCheckKinds.Unsearched => page.Search.FactsOf(row, texts),
         _ => [],
-    }).Concat(row.Id == "law.several" ? LetterPrices() : []);
+    }).Concat(row.Id == "law.several" ? LetterPrices() : []).Concat(PendingBidCheck(row));
 
-    public static IEnumerable<ReviewFact> Credit(CreditLookUpView? lookUps, TenderPage page, PageLocalizer texts) =>
-        (lookUps?.Bidders ?? []).Select(credit => credit.Answer switch
+    public static IEnumerable<ReviewFact> Credit(CreditLookUpView? lookUps, ReviewMatrix matrix, TenderPage page, PageLocalizer texts)
+    {
+        var answers = (lookUps?.Bidders ?? []).ToLookup(one => one.Bidder, one => one.Answer);
+        return matrix.Bidders.Select(bidder => answers[bidder].FirstOrDefault() switch
         {
-            null => new ReviewFact([credit.Bidder], texts["尚未查询"]),
-            { Missing: not null } => new([credit.Bidder], texts["未能查询信用记录，请人工核对"], true),
+            null => new ReviewFact([bidder], texts["尚未查询"]) { IsUnchecked = true },
+            { Missing: not null } => new([bidder], texts["未能查询信用记录，请人工核对"], true),
             var answer when answer.BarredAt(page.Rules.Kind, page.Now) is { } entry =>
-                new([credit.Bidder], $"{texts["有限制投标的信息"]} · {entry.Reference}", true),
-            _ => new([credit.Bidder], texts["没有限制投标的信息"]),
+                new([bidder], $"{texts["有限制投标的信息"]} · {entry.Reference}", true),
+            _ => new([bidder], texts["没有限制投标的信息"]),
         });
+    }
+
+    private IEnumerable<ReviewFact> PendingBidCheck(ReviewRow row) =>
+        page.Room.AwaitsClearing && row.Checks.Any(check => check is ReviewCheckKinds.Bill or ReviewCheckKinds.Correction)
+            ? [new ReviewFact(page.Room.Matrix!.Bidders, texts["正在重新清标"]) { IsUnchecked = true }]
+            : [];
 
     private IEnumerable<ReviewFact> Deposits()
     {
@@ -55,7 +69,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
                 [bid.Bidder],
                 $"{texts[DepositLabels.Of(one.State)]} · {(one.Guarantee is null ? texts["到账 {0} 元", one.Paid] : texts["保函"])}",
                 one.State != DepositState.Valid)
-            : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]));
+            : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]) { IsUnchecked = true });
     }
 
     private IEnumerable<ReviewFact> Durations(ReviewRow requirement)
@@ -74,15 +88,29 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         let isAbove = page.Ceiling.Fen > 0 && bid.Price!.Value.Fen > page.Ceiling.Fen
         select new ReviewFact([bid.Bidder], isAbove ? texts["{0} 元，超过最高限价", bid.Price!] : $"{bid.Price} {texts["元"]}", isAbove);
 
-    private ReviewFact Of(CorrectedBid bid) =>
-        bid.IsConfirmed == false ? new([bid.Bidder], $"{bid.Read} → {bid.Price} · {texts["不予修正，以开标报价为准"]}", true)
-        : bid.Answer == CorrectionAnswer.Accepted ? new([bid.Bidder], texts["已确认修正为 {0} 元", bid.Price])
-        : new([bid.Bidder], texts["未确认修正为 {0} 元", bid.Price], true);
+    private ReviewFact Of(CorrectedBid bid)
+    {
+        var (text, isFlagged) = bid switch
+        {
+            { IsConfirmed: false } => ($"{bid.Read} → {bid.Price} · {texts["不予修正，以开标报价为准"]}", true),
+            { Answer: CorrectionAnswer.Accepted } => (texts["已确认修正为 {0} 元", bid.Price], false),
+            { IsConfirmed: true, Answer: CorrectionAnswer.Refused } => (texts["投标人不接受"], true),
+            { IsConfirmed: true } => (texts["已审定修正为 {0} 元；投标人不确认的，投标被否决", bid.Price], false),
+            _ => (texts["拟修正为 {0} 元；组长审定之后，不必为此写明理由", bid.Price], true),
+        };
+        return new([bid.Bidder], text, isFlagged) { Cell = bid.Stated.Cells?.FirstOrDefault() };
+    }
 
     private IEnumerable<ReviewFact> Findings(AlertKind kind) =>
-        from finding in page.Room.Findings.Select(one => one.Finding)
-        where EvaluationFinding.KindOf(finding.Id) == kind
-        select new ReviewFact(finding.Bidders, texts.IsEnglish ? finding.English : finding.Chinese, finding.Weight == FindingWeight.Grave);
+        from alert in page.Room.Findings
+        let finding = alert.Finding
+        where alert.Kind == kind
+        let answer = kind == AlertKind.Finding ? alert.Answer : null
+        let isFlagged = finding.Weight == FindingWeight.Grave && answer is null
+        select new ReviewFact(finding.Bidders, (texts.IsEnglish ? finding.English : finding.Chinese) + answer, isFlagged)
+        {
+            Cell = BidCheckFindings.PlaceOf(finding)?.Cell,
+        };
 
     private IEnumerable<ReviewFact> LetterPrices() =>
         from finding in page.Room.Findings.Select(one => one.Finding)

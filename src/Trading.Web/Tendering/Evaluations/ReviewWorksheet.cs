@@ -24,6 +24,12 @@ internal static class ReviewWorksheet
         foreach (var row in matrix.Rows)
         {
             var facts = factsOf(row).ToList();
+            if (NeedsDocuments(row) && facts.Count == 0)
+            {
+                facts.Add(new(matrix.Bidders, texts["请查阅证明材料"]));
+            }
+
+            var notChecked = NeedsDocuments(row) ? matrix.Bidders : facts.Where(fact => fact.IsUnchecked).SelectMany(fact => fact.Bidders);
 
             // A reviewer must give a reason to pass a bid in row.Flagged, so add a generic warning for each such bid
             // that has no specific warning yet.
@@ -34,14 +40,19 @@ internal static class ReviewWorksheet
                 IsDeduction = ReviewCriteria.IsDeduction(row) ? true : null,
                 Notes = notes.OfType<string>(),
                 Flags = facts.Where(fact => fact.IsFlagged).SelectMany(fact => In(places, fact)),
+                Checked = notChecked.Any() ? matrix.Bidders.Except(notChecked).Select(bidder => places[bidder]) : null,
                 Facts = from fact in facts
                         from bid in In(onPage, fact)
-                        group bid by (fact.Text, fact.IsFlagged, fact.Evidence) into alike
+                        group bid by (fact.Text, fact.IsFlagged, fact.Evidence, fact.Cell) into alike
                         orderby alike.Key.IsFlagged descending
-                        select new WorksheetFact(alike.Key.Text, alike.Key.IsFlagged ? true : null, alike.Key.Evidence, [.. alike]),
+                        select new WorksheetFact(alike.Key.Text, alike.Key.IsFlagged ? true : null, alike.Key.Evidence, alike.Key.Cell, [.. alike]),
             };
         }
     }
+
+    /// <summary>Whether the requirement is a qualification that only a person who reads its documents can check.</summary>
+    public static bool NeedsDocuments(ReviewRow row) => row.Ground.Kind == GroundKind.Qualification
+        && (row.Checks.IsEmpty || row.Checks.Any(check => check is ReviewCheckKinds.Search or ReviewCheckKinds.Unsearched));
 
     private static string GroupOf(ReviewRow row) => ReviewCriteria.IsDeduction(row) ? "价格扣除" : ReviewCriteria.IsStarred(row) ? "★ 条款" : row.Ground.Kind switch
     {

@@ -97,7 +97,10 @@ internal sealed record WorksheetRow(string Id, string Group, string Label, strin
 
     public IEnumerable<int> Flags { get; init; } = [];
 
+    /// <summary>The only bids that confirming the row may pass; null for all.</summary>
+    public IEnumerable<int>? Checked { get; init; }
+
     public IEnumerable<WorksheetFact> Facts { get; init; } = [];
 }
 
-internal sealed record WorksheetFact(string Text, bool? IsFlagged, string? Evidence, int[] Bids);
+internal sealed record WorksheetFact(string Text, bool? IsFlagged, string? Evidence, string? Cell, int[] Bids);

@@ -84,10 +84,18 @@ export async function actInRoom(
     }
 
     case 'ask_clarification': {
+      const recipient = find<HTMLSelectElement>(card, '[data-bidder]');
+      if (recipient.value === '') {
+        throw wrong(recipient, '请先选择一家投标人。', 'Choose a bidder.');
+      }
+
       const text = reasonOf(find(card, '[data-reason]'));
       const minutes = minutesOf(find(card, '[data-minutes]'));
+      const name = recipient.selectedOptions[0]?.text ?? '';
+      const { closed } = await agree({ ...wordsOf(card), facts: [[say('发给', 'To'), name], [say('问题', 'Question'), text]] }, []);
+      await closed;
       return send(command, {
-        bidder: find<HTMLSelectElement>(card, '[data-bidder]').value, text, until: new Date(now().getTime() + minutes * 60_000).toISOString(),
+        bidder: recipient.value, text, until: new Date(now().getTime() + minutes * 60_000).toISOString(),
         ...(find<HTMLInputElement>(card, '[data-price]').checked ? { about_price: true } : {}),
         ...(card.querySelector('[data-correction]:checked') === null ? {} : { confirms_price: true }),
       });

@@ -1,5 +1,5 @@
 // Encrypts a member's draft for the server with SM4-GCM. The key travels with it, in an SM2 envelope to the member's
-// encryption certificate. Anyone can make such an envelope, so it also holds the member's signature of the key.
+// certificate. Anyone can make such an envelope, so it also holds the member's signature of the key.
 import type { OpenKey } from '../../Client/pages/key-box';
 import { base64, concat, fromBase64, fromUtf8, sameBytes, uint32be, utf8, type Bytes } from '../../Client/proofs/primitives/bytes';
 import { draw, systemEntropy } from '../../Client/proofs/primitives/entropy';

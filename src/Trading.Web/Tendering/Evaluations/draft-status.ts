@@ -11,6 +11,7 @@ import type { Workspace } from './workspace';
 const messages = {
   locked: say('草稿只在本机。', 'The draft is only on this computer.'),
   'no-key': say('草稿只在本机：密钥里没有加密证书。', 'The draft is only on this computer: the key has no encryption certificate.'),
+  insecure: say('草稿只在本机：保存到服务器需要 HTTPS，请告知交易中心。', 'The draft is only on this computer: saving it needs HTTPS. Tell the centre.'),
   saving: say('正在保存草稿…', 'Saving the draft …'),
   saved: say('草稿已加密保存到服务器', 'Draft saved on the server, encrypted'),
   failed: say('草稿未能存到服务器，本机的还在；正在重试。', 'The draft is not saved on the server, but is still here. Retrying.'),
@@ -46,6 +47,10 @@ export class DraftStatus {
     this.show('locked');
   }
 
+  private get isUsbKey(): boolean {
+    return this.root.querySelector('[name=key-source][value=middleware]:checked') !== null;
+  }
+
   /** Called every few seconds. */
   public poll(): void {
     if (!this.box.isOpen) {
@@ -54,15 +59,14 @@ export class DraftStatus {
 
     this.show(this.box.isOpen ? this.state : 'locked');
     // A USB key prompts for each use, so it is used only on request.
-    const isUsbKey = this.root.querySelector('[name=key-source][value=middleware]:checked') !== null;
-    const isDue = this.sync === null ? this.box.isOpen && !isUsbKey : this.state !== 'saved' || this.typed.hasUnsaved || ++this.idlePolls >= polls_per_fetch;
+    const isDue = this.sync === null ? this.box.isOpen && !this.isUsbKey : this.state !== 'saved' || this.typed.hasUnsaved || ++this.idlePolls >= polls_per_fetch;
     if (isDue && !this.isPaused && this.workspace.sheet !== null) {
       void this.run(false);
     }
   }
 
   private async run(isRequested: boolean): Promise<void> {
-    if (this.isBusy) {
+    if (this.isBusy || !window.isSecureContext) {
       return;
     }
 
@@ -90,7 +94,9 @@ export class DraftStatus {
 
   private async start(): Promise<DraftSync | null> {
     const { tender = '', lot = '', role = '' } = this.line.dataset;
-    const { signing, encryption: [first, ...others] } = await this.box.open('sign');
+    const { signing, encryption } = await this.box.open('sign');
+    // A signing key in a file can also open its holder's own draft. A USB key's cannot.
+    const [first, ...others] = signing === null || this.isUsbKey ? encryption : [...encryption, signing];
     const path = `/api/tenders/${tender}/lots/${lot}/evaluation/draft`;
     const server: DraftServer = {
       read: (known) => ask<StoredDraft>(known === null ? path : `${path}?known=${known}`, { role }),
@@ -100,13 +106,14 @@ export class DraftStatus {
       : new DraftSync(this.typed, server, new DraftCipher({ tender, lot }, signing, [first, ...others]));
   }
 
-  private show(state: State): void {
+  private show(wanted: State): void {
+    const state = window.isSecureContext ? wanted : 'insecure';
     const label = state === 'unreadable' ? say('用本机的草稿覆盖', 'Replace it with this one') : say('用密钥同步草稿', 'Sync with my key');
     const words = find(this.line, 'span');
     this.state = state;
     this.line.hidden = this.workspace.sheet === null;
     this.line.dataset['draftStatus'] = state;
-    this.action.hidden = ['saving', 'saved', 'failed'].includes(state);
+    this.action.hidden = ['saving', 'saved', 'failed', 'insecure'].includes(state);
     if (words.textContent !== messages[state]) {
       [words.textContent, this.action.textContent] = [messages[state], label];
     }

@@ -5,7 +5,7 @@ import { combine, confirmation, type OpenCell } from './matrix';
 import type { Panes } from './papers';
 import { ReviewSheet } from './review';
 import type { Control, Worksheet } from './worksheet';
-import type { Fact } from './worksheet-data';
+import type { Fact, Row } from './worksheet-data';
 
 /** @param panes Null on a page without document panes, where no page can be cited. */
 export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): Control {
@@ -13,7 +13,7 @@ export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): 
   const remaining = make('p', { class: 'small soft', 'data-left-to-do': '', role: 'status' });
   const lines = sheet.shown.map((bid) => entry(sheet, bid, panes, open));
   const confirm = sheet instanceof ReviewSheet
-    ? [confirmation(sheet, row, rowAction)] : [];
+    ? [confirmation(sheet, row, (cells) => rowAction(sheet.row, cells))] : [];
   const node = make(
     'div', {}, make('h3', {}, row.label), ...row.notes.map((note) => make('p', { class: 'small soft' }, note)),
     ...confirm.map((one) => one.node), make('ul', {}, ...lines.map((one) => one.node)), remaining);
@@ -23,7 +23,11 @@ export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): 
   }]);
 }
 
-function rowAction(cells: number): string {
+function rowAction(row: Row, cells: number): string {
+  if (cells === 0 && row.checked !== undefined) {
+    return say('系统未核验，请逐家判定', 'Not checked: decide each bid');
+  }
+
   return cells === 0 ? say('无提示的均已评', 'No unflagged cells left') : say(`其余无提示的 ${cells} 家均通过`, `Pass the ${cells} unflagged`);
 }
 

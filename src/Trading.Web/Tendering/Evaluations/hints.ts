@@ -3,11 +3,11 @@
 import { find } from '../../Client/pages/form';
 
 export function startHints(cards: HTMLElement): void {
-  // The correction is ticked for the suggested bidder only.
+  // The correction is ticked for one bidder only.
   cards.addEventListener('change', (event) => {
     const tick = cards.querySelector<HTMLInputElement>('#ask-correction');
     if (tick !== null && event.target instanceof HTMLSelectElement && event.target.id === 'ask-bidder') {
-      tick.checked = tick.defaultChecked && event.target.selectedOptions[0]?.defaultSelected === true;
+      tick.checked = false;
       tick.dispatchEvent(new Event('input', { bubbles: true }));
     }
   });
@@ -22,9 +22,9 @@ export function startHints(cards: HTMLElement): void {
     event.preventDefault();
     find<HTMLDetailsElement>(card, 'details').open = true;
     find<HTMLSelectElement>(card, '[data-bidder]').value = link.dataset['to'] ?? '';
-    find<HTMLInputElement>(card, '[data-price]').checked = link.dataset['low'] === 'yes';
+    find<HTMLInputElement>(card, '[data-price]').checked = link.dataset['asks'] === 'price';
     for (const tick of card.querySelectorAll<HTMLInputElement>('[data-correction]')) {
-      tick.checked = false;
+      tick.checked = link.dataset['asks'] === 'correction';
     }
 
     const text = find<HTMLTextAreaElement>(card, '[data-reason]');

@@ -39,7 +39,7 @@ export function matrix(sheet: Worksheet, open: OpenCell): Control {
     'tr', { 'data-row': row.id },
     make('th', { scope: 'row', title: row.label }, make('span', {}, row.label)),
     ...sheet.shown.map((bid) => make('td', {}, mount(cell(sheet, row, bid, open)))),
-    ...(sheet instanceof ReviewSheet ? [make('td', {}, mount(confirmation(sheet, row, () => say('确认', 'Pass'))))] : [])));
+    ...(sheet instanceof ReviewSheet ? [make('td', {}, mount(confirmation(sheet, row, () => rowAction(row))))] : [])));
   if (sheet instanceof ScoreSheet && !sheet.data.isByItem) {
     lines.push(make('tr', {}, make('th', { scope: 'row' }, say('合计', 'Total')), ...sheet.shown.map((bid) => {
       const node = make('td', { 'data-sum': '' });
@@ -52,6 +52,8 @@ export function matrix(sheet: Worksheet, open: OpenCell): Control {
   const columns = make('tr', {}, ...head.map((name) => make('th', { scope: 'col' }, name)));
   return combine(make('table', {}, make('thead', {}, columns), make('tbody', {}, ...lines)), updates);
 }
+
+const rowAction = (row: Row): string => (row.checked?.length === 0 ? say('逐家', 'Each') : say('确认', 'Pass'));
 
 /** The button that passes a row's unflagged cells. */
 export function confirmation(sheet: ReviewSheet, row: Row, label: (cells: number) => string): Control {

@@ -31,6 +31,7 @@ export class Panes {
   /** The places to open when each pane is next loaded. */
   private readonly targets = new Map<Side, ViewerTarget>();
   private item = '';
+  private criterion = '';
   private timer = 0;
 
   /** @param chosen Called when the member picks another bid in the pane that follows the worksheet. */
@@ -40,7 +41,7 @@ export class Panes {
     for (const side of sides) {
       this.picker(side).addEventListener('change', () => {
         const name = paperOn(side)?.name;
-        this.choose(side, this.picker(side).value, name === undefined ? {} : { file: name });
+        this.choose(side, this.picker(side).value, { ...name === undefined ? {} : { file: name }, find: this.criterion });
         if (side === this.following) {
           chosen(this.picker(side).value);
         }
@@ -70,6 +71,15 @@ export class Panes {
     this.item = item;
     this.drafts.set(this.key('item'), item);
     this.choose(this.following, bidder, target);
+  }
+
+  /** Moves the other pane to a newly selected criterion. It stays put while the member goes through the bids. */
+  public compareAt(criterion: string): void {
+    if (criterion !== this.criterion) {
+      this.criterion = criterion;
+      this.targets.set(this.following === 'left' ? 'right' : 'left', { find: criterion });
+      this.schedule();
+    }
   }
 
   public positionIn(bidder: string): ViewerPosition | null {
@@ -144,7 +154,7 @@ export class Panes {
     const { tenderViewer = '', bidViewer = '' } = this.bar.dataset;
     // Replacing the frame adds no entry to the browser's history.
     find(document, `[data-side=${side}]`).replaceChildren(make('iframe', {
-      src: bid === 'tender' ? tenderViewer : `${bidViewer}?${query.toString()}`, allow: 'fullscreen',
+      src: `${bid === 'tender' ? tenderViewer : bidViewer}?${query.toString()}`, allow: 'fullscreen',
       title: `${this.picker(side).getAttribute('aria-label') ?? ''} ${this.nameOn(side)}`,
       'data-bid': bid, 'data-item': item, 'data-name': this.nameOn(side),
     }));

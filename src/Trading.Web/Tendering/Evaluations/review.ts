@@ -12,6 +12,8 @@ type Verdict = 'pass' | 'fail';
 /** A page reference is shortened to this, so that it fits beside the longest reason in the statement's 1,000 bytes. */
 const file_name_length = 60;
 
+const wasChecked = (row: Row, bid: number): boolean => row.checked?.includes(bid) ?? true;
+
 export class ReviewSheet extends Worksheet {
   public readonly reasonLimit = 250;
   private readonly flagCounts = new WeakMap<Row, Map<number, number>>();
@@ -49,10 +51,10 @@ export class ReviewSheet extends Worksheet {
 
   /** The number of cells that confirming the row would pass. */
   public confirmable(row: Row): number {
-    return this.unfinished(row).filter((bid) => this.flagsOf(row, bid) === 0).length;
+    return this.unfinished(row).filter((bid) => this.flagsOf(row, bid) === 0 && wasChecked(row, bid)).length;
   }
 
-  /** Passes the row's undecided cells on all pages, except the flagged ones. */
+  /** Passes the row's undecided cells on all pages, except the flagged and the unchecked ones. */
   public confirm(row: Row): void {
     this.store(this.rowKey(row), this.confirmation);
   }
@@ -113,7 +115,7 @@ export class ReviewSheet extends Worksheet {
   }
 
   private defaultOf(row: Row, bid: number): string | undefined {
-    const confirmed = this.drafts.get(this.rowKey(row));
+    const confirmed = wasChecked(row, bid) ? this.drafts.get(this.rowKey(row)) : undefined;
     const isSigned = this.data.matrix?.failed !== undefined;
     const passes = this.data.added?.includes(this.bidders[bid] ?? '') === true
       ? confirmed === this.confirmation : isSigned || confirmed !== undefined;

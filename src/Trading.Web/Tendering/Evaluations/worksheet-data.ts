@@ -49,6 +49,8 @@ export interface Row {
   readonly claims?: readonly (number | null)[];
   /** The flagged bids of all pages, once for each flag. */
   readonly flags: readonly number[];
+  /** The only bids that confirming the row may pass; absent for all. */
+  readonly checked?: readonly number[];
   readonly facts: readonly Fact[];
 }
 
@@ -56,5 +58,7 @@ export interface Fact {
   readonly text: string;
   readonly isFlagged?: boolean;
   readonly evidence?: string;
+  /** A cell of the priced bill. */
+  readonly cell?: string;
   readonly bids: readonly number[];
 }

@@ -2,6 +2,7 @@
 import { find } from '../../Client/pages/form';
 import { forget, recall, remember } from '../../Client/pages/remembered';
 import type { MarkLine } from '../../Client/proofs/records/draws';
+import type { ViewerTarget } from '../Viewer/embedding';
 import { CorrectionCards } from './corrections';
 import { entries } from './entries';
 import { ScoreSheet } from './marks';
@@ -12,7 +13,7 @@ import { handleShortcut } from './shortcuts';
 import { Tabs } from './tabs';
 import type { Typed } from './typed';
 import type { Control, Move, Worksheet, WorksheetListener } from './worksheet';
-import type { WorksheetData } from './worksheet-data';
+import type { Row, WorksheetData } from './worksheet-data';
 
 export class Workspace implements WorksheetListener {
   public sheet: Worksheet | null = null;
@@ -143,9 +144,10 @@ export class Workspace implements WorksheetListener {
 
     const { row, bid, data } = sheet;
     const cell = `${data.scope} ${data.command} ${row.id} ${bid}`;
+    this.panes.compareAt(row.find);
     if (isForced || recall('tab', this.followedKey) !== cell) {
       remember('tab', this.followedKey, cell);
-      const target = sheet.citation(row, bid) ?? (row.find === '' ? {} : { find: row.find });
+      const target = sheet.citation(row, bid) ?? evidenceOf(row, bid);
       this.panes.open(sheet.bidders[bid] ?? '', target, data.isByItem ? row.id : '');
     }
   }
@@ -269,4 +271,10 @@ export class Workspace implements WorksheetListener {
     this.follow(false);
     namePapers(root);
   }
+}
+
+/** The bill's cell if a fact names one; otherwise the place where the bid answers the criterion. */
+function evidenceOf(row: Row, bid: number): ViewerTarget {
+  const cell = row.facts.find((fact) => fact.cell !== undefined && fact.bids.includes(bid))?.cell;
+  return cell === undefined ? { find: row.find } : { cell };
 }

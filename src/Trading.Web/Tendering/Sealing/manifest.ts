@@ -13,6 +13,7 @@ export interface Anchor {
   readonly criterion: string;
   readonly file: string;
   readonly page: number;
+  readonly heading?: string;
 }
 
 /** The document's name is part of the file name, because the centre recognises the priced bill by it. */

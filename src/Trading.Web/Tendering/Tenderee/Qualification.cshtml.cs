@@ -18,15 +18,9 @@ namespace Trading.Web.Tendering.Tenderee;
 /// list of qualified bidders (政府采购货物和服务招标投标管理办法 第四十四条).
 /// </summary>
 internal sealed class QualificationModel(
-    IGrainFactory grains, OpenedBidFileReader fileReader, ConfirmedCredentialMatcher confirmed, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, BidTextExtractor bidTexts, PageLocalizer texts)
+    IGrainFactory grains, OpenedBidFileReader fileReader, ConfirmedCredentialMatcher confirmed, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, PageLocalizer texts)
     : TenderPage(grains, names, clock)
 {
-    /// <summary>
-    /// How long the page waits for the bids' text to be extracted and searched. After that, the search continues in the
-    /// background, and reloading the page shows the remaining results.
-    /// </summary>
-    private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(10);
-
     public Role Role { get; private set; }
 
     public QualificationView Work { get; private set; } = null!;
@@ -54,7 +48,7 @@ internal sealed class QualificationModel(
                 (Role, Work) = (role, work);
                 await LoadPartyNames(Bids.Items.Select(bid => bid.Bidder), cancellation);
                 Bidders = await Read(cancellation);
-                Worksheet = await WorksheetOf(work.Matrix!, mine.Credit.FirstOrDefault(one => one.Lot == Lot.Id), cancellation);
+                Worksheet = WorksheetOf(work.Matrix!, mine.Credit.FirstOrDefault(one => one.Lot == Lot.Id));
                 return Page();
             }
         }
@@ -62,22 +56,14 @@ internal sealed class QualificationModel(
         return NotFound();
     }
 
-    private async Task<string> WorksheetOf(ReviewMatrix matrix, CreditLookUpView? credit, CancellationToken cancellation)
+    private string WorksheetOf(ReviewMatrix matrix, CreditLookUpView? credit)
     {
-        // Exclude anonymous technical bids from the search, because an excerpt shown beside a bidder's name would
-        // reveal who wrote them.
-        ImmutableArray<MarkedBid> bids = [.. Bids.Items.Select(bid => bid with { Parts = bid.Parts.RemoveAll(part => Terms!.IsBlind == true && part.Part == "technical") })];
-        var search = new QualificationSearch();
-        await bidTexts.Of(QualificationSearch.Covers(matrix) ? bids : [], SearchTimeout, cancellation);
-        await search.Run(bidTexts, matrix, bids);
+        var bids = Bids.Items;
+        IEnumerable<ReviewFact> FactsOf(ReviewRow row) => row.Checks.Contains(ReviewCheckKinds.Credit)
+            ? ReviewFacts.Credit(credit, matrix, this, texts)
+            : bids.Select(bid => new ReviewFact(
+                [bid.Bidder], texts["请查阅证明材料"], Evidence: $"{LotAddress}/viewer?bid={bid.Bidder}&find={Uri.EscapeDataString(row.Find)}"));
 
-        IEnumerable<ReviewFact> FactsOf(ReviewRow row) => row.Checks.SelectMany(check => check switch
-        {
-            ReviewCheckKinds.Credit => ReviewFacts.Credit(credit, this, texts),
-            ReviewCheckKinds.Search or ReviewCheckKinds.Unsearched => search.FactsOf(row, texts).Select(fact =>
-                fact with { Evidence = $"{LotAddress}/viewer?bid={fact.Bidders[0]}&find={Uri.EscapeDataString(row.Find)}" }),
-            _ => [],
-        });
         return new Trading.Web.Tendering.Evaluations.Worksheet(
             "check_qualifications", matrix.RowsSm3.ToString()[..8], string.Join(' ', matrix.Bidders), Bids.Offset, ListPage.Size,
             bids.Select(bid => NameOf(bid.Bidder)), ReviewWorksheet.RowsOf(matrix, bids.Select(bid => bid.Bidder), texts, FactsOf, _ => []),

@@ -65,13 +65,24 @@ internal sealed class BidViewerModel(
             await LogAccess(place);
         }
 
-        return new JsonResult(PageSearch.Item(text.Papers, label).Select(one => ViewerLocation.Of(text, one.Paper, one.Page, one.Excerpt)));
+        return new JsonResult(PageSearch.Item(text.Papers, label).Select(one => ViewerLocation.Of(text, one)));
     }
 
-    /// <summary>Returns the pages that the bidder marked for a criterion.</summary>
-    public async Task<IActionResult> OnGetMarksAsync(string? label) => !await LoadFiles() ? NotFound() : new JsonResult(
-        (await new BidCriteria(Tender, Terms!).FindMarkedPages(_bid, label ?? "", fileReader, Aborted))
-        .Select(one => new ViewerLocation(ViewerFile.IdOf(one.Place.Part.Content, one.Place.Paper.Number), one.Page)));
+    /// <summary>
+    /// Returns the places that the bidder marked for a criterion, or null while a marked heading cannot be looked up yet.
+    /// </summary>
+    public async Task<IActionResult> OnGetMarksAsync(string? label)
+    {
+        if (!await LoadFiles())
+        {
+            return NotFound();
+        }
+
+        var marks = await new BidCriteria(Tender, Terms!).FindMarkedPages(_bid, label ?? "", fileReader, Aborted);
+        var needsText = marks.Any(mark => mark.Heading is not null);
+        var text = needsText ? (await bidTexts.Of([_bid], TimeSpan.FromSeconds(2), Aborted))[0] : null;
+        return new JsonResult(needsText && text is null ? null : marks.Select(mark => mark.Locate(text)));
+    }
 
     /// <summary>
     /// Unpacks or anonymizes the largest files of this bid and the next in advance, so that the reader does not wait

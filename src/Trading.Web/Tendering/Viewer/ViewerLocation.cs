@@ -1,3 +1,4 @@
+using Trading.Evaluation.Papers;
 using Trading.Web.Tendering.Evaluations;
 
 namespace Trading.Web.Tendering.Viewer;
@@ -10,10 +11,28 @@ internal sealed record ViewerLocation(string File, int? Page = null, string? Sea
 {
     private const int SearchLength = 24;
 
-    public static ViewerLocation Of(BidText text, int paper, int page, string? excerpt = null)
+    /// <summary>
+    /// How often the search text recurs after this position. It counts from the end, because the server and the viewer
+    /// may disagree about a table of contents.
+    /// </summary>
+    public int Later { get; init; }
+
+    public static ViewerLocation Of(BidText text, FoundPlace found)
+    {
+        var location = Of(text, found.Paper, found.Page) with { Search = found.Words };
+        if (location.Page is not null)
+        {
+            return location;
+        }
+
+        var rest = string.Concat(text.Papers[found.Paper].Pages.Skip(found.Page - 1).Select(page => page.Text));
+        return location with { Later = Math.Max(0, rest.AsSpan(found.Offset).Count(found.Words) - 1) };
+    }
+
+    public static ViewerLocation Of(BidText text, int paper, int page)
     {
         var file = ViewerFile.IdOf(text.Places[paper].Part.Content, text.Places[paper].Paper.Number);
-        var words = excerpt ?? text.Papers[paper].Pages.ElementAtOrDefault(page - 1)?.Text ?? "";
+        var words = text.Papers[paper].Pages.ElementAtOrDefault(page - 1)?.Text ?? "";
         return text.Papers[paper].HasPages ? new(file, page)
             : new(file, Search: string.Concat(words.EnumerateRunes().Take(SearchLength)));
     }

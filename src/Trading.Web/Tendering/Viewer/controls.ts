@@ -9,6 +9,7 @@ const named = (id: string, label: string): Record<string, string> => ({ id, titl
 export class Controls {
   public readonly file = make('select', named('file', say('文件', 'File')));
   public readonly outline = make('button', { id: 'outline', 'aria-expanded': 'false' }, say('目录', 'Bookmarks'));
+  public readonly thumbnails = make('button', { id: 'thumbnails' }, say('缩略图', 'Thumbnails'));
   public readonly previous = make('button', named('previous', say('上一页', 'Previous page')), '‹');
   public readonly page = make('input', { ...named('page', say('页码', 'Page number')), inputmode: 'numeric', maxlength: '5' });
   public readonly next = make('button', named('next', say('下一页', 'Next page')), '›');
@@ -38,7 +39,8 @@ export class Controls {
       this.showSide(...this.bookmarks.isConnected ? [] : [this.bookmarks]);
     };
     root.append(
-      make('div', { class: 'toolbar' }, this.file, this.outline, make('span', {}, this.previous, this.page, '/', this.pages, this.next),
+      make('div', { class: 'toolbar' }, this.file, this.outline, this.thumbnails,
+        make('span', {}, this.previous, this.page, '/', this.pages, this.next),
         make('span', {}, this.smaller, this.fit, this.larger), this.rotate, this.words, this.fullScreen, this.downloads, this.seals),
       this.places, this.note, make('div', { class: 'panes' }, this.side, this.stage));
     this.showPosition(null);
@@ -77,6 +79,7 @@ export class Controls {
     }
 
     this.rotate.disabled = view?.rotate === undefined;
+    this.thumbnails.disabled = view?.toggleThumbnails === undefined;
     this.pages.textContent = String(view?.pages ?? '–');
     this.fit.textContent = `${Math.round(100 * (view?.scale ?? 1))}%`;
 

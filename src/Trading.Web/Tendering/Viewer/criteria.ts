@@ -2,14 +2,15 @@
 import { say } from '../../Client/pages/say';
 import { button, make } from './elements';
 import type { FileViewer } from './file-viewer';
-import { normalize } from './matching';
+import { normalize, occurrences } from './matching';
 import { serverSource } from './source';
 
-/** See ViewerPlace.cs. */
+/** See ViewerLocation.cs. */
 interface Place {
   readonly file: string;
   readonly page: number | null;
   readonly search: string | null;
+  readonly later?: number;
 }
 
 export async function findCriterion(viewer: FileViewer, label: string, signal: AbortSignal): Promise<void> {
@@ -25,13 +26,11 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
     const found = (await view?.bookmarks().catch(() => []))?.find(({ title }) => normalize(title).includes(words));
     return found === undefined || file === undefined ? [] : [{ file: file.id, page: await found.page(), search: null }];
   };
-  const open = async ({ file, page, search }: Place, isBest = false): Promise<void> => {
-    await viewer.go(page === null ? { file } : { file, page, search: label });
-    const [heading] = page === null && isBest ? await bookmarked() : [];
+  const open = async (place: Place, isBest = false): Promise<void> => {
+    await openPlace(viewer, place.page === null ? place : { ...place, search: place.search ?? label }, signal);
+    const [heading] = place.page === null && place.search === null && isBest ? await bookmarked() : [];
     if (!signal.aborted && heading !== undefined) {
       await open(heading);
-    } else if (!signal.aborted && search !== null && !await viewer.go({ search }) && viewer.file?.id === file) {
-      await viewer.go({ search: label });
     }
   };
 
@@ -46,15 +45,15 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
   }
 
   const before = position();
-  const remote = isBid ? await askServer(viewer.address, label, signal) : [];
+  const remote = isBid ? await askServer(viewer.address, 'Find', label, signal) : [];
   const places = [...local, ...remote ?? []].filter((place, index, all) =>
-    index === all.findIndex(({ file, page, search }) => file === place.file && page === place.page && search === place.search));
+    index === all.findIndex(({ file, page, search }) => file === place.file && page === place.page && (page !== null || search === place.search)));
 
   // A reader who moved on while the server was searching is not pulled back.
   const mayMove = !signal.aborted && local.length === 0 && position() === before;
   if (places[0] !== undefined) {
     const origin = (place: Place): string => (marked.includes(place) ? say('投标人所指：', 'Marked by the bidder: ') : '');
-    tell(...places.slice(0, 12).map((place) => button(origin(place) + nameOf(viewer, place), () => open(place), { lang: 'zh' })));
+    tell(...places.slice(0, marked.length + 12).map((place) => button(origin(place) + nameOf(viewer, place), () => open(place), { lang: 'zh' })));
     if (mayMove) {
       await open(places[0], true);
     }
@@ -62,23 +61,44 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
     tell(say('已在本文件中找到。', 'Found in this file.'));
   } else {
     tell(remote === null ? say('查找没有完成，请检查网络后重试。', 'The search failed. Check the connection and try again.')
-      : say('系统没有找到，请从目录查阅；扫描件无法查找。', 'Not found. Use the bookmarks; scans cannot be searched.'));
+      : say('系统没有找到，不等于没有提供：请用缩略图翻阅各份文件。', 'Not found, but it may be there. Look through the thumbnails of each file.'));
   }
 }
 
 /** Opens the first of the bidder's marks whose page exists, and returns the marks from that one on. */
 async function openMarked(viewer: FileViewer, label: string, signal: AbortSignal): Promise<Place[]> {
-  const marks = await serverSource(viewer.address, '', signal).json<Place[]>('Marks', { label: label.slice(0, 200) }).catch(() => []);
-  for (const [index, { file, page }] of marks.entries()) {
-    if (page !== null && !signal.aborted) {
-      await viewer.go({ file, page });
-      if (viewer.file?.id === file && page <= (viewer.view?.pages ?? 0)) {
+  const marks = await askServer(viewer.address, 'Marks', label, signal) ?? [];
+  for (const [index, mark] of marks.entries()) {
+    if (!signal.aborted) {
+      await openPlace(viewer, mark, signal);
+      // A marked file that cannot be shown stays open, with its advice to download it.
+      if (viewer.file?.id === mark.file && (mark.page ?? 1) <= (viewer.view?.pages ?? 1)) {
         return marks.slice(index);
       }
     }
   }
 
   return [];
+}
+
+async function openPlace(viewer: FileViewer, { file, page, search, later = 0 }: Place, signal: AbortSignal): Promise<void> {
+  await viewer.go(page === null ? { file } : { file, page, search: search ?? '' });
+  const { view } = viewer;
+  if (page !== null || search === null || view === null) {
+    return;
+  }
+
+  const words = normalize(search);
+  const fromEnd: { readonly page: number; readonly occurrence: number }[] = [];
+  for (let at = view.pages; at > 0 && fromEnd.length <= later && !signal.aborted; at--) {
+    const text = normalize(await view.text(at).catch(() => ''));
+    fromEnd.push(...occurrences(text, words).map((_, occurrence) => ({ page: at, occurrence })).reverse());
+  }
+
+  const found = fromEnd[later] ?? fromEnd.at(-1);
+  if (found !== undefined && !signal.aborted && viewer.view === view) {
+    await view.show(found.page, words, found.occurrence);
+  }
 }
 
 /** Ignores the extension and a leading number. */
@@ -89,14 +109,14 @@ function isNamedAfter(path: string, words: string): boolean {
 
 function nameOf(viewer: FileViewer, { file, page, search }: Place): string {
   const name = viewer.files.find(({ id }) => id === file)?.label.replace(/^.*\//, '') ?? '';
-  return page !== null ? say(`${name} 第 ${page} 页`, `${name} p. ${page}`) : search === null ? name : `${name} ${search.slice(0, 8)}…`;
+  return page !== null ? say(`${name} 第 ${page} 页`, `${name} p. ${page}`) : search === null ? name : `${name} ${search.slice(0, 16)}`;
 }
 
 /** Each request waits briefly for the bid's text to be extracted. Returns null if the server cannot be reached. */
-async function askServer(address: string, label: string, signal: AbortSignal): Promise<Place[] | null> {
+async function askServer(address: string, handler: 'Find' | 'Marks', label: string, signal: AbortSignal): Promise<Place[] | null> {
   try {
     for (;;) {
-      const places = await serverSource(address, '', signal).json<Place[] | null>('Find', { label: label.slice(0, 200) });
+      const places = await serverSource(address, '', signal).json<Place[] | null>(handler, { label: label.slice(0, 200) });
       if (places !== null) {
         return places;
       }

@@ -10,7 +10,7 @@ export interface ViewerTarget {
   readonly find?: string;
   /** Words to find and highlight in the file. */
   readonly search?: string;
-  /** A cell of a workbook, such as 表-08!H12. */
+  /** A cell of a workbook, such as 表-08!H12. Without a file, it is a cell of the priced bill. */
   readonly cell?: string;
 }
 

@@ -42,6 +42,7 @@ export class FileViewer {
     controls.larger.onclick = (): void => this.view?.zoom(Math.min(5, this.view.scale * zoomStep));
     controls.fit.onclick = (): void => this.view?.zoom(null);
     controls.rotate.onclick = (): void => this.view?.rotate?.();
+    controls.thumbnails.onclick = (): void => this.view?.toggleThumbnails?.();
     controls.words.onkeydown = (event): void => {
       if (event.key === 'Enter' && !event.isComposing && this.view !== null && controls.words.value !== '') {
         controls.showSide(this.search.status, this.search.list);
@@ -61,7 +62,7 @@ export class FileViewer {
   /** Returns whether the place was found. */
   public async go(target: ViewerTarget): Promise<boolean> {
     this.latest = target;
-    const file = this.choose(target.file);
+    const file = this.choose(target.file ?? (target.cell === undefined ? undefined : this.bill()?.id));
     if (file === undefined) {
       this.controls.note.textContent = say('这里没有文件。', 'There are no files here.');
       this.root.dataset['state'] = 'failed';
@@ -104,6 +105,11 @@ export class FileViewer {
     // A cited page stays open even if the words also occur elsewhere.
     this.controls.words.value = target.search;
     return target.page !== undefined || this.search.run(view, target.search, 1);
+  }
+
+  private bill(): ViewerFile | undefined {
+    const workbooks = this.files.filter(({ format }) => format === 'workbook');
+    return workbooks.find(({ name }) => name.includes('清单')) ?? workbooks[0];
   }
 
   private choose(wanted: string | undefined): ViewerFile | undefined {
@@ -189,7 +195,7 @@ export class FileViewer {
     const bookmarks = await view.bookmarks().catch(() => []);
     if (this.view === view) {
       this.controls.bookmarks.replaceChildren(...bookmarks.length === 0
-        ? [make('p', {}, say('这份文件没有目录，可以用查找。', 'This file has no bookmarks. Use the search.'))]
+        ? [make('p', {}, say('这份文件没有目录，可以用缩略图或查找。', 'This file has no bookmarks. Use the thumbnails or the search.'))]
         : bookmarks.slice(0, 5000).map((one) => button(one.title, async () => view.show(await one.page(), normalize(one.title)), {
           lang: 'zh', 'data-depth': String(Math.min(one.depth, 4)),
         })));

@@ -6,6 +6,7 @@ import { describe } from './source';
 import type { Bookmark, PagedDocument, Sheet, View, ViewHost } from './view';
 
 const gap = 10;
+const thumbnailWidth = 150;
 const slow_ms = 8_000;
 const a4 = { width: 794, height: 1123 };
 
@@ -20,6 +21,10 @@ const styles = `
   .sheet > canvas, .sheet > img { position: absolute; width: 100%; height: 100%; }
   .sheet[data-warning]::after { content: attr(data-warning); position: absolute; left: 0; right: 0; padding: 2px 8px; background: #fdf4e0; }
   .run { position: absolute; left: 0; top: 0; font: 100px/1 sans-serif; color: transparent; white-space: pre; transform-origin: 0 0; }
+  div.docx-wrapper.thumbnails { display: grid; grid-template-columns: repeat(auto-fill, minmax(${thumbnailWidth + gap}px, 1fr)); align-items: start; }
+  .thumbnails .slot { cursor: pointer; }
+  .thumbnails .slot:hover, .thumbnails .slot:focus { outline: 2px solid #1a56a8; }
+  .thumbnails .slot::after { content: attr(data-page); position: absolute; right: 0; bottom: 0; padding: 0 6px; color: #fff; background: #333; }
   mark { color: inherit; background: #ffd40066; }
   mark.current { background: #ff780080; }`;
 
@@ -33,6 +38,8 @@ interface Slot {
 export class PageColumn implements View {
   public page = 1;
   private readonly slots: Slot[];
+  private readonly column = make('div', { class: 'docx-wrapper' });
+  private showsThumbnails = false;
   private usualSize: Slot['size'] = null;
   private fixedScale: number | null = null;
   private turns = 0;
@@ -47,11 +54,16 @@ export class PageColumn implements View {
     this.slots = Array.from({ length: content.pages }, (_, index) => {
       const sheet = content.laidOut?.sheets[index] ?? null;
       const box = make('div', { class: 'slot', 'data-page': String(index + 1) }, sheet?.element ?? '');
+      box.onclick = box.onkeydown = (event: Event): void => {
+        if (this.showsThumbnails && (!(event instanceof KeyboardEvent) || event.key === 'Enter')) {
+          void this.show(index + 1);
+        }
+      };
       return { box, size: sheet, element: sheet?.element ?? null, drawing: null };
     });
     host.element.appendChild(make('div', { lang: 'zh' })).attachShadow({ mode: 'open' }).append(
-      ...content.laidOut?.styles ?? [], make('style', {}, styles),
-      make('div', { class: 'docx-wrapper' }, ...this.slots.map(({ box }) => box)));
+      ...content.laidOut?.styles ?? [], make('style', {}, styles), this.column);
+    this.column.append(...this.slots.map(({ box }) => box));
     this.layOut();
     host.element.addEventListener('scroll', () => {
       this.track();
@@ -97,6 +109,10 @@ export class PageColumn implements View {
       return;
     }
 
+    if (this.showsThumbnails) {
+      this.toggleThumbnails();
+    }
+
     [this.page, this.words] = [page, words ?? this.words];
     this.scrollTo(slot.box.offsetTop - gap);
     await (slot.drawing ??= this.draw(slot, page));
@@ -114,7 +130,7 @@ export class PageColumn implements View {
   }
 
   public zoom(scale: number | null): void {
-    this.fixedScale = scale;
+    this.fixedScale = this.showsThumbnails ? this.fixedScale : scale;
     this.layOut();
     for (const slot of this.slots) {
       slot.drawing = null;
@@ -128,7 +144,24 @@ export class PageColumn implements View {
     this.zoom(this.fixedScale);
   }
 
+  /** Switches between reading and a grid of small pages, in which a click opens a page. */
+  public toggleThumbnails(): void {
+    const { page } = this;
+    this.showsThumbnails = this.column.classList.toggle('thumbnails');
+    for (const { box } of this.slots) {
+      box.tabIndex = this.showsThumbnails ? 0 : -1;
+    }
+
+    this.zoom(this.fixedScale);
+    this.page = page;
+    this.scrollTo((this.slots[page - 1]?.box.offsetTop ?? 0) - gap);
+  }
+
   private scaleOf(width: number, height: number): number {
+    if (this.showsThumbnails) {
+      return thumbnailWidth / (this.turns % 2 === 0 ? width : height);
+    }
+
     return this.fixedScale ?? Math.min(1.5, Math.max(100, this.width - 2 * gap) / (this.turns % 2 === 0 ? width : height));
   }
 
@@ -140,7 +173,7 @@ export class PageColumn implements View {
 
   private track(): void {
     const { scrollTop, clientHeight, scrollHeight } = this.host.element;
-    if (scrollTop !== this.ownScroll && clientHeight > 0) {
+    if (scrollTop !== this.ownScroll && clientHeight > 0 && !this.showsThumbnails) {
       const line = scrollTop + clientHeight >= scrollHeight - 1 ? scrollHeight : scrollTop + Math.min(scrollTop, clientHeight / 3);
       this.page = Math.max(1, this.slots.filter(({ box }) => box.offsetTop <= line).length);
       this.ownScroll = scrollTop;
@@ -180,11 +213,12 @@ export class PageColumn implements View {
       const { scrollTop, clientHeight } = this.host.element;
       const distances = this.slots.map(({ box }) =>
         Math.max(box.offsetTop - scrollTop - clientHeight, scrollTop - box.offsetTop - box.offsetHeight));
+      const reach = this.showsThumbnails ? thumbnailWidth : clientHeight;
       for (const [index, slot] of this.slots.entries()) {
         const distance = distances[index] ?? 0;
-        if (distance < clientHeight) {
+        if (distance < reach) {
           slot.drawing ??= this.draw(slot, index + 1);
-        } else if (distance > 4 * clientHeight && slot.element !== null && this.content.laidOut === undefined) {
+        } else if (distance > 4 * reach && slot.element !== null && this.content.laidOut === undefined) {
           slot.box.replaceChildren();
           slot.element = slot.drawing = null;
         }

@@ -23,6 +23,7 @@ export interface View {
   /** Null fits the width. */
   zoom(scale: number | null): void;
   rotate?(): void;
+  toggleThumbnails?(): void;
 }
 
 export interface ViewHost {

@@ -158,6 +158,7 @@ public sealed class FindingScenarioTests
         await userBrowser.Page.ClickAsync("#hints [data-question*='市政']");
         await userBrowser.SaveScreenshot("hints");
         await userBrowser.DoubleClick("#ask_clarification [data-do]");
+        await userBrowser.Confirm();
         await UserBrowser.WaitForSuccess(userBrowser.Page.Locator("#hints").GetByText("等待答复"), userBrowser.Page.Locator("#ask_clarification [data-error]"));
         await bidder.Client.AnswerClarification(TenderApiScenario.Id, TenderApiScenario.Lot, 1, ["资质已于上月升级。"]);
         await userBrowser.Page.Locator("#hints").GetByText("资质已于上月升级。").WaitForAsync();

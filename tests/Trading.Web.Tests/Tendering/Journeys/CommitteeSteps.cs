@@ -132,8 +132,10 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
         await page.OpenTab("clarify");
         await Correct(user, bidders[1]);
 
-        // The chair sees the abnormally low price, with its bidder preselected for a question.
+        // The chair sees the abnormally low price, with a prepared question. No recipient is preselected.
         await page.Locator("#low_prices").GetByText("尚未请投标人说明").WaitForAsync();
+        Assert.Equal("", await page.InputValueAsync("#ask-bidder"));
+        await page.ClickAsync("#low_prices [data-question]");
         Assert.Equal((accused.Value, true), (await page.InputValueAsync("#ask-bidder"), await page.IsCheckedAsync("#ask-price")));
         await page.OpenTab("review");
         await page.Fail(Ground, accused, "");
@@ -159,7 +161,7 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
         await page.Locator("#ask_clarification [data-do]").ClickAsync();
         await page.Locator("#ask-minutes-error:visible").WaitForAsync();
         await page.FillAsync("#ask-minutes", "30");
-        await SubmitForm(user, "ask_clarification");
+        await SubmitForm(user, "ask_clarification", "测试投标人3");
 
         var asked = await UserBrowser.Open(browser, scenario.Host);
         await asked.LogInAndOpen(UserBrowser.KeysOf(bidders[2]), "/desk");
@@ -195,11 +197,12 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
         await SubmitForm(user, "decide_correction", "测试投标人", "开标报价", "%");
         await page.Locator("#corrections").AssertContainsText("评标委员会同意修正");
         await page.Locator("#corrections").AssertContainsText("尚未请投标人确认");
-        await page.Locator("#ask-correction:checked").WaitForAsync();
+        await page.ClickAsync("#ask_clarification [data-do]");
+        await page.Locator("#ask-bidder-error").AssertContainsText("请先选择一家投标人");
+        await page.ClickAsync("#corrections [data-question]");
         Assert.Equal((bidder.Party.Value, true), (await page.InputValueAsync("#ask-bidder"), await page.IsCheckedAsync("#ask-correction")));
-        await page.FillAsync("#ask_clarification-reason", "侧平石安砌的合价与单价不符，请确认修正后的报价");
         await user.SaveScreenshot("room-corrections");
-        await SubmitForm(user, "ask_clarification");
+        await SubmitForm(user, "ask_clarification", "测试投标人2", "请确认修正后的报价");
 
         var asked = await UserBrowser.Open(browser, scenario.Host, width: 360);
         await asked.LogInAndOpen(UserBrowser.KeysOf(bidder), "/desk");

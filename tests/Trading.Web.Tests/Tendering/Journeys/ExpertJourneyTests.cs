@@ -38,7 +38,7 @@ public sealed class ExpertJourneyTests
     private PartyId[] Colluders => [_bidders[5].Party, _bidders[6].Party];
 
     [ChromiumFact]
-    public async Task The_evaluation_page_flags_a_missing_deposit_a_missing_licence_and_collusion_to_every_member()
+    public async Task The_evaluation_page_shows_a_missing_deposit_a_missing_licence_and_collusion_to_every_member()
     {
         await using var host = await CentreHost.StartNew(
             "--Log:Interval=00:00:01", "--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=100000");
@@ -61,7 +61,9 @@ public sealed class ExpertJourneyTests
         await CheckDraftSync(chair, await OpenRoomAs(browser, host, committee[0]), host, committee, scenario.Supervisor);
         await Task.WhenAll(members[..4].Select(Score));
         Assert.True(await View(scenario.Supervisor) is { Marks.IsEmpty: true, Reasons.IsEmpty: true });
+        await members[1].Page.Locator("#calculation").AssertCount(0);
         await Score(members[4], 4);
+        await members[1].Page.Locator("#calculation .rank").AssertCount(4);
         await supervisor.Page.Locator(".score-reason").AssertContainsText("管线保护措施具体 施工组织设计.pdf 第 1 页");
         await supervisor.AssertNoOverflow("workspace-supervisor");
         await AnswerFindings(chair, committee[0], scenario.Supervisor);
@@ -100,7 +102,14 @@ public sealed class ExpertJourneyTests
         await page.Locator("[data-matrix] [data-cell=pass]").AssertCount(0);
         await page.ClickAsync("#review_bids [data-do]");
         await page.Locator("#review_bids [data-error]").AssertContainsText("还没有作出结论");
-        await page.ClickAsync($"[data-matrix] [data-confirm='{Deposit}']");
+
+        // Neither the button nor its key passes a row that nothing has checked.
+        Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Deposit}']"));
+        await page.Cell(Deposit, _bidders[0].Party).ClickAsync();
+        await page.Keyboard.PressAsync("a");
+        await page.Locator("[data-matrix] [data-cell=pass]").AssertCount(0);
+        await page.ClickAsync($"[data-entry='{Unpaid}'] [data-verdict=pass]");
+        await page.ClickAsync("[data-layout=table]");
         await page.Cell(Deposit, Unpaid).AssertContainsText("✓");
         await ledger.Import();
         await page.Cell(Deposit, Unpaid).AssertContainsText("需核对");
@@ -124,6 +133,10 @@ public sealed class ExpertJourneyTests
         await page.WaitForFile("tender", ".", "right");
         await user.SaveScreenshot("workspace-two-panes");
         await page.Keyboard.PressAsync("Escape");
+        await page.SelectOptionAsync("#right", _bidders[3].Party.Value);
+        await page.Cell(Licence, Colluders[0]).DispatchEventAsync("click");
+        await page.Pane("right").FrameLocator("iframe").Locator("mark.current").AssertContainsText("安");
+        await page.Pane("right").Locator("#places b").AssertContainsText("安全生产许可证");
         await page.ClickAsync("[data-layout=table]");
     }
 
@@ -131,8 +144,9 @@ public sealed class ExpertJourneyTests
     {
         var page = user.Page;
         await page.Cell(Deposit, Unpaid).AssertContainsText("未缴纳");
-        await page.Cell(Licence, Unlicensed).AssertContainsText("需核对");
-        await page.Cell(Licence, _bidders[3].Party).AssertContainsText("第 1 页");
+        await page.Cell(Licence, Unlicensed).AssertContainsText("待评请查阅证明材料");
+        await page.Cell(Licence, _bidders[3].Party).AssertContainsText("待评请查阅证明材料");
+        Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Licence}']"));
         await page.Locator("[data-sign-count]").AssertVisible();
 
         // Clicking the licence criterion opens that bid's licence in the viewer. For the next bid, no licence is found.
@@ -374,8 +388,10 @@ public sealed class ExpertJourneyTests
         user.Page.Download += (_, file) => user.Errors.Add($"{file.SuggestedFilename} was downloaded.");
         await BrowserPageChecks.Install(user.Page.Context);
         await user.Page.SetViewportSizeAsync(1366, 768);
-        await user.LogInAndOpen(UserBrowser.KeysOf(person), Room);
-        await user.ChooseKeyFiles(UserBrowser.KeysOf(person));
+
+        // An expert has one certificate, which must also be enough to save a draft.
+        await user.LogInAndOpen(UserBrowser.SigningKeyOf(person), Room);
+        await user.ChooseKeyFiles(UserBrowser.SigningKeyOf(person));
         return user;
     }
 

@@ -183,6 +183,7 @@ public sealed class TiesScenarioTests
         await purchaser.DoubleClick("[data-do]");
         await purchaser.Page.Locator("[data-task] [data-error]").AssertContainsText("还没有作出结论");
         await purchaser.Page.Locator("[data-matrix] [data-confirm]").EvaluateAllAsync<object>("(rows) => rows.forEach((row) => row.click())");
+        await purchaser.Page.PassUnchecked();
         await purchaser.Page.Cell("law.qualification", bidders[3].Party).ClickAsync();
         await purchaser.Page.ClickAsync($"[data-entry='{bidders[3].Party}'] [data-verdict=fail]");
         await purchaser.Page.FillAsync($"[data-entry='{bidders[3].Party}'] textarea", "未附依法缴纳税收的证明");

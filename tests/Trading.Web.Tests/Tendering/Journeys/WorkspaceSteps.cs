@@ -34,7 +34,19 @@ internal static class WorkspaceSteps
         await page.OpenTab("review");
         await page.ClickAsync("[data-layout=table]");
         await page.Locator("[data-matrix] [data-confirm]").EvaluateAllAsync<object>("(rows) => rows.forEach((row) => row.click())");
+        await page.PassUnchecked();
     }
+
+    /// <summary>Passes, one by one, the cells that confirming their row left open.</summary>
+    public static Task PassUnchecked(this IPage page) => page.Locator("[data-matrix] [data-cell=open]").EvaluateAllAsync<object>("""
+        (cells) => {
+          for (const cell of cells) {
+            cell.click();
+            document.querySelector('[data-entry][aria-current=true] [data-verdict=pass]').click();
+          }
+          document.querySelector('[data-layout=table]')?.click();
+        }
+        """);
 
     /// <summary>
     /// Marks the remaining cells of the bid review table as passed. Confirms each row in bulk, then passes each flagged
@@ -43,7 +55,6 @@ internal static class WorkspaceSteps
     public static async Task PassRest(this IPage page)
     {
         await page.ConfirmRows();
-        await page.Locator("[data-matrix]").GetByText("正在检索文件").AssertCount(0);
         var flagged = page.Locator("[data-matrix] [data-cell=flagged]");
         while (await flagged.CountAsync() > 0)
         {

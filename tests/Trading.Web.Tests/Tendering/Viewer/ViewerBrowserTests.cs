@@ -54,6 +54,13 @@ public sealed class ViewerBrowserTests
         Assert.Equal(upright.Height / 1.25, (await page.Sandbox().Locator("[data-page='14']").BoundingBoxAsync())!.Width, tolerance: 1);
         Assert.Equal("14", await page.InputValueAsync("#page"));
 
+        await page.ClickAsync("#thumbnails");
+        await page.Sandbox().Locator(".thumbnails [data-page='9'] canvas").WaitForAsync();
+        Assert.Equal(150, (await page.Sandbox().Locator("[data-page='9']").BoundingBoxAsync())!.Width, tolerance: 1);
+        await page.Sandbox().Locator("[data-page='9']").ClickAsync();
+        await page.Locator("#page[value='9']").WaitForAsync();
+        await page.Sandbox().Locator(".thumbnails").AssertCount(0);
+
         await page.Locator("#seals").AssertContainsText("文件内没有电子签章");
         foreach (var (name, status) in new[] { ("业绩.ofd", "电子签章完好，证书待核实"), ("追加.pdf", "签章后文件有追加内容") })
         {

@@ -52,6 +52,10 @@ function handlersFor(parent: WorkerLink<PageTasks>): Handlers<FrameTasks> {
       view?.rotate?.();
       return Promise.resolve(null);
     },
+    toggleThumbnails() {
+      view?.toggleThumbnails?.();
+      return Promise.resolve(null);
+    },
     text: async (page) => await view?.text(page) ?? '',
     async bookmarks() {
       bookmarks = await view?.bookmarks() ?? [];

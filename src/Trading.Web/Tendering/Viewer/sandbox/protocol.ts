@@ -34,6 +34,7 @@ export interface FrameTasks {
   showCell: Call<string, Position>;
   zoom: Call<number | null>;
   rotate: Call<null>;
+  toggleThumbnails: Call<null>;
   text: Call<number, string>;
   bookmarks: Call<null, { title: string; depth: number }[]>;
   bookmarkPage: Call<number, number>;

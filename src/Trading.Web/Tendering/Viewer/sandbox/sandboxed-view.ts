@@ -35,6 +35,9 @@ export async function openSandboxedView(source: Source, opening: Opening, host: 
       position.scale = scale ?? position.scale;
       link.run('zoom', scale).catch(fail);
     },
-    ...canRotate ? { rotate: () => void link.run('rotate', null).catch(fail) } : {},
+    ...canRotate ? {
+      rotate: () => void link.run('rotate', null).catch(fail),
+      toggleThumbnails: () => void link.run('toggleThumbnails', null).catch(fail),
+    } : {},
   });
 }
