@@ -144,8 +144,8 @@ public sealed class ExpertJourneyTests
     {
         var page = user.Page;
         await page.Cell(Deposit, Unpaid).AssertContainsText("未缴纳");
-        await page.Cell(Licence, Unlicensed).AssertContainsText("待评请查阅证明材料");
-        await page.Cell(Licence, _bidders[3].Party).AssertContainsText("待评请查阅证明材料");
+        await page.Cell(Licence, Unlicensed).AssertContainsText("待评 请查阅证明材料");
+        await page.Cell(Licence, _bidders[3].Party).AssertContainsText("待评 请查阅证明材料");
         Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Licence}']"));
         await page.Locator("[data-sign-count]").AssertVisible();
 
