@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 
 namespace Trading.Parsing;
 
@@ -50,7 +51,8 @@ internal static class Sandbox
         var program = Environment.ProcessPath!;
         string?[] arguments = [.. File.ReadAllText("/proc/self/cmdline").TrimEnd('\0').Split('\0'), null];
 
-        // The loader and the C library need not be in the usual folders.
+        // The C library and OpenSSL need not be in the usual folders. Hashing loads OpenSSL, which reveals its path.
+        SHA256.HashData([]);
         var libraries = File.ReadLines("/proc/self/maps").Where(line => line.Contains(".so", StringComparison.Ordinal))
             .Select(line => line[line.IndexOf('/')..]).Distinct();
         string[] readable =
