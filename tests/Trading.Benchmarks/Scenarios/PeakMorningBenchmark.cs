@@ -15,7 +15,7 @@ namespace Trading.Benchmarks.Scenarios;
 /// Simulates a busy morning: twelve lots with twenty 10 MB bids each are opened at the same time, while five committees
 /// read bids and an auction runs. The default rate limits apply, and 100 users share one IP address.
 /// </summary>
-internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDeployment site, bool hasOcr)
+internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDeployment site, bool hasOcr, int seconds)
 {
     private const string BaselineLabel = "the same alone";
 
@@ -27,7 +27,7 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
     private static readonly DateTimeOffset Deadline = BenchmarkCentre.Days.Deadline.AddHours(1);
 
     private readonly int _pages = bench.Scale(20, 2);
-    private readonly TimeSpan _period = TimeSpan.FromSeconds(bench.Scale(60, 4));
+    private readonly TimeSpan _period = TimeSpan.FromSeconds(seconds);
     private readonly List<BenchmarkLot> _lots = [];
     private readonly Dictionary<string, double> _latencies = [];
     private readonly List<(BenchmarkLot Lot, BenchmarkUser[] Members)> _committees = [];
@@ -51,7 +51,10 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
     {
         var folder = bench.NewFolder($"data-{ocrWorkers}");
         using var site = await BenchmarkDeployment.Start(folder, $"--Parsers:OcrWorkers={ocrWorkers}");
-        var morning = new PeakMorningBenchmark(bench, site, hasOcr: ocrWorkers > 0);
+
+        // Even a quick comparison must last long enough for OCR to start.
+        var seconds = bench.Scale(60, checksPages ? 4 : 20);
+        var morning = new PeakMorningBenchmark(bench, site, hasOcr: ocrWorkers > 0, seconds);
         await morning.Measure(checksPages);
         return morning._latencies;
     }
