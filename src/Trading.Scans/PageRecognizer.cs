@@ -11,7 +11,7 @@ namespace Trading.Scans;
 /// </summary>
 internal sealed partial class PageRecognizer(OcrModels models, SKBitmap page)
 {
-    private const float DetectorPixels = 700_000;
+    private const float DetectorPixels = 1_100_000;
     private const float MinConfidence = 0.5f;
     private const int LineHeight = 48, MaxLineLength = 4_000, VotingLines = 4;
 
