@@ -278,6 +278,9 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// <summary>The sealed report lists the replaced members.</summary>
     public bool PrintsReplacedMembers => edition >= 12;
 
+    /// <summary>Where seats are booked, reading bids and signing need presence or a recorded exception.</summary>
+    public bool RequiresPresence => edition >= 12;
+
     /// <summary>A corrected price comes only from the bill; nobody types a total.</summary>
     public bool ComputesCorrectedPrices => edition >= 12;
 

@@ -7,7 +7,7 @@ namespace Trading.Application.Platform;
 /// Parses parts of a request that a handler needs for its lookups. Returns null for malformed input instead of
 /// throwing, because the grain's rules refuse such input later.
 /// </summary>
-internal static class LenientParsing
+public static class LenientParsing
 {
     public static T? Statement<T>(SignedText? statement, Func<string, T> parse) where T : class
     {
@@ -26,6 +26,18 @@ internal static class LenientParsing
         try
         {
             return pem.Length <= ApiLimits.CertificateCharacters ? Certificate.FromPem(pem) : null;
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+
+    public static T? Id<T>(string text, Func<string, T> parse) where T : struct
+    {
+        try
+        {
+            return parse(text);
         }
         catch (FormatException)
         {

@@ -127,6 +127,8 @@ internal static class WarningMeasures
         ["member_absent_minutes"] = facts => Minutes(
             facts, facts.Evaluation.Where(sign => sign.Rule == "member_absent_minutes").Select(sign => (DateTimeOffset?)sign.Since).Min()),
         ["silences_noted"] = facts => WorstIndicator(facts, "silences_noted"),
+        ["members_not_seated"] = facts => WorstIndicator(facts, "members_not_seated"),
+        ["presence_exceptions"] = facts => WorstIndicator(facts, "presence_exceptions"),
         ["expert_moves"] = facts => WorstIndicator(facts, "expert_moves"),
         ["expert_two_places"] = facts => WorstIndicator(facts, "expert_two_places"),
         ["confirmation_waiting_minutes"] = facts => facts.Lot.Stage == LotStage.Opened

@@ -1,4 +1,5 @@
 using Trading.Application.Pipeline;
+using Trading.Application.Tendering.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Schedules;
@@ -17,7 +18,8 @@ namespace Trading.Application.Onsite.Seats;
 /// </remarks>
 public sealed class SeatPresenceMonitor(
     IJournal journal, ISeatDirectory seats, ISeatConnections connections, CommandSender sender, Lazy<ITimerScheduler> timers,
-    Lazy<IEntryAlertService> alerts, TimeProvider clock) : ITimerPlan, ITimerHandler
+    Lazy<IEntryAlertService> alerts, CommitteePresenceTracker committees, TimeProvider clock)
+    : ITimerPlan, ITimerHandler
 {
     /// <summary>How far back timers are rebuilt from the journal. Older check-ins set no timer.</summary>
     private static readonly TimeSpan LookBack = TimeSpan.FromDays(7);
@@ -79,6 +81,10 @@ public sealed class SeatPresenceMonitor(
         }
 
         await alerts.Value.RaiseForEntries(entries, cancellation);
+        foreach (var tender in entries.CheckIns.Select(one => one.Tender).OfType<TenderId>().Distinct())
+        {
+            await committees.Refresh(tender);
+        }
     }
 
     private static string NameOf(long version) => FormattableString.Invariant($"event {version}");

@@ -14,6 +14,9 @@ public sealed record BookedRecordingPeriod(string Room, string? Seat, DateTimeOf
 /// </summary>
 public static class RecordingCoverageCalculator
 {
+    /// <summary>The booking number of a committee's call. The time between two takes of a call is no gap.</summary>
+    internal const int CallBooking = 0;
+
     /// <summary>
     /// Returns the periods to record: rooms booked for openings or evaluations, and camera seats while occupied.
     /// </summary>
@@ -72,8 +75,9 @@ public static class RecordingCoverageCalculator
         // Check these for gaps only from the first such segment to the last.
         times = MergePeriods(times.Concat(
             from track in stored
-            let unbooked = track.Pieces.Select(one => one.Piece).Where(piece => !times.Any(time => Overlaps(piece, time))).ToArray()
-            where unbooked.Length > 0
+            from unbooked in track.Pieces.Select(one => one.Piece)
+                .Where(piece => !times.Any(time => Overlaps(piece, time)))
+                .GroupBy(piece => track.Booking == CallBooking ? piece.Take : "")
             select (unbooked.Min(piece => piece.From), unbooked.Max(piece => piece.Until))));
         foreach (var time in times.Where(time => time.From < now + SegmentTimeRules.MaxClockSkew))
         {

@@ -46,6 +46,16 @@ public static class EntryControlRefusal
 
     public static readonly Refusal TooManySeatWatchers = Define("At most four people can watch a seat at once.", "每个工位最多四人同时查看。");
 
+    public static readonly Refusal CallClosed = Define(
+        "The call is not open to you at this stage. Wait for the next stage.", "现阶段您不能参加通话，请等待下一阶段。");
+
+    public static readonly Refusal CallOpenElsewhere = Define(
+        "You are in the call in another window. Leave it there first.", "您已在另一窗口参加通话，请先在那里退出。");
+
+    public static readonly Refusal CallFull = Define(
+        "A call holds nine members and two supervisors. Use the written discussion.",
+        "通话最多容纳九名评委和两名监督人员，请使用文字讨论。");
+
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];
 

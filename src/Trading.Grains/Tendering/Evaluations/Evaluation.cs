@@ -20,6 +20,9 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// <summary>The members who were replaced, oldest first.</summary>
     public ImmutableArray<ReplacedMember> FormerMembers { get; init; } = [];
 
+    /// <summary>The history of the members' presence, oldest first.</summary>
+    public ImmutableArray<PresenceEntry> Presence { get; init; } = [];
+
     /// <summary>The chair's seat number; null before the election and after the chair is replaced.</summary>
     public int? Leader { get; init; }
 
@@ -308,6 +311,14 @@ public sealed record Seat(int Number, CommitteeMember Member, DateTimeOffset Sin
 
     /// <summary>The start of the member's absence; null if present.</summary>
     public DateTimeOffset? AwaySince { get; init; }
+
+    /// <summary>Null if no seats are booked.</summary>
+    public Seating? Seating { get; init; }
+
+    public DateTimeOffset SeatingSince { get; init; }
+
+    /// <summary>When the current exception to presence was recorded; null if there is none.</summary>
+    public DateTimeOffset? ExcusedAt { get; init; }
 
     public ReportSigned? Signed { get; init; }
 

@@ -128,7 +128,15 @@ public sealed partial record Evaluation
             Fees = null,
             SigningPaused = TimeSpan.Zero,
             Questioned = [],
-            Seats = [.. Seats.Zip(e.Members, (seat, member) => seat with { Member = member, Signed = null, Silence = null, AwaySince = null, Places = [] })],
+            Presence = [],
+            Seats =
+            [
+                .. Seats.Zip(e.Members, (seat, member) => seat with
+                {
+                    Member = member, Signed = null, Silence = null, Places = [],
+                    AwaySince = null, Seating = null, ExcusedAt = null,
+                }),
+            ],
         };
         return scope.Review != true ? kept : kept.ReviewAgain() with
         {

@@ -22,6 +22,11 @@ public static class EvaluationRefusal
     public static readonly Refusal MemberWithdrew = Define(
         "This member declared an interest and withdrew.", "该评委已声明回避。", "招标投标法 第三十七条");
 
+    public static readonly Refusal MemberNotPresent = Define(
+        "Seats are booked for this committee. Check in, or ask attestation or the supervisor to record an exception.",
+        "本次评标预约了工位：请先签到，或者请见证人员、监督人员登记不在工位评标。",
+        "公共资源交易中心招标投标现场管理暂行办法 第十二条");
+
     // ---- Qualification check (资格审查)
     public static readonly Refusal QualificationsNotAsked = Define(
         "In a works tender, the evaluation committee reviews qualifications.", "工程建设项目的资格由评标委员会评审。", "招标投标法实施条例 第五十一条");

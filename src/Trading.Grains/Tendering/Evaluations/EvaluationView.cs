@@ -159,6 +159,9 @@ public sealed record EvaluationView(
     public Digest ToVersion() => Digest.OfUtf8(FormattableString.Invariant(
         $"{CanonicalJson.DigestOf(WithoutSources())} {Readable().SelectMany(bid => bid.Parts).Sum(part => part.Source?.Covered?.Length ?? 0)}"));
 
+    /// <summary>Whether the caller is a member who must check in, or have an exception, to read and sign.</summary>
+    public bool IsBarred() => Seats.Any(seat => seat.Number == Own && seat.Presence is { IsBarred: true });
+
     /// <summary>
     /// The abnormally low prices that bidders must explain: bid prices during the review, or final offers before the
     /// report. Empty at other stages.
@@ -308,6 +311,9 @@ public sealed record SeatView(
 
     /// <summary>The start of the member's absence; null if present.</summary>
     public DateTimeOffset? AwaySince { get; init; }
+
+    /// <summary>Null if no seats are booked.</summary>
+    public MemberPresence? Presence { get; init; }
 }
 
 /// <summary>A message from the supervisor.</summary>
@@ -461,6 +467,12 @@ public sealed record ScoreSheetServiceInput(
 {
     /// <summary>The members who are still evaluating, and so may store drafts of their unsigned work.</summary>
     public ImmutableArray<ActiveCommitteeSeat> Working { get; init; } = [];
+
+    /// <summary>When the committee was formed.</summary>
+    public DateTimeOffset Began { get; init; }
+
+    /// <summary>The progress and presence of each of the <see cref="Members"/>.</summary>
+    public ImmutableArray<SeatView> Seats { get; init; } = [];
 
     /// <summary>
     /// Whether the bids need new anonymous codes for blind scoring (暗标) if a member joins the committee now.

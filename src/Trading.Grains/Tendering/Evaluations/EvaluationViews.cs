@@ -40,6 +40,16 @@ internal static class EvaluationViews
                 Election = seat is null || evaluation.Leader is not null ? null : evaluation.Election,
                 SigningEnds = evaluation.Stage == EvaluationStage.Signing ? EvaluationReportRules.SigningEnds(tender, lot) : null,
             };
+        if (seat is not null && MemberPresenceRules.IsBarred(evaluation, seat))
+        {
+            // Every reader of bids takes them from this view. The discussion stays open, to call for help.
+            return room with
+            {
+                IsBlind = BlindScoringRules.IsBlindFor(evaluation, seat),
+                Discussion = CommitteeDiscussionAccess.For(evaluation, seat),
+            };
+        }
+
         var open = (seat, actor.Role) switch
         {
             // Hide the bids from a recused member, and from all members until each has made a conflict-of-interest
@@ -123,6 +133,8 @@ internal static class EvaluationViews
             {
                 NeedsCodes = BlindScoringRules.NeedsCodes(evaluation),
                 Members = [.. evaluation.Seats.Select(seat => seat.Member)],
+                Began = evaluation.Formed.At,
+                Seats = [.. evaluation.Seats.Select(seat => Of(evaluation, seat))],
                 Working = ActiveCommitteeSeat.In(lot),
             };
 
@@ -287,5 +299,6 @@ internal static class EvaluationViews
         seat.Committed is not null || evaluation.MarksBlind && !evaluation.Awaited.Contains(seat), seat.Signed is not null || seat.Silence is not null)
         {
             AwaySince = MemberPresenceRules.AwaySince(evaluation, seat),
+            Presence = MemberPresenceRules.ViewOf(evaluation, seat),
         };
 }

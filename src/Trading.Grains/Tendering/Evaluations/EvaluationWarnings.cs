@@ -51,12 +51,7 @@ internal static class EvaluationWarnings
             .. LocationWarnings(tender, lot, evaluation),
             .. ReviewMatrixRules.OmissionsOf(lot),
             .. CommitteeAlerts.Warnings(lot, evaluation),
-            .. from seat in evaluation.Seats
-               let since = MemberPresenceRules.AwaySince(evaluation, seat)
-               where since is not null
-               select new EvaluationSign(lot.Id, "member_absent_minutes", 0, since.Value, new(
-                   $"absent {seat.Number}", FindingWeight.Notice, seat.Number, [], "招标投标法实施条例 第四十八条",
-                   $"第 {seat.Number} 号评委不在评标室。", $"Member {seat.Number} is not in the evaluation room.")),
+            .. PresenceWarnings.Of(lot.Id, evaluation),
             .. evaluation.Seats.Where(seat => seat.Silence is not null).Select((seat, before) => new EvaluationSign(lot.Id, "silences_noted", before + 1, seat.Silence!.At, new(
                 $"silence {seat.Number}", FindingWeight.Notice, seat.Number, [], "招标投标法实施条例 第五十三条",
                 $"第 {seat.Number} 号评委没有签字，也没有书面说明不同意见，被记载为视为同意：{seat.Silence.Explanation}",

@@ -23,8 +23,9 @@ internal static class MemberCommandContext
     public static MemberCommandContext<object> Of(LotCommandContext act, Refusal? malformed, params ReadOnlySpan<EvaluationStage> stages)
     {
         var seat = SeatOf(act.Lot, act.Actor);
-        return new(
-            seat is null ? TenderRefusal.NotCommitteeMember : malformed ?? StageRefusal(act.Lot.Evaluation!, seat, stages), seat!, act);
+        var refusal = seat is null ? TenderRefusal.NotCommitteeMember
+            : CheckPresence(act, seat) ?? malformed ?? StageRefusal(act.Lot.Evaluation!, seat, stages);
+        return new(refusal, seat!, act);
     }
 
     /// <summary>Refuses a text that is not valid in a signed statement.</summary>
@@ -48,7 +49,7 @@ internal static class MemberCommandContext
         }
 
         var read = SignedStatementVerifier.Read(act.Act, statement, certificate, parse);
-        var refusal = read.Refusal
+        var refusal = CheckPresence(act, seat) ?? read.Refusal
             ?? (FindMismatchedField(read.Record, act.Tender.Id.Value, act.Id.Value, act.Actor) is { } field
                 ? TenderRefusal.StatementDiffers.With("field", field) : null)
             ?? StageRefusal(act.Lot.Evaluation!, seat, stages);
@@ -72,6 +73,11 @@ internal static class MemberCommandContext
             Role.Tenderee => seat.Member.Kind == MemberKind.TendereeRepresentative,
             _ => false,
         });
+
+    /// <summary>An absent member can still withdraw, and write to the committee and the supervisor.</summary>
+    private static Refusal? CheckPresence(LotCommandContext act, Seat seat) =>
+        MemberPresenceRules.IsBarred(act.Lot.Evaluation!, seat)
+        && act.Act.Command is not (DeclareInterest or PostDiscussion) ? EvaluationRefusal.MemberNotPresent : null;
 
     private static Refusal? StageRefusal(Evaluation evaluation, Seat seat, ReadOnlySpan<EvaluationStage> stages) =>
         stages.IsEmpty || stages.Contains(evaluation.Stage)

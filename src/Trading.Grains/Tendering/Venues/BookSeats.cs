@@ -55,7 +55,10 @@ public sealed record SeatsBooked(SeatBooking Booking) : VenueEvent
     internal override VenueState Evolve(VenueState book)
     {
         var day = BeijingDay.Of(Booking.From);
-        return book with { SeatDays = book.SeatDays.SetItem(day, book.SeatsOn(day).Add(Booking)), Made = Booking.Number };
+        return book.Indexed(Booking.Tender, Booking.From) with
+        {
+            SeatDays = book.SeatDays.SetItem(day, book.SeatsOn(day).Add(Booking)), Made = Booking.Number,
+        };
     }
 }
 

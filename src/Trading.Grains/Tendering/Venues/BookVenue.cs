@@ -34,7 +34,7 @@ public sealed record BookVenue(string Venue, DateTimeOffset From, DateTimeOffset
 [Visible(Visibility.Restricted)]
 public sealed record VenueBooked(VenueBooking Booking) : VenueEvent
 {
-    internal override VenueState Evolve(VenueState book) => book.With(Booking);
+    internal override VenueState Evolve(VenueState book) => book.With(Booking).Indexed(Booking.Tender, Booking.From);
 }
 
 /// <summary>Cancels a room booking (取消预约), if it exists.</summary>

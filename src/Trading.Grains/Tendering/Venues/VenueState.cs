@@ -39,6 +39,10 @@ public sealed record VenueState(CentreId? Centre)
     /// <summary>The number of bookings ever made, so that no booking number is reused.</summary>
     public int Made { get; init; }
 
+    /// <summary>The days of each tender's bookings, by tender id, which members' requests look up.</summary>
+    public ImmutableDictionary<string, ImmutableArray<DateOnly>> TenderDays { get; init; } =
+        ImmutableDictionary<string, ImmutableArray<DateOnly>>.Empty;
+
     public ImmutableArray<VenueBooking> BookingsOn(DateOnly day) => Days.GetValueOrDefault(day, []);
 
     public ImmutableArray<SeatBooking> SeatsOn(DateOnly day) => SeatDays.GetValueOrDefault(day, []);
@@ -46,8 +50,10 @@ public sealed record VenueState(CentreId? Centre)
     public SeatDayView DayOf(DateOnly day) => new(day, Venues, Seats, [.. BookingsOn(day).OrderBy(one => one.From)], [.. SeatsOn(day).OrderBy(one => one.From)]);
 
     public TenderBookings BookingsOf(TenderId tender) => new(
-        [.. Days.Values.SelectMany(day => day).Where(one => one.Tender == tender).OrderBy(one => one.From).ThenBy(one => one.Number)],
-        [.. SeatDays.Values.SelectMany(day => day).Where(one => one.Tender == tender).OrderBy(one => one.From).ThenBy(one => one.Number)]);
+        [.. DaysOf(tender).SelectMany(day => BookingsOn(day)).Where(one => one.Tender == tender)
+            .OrderBy(one => one.From).ThenBy(one => one.Number)],
+        [.. DaysOf(tender).SelectMany(day => SeatsOn(day)).Where(one => one.Tender == tender)
+            .OrderBy(one => one.From).ThenBy(one => one.Number)]);
 
     /// <summary>Returns the week, Monday to Sunday, that contains a day.</summary>
     public VenueWeekView WeekOf(DateOnly day)
@@ -61,6 +67,11 @@ public sealed record VenueState(CentreId? Centre)
         var day = BeijingDay.Of(booking.From);
         return this with { Days = Days.SetItem(day, BookingsOn(day).Add(booking)), Made = booking.Number };
     }
+
+    internal VenueState Indexed(TenderId? tender, DateTimeOffset from) => tender is not { } id ? this
+        : this with { TenderDays = TenderDays.SetItem(id.Value, [.. DaysOf(id).Union([BeijingDay.Of(from)])]) };
+
+    private ImmutableArray<DateOnly> DaysOf(TenderId tender) => TenderDays.GetValueOrDefault(tender.Value, []);
 }
 
 /// <summary>A room booking within one day.</summary>

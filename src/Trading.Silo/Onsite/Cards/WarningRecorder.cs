@@ -33,7 +33,7 @@ internal sealed class WarningRecorder : JournalSubscriber
         typeof(ReportFiled), typeof(EvaluationCompleted), typeof(CandidatesPublished), typeof(CandidatePassedOver),
         typeof(HearingAnswered), typeof(HearingDecided), typeof(ResultWithdrawn), typeof(LotAwarded), typeof(LotAnnulled),
         typeof(LotTerminated), typeof(LotFailed), typeof(RecordClosed), typeof(QualificationsChecked), typeof(HearingWithdrawn),
-        typeof(ObjectionRaised), typeof(TenderInterrupted));
+        typeof(ObjectionRaised), typeof(TenderInterrupted), typeof(PresenceExcused), typeof(AbsenceNoted));
 
     /// <summary>An auction's state keeps these acts, so the latest state is examined and no offer starts a check.</summary>
     private static readonly EventFilter AuctionEvents = EventFilter.Kind(

@@ -41,6 +41,7 @@ internal sealed class LotDocumentCollector(
             registration.Tenderee, registration.Agency, .. events.Where(one => one is not LotEvent other || other.Lot == lot).Select(one => one.By.Party),
             .. ledger.Payments.Select(payment => payment.Party), .. attendance.CheckIns.Select(one => one.Party),
             .. ConsortiumMembership.Companies(tender.Lots[lot]),
+            .. PresenceDocumentFiler.PartiesOf(tender.Lots[lot]),
         ]));
 
         TenderEventFiler.Add(collected, recorded.Zip(events));
@@ -59,6 +60,7 @@ internal sealed class LotDocumentCollector(
         OnsiteDocumentFiler.AddAlerts(collected, await alerts.Of(id, cancellation));
         OnsiteDocumentFiler.AddComparisons(collected, (await grains.GetGrain<IFindingsGrain>(id.Value).Book()).Comparisons);
         OnsiteDocumentFiler.AddCheckIns(collected, attendance);
+        PresenceDocumentFiler.Add(collected, attendance);
         OnsiteDocumentFiler.AddOrigins(collected, await origins.Of(id, cancellation));
         OnsiteDocumentFiler.AddRecordings(collected, await recordings.Of(id));
         OnsiteDocumentFiler.AddRemoteBookings(collected, await remoteBookings.Of(id));

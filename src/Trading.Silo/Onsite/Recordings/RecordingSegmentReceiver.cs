@@ -24,7 +24,7 @@ public sealed record CentreRecordingKey(Certificate Certificate, ISm2PrivateKey 
 /// </summary>
 internal sealed class RecordingSegmentReceiver(
     IGrainFactory grains, ICommandSequencer sequencer, ISeatDirectory seats, InstalledCentres centres, RecordingStore store, CentreRecordingKey centreKey, RecordingOptions options,
-    IConsistentQuery<RecordingProjection> usage, TimeProvider time)
+    IConsistentQuery<RecordingProjection> usage, TimeProvider time) : ICallRecordingService
 {
     private readonly ConcurrentDictionary<string, bool> _keyHoldersRequested = [];
 
@@ -42,8 +42,7 @@ internal sealed class RecordingSegmentReceiver(
 
             if (IsCheckedIn(occupant, occupancy))
             {
-                return await GetKeyHolders(centre) is not { } keyHolders ? (null, RecordingRefusal.RecordingKeepersMissing)
-                    : (PieceTerms.Of(TenderOf(centre, occupancy), centreKey.Certificate, keyHolders, options.PieceSeconds, now), null);
+                return await Terms(centre, TenderOf(centre, occupancy));
             }
 
             refusal = RecordingRefusal.NotAtThisSeat;
@@ -52,9 +51,18 @@ internal sealed class RecordingSegmentReceiver(
         return (null, refusal);
     }
 
+    public async Task<(PieceTerms? Terms, Refusal? Refusal)> Terms(CentreId? centre, TenderId tender) =>
+        await GetKeyHolders(centre) is not { } keyHolders ? (null, RecordingRefusal.RecordingKeepersMissing)
+            : (PieceTerms.Of(tender, centreKey.Certificate, keyHolders, options.PieceSeconds, time.GetUtcNow()), null);
+
+    public async Task<(RecordedPiece? Piece, Refusal? Refusal)> Receive(
+        TenderId tender, LotId lot, SeatRecordingSegment sent, CancellationToken cancellation) =>
+        CheckForm(sent) is { } wrong ? (null, wrong)
+            : await Store(tender, $"评委通话 {lot}", RecordingCoverageCalculator.CallBooking, sent, cancellation);
+
     public async Task<(RecordedPiece? Piece, Refusal? Refusal)> Receive(Actor occupant, SeatRecordingSegment sent, CancellationToken cancellation)
     {
-        if ((sent.File.IsEmpty ? RecordingRefusal.PieceEmpty : SegmentTimeRules.Check(sent.From, sent.Until, time.GetUtcNow())) is { } wrong)
+        if (CheckForm(sent) is { } wrong)
         {
             return (null, wrong);
         }
@@ -67,12 +75,21 @@ internal sealed class RecordingSegmentReceiver(
             return (null, occupancies.All(one => one is null) ? RecordingRefusal.RecordingUnbooked : RecordingRefusal.NotAtThisSeat);
         }
 
+        var tender = TenderOf(sent.Centre, occupancy);
+        return await Store(tender, occupancy.Seat.Venue, occupancy.Booking.Number, sent, cancellation);
+    }
+
+    private Refusal? CheckForm(SeatRecordingSegment sent) => sent.File.IsEmpty
+        ? RecordingRefusal.PieceEmpty : SegmentTimeRules.Check(sent.From, sent.Until, time.GetUtcNow());
+
+    private async Task<(RecordedPiece? Piece, Refusal? Refusal)> Store(
+        TenderId tender, string room, int booking, SeatRecordingSegment sent, CancellationToken cancellation)
+    {
         if (sent.Until - sent.From > SegmentTimeRules.Margin)
         {
             return (null, RecordingRefusal.PieceBeyondBooking);
         }
 
-        var tender = TenderOf(sent.Centre, occupancy);
         var appointed = (await GetCustodyState()).Appointed.Where(one => one.Centre == sent.Centre);
         if (!SealedHeader.TryParse(sent.File.Span[..Math.Min(sent.File.Length, SealLimits.Header)], out var header, out _)
             || sent.File.Length < header.Length + SealLimits.Padding || PieceTerms.KeyOf(header, tender, appointed) is not { } key
@@ -83,7 +100,7 @@ internal sealed class RecordingSegmentReceiver(
 
         var piece = new RecordedPiece(Digest.Of(sent.File.Span), sent.File.Length, sent.From, sent.Until, key.Take);
         var command = new KeepPiece(
-            sent.Centre, new RecordingSource(occupancy.Seat.Venue, sent.Seat), occupancy.Booking.Number, new KeptPiece(piece, Convert.ToBase64String(release)), key);
+            sent.Centre, new RecordingSource(room, sent.Seat), booking, new KeptPiece(piece, Convert.ToBase64String(release)), key);
         var state = await Grain(tender).Whole();
         if (state.Find(piece.Sm3) is { } before)
         {

@@ -17,6 +17,7 @@ public static class RecordingSetup
         .AddSingleton(provider => new RecordingStore(
             options, data, () => provider.GetRequiredService<RecordingProjection>().Bytes, provider.GetRequiredService<ILogger<RecordingStore>>()))
         .AddSingleton<RecordingSegmentReceiver>()
+        .AddSingleton<ICallRecordingService>(provider => provider.GetRequiredService<RecordingSegmentReceiver>())
         .AddSingleton<CameraFileImporter>()
         .AddSingleton<RecordingService>()
         .AddSingleton<IRecordingService>(provider => provider.GetRequiredService<RecordingService>())
