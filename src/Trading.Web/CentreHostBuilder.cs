@@ -246,6 +246,7 @@ public static class CentreHostBuilder
         app.UseMiddleware<RateLimitMiddleware>();
         app.UseAuthorization();
         app.UseMiddleware<ReadYourWritesMiddleware>();
+        app.UseMiddleware<MemberPresenceMiddleware>();
         app.MapTradingApi();
         app.MapTradingPages();
         app.MapTradingRooms();

@@ -35,6 +35,9 @@ internal sealed record DashboardTile(
 
     public string? Progress { get; init; }
 
+    /// <summary>The presence of a committee with booked seats, and the address of its entry list.</summary>
+    public (string Text, string Address)? Presence { get; init; }
+
     /// <summary>The end of the countdown, if one is running.</summary>
     public DateTimeOffset? Until { get; init; }
 

@@ -1,5 +1,7 @@
+using Trading.Application.Tendering.Evaluations;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
+using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
@@ -11,7 +13,9 @@ using Trading.Web.Tendering.Openings;
 namespace Trading.Web.Supervision;
 
 /// <summary>Builds the supervisor's dashboard tiles for openings and evaluations: at most one for each lot.</summary>
-internal sealed class LotTileBuilder(ISupervisedTenders tenders, IGrainFactory grains, IPartyNames names, PageLocalizer texts)
+internal sealed class LotTileBuilder(
+    ISupervisedTenders tenders, IGrainFactory grains, IPartyNames names, PageLocalizer texts,
+    CommitteePresenceTracker presence)
 {
     private const int MaxNamedBidders = 2;
 
@@ -35,6 +39,7 @@ internal sealed class LotTileBuilder(ISupervisedTenders tenders, IGrainFactory g
                 var pause = mine?.PausedLots?.FirstOrDefault(one => one.Lot == lot.Id)?.Pause;
                 if (seen.Stage == LotStage.Evaluating)
                 {
+                    await presence.Refresh(tender.Id, lot.Id);
                     var room = await grain.EvaluationFor(lot.Id, supervisor);
                     tiles.Add(OfEvaluation(tender, seen, room, now).During(pause, texts, now));
                 }
@@ -124,7 +129,18 @@ internal sealed class LotTileBuilder(ISupervisedTenders tenders, IGrainFactory g
             $"{tender.Id}/{lot.Id}", texts["评标"], $"{tender.Registration!.Name} · {lot.Name}",
             $"/tenders/{tender.Id}/lots/{lot.Id}/{(room is null ? "room" : "evaluation")}", stage,
             IsStopped(tender, lot.Id, TenderPhase.Evaluation) ? texts["监督部门解除暂停"] : awaited,
-            awaited is null ? TileProgressStatus.Finished : isStuck ? TileProgressStatus.Late : TileProgressStatus.Running, since);
+            awaited is null ? TileProgressStatus.Finished : isStuck ? TileProgressStatus.Late : TileProgressStatus.Running, since)
+        {
+            Presence = room?.Seats.Any(seat => seat.Presence is not null) == true
+                ? (PresenceOf(room), $"/door?centre={InstalledCentre.IdentifierOf(tender.Registration.Centre)}") : null,
+        };
+    }
+
+    private string PresenceOf(EvaluationView room)
+    {
+        int[] missing =
+            [.. room.Seats.Where(seat => seat.Presence?.Seating != Seating.Seated).Select(seat => seat.Number)];
+        return missing.Length == 0 ? texts["评委均已签到"] : texts["工位上未见 {0} 号评委", string.Join(texts["、"], missing)];
     }
 
     /// <summary>

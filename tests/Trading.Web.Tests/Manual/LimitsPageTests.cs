@@ -204,7 +204,11 @@ public sealed class LimitsPageTests
         video interruptions recorded per check-in | Grains.Workstations.DoorDay.MostLosses | further interruptions are not recorded
         concurrent viewers per seat | Web.Onsite.Seats.SeatConnectionRegistry.MaxWatchers | `TooManySeatWatchers`
         WebRTC signalling messages per live view | Web.Onsite.Seats.SeatConnectionRegistry.MaxSignals | further messages are not relayed
-        size of a message to the seat hub | Web.Onsite.Seats.SeatHub.MaxMessageBytes:B | the connection is closed
+        size of a message to the seat or call hub | Web.Onsite.Seats.SeatHub.MaxMessageBytes:B | the connection is closed
+        members in a committee's call | Web.Onsite.Calls.CallRegistry.MaxMembers | `CallFull`
+        supervisors listening to a call | Web.Onsite.Calls.CallRegistry.MaxListeners | `CallFull`
+        messages to the call hub per connection per minute | Web.Onsite.Calls.CallHub.MaxMessages | further messages are not relayed
+        characters in the reason for an exception to presence | Grains.Evaluations.ExcusePresence.MaximumReason | `TextMalformed`
         characters in a name search | Web.Parties.NameSearchApi.MaxQueryLength | `Malformed`
         suggestions per name search | Web.Parties.NameSearchApi.MaxNames | refine the search to find the rest
         saved searches per person | Grains.Feeds.FeedLimits.MostSearches | `TooManySearches`

@@ -134,8 +134,11 @@ internal sealed class PageSurveyScenario(CentreHost host)
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidders[0], next: "review_bids");
         Visitors.Add(("expert who evaluates", committee[0]));
-        await Trading.Web.Tests.Onsite.Seats.EvaluationSeatScenario.BookAndCheckIn(scenario, committee[0]);
+        await Trading.Web.Tests.Onsite.Seats.EvaluationSeatScenario.BookAndCheckIn(scenario, committee.SkipLast(1));
         yield return "reviewing";
+
+        await scenario.Supervisor.Client.Execute(
+            scenario.Tender, new Grains.Evaluations.ExcusePresence(TenderApiScenario.Lot, committee.Count, "测试：门禁故障"));
 
         // The second bid's bill of quantities does not match its stated price, so the committee asks that bidder to
         // confirm the corrected price.

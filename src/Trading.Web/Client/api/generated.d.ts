@@ -1565,6 +1565,11 @@ export interface components {
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         };
+        readonly ExcusePresence: {
+            readonly member: number;
+            readonly reason: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly Expert: {
             readonly number: components["schemas"]["ExpertNumber"];
             readonly party: components["schemas"]["PartyId"];
@@ -3108,6 +3113,7 @@ export interface components {
             readonly enter_paper: components["schemas"]["EnterPaper"];
             readonly enter_selection: components["schemas"]["EnterSelectionRequest"];
             readonly enter_specialties: components["schemas"]["EnterSpecialties"];
+            readonly excuse_presence: components["schemas"]["ExcusePresence"];
             readonly explain_line: components["schemas"]["ExplainLine"];
             readonly extend_guarantee: components["schemas"]["ExtendGuarantee"];
             readonly extend_window: components["schemas"]["ExtendWindow"];

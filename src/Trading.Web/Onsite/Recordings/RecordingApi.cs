@@ -7,6 +7,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Venues;
 using Trading.Proofs.Records;
+using Trading.Web.Onsite.Calls;
 using Trading.Web.Platform.Api;
 using Trading.Web.Platform.Identity;
 
@@ -18,8 +19,9 @@ internal sealed class RecordingApi(
     TimeProvider clock, HttpCommandAdapter commands, CommandPipeline pipeline)
     : IApiService
 {
+    public const string SealedMediaType = "application/vnd.bidseal";
+
     private const string BasePath = "/api/tenders/{tender}/recordings";
-    private const string SealedMediaType = "application/vnd.bidseal";
 
     private static readonly RoleAccessRule KeyHolders = RoleAccessRule.Of(RecordingKeyShareHolders.Roles);
     private static readonly (string, string) SeatQuery = ("seat", "the seat's code");
@@ -62,6 +64,7 @@ internal sealed class RecordingApi(
         ApiEndpoint.ForCommand<PlaybackPiece, PlayPiece>(BasePath + "/acts/", ApiEndpoint.Use<RecordingApi>(api => api.Play)) with { Answer = typeof(KeptPiece) },
         Commands.For<OfferShares>(),
         Commands.For<RenewEnvelopes>(),
+        .. CallRecordingApi.All,
     ];
 
     public static bool MayRead(CurrentUser visitor, CentreId? centre) => Readers.Roles.Any(role => visitor.Is(role) && visitor.As(role).Serves(centre));
@@ -73,6 +76,15 @@ internal sealed class RecordingApi(
     public static int KeyHolderNumberOf(CurrentUser visitor, RecordingKeyShareHolders? keepers) =>
         keepers is null ? 0 : RecordingKeyShareHolders.Roles.Where(visitor.Is).Select(role => keepers.NumberOf(visitor.As(role))).FirstOrDefault(number => number > 0);
 
+    public static async Task<SeatRecordingSegment> ReadSegment(ApiRequestContext call, CentreId? centre, string seat)
+    {
+        var (from, until) = (TimeOf(call, "from"), TimeOf(call, "until"));
+        ApiResults.LimitBody(call.Http, PieceTerms.SeatBytes);
+        using var file = new MemoryStream();
+        await call.Http.Request.Body.CopyToAsync(file, call.Aborted);
+        return new SeatRecordingSegment(centre, seat, from, until, file.GetBuffer().AsMemory(0, (int)file.Length));
+    }
+
     private async Task<IResult> Terms(ApiRequestContext call)
     {
         var (terms, refusal) = await recorder.Terms(call.Actor, SeatOf(call));
@@ -81,11 +93,8 @@ internal sealed class RecordingApi(
 
     private async Task<IResult> UploadSegment(ApiRequestContext call)
     {
-        var (centre, seat, from, until) = (call.Centres.ByDivision(call.Query("centre")), SeatOf(call), TimeOf(call, "from"), TimeOf(call, "until"));
-        ApiResults.LimitBody(call.Http, PieceTerms.SeatBytes);
-        using var file = new MemoryStream();
-        await call.Http.Request.Body.CopyToAsync(file, call.Aborted);
-        var (piece, refusal) = await recorder.AcceptSegment(call.Actor, new SeatRecordingSegment(centre, seat, from, until, file.GetBuffer().AsMemory(0, (int)file.Length)), call.Aborted);
+        var sent = await ReadSegment(call, call.Centres.ByDivision(call.Query("centre")), SeatOf(call));
+        var (piece, refusal) = await recorder.AcceptSegment(call.Actor, sent, call.Aborted);
         return refusal is null ? ApiResults.Json(piece) : ApiResults.Refused(refusal);
     }
 

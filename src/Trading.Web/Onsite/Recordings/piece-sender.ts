@@ -71,7 +71,7 @@ export class PieceSender {
       }
 
       // What somebody else left at this machine is no trouble of who sits here now.
-      this.lasting = failure.code === 'NotAtThisSeat' ? this.lasting : failure.message;
+      this.lasting = ['NotAtThisSeat', 'NotFound'].includes(failure.code) ? this.lasting : failure.message;
       if (!never_kept.includes(failure.code)) {
         this.passed.add(piece.sm3);
         return;

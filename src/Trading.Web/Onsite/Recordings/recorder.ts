@@ -1,4 +1,4 @@
-// Records a seat (docs/concepts/onsite/recordings.md). A later part of one recording does not play alone, so each piece has a recorder of its own, and two
+// Records a seat or a call (docs/concepts/onsite/recordings.md). A later part of one recording does not play alone, so each piece has a recorder of its own, and two
 // overlap by a second. A piece is sealed here, before it is stored or sent; its times are the centre's, whatever this machine's clock says.
 import { ask, Refused } from '../../Client/pages/centre';
 import { sentenceOf } from '../../Client/pages/form';
@@ -23,6 +23,13 @@ export interface RecorderState {
 export interface Recorder {
   /** Seals the piece under way; what waits is still sent while the page is open. */
   stop(): Promise<void>;
+}
+
+export interface RecordingSource {
+  /** The base address of the endpoints for terms and pieces. */
+  readonly address: string;
+  readonly seat?: string;
+  readonly videoBitsPerSecond: number;
 }
 
 interface Terms {
@@ -57,8 +64,8 @@ export function sendWaiting(): PieceSender {
   return sender;
 }
 
-export function record(stream: MediaStream, seat: string, report: (state: RecorderState) => void): Recorder {
-  return new SeatRecorder(stream, seat, report);
+export function record(stream: MediaStream, source: RecordingSource, report: (state: RecorderState) => void): Recorder {
+  return new SeatRecorder(stream, source, report);
 }
 
 class SeatRecorder implements Recorder {
@@ -72,7 +79,10 @@ class SeatRecorder implements Recorder {
   private isStopped = false;
   private timer = 0;
 
-  public constructor(private readonly stream: MediaStream, private readonly seat: string, private readonly report: (state: RecorderState) => void) {
+  public constructor(
+    private readonly stream: MediaStream, private readonly source: RecordingSource,
+    private readonly report: (state: RecorderState) => void
+  ) {
     useMachine();
     this.sender.changed = (): void => {
       this.tell();
@@ -120,8 +130,11 @@ class SeatRecorder implements Recorder {
 
   private start(take: Take, lasts: number): boolean {
     try {
-      const mimeType = ['video/webm;codecs=vp8,opus', 'video/webm', 'video/mp4'].find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
-      const recorder = new MediaRecorder(this.stream, { mimeType, videoBitsPerSecond: 400_000, audioBitsPerSecond: 32_000 });
+      const { videoBitsPerSecond } = this.source;
+      const types = this.stream.getVideoTracks().length === 0 ? ['audio/webm', 'audio/mp4']
+        : ['video/webm;codecs=vp8,opus', 'video/webm', 'video/mp4'];
+      const mimeType = types.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
+      const recorder = new MediaRecorder(this.stream, { mimeType, videoBitsPerSecond, audioBitsPerSecond: 32_000 });
       const [parts, from, began] = [[] as Blob[], this.now(), performance.now()];
       recorder.ondataavailable = ({ data }): void => {
         parts.push(data);
@@ -164,17 +177,17 @@ class SeatRecorder implements Recorder {
       },
     });
     const query = new URLSearchParams({
-      seat: this.seat, from: new Date(from).toISOString(), until: new Date(until).toISOString(), ...(terms.centre === undefined ? {} : { centre: terms.centre }),
+      ...this.seatQuery(terms.centre), from: new Date(from).toISOString(), until: new Date(until).toISOString(),
     });
     await this.sender.add({
-      sm3: hex(sealed.fileSm3), address: `/api/recordings/pieces?${query.toString()}`, from, file: new Blob(parts, { type: 'application/vnd.bidseal' }),
+      sm3: hex(sealed.fileSm3), address: `${this.source.address}/pieces?${query.toString()}`, from, file: new Blob(parts, { type: 'application/vnd.bidseal' }),
     });
   }
 
   /** Where the line is cut or the session has ended, the terms before hold, and recording goes on. */
   private async askTerms(): Promise<void> {
     try {
-      const terms = await ask<Terms>(`/api/recordings/terms?seat=${encodeURIComponent(this.seat)}`);
+      const terms = await ask<Terms>(`${this.source.address}/terms?${new URLSearchParams(this.seatQuery()).toString()}`);
       const offset = Date.parse(terms.now) - performance.now();
       this.offset = Math.abs(offset - this.offset) <= drift_ms ? this.offset : offset;
       const before = this.take?.terms.tender === terms.tender && this.take.terms.opening === terms.opening ? this.take : null;
@@ -187,6 +200,11 @@ class SeatRecorder implements Recorder {
 
       this.fault = this.take === null ? (failure instanceof Refused ? failure.message : sentenceOf(failure)) : this.fault;
     }
+  }
+
+  private seatQuery(centre?: string): Record<string, string> {
+    const { seat } = this.source;
+    return seat === undefined ? {} : { seat, ...(centre === undefined ? {} : { centre }) };
   }
 
   private now(): number {

@@ -9,8 +9,8 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Onsite.Seats;
 
 /// <summary>
-/// The page of an evaluation workstation (工位). No other page may use the camera and microphone. A user who is not
-/// entitled to the seat gets the same response whether or not the seat exists.
+/// The page of an evaluation workstation (工位). A user who is not entitled to the seat gets the same response
+/// whether or not the seat exists.
 /// </summary>
 internal sealed class SeatModel(CurrentUserAccessor visitors, EntryListBuilder lists, InstalledCentres centres, TimeProvider clock) : PageModel
 {

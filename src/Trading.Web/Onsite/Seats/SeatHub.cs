@@ -19,7 +19,7 @@ namespace Trading.Web.Onsite.Seats;
 /// </summary>
 internal sealed class SeatHub(
     SeatConnectionRegistry connections, EntryListBuilder lists, SessionManager sessions, UserDirectory people, AccessLog accessLog, ITimerScheduler timers, InstalledCentres centres, CentreOrigin centreOrigin,
-    IOptions<SeatVideoRelayOptions> options, TimeProvider clock) : Hub
+    IOptions<SeatVideoRelayOptions> options, TimeProvider clock) : SignallingHub(sessions, people, centreOrigin)
 {
     /// <summary>
     /// The hub's URL path. It starts with the <c>LiveRooms</c> prefix so that the hub's requests do not extend the
@@ -38,20 +38,6 @@ internal sealed class SeatHub(
     public static readonly ImmutableArray<Role> Members = [Role.Expert, Role.Tenderee];
 
     public static readonly ImmutableArray<Role> Watchers = [Role.Attestation, Role.Supervisor];
-
-    private SessionTicket? Session => Context.User is { } user ? SessionTicket.Of(user) : null;
-
-    /// <summary>Closes connections that are anonymous or come from another site's pages.</summary>
-    public override Task OnConnectedAsync()
-    {
-        var request = Context.GetHttpContext()!.Request;
-        if (Session is null || request.Headers.Origin.ToString() is { Length: > 0 } origin && origin != centreOrigin.Of(request))
-        {
-            Context.Abort();
-        }
-
-        return Task.CompletedTask;
-    }
 
     public override Task OnDisconnectedAsync(Exception? exception) => NotifyChanges(connections.Disconnect(Context.ConnectionId));
 
@@ -121,7 +107,7 @@ internal sealed class SeatHub(
     /// <summary>Relays a WebRTC offer or ICE candidate from a seat to a viewer.</summary>
     public Task ToWatcher(string centre, string code, long number, string signal) =>
         ConnectionOf(centre, code) is { } connection && connection.Connection == Context.ConnectionId && connection.Looks.FirstOrDefault(one => one.Number == number) is { } viewing && viewing.TryCountSignal()
-            ? Clients.Client(viewing.Connection).SendAsync("signal", code, signal, options.Value.ServerAt(clock.GetUtcNow())) : Task.CompletedTask;
+            ? Clients.Client(viewing.Connection).SendAsync("signal", code, signal, options.Value.CurrentServer()) : Task.CompletedTask;
 
     /// <summary>Relays a WebRTC answer or ICE candidate from a viewer to a seat.</summary>
     public Task ToSeat(string centre, string code, string signal) =>
@@ -144,7 +130,7 @@ internal sealed class SeatHub(
 
             foreach (var began in after.Except(before))
             {
-                await Clients.Client(change.After!.Connection).SendAsync("began", began.Number, options.Value.ServerAt(now));
+                await Clients.Client(change.After!.Connection).SendAsync("began", began.Number, options.Value.CurrentServer());
             }
 
             foreach (var gone in before.Except(after))
@@ -167,9 +153,7 @@ internal sealed class SeatHub(
     /// If given, the user must hold the role at this seat's centre. Null accepts a role at any centre.
     /// </param>
     private async Task<Actor?> Authorize(SessionTicket? session, ImmutableArray<Role> roles, SeatKey? seat) =>
-        session is { Person: var person } && await sessions.IsOpen(session, default) && await people.View(person.Party, default) is { } party && party.IsPerson(person.Certificate)
-            ? party.RolesOf(person.Certificate).Intersect(roles).Select(role => party.ActorOf(person.Certificate, role)).FirstOrDefault(actor => seat is null || actor.Serves(seat.Value.Centre))
-            : null;
+        (await ActorsOf(session, roles)).FirstOrDefault(actor => seat is null || actor.Serves(seat.Value.Centre));
 
     private SeatKey? KeyOf(string centre, string? code) => code is not null && centres.TryFind(centre, out var found) ? new SeatKey(found.Id, code) : null;
 

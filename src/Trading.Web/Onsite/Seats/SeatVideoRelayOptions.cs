@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Trading.Web.Onsite.Seats;
 
-/// <summary>Relay settings for seats' live video. No relay is needed within one network.</summary>
+/// <summary>Relay settings for calls and seats' live video. No relay is needed within one network.</summary>
 internal sealed record SeatVideoRelayOptions
 {
     public const string Section = "Seats";
@@ -24,6 +24,9 @@ internal sealed record SeatVideoRelayOptions
 
     public bool IsValid() => Relay.Length == 0 || Relay.Split(':', 2) is [var scheme, { Length: > 0 } host] && !host.StartsWith('/') && !host.Any(char.IsWhiteSpace)
         && (scheme is "stun" or "stuns" || scheme is "turn" or "turns" && RelaySecret.Length > 0);
+
+    /// <summary>The relay checks the expiry against real time, from which a demo's clock differs.</summary>
+    public RelayServer? CurrentServer() => ServerAt(TimeProvider.System.GetUtcNow());
 
     /// <summary>Returns the relay server with one-day credentials; null if none is configured.</summary>
     [SuppressMessage("Security", "CA5350", Justification = "TURN servers check such passwords by HMAC-SHA1 and nothing else.")]

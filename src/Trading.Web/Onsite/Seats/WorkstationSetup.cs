@@ -1,7 +1,9 @@
 using Trading.Application.Onsite.Seats;
 using Trading.Grains.Schedules;
 using Trading.Grains.Workstations;
+using Trading.Web.Onsite.Calls;
 using Trading.Web.Platform.Inboxes;
+using Trading.Web.Tendering.Evaluations;
 
 namespace Trading.Web.Onsite.Seats;
 
@@ -17,12 +19,19 @@ internal static class WorkstationSetup
         services.AddScoped<IInboxSource, EntryControlInbox>();
         services.AddMonitor<SeatPresenceMonitor>();
         services.AddSignalR().AddHubOptions<SeatHub>(options => options.MaximumReceiveMessageSize = SeatHub.MaxMessageBytes);
+        services.AddSingleton<CallRegistry>().AddSignalR()
+            .AddHubOptions<CallHub>(options => options.MaximumReceiveMessageSize = SeatHub.MaxMessageBytes);
+        services.AddSingleton<ICommitteeCallLookup>(provider => provider.GetRequiredService<CallRegistry>());
         services.AddOptions<SeatVideoRelayOptions>().BindConfiguration(SeatVideoRelayOptions.Section)
             .Validate(options => options.IsValid(), "Seats:Relay must be stun:HOST:PORT, or turn:HOST:PORT with Seats:RelaySecret set.").ValidateOnStart();
         return services;
     }
 
-    public static void MapWorkstations(this IEndpointRouteBuilder routes) => routes.MapHub<SeatHub>(SeatHub.Path);
+    public static void MapWorkstations(this IEndpointRouteBuilder routes)
+    {
+        routes.MapHub<SeatHub>(SeatHub.Path);
+        routes.MapHub<CallHub>(CallHub.Path);
+    }
 
     public static void AddMonitor<TWatch>(this IServiceCollection services) where TWatch : class, ITimerPlan, ITimerHandler => services
         .AddSingleton<TWatch>()

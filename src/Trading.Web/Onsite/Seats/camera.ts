@@ -1,20 +1,20 @@
 // A seat's camera and microphone: opening them, what to say where that fails, and whether the picture is black.
 import { say } from '../../Client/pages/say';
 
-const wanted: MediaStreamConstraints = { video: { width: 640, height: 360, frameRate: { ideal: 10, max: 10 } }, audio: true };
-
 /** Of 255, in any colour: a covered lens gives noise below it. */
 const darkest = 24;
 
 /** Picture and sound together, or the sentence that says which is missing and what to do. */
-export async function openCamera(devices: Pick<MediaDevices, 'getUserMedia'> | undefined): Promise<MediaStream | string> {
+export async function openCamera(
+  devices: Pick<MediaDevices, 'getUserMedia'> | undefined, size = { width: 640, height: 360 }
+): Promise<MediaStream | string> {
   if (devices === undefined) {
     return say('浏览器只允许 https 地址使用摄像头：请告知见证人员。',
       'The browser allows camera access only over https. Notify the attestation staff.');
   }
 
   try {
-    return await devices.getUserMedia(wanted);
+    return await devices.getUserMedia({ video: { ...size, frameRate: { ideal: 10, max: 10 } }, audio: true });
   } catch (failure) {
     // The browser does not say which of the two it was.
     const picture = await devices.getUserMedia({ video: true }).catch(() => null);
@@ -30,7 +30,7 @@ export function closeCamera(stream: MediaStream | null): void {
 }
 
 /** By a call and not by `autoplay`, which stands still while it is out of sight. */
-export function play(video: HTMLVideoElement, stream: MediaStream | null): void {
+export function play(video: HTMLMediaElement, stream: MediaStream | null): void {
   video.srcObject = stream;
   if (stream !== null) {
     // It is refused only where another stream has taken its place.

@@ -17,12 +17,13 @@ interface Signal {
 export const lineBroken = (): string => say('与服务器的连接断了，正在重新连接。', 'The connection to the server was lost. Reconnecting.');
 
 export class SeatLine {
-  private readonly connection: HubConnection = new HubConnectionBuilder()
-    .withUrl('/rooms/seats', { skipNegotiation: true, transport: HttpTransportType.WebSockets }).configureLogging(LogLevel.None).build();
+  private readonly connection: HubConnection;
 
   private starting: Promise<void> = Promise.resolve();
 
-  public constructor(closed: () => void) {
+  public constructor(closed: () => void, hub = '/rooms/seats') {
+    this.connection = new HubConnectionBuilder().configureLogging(LogLevel.None)
+      .withUrl(hub, { skipNegotiation: true, transport: HttpTransportType.WebSockets }).build();
     this.connection.onclose(closed);
   }
 
@@ -61,6 +62,15 @@ export class Peer {
         });
       }
     });
+  }
+
+  public feed(stream: MediaStream | null): void {
+    for (const { sender, receiver } of this.connection.getTransceivers()) {
+      const track = stream?.getTracks().find(({ kind }) => kind === receiver.track.kind) ?? null;
+      if (sender.track !== track) {
+        sender.replaceTrack(track).catch(() => undefined);
+      }
+    }
   }
 
   public offer(): void {

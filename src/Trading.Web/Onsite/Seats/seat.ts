@@ -85,7 +85,8 @@ class Seat {
     } else if (this.stream === null) {
       void this.open();
     } else if (this.reply?.is_checked_in === true) {
-      this.recorder ??= record(this.stream, this.code, (state) => {
+      const source = { address: '/api/recordings', seat: this.code, videoBitsPerSecond: 400_000 };
+      this.recorder ??= record(this.stream, source, (state) => {
         this.recorded = state;
         this.show();
       });
@@ -130,7 +131,7 @@ class Seat {
     this.stream = stream;
     play(this.video, stream);
     for (const peer of this.watchers.values()) {
-      this.feed(peer);
+      peer.feed(this.stream);
     }
   }
 
@@ -146,14 +147,8 @@ class Seat {
     this.watchers.set(look, peer);
     // The person is told before any picture leaves.
     this.show();
-    this.feed(peer);
+    peer.feed(this.stream);
     peer.offer();
-  }
-
-  private feed({ connection }: Peer): void {
-    for (const { sender, receiver } of connection.getTransceivers()) {
-      sender.replaceTrack(this.stream?.getTracks().find((track) => track.kind === receiver.track.kind) ?? null).catch(() => undefined);
-    }
   }
 
   private endLooks(looks: readonly number[]): void {

@@ -18,6 +18,11 @@ internal sealed class EvaluationApi(
         await locationMonitor.RecordLocation(call.Http, call.Actor, call.Tender, call.Lot);
         var room = await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor)
             ?? throw new RefusedException(ApiRefusals.NotFound);
+        if (room.IsBarred())
+        {
+            return ApiResults.Refused(EvaluationRefusal.MemberNotPresent);
+        }
+
         var alerts = room.Stage is EvaluationStage.Review or EvaluationStage.Summary
             ? await alertReader.Read(lots.Find(call.Tender, call.Lot), call.Aborted) : [];
         room = await alertReader.AddTo(call.Tender, call.Actor, room, alerts);

@@ -36,6 +36,7 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
     public EvaluationRoomTab Tab => Name switch
     {
         "declare_interest" => new("declare", "回避"),
+        PresenceForm.Command => new("presence", "工位签到"),
         "vote_for_leader" => new("vote", "推举组长"),
         "review_bids" => new("review", "初步评审"),
         "close_review" => new("close", "结束评审"),
@@ -73,6 +74,14 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
             {
                 cards.Add(new EvaluationTaskForm(name, CanWait: canWait));
             }
+        }
+
+        Add(PresenceForm.Command, room.IsBarred() || PresenceForm.MembersFor(room, role).Any());
+        if (room.IsBarred())
+        {
+            Add("post_discussion", room.Discussion is not null, canWait: true);
+            Add("discussion", room.Discussion is not null);
+            return cards.ToImmutable();
         }
 
         if (room is { Reevaluation: not null, Stage: EvaluationStage.Review or EvaluationStage.Summary })

@@ -173,6 +173,8 @@ internal sealed class CommitteeModel(
             await locationMonitor.RecordLocation(HttpContext, Visitor.As(role), Tender.Id, Lot.Id);
         }
 
+        // Live updates do not pass through MemberPresenceMiddleware.
+        await (part == "progress" ? attendance.Refresh(Tender.Id, Lot.Id) : Task.CompletedTask);
         if (!await TryLoadRoom())
         {
             // There is no committee yet. Reveal this only to users in an observer role, and to former members who will
@@ -216,6 +218,11 @@ internal sealed class CommitteeModel(
         await LoadPartyNames(GetMentionedParties().Distinct(), cancellation);
         // The document viewer is shown in frames.
         SecurityHeaders.AllowFrames(Response);
+        if (Room.Own is not null)
+        {
+            SecurityHeaders.AllowCamera(Response);
+        }
+
         return part == "marks" ? Partial("_Marks", this) : Page();
     }
 
@@ -348,7 +355,7 @@ internal sealed class CommitteeModel(
             if (await grain.EvaluationFor(Lot.Id, Visitor.As(role)) is { } room)
             {
                 (Role, Room) = (role, room);
-                var mine = await grain.ViewFor(Visitor.As(role));
+                var mine = room.IsBarred() ? null : await grain.ViewFor(Visitor.As(role));
                 Tasks = [.. (mine?.Tasks ?? []).Where(task => task.Lot == Lot.Id)];
                 Credit = Room.Own is null ? null : mine?.Credit.FirstOrDefault(one => one.Lot == Lot.Id);
                 return true;

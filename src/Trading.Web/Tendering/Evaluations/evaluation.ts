@@ -7,6 +7,7 @@ import { centreTime, fault, find } from '../../Client/pages/form';
 import { readPart } from '../../Client/pages/fresh-part';
 import { KeyBox } from '../../Client/pages/key-box';
 import { mergeCards } from '../../Client/pages/live-cards';
+import { Call } from '../../Onsite/Calls/call';
 import { actInRoom } from './acts';
 import { DraftStatus } from './draft-status';
 import { figureBuilders } from './figures';
@@ -29,6 +30,8 @@ class CommitteeRoom {
   private readonly draftStatus: DraftStatus | null;
   private readonly page: LivePage;
   private version: string;
+  /** The query of the address for which the cards were loaded. */
+  private query = window.location.search;
   private isRenewing = false;
   /** Counts the member's commands, each of which outdates a renewal in progress. */
   private commands = 0;
@@ -74,6 +77,7 @@ class CommitteeRoom {
     this.draftStatus = this.workspace === null || this.box === null ? null : new DraftStatus(root, this.typed, this.box, this.workspace);
     startOpened(this.cards);
     startHints(this.cards);
+    this.startCall();
     this.page = new LivePage('evaluation', {
       lost: () => {
         root.classList.add('is-lost');
@@ -86,6 +90,23 @@ class CommitteeRoom {
         this.workspace?.reconnect();
       }
     }, autosave_ms);
+  }
+
+  private startCall(): void {
+    const panel = this.root.querySelector<HTMLElement>('[data-call]');
+    const call = panel && new Call(
+      panel, `call ${this.root.dataset['room'] ?? ''}`, (shown, name) => this.workspace?.openShown(shown, name));
+    // Navigating would interrupt the call, so another page of a list is loaded in place.
+    this.root.addEventListener('click', (event) => {
+      const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>('.pages a') : null;
+      if (link !== null && call?.isJoined === true) {
+        event.preventDefault();
+        window.history.replaceState(null, '', link.href);
+        this.version = '';
+        this.commands++;
+        this.page.refresh();
+      }
+    });
   }
 
   private cardsOf(page: ParentNode): readonly HTMLElement[] {
@@ -150,6 +171,7 @@ class CommitteeRoom {
 
   /** The cards of now; false where one in work may be out of date, so that they are asked for again. */
   private async renew(): Promise<boolean> {
+    const query = window.location.search;
     const page = await readPart('room').catch(() => null);
     if (page === null) {
       return false;
@@ -162,6 +184,11 @@ class CommitteeRoom {
       (card) => {
         this.start(card);
       });
+    if (query !== this.query) {
+      this.query = query;
+      this.workspace?.forgetBids();
+    }
+
     this.workspace?.update(page);
     return isFresh;
   }

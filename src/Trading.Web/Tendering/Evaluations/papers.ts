@@ -72,6 +72,14 @@ export class Panes {
     this.choose(this.following, bidder, target);
   }
 
+  /** Adds a bid from another page of the list, so that it can be opened. */
+  public offer(bidder: string, name: string): void {
+    const picker = this.picker(this.following);
+    if ([...picker.options].every(({ value }) => value !== bidder)) {
+      picker.add(new Option(name, bidder));
+    }
+  }
+
   public positionIn(bidder: string): ViewerPosition | null {
     const side = this.visible.find((one) => frameOn(one)?.dataset['bid'] === bidder);
     return side === undefined ? null : paperOn(side);

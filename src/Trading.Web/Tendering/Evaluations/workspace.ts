@@ -2,6 +2,7 @@
 import { find } from '../../Client/pages/form';
 import { forget, recall, remember } from '../../Client/pages/remembered';
 import type { MarkLine } from '../../Client/proofs/records/draws';
+import type { ShownPage } from '../../Onsite/Calls/page-showing';
 import { CorrectionCards } from './corrections';
 import { entries } from './entries';
 import { ScoreSheet } from './marks';
@@ -72,6 +73,19 @@ export class Workspace implements WorksheetListener {
       posted.parentElement?.remove();
       this.root.querySelector<HTMLElement>('[data-in-tab=discussion] textarea')?.focus();
     }
+  }
+
+  /** Opens the page that another member shows in the call. */
+  public openShown({ bid, item, file, page }: ShownPage, name: string): void {
+    this.setMode(this.mode === 'table' ? 'one' : this.mode);
+    this.panes.offer(bid, name);
+    this.panes.open(bid, { file, page }, item);
+  }
+
+  /** Makes the next update rebuild the sheet and the panes, for another page of the list of bids. */
+  public forgetBids(): void {
+    [this.sheet, this.json] = [null, ''];
+    find<HTMLElement>(this.root, '[data-papers]').dataset['papers'] = '';
   }
 
   public reconnect(): void {

@@ -74,14 +74,17 @@ internal sealed class EvaluationSeatScenario(TenderApiScenario tender, ExpertDra
     }
 
     /// <summary>
-    /// Books seats for the next two hours for the committee of the given tender scenario, and checks one member in.
+    /// Books seats for the next two hours for the committee of the given tender scenario, and checks members in.
     /// </summary>
-    public static async Task BookAndCheckIn(TenderApiScenario scenario, TestUser member)
+    public static async Task BookAndCheckIn(TenderApiScenario scenario, params IEnumerable<TestUser> members)
     {
         var now = scenario.Host.Clock.GetUtcNow();
         await AddSeats(scenario);
         await scenario.Organiser.Client.Execute(new BookSeats(SeatCodes, now, now.AddHours(2), scenario.Tender, TenderApiScenario.Lot));
-        await scenario.Officer.Client.Admit(new DoorId(null, BeijingDay.Of(now)), ArrivalOf(member));
+        foreach (var member in members)
+        {
+            await scenario.Officer.Client.Admit(new DoorId(null, BeijingDay.Of(now)), ArrivalOf(member));
+        }
     }
 
     public Task Book() => tender.Organiser.Client.Execute(new BookSeats(SeatCodes, MeetingTime.AddMinutes(-30), MeetingTime.AddHours(4), TenderApiScenario.Id, TenderApiScenario.Lot));

@@ -15,11 +15,13 @@ internal sealed class SeatHubConnection : IDisposable
     private readonly ReceivedMessages<JsonElement> _received = new();
     private int _calls;
 
-    public static async Task<SeatHubConnection> Connect(BrowserLikeHttpClient client)
+    public static Task<SeatHubConnection> Connect(BrowserLikeHttpClient client) => Connect(client, SeatHub.Path);
+
+    public static async Task<SeatHubConnection> Connect(BrowserLikeHttpClient client, string hub)
     {
         var connection = new SeatHubConnection();
         connection._socket.Options.SetRequestHeader("Cookie", client.Cookie);
-        await connection._socket.ConnectAsync(new UriBuilder(client.Http.BaseAddress!) { Scheme = "ws", Path = SeatHub.Path }.Uri, default);
+        await connection._socket.ConnectAsync(new UriBuilder(client.Http.BaseAddress!) { Scheme = "ws", Path = hub }.Uri, default);
         await connection.Send(new { protocol = "json", version = 1 });
         _ = connection.Listen();
         return connection;

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 using Trading.Grains.Shell;
 using Trading.Grains.Workstations;
 using Trading.Web.Onsite.Seats;
+using Trading.Web.Tests.Onsite.Calls;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
 
@@ -34,15 +35,7 @@ public sealed class SeatPageTests
         var experts = await scenario.Unseal();
 
         using var playwright = await Playwright.CreateAsync();
-        await using var chromium = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
-        {
-            ExecutablePath = ChromiumLauncher.Path,
-            Args =
-            [
-                "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream",
-                "--allow-loopback-in-peer-connection", "--disable-features=WebRtcHideLocalIpsWithMdns",
-            ],
-        });
+        await using var chromium = await playwright.LaunchWithDevices();
         await using var browser = new SharedBrowserScope(chromium);
         var (officerBrowser, first) = (await UserBrowser.Open(browser, host), await OpenSeatPage(browser, scenario, experts[0], "A-3"));
         await CheckInLoggedInMember(scenario, officerBrowser, first);

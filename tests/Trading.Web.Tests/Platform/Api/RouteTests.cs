@@ -51,6 +51,8 @@ public sealed class RouteTests
         // the role on every call.
         ["* /rooms/seats"] = Anybody,
         ["* /rooms/seats/negotiate"] = Anybody,
+        ["* /rooms/call"] = Anybody,
+        ["* /rooms/call/negotiate"] = Anybody,
     };
 
     [Fact]

@@ -48,8 +48,15 @@ public sealed class PagedLotTests
         var bidder = (await page.Locator("[data-entry]").First.GetAttributeAsync("data-entry"))!;
         await page.Fail("law.response", new(bidder), "工期过长");
         await page.PassRest();
+
+        // During a call, the next page is loaded in place.
+        await page.ClickAsync("[data-join]");
+        var tile = await page.WaitForSelectorAsync("[data-speaker]");
         await page.ClickAsync(".workspace-side a[rel=next]");
         await page.Locator("[data-entry]").AssertCount(1);
+        await page.Locator($"#left option[value='{last}']").AssertCount(1);
+        Assert.True(await tile!.IsVisibleAsync());
+        await page.ClickAsync("[data-leave]");
         await page.PassRest();
         await AssertFitsScreens(user, "paged-review");
         await Sign(user, member, "review_bids");
