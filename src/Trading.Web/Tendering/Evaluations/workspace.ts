@@ -64,6 +64,12 @@ export class Workspace implements WorksheetListener {
       links.replaceChildren(...next.childNodes);
     }
 
+    const scopeOf = (room: ParentNode): string | null => find(room, '[data-papers]').getAttribute('data-papers');
+    if (scopeOf(page) !== scopeOf(this.root)) {
+      // A page that was shown under a blind code can no longer be opened.
+      this.root.querySelector('[data-shown-page]')?.replaceChildren();
+    }
+
     this.tabs.update(page);
     this.panes.update(page);
     this.readSheet(page);
@@ -78,6 +84,10 @@ export class Workspace implements WorksheetListener {
   /** Opens the page that another member shows in the call. */
   public openShown({ bid, item, file, page }: ShownPage, name: string): void {
     this.setMode(this.mode === 'table' ? 'one' : this.mode);
+    // The sheet follows, so that nobody scores one bid while reading another.
+    const sheet = this.activeSheet;
+    const place = sheet?.shown.find((one) => sheet.bidders[one] === bid) ?? sheet?.bid ?? 0;
+    sheet?.select(sheet.data.rows.find(({ id }) => id === item) ?? sheet.row, place, 'open');
     this.panes.offer(bid, name);
     this.panes.open(bid, { file, page }, item);
   }

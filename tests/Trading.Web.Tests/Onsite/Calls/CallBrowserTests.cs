@@ -1,8 +1,11 @@
 using Microsoft.Playwright;
+using Trading.Evaluation.PriceMethods;
+using Trading.Evaluation.Scoring;
 using Trading.Web.Tests.Onsite.Assist;
 using Trading.Web.Tests.Onsite.Recordings;
 using Trading.Web.Tests.Onsite.Seats;
 using Trading.Web.Tests.Support;
+using Trading.Web.Tests.Tendering;
 using Trading.Web.Tests.Tendering.Journeys;
 using Trading.Web.Tests.Tendering.Viewer;
 
@@ -20,6 +23,12 @@ public sealed class CallBrowserTests
         {
             IsBlind = true,
             IsBlindByItem = true,
+            Method = new BenchmarkComposite
+            {
+                Transaction = TransactionKind.Works,
+                Price = new BenchmarkMethod { Coefficients = [new(1, 100)] },
+                Marks = new MarkMethod { Items = BlindItemScoringFixture.Items },
+            },
             Technical = _ => ViewerSamples.Zip(("方案.pdf", ChinesePdf.Of(["工程概况", $"分 {++sealedBids} 层开挖"]))),
         };
         var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
@@ -47,9 +56,11 @@ public sealed class CallBrowserTests
         await remote.Hears(1);
         Assert.Empty(local.Errors.Concat(remote.Errors).Concat(supervisor.Errors));
         await host.Restart();
-        await remote.Page.WaitForFunctionAsync("() => links.slice(0, 2).every((one) => one.connectionState === 'closed')");
+        await remote.Page.WaitForFunctionAsync(
+            "() => links.slice(0, 2).every((one) => one.connectionState === 'closed')");
         await remote.Hears(1);
 
+        await remote.Page.Fail("law.response", bidders[0].Party, "工期过长");
         await EvaluationSeatScenario.BookAndCheckIn(scenario, committee[0]);
         await remote.Page.Locator("#excuse_presence").AssertContainsText("签到之后才能查阅和签署");
         await local.Hears(0);
@@ -58,6 +69,7 @@ public sealed class CallBrowserTests
         await supervisor.AssertNoOverflow("call-supervisor");
         await supervisor.DoubleClick("#excuse_presence-2 [data-do]");
         await remote.Page.WaitForSelectorAsync("[data-tab=review][aria-current=true]");
+        Assert.Equal("工期过长", await remote.Page.InputValueAsync("[data-entry][aria-current=true] textarea"));
         await local.Hears(1);
         await AssertRecordingIsAudible(scenario, supervisor);
     }
@@ -75,6 +87,8 @@ public sealed class CallBrowserTests
         await recipient.Page.WaitForFunctionAsync(
             $"(position) => {Frame}?.dataset.position === position",
             await sender.Page.EvaluateAsync<string>($"{Frame}.dataset.position"));
+        await recipient.Page.Locator($"[data-entry='{bid}'][aria-current=true]").AssertCount(1);
+        Assert.Equal("true", await recipient.Page.Locator("[data-criterion]").Last.GetAttributeAsync("aria-current"));
     }
 
     private static async Task AssertRecordingIsAudible(TenderApiScenario scenario, UserBrowser player)
