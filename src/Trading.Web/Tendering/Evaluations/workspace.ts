@@ -3,6 +3,7 @@ import { find } from '../../Client/pages/form';
 import { forget, recall, remember } from '../../Client/pages/remembered';
 import type { MarkLine } from '../../Client/proofs/records/draws';
 import type { ViewerTarget } from '../Viewer/embedding';
+import type { ShownPage } from '../../Onsite/Calls/page-showing';
 import { CorrectionCards } from './corrections';
 import { entries } from './entries';
 import { ScoreSheet } from './marks';
@@ -64,6 +65,12 @@ export class Workspace implements WorksheetListener {
       links.replaceChildren(...next.childNodes);
     }
 
+    const scopeOf = (room: ParentNode): string | null => find(room, '[data-papers]').getAttribute('data-papers');
+    if (scopeOf(page) !== scopeOf(this.root)) {
+      // A page that was shown under a blind code can no longer be opened.
+      this.root.querySelector('[data-shown-page]')?.replaceChildren();
+    }
+
     this.tabs.update(page);
     this.panes.update(page);
     this.readSheet(page);
@@ -73,6 +80,23 @@ export class Workspace implements WorksheetListener {
       posted.parentElement?.remove();
       this.root.querySelector<HTMLElement>('[data-in-tab=discussion] textarea')?.focus();
     }
+  }
+
+  /** Opens the page that another member shows in the call. */
+  public openShown({ bid, item, file, page }: ShownPage, name: string): void {
+    this.setMode(this.mode === 'table' ? 'one' : this.mode);
+    // The sheet follows, so that nobody scores one bid while reading another.
+    const sheet = this.activeSheet;
+    const place = sheet?.shown.find((one) => sheet.bidders[one] === bid) ?? sheet?.bid ?? 0;
+    sheet?.select(sheet.data.rows.find(({ id }) => id === item) ?? sheet.row, place, 'open');
+    this.panes.offer(bid, name);
+    this.panes.open(bid, { file, page }, item);
+  }
+
+  /** Makes the next update rebuild the sheet and the panes, for another page of the list of bids. */
+  public forgetBids(): void {
+    [this.sheet, this.json] = [null, ''];
+    find<HTMLElement>(this.root, '[data-papers]').dataset['papers'] = '';
   }
 
   public reconnect(): void {
