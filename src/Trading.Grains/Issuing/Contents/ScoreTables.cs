@@ -81,7 +81,8 @@ internal static class ScoreTables
             .RankingReasons(facts, result)
             .OptionalTable("对中标候选人的评审意见", ["中标候选人", "优点", "风险"], (result.Opinions ?? []).Select(one =>
                 new[] { facts.NameOf(one.Bidder), one.Strengths, one.Risks }))
-            .OptionalTable("不予价格扣除", ["投标人", "理由和依据"], Decisions(facts, result.Denials ?? []));
+            .OptionalTable(
+                facts.Terms.OtherMethod is StepMethod ? "不予小微企业优惠" : "不予价格扣除", ["投标人", "理由和依据"], Decisions(facts, result.Denials ?? []));
     }
 
     /// <summary>Returns the price that was read out for a bid whose price was later corrected; otherwise null.</summary>

@@ -1,6 +1,7 @@
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Issuing;
@@ -8,6 +9,13 @@ namespace Trading.Grains.Issuing;
 /// <summary>The passages of sealed documents that depend on the steps of a <see cref="StepMethod"/>.</summary>
 internal static class StepMethodContent
 {
+    /// <summary>Returns the clause on small firms if the steps read their declaration; otherwise null.</summary>
+    public static (string Label, string? Value)? Declarations(TenderContentContext lot) =>
+        StepMethodRules.FavoursSmallFirms(lot.Terms)
+            ? ("小微企业的认定", lot.Term("申报小微企业优惠的，在开标一览表中声明，并提交《中小企业声明函》。优惠按评标办法各步计算；"
+                + "评标委员会过半数认定声明函无效的，不予优惠，投标仍然有效。"))
+            : null;
+
     public static string UseOfCorrection(LotTerms terms) => terms.OtherMethod is StepMethod
         ? "经投标人确认的修正价用于核对限价和签订合同。评标办法各步中的“投标报价”是开标时的报价，“修正后报价”才是修正价。"
         : "经投标人确认的修正价用于评审和签订合同。";
@@ -47,6 +55,8 @@ internal static class StepMethodContent
         }
 
         var steps = EvaluationResultCalculator.StepsOf(facts.Tender, facts.Lot, result)!;
+        var favoured = result.Ranking.Select(one => new PartyId(one.Bid.Bidder)).Where(bidder =>
+            StepMethodRules.FavoursSmallFirms(facts.Terms) && PriceDeductionDeclarations.BenefitsAsSmallFirm(facts.Lot, bidder));
         return text
             .OptionalTable(
                 "与前一名相同的",
@@ -54,6 +64,7 @@ internal static class StepMethodContent
                 from one in result.Ranking
                 where facts.IsRanked && one.TieKey is not null
                 select new[] { facts.NameOf(one.Bid.Bidder), method.DescribeRankKey(one.TieKey!.Value, inChinese: true) })
+            .Facts(("已计入小微企业优惠的投标人", DocumentWording.Join("、", favoured.Select(facts.NameOf))))
             .OptionalTable(
                 "评标委员会认定的数值",
                 ["投标人", "事项", "数值"],

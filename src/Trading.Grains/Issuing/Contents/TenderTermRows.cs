@@ -67,7 +67,8 @@ internal static class TenderTermRows
             ("同品牌产品", terms.Brand is null ? null : lot.Term("核心产品品牌相同的投标人按一家计算，只有其中排名最前的获得推荐资格")
                 + (lot.Method.Measures is null ? "（政府采购货物和服务招标投标管理办法 第三十一条）。" : "。")),
             ("有效家数的要求", AwardClauses.Competition(lot)),
-            ("仍然并列的处理", AwardClauses.Ties(lot)), ("报价的修正", AwardClauses.Corrections(lot)), ("扣除的认定", AwardClauses.Declarations(lot)),
+            ("仍然并列的处理", AwardClauses.Ties(lot)), ("报价的修正", AwardClauses.Corrections(lot)),
+            StepMethodContent.Declarations(lot) ?? ("扣除的认定", AwardClauses.Declarations(lot)),
             ("清标规则", Numbered((terms.Clearing?.Describe() ?? []).Select(one => one.Zh))),
         ];
     }

@@ -142,6 +142,26 @@ public sealed class StepMethodEvaluationTests
             .ForEachMember((all, n) => all.SubmitReview(n, isDenied ? [new(Party('B').Value, "law.deny_supplier", "声明不实")] : []));
 
         AssertResult(order, reviewed.EndReview());
+        var end = Publish(Finish(reviewed.EndReview()).Play);
+        Assert.Equal(isDenied, reviewed.RoomOf(1).Findings.Any(one => one.Finding.Id == $"method denial {Party('B')}"));
+        Assert.Equal([new BidDocument("中小企业声明函", BidContent.Commercial, IsOptional: true)], BidChecklist.For(terms, []).ToArray());
+        IssuedDocumentFixture.AssertContains(end.Text(IssuedKind.KeyFacts), "提交《中小企业声明函》");
+        IssuedDocumentFixture.AssertOmits(end.Text(IssuedKind.KeyFacts), "扣除比例");
+        IssuedDocumentFixture.AssertContains(end.Text(IssuedKind.EvaluationReport), isDenied ? "不予小微企业优惠" : "已计入小微企业优惠");
+    }
+
+    [Fact]
+    public void A_denied_declaration_does_not_count_in_a_shortlist()
+    {
+        var terms = TermsOf("stage review|take 3 by quoted * (1 - 3% * small_firm) up|rank quoted up");
+        var opened = Opened(terms, lot =>
+            [List(lot, 9_000_000), List(lot, 9_100_000), List(lot, 9_200_000), List(lot, 9_300_000, ("supplier", 1))]);
+
+        var closed = CommitteeScenario.Form(opened).DeclareAndElectChair()
+            .ForEachMember((all, n) => all.SubmitReview(n, new ReviewFault(Party('D').Value, "law.deny_supplier", "声明不实"))).EndReview();
+
+        Assert.Equal("D", Letters(closed.Lot.Evaluation!.Review!.Steps!.Excluded));
+        AssertResult("ABC", closed);
     }
 
     [Fact]

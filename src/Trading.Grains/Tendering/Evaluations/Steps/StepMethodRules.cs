@@ -66,6 +66,9 @@ internal static class StepMethodRules
         };
     }
 
+    public static bool FavoursSmallFirms(LotTerms terms) =>
+        terms.OtherMethod is StepMethod method && BidderDeclaredValues.DeclarationsOf(method).Contains(BidderDeclaredValues.Supplier);
+
     public static ImmutableArray<PartyId> ExcludedIn(MethodResult result) =>
         [.. result.Bids.Where(bid => bid.Exclusion is not null).Select(bid => new PartyId(bid.Bidder))];
 
@@ -104,7 +107,13 @@ internal static class StepMethodRules
             [bidder],
             "该投标因算术修正被否决，不再计入基准价。请核实投标人是否借此改变排序。",
             "The bid was rejected over a price correction and left the benchmark. Check whether this was done to change the ranking."));
-        return exclusions.Concat(figures).Concat(corrections);
+        var denied = lot.Evaluation!.Review is { } review ? review.Denials : PreliminaryReviewRules.DenialsOf(tender, lot, []);
+        var denials = (denied ?? []).Select(one => Notice(
+            $"denial {one.Bidder}",
+            [one.Bidder],
+            "过半数评委认定声明函无效，不予小微企业优惠。",
+            "A majority found the declaration invalid, so the bid gets no benefit as a small firm."));
+        return exclusions.Concat(figures).Concat(corrections).Concat(denials);
     }
 
     /// <summary>Returns the rules that left no bid to rank, for the public notice; null if no step excluded a bid.</summary>
@@ -129,6 +138,7 @@ internal static class StepMethodRules
         {
             At = lot.Evaluation!.Since,
             By = Actor.Platform,
+            Denials = PreliminaryReviewRules.DenialsOf(tender, lot, rejections),
         };
         return lot with { Evaluation = lot.Evaluation with { Review = review } };
     }

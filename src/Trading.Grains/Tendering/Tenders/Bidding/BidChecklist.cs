@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Proofs.Records;
 
@@ -67,12 +68,20 @@ public static class BidChecklist
 
     /// <summary>
     /// Adapts the checklist to a lot. If the lot is reserved for small and medium enterprises, the SME declaration
-    /// becomes mandatory (财库〔2020〕46号 第十一条).
+    /// becomes mandatory (财库〔2020〕46号 第十一条). A method with a bonus for small firms adds it as optional.
     /// </summary>
-    public static ImmutableArray<BidDocument> For(LotTerms terms, ImmutableArray<BidDocument> listed) =>
-        terms.Reservation is null ? listed
-        : listed.Any(IsSmeDeclaration) ? [.. listed.Select(one => IsSmeDeclaration(one) ? one with { IsOptional = false } : one)]
-        : listed.Add(new(SmeDeclaration, BidContent.Commercial));
+    public static ImmutableArray<BidDocument> For(LotTerms terms, ImmutableArray<BidDocument> listed)
+    {
+        var isOptional = terms.Reservation is null;
+        if (isOptional && !StepMethodRules.FavoursSmallFirms(terms))
+        {
+            return listed;
+        }
+
+        return listed.Any(IsSmeDeclaration)
+            ? [.. listed.Select(one => IsSmeDeclaration(one) && !isOptional ? one with { IsOptional = false } : one)]
+            : listed.Add(new(SmeDeclaration, BidContent.Commercial, isOptional));
+    }
 
     /// <summary>
     /// Returns the name of the sealed bid part that a document with this content belongs in, chosen from the parts that
