@@ -162,7 +162,10 @@ internal sealed class WarningRecorder : JournalSubscriber
 
     private async Task CheckAuction(string key, CancellationToken cancellation)
     {
-        if (await _grains.GetGrain<IAuctionGrain>(key).Dossier() is not { Terms: { } terms, Announced.Centre: var centre } auction)
+        // The grain may learn of a commit after this subscriber does, so its state could lack the event.
+        var auction = await Journal.Replay<Auction, AuctionEvent>(
+            AuctionGrain.Kind, key, AuctionRules.Initial, AuctionRules.Evolve, cancellation);
+        if (auction is not { Terms: { } terms, Announced.Centre: var centre })
         {
             return;
         }
