@@ -134,11 +134,12 @@ internal static class StepMethodRules
     public static Lot AsIfClosed(Tender tender, Lot lot, ImmutableArray<Rejection> rejections)
     {
         var conforming = EvaluatedBidSelector.BeforeReview(tender, lot).ExceptBy(rejections.Select(one => one.Bidder), bid => bid.Bidder);
+        var countsDenials = FavoursSmallFirms(lot.Terms!) && lot.Evaluation!.Seats.All(seat => seat.Reviewed is not null);
         var review = new ReviewClosed(lot.Id, rejections, conforming.Count(), null, PriceCorrectionRules.Confirmed(tender, lot))
         {
             At = lot.Evaluation!.Since,
             By = Actor.Platform,
-            Denials = PreliminaryReviewRules.DenialsOf(tender, lot, rejections),
+            Denials = countsDenials ? PreliminaryReviewRules.DenialsOf(tender, lot, rejections) : null,
         };
         return lot with { Evaluation = lot.Evaluation with { Review = review } };
     }
