@@ -40,6 +40,7 @@ public static partial class PageSearch
         var terms = TermsOf(item);
         return !named.IsEmpty ? named : Take(
             from one in pages
+            where one.Page.IsScan || !CertificateName().IsMatch(name)
             let found = terms.Where(term => Has(one.Page.Text, term)).ToArray()
             where found.Length * 2 > terms.Length
             orderby found.Length descending

@@ -204,7 +204,7 @@ internal sealed class CommitteeModel(
         Room = await alertReader.AddTo(Tender.Id, Visitor.As(Role), Room, alerts);
         Room = (await flags.AddTo(Tender.Id, Room, alerts)).OfItem(Item?.Id);
         Deposits = await DepositsOf(Room.Bids);
-        var showsCalculation = Terms?.OtherMethod is StepMethod || Room.Stage == EvaluationStage.Summary;
+        var showsCalculation = !Room.IsBarred() && (Terms?.OtherMethod is StepMethod || Room.Stage == EvaluationStage.Summary);
         Calculation = showsCalculation ? (await ScoresApi.Find(Grain, Lot.Id, [Visitor.As(Role)]))?.Rank() : null;
         Cards = EvaluationTaskForm.Of(this);
         People = Cards.Any(card => card.Name == "replace_member") ? await FindReplacementCandidates(cancellation) : [];
