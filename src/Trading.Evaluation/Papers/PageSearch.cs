@@ -36,11 +36,16 @@ public static partial class PageSearch
         var pages = PagesOf(papers).Where(one => !one.Page.IsContents).ToArray();
         var headings = MatchHeadings(papers, name);
         var mentions = pages.Where(one => Has(one.Page.Text, name)).Select(one => CreateMatch(one, FoundBy.Words, name));
-        var named = Take(headings[true].Concat(mentions).Concat(headings[false]).DistinctBy(one => (one.Paper, one.Page)));
+        var isCertificate = CertificateName().IsMatch(name);
+        var scans = pages.Where(one => isCertificate && one.Page.IsScan).Select(one => (one.Paper, one.Page.Number)).ToHashSet();
+
+        // The picture of a certificate comes before a list that only names it.
+        var matches = headings[true].Concat(mentions).OrderByDescending(one => scans.Contains((one.Paper, one.Page)));
+        var named = Take(matches.Concat(headings[false]).DistinctBy(one => (one.Paper, one.Page)));
         var terms = TermsOf(item);
         return !named.IsEmpty ? named : Take(
             from one in pages
-            where one.Page.IsScan || !CertificateName().IsMatch(name)
+            where one.Page.IsScan || !isCertificate
             let found = terms.Where(term => Has(one.Page.Text, term)).ToArray()
             where found.Length * 2 > terms.Length
             orderby found.Length descending
@@ -83,10 +88,8 @@ public static partial class PageSearch
             let isNumbered = heading.Level < DocumentHeading.Unnumbered
             where isExact || (coverage >= 50 && !CertificateName().IsMatch(name + " " + heading.Title) && (isNumbered || heading.Title.Length >= 4))
             let isChapter = isNumbered && coverage == 100
-
-            // A line on a page, such as a certificate's title, is better evidence than a cell of a Word table.
             orderby isChapter descending, isExact descending, coverage descending, heading.Level,
-                isExact && paper.Item.HasPages descending, topics.PercentIn(wanted) descending
+                topics.PercentIn(wanted) descending
             select (IsFull: isExact || isChapter, Paper: paper.Index, Heading: heading, Words: isExact ? name : heading.Title);
         return matches.DistinctBy(one => (one.Paper, one.Heading.Page.Number)).Take(MostPlaces).ToLookup(one => one.IsFull, one =>
         {
@@ -120,7 +123,7 @@ public static partial class PageSearch
     }
 
     /// <summary>A certificate is found by its name only: a chapter on safety is not the safety licence.</summary>
-    [GeneratedRegex("许可证|证书|执照|资质|认证|承包")]
+    [GeneratedRegex("许可证|证书|执照|资质|认证|承包|建造师")]
     private static partial Regex CertificateName();
 
     [GeneratedRegex(@"以及|[与及和或的]|\b(?:and|or|of|the)\b")]

@@ -186,7 +186,7 @@ internal static class EvaluationViews
         Figures = FigureRules.ViewOf(tender, lot),
         Recalculable = PriceRecalculationRules.Permitted(tender, lot) is { IsEmpty: false } permitted ? permitted : null,
         Columns = BillColumnMappingRules.Check(lot) is null ? BillColumnMappingRules.Apply(lot, BillColumnMappingRules.NumberOf(lot)).Terms!.Clearing?.Columns ?? new() : null,
-        AwaitsClearing = BillColumnMappingRules.IsPending(lot),
+        AwaitsClearing = BillColumnMappingRules.IsPending(lot) || BidCheckRules.IsAwaited(lot),
         Bids =
         [
             .. from bid in EvaluatedBidSelector.BeforeCommittee(tender, lot)

@@ -32,7 +32,7 @@ namespace Trading.Web.Tendering.Evaluations;
 internal sealed class CommitteeModel(
     CurrentUserAccessor visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, CommitteeCandidatesQuery people, ReportAccess reports,
     MemberLocationMonitor locationMonitor, CommitteePresenceTracker attendance, IPartyIndex parties, PageLocalizer texts, AlertReader alertReader, BlindBidAnonymityCheck blindCheck,
-    IBidCheckService bidChecks, ReviewFlagReader flags, IOpenedLotIndex openedLots)
+    IBidCheckService bidChecks, ReviewFlagReader flags, IOpenedLotIndex openedLots, BidTextExtractor bidTexts)
     : TenderPage(grains, names, clock)
 {
     /// <summary>The maximum number of bidder names listed under one hint to the committee.</summary>
@@ -203,6 +203,7 @@ internal sealed class CommitteeModel(
         Item = Room.ByItem is null ? null : Room.Items!.Items[0];
         Room = await alertReader.AddTo(Tender.Id, Visitor.As(Role), Room, alerts);
         Room = (await flags.AddTo(Tender.Id, Room, alerts)).OfItem(Item?.Id);
+        bidTexts.ReadScansAhead(Room.Stage == EvaluationStage.Review ? Bids.Items : []);
         Deposits = await DepositsOf(Room.Bids);
         var showsCalculation = !Room.IsBarred() && (Terms?.OtherMethod is StepMethod || Room.Stage == EvaluationStage.Summary);
         Calculation = showsCalculation ? (await ScoresApi.Find(Grain, Lot.Id, [Visitor.As(Role)]))?.Rank() : null;

@@ -57,8 +57,9 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     }
 
     private IEnumerable<ReviewFact> PendingBidCheck(ReviewRow row) =>
-        page.Room.AwaitsClearing && row.Checks.Any(check => check is ReviewCheckKinds.Bill or ReviewCheckKinds.Correction)
-            ? [new ReviewFact(page.Room.Matrix!.Bidders, texts["正在重新清标"]) { IsUnchecked = true }]
+        page.Room.AwaitsClearing
+        && row.Checks.Any(check => check is ReviewCheckKinds.Bill or ReviewCheckKinds.Correction or ReviewCheckKinds.Collusion)
+            ? [new ReviewFact(page.Room.Matrix!.Bidders, texts["清标还没有结果"]) { IsUnchecked = true }]
             : [];
 
     private IEnumerable<ReviewFact> Deposits()

@@ -61,7 +61,11 @@ export async function findCriterion(viewer: FileViewer, label: string, signal: A
     tell(say('已在本文件中找到。', 'Found in this file.'));
   } else {
     tell(remote === null ? say('查找没有完成，请检查网络后重试。', 'The search failed. Check the connection and try again.')
-      : say('系统没有找到，不等于没有提供：请用缩略图翻阅各份文件。', 'Not found, but it may be there. Look through the thumbnails of each file.'));
+      : make('strong', {}, say('系统没有找到，不等于没有提供：请用缩略图翻阅各份文件。', 'Not found, but it may be there. Look through the thumbnails of each file.')));
+    if (mayMove) {
+      // The previous criterion's highlight must not pass for this one's evidence.
+      await viewer.go({ search: '' });
+    }
   }
 }
 

@@ -224,6 +224,14 @@ public sealed class CorrectedBidTests
     }
 
     [Fact]
+    public void Members_see_during_the_review_that_bid_checking_has_no_result_yet()
+    {
+        var scenario = Reviewed(hasBill: true, isCleared: false);
+
+        Assert.True(EvaluationViews.Of(scenario.State, TestTenderTerms.Lot, CommitteeFixture.MemberActor(1))!.AwaitsClearing);
+    }
+
+    [Fact]
     public void Every_evaluation_rule_pack_has_a_rejection_ground_for_an_unaccepted_price_correction() => Assert.All(
         EvaluationRulePack.All, pack => Assert.Contains(pack.Grounds, ground => ground.Id == PriceCorrectionRules.Ground));
 

@@ -38,9 +38,9 @@ public sealed class CriterionSearchTests
     [Fact]
     public void A_certificate_ranks_above_a_claim_and_is_not_confused_with_a_chapter()
     {
-        var claim = PagedPaper.Of("证书\n安全生产许可证");
+        var claim = PagedPaper.Of("证书\n1.安全生产许可证");
         var plan = PagedPaper.Of($"三、安全生产措施\n{Body}");
-        var scan = new PagedPaper([PaperPage.Of(1, "安全生产许可证\n编号 1")], HasPages: true);
+        var scan = new PagedPaper([PaperPage.Of(1, "安全生产许可证\n编号 1") with { IsScan = true }], HasPages: true);
 
         Assert.Equal([2, 0], PageSearch.Item([claim, plan, scan], "安全生产许可证").Select(one => one.Paper));
         Assert.Equal([1], PageSearch.Item([claim, plan, scan], Criteria[2]).Select(one => one.Paper));

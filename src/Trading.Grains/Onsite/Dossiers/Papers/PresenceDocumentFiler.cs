@@ -54,7 +54,7 @@ internal static class PresenceDocumentFiler
             [
                 .. evaluation.Presence.Select(one => new[]
                 {
-                    Time(one.At), Number(one.Member), SeatingRules.LabelOf(one.Seating).Chinese, Time(one.AwaySince),
+                    Time(one.At), Number(one.Member), SeatingLabels.Of(one.Seating).Chinese, Time(one.AwaySince),
                     one.Reason ?? "", collector.DescribeActor(one.By),
                 }),
             ]),

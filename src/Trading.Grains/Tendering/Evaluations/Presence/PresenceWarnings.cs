@@ -1,5 +1,4 @@
 using Trading.Grains.Law;
-using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Evaluations;
@@ -26,7 +25,7 @@ internal static class PresenceWarnings
         var empty = evaluation.Seats
             .Where(seat => isWorking && seat is { Seating: not (null or Seating.Seated), ExcusedAt: null }).ToArray();
         return from seat in empty
-               let label = SeatingRules.LabelOf(seat.Seating)
+               let label = SeatingLabels.Of(seat.Seating)
                select new EvaluationSign(lot, "members_not_seated", empty.Length, seat.SeatingSince, new(
                    $"unseated {seat.Number}", FindingWeight.Notice, seat.Number, [], Article,
                    $"第 {seat.Number} 号评委{label.Chinese}。", $"Member {seat.Number}: {label.English}."));
@@ -35,18 +34,18 @@ internal static class PresenceWarnings
     private static IEnumerable<EvaluationSign> Exceptions(LotId lot, Evaluation evaluation) =>
         from one in evaluation.Presence.Where(entry => entry.Reason is not null).Index()
         let entry = one.Item
-        let label = SeatingRules.LabelOf(entry.Seating)
+        let label = SeatingLabels.Of(entry.Seating)
         let author = AuthorOf(entry.By.Role)
         select new EvaluationSign(lot, "presence_exceptions", one.Index + 1, entry.At, new(
             $"excused {one.Index + 1}", FindingWeight.Notice, entry.Member, [], Article,
             $"第 {entry.Member} 号评委{label.Chinese}，经{author.Chinese}登记后继续评标：{entry.Reason}",
             $"Member {entry.Member}: {label.English}. {author.English} recorded an exception: {entry.Reason}"));
 
-    private static Wording AuthorOf(Role role) => role switch
+    private static (string Chinese, string English) AuthorOf(Role role) => role switch
     {
-        Role.Supervisor => new("监督人员", "The supervisor"),
-        Role.Attestation => new("见证人员", "Attestation"),
-        Role.Platform => new("平台自动", "The platform"),
-        _ => new("本人", "The member"),
+        Role.Supervisor => ("监督人员", "The supervisor"),
+        Role.Attestation => ("见证人员", "Attestation"),
+        Role.Platform => ("平台自动", "The platform"),
+        _ => ("本人", "The member"),
     };
 }

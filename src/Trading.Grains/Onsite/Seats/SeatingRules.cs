@@ -1,11 +1,10 @@
+using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
-using Trading.Grains.Notifications;
 using Trading.Grains.Shell;
 using Trading.Grains.Venues;
-using Trading.Grains.Workstations;
 using Trading.Proofs.Primitives;
 
-namespace Trading.Grains.Evaluations;
+namespace Trading.Grains.Workstations;
 
 /// <summary>Derives a member's <see cref="Seating"/> from the bookings and the entry log.</summary>
 public static class SeatingRules
@@ -31,14 +30,4 @@ public static class SeatingRules
             { Losses: [.., { BackAt: null, Look.Finding: not SeatFinding.There }] } => Seating.LeftSeat,
             _ => Seating.Seated,
         };
-
-    public static Wording LabelOf(Seating? seating) => seating switch
-    {
-        Seating.NotCheckedIn => new("尚未签到", "Not checked in"),
-        Seating.Seated => new("已签到", "Checked in"),
-        Seating.CameraLost => new("工位没有画面", "No picture from the seat"),
-        Seating.LeftSeat => new("已离开工位", "Left the seat"),
-        Seating.CheckedOut => new("已签退", "Checked out"),
-        _ => new("未预约工位", "No seats booked"),
-    };
 }
