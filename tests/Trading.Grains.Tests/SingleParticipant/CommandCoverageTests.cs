@@ -55,6 +55,8 @@ public sealed class CommandCoverageTests
             + "commit_draw hand_in_draw_envelope reveal_draw recover_draw_reveal"),
         ("The scenarios' methods ask for no figure. StepMethodEvaluationTests shows that a minority establishes none.",
             "enter_figures"),
+        ("The scenarios book no seats. MemberPresenceTests shows who can record an exception.",
+            "excuse_presence"),
         ("The sales have no price ceiling and no joint bids, and the selections no shortlist.",
             "draw_lots seal_final_offer join_bid choose_agency"),
         ("Every deposit is one transfer with an exact time.",

@@ -20,6 +20,13 @@ if (root.dataset['watermark']) {
 }
 
 window.addEventListener('keydown', onKey);
+viewer.controls.file.addEventListener('change', () => {
+  // A search that is still running must not take the reader away from the file just chosen.
+  if (viewer.controls.places.querySelector('button, strong') === null) {
+    finding.abort();
+    viewer.controls.places.replaceChildren();
+  }
+});
 window.addEventListener('message', ({ source }) => {
   const target = source === window.parent ? takeTarget() : null;
   if (target !== null) {
@@ -69,7 +76,7 @@ function firstTarget(): ViewerTarget {
   try {
     const last = JSON.parse(sessionStorage.getItem(storageKey) ?? 'null') as ViewerTarget | null;
     return last !== null && frame === null && navigation?.type === 'reload' ? last
-      : target.file === undefined ? { ...last, ...target } : target;
+      : target.file === undefined && target.cell === undefined ? { ...last, ...target } : target;
   } catch {
     return target;
   }

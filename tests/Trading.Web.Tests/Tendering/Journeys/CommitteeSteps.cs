@@ -138,6 +138,16 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
         await page.ClickAsync("#low_prices [data-question]");
         Assert.Equal((accused.Value, true), (await page.InputValueAsync("#ask-bidder"), await page.IsCheckedAsync("#ask-price")));
         await page.OpenTab("review");
+
+        // The correction's cell opens the faulty row of the bill, whichever file of that bid was read last.
+        foreach (var bidder in new[] { bidders[1].Party, accused })
+        {
+            await page.Cell("law.signed", bidder).DispatchEventAsync("click");
+            await page.WaitForFile(bidder.Value, ".");
+        }
+
+        await page.Cell("law.correction", bidders[1].Party).DispatchEventAsync("click");
+        await page.Pane().FrameLocator("iframe").Locator("tr[aria-current]").AssertContainsText("侧平石安砌");
         await page.Fail(Ground, accused, "");
         await page.Locator("#review_bids").GetByText("不平衡报价").First.WaitForAsync();
         await page.PassRest();

@@ -92,7 +92,7 @@ export class Workbook implements View {
   }
 
   public async showCell(cell: string): Promise<void> {
-    const [, name = '', row] = /^(.*)![A-Z]+(\d+)/.exec(cell) ?? [];
+    const [, name = '', column = '', row] = /^(.*)!([A-Z]+)(\d+)/.exec(cell) ?? [];
     const page = this.loaded[0].table.sheets.indexOf(name) + 1;
     await this.show(page);
     const sheet = this.loaded[page - 1];
@@ -105,7 +105,7 @@ export class Workbook implements View {
     const line = this.grid.querySelectorAll<HTMLElement>('tbody tr:not(.found)')[index % rowsAtOnce];
     if (line !== undefined) {
       line.setAttribute('aria-current', 'location');
-      reveal(this.grid, line.querySelector<HTMLElement>('.hit') ?? line);
+      reveal(this.grid, line.querySelector<HTMLElement>(`[data-column="${column}"]`) ?? line);
     }
   }
 
@@ -153,6 +153,7 @@ function drawRow({ number, cells }: Row, columns: readonly string[], findings: r
     const text = cells[index] ?? '';
     const isNumber = /^-?[\d,.]+( %)?$/.test(text);
     const cell = row.appendChild(make('td', { class: isNumber ? 'number' : text.length > 14 ? 'long' : '' }, text));
+    cell.dataset['column'] = columns[index];
     cell.classList.toggle('hit', findings.some((one) => one.cell === `${columns[index] ?? ''}${number}`));
 
     // As in a spreadsheet, a title runs on over the empty cells beside it.
