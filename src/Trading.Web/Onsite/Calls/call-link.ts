@@ -15,6 +15,9 @@ const video_bits = 120_000;
 /** Without a route, a connection can stay new for ever instead of failing. */
 const connect_ms = 20_000;
 
+/** Later attempts get up to this many times as long, so that a slow computer can finish one. */
+const most_patience = 3;
+
 export function speaks({ member }: Participant): boolean {
   return typeof member === 'number';
 }
@@ -22,20 +25,23 @@ export function speaks({ member }: Participant): boolean {
 export class CallLink {
   /** Stays null for a supervisor: whatever a listener sends is never played. */
   public stream: MediaStream | null = null;
-  public hasFailed = false;
   public readonly peer: Peer;
   private readonly isCaller: boolean;
   private checked = performance.now();
 
+  /** @param attempt Counts the connections to this participant, from 1. Each signal begins with it. */
   public constructor(
     self: Participant, other: Participant, relay: RTCIceServer | null, send: (signal: string) => void,
-    changed: () => void
+    changed: () => void, public readonly attempt: number
   ) {
-    this.peer = new Peer(relay, send);
+    this.peer = new Peer(relay, (signal) => {
+      send(`${attempt} ${signal}`);
+    });
     const { connection } = this.peer;
     // Members call the supervisor, so they decide that media flows only one way.
     this.isCaller = speaks(self) && (!speaks(other) || self.id < other.id);
     connection.addEventListener('iceconnectionstatechange', changed);
+    connection.addEventListener('connectionstatechange', changed);
     connection.addEventListener('track', ({ transceiver }) => {
       if (speaks(other)) {
         transceiver.direction = speaks(self) ? 'sendrecv' : 'recvonly';
@@ -52,10 +58,25 @@ export class CallLink {
   }
 
   public get isConnected(): boolean {
-    return ['connected', 'completed'].includes(this.peer.connection.iceConnectionState);
+    // Only connectionState covers the DTLS handshake, but Firefox before 113 lacks it.
+    const { connectionState, iceConnectionState } = this.peer.connection as Partial<RTCPeerConnection>;
+    return ['connected', 'completed'].includes(connectionState ?? iceConnectionState ?? '');
   }
 
-  /** Sends the stream within the bit rate, and looks for a new route if there has been none for a while. */
+  public get hasFailed(): boolean {
+    return !this.isConnected && (this.attempt > 1 || this.isOverdue);
+  }
+
+  /** The caller starts afresh, because restarting ICE repairs neither a failed handshake nor a late answer. */
+  public get needsReplacing(): boolean {
+    return this.isCaller && !this.isConnected && this.isOverdue;
+  }
+
+  private get isOverdue(): boolean {
+    return performance.now() - this.checked > connect_ms * Math.min(this.attempt, most_patience);
+  }
+
+  /** Sends the stream within the bit rate. */
   public maintain(stream: MediaStream | null): void {
     this.peer.feed(stream);
     const { connection } = this.peer;
@@ -66,13 +87,8 @@ export class CallLink {
       sender?.setParameters(parameters).catch(() => undefined);
     }
 
-    if (this.isConnected || performance.now() - this.checked > connect_ms) {
+    if (this.isConnected) {
       this.checked = performance.now();
-      this.hasFailed = !this.isConnected;
-      if (this.hasFailed && this.isCaller) {
-        connection.restartIce();
-        this.peer.offer();
-      }
     }
   }
 }

@@ -43,7 +43,9 @@ export class Call {
         this.report();
       }
 
-      this.inTurn(() => this.links.get(from)?.peer.hear(signal));
+      this.inTurn(() => {
+        this.hear(from, signal);
+      });
     });
     window.setInterval(this.report, beat_ms);
     this.report();
@@ -113,6 +115,26 @@ export class Call {
     });
   };
 
+  /** Follows the caller to a new attempt, and drops the signals of earlier ones. */
+  private hear(from: string, signal: string): void {
+    const attempt = Number.parseInt(signal, 10);
+    const other = this.roster.others.find(({ id }) => id === from);
+    if (other !== undefined && attempt > (this.links.get(from)?.attempt ?? Infinity)) {
+      this.connect(other, attempt);
+    }
+
+    const link = this.links.get(from);
+    if (link?.attempt === attempt) {
+      link.peer.hear(signal.slice(signal.indexOf(' ')));
+    }
+  }
+
+  private connect(other: Participant, attempt: number): void {
+    const send = (signal: string): void => void this.line.ask('Signal', other.id, signal);
+    this.links.get(other.id)?.peer.connection.close();
+    this.links.set(other.id, new CallLink(this.roster.self!, other, this.roster.relay ?? null, send, this.draw, attempt));
+  }
+
   private apply(roster: Roster): void {
     const self = roster.self ?? null;
     const others = self === null ? [] : roster.others.filter((other) => speaks(self) || speaks(other));
@@ -124,9 +146,11 @@ export class Call {
     }
 
     this.roster = roster;
-    for (const other of others.filter(({ id }) => !this.links.has(id))) {
-      const send = (signal: string): void => void this.line.ask('Signal', other.id, signal);
-      this.links.set(other.id, new CallLink(self!, other, roster.relay ?? null, send, this.draw));
+    for (const other of others) {
+      const link = this.links.get(other.id);
+      if (link === undefined || (link.needsReplacing && this.isReached)) {
+        this.connect(other, (link?.attempt ?? 0) + 1);
+      }
     }
 
     if (self !== null && speaks(self)) {

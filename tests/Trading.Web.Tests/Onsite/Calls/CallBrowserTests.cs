@@ -46,11 +46,12 @@ public sealed class CallBrowserTests
         await remote.Page.Locator("[data-listeners]").AssertContainsText("1 名监督人员正在旁听");
         await supervisor.Page.Locator("[data-call-status]").AssertContainsText("录音录像中");
 
+        await remote.Page.EvaluateAsync("void (window.first = links.filter((one) => one.connectionState === 'connected'))");
         await ShowBlindPage(local, remote);
         await remote.AssertNoOverflow("call-member");
         await AwardApiScenario.SimulateCommittee(committee).RunUntil("review_bids");
         await remote.Page.WaitForSelectorAsync("[data-tab=review]");
-        Assert.Equal(2, await remote.Page.EvaluateAsync<int>("links.length"));
+        Assert.Equal(2, await remote.Page.EvaluateAsync<int>("first.filter((one) => one.connectionState !== 'closed').length"));
 
         await remote.Page.ReloadAsync();
         await remote.Hears(1);
@@ -72,6 +73,15 @@ public sealed class CallBrowserTests
         Assert.Equal("工期过长", await remote.Page.InputValueAsync("[data-entry][aria-current=true] textarea"));
         await local.Hears(1);
         await AssertRecordingIsAudible(scenario, supervisor);
+        await AssertDeadLinkIsReplaced(local, remote);
+    }
+
+    private static async Task AssertDeadLinkIsReplaced(params UserBrowser[] members)
+    {
+        await Task.WhenAll(members.Select(one => one.Page.EvaluateAsync("links.forEach((link) => link.close())")));
+        await Task.WhenAll(members.Select(one => one.Page.EvaluateAsync(
+            "() => { const now = performance.now.bind(performance); performance.now = () => now() + 61000; }")));
+        await Task.WhenAll(members.Select(one => one.Hears(1)));
     }
 
     private static async Task ShowBlindPage(UserBrowser sender, UserBrowser recipient)
