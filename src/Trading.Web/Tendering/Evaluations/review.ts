@@ -56,7 +56,9 @@ export class ReviewSheet extends Worksheet {
 
   /** Passes the row's undecided cells on all pages, except the flagged and the unchecked ones. */
   public confirm(row: Row): void {
-    this.store(this.rowKey(row), this.confirmation);
+    if (this.confirmable(this.data.rows.find(({ id }) => id === row.id) ?? row) > 0) {
+      this.store(this.rowKey(row), this.confirmation);
+    }
   }
 
   /** A failure needs a reason, and so does the pass of a flagged cell. */

@@ -113,6 +113,8 @@ public sealed class ExpertJourneyTests
         await page.Cell(Deposit, Unpaid).AssertContainsText("✓");
         await ledger.Import();
         await page.Cell(Deposit, Unpaid).AssertContainsText("需核对");
+        await page.Locator("[data-matrix] [data-cell=pass]").AssertCount(0);
+        await page.ClickAsync($"[data-matrix] [data-confirm='{Deposit}']");
         await page.Locator($"[data-row='{Deposit}'] [data-cell=pass]").AssertCount(7);
         await AssertLayout(user, "matrix");
     }
