@@ -60,7 +60,8 @@ public sealed class FeedFailureTests
         var next = await bidder.Client.Feed(read.Cursor);
         Assert.Equal(["receipt question_asked"], FeedScenarioTests.Describe(next.Items));
 
-        // After a restore the old cursor is rejected. Reading from the start gives the same items with the same ids.
+        // After a restore the old cursor is rejected. Reading from the start gives the same items with the same ids,
+        // and one that announces the restore.
         var logKey = host.Keys.LogKey;
         var kept = Directory.CreateDirectory(host.Data + "-kept");
         CentreBackup.Make(new SiloOptions { Data = host.Data }, Path.Combine(kept.FullName, "backup"), TimeProvider.System);
@@ -75,7 +76,12 @@ public sealed class FeedFailureTests
             },
             $"--Log:Origin={NewLog}");
         Assert.Equal((410, "CursorUnknown"), await GetRefusal(() => bidder.Client.Feed(next.Cursor)));
-        Assert.Equal(read.Items.Concat(next.Items).Select(item => item.Id).Order(), (await FeedScenarioTests.ReadFeed(bidder)).Select(item => item.Id).Order());
+        await host.WaitUntilIdle();
+        var restored = await FeedScenarioTests.ReadFeed(bidder);
+        var announcement = Assert.Single(restored, item => item.Outage?.IsRestore == true);
+        Assert.Equal(
+            read.Items.Concat(next.Items).Append(announcement).Select(item => item.Id).Order(),
+            restored.Select(item => item.Id).Order());
         Assert.Equal(webhook, Assert.Single(await bidder.Client.Webhooks()));
     }
 
