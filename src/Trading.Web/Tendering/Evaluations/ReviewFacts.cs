@@ -108,7 +108,8 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         where alert.Kind == kind
         let answer = kind == AlertKind.Finding ? alert.Answer : null
         let isFlagged = finding.Weight == FindingWeight.Grave && answer is null
-        select new ReviewFact(finding.Bidders, (texts.IsEnglish ? finding.English : finding.Chinese) + answer, isFlagged)
+        let english = answer is null ? finding.English : $"{finding.English} The committee has answered this."
+        select new ReviewFact(finding.Bidders, texts.IsEnglish ? english : finding.Chinese + answer, isFlagged)
         {
             Cell = BidCheckFindings.PlaceOf(finding)?.Cell,
         };
