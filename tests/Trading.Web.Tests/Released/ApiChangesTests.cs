@@ -10,7 +10,7 @@ public sealed class ApiChangesTests
     private const string Head = """
         # API changes
 
-        Additions to `/api/openapi.json` since the first release (7b64f4f). A test generates this page by comparing the two
+        Additions to `/api/openapi.json` since version 1.1. A test generates this page by comparing the two
         descriptions. It fails if an operation, parameter, role, field, request value or refusal code is removed or changed, if
         a request has a new required input, or if a required response field becomes optional.
 

@@ -29,7 +29,7 @@ internal static class SettingDescriptions
         ["Centre:TestCa"] = "是否启用测试 CA；正式运行须为 False",
         ["Centre:Issuers"] = "受信任证书颁发机构的证书所在文件夹",
         ["Centre:BidDownloads"] = "是否允许评委和招标人下载投标文件；关闭后只能在线查阅",
-        ["Centre:SecondReleaseClients"] = "是否按 e66d356 版客户端库认识的字段返回清标报告；仍有程序使用该版客户端库时开启",
+        ["Centre:SecondReleaseClients"] = "是否按 1.2 版客户端库认识的字段返回清标报告；仍有程序使用该版客户端库时开启",
         ["Centre:Middleware"] = "USB Key 中间件在用户本机的地址；不设时只用密钥文件",
         ["Centre:SofClient"] = "CA 客户端（SOF）在用户本机的地址",
         ["Centre:Methods"] = "本中心自编评标办法所在的文件夹",

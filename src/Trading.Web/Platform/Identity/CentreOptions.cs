@@ -42,8 +42,8 @@ public sealed record CentreOptions
     public bool BidDownloads { get; init; } = true;
 
     /// <summary>
-    /// Selects the bid checking fields returned to old .NET client libraries: the fields of release e66d356 if true, or
-    /// those of release 4ea24d56 if false.
+    /// Selects the bid checking fields returned to old .NET client libraries: the fields of release 1.2 if true, or
+    /// those of release 1.3 if false.
     /// </summary>
     public bool SecondReleaseClients { get; init; }
 
