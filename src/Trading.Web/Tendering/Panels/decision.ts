@@ -1,6 +1,6 @@
 // The award panel's commands (定标). A ballot stays in this browser until every member has sealed one.
 import { chosen, reasonOf, wrong } from '../../Client/acts/fields';
-import { pollCards } from '../../Client/acts/polled-cards';
+import { startLiveForms } from '../../Client/acts/live-forms';
 import { agree } from '../../Client/pages/agree';
 import { tenderAct, type ActAnswer } from '../../Client/pages/centre';
 import { find } from '../../Client/pages/form';
@@ -95,7 +95,7 @@ function selected(card: HTMLElement): readonly HTMLOptionElement[] {
   });
 }
 
-pollCards('decision', act, (card) => {
+startLiveForms('decision', act, (card) => {
   // A fresh card is not in the page yet.
   window.setTimeout(() => card.querySelector<HTMLElement>('[data-command=release_ballot] [data-do]')?.click());
 });

@@ -1,6 +1,6 @@
 // A supplier's side of the talks. Without script, the page is refreshed by hand.
-import { pollCards } from '../../Client/acts/polled-cards';
+import { startLiveForms } from '../../Client/acts/live-forms';
 import { applyListTerms } from '../Options/list-terms';
 import { actInTalks } from './acts';
 
-pollCards('talks', actInTalks, applyListTerms);
+startLiveForms('talks', actInTalks, applyListTerms);

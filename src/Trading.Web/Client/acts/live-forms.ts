@@ -1,14 +1,12 @@
-// Task cards that no public stream reports on. They are refreshed by polling the page, and typed input is kept.
+// Keeps a page's forms up to date over its live connection, without losing typed input.
+import { accessEnded, LivePage } from '../live/live-page';
 import { centreTime, find } from '../pages/form';
-import { readPart } from '../pages/fresh-part';
 import { KeyBox } from '../pages/key-box';
 import { mergeCards } from '../pages/live-cards';
 import { startCards, type Act } from './cards';
 
-const ask_every_ms = 5_000;
-
-/** Starts the cards under the element marked `data-NAME`, if the page has one. */
-export function pollCards(name: string, act: Act, started?: (card: HTMLElement) => void): void {
+/** Starts the cards under the element marked `data-NAME`, if the page has one. NAME is its name in LivePagesSetup.cs. */
+export function startLiveForms(name: string, act: Act, started?: (card: HTMLElement) => void): void {
   const root = document.querySelector<HTMLElement>(`[data-${name}]`);
   if (root === null) {
     return;
@@ -27,19 +25,29 @@ export function pollCards(name: string, act: Act, started?: (card: HTMLElement) 
     startCards(card, box, now, act);
     started?.(card);
   };
-  const ask = async (): Promise<void> => {
-    const page = await readPart(name).catch(() => null);
-    const fresh = page?.querySelector(`[data-${name}]`) ?? null;
-    find<HTMLElement>(root, '[data-lost]').hidden = fresh !== null;
-    if (fresh !== null) {
-      mergeCards(find(root, '[data-cards]'), cardsOf(fresh), (kept, card) => drawn.get(kept) === drawn.get(card), startCard);
-    }
-  };
+  const lost = find<HTMLElement>(root, '[data-lost]');
+  const retrying = lost.textContent;
+  const page = new LivePage(name, {
+    lost: () => {
+      [lost.hidden, lost.textContent] = [false, retrying];
+    },
+    panel: (panel) => {
+      const fresh = panel?.querySelector(`[data-${name}]`) ?? null;
+      lost.hidden = fresh !== null;
+      if (fresh === null) {
+        lost.textContent = accessEnded();
+        return true;
+      }
+
+      return mergeCards(find(root, '[data-cards]'), cardsOf(fresh), (kept, card) => drawn.get(kept) === drawn.get(card), startCard);
+    },
+  });
 
   cardsOf(root).forEach(startCard);
   root.addEventListener('submit', (event) => {
     event.preventDefault();
   });
-  root.addEventListener('done', () => void ask());
-  window.setInterval(() => void ask(), ask_every_ms);
+  root.addEventListener('done', () => {
+    page.refresh();
+  });
 }
