@@ -92,7 +92,6 @@ public static class PagesSetup
         services.AddSingleton<ConfirmedCredentialMatcher>();
         services.AddAssist();
         services.AddScoped<DepartmentQueueBuilder>();
-        services.AddScoped<NextStepsQuery>();
         services.AddScoped<UserProjectsQuery>();
         services.AddScoped<BidHistoryQuery>();
         services.AddScoped<QueueModel>();

@@ -1,5 +1,6 @@
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Feeds;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
@@ -11,23 +12,28 @@ namespace Trading.Application.Deposits;
 /// <summary>The deposit tasks of tenderees and bidders: forfeitures and extensions of guarantees.</summary>
 internal sealed class DepositInbox(
     ISupervisedTenders tenders, ILedgerIndex ledgers, LotDepositReader deposits, IGrainFactory grains,
-    IBidderTenderFilter index) : IInboxSource
+    IBidderTenderFilter index) : IInboxSource, INextStepSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
         var side = visitor.Is(Role.Agency) ? Role.Agency : Role.Tenderee;
         return
         [
-            .. visitor.Is(side) ? await Decisions(visitor.Id, side) : [],
+            .. visitor.Is(side) ? await Decisions(visitor.Id, side, ledgers.Active) : [],
             .. visitor.Is(Role.Bidder) ? await Extensions(visitor.Id) : [],
             .. visitor.Is(Role.Bidder) ? await Forfeitures(visitor.As(Role.Bidder), cancellation) : [],
         ];
     }
 
-    private async Task<List<InboxItem>> Decisions(PartyId party, Role role)
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) =>
+        owner.Role is Role.Tenderee or Role.Agency && tender.Lots.Any(lot => lot.Stage >= LotStage.Opened)
+            ? await Decisions(owner.Party, owner.Role, ledgers.Active.Where(listed => listed.Tender == tender.Id))
+            : [];
+
+    private async Task<List<InboxItem>> Decisions(PartyId party, Role role, IEnumerable<LedgerIndexEntry> lots)
     {
         var (found, running) = (new List<InboxItem>(), tenders.All.ToDictionary(tender => tender.Id));
-        foreach (var listed in ledgers.Active)
+        foreach (var listed in lots)
         {
             // Include closed tenders: a forfeiture decision can still be pending after the tender is archived.
             if (listed is { Tender: { } tender, Lot: { } lot } && running.GetValueOrDefault(tender)?.Lots[lot].Stage is not < LotStage.Opened

@@ -1,14 +1,17 @@
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Auctions;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 
 namespace Trading.Application.Deposits;
 
 /// <summary>Finance's inbox items for the ledgers of lots and auctions.</summary>
-internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, IDepositAccountService accounts, IGrainFactory grains) : IInboxSource
+internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, IDepositAccountService accounts, IGrainFactory grains)
+    : IInboxSource, INextStepSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
@@ -21,15 +24,11 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         var shared = new HashSet<string>();
         foreach (var lot in (await lots.Active()).Where(one => actor.Serves(one.Centre)))
         {
-            var item = Item(InboxSubject.OfTender(lot.Tender.Value, lot.TenderName), lot.Address) with
-            {
-                Part = lot.Lot.Value, Detail = lot.LotName, Due = lot.Due is { } day ? BeijingDay.EndOf(day) : null,
-            };
-            found.AddRange([.. LotItems(lot, item), .. PaymentItems(lot.Ledger, actor, item)]);
+            found.AddRange(ItemsOf(lot, actor));
             if (lot.Ledger is { IsAccountShared: true, Terms: not null, Account: { } account } && shared.Add(account.Number)
                 && !(await accounts.Unmatched(IDepositAccountGrain.KeyOf(account))).IsEmpty)
             {
-                found.Add(item with { Command = "claim_line", Title = "共用账户的未匹配流水", Due = null });
+                found.Add(Item(lot) with { Command = "claim_line", Title = "共用账户的未匹配流水", Due = null });
             }
         }
 
@@ -46,6 +45,10 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         return found;
     }
 
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) => owner.Role != Role.Finance
+        ? []
+        : (await lots.Read(tender.Lots.Select(lot => (tender.Id, lot.Id)))).SelectMany(lot => ItemsOf(lot, owner));
+
     public static string TitleOf(LedgerPendingStep wait) => wait switch
     {
         LedgerPendingStep.Account => "设立收款账户",
@@ -55,6 +58,14 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         LedgerPendingStep.Release => "复核退款",
         LedgerPendingStep.Refunds => "办理退款",
         _ => "无待办",
+    };
+
+    private static IEnumerable<InboxItem> ItemsOf(LotLedger lot, Actor actor) =>
+        [.. LotItems(lot, Item(lot)), .. PaymentItems(lot.Ledger, actor, Item(lot))];
+
+    private static InboxItem Item(LotLedger lot) => Item(InboxSubject.OfTender(lot.Tender.Value, lot.TenderName), lot.Address) with
+    {
+        Part = lot.Lot.Value, Detail = lot.LotName, Due = lot.Due is { } day ? BeijingDay.EndOf(day) : null,
     };
 
     private static IEnumerable<InboxItem> LotItems(LotLedger lot, InboxItem item) => lot.Waits switch

@@ -62,7 +62,8 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
     private static IEnumerable<(TenderId, LotId)> LotsOf(IEnumerable<LedgerIndexEntry> listed) =>
         listed.Where(one => one is { Tender: not null, Lot: not null }).Select(one => (one.Tender!.Value, one.Lot!.Value));
 
-    private async Task<ImmutableArray<LotLedger>> Read(IEnumerable<(TenderId, LotId)> lots)
+    /// <summary>Returns those of the given lots that require a deposit.</summary>
+    public async Task<ImmutableArray<LotLedger>> Read(IEnumerable<(TenderId, LotId)> lots)
     {
         var found = ImmutableArray.CreateBuilder<LotLedger>();
         foreach (var (tender, lot) in lots)

@@ -23,6 +23,16 @@ internal sealed class PracticeOpeningSteps(DemoTenderContext tender)
                 () => custodian.Client.SignLiveSet(tender.Id, DemoTenderContext.Lot));
         }
 
+        if (await Cast.Organisation.CanDo(tender, "call_opening"))
+        {
+            return Step("组织员通知新的开标时间。", "The host announces a new opening time.", async () =>
+            {
+                var opening = tender.Now.AddMinutes(10);
+                await Cast.Organisation.Client.Execute(tender.Id, new CallOpening(DemoTenderContext.Lot, opening));
+                tender.Clock.JumpTo(opening);
+            });
+        }
+
         return await Cast.Organisation.CanDo(tender, "begin_opening")
             ? Step("组织员主持开标。", "The host begins the opening.", () => Cast.Organisation.Client.BeginOpening(
                 tender.Id, DemoTenderContext.Lot, Cast.Attestation.Encryption, Cast.Supervisor.Encryption))

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Application.Auctions;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Alerts;
 using Trading.Grains.Auctions;
 using Trading.Grains.Contracts;
@@ -13,6 +14,7 @@ using Trading.Grains.Outages;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
+using Trading.Grains.Tenders;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Resources;
 
@@ -23,7 +25,7 @@ internal sealed class SupervisionModel(
     SupervisionDashboardBuilder dashboardBuilder, CurrentUserAccessor visitors, Inbox inbox, IExpertDrawIndex draws,
     IAuctionIndex auctions, OfferRefusalTracker refused, IClockOffsetMonitor clocks, ISelectionIndex selections,
     EvaluationWarningMonitor evaluations, UnlawfulAttemptsQuery unlawfulAttempts, IContractIndex contracts, ILawProvider law, AlertListBuilder alerts, LotTileBuilder lotTiles,
-    IPausedProcedures paused, PageLocalizer texts) : PageModel
+    IPausedProcedures paused, ISupervisedTenders tenders, NextStepsQuery nextSteps, AwaitedPeople people, PageLocalizer texts) : PageModel
 {
     public SupervisionView View { get; private set; } = null!;
 
@@ -55,14 +57,12 @@ internal sealed class SupervisionModel(
     private async Task<ImmutableArray<DashboardTile>> BuildTiles(CurrentUser visitor, AuctionTile[] sales)
     {
         var rooms = new RoomTileBuilder(texts, View.ServerTime);
-        var names = View.Running.ToLookup(lot => lot.Tender, lot => lot.TenderName);
         var pauses = (await paused.Read(HttpContext.RequestAborted)).Where(one => one.ResumesAt is null)
             .ToDictionary(one => one.Path(), one => one.Pause);
         DashboardTile[] tiles =
         [
-            .. await lotTiles.Of(visitor.As(Role.Supervisor), View),
-            .. draws.Current.Where(room => visitor.Serves(room.Centre) && room.Terms.Meeting > View.ServerTime.AddDays(-1))
-                .Select(room => rooms.Of(room, names[room.Terms.Tender].FirstOrDefault(room.Terms.Tender.Value))),
+            .. await lotTiles.Of(visitor, View),
+            .. await DrawTiles(visitor, rooms),
             .. sales.Select(rooms.Of),
             .. selections.Current.Where(room => !room.IsOver && visitor.Serves(room.Centre)).Select(rooms.Of),
         ];
@@ -77,5 +77,19 @@ internal sealed class SupervisionModel(
                 .ThenBy(tile => tile.Pace == TileProgressStatus.Running ? default : tile.Since)
                 .ThenBy(tile => tile.Key, StringComparer.Ordinal),
         ];
+    }
+
+    private async Task<List<DashboardTile>> DrawTiles(CurrentUser visitor, RoomTileBuilder rooms)
+    {
+        var (tiles, running) = (new List<DashboardTile>(), tenders.All.ToDictionary(tender => tender.Id));
+        foreach (var room in draws.Current.Where(room => visitor.Serves(room.Centre) && room.Terms.Meeting > View.ServerTime.AddDays(-1)))
+        {
+            var tender = running.GetValueOrDefault(room.Terms.Tender);
+            var awaited = tender is null || room.Stage > DrawStage.Sealed ? null
+                : await people.Of(tender, [.. (await nextSteps.Of(tender, visitor)).Where(step => step.Part == room.Id.Value)]);
+            tiles.Add(rooms.Of(room, tender?.Registration?.Name ?? room.Terms.Tender.Value, awaited));
+        }
+
+        return tiles;
     }
 }

@@ -1,12 +1,13 @@
 using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Application.Tendering.Evaluations;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
-using Trading.Web.Platform.Outages;
 using Trading.Web.Platform.Resources;
 using Trading.Web.Tendering.Openings;
 
@@ -14,14 +15,12 @@ namespace Trading.Web.Supervision;
 
 /// <summary>Builds the supervisor's dashboard tiles for openings and evaluations: at most one for each lot.</summary>
 internal sealed class LotTileBuilder(
-    ISupervisedTenders tenders, IGrainFactory grains, IPartyNames names, PageLocalizer texts,
+    ISupervisedTenders tenders, IGrainFactory grains, NextStepsQuery nextSteps, AwaitedPeople people, PageLocalizer texts,
     CommitteePresenceTracker presence)
 {
-    private const int MaxNamedBidders = 2;
-
-    public async Task<IEnumerable<DashboardTile>> Of(Actor supervisor, SupervisionView view)
+    public async Task<IEnumerable<DashboardTile>> Of(CurrentUser visitor, SupervisionView view)
     {
-        var (tiles, now) = (new List<DashboardTile>(), view.ServerTime);
+        var (tiles, now, supervisor) = (new List<DashboardTile>(), view.ServerTime, visitor.As(Role.Supervisor));
         var due = view.Openings.Where(one => BeijingDay.Of(one.At) <= BeijingDay.Of(now)).ToLookup(one => one.Tender);
         foreach (var tender in tenders.All.Where(tender => supervisor.Serves(tender.Registration?.Centre)
             && (due.Contains(tender.Id) || tender.Lots.Values.Any(lot => lot.Stage == LotStage.Evaluating))))
@@ -32,8 +31,10 @@ internal sealed class LotTileBuilder(
             var hasPublicOpening = ProcurementMethodDefinition.Of(tender).HasPublicOpening;
             var mine = hasPublicOpening && tender.Outages is null ? null : await grain.ViewFor(supervisor);
             var confidential = hasPublicOpening ? [] : mine?.Openings ?? [];
+            var steps = await nextSteps.Of(tender, visitor);
             foreach (var lot in TenderViews.Of(tender)!.Lots)
             {
+                var awaited = await people.Of(tender, [.. steps.Where(step => step.Concerns(lot.Id) && !step.IsParallel)]);
                 var own = confidential.FirstOrDefault(one => one.Lot == lot.Id);
                 var seen = own is null ? lot : lot with { Stage = own.Stage, Opening = own.Opening };
                 var pause = mine?.PausedLots?.FirstOrDefault(one => one.Lot == lot.Id)?.Pause;
@@ -41,14 +42,14 @@ internal sealed class LotTileBuilder(
                 {
                     await presence.Refresh(tender.Id, lot.Id);
                     var room = await grain.EvaluationFor(lot.Id, supervisor);
-                    tiles.Add(OfEvaluation(tender, seen, room, now).During(pause, texts, now));
+                    tiles.Add(OfEvaluation(tender, seen, room, awaited, now).During(pause, texts, now));
                 }
                 else if (due[tender.Id].FirstOrDefault(one => one.Lot == lot.Id) is { } opening)
                 {
-                    var tile = await OfOpening(tender, seen, opening, view);
+                    var tile = await OfOpening(tender, seen, opening, awaited, view);
                     var mayBeHeld = seen.Stage <= LotStage.Closed && !IsStopped(tender, lot.Id, TenderPhase.Opening);
-                    tiles.Add(mayBeHeld && BiddingHold.Of(tender, now) is { } hold
-                        ? tile.Awaiting(texts[hold.Step], texts[DomainLabels.Of(hold.Who)], hold.Due, now)
+                    tiles.Add(mayBeHeld && PendingTaskViews.BiddingHold(tender, now) is { } hold
+                        ? tile.Awaiting(texts[TaskLabels.Title(hold.Task.Command)], texts[RoleLabels.Of(hold.Role)], hold.Task.Due, now)
                         : tile.During(pause, texts, now));
                 }
             }
@@ -62,7 +63,7 @@ internal sealed class LotTileBuilder(
     private static bool IsStopped(Tender tender, LotId lot, TenderPhase phase) =>
         tender.Stops.Any(stop => stop.Lifted is null && stop.Covers(lot, phase));
 
-    private async Task<DashboardTile> OfOpening(Tender tender, LotView lot, OpeningTile tile, SupervisionView view)
+    private async Task<DashboardTile> OfOpening(Tender tender, LotView lot, OpeningTile tile, string? awaited, SupervisionView view)
     {
         var (now, since, opening) = (view.ServerTime, LastStepOf(lot) ?? tile.At, lot.Opening);
         var until = opening is null ? tile.CountsTo : opening.Phase == OpeningPhase.BidderRelease ? opening.WindowEnds : null;
@@ -75,13 +76,10 @@ internal sealed class LotTileBuilder(
             : now < tile.At ? TileProgressStatus.Upcoming
             : isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
         var stage = status == TileProgressStatus.Finished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
-        var awaited = status > TileProgressStatus.Running ? null
-            : IsStopped(tender, lot.Id, TenderPhase.Opening) ? texts["监督部门解除暂停"]
-            : tile.Undecided > 0 ? texts["主持人、监督人认定责任"]
-            : opening is null ? texts["保管人签署名单、主持人开标"] : await AwaitedIn(opening, now);
         var (kind, address) = status == TileProgressStatus.Finished ? (texts["已结束"], $"/tenders/{tender.Id}") : (texts["开标"], tile.Room);
         return new DashboardTile(
-            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address, texts[stage], awaited, status, since)
+            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address, texts[stage],
+            status > TileProgressStatus.Running ? null : awaited, status, since)
         {
             Until = IsStopped(tender, lot.Id, TenderPhase.Opening) ? null : until,
             Trouble = opening is null || status == TileProgressStatus.Finished ? null : await TroubleIn(opening),
@@ -107,46 +105,21 @@ internal sealed class LotTileBuilder(
         }
 
         PartyId[] failed = [.. opening.Rows.Where(row => row.State == RowState.ReleaseBad).Select(row => row.Bidder)];
-        return opening.Phase == OpeningPhase.BidderRelease && await Bidders(failed) is { } bidders
+        return opening.Phase == OpeningPhase.BidderRelease && await people.Bidders(failed) is { } bidders
             ? (texts["解密未成功"], bidders) : null;
     }
 
-    private async Task<string> AwaitedIn(OpeningView opening, DateTimeOffset now)
-    {
-        var locked = opening.Rows.Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad);
-        return opening.Phase switch
-        {
-            OpeningPhase.BidderRelease when now >= opening.WindowEnds => texts["主持人"],
-            OpeningPhase.BidderRelease => await Bidders([.. locked.Select(row => row.Bidder)]) ?? texts["主持人"],
-            OpeningPhase.WindowShutting => Custodians(one => one.SignedWindowShut),
-            OpeningPhase.CustodianRelease => Custodians(one => one.Released),
-            _ when opening.Objections.Any(one => one.Answer is null) => texts["招标人答复异议"],
-            OpeningPhase.PriceReading => texts["主持人、招标人、监督人抽取"],
-            _ => texts["主持人、见证人确认"],
-        };
-
-        string Custodians(Func<CustodianLock, bool> isDone) => opening.Locks.Count(isDone) >= opening.Quorum ? texts["系统处理"]
-            : string.Join(texts["、"], opening.Locks.Where(one => !isDone(one)).Select(one => one.Name));
-    }
-
-    private async Task<string?> Bidders(PartyId[] bidders)
-    {
-        var first = string.Join(texts["、"], await Task.WhenAll(bidders.Take(MaxNamedBidders).Select(one => names.NameOf(one).AsTask())));
-        return bidders.Length == 0 ? null : bidders.Length <= MaxNamedBidders ? first : texts["{0}等 {1} 家", first, bidders.Length];
-    }
-
-    private DashboardTile OfEvaluation(Tender tender, LotView lot, EvaluationView? room, DateTimeOffset now)
+    private DashboardTile OfEvaluation(Tender tender, LotView lot, EvaluationView? room, string? awaited, DateTimeOffset now)
     {
         var since = room?.Since ?? LastStepOf(lot) ?? now;
-        var (stage, awaited) = room is not null ? StepOf(room, now)
-            : (texts["待评标"], TenderDeadlines.RulePackOf(tender).IsProcurement ? texts["采购人、交易中心"] : texts["交易中心组建评标委员会"]);
+        var isFinished = room?.Stage == EvaluationStage.Completed;
         var isStuck = now - since > DashboardTile.EvaluationStuckAfter
             || room?.Seats.Any(seat => seat.HasWithdrawn || now - seat.AwaySince > SeatView.AwayAfter) == true;
         return new DashboardTile(
             $"{tender.Id}/{lot.Id}", texts["评标"], $"{tender.Registration!.Name} · {lot.Name}",
-            $"/tenders/{tender.Id}/lots/{lot.Id}/{(room is null ? "room" : "evaluation")}", stage,
-            IsStopped(tender, lot.Id, TenderPhase.Evaluation) ? texts["监督部门解除暂停"] : awaited,
-            awaited is null ? TileProgressStatus.Finished : isStuck ? TileProgressStatus.Late : TileProgressStatus.Running, since)
+            $"/tenders/{tender.Id}/lots/{lot.Id}/{(room is null ? "room" : "evaluation")}", StageOf(room, now),
+            isFinished ? null : awaited,
+            isFinished ? TileProgressStatus.Finished : isStuck ? TileProgressStatus.Late : TileProgressStatus.Running, since)
         {
             Presence = room?.Seats.Any(seat => seat.Presence is not null) == true
                 ? (PresenceOf(room), $"/door?centre={InstalledCentre.IdentifierOf(tender.Registration.Centre)}") : null,
@@ -160,28 +133,19 @@ internal sealed class LotTileBuilder(
         return missing.Length == 0 ? texts["评委均已签到"] : texts["工位上未见 {0} 号评委", string.Join(texts["、"], missing)];
     }
 
-    /// <summary>
-    /// Returns an evaluation's stage and the people it waits for. Members are identified by seat, because the dashboard
-    /// may be shown on a shared screen.
-    /// </summary>
-    private (string Stage, string? Awaited) StepOf(EvaluationView room, DateTimeOffset now)
+    private string StageOf(EvaluationView? room, DateTimeOffset now) => room?.Stage switch
     {
-        return room.Stage switch
-        {
-            EvaluationStage.Completed => (texts["评标完成"], null),
-            _ when room.Seats.Any(seat => seat.HasWithdrawn) => (texts["回避"], texts["交易中心更换评委"]),
-            _ when room.Clarifications.Any(one => one.Answer is null && now < one.Until) => (texts["澄清"], texts["投标人"]),
-            EvaluationStage.Recusal => (texts["回避"], Seats(seat => seat.HasDeclared)),
-            EvaluationStage.Review => (texts["初步评审"], Seats(seat => seat.HasReviewed) ?? texts["评标组长"]),
-            EvaluationStage.Scoring => (texts["评分"], Seats(seat => seat.HasCommitted) ?? texts["系统处理"]),
-            EvaluationStage.Signing => (texts["签署"], Seats(seat => seat.HasSigned) ?? texts["系统处理"]),
-            EvaluationStage.Talks => (texts["谈判"], texts["评审小组、供应商"]),
-            EvaluationStage.LastOffers or EvaluationStage.OfferRelease => (texts["最后报价"], texts["供应商"]),
-            EvaluationStage.PriceOpening => (texts["第二信封开标"], texts["主持人"]),
-            _ => (texts["汇总"], texts["评标组长"]),
-        };
-
-        string? Seats(Func<SeatView, bool> isDone) => room.Seats.All(isDone) ? null
-            : texts["{0} 号评委", string.Join(texts["、"], room.Seats.Where(seat => !isDone(seat)).Select(seat => seat.Number))];
-    }
+        null => texts["待评标"],
+        EvaluationStage.Completed => texts["评标完成"],
+        _ when room.Seats.Any(seat => seat.HasWithdrawn) => texts["回避"],
+        _ when room.Clarifications.Any(one => one.Answer is null && now < one.Until) => texts["澄清"],
+        EvaluationStage.Recusal => texts["回避"],
+        EvaluationStage.Review => texts["初步评审"],
+        EvaluationStage.Scoring => texts["评分"],
+        EvaluationStage.Signing => texts["签署"],
+        EvaluationStage.Talks => texts["谈判"],
+        EvaluationStage.LastOffers or EvaluationStage.OfferRelease => texts["最后报价"],
+        EvaluationStage.PriceOpening => texts["第二信封开标"],
+        _ => texts["汇总"],
+    };
 }

@@ -11,7 +11,7 @@ namespace Trading.Web.Supervision;
 /// <summary>Builds the supervisor's dashboard tiles for expert draws, auctions and agency selections.</summary>
 internal sealed class RoomTileBuilder(PageLocalizer texts, DateTimeOffset now)
 {
-    public DashboardTile Of(DrawRoom room, string tenderName)
+    public DashboardTile Of(DrawRoom room, string tenderName, string? awaited)
     {
         var since = room.Stage >= DrawStage.Sealed ? room.Terms.Meeting : room.CountersignedAt ?? room.OpenedAt;
         var status = room.Stage switch
@@ -19,14 +19,6 @@ internal sealed class RoomTileBuilder(PageLocalizer texts, DateTimeOffset now)
             > DrawStage.Sealed => TileProgressStatus.Finished,
             DrawStage.Sealed => now < since ? TileProgressStatus.Upcoming : TileProgressStatus.Late,
             _ => now - since > DashboardTile.StuckAfter ? TileProgressStatus.Late : TileProgressStatus.Running,
-        };
-        var awaited = room.Stage switch
-        {
-            DrawStage.Countersigning => texts["监督部门"],
-            DrawStage.Rounds => AwaitedParties(room),
-            DrawStage.Sealed => texts["交易中心、监督部门启封"],
-            > DrawStage.Sealed => null,
-            _ => texts["系统处理"],
         };
         return new DashboardTile(
             $"{room.Id}", texts["专家抽取"], tenderName, $"/draws/{room.Id}", texts[DrawLabels.Of(room.Stage)], awaited, status, since)
@@ -78,11 +70,4 @@ internal sealed class RoomTileBuilder(PageLocalizer texts, DateTimeOffset now)
             Until = room.Stage == SelectionStage.Entering ? room.Deadline : null,
         };
     }
-
-    /// <summary>
-    /// Returns the names of the parties that a draw is waiting for: those that have completed the fewest of its rounds.
-    /// </summary>
-    private string AwaitedParties(DrawRoom room) => string.Join(texts["、"], room.Parties
-        .GroupBy(party => (party.Committed, party.HandedIn, party.Reveal is not null)).MinBy(round => round.Key)!
-        .Select(party => party.Role switch { "centre" => texts["交易中心"], "tenderee" => texts["招标人"], _ => texts["监督部门"] }));
 }

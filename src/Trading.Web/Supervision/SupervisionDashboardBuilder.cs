@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Trading.Application.Parties;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Complaints;
 using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;
@@ -8,7 +9,6 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
-using Trading.Web.Platform.Outages;
 
 namespace Trading.Web.Supervision;
 
@@ -108,7 +108,8 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
     {
         _ when tender.Stops.FirstOrDefault(stop => stop.Lifted is null && stop.Ordered.Lots?.Contains(lot.Id) != false) is { } stop =>
             ("已暂停", stop.Ordered.Ends, "招标投标法实施条例 第六十二条"),
-        { Stage: LotStage.Bidding } when BiddingHold.Of(tender, now) is { } hold => (hold.Step, hold.Due, null),
+        { Stage: LotStage.Bidding } when PendingTaskViews.BiddingHold(tender, now) is { Task: var hold } =>
+            (TaskLabels.Title(hold.Command), hold.Due, null),
         { Stage: LotStage.Bidding } when tender.Notice is { Schedule: { } schedule } && now < schedule.Deadline =>
             ("投标截止", schedule.Deadline, "招标投标法 第二十四条"),
         { Stage: LotStage.Bidding or LotStage.Closed } when tender.Notice is { Schedule: { } schedule } && ProcurementMethodDefinition.Of(tender).HasPublicOpening =>

@@ -28,6 +28,7 @@ internal static class SupervisionRoutes
         services.AddSingleton<UnlawfulAttemptsQuery>();
         services.AddScoped<AlertListBuilder>();
         services.AddScoped<LotTileBuilder>();
+        services.AddScoped<AwaitedPeople>();
         services.AddScoped<IInboxSource, CollusionIndicatorInbox>();
     }
 

@@ -51,12 +51,16 @@ internal sealed class AwardInvariants(SimulatedCentre centre, SimulatedBank bank
                 "A new winner opened no objection period.");
         }
 
+        var violation = PendingTaskChecks.FindViolation(centre.Tender, centre.TenderEvents, centre.Now, HasContractDecision);
+        Assert.True(violation is null, violation);
         if (newEvents.Any(one => one.Event is LedgerEvent or AccountEvent))
         {
             AssertBankLinesBookedOnce();
             _oracles.Keys.ToList().ForEach(CheckBalances);
         }
     }
+
+    private bool HasContractDecision(LotId lot) => centre.TasksOf(lot).Contains("decide_contract");
 
     private void CheckContracts(LotId lot, LotOracle oracle)
     {

@@ -88,7 +88,7 @@ internal sealed class Search(int rules, int seed, int archiveEvery)
         return true;
     }
 
-    private static (Procedure Run, ImmutableList<Move> Moves) Generate(
+    public static (Procedure Run, ImmutableList<Move> Moves) Generate(
         Scenario scenario, Participant deviant, Random random)
     {
         var (run, first) = Begin(scenario.States, deviant, random);

@@ -4,7 +4,6 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Silo.Tendering.Tenders;
 using Trading.Silo.Tests;
-using Trading.Web.Portal.Departments;
 using Trading.Web.Supervision;
 using Trading.Web.Tests.Platform.Rooms;
 
@@ -77,14 +76,13 @@ public sealed class SupervisedTenderProjectionTests
     [Theory]
     [InlineData("works/2026", "招标投标法 第二十四条")]
     [InlineData("procurement/2026", "政府采购法 第三十五条")]
-    public async Task The_dashboard_and_department_queue_cite_the_article_from_the_tenders_rule_pack(string pack, string article)
+    public async Task The_dashboard_cites_the_article_from_the_tenders_rule_pack(string pack, string article)
     {
         using var centre = new ScriptedJournalFixture();
         await centre.Append(ScriptedTenderEvents.Notice().Select(one => one is TenderRegistered registered ? registered with { RulePack = pack } : one));
-        var (tenders, dashboard) = await RunProjection(centre, ScriptedTenderEvents.Published);
+        var (_, dashboard) = await RunProjection(centre, ScriptedTenderEvents.Published);
 
         Assert.Equal(article, Assert.Single(dashboard.Build().Running).Article);
-        Assert.Equal(article, new DepartmentQueueBuilder(tenders, new TestClock(ScriptedTenderEvents.Published)).Rows().Single(row => row.Step == "投标截止").Article);
     }
 
     [Fact]

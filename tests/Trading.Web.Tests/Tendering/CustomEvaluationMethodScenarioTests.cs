@@ -136,7 +136,7 @@ public sealed class CustomEvaluationMethodScenarioTests
         await host.WaitUntilIdle();
         var project = await Page(host, bidders.Single(one => one.Party == view.Lots[0].Result!.Winner), $"tenders/{TenderApiScenario.Id}");
         Assert.Matches("(?s)data-own-tasks.*领取中标通知书.*声明放弃中标", project);
-        Assert.Matches("(?s)data-next-steps.*订立合同((?!</li>).)*日24时", project);
+        Assert.Matches("(?s)data-next-steps.*拟定合同((?!</li>).)*日24时", project);
         Assert.Contains("有质疑的，请在期限之前", await Page(host, loser, "desk"), StringComparison.Ordinal);
 
         var report = await Page(host, scenario.Tenderee, $"{lot}/report");

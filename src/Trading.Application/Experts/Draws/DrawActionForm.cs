@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Grains.Draws;
 using Trading.Grains.Rounds;
@@ -45,14 +44,14 @@ internal sealed record DrawActionForm(DrawRoom Room, Role Role, string Command, 
     /// Returns the user's forms; null if the user is not involved in this draw. Their data is read from the grain after
     /// the actions, because the draw index may not yet have the request or letter that an action needs.
     /// </summary>
-    public static async Task<ImmutableArray<DrawActionForm>?> Of(CurrentUser visitor, IDrawGrain grain)
+    public static async Task<ImmutableArray<DrawActionForm>?> Of(IEnumerable<Actor> actors, IDrawGrain grain)
     {
         ImmutableArray<DrawActionForm>? forms = null;
-        foreach (var role in visitor.Roles.Intersect([.. DrawParties.Roles, Role.Attestation]))
+        foreach (var actor in actors.Where(one => DrawParties.Roles.Contains(one.Role) || one.Role == Role.Attestation))
         {
-            if (await grain.ActionsOf(visitor.As(role)) is { } actions && await grain.View() is { } room)
+            if (await grain.ActionsOf(actor) is { } actions && await grain.View() is { } room)
             {
-                forms = [.. forms ?? [], .. CommandsOf(actions).Where(command => command != "commit_secret" || actions.Parties.All(party => party.EncryptionCertificate is not null)).Select(command => new DrawActionForm(room, role, command, actions))];
+                forms = [.. forms ?? [], .. CommandsOf(actions).Where(command => command != "commit_secret" || actions.Parties.All(party => party.EncryptionCertificate is not null)).Select(command => new DrawActionForm(room, actor.Role, command, actions))];
             }
         }
 

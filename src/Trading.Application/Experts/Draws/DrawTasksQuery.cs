@@ -1,25 +1,23 @@
 using System.Collections.Immutable;
-using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Grains.Draws;
-using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Experts.Draws;
 
-/// <summary>Finds a user's pending tasks in running draws.</summary>
+/// <summary>Finds a user's pending tasks, in one role, in the given running draws.</summary>
 internal sealed class DrawTasksQuery(IGrainFactory grains, IExpertDrawIndex draws, TimeProvider clock) : IPageQuery
 {
     /// <summary>
     /// Returns the call list of each current draw for which the user is the notifier, who phones the drawn experts.
     /// </summary>
-    public async Task<ImmutableArray<DrawCalls>> CallsOf(CurrentUser visitor)
+    public async Task<ImmutableArray<DrawCalls>> CallsOf(Actor actor, IEnumerable<DrawRoom> rooms)
     {
         var found = ImmutableArray.CreateBuilder<DrawCalls>();
-        foreach (var room in visitor.Is(Role.Notifier) ? draws.Current.Where(room => room.Calls is not null && room.Terms.Meeting > clock.GetUtcNow()) : [])
+        foreach (var room in actor.Role == Role.Notifier ? rooms.Where(room => room.Calls is not null && room.Terms.Meeting > clock.GetUtcNow()) : [])
         {
-            if (await grains.GetGrain<IDrawGrain>(room.Id.Value).CallsFor(visitor.As(Role.Notifier)) is { } calls
+            if (await grains.GetGrain<IDrawGrain>(room.Id.Value).CallsFor(actor) is { } calls
                 && !await HasCommittee(room))
             {
                 found.Add(calls);
@@ -38,20 +36,15 @@ internal sealed class DrawTasksQuery(IGrainFactory grains, IExpertDrawIndex draw
     /// <summary>
     /// Returns the draws that have run out of reserve experts, for which the officer must open a supplementary draw.
     /// </summary>
-    public ImmutableArray<DrawRoom> FindNeedingSupplement(CurrentUser visitor) =>
-        visitor.Is(Role.Organisation) ? [.. draws.Current.Where(room => visitor.As(Role.Organisation).Serves(room.Centre) && SupplementaryDrawQuery.IsDue(draws, room))] : [];
+    public ImmutableArray<DrawRoom> FindNeedingSupplement(Actor actor, IEnumerable<DrawRoom> rooms) =>
+        actor.Role == Role.Organisation ? [.. rooms.Where(room => actor.Serves(room.Centre) && SupplementaryDrawQuery.IsDue(draws, room))] : [];
 
-    public async Task<ImmutableArray<DrawActionForm>> Of(CurrentUser visitor)
+    public async Task<ImmutableArray<DrawActionForm>> Of(Actor actor, IEnumerable<DrawRoom> rooms)
     {
-        if (!visitor.Roles.Any(role => DrawParties.Roles.Contains(role) || role == Role.Attestation))
-        {
-            return [];
-        }
-
         var found = ImmutableArray.CreateBuilder<DrawActionForm>();
-        foreach (var room in draws.Current.Where(room => room.Stage is not (DrawStage.Void or DrawStage.Unsealed)))
+        foreach (var room in rooms.Where(room => room.Stage is not (DrawStage.Void or DrawStage.Unsealed)))
         {
-            found.AddRange((await DrawActionForm.Of(visitor, grains.GetGrain<IDrawGrain>(room.Id.Value)) ?? []).Where(card => !card.IsOptional));
+            found.AddRange((await DrawActionForm.Of([actor], grains.GetGrain<IDrawGrain>(room.Id.Value)) ?? []).Where(card => !card.IsOptional));
         }
 
         return found.ToImmutable();

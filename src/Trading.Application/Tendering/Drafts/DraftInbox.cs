@@ -1,5 +1,6 @@
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Drafts;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -13,7 +14,8 @@ namespace Trading.Application.Tendering.Drafts;
 /// because a draft does not record its own publication. The task of publishing a tender notice comes from the tender's
 /// inbox source instead.
 /// </summary>
-internal sealed class DraftInbox(IDraftIndex drafts, IRunningTenders running, IGrainFactory grains, TimeProvider clock) : IInboxSource
+internal sealed class DraftInbox(IDraftIndex drafts, IRunningTenders running, IGrainFactory grains, TimeProvider clock)
+    : IInboxSource, INextStepSource
 {
     private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation];
 
@@ -26,12 +28,22 @@ internal sealed class DraftInbox(IDraftIndex drafts, IRunningTenders running, IG
         foreach (var actor in Roles.Where(visitor.Is).Select(visitor.As))
         {
             var runs = running.All.Select(tender => tender.Id).ToHashSet();
-            foreach (var row in drafts.ActiveFor(actor).Where(row => row.Tender is not { } tender || runs.Contains(tender)))
+            found.AddRange(await ItemsOf(actor, row => row.Tender is not { } tender || runs.Contains(tender)));
+        }
+
+        return found;
+    }
+
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) => await ItemsOf(owner, row => row.Tender == tender.Id);
+
+    private async Task<List<InboxItem>> ItemsOf(Actor actor, Func<DraftRow, bool> filter)
+    {
+        var found = new List<InboxItem>();
+        foreach (var row in Roles.Contains(actor.Role) ? drafts.ActiveFor(actor).Where(filter) : [])
+        {
+            if ((row.Kind == DraftKind.Notice ? await OfNotice(row, actor.Role) : await OfAmendment(row, actor)) is { } item)
             {
-                if ((row.Kind == DraftKind.Notice ? await OfNotice(row, actor.Role) : await OfAmendment(row, actor)) is { } item)
-                {
-                    found.Add(await WithTerminology(item, row, actor));
-                }
+                found.Add(await WithTerminology(item, row, actor));
             }
         }
 

@@ -85,16 +85,13 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
     /// <summary>For a refund: whether the deposits are in the centre's account, whose ledger records refunds automatically.</summary>
     public bool IsKeptByCentre { get; init; }
 
-    /// <summary>Whether the party has withdrawn a bid for the lot.</summary>
-    public bool HasWithdrawn { get; init; }
-
     /// <summary>The reason why the task is blocked; null if it can be done now.</summary>
     public InboxBlockReason? Wait => Task.Wait is not { } wait ? null
         : wait.From is null && RefusalNextActions.ByCode.TryGetValue(wait.Code, out var next)
             ? new InboxBlockReason(wait.Chinese + next.Chinese, $"{wait.English} {next.English}")
             : InboxBlockReason.Of(wait);
 
-    public bool IsOptional => Definition.IsOptional(this);
+    public bool IsOptional => Task.IsOptional == true || IsKeptByCentre;
 
     /// <summary>The announced opening time of the second (price) envelopes; null until it is announced.</summary>
     public DateTimeOffset? Called { get; init; }

@@ -37,8 +37,11 @@ internal sealed record DashboardTaskDefinition(string Command, string Title, str
     /// </summary>
     public ImmutableArray<string> Or { get; init; } = [];
 
-    /// <summary>Whether the task is optional, such as replacing a bid, extending a window or postponing an opening.</summary>
-    public Func<DashboardTask, bool> IsOptional { get; init; } = _ => false;
+    /// <summary>The title for readers other than the task's owner; null if the title suits them too.</summary>
+    public string? NeutralTitle { get; init; }
+
+    /// <summary>Whether the task prepares a later step, so that the procedure continues meanwhile.</summary>
+    public bool IsParallel { get; init; }
 }
 
 /// <summary>The catalogue of tender tasks, with each task's title, button label, warning, page and form.</summary>
@@ -51,9 +54,9 @@ internal static class TaskLabels
         new("hand_over", "移交下一科室", "签署移交书", "移交之后，本科室不能再改动这个项目。")
             { Form = TaskInputKind.Sign },
         new("request_draw", "申请抽取专家", "去申请", "写明专业、人数和评审时间，由交易中心抽取。")
-            { IsOnTendereePage = true },
+            { IsOnTendereePage = true, IsParallel = true },
         new("prepare_award", "拟定中标通知书", "去拟定", "招标人签署之后才发出；此前只有招标人看得到。")
-            { IsOnTendereePage = true, IsOptional = _ => true },
+            { IsOnTendereePage = true },
         new("list_invitees", "确定受邀名单", "去确定", "名单只能确定一次，开标之前保密；邀请随公告同时发出。")
         { Page = task => $"{task.LotAddress}/invitation" },
         new("determine_shortlist", "确定名单并发出结果通知", "去确定", "名单由审查结果或者排名得出，不能增减；发出之后不能收回。")
@@ -67,7 +70,7 @@ internal static class TaskLabels
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人加密之前看得到。")
-            { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
+            { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"], IsParallel = true },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标。截止时间在数据丢失时段之内的，顺延须经监督部门同意。")
@@ -77,25 +80,25 @@ internal static class TaskLabels
         new("decide_lost_period", "核实数据丢失时段", "去办理", "确认之后，投标人可以凭这段时间的回执恢复递交或者撤回，至少有四个工作小时。")
             { Page = task => $"/outages?tender={task.Tender}" },
         new("lift_stop", "恢复招标投标活动", "去办理", "暂停的事由处理完毕的，以书面通知恢复。")
-            { Page = task => $"/tenders/{task.Tender}/stops", IsOptional = _ => true },
+            { Page = task => $"/tenders/{task.Tender}/stops" },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")
             { Page = task => $"/tenderee/tenders/{task.Tender}/answers" },
         new("submit_bid", "加密并递交", "去投标", "截止前可以替换或撤回，次数不限，任何人不会知道。")
-            { Page = task => $"{task.LotAddress}/bid", IsOptional = task => task.Bid is not null || task.HasWithdrawn, Or = ["withdraw_bid"] },
+            { Page = task => $"{task.LotAddress}/bid", Or = ["withdraw_bid"], NeutralTitle = "递交投标文件" },
         new("restore_bid", "核对投标是否丢失", "去办理", "交易中心的部分记录丢失。贵单位最近的递交或者撤回不在的，请凭回执恢复；记录无误的不必办理。")
             { Page = task => $"{task.LotAddress}/bid?receipt=true" },
         new("replace_bid", "重新递交投标文件", "去投标", "您递交之后，限价、保证金或者否决条款已经修改；原投标可能不再符合要求。")
             { Page = task => $"{task.LotAddress}/bid" },
         new("confirm_amendment", "确认招标文件的修改", "签署确认书", "确认您已收到修改后的招标文件。")
-            { Form = TaskInputKind.Sign, IsOptional = task => task.Bid is null },
+            { Form = TaskInputKind.Sign },
         new("release_bid", "解密我的投标", "去解密", "解密截止之前不解密，视为撤销投标文件。")
-            { Page = task => $"{task.LotAddress}/release", IsInOpening = true, Or = ["fetch_for_release", "hand_in_copy"] },
+            { Page = task => $"{task.LotAddress}/release", IsInOpening = true, Or = ["fetch_for_release", "hand_in_copy"], NeutralTitle = "解密投标文件" },
         new("sign_live_set", "签署投标文件递交名单", "签署并参加开标", "只需确认一次，之后的保管人解密由开标室页面自动完成。签署时您会看到投标份数，开标之前请勿告诉他人。")
             { Form = TaskInputKind.Sign, IsInOpening = true },
         new("begin_opening", "开始开标", "开始开标", "开标一经开始，投标人名称立即公开，解密时限开始计时。")
-            { Form = TaskInputKind.Keepers, IsInOpening = true, IsOptional = task => task.IsLeftToAgency },
+            { Form = TaskInputKind.Keepers, IsInOpening = true },
         new("call_opening", "通知开标时间", "发出通知", "写明开标时间，通知公开；开标之前可以改期。第二信封只开启通过第一信封者的报价。")
-            { Form = TaskInputKind.Call, IsInOpening = true, IsOptional = task => task.Called is not null },
+            { Form = TaskInputKind.Call, IsInOpening = true },
         new("close_window", "截止投标人解密", "截止解密", "此后不再接受任何投标人的解密。")
             { Form = TaskInputKind.Plain, IsInOpening = true },
         new("sign_window_shut", "解密截止确认", "确认并继续", "确认哪些投标人已经解密，随后进行保管人解密。")
@@ -105,7 +108,7 @@ internal static class TaskLabels
         new("close_shares", "不再等候保管人份额", "截止份额", "份额不足的投标文件不再等候，其余照常开启，不能收回。")
             { Form = TaskInputKind.Plain, IsInOpening = true },
         new("extend_window", "延长解密时限", "延长时限", "只能延长一次，延长之后不能收回。")
-            { Form = TaskInputKind.Extend, IsInOpening = true, IsFallback = true, IsOptional = _ => true },
+            { Form = TaskInputKind.Extend, IsInOpening = true, IsFallback = true },
         new("reopen_session", "恢复开标会话", "确认恢复开标", "两半到齐，开标或评标从中断处继续；交出之后不能收回。")
             { Form = TaskInputKind.Reopen, IsInOpening = true },
         new("hand_in_secret", "用应急解密文件补交保管密钥", "去补交", "保管人份额不足；交出应急解密文件里的密钥，投标文件仍可开启。")
@@ -121,9 +124,9 @@ internal static class TaskLabels
         new("reveal_draw", "抽取进行中", "继续抽取", "本页自动办理；任何一方都不能预知或者左右结果。")
             { Form = TaskInputKind.Draw, IsInOpening = true },
         new("recover_draw_reveal", "有一方没有完成抽取", "代为完成", "只在联系不上对方时使用。")
-            { Form = TaskInputKind.Draw, IsInOpening = true, IsFallback = true, IsOptional = task => task.Now < task.Draw?.OthersMayActAt },
+            { Form = TaskInputKind.Draw, IsInOpening = true, IsFallback = true },
         new("confirm_opening", "确认开标记录", "签字确认", "您确认开标记录与您所见一致。")
-            { Form = TaskInputKind.Sign, IsInOpening = true, IsOptional = task => task.Role == Role.Bidder || task.IsLeftToAgency },
+            { Form = TaskInputKind.Sign, IsInOpening = true },
         new("check_qualifications", "审查投标人资格", "去审查", "评标之前由采购人或者采购代理机构审查；合格的不足三家，不得评标。")
             { Page = task => $"/tenderee{task.LotAddress}/qualification" },
         new("form_committee", "组建评标委员会", "确定成员名单", "成员名单在中标结果确定前保密，确定之后只能依法更换。")
@@ -163,7 +166,7 @@ internal static class TaskLabels
         new("release_last_offer", "解密最后报价", "解密", "不按时解密的，最后报价不参加评审。")
             { Page = task => $"{task.LotAddress}/talks#{task.Command}" },
         new("leave_talks", "退出谈判", "签署退出书", "提交最后报价之前可以退出，保证金退还；退出之后不能再参加。")
-            { Page = task => $"{task.LotAddress}/talks#{task.Command}", IsOptional = _ => true },
+            { Page = task => $"{task.LotAddress}/talks#{task.Command}" },
         new("commit_sheet", "提交评分", "密封并提交", "评分表密封提交，全部收齐后一并开启。")
             { IsInEvaluation = true },
         new("invite_demonstrations", "邀请投标人演示", "发出邀请", "评标办法要求演示或答辩。各投标人只看到自己的时间和顺序。")
@@ -181,9 +184,9 @@ internal static class TaskLabels
         new("enter_figures", "认定评标数值", "提交认定", "评标办法用到下列数值。请对照投标文件核实；过半数评委填写一致的才算数，随评标结果公开。")
             { IsInEvaluation = true },
         new("decide_correction", "审定报价修正", "记录审定结论", "请对照原件：确属算术错误的，由组长记录同意修正。系统读错清单而不予修正的，须过半数评委各自提交。")
-            { IsInEvaluation = true, IsOptional = task => task.IsMotion },
+            { IsInEvaluation = true },
         new("remap_bill", "调整清单表头", "同意改用这些表头", "系统读错清单的列时使用，须过半数评委提交相同的表头。调整适用于全部投标，监督部门看得到；重新清标后，全体评委须重新签署评审表。")
-            { IsInEvaluation = true, IsOptional = task => task.IsMotion },
+            { IsInEvaluation = true },
         new("file_report", "提交评标报告", "提交报告", "报告由系统按评审结果形成，提交之后由全体评委签字。")
             { IsInEvaluation = true },
         new("sign_report", "签署评标报告", "签字", "同意的签字；不同意的，写明不同意见和理由后签字。")
@@ -201,7 +204,7 @@ internal static class TaskLabels
         new("address_committee", "对评标委员会发言", "发言", "依法监督评标过程，不得影响评审结论。")
             { IsInEvaluation = true },
         new("order_reevaluation", "组织重新评审", "组织重新评审", "只能在法律规定的情形下进行；原评标报告保留。")
-            { Form = TaskInputKind.Reevaluate, IsOptional = task => task.Task.Article is null },
+            { Form = TaskInputKind.Reevaluate },
         new("note_reevaluation_report", "向财政部门书面报告重新评审结果", "登记已报告", "重新评审改变了评标结果，应当书面报告本级财政部门。")
             { Form = TaskInputKind.Reference },
         new("note_fees", "评审费发放表", "保存金额", "保存之后，付款的人在这里看到；可以再改，以最后一次为准。")
@@ -223,7 +226,7 @@ internal static class TaskLabels
         new("note_contract_filing", "登记合同备案", "去登记", "合同副本报财政部门备案之后登记日期。")
             { IsOnTendereePage = true },
         new("note_refund", "登记退还投标保证金", "去登记", "退还之后登记日期，公开；逾期未退，监督部门收到预警。")
-            { IsOnTendereePage = true, IsOptional = task => task.IsKeptByCentre },
+            { IsOnTendereePage = true, NeutralTitle = "退还投标保证金" },
         new("decide_custody", "处理保管人缺席", "去处理", "交易中心组织科与监督人员各自提出意见，一致才生效：用投标人的密封记录开标、等候接替的保管人，或者重新招标。")
             { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
         new("pass_over_candidate", "依次递补", "去办理", "告知事项属实、异议或者投诉成立、投标失效或者合同已经撤销、解除：由下一名递补；不能递补的，重新招标。")
@@ -268,6 +271,15 @@ internal static class TaskLabels
     /// the winner was already determined before the result notice.
     /// </summary>
     public static string AwardTitle(TransactionKind kind) => kind.IsProcurement() ? "签发中标通知书" : Title("award_lot");
+
+    /// <summary>Returns the title of a <see cref="PendingTask"/> that stands for unseen tasks; null for a real task.</summary>
+    public static string? PlaceholderTitle(string command) => command switch
+    {
+        PendingTask.Automatic => "系统处理",
+        PendingTask.Evaluation => "评审并签署报告",
+        PendingTask.Confidential => "办理进展在结果公布之前保密",
+        _ => null,
+    };
 
     public static string Button(string command) => Find(command)?.Button ?? "";
 

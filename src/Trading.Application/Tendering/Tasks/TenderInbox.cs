@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
-using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
 using Trading.Grains.Feeds;
 using Trading.Grains.Law;
@@ -15,9 +14,9 @@ namespace Trading.Application.Tendering.Tasks;
 /// Inbox items of running tenders. Most tenders are open to every bidder, so a bidder sees only those that it has chosen to pursue.
 /// </summary>
 internal sealed class TenderInbox(
-    IGrainFactory grains, IRunningTenders running, IBidderTenderFilter index, TenderTasksQuery tasks, IDraftIndex drafts, IExpertDrawIndex draws, ILawProvider law, TimeProvider clock) : IInboxSource
+    IGrainFactory grains, IRunningTenders running, IBidderTenderFilter index, TenderTasksQuery tasks, TenderTaskItems items,
+    IExpertDrawIndex draws, ILawProvider law, TimeProvider clock) : IInboxSource, INextStepSource
 {
-    private static readonly InboxBlockReason NotSigned = new("公告还没有签名。", "The notice has not been signed yet.");
     private static readonly InboxBlockReason NotAwarded = new("等招标人签署中标通知书。", "The tenderee has yet to sign the award.");
     private static readonly InboxBlockReason NotBegun = new("主持人开始开标之后才能解密。", "Bids are released once the host has begun the opening.");
     private static readonly InboxBlockReason NotReady = new(
@@ -48,7 +47,7 @@ internal sealed class TenderInbox(
             var mine = person.Is(Role.Bidder) ? await grain.ViewFor(person.As(Role.Bidder)) : null;
             var prepared = isAgent || Organises(person, view)
                 ? (await grain.ViewFor(person.As(isAgent ? Role.Agency : Role.Organisation)))?.Preparations : null;
-            found.AddRange(open.Where(task => IsNeeded(task) && !FollowsConfirmation(task, open)).Select(task => ItemOf(task, subject)));
+            found.AddRange(open.Where(task => !FollowsConfirmation(task, open)).Select(task => items.Of(task, subject)).OfType<InboxItem>());
             found.AddRange(participation is null ? [] : ResultInboxItems.Of(subject, view, participation, now));
             found.AddRange(mine is null ? [] : ResultInboxItems.NotDecrypted(subject, view, person.Id));
             found.AddRange(ResultInboxItems.Replies(subject, view, mine, now));
@@ -56,7 +55,7 @@ internal sealed class TenderInbox(
             {
                 ImmutableArray<DashboardTask> ofLot = [.. open.Where(task => task.Task.Lot == lot.Id)];
                 found.AddRange(
-                    from item in GetExternalSteps(person, subject, view, lot, ofLot, prepared?.FirstOrDefault(one => one.Lot == lot.Id), now)
+                    from item in GetExternalSteps(person, subject, view, lot, ofLot, prepared?.FirstOrDefault(one => one.Lot == lot.Id))
                         .Concat(GetOpeningReminders(person, subject, view, lot, mine, now)).Concat(GetInvitationReminders(subject, view, lot, mine, now))
                     where !ofLot.Any(task => task.Command == item.Command)
                     select item with { Part = lot.Id.Value, Detail = lot.Name });
@@ -66,32 +65,29 @@ internal sealed class TenderInbox(
         return found;
     }
 
-    /// <summary>
-    /// Whether a task is still needed. The task of requesting an expert draw is dropped once the centre has opened a
-    /// draw. This is checked in the draw index, because the tender's own state does not record it.
-    /// </summary>
-    private bool IsNeeded(DashboardTask task) => task.Command != "request_draw" || draws.AwaitsDraw(task.Tender, task.Task.Lot!.Value);
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner)
+    {
+        var mayDraw = owner.Role == Role.Organisation && tender is { Desk: Role.Organisation, Schedule: not null }
+            && tender.Lots.Any(lot => draws.AwaitsDraw(tender.Id, lot.Id));
+        if (!mayDraw || await grains.GetGrain<ITenderGrain>(tender.Id.Value).ViewFor(owner) is not { } mine)
+        {
+            return [];
+        }
+
+        return
+            from lot in tender.Lots
+            let formsCommittee = mine.Tasks.Any(task => task.Command == "form_committee" && task.Lot == lot.Id)
+            let item = DrawItem(tender, lot, mine.Preparations.FirstOrDefault(one => one.Lot == lot.Id), formsCommittee)
+            where item is not null
+            select item with { Part = lot.Id.Value };
+    }
 
     private static bool FollowsConfirmation(DashboardTask task, ImmutableArray<DashboardTask> open) =>
         task.Command == "publish_candidates" && open.Any(other => other.Command == "confirm_winner" && other.Task.Lot == task.Task.Lot);
 
-    private InboxItem ItemOf(DashboardTask task, InboxSubject subject) =>
-        new(task.Command, task.Role, subject, task.Labels.Title, task.Page ?? $"/desk#{task.Key}")
-        {
-            Part = task.Task.Lot?.Value,
-            Detail = task.LotName,
-            Or = TaskLabels.Find(task.Command)?.Or ?? [],
-            IsOptional = task.IsOptional,
-            Due = task.Task.Due,
-            Article = task.Task.Article,
-            Sentence = task.Labels.Sentence,
-            Button = task.Labels.Button,
-            Wait = task.Command == "publish_tender" && drafts.Of(task.Tender, DraftKind.Notice) is { State: not DraftState.Signed } ? NotSigned : task.Wait,
-        };
-
     /// <summary>Returns the steps of a lot that are not tender commands, such as paying a deposit at the bank or drawing experts.</summary>
     private IEnumerable<InboxItem> GetExternalSteps(
-        CurrentUser person, InboxSubject subject, TenderView view, LotView lot, ImmutableArray<DashboardTask> open, LotPreparation? prepared, DateTimeOffset now)
+        CurrentUser person, InboxSubject subject, TenderView view, LotView lot, ImmutableArray<DashboardTask> open, LotPreparation? prepared)
     {
         var address = $"/tenders/{view.Id}/lots/{lot.Id}";
         // Before the deadline the centre does not know who has paid, so this item is only an optional reminder.
@@ -104,25 +100,35 @@ internal sealed class TenderInbox(
             };
         }
 
-        var request = prepared?.Draw;
-        var isDrawAhead = (lot.Stage == LotStage.Bidding && now < view.Schedule!.Opening) || (request is not null && lot.Stage <= LotStage.Opened);
-        if (Organises(person, view) && (isDrawAhead || open.Any(task => task.Command == "form_committee")) && draws.AwaitsDraw(view.Id, lot.Id))
+        if (Organises(person, view) && DrawItem(view, lot, prepared, open.Any(task => task.Command == "form_committee")) is { } draw)
         {
-            var from = request is null || ProcurementMethodDefinition.Of(view.Rules).HasTalks ? now
-                : EvaluationRulePack.For(view.Rules.Kind).EarliestDrawTime(request.Meeting, law.InForce.Calendar);
-            yield return new InboxItem("open_draw", Role.Organisation, subject, "抽取专家", $"/staff{address}/draw")
-            {
-                IsOptional = request is null, Button = "录入抽取条件",
-                Due = request?.Meeting ?? (now < view.Schedule!.Opening ? view.Schedule.Opening : null),
-                Sentence = request is null ? "依法直接确定专家的，不必抽取。" : "已收到抽取申请，条件已按申请填好。",
-                Wait = now < from ? InboxBlockReason.Of(DrawRefusal.DrawTooEarly, from) : null,
-            };
+            yield return draw;
         }
 
         if (prepared?.Winner is not null)
         {
             yield return new InboxItem("await_award", Role.Agency, subject, TaskLabels.AwardTitle(view.Rules.Kind), $"/tenders/{view.Id}") { Wait = NotAwarded };
         }
+    }
+
+    private InboxItem? DrawItem(TenderView view, LotView lot, LotPreparation? prepared, bool formsCommittee)
+    {
+        var (request, now) = (prepared?.Draw, clock.GetUtcNow());
+        var isDrawAhead = (lot.Stage == LotStage.Bidding && now < view.Schedule!.Opening) || (request is not null && lot.Stage <= LotStage.Opened);
+        if (!(isDrawAhead || formsCommittee) || !draws.AwaitsDraw(view.Id, lot.Id))
+        {
+            return null;
+        }
+
+        var from = request is null || ProcurementMethodDefinition.Of(view.Rules).HasTalks ? now
+            : EvaluationRulePack.For(view.Rules.Kind).EarliestDrawTime(request.Meeting, law.InForce.Calendar);
+        return new InboxItem("open_draw", Role.Organisation, InboxSubject.OfTender(view), "抽取专家", $"/staff/tenders/{view.Id}/lots/{lot.Id}/draw")
+        {
+            IsOptional = request is null, Button = "录入抽取条件",
+            Due = request?.Meeting ?? (now < view.Schedule!.Opening ? view.Schedule.Opening : null),
+            Sentence = request is null ? "依法直接确定专家的，不必抽取。" : "已收到抽取申请，条件已按申请填好。",
+            Wait = now < from ? InboxBlockReason.Of(DrawRefusal.DrawTooEarly, from) : null,
+        };
     }
 
     /// <summary>

@@ -16,7 +16,8 @@ namespace Trading.Application.Tendering.Tasks;
 /// follow-up work outside the tender's own task list, and show blocked users who must act next.
 /// </summary>
 internal sealed class TenderIncidentInbox(
-    IGrainFactory grains, IRunningTenders running, IDraftIndex drafts, IExpertDrawIndex draws, INoticeIndex notices, TimeProvider clock) : IInboxSource
+    IGrainFactory grains, IRunningTenders running, IDraftIndex drafts, IExpertDrawIndex draws, INoticeIndex notices, TimeProvider clock)
+    : IInboxSource, INextStepSource
 {
     private static readonly InboxBlockReason CustodyUndecided = new(
         "到场的保管人不足，等交易中心组织科与监督人员决定如何继续。",
@@ -71,6 +72,12 @@ internal sealed class TenderIncidentInbox(
 
         return found;
     }
+
+    public Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) => Task.FromResult(
+        from lot in owner.Role is Role.Tenderee or Role.Agency ? tender.Lots : []
+        let item = Retender(owner.Role, InboxSubject.OfTender(tender), tender, lot)
+        where item is not null
+        select item with { Part = lot.Id.Value });
 
     /// <summary>
     /// Returns the inbox item for re-tendering a failed lot. The item is optional if the lot was terminated, and

@@ -16,6 +16,9 @@ internal sealed class TenderTasksQuery(
     IGrainFactory grains, TimeProvider clock, IBidOpeningService? openings = null, IScoreSheetService? evaluations = null)
     : IPageQuery
 {
+    /// <summary>The roles that together restore a session key.</summary>
+    public static readonly ImmutableArray<Role> KeyShareHolders = [Role.Attestation, Role.Supervisor];
+
     /// <summary>Returns the tasks without form data, so no people are looked up and no access is logged.</summary>
     public async Task<ImmutableArray<DashboardTask>> ListOpen(CurrentUser visitor, TenderId tender, string name, Func<OpenTask, bool> filter)
     {
@@ -27,7 +30,7 @@ internal sealed class TenderTasksQuery(
         {
             var mine = await grain.ViewFor(visitor.As(role));
             var tasks = mine?.Tasks ?? [];
-            if (role is Role.Attestation or Role.Supervisor)
+            if (KeyShareHolders.Contains(role))
             {
                 view ??= await grain.View();
                 tasks = tasks.AddRange(await GetKeyRecoveryTasks(grain, view?.With(mine?.Openings ?? []), visitor.As(role)));
@@ -50,11 +53,9 @@ internal sealed class TenderTasksQuery(
                     Asked = [.. (mine?.Clarifications ?? []).Where(one => one.Lot == task.Lot && one.AnsweredAt is null && one.Until > now)],
                     Demonstration = mine?.Demonstrations?.FirstOrDefault(one => one.Lot == task.Lot)?.Demonstration,
                     Draw = TaskLabels.Find(task.Command)?.Form == TaskInputKind.Draw ? await grain.DrawOf(task.Lot!.Value) : null,
-                    IsKeptByCentre = task.Command == "note_refund"
-                        && await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(tender, task.Lot!.Value)).View() is { Account: not null },
+                    IsKeptByCentre = await IsRefundedByCentre(tender, task),
                     IsRecheck = task.Command == "answer_finding"
                         && await grain.EvaluationFor(task.Lot!.Value, visitor.As(role)) is { } room && ScoreRechecks.AwaitsRecheck(room),
-                    HasWithdrawn = mine?.OwnBids.Any(bid => bid.Lot == task.Lot && bid.IsWithdrawn) == true,
                 });
             }
         }
@@ -62,27 +63,43 @@ internal sealed class TenderTasksQuery(
         return found.ToImmutable();
     }
 
-    /// <summary>Returns the tasks with which the two key-share holders restore a session key lost in a restart.</summary>
+    /// <summary>Whether the task is a refund from the centre's account, whose ledger records it automatically.</summary>
+    public async Task<bool> IsRefundedByCentre(TenderId tender, OpenTask task) => task.Command == "note_refund"
+        && await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(tender, task.Lot!.Value)).View() is { Account: not null };
+
+    /// <summary>Returns the tasks with which a key-share holder restores session keys lost in a restart.</summary>
+    public async Task<ImmutableArray<OpenTask>> KeyRecoveryTasks(TenderView view, Actor shareHolder)
+    {
+        var grain = grains.GetGrain<ITenderGrain>(view.Id.Value);
+        var mine = ProcurementMethodDefinition.Of(view.Rules).HasPublicOpening ? null : await grain.ViewFor(shareHolder);
+        return await GetKeyRecoveryTasks(grain, view.With(mine?.Openings ?? []), shareHolder);
+    }
+
+    /// <summary>Returns the recovery tasks of the openings that the view shows.</summary>
+    public IEnumerable<OpenTask> PublicKeyRecoveryTasks(TenderView view) =>
+        from lot in view.Lots
+        where lot.Stage is LotStage.BidderRelease or LotStage.WindowShutting or LotStage.CustodianRelease
+        where openings?.HasKey(view.Id, lot.Id) == false
+        select RecoveryTask(lot.Id);
+
+    private static OpenTask RecoveryTask(LotId lot) => new(lot, "reopen_session", null, null, "电子招标投标办法 第三十一条");
+
     private async Task<ImmutableArray<OpenTask>> GetKeyRecoveryTasks(ITenderGrain grain, TenderView? view, Actor shareHolder)
     {
-        var found = ImmutableArray.CreateBuilder<OpenTask>();
-        if (openings is null || evaluations is null)
+        if (view is null || evaluations is null)
         {
             return [];
         }
 
-        foreach (var lot in view?.Lots ?? [])
+        var found = PublicKeyRecoveryTasks(view).ToList();
+        foreach (var lot in view.Lots.Where(lot => lot.Stage == LotStage.Evaluating && !evaluations.HasKey(view.Id, lot.Id)))
         {
-            var isLost = lot.Stage is LotStage.BidderRelease or LotStage.WindowShutting or LotStage.CustodianRelease
-                ? !openings.HasKey(view!.Id, lot.Id)
-                : lot.Stage == LotStage.Evaluating && !evaluations.HasKey(view!.Id, lot.Id)
-                    && await grain.EvaluationFor(lot.Id, shareHolder) is { Stage: not EvaluationStage.Completed };
-            if (isLost)
+            if (await grain.EvaluationFor(lot.Id, shareHolder) is { Stage: not EvaluationStage.Completed })
             {
-                found.Add(new OpenTask(lot.Id, "reopen_session", null, null, "电子招标投标办法 第三十一条"));
+                found.Add(RecoveryTask(lot.Id));
             }
         }
 
-        return found.ToImmutable();
+        return [.. found];
     }
 }

@@ -9,6 +9,10 @@ namespace Trading.Grains.Rounds;
 /// <summary>The state of a draw's three rounds, shared by draws of coefficients, experts and agencies.</summary>
 public sealed record DrawRounds
 {
+    /// <summary>The commands that <see cref="NextOf"/> returns.</summary>
+    internal static readonly ImmutableArray<string> Commands =
+        ["commit_draw", "hand_in_draw_envelope", "reveal_draw", "recover_draw_reveal"];
+
     public ImmutableSortedDictionary<int, PartyCommitted> Commits { get; init; } = ImmutableSortedDictionary<int, PartyCommitted>.Empty;
 
     /// <summary>The text of the draw's <c>draw/1</c> record; null until all parties have committed.</summary>

@@ -70,7 +70,7 @@ internal static class EvaluationTasks
                 .. OfElection(tender, lot.Id, evaluation, seat), .. OfStage(tender, lot, seat, actor, now), .. OfAlerts(tender, lot, seat),
                 .. OfPrices(tender, lot, seat),
                 .. FigureRules.TasksOf(tender, lot, seat), .. OfRefusalsToSign(tender, lot, seat, now),
-                .. OfLeader(tender, lot, seat, now), .. NegotiationTasks.OfMember(tender, lot, seat, now),
+                .. OfLeader(tender, lot, seat, actor, now), .. NegotiationTasks.OfMember(tender, lot, seat, now),
                 .. OfMotions(tender, lot, seat),
             ],
         };
@@ -180,7 +180,7 @@ internal static class EvaluationTasks
         return article is null ? [] : [new(lot.Id, "ask_clarification", null, null, article)];
     }
 
-    private static IEnumerable<OpenTask> OfLeader(Tender tender, Lot lot, Seat seat, DateTimeOffset now)
+    private static IEnumerable<OpenTask> OfLeader(Tender tender, Lot lot, Seat seat, Actor actor, DateTimeOffset now)
     {
         var evaluation = lot.Evaluation!;
         if (evaluation.Leader != seat.Number)
@@ -195,9 +195,22 @@ internal static class EvaluationTasks
             EvaluationStage.Review when evaluation.Seats.All(one => one.Reviewed is not null)
                 && !BidCheckRules.IsAwaitedByReview(lot, now)
                 && FigureRules.CheckComplete(tender, lot) is null =>
-                [new(lot.Id, "close_review", null, null, Article(tender, "招标投标法实施条例 第五十一条", "五十"))],
+                [CloseReviewTask(tender, lot, seat, actor, now)],
             EvaluationStage.Scoring => DemonstrationRules.ChairTasks(tender, lot),
             _ => [],
+        };
+    }
+
+    /// <summary>The task waits if the chair's other duties, or a bidder's answer, must come first.</summary>
+    private static OpenTask CloseReviewTask(Tender tender, Lot lot, Seat seat, Actor actor, DateTimeOffset now)
+    {
+        var isAnswerAwaited = lot.Evaluation!.Clarifications.Any(one => !one.IsOver(now));
+        var mayBeHeld = isAnswerAwaited || OfAlerts(tender, lot, seat).Any() || OfPrices(tender, lot, seat).Any();
+        var wait = mayBeHeld ? TaskWait.Of(tender, actor, new CloseReview(lot.Id, null), now) : null;
+        return new(lot.Id, "close_review", null, null, Article(tender, "招标投标法实施条例 第五十一条", "五十"))
+        {
+            // The chair argues the competition in the task's own form.
+            Wait = wait?.Code == nameof(EvaluationRefusal.CompetitionNotArgued) ? null : wait,
         };
     }
 }

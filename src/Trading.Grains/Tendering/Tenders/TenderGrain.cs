@@ -9,7 +9,7 @@ namespace Trading.Grains.Tenders;
 
 /// <summary>The grain of one tender. <see cref="TenderRules"/> decides its commands.</summary>
 public sealed class TenderGrain(GrainServices services)
-    : DecidingGrain<Tender, TenderCommand, TenderEvent, TenderRules>(services, Kind), ITenderGrain
+    : DecidingGrain<Tender, TenderCommand, TenderEvent, TenderRules>(services, Kind), ITenderGrain, IPendingTasksGrain
 {
     /// <summary>The journal stream kind for tenders.</summary>
     public const string Kind = "tender";
@@ -70,6 +70,9 @@ public sealed class TenderGrain(GrainServices services)
                 ProposedWinners = ProposedWinner.For(Current, actor),
                 Validities = BidderValidity.For(State, actor),
             });
+
+    public Task<ImmutableArray<PendingTask>> PendingFor(Actor reader) =>
+        Task.FromResult(PendingTaskViews.For(Current, reader, Services.Time.GetUtcNow()));
 
     public Task<TenderParticipantStatus> StandingOf(ImmutableArray<Actor> actors) => Task.FromResult(TenderParticipantStatus.Of(Current, Version, actors, Services.Time.GetUtcNow()));
 

@@ -176,6 +176,9 @@ public sealed record LotView(
     /// <summary>The new opening time after a suspension or postponement; null unless announced.</summary>
     public DateTimeOffset? NewOpening { get; init; }
 
+    /// <summary>True if a suspension outlasted the opening time and the host has yet to announce a new one; otherwise null.</summary>
+    public bool? AwaitsOpeningTime { get; init; }
+
     /// <summary>The reason for postponing the opening (推迟开标), or null.</summary>
     public string? Postponed { get; init; }
 

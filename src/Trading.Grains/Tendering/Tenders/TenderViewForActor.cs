@@ -232,4 +232,7 @@ public sealed record OpenTask(LotId? Lot, string Command, string? Text, DateTime
 
     /// <summary>True if a database restore may have lost an act that made the task obsolete; otherwise null.</summary>
     public bool? MayBeObsolete { get; init; }
+
+    /// <summary>True if the tender continues without this task; otherwise null.</summary>
+    public bool? IsOptional { get; init; }
 }

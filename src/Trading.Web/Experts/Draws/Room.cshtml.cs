@@ -66,7 +66,7 @@ internal sealed class DrawRoomModel(
         {
             MaySupplement = visitor.Is(Role.Organisation) && visitor.Serves(Room.Centre) && SupplementaryDrawQuery.IsDue(Draws, Room);
             MaySeeNames = visitor.Serves(Room.Centre) && visitor.Roles.Any(DrawnNamesAccess.Roles.Contains);
-            Cards = await DrawActionForm.Of(visitor, Grain);
+            Cards = await DrawActionForm.Of(visitor.InEachRole, Grain);
             foreach (var role in visitor.Roles.Intersect(DrawParties.Roles))
             {
                 Waiting ??= Room.Stage is DrawStage.Countersigning or DrawStage.Rounds && await Grain.ActionsOf(visitor.As(role)) is { } rounds

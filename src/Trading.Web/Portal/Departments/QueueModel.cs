@@ -47,7 +47,7 @@ internal sealed class QueueModel(DepartmentQueueBuilder queueBuilder, DashboardT
         Now = clock.GetUtcNow();
         Own = [.. Departments.Where(Visitor.Is)];
         Auctions = AuctionDeadlineRow.Of(auctions.Recent.Where(room => IsShown(room.Centre)), Now);
-        ImmutableArray<QueueRow> all = [.. queueBuilder.Rows(Visitor).Where(row => IsShown(row.Centre))];
+        ImmutableArray<QueueRow> all = [.. (await queueBuilder.Rows(Visitor)).Where(row => IsShown(row.Centre))];
         var found = ImmutableArray.CreateBuilder<DashboardTask>();
         foreach (var (tender, name) in all.Select(row => (row.Tender, row.TenderName)).Distinct())
         {
@@ -66,7 +66,7 @@ internal sealed class QueueModel(DepartmentQueueBuilder queueBuilder, DashboardT
         {
             "since" => shown.OrderBy(row => row.Since ?? DateTimeOffset.MaxValue),
             "number" => shown.OrderBy(row => row.Tender.Value, StringComparer.Ordinal),
-            _ => shown.OrderBy(row => row.Due ?? DateTimeOffset.MaxValue),
+            _ => shown.OrderBy(row => row.Due?.At ?? DateTimeOffset.MaxValue),
         }];
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Codes;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
@@ -23,7 +24,7 @@ internal sealed class ProjectModel(
 {
     public CurrentUser? Visitor { get; private set; }
 
-    public ImmutableArray<NextStep> Next { get; private set; } = [];
+    public ImmutableArray<NextStepLine> Next { get; private set; } = [];
 
     /// <summary>The visitor's inbox items for this tender and for the drafts that re-tender its lots.</summary>
     public ImmutableArray<InboxItem> Tasks { get; private set; } = [];
@@ -82,7 +83,11 @@ internal sealed class ProjectModel(
 
     private async Task LoadSections(CancellationToken cancellation)
     {
-        Next = await Service<NextStepsQuery>().Of(Tender.Id, Visitor);
+        if (Service<ISupervisedTenders>().All.FirstOrDefault(one => one.Id == Tender.Id) is { } running)
+        {
+            Next = NextStepLine.Of(await Service<NextStepsQuery>().Of(running, Visitor));
+        }
+
         if (Visitor is not { } visitor)
         {
             return;

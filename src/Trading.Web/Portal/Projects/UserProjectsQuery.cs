@@ -11,15 +11,15 @@ using Trading.Web.Tendering.Seats;
 namespace Trading.Web.Portal.Projects;
 
 /// <summary>A tender, framework agreement or contract in a user's project list.</summary>
-/// <param name="Next">The pending steps; empty for an agreement or a contract.</param>
-internal sealed record UserProject(InboxSubject Matter, ImmutableArray<NextStep> Next);
+/// <param name="Tender">The tender's public state; null for an agreement or a contract.</param>
+internal sealed record UserProject(InboxSubject Matter, Tender? Tender = null);
 
 /// <summary>
 /// Lists a user's projects: the running tenders that the user has a duty in or follows, and the user's framework
 /// agreements and contracts.
 /// </summary>
 internal sealed class UserProjectsQuery(
-    ISupervisedTenders tenders, NextStepsQuery steps, CommitteeSeatsQuery seats, UserFrameworksQuery frameworks, UserContractsQuery contracts, IGrainFactory grains)
+    ISupervisedTenders tenders, CommitteeSeatsQuery seats, UserFrameworksQuery frameworks, UserContractsQuery contracts, IGrainFactory grains)
 {
     public async Task<ImmutableArray<UserProject>> Of(CurrentUser visitor)
     {
@@ -32,11 +32,11 @@ internal sealed class UserProjectsQuery(
                where visitor.InEachRole.Any(actor => HasDuty(actor, tender)) || followed.Follows(tender.Id) || seated.Any(seat => seat.Tender.Id == tender.Id)
                let rules = TenderDeadlines.RulePackOf(tender)
                let subject = InboxSubject.OfTender(tender.Id.Value, tender.Registration!.Name) with { Transaction = rules.Kind, Method = rules.Method }
-               select new UserProject(subject, steps.Of(tender)),
+               select new UserProject(subject, tender),
             .. from own in (await frameworks.Of(visitor)).Frameworks
-               select new UserProject(new(InboxSubjectKind.Framework, own.Framework.Id.Value, own.Framework.Terms.Name, $"/frameworks/{own.Framework.Id}"), []),
+               select new UserProject(new(InboxSubjectKind.Framework, own.Framework.Id.Value, own.Framework.Terms.Name, $"/frameworks/{own.Framework.Id}")),
             .. from own in (await contracts.Of(visitor)).DistinctBy(own => own.Contract.Id)
-               select new UserProject(new(InboxSubjectKind.Contract, own.Contract.Id.Value, own.Contract.Basis.Name, $"/contracts/{own.Contract.Id}"), []),
+               select new UserProject(new(InboxSubjectKind.Contract, own.Contract.Id.Value, own.Contract.Basis.Name, $"/contracts/{own.Contract.Id}")),
         ];
     }
 

@@ -14,16 +14,26 @@ internal static class OpeningWaitMessages
     private const int NamesShown = 5;
 
     /// <summary>
-    /// Returns the message shown while the opening waits for key custodians to sign the list of bids. It names every
-    /// custodian, because the viewer cannot yet see who has signed.
+    /// Returns the message shown between the deadline and the opening. It names every custodian, because the viewer
+    /// cannot yet see who has signed.
     /// </summary>
-    public static WaitingStatusMessage BeforeOpening(TenderView tender, LotView lot, int quorum, PageLocalizer texts) => new(
-        texts["等待保管人签署名单（{0}中的 {1} 名），再由主持人开始开标", WaitingStatusMessage.Join(tender.Custodians.Select(one => one.Name), texts), quorum],
-        lot.NewOpening ?? tender.Schedule?.Opening,
-        texts["请主持人电话联系保管人进入开标室。人数凑不齐的，由交易中心组织科与监督人员处理保管人缺席；有异议未答复的，须先答复。"]);
+    public static WaitingStatusMessage BeforeOpening(TenderView tender, LotView lot, int quorum, PageLocalizer texts)
+    {
+        if (tender.IsDeadlineHeld == true)
+        {
+            return new(texts["等待招标人决定是否顺延投标截止时间"], null, texts["请主持人电话联系招标人。"]);
+        }
 
-    public static WaitingStatusMessage ForHeldDeadline(PageLocalizer texts) =>
-        new(texts["等待招标人决定是否顺延投标截止时间"], null, texts["请主持人电话联系招标人。"]);
+        if (lot.AwaitsOpeningTime == true)
+        {
+            return new(texts["等待主持人通知新的开标时间"], null, texts["暂停已经解除，原定的开标时间已过。"]);
+        }
+
+        return new(
+            texts["等待保管人签署名单（{0}中的 {1} 名），再由主持人开始开标", WaitingStatusMessage.Join(tender.Custodians.Select(one => one.Name), texts), quorum],
+            lot.NewOpening ?? tender.Schedule?.Opening,
+            texts["请主持人电话联系保管人进入开标室。人数凑不齐的，由交易中心组织科与监督人员处理保管人缺席；有异议未答复的，须先答复。"]);
+    }
 
     /// <summary>
     /// Returns the audience's waiting message. It names no bidder, so that it stays the same throughout the decryption

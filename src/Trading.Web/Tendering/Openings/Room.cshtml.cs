@@ -143,7 +143,7 @@ internal sealed class OpeningRoomModel(
         }
         else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command is "begin_opening" or "call_opening"))
         {
-            waiting = Tender.IsDeadlineHeld == true ? OpeningWaitMessages.ForHeldDeadline(texts) : OpeningWaitMessages.BeforeOpening(Tender, Lot, Policy!.Threshold.Needed, texts);
+            waiting = OpeningWaitMessages.BeforeOpening(Tender, Lot, Policy!.Threshold.Needed, texts);
         }
 
         return own with { Waiting = waiting, AwaitsUnseenStep = isOfficial && waiting is not null && Opening is null or { Phase: OpeningPhase.Confirmed } };

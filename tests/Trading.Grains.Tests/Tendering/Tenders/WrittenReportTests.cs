@@ -30,6 +30,8 @@ public sealed class WrittenReportTests
         Assert.Equal((TestTenderTerms.Beijing(2026, 4, 2, 0, 0), "房屋建筑和市政基础设施工程施工招标投标管理办法 第四十五条"), (from.At, from.Article));
         var early = reported.At(from.At.AddMilliseconds(-1));
         early.AssertRefused(TenderRefusal.ReportFirst, Tenderee, TenderStageFixture.Award(early));
+        var pending = Assert.Single(PendingTasks.Of(early.State, early.Now));
+        Assert.Equal((Role.Tenderee, "award_lot", from.At), (pending.Role, pending.Task.Command, pending.Task.Wait?.From));
         var late = reported.At(from.At);
         Assert.Single(late.Then(Tenderee, TenderStageFixture.Award(late)));
     }

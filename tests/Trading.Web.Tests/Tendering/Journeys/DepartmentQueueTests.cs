@@ -3,9 +3,12 @@ using Trading.Application.Agencies.Selections;
 using Trading.Application.Experts.Draws;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Auctions;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Web.Platform.Resources;
 using Trading.Web.Portal.Departments;
+using Trading.Web.Portal.Projects;
 using Trading.Web.Tests.Auctions;
 using Trading.Web.Tests.Support;
 
@@ -26,11 +29,21 @@ public sealed class DepartmentQueueTests
     [InlineData(0, nameof(Urgency.Overdue))]
     [InlineData(1, nameof(Urgency.Overdue))]
     public void A_task_is_urgent_within_a_day_of_its_due_time_and_overdue_from_then_on(long milliseconds, string urgency) =>
-        Assert.Equal(urgency, DepartmentQueueBuilder.UrgencyOf(Due, Due.AddMilliseconds(milliseconds)).ToString());
+        Assert.Equal(urgency, DueTime.UrgencyOf(Due, Due.AddMilliseconds(milliseconds)).ToString());
+
+    [Theory]
+    [InlineData(TransactionKind.Works, "招标投标法 第二十八条")]
+    [InlineData(TransactionKind.GovernmentProcurement, "政府采购货物和服务招标投标管理办法 第三十三条")]
+    public void A_step_cites_the_article_of_the_tenders_law(TransactionKind kind, string article)
+    {
+        var step = new NextStep(TenderApiScenario.Lot, Role.Bidder, "submit_bid", "递交投标文件", Due, "招标投标法 第二十八条");
+
+        Assert.Equal(article, NextStepLine.Of([step])[0].BasisIn(new PageLocalizer(Language.Chinese).Of(kind)));
+    }
 
     [Fact]
     public void A_task_without_a_due_time_has_no_urgency() =>
-        Assert.Equal(Urgency.None, DepartmentQueueBuilder.UrgencyOf(null, Due));
+        Assert.Equal(Urgency.None, DueTime.UrgencyOf(null, Due));
 
     [Fact]
     public async Task The_work_queue_hides_submitted_bids_and_shows_the_opening_task_once_the_bid_deadline_is_reached()
@@ -43,10 +56,10 @@ public sealed class DepartmentQueueTests
         Assert.Equal(before, await ReadQueue(host));
 
         host.Clock.MoveTo(TenderApiScenario.Deadline.AddMilliseconds(-1));
-        Assert.Contains("投标截止", await ReadQueue(host), StringComparison.Ordinal);
+        Assert.Contains("递交投标文件", await ReadQueue(host), StringComparison.Ordinal);
         host.Clock.MoveTo(TenderApiScenario.Deadline);
         var after = await ReadQueue(host);
-        Assert.DoesNotContain("投标截止", after, StringComparison.Ordinal);
+        Assert.DoesNotContain("递交投标文件", after, StringComparison.Ordinal);
         Assert.Contains("开始开标 Organisation 招标投标法 第三十四条 Overdue", after, StringComparison.Ordinal);
     }
 
@@ -107,8 +120,9 @@ public sealed class DepartmentQueueTests
     {
         await host.WaitUntilIdle();
         using var scope = host.App.Services.CreateScope();
-        var rows = scope.ServiceProvider.GetRequiredService<DepartmentQueueBuilder>().Rows();
+        var queue = scope.ServiceProvider.GetRequiredService<DepartmentQueueBuilder>();
+        var rows = await queue.Rows();
         Assert.Contains(rows, row => row.Stage > LotStage.Registered);
-        return string.Join('\n', rows.Select(row => $"{row.Stage} {row.Step} {row.Who} {row.Article} {row.Urgency}"));
+        return string.Join('\n', rows.Select(row => $"{row.Stage} {row.Next?.Step.Title} {row.Next?.Step.Owner} {row.Next?.Step.Article} {row.Urgency}"));
     }
 }

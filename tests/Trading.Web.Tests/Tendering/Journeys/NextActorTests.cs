@@ -43,7 +43,7 @@ public sealed class NextActorTests
 
         var bidders = await Bid(scenario);
         await scenario.Open(bidders);
-        await WaitForNextStep(scenario, bidders[0], "采购代理机构 · 答复异议、确认开标记录");
+        await WaitForNextStep(scenario, bidders[0], $"{RoleLabels.Of(Role.Attestation)}、采购代理机构 · 确认开标记录");
         await Confirm(scenario, agency);
         await WaitForNextStep(scenario, bidders[0], $"{RoleLabels.Of(Role.Attestation)} · 确认开标记录");
         await Confirm(scenario, scenario.Officer);
@@ -65,14 +65,14 @@ public sealed class NextActorTests
             Assert.NotNull((await Read(scenario, person, link)).QuerySelector("#reevaluation [data-command=order_reevaluation]"));
         }
 
-        Assert.Null((await WaitForNextStep(scenario, bidders[0], "采购代理机构 · 审查投标人资格")).QuerySelector(Reevaluate));
+        Assert.Null((await WaitForNextStep(scenario, bidders[0], "办理进展在结果公布之前保密")).QuerySelector(Reevaluate));
         Assert.DoesNotContain("公告中标结果", await WaitForTask(scenario, scenario.Tenderee, "确认采购结果"), StringComparison.Ordinal);
         await WaitForTask(scenario, agency, "采购人确认之后即可办理");
         var unconfirmed = await Read(scenario, scenario.Tenderee, $"tenders/{scenario.Tender}");
         Assert.Null(unconfirmed.QuerySelector("[data-publish]"));
         Assert.NotNull(unconfirmed.QuerySelector("[data-confirm-winner] a[href$='/report']"));
         await scenario.Tenderee.Client.Execute(scenario.Tender, new ConfirmWinner(TenderApiScenario.Lot, bidders[0].Party));
-        var notice = await WaitForNextStep(scenario, agency, "采购代理机构 · 收到报告后公布结果");
+        var notice = await WaitForNextStep(scenario, agency, "采购代理机构 · 公告中标结果");
         Assert.Equal(
             ["winner_address", "goods", "declaration"],
             notice.QuerySelectorAll($"[data-name][id*='{bidders[0].Party}']").Select(field => field.GetAttribute("data-name")));
@@ -101,6 +101,8 @@ public sealed class NextActorTests
         var bidders = await Bid(scenario);
         var draw = new ExpertDrawScenario(scenario);
         await draw.Open();
+        await AssertNextSteps(scenario, agency, "监督人 · ", isListed: true);
+        await AssertNextSteps(scenario, bidders[0], "监督人 · ", isListed: false);
         await draw.Draw();
         await scenario.Organiser.Client.Execute(new AddVenue("评标一室"));
         await scenario.Organiser.Client.Execute(new BookVenue("评标一室", ExpertDrawScenario.Meeting, ExpertDrawScenario.Meeting.AddHours(3), VenueUse.Evaluation, scenario.Tender));
@@ -129,6 +131,50 @@ public sealed class NextActorTests
         await WaitForTask(scenario, agency, "处理保管人缺席", isListed: false);
         host.Clock.MoveTo((await agency.Client.Tender(scenario.Tender)).Lots[0].CustodyWait!.Until);
         Assert.Contains("等交易中心组织科与监督人员决定", await WaitForTask(scenario, agency, "处理保管人缺席"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_project_page_follows_a_suspension_a_restart_and_the_rulings_on_a_silent_bidder()
+    {
+        var scenario = await TenderApiScenario.Start(SavedStage.BidsSubmitted);
+        await using var host = scenario.Host;
+        var (tender, lot, organiser, bidder) = (scenario.Tender, TenderApiScenario.Lot, scenario.Organiser, scenario.Bidders[0]);
+        await scenario.Close();
+        await scenario.Supervisor.Client.Execute(tender, new OrderStop("测监〔2026〕1号", "调查投诉"));
+        await WaitForNextStep(scenario, organiser, "监督人 · 恢复招标投标活动");
+        host.Clock.Advance(TimeSpan.FromMinutes(20));
+        await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
+        await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
+        var room = await Read(scenario, bidder, $"tenders/{tender}/lots/{lot}/room");
+        Assert.Contains("等待主持人通知新的开标时间", room.Body!.TextContent, StringComparison.Ordinal);
+
+        await organiser.Client.Execute(tender, new CallOpening(lot, host.Clock.GetUtcNow().AddMinutes(5)));
+        host.Clock.Advance(TimeSpan.FromMinutes(5));
+        await organiser.Client.BeginOpening(tender, lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
+        await host.Restart();
+        await WaitForNextStep(scenario, bidder, "见证、监督人 · 恢复开标");
+        foreach (var holder in new[] { scenario.Officer, scenario.Supervisor })
+        {
+            await holder.Client.ReopenSession(tender, lot, holder.EncryptionKey);
+        }
+
+        foreach (var other in scenario.Bidders.Skip(1))
+        {
+            await other.Client.Release(tender, lot, other.EncryptionKey);
+        }
+
+        await WaitForNextStep(scenario, organiser, "投标人 · 解密投标文件");
+        host.Clock.MoveTo((await organiser.Client.Tender(tender)).Lots[0].Opening!.WindowEnds);
+        await WaitForNextStep(scenario, bidder, "组织、监督人 · 认定解密失败的责任");
+        await organiser.Client.Execute(tender, new DecideFailure(lot, bidder.Party, Attribution.Platform, "系统中断"));
+        await WaitForNextStep(scenario, bidder, "监督人 · 认定解密失败的责任");
+    }
+
+    private static async Task AssertNextSteps(TenderApiScenario scenario, TestUser reader, string text, bool isListed)
+    {
+        await scenario.Host.WaitUntilIdle();
+        var steps = (await Read(scenario, reader, $"tenders/{scenario.Tender}")).QuerySelector("[data-next-steps]")!.TextContent;
+        Assert.True(steps.Contains(text, StringComparison.Ordinal) == isListed, steps);
     }
 
     private static async Task<TestUser> NewAgency(CentreHost host)

@@ -24,7 +24,7 @@ public sealed class RefundScenarioTests
         await tenderee.AssertNoOverflow("tenderee-after-award");
         await Record("note_contract", "");
         await tenderee.Page.Locator("[data-command=note_refund]").AssertCount(2);
-        await WaitForText(scenario.Organiser, "projects", "退还中标人的投标保证金", "招标投标法实施条例 第五十七条");
+        await WaitForText(scenario.Organiser, "projects", "退还投标保证金", "招标投标法实施条例 第五十七条");
 
         host.Clock.Advance(TimeSpan.FromDays(9));
         await WaitForText(scenario.Supervisor, "supervision", "距退还投标保证金期限的天数");

@@ -64,4 +64,11 @@ internal static class DecryptionWindowRules
     }
 
     public static bool IsValidReason(string? reason) => !string.IsNullOrWhiteSpace(reason) && reason.Length <= 2_000;
+
+    /// <summary>Returns the bids whose window ended without a decryption, and for which nobody is responsible yet.</summary>
+    public static IEnumerable<BidRelease> UndecidedFailures(Lot lot, DateTimeOffset now) =>
+        from bid in lot.BidsInOpening
+        let release = lot.Opening!.ReleaseOf(bid.Bidder)
+        where release.IsUndecided && lot.Opening!.IsWindowOver(bid.Bidder, now)
+        select release;
 }

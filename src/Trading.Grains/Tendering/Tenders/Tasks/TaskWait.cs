@@ -13,6 +13,11 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
     /// <summary>Returns the reason why the task must wait, or null.</summary>
     internal static TaskWait? Of(Tender tender, Actor actor, OpenTask task, DateTimeOffset now)
     {
+        if (task.Command == "publish_tender")
+        {
+            return tender.Sources.Values.Select(source => By(SingleSourceRules.CheckPendingStep(source, now))).MaxBy(wait => wait?.From);
+        }
+
         if (task.Lot is not { } id || tender.Notice is not { } notice)
         {
             return null;
@@ -24,12 +29,14 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
             "submit_bid" or "confirm_amendment" => Before(notice.Schedule.SaleFrom, TenderRefusal.SaleNotBegun),
             "begin_opening" when TenderOutages.IsDeadlineHeld(tender) => By(TenderRefusal.DeadlineHeld),
             "begin_opening" => Before(task.Due, TenderRefusal.OpeningNotDue) ?? By(UpheldChallengeRules.Check(tender, lot)),
+            "release_bid" when lot.Opening!.IsWindowOver(actor.Party, now) => By(TenderRefusal.WindowOver),
             "close_window" => Of(tender, actor, new CloseWindow(id), now) is { } wait ? wait with { From = LastWindowEnd(lot, now) } : null,
             "publish_candidates" => By(AwardLifecycle.Check(tender, lot, AwardStep.Publish, now) ?? WinnerConfirmation.Check(tender, lot, actor, now)),
             "form_award_panel" or AwardPanel.Declare or AwardPanel.Seal or AwardPanel.Release =>
                 By(AwardLifecycle.Check(tender, lot, AwardStep.Decide, now)),
             "award_lot" => By(AwardLifecycle.Check(tender, lot, AwardStep.Award, now))
-                ?? Before(TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity ? lot.Award.Published!.Until : null, TenderRefusal.PublicityRunning),
+                ?? Before(TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity ? lot.Award.Published!.Until : null, TenderRefusal.PublicityRunning)
+                ?? AfterReport(tender, lot, now),
             _ => null,
         };
 
@@ -45,6 +52,11 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
 
     internal static TaskWait? By(Refusal? refusal) => refusal is null ? null : new TaskWait(
         refusal.Code, refusal.Chinese, refusal.English, UtcTime.TryParse(refusal.Facts.GetValueOrDefault("until"), out var until) ? until : null);
+
+    private static TaskWait? AfterReport(Tender tender, Lot lot, DateTimeOffset now) =>
+        By(AuthorityReportRules.CheckAward(tender, lot, now)) is { } wait
+            ? wait with { From = TenderDeadlines.EarliestAwardTime(tender, lot)?.At }
+            : null;
 
     /// <summary>
     /// Returns the latest end of a decryption window among the bidders that have not yet released their bids for

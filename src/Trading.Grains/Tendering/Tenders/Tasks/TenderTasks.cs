@@ -13,16 +13,45 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 public static class TenderTasks
 {
-    public static ImmutableArray<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now) => tender.Registration is null
-        ? actor.Role == Role.Reception ? [new OpenTask(null, "register_tender", null, null, null)] : []
-        : !TenderPreconditions.IsOpenTo(tender, actor) ? []
-        : [
-            .. from task in TenderWideTasks(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
-                   .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
-                   .Concat(actor.Role == Role.Bidder ? LostHistory.TasksOf(tender, actor.Party, now) : [])
-               where !IsBlocked(tender, task)
-               select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
-        ];
+    public static ImmutableArray<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now)
+    {
+        if (tender.Registration is null)
+        {
+            return actor.Role == Role.Reception ? [new OpenTask(null, "register_tender", null, null, null)] : [];
+        }
+
+        return [.. Of(tender, [.. tender.LotsInOrder], actor, now)];
+    }
+
+    /// <summary>Returns the user's tasks in the whole tender and in the given lots.</summary>
+    internal static IEnumerable<OpenTask> Of(Tender tender, ImmutableArray<Lot> lots, Actor actor, DateTimeOffset now)
+    {
+        if (!TenderPreconditions.IsOpenTo(tender, actor))
+        {
+            return [];
+        }
+
+        var tasks = TenderWideTasks(tender, actor, now).Concat(lots.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
+            .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
+            .Concat(actor.Role == Role.Bidder ? LostHistory.TasksOf(tender, actor.Party, now) : []);
+        return Offer(tender, actor, tasks, now);
+    }
+
+    /// <summary>Returns only the tasks that the user has as a member of the lot's committee.</summary>
+    internal static IEnumerable<OpenTask> OfMember(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        Offer(tender, actor, EvaluationTasks.OfMember(tender, lot, actor, now), now);
+
+    internal static OpenTask BeginOpening(Tender tender, Lot lot) =>
+        new(lot.Id, "begin_opening", null, lot.Called?.Opening ?? tender.Notice!.Schedule.Opening, "招标投标法 第三十四条");
+
+    private static IEnumerable<OpenTask> Offer(Tender tender, Actor actor, IEnumerable<OpenTask> tasks, DateTimeOffset now) =>
+        from task in tasks
+        where !IsBlocked(tender, task)
+        select task with
+        {
+            Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now),
+            IsOptional = OptionalTasks.Include(tender, actor, task, now) ? true : null,
+        };
 
     /// <summary>Whether a suspension blocks the task or the procurement method excludes it.</summary>
     private static bool IsBlocked(Tender tender, OpenTask task) => TenderCommandDefinition.Find(task.Command) is { } act
@@ -109,8 +138,9 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> BidderTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
+        // The withheld actor stands for all bidders while nobody may know who they are.
         if (tender.Notice is { } notice && now < notice.Schedule.Deadline && lot.Stage == LotStage.Bidding
-            && !BiddingRules.IsBarred(tender, actor.Party) && InvitationRules.MayBid(tender, lot, actor))
+            && !BiddingRules.IsBarred(tender, actor.Party) && (actor == Actor.Withheld || InvitationRules.MayBid(tender, lot, actor)))
         {
             yield return new(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条");
             if (AmendmentImpact.IsOutdated(tender, lot, actor.Party))
@@ -193,7 +223,7 @@ public static class TenderTasks
         else if (lot.Stage == LotStage.Closed && EnquiryRules.CheckNotPaused(tender, lot: null) is null
             && AbsentCustodianRules.IsQuorum(tender.Notice!, lot, lot.LiveSetSignatures.Count))
         {
-            yield return new(lot.Id, "begin_opening", null, lot.Called?.Opening ?? tender.Notice!.Schedule.Opening, "招标投标法 第三十四条");
+            yield return BeginOpening(tender, lot);
         }
 
         if (lot is { Stage: LotStage.Evaluating, AwaitsSecondOpening: true } && EnquiryRules.CheckNotPaused(tender, lot: null) is null)
@@ -266,7 +296,8 @@ public static class TenderTasks
             yield return new(lot.Id, "note_written_report", null, null, TenderRefusal.ReportFirst.Article);
         }
 
-        if (lot.Stage == LotStage.CandidatesPublished && actor.Role == Role.Tenderee && !TieRules.NeedsDraw(tender, lot) && AuthorityReportRules.CheckAward(tender, lot, now) is null
+        if (lot.Stage == LotStage.CandidatesPublished && actor.Role == Role.Tenderee && !TieRules.NeedsDraw(tender, lot)
+            && (lot.Award.Report is not null || !AuthorityReportRules.PrecedesAward(tender, lot))
             // The award task is still listed while an objection, a hearing or an earlier lot is undecided, but it is
             // marked as waiting.
             && AwardLifecycle.Check(tender, lot, AwardStep.Award, now)?.Code
@@ -280,9 +311,17 @@ public static class TenderTasks
         }
     }
 
-    /// <summary>Returns the tasks to record the contract (合同) and the refunds of bid bonds (退还投标保证金).</summary>
+    /// <summary>
+    /// Returns the tasks to record the written report (书面报告), the contract (合同) and the refunds of bid bonds (退还投标保证金).
+    /// </summary>
     private static IEnumerable<OpenTask> PostAwardTasks(Tender tender, Lot lot, DateTimeOffset now)
     {
+        if (lot is { Stage: LotStage.Awarded, Award: { Report: null, Awarded: { } award } }
+            && TenderDeadlines.Due(tender, RuleIds.SupervisorReport, award.At) is { } report)
+        {
+            yield return new(lot.Id, "note_written_report", null, report.At, report.Article);
+        }
+
         // If the archive must contain the contract, the tenderee gets the contract-signing tasks instead. Otherwise it
         // only has to record that the contract was signed.
         if (!ContractSigningRules.IsContractRequired(tender) && AwardLifecycle.Allows(tender, lot, AwardStep.Sign, now))
@@ -328,8 +367,7 @@ public static class TenderTasks
         AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code is null or nameof(TermsRefusal.EarlierLotFirst);
 
     private static IEnumerable<OpenTask> DecryptionFailureTasks(Lot lot, DateTimeOffset now) =>
-        lot.Stage == LotStage.BidderRelease && lot.BidsInOpening.Any(bid =>
-            lot.Opening!.ReleaseOf(bid.Bidder).IsUndecided && lot.Opening.IsWindowOver(bid.Bidder, now))
+        lot.Stage == LotStage.BidderRelease && DecryptionWindowRules.UndecidedFailures(lot, now).Any()
             ? [new(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条")]
             : [];
 

@@ -1,0 +1,47 @@
+using FsCheck;
+using FsCheck.Fluent;
+using Trading.Grains.Tenders;
+
+namespace Trading.Grains.Tests.SingleParticipant;
+
+/// <summary>
+/// Every unfinished state of a tender has a named owner or a timer, and the rules accept the owner's offered action.
+/// </summary>
+public sealed class NextActorTests
+{
+    /// <summary>How many honest steps are checked after a detour.</summary>
+    private const int StepsAfterDetour = 12;
+
+    private static readonly string[] Names = ["works", "procurement", "works-excuse", "procurement-forgery"];
+
+    public static TheoryData<string> Scenarios => new(Names);
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void Every_state_of_an_honest_run_names_somebody_whose_action_is_accepted(string name)
+    {
+        var (tried, random) = (new HashSet<PendingTask>(), new Random(1));
+
+        var violations = Scenario.Of(name).States
+            .Select(state => ((TenderProcedure)state.Copy()).CheckPendingTasks(tried, random)).OfType<string>().ToList();
+
+        Assert.True(violations is [], string.Join('\n', violations));
+    }
+
+    [Fact]
+    public void Every_state_after_a_random_detour_names_somebody_whose_action_is_accepted() =>
+        Prop.ForAll(Gen.Choose(0, int.MaxValue).ToArbitrary(), seed =>
+        {
+            var random = new Random(seed);
+            var scenario = Scenario.Of(Names[random.Next(Names.Length)]);
+            var deviant = random.GetItems([.. scenario.States[0].Cast], 1)[0];
+            var (run, moves) = Search.Generate(scenario, deviant, random);
+            var tried = new HashSet<PendingTask>();
+            for (var step = 0; step < StepsAfterDetour; step++)
+            {
+                var violation = ((TenderProcedure)run).CheckPendingTasks(tried, random);
+                Assert.True(violation is null, $"{violation} After {run.Position} in: {new Sequence(scenario.Name, deviant.Name, moves)}");
+                run.Advance();
+            }
+        }).CheckSeeded(int.Parse(Environment.GetEnvironmentVariable("TRADING_SEQUENCES") ?? "60", null));
+}

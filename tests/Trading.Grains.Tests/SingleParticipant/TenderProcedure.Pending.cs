@@ -1,0 +1,55 @@
+using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
+using Trading.Grains.Tests.Tenders.Support;
+using Trading.Proofs.Primitives;
+using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
+
+namespace Trading.Grains.Tests.SingleParticipant;
+
+/// <summary>Checks "who acts next" against what the rules accept.</summary>
+internal sealed partial class TenderProcedure
+{
+    /// <summary>Returns why the pending tasks are wrong in this state; null if they are right.</summary>
+    /// <param name="tried">The tasks that were accepted in the previous state. They are not tried again.</param>
+    public string? CheckPendingTasks(ISet<PendingTask> tried, Random random)
+    {
+        var violation = PendingTaskChecks.FindViolation(
+            Tender, _centre.TenderEvents, Now, _ => ContractTasksOf(Participant.Supervisor).Any(task => task.Command == "decide_contract"));
+        var ready = PendingTasks.Of(Tender, Now).Where(one => one.IsReady && one.Role != Role.Platform).ToHashSet();
+        tried.IntersectWith(ready);
+        return violation ?? ready.Where(tried.Add).Where(one => !IsAccepted(one, random))
+            .Select(one => $"The rules refuse {one.Task.Command} of {one.Role}: {LastRefusal}.").FirstOrDefault();
+    }
+
+    private bool IsAccepted(PendingTask pending, Random random)
+    {
+        var owner = pending.Seat is { } seat
+            ? Seated.ElementAt(seat - 1)
+            : Parties.First(one => one.Role == pending.Role && (pending.Party ?? one.Party) == one.Party);
+        var run = (TenderProcedure)Copy();
+        var command = Commands.First(type => CommandGenerator.NameOf(type) == pending.Task.Command);
+        var isAccepted = run.CommandsFor(owner, pending.Task.Command).Any(one => one is not null && run.Send(owner, one))
+            || run.Deviate(owner, command, new Choices())
+            || Search.TryCommand(run, owner, command, random, fewTries: 24) is not null;
+        LastRefusal = run.LastRefusal;
+        return isAccepted;
+    }
+
+    /// <summary>Adds the tasks that the honest participants leave undone or postpone.</summary>
+    private IEnumerable<object?> CommandsFor(Participant owner, string task) => task switch
+    {
+        "accept_custody" => [TestedCustody(owner)],
+        "hand_over" => [Routine(owner, task) is HandOver one ? one with { To = Role.Attestation } : null],
+        _ => Perform(owner, task),
+    };
+
+    private AcceptCustody TestedCustody(Participant owner)
+    {
+        var (number, value, policy) = (Array.IndexOf(Custodians, owner) + 1, Digest.OfUtf8("test"), Tender.Notice!.PolicySm3);
+        var (key, digest) = (owner.Person.Encrypt, CustodyTest.Sm3Of(number, value));
+        Send(owner, new AskCustodyTest(new(digest, Convert.ToBase64String(CustodyTest.Build(policy, number, value, key)))));
+        var record = new CustodyRecord(Tender.Id.Value, policy, number, key.Id, digest, value, Now);
+        return new(owner.Person.SignStatement(record), owner.Person.Pem);
+    }
+}
