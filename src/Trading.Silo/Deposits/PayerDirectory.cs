@@ -30,14 +30,23 @@ internal sealed class PayerDirectory(IGrainFactory grains, IConsistentQuery<IPar
             if (line.Amount > Money.Zero && owner is { } party && await grains.GetGrain<IPartyGrain>(party.Value).View() is { } view)
             {
                 var payer = PayerNameMatcher.Compare(line.Other.Name, [view.Name, .. view.FormerNames ?? []]);
-                var isOther = payer == PayerStanding.Own && needsBasic
-                    && CompanyCredentials.BasicAccountOn(await grains.GetGrain<IPapersGrain>(party.Value).View(), line.At.Day) is { } basic
-                    && basic.Number != line.Other.Number;
-                found.Add(new LineOwner(line.Serial, party, isOther ? PayerStanding.NotBasic : payer));
+                var owned = new LineOwner(line.Serial, party, payer);
+                found.Add(payer == PayerStanding.Own && needsBasic ? await CheckBasicAccount(owned, line) : owned);
             }
         }
 
         return found.ToImmutable();
+    }
+
+    private async Task<LineOwner> CheckBasicAccount(LineOwner owner, StatementLine line)
+    {
+        var credentials = await grains.GetGrain<IPapersGrain>(owner.Party.Value).View();
+        if (CompanyCredentials.BasicAccountOn(credentials, line.At.Day) is not { } basic)
+        {
+            return owner with { IsAccountUnchecked = true };
+        }
+
+        return basic.Number == line.Other.Number ? owner : owner with { Payer = PayerStanding.NotBasic };
     }
 
     private static IEnumerable<(PartyId Id, string Name)> CompaniesOf(IPartyIndex registered)

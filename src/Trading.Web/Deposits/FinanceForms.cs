@@ -45,7 +45,7 @@ internal sealed class FinanceForms(PageLocalizer t, string ledger)
             },
             Choice("payer", "付款账户", Enum.GetValues<PayerStanding>().Select(one => (one, t[DepositLabels.Of(one)]))) with
             {
-                Value = Option(payer, "").Value,
+                Value = Option(payer, "").Value, Hint = "工程项目还须核对是否为基本账户。",
             },
             Reason("依据"),
         ])

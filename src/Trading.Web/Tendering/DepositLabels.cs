@@ -5,6 +5,9 @@ namespace Trading.Web.Tendering;
 /// <summary>Labels and CSS classes of deposit states.</summary>
 internal static class DepositLabels
 {
+    public static string Of(DepositStanding standing) =>
+        standing.IsAccountUnchecked == true ? "已到账，基本账户未核对" : Of(standing.State);
+
     public static string Of(DepositState state) => state switch
     {
         DepositState.Valid => "有效",
@@ -32,7 +35,12 @@ internal static class DepositLabels
         _ => "有效期不能覆盖投标有效期",
     };
 
-    public static string ClassOf(DepositState state) => state switch { DepositState.Valid => "good", DepositState.Undecided => "wait", _ => "bad" };
+    public static string ClassOf(DepositStanding standing) => standing switch
+    {
+        { IsAccountUnchecked: true } or { State: DepositState.Undecided } => "wait",
+        { State: DepositState.Valid } => "good",
+        _ => "bad",
+    };
 
     public static string Of(Payment payment) => payment switch
     {

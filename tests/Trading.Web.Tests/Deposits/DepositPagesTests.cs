@@ -67,6 +67,7 @@ public sealed class DepositPagesTests
         await finance.AssertNoOverflow("deposits");
         await finance.GoTo($"{Lot}/ledger");
         await finance.Page.Locator("main").AssertContainsText("非基本账户转出");
+        await finance.Page.Locator("main").AssertContainsText("已到账，基本账户未核对");
         await finance.Page.Locator("main").AssertContainsText("电子保函");
         await finance.AssertNoOverflow("ledger");
         await finance.Page.SetViewportSizeAsync(360, 800);

@@ -59,6 +59,7 @@ public sealed class IrregularPaymentTests
         Assert.Equal(
             [DepositState.Short, DepositState.Late, DepositState.PayerOther, DepositState.Valid, DepositState.NotBasicAccount, DepositState.Valid],
             bidders.Select(bidder => view.Standings.Single(one => one.Party == bidder.Party).State));
+        Assert.Equal(bidders[3].Party, Assert.Single(view.Standings, one => one.IsAccountUnchecked == true).Party);
 
         // Finance clears the flag by confirming that the payment came from the company's new basic (primary) bank
         // account, whose registration document is still pending.

@@ -29,7 +29,7 @@ public sealed record PaymentAssigned(string Payment, PartyId? Party, PayerStandi
             return ledger;
         }
 
-        var after = before with { Party = Party, Payer = Payer, Reason = Reason };
+        var after = before with { Party = Party, Payer = Payer, Reason = Reason, IsAccountUnchecked = null };
         var changed = ledger.With(Payment, _ => after);
         return before.Place == after.Place ? changed : changed.Post(At, before.Place, after.Place, before.Amount, Payment);
     }

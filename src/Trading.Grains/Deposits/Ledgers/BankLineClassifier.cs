@@ -67,7 +67,10 @@ internal static class BankLineClassifier
 
         return owner is null && line.Other.Number.Length == 0 && InterestWords.Any(word => line.Text.Contains(word, StringComparison.Ordinal))
             ? new InterestCredited(line.Serial, line.Amount, line.At, line.Other, line.Text) { At = act.ReceivedAt, By = act.Actor }
-            : new PaymentReceived(line.Serial, line.Amount, line.At, line.Other, line.Text, owner?.Party, owner?.Payer ?? PayerStanding.Own) { At = act.ReceivedAt, By = act.Actor };
+            : new PaymentReceived(line.Serial, line.Amount, line.At, line.Other, line.Text, owner?.Party, owner?.Payer ?? PayerStanding.Own)
+            {
+                At = act.ReceivedAt, By = act.Actor, IsAccountUnchecked = owner?.IsAccountUnchecked,
+            };
     }
 
     /// <summary>
@@ -108,9 +111,15 @@ internal static class BankLineClassifier
 [Visible(Visibility.Restricted)]
 public sealed record PaymentReceived(string Payment, Money Amount, BankTime Credited, BankAccount From, string Text, PartyId? Party, PayerStanding Payer) : LedgerEvent
 {
+    /// <summary>True if a basic account (基本账户) is required and the bidder had registered none.</summary>
+    public bool? IsAccountUnchecked { get; init; }
+
     internal override Ledger Evolve(Ledger ledger)
     {
-        var payment = new Payment(Payment, Amount, Credited, From, Text) { Party = Party, Payer = Payer };
+        var payment = new Payment(Payment, Amount, Credited, From, Text)
+        {
+            Party = Party, Payer = Payer, IsAccountUnchecked = IsAccountUnchecked,
+        };
         return (ledger with { Payments = ledger.Payments.SetItem(Payment, payment) }).Post(At, BookAccount.Bank, payment.Place, Amount, Payment);
     }
 }

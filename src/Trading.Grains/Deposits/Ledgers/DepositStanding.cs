@@ -42,7 +42,14 @@ public enum DepositState
 /// <summary>A bidder's deposit and its validity.</summary>
 /// <param name="Paid">The total received, valid or not.</param>
 /// <param name="Guarantee">A guarantee given instead of or as well as money, or null.</param>
-public sealed record DepositStanding(PartyId Party, DepositState State, Money Paid, FoundGuarantee? Guarantee = null);
+public sealed record DepositStanding(PartyId Party, DepositState State, Money Paid, FoundGuarantee? Guarantee = null)
+{
+    /// <summary>
+    /// True if the deposit is valid only by a payment that nobody has compared with the bidder's basic account
+    /// (基本账户). This is no fault, so <see cref="State"/> stays <c>Valid</c>.
+    /// </summary>
+    public bool? IsAccountUnchecked { get; init; }
+}
 
 /// <summary>
 /// Bidders whose deposits came from the same bank account, a sign of collusion (招标投标法实施条例 第四十条（六）). The evaluation
@@ -68,6 +75,7 @@ public static class DepositValidityRules
         return money with
         {
             Guarantee = ledger.GuaranteeOf(party),
+            IsAccountUnchecked = guarantee is { Fault: null } ? null : money.IsAccountUnchecked,
             State = guarantee is null || money.State == DepositState.Valid ? money.State
                 : guarantee.Fault is null ? DepositState.Valid
                 : money.State == DepositState.NotPaid ? DepositState.GuaranteeWrong
@@ -89,15 +97,19 @@ public static class DepositValidityRules
         // works, either the consortium's leader or all its members must pay (工程建设项目施工招标投标办法 第四十五条).
         var acceptsPartnerPayments = terms.Kind?.IsProcurement() == true || members.All(member => payments.Exists(one => one.Party == member));
         var byReason = payments.ToLookup(
-            payment => acceptsPartnerPayments || payment.Party == members[0] ? ClassifyPayment(payment, terms.Deadline) : DepositState.PayerOther,
-            payment => payment.Amount);
+            payment => acceptsPartnerPayments || payment.Party == members[0] ? ClassifyPayment(payment, terms.Deadline) : DepositState.PayerOther);
+        var verified = Money.Sum(
+            byReason[DepositState.Valid].Where(one => one.IsAccountUnchecked != true).Select(one => one.Amount));
         var reached = Money.Zero;
         foreach (var state in (ReadOnlySpan<DepositState>)[DepositState.Valid, DepositState.Undecided, DepositState.NotBasicAccount, DepositState.PayerOther, DepositState.Late])
         {
-            reached += Money.Sum(byReason[state]);
+            reached += Money.Sum(byReason[state].Select(payment => payment.Amount));
             if (reached >= terms.Needed && (state == DepositState.Valid || byReason[state].Any()))
             {
-                return new DepositStanding(party, state, Money.Sum(payments.Select(payment => payment.Amount)));
+                return new DepositStanding(party, state, Money.Sum(payments.Select(payment => payment.Amount)))
+                {
+                    IsAccountUnchecked = state == DepositState.Valid && verified < terms.Needed ? true : null,
+                };
             }
         }
 

@@ -13,7 +13,11 @@ namespace Trading.Grains.Ledgers;
 /// The bidder identified by the payment code in a bank statement line, and whether the money came from that bidder's
 /// own account.
 /// </summary>
-public sealed record LineOwner(string Serial, PartyId Party, PayerStanding Payer);
+public sealed record LineOwner(string Serial, PartyId Party, PayerStanding Payer)
+{
+    /// <inheritdoc cref="Payment.IsAccountUnchecked"/>
+    public bool? IsAccountUnchecked { get; init; }
+}
 
 /// <summary>
 /// 导入银行流水: finance staff import a bank statement after the deadline. Lines that were already imported are skipped, so

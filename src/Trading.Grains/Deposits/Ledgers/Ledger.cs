@@ -269,6 +269,12 @@ public sealed record Payment(string Id, Money Amount, BankTime At, BankAccount F
     public PayerStanding Payer { get; init; }
 
     /// <summary>
+    /// True if the payment must come from the bidder's basic account (基本账户), but the bidder had registered none and
+    /// finance has not checked the account.
+    /// </summary>
+    public bool? IsAccountUnchecked { get; init; }
+
+    /// <summary>
     /// The reason given for a manual change to the payment, such as to its owner or credit time; otherwise null.
     /// </summary>
     public string? Reason { get; init; }

@@ -68,8 +68,8 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         return page.Terms!.Bond.Fen == 0 ? [] : page.Room.Bids.Select(bid => standings.GetValueOrDefault(bid.Bidder) is { } one
             ? new ReviewFact(
                 [bid.Bidder],
-                $"{texts[DepositLabels.Of(one.State)]} · {(one.Guarantee is null ? texts["到账 {0} 元", one.Paid] : texts["保函"])}",
-                one.State != DepositState.Valid)
+                $"{texts[DepositLabels.Of(one)]} · {(one.Guarantee is null ? texts["到账 {0} 元", one.Paid] : texts["保函"])}",
+                one.State != DepositState.Valid) { IsUnchecked = one.IsAccountUnchecked == true }
             : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]) { IsUnchecked = true });
     }
 

@@ -34,6 +34,25 @@ public sealed class DepositStatusTests
     }
 
     [Fact]
+    public void A_deposit_without_a_registered_basic_account_is_no_fault_but_stays_unchecked_until_finance_checks_it()
+    {
+        const string InTime = "2026-11-18 10:00:00";
+        var owner = new LineOwner("1", A, PayerStanding.Own) { IsAccountUnchecked = true };
+        var paid = Open.When(By(FirstOfficer, Import([Line("1", InTime, 200_000)], owner)));
+        var confirmed = paid.When(By(FirstOfficer, new AssignPayment("1", A, PayerStanding.Own, "开户许可证")));
+
+        Assert.Equal(DepositState.Valid, paid.StateOf(A));
+        Assert.True(IsUnchecked(paid.State));
+        Assert.False(IsUnchecked(confirmed.State));
+
+        // Payments from a checked account help only if they cover the deposit by themselves.
+        Assert.True(IsUnchecked(paid.Paid("2", InTime, 199_999.99m, A).State));
+        Assert.False(IsUnchecked(paid.Paid("2", InTime, 200_000, A).State));
+
+        static bool IsUnchecked(Ledger ledger) => DepositValidityRules.Of(ledger, A).IsAccountUnchecked == true;
+    }
+
+    [Fact]
     public void A_deposit_must_come_from_the_bidders_own_basic_account()
     {
         Assert.Equal(DepositState.PayerOther, Open.Paid("1", "2026-11-18 10:00:00", 200_000, A, PayerStanding.Other).StateOf(A));
