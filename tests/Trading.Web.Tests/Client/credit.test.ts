@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { utf8 } from '@client/proofs/primitives/bytes';
-import { entriesOf } from '@web/Parties/CreditLists/entries';
+import { absenceOf, entriesOf } from '@web/Parties/CreditLists/entries';
 import { entriesOf as filesOf, unpack } from '@web/Tendering/Sealing/zip-entries';
 import { zipWith } from '@web/Tendering/Sealing/zip-with';
 import { zipOf } from './zips';
@@ -17,6 +17,12 @@ test('a company finds what runs of it, and the day of the oldest list', () => {
   assert.deepEqual(on('2026-11-30'), ['collusion']);
   assert.deepEqual(entriesOf(list, '91440300MA5TEST03U', new Date()), { entries: [], oldest: '2027-02-28' });
   assert.deepEqual(entriesOf('\n', code, new Date()), { entries: [], oldest: null });
+});
+
+test('a company is shown as not listed only if a list was searched', () => {
+  assert.deepEqual(absenceOf('2027-02-28'), { look: 'state good', text: '名单中没有该单位（名单日期最早为 2027-02-28）' });
+  assert.equal(absenceOf(null).look, 'state wait');
+  assert.match(absenceOf(null).text, /^未能比对/);
 });
 
 test('papers go behind the files of a bid, which stay as they are', async () => {

@@ -16,6 +16,8 @@ public static class DossierGaps
 
     public static readonly DossierGap Credit = new("credit", "投标人信用查询记录");
 
+    public static readonly DossierGap AgencyCredit = new("agency-credit", "招标代理机构信用查询记录（登记时未能自动查询）");
+
     public static readonly DossierGap Sources = new("sources", "数据来源记录");
 
     public static readonly DossierGap Recordings = new("recordings", "开标、评标的录音录像");
@@ -36,5 +38,9 @@ public static class DossierGaps
 
     public static readonly DossierGap Continued = new("continued", "材料过多，其余在下一册");
 
-    public static ImmutableArray<DossierGap> All { get; } = [Plan, CheckIns, Contract, Bonds, Credit, Sources, Recordings, RecordingGaps, GuestRecordings, Record, Lost, Ofd, Issued, Unprinted, Continued];
+    public static ImmutableArray<DossierGap> All { get; } =
+    [
+        Plan, CheckIns, Contract, Bonds, Credit, AgencyCredit, Sources, Recordings, RecordingGaps, GuestRecordings,
+        Record, Lost, Ofd, Issued, Unprinted, Continued,
+    ];
 }

@@ -1,4 +1,5 @@
 // The text of all public lists: a line for each list with its day, an empty one, then an entry a line.
+import { say } from '../../Client/pages/say';
 
 export interface OwnEntry {
   readonly kind: string;
@@ -29,4 +30,19 @@ export function entriesOf(text: string, code: string, now: Date): OwnCredit {
   }
 
   return { entries, oldest: days[0] ?? null };
+}
+
+/** Describes a search that found no entry. Without a list, that proves nothing. */
+export function absenceOf(oldest: string | null): { readonly look: string; readonly text: string } {
+  if (oldest === null) {
+    return {
+      look: 'state wait',
+      text: say('未能比对：还没有载入任何名单，请在“信用中国”查询。', 'Not checked: no list is loaded yet. Search Credit China.'),
+    };
+  }
+
+  return {
+    look: 'state good',
+    text: say(`名单中没有该单位（名单日期最早为 ${oldest}）`, `The lists do not name this company (the oldest is dated ${oldest})`),
+  };
 }

@@ -1,7 +1,7 @@
 // 信用自查: every visitor of the page loads the same list, and the code is looked for here. Nothing that is typed leaves the machine.
 import { find } from '../../Client/pages/form';
 import { say } from '../../Client/pages/say';
-import { entriesOf, type OwnEntry } from './entries';
+import { absenceOf, entriesOf, type OwnEntry } from './entries';
 import { codeOf } from '../../Client/pages/typed';
 
 const places = document.querySelectorAll<HTMLElement>('[data-own-credit]');
@@ -51,8 +51,12 @@ function said(entries: readonly OwnEntry[], oldest: string | null, kinds: Readon
     const text = `${kinds[kind] ?? kind} · ${reference} · ${from} — ${until ?? say('没有期限', 'without an end')}`;
     return line(excluding.has(kind) ? 'state bad' : 'state', text);
   });
-  const day = oldest === null ? say('还没有载入任何名单', 'no list is loaded yet') : say(`名单日期最早为 ${oldest}`, `the oldest list is dated ${oldest}`);
-  return lines.length > 0 ? lines : [line('state good', say(`名单中没有该单位（${day}）`, `The lists do not name this company (${day})`))];
+  if (lines.length > 0) {
+    return lines;
+  }
+
+  const { look, text } = absenceOf(oldest);
+  return [line(look, text)];
 }
 
 function line(look: string, text: string): HTMLElement {
