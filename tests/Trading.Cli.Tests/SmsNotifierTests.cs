@@ -40,6 +40,12 @@ public sealed class SmsNotifierTests
             "telephone the expert now, at the number in the outbox file c.json", warnings.ToString(),
             StringComparison.Ordinal);
 
+        var outbox = new OutboxNotifier(host, cli.Folder);
+        Assert.False(outbox.IsUndelivered("a"));
+        Assert.True(outbox.IsUndelivered("c"));
+        outbox.DeleteCall("c");
+        Assert.False(outbox.IsUndelivered("c"));
+
         Task<CallAnswer?> SendOrPoll(ExpertCall next) =>
             new SmsNotifier(host, new SmsClient(account, http, host.Time, host.Entropy), new OutboxNotifier(host, cli.Folder)).PlaceOrPollCall(next, default);
     }

@@ -34,6 +34,9 @@ internal interface IExpertNotifier
     /// </summary>
     Task<CallAnswer?> PlaceOrPollCall(ExpertCall call, CancellationToken cancellation);
 
+    /// <summary>Whether a pending call could not be delivered, so that a person must make it.</summary>
+    bool IsUndelivered(string id) => false;
+
     /// <summary>Deletes a call's local state once the server has its outcome.</summary>
     void DeleteCall(string id)
     {

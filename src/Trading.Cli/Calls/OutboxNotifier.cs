@@ -29,12 +29,19 @@ internal sealed class OutboxNotifier(CliEnvironment host, string folder) : IExpe
 
     public bool Contains(string id) => File.Exists(FilesOf(id).Message);
 
+    public void MarkUndelivered(string id) => File.Create(MarkerOf(id)).Dispose();
+
+    public bool IsUndelivered(string id) => File.Exists(MarkerOf(id));
+
     public void DeleteCall(string id)
     {
         var (message, answer) = FilesOf(id);
         File.Delete(message);
         File.Delete(answer);
+        File.Delete(MarkerOf(id));
     }
+
+    private string MarkerOf(string id) => Path.Combine(folder, $"{id}.undelivered");
 
     private (string Message, string Answer) FilesOf(string id) =>
         (Path.Combine(folder, $"{id}.json"), Path.Combine(folder, $"{id}.answer.json"));

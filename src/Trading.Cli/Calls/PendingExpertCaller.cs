@@ -55,8 +55,9 @@ internal sealed class PendingExpertCaller(CentreClient client, DrawId draw, ISm2
 
                 ids.ForEach(notifier.DeleteCall);
             }
-            else if (calls.Awaited.All(one => one.Place != place))
+            else if (calls.Awaited.All(one => one.Place != place) && !ids.Exists(notifier.IsUndelivered))
             {
+                // An undelivered call starts no time limit, and stays in the notifier's inbox.
                 await client.Execute(draw, new NoteTold(place), cancellation: cancellation);
             }
         }

@@ -25,6 +25,7 @@ internal sealed class SmsNotifier(CliEnvironment host, SmsClient sms, OutboxNoti
                         $"The SMS provider did not accept a message to an expert ({outcome.Cause}); run the command "
                         + "again. The experts' replies so far are saved.");
                 case SendResult.Refused or SendResult.RecipientThrottled:
+                    outbox.MarkUndelivered(call.Id);
                     host.Warn(
                         $"no SMS was sent ({outcome.Cause}); telephone the expert now, "
                         + $"at the number in the outbox file {call.Id}.json.");
@@ -37,6 +38,8 @@ internal sealed class SmsNotifier(CliEnvironment host, SmsClient sms, OutboxNoti
 
         return await outbox.PlaceOrPollCall(call, cancellation);
     }
+
+    public bool IsUndelivered(string id) => outbox.IsUndelivered(id);
 
     public void DeleteCall(string id) => outbox.DeleteCall(id);
 

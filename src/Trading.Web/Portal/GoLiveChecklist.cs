@@ -61,7 +61,8 @@ internal sealed class GoLiveChecklist(
         [
             Step("受理、组织、见证三个部门都有人任职", Departments.All(HasKey), "各一人，每人添加签名和加密两张证书，再授予角色。"),
             Step("两名财务人员已指定", centre.Holders(Role.Finance, now).Skip(1).Any(), "退还保证金须两人办理，可由受理和见证人员兼任。"),
-            Step("通知员已指定", HasKey(Role.Notifier), "宜由不经办项目的人员担任，或者使用自动通知。"),
+            Step("通知员已指定", HasKey(Role.Notifier), "请启用自动通知，通知员只处理例外。通知员看得到专家的电话，应由不接触项目的人员担任。")
+                with { HelpTopic = "calls" },
             Step("中心的保管人已指定", HasKey(Role.Custodian), "可由见证人员兼任。"),
             Step("有人缺勤时可以代岗", HasKey(Role.SystemAdministrator) || Departments.All(role => centre.Holders(role, now).Skip(1).Any()),
                 "为系统管理员添加加密证书，或者每个部门配备两人。见证和通知员宜各有两人。"),
@@ -92,4 +93,7 @@ internal sealed record GoLiveChecklistItem(Role Role, string What, string Addres
 {
     /// <summary>The setting that the operator must change; null if the step is done on a page.</summary>
     public string? Setting { get; init; }
+
+    /// <summary>The anchor of the step's instructions on the help page, if it has any.</summary>
+    public string? HelpTopic { get; init; }
 }

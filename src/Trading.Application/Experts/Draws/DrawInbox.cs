@@ -38,13 +38,16 @@ internal sealed class DrawInbox(DrawTasksQuery tasks, IExpertDrawIndex draws, IR
                    Address = DrawTaskLabels.SupplementAddress(room), Count = room.Missing, Sentence = "候补已经用完，须补充抽取。", Button = "录入补充抽取的条件",
                },
             .. from calls in await tasks.CallsOf(visitor)
-               let count = calls.Waiting.Length + calls.ToRemind.Length + calls.ToDismiss.Length
+               let due = calls.CountDue()
+               let count = due > 0 ? due : calls.Awaited.Length
                where count > 0
                select Item(draws.Find(calls.Draw)!.Value.Room, "note_answer", Role.Notifier, "通知专家") with
                {
                    // Show no tender on the item, because the person who calls the experts must not mention it.
                    Matter = InboxSubject.General, Or = ["note_told", "note_reminded", "note_dismissed"], Address = $"/draws/{calls.Draw}/calls", Count = count,
                    Sentence = "只告知时间和地点，不说项目、单位和其他专家。", Button = "去打电话",
+                   // While only replies are awaited, the item just leads to the page on which to record them.
+                   IsOptional = due == 0,
                },
             .. from role in visitor.Roles
                where role is Role.Organisation or Role.Supervisor

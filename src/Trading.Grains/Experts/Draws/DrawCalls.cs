@@ -58,6 +58,11 @@ public sealed record DrawCalls(
     /// <summary>The experts' replies that can still be undone, each with the deadline for undoing it.</summary>
     public ImmutableArray<AwaitedAnswer> Undoable { get; init; } = [];
 
+    /// <summary>
+    /// Counts the calls still to be made. An expert who was notified needs none: a reply or its timeout comes next.
+    /// </summary>
+    public int CountDue() => Waiting.Length - Awaited.Length + ToRemind.Length + ToDismiss.Length;
+
     /// <summary>The invitation script, which gives only the time and the centre's address.</summary>
     public static string InvitationWords(DateTimeOffset meeting, string place) =>
         $"您好，这里是公共资源交易中心。请您于 {FormatTime(meeting)}，到{place}参加评审。能参加请说“参加”，不能参加请说明原因。";

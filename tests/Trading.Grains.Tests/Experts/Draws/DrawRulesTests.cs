@@ -113,6 +113,18 @@ public sealed class DrawRulesTests
     }
 
     [Fact]
+    public void A_notified_expert_needs_no_call_but_the_reserve_does_after_a_timeout()
+    {
+        var (first, seats) = (Calling.State.Waiting.First(), Calling.State.Waiting.Count());
+        var notified = Calling.When(ByNotifier(new NoteTold(first)));
+        var timedOut = notified.When(BySystem(new NoteAnswer(first, SeatAnswer.Silent), Noon + DrawRules.AnswerTime));
+
+        Assert.Equal((seats, seats - 1, seats), (Due(Calling.State), Due(notified.State), Due(timedOut.State)));
+
+        static int Due(Draw draw) => DrawCalls.Of(draw, ByNotifier(new PrintSheet()).Actor)!.CountDue();
+    }
+
+    [Fact]
     public void A_draw_is_widened_to_the_parent_specialty_only_if_the_requested_specialty_has_too_few_experts()
     {
         var widened = CountersignedOn(Widened);
