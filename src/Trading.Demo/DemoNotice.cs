@@ -71,7 +71,7 @@ internal static class DemoNotice
 
         var proved = (await cast.Tenderee.Client.Tender(tender.Id)).Custodians.Count(one => one.AcceptedAt is not null);
         await tender.Story.Step(
-            $"三名保管人中的 {proved} 名打开各自的测试信封，证明手中确有解密用的私钥；投标人加密之前就看得到。",
+            $"三名保管人中的 {proved} 名打开各自的验证密文，证明手中确有解密用的私钥；投标人加密之前就看得到。",
             $"{proved} of 3 custodians prove that they hold their keys by opening test envelopes. Bidders can see this before sealing.");
     }
 

@@ -25,7 +25,7 @@ internal static class DemoOpening
         await cast.Organisation.Client.BeginOpening(
             tender.Id, DemoTenderContext.Lot, cast.Attestation.Encryption, cast.Supervisor.Encryption);
         await narrator.Step(
-            "组织科主持开标，公布会话公钥；私钥分两半，分别封给见证员与监督人。",
+            "组织科主持开标，公布会话公钥；私钥分成两份，分别封给见证员与监督人。",
             "The host begins the opening and the session key is announced. Its private key is split 2-of-2 between the attestation officer and the supervisor.");
         narrator.Link(new Uri(tender.Room));
         await narrator.Pause(3);

@@ -258,7 +258,7 @@ internal static class ApiEndpointCatalog
             with { IsTimeCritical = true, Answer = typeof(ReleaseKit) },
         Get("custody_kit", "/api/tenders/{tender}/lots/{lot}/custody-kit", RoleAccessRule.Of(Role.Custodian), "解封所需数据",
             "The headers of the released live bids, and the session.", Use<OpeningApi>(api => api.CustodyKit)) with { Answer = typeof(CustodyKit) },
-        Get("keeper_kit", "/api/tenders/{tender}/lots/{lot}/keeper-kit", RoleAccessRule.Of(Role.Attestation, Role.Supervisor), "会话密钥保管份",
+        Get("keeper_kit", "/api/tenders/{tender}/lots/{lot}/keeper-kit", RoleAccessRule.Of(Role.Attestation, Role.Supervisor), "所保管的一份开标密钥",
             "Returns the caller's share of the session key and the key to encrypt it to, after a restart.",
             Use<OpeningApi>(api => api.GetKeyShareHolderKit))
             with { Answer = typeof(KeeperKit) },

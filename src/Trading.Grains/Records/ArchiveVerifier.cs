@@ -23,7 +23,7 @@ public static class ArchiveVerifier
         ReplayCheck(21, "live-set", "有效投标清单可重算", "the list of bids frozen at the deadline matches the recorded submissions"),
         ReplayCheck(22, "live-set-signed", "保管人签署有效投标清单", "key custodians signed the list of bids that was frozen at the deadline"),
         new(23, "three-bids", "开标时不少于三个投标人", "there were at least three bids at the bid opening", BiddingArchiveChecks.EnoughBids),
-        ReplayCheck(24, "opening-began", "达到法定人数后按时开标，会话密钥已公布", "the bid opening did not begin early, a quorum of key custodians had signed, and the session's public key was announced"),
+        ReplayCheck(24, "opening-began", "达到法定人数后按时开标，本场开标的公钥已公布", "the bid opening did not begin early, a quorum of key custodians had signed, and the session's public key was announced"),
         ReplayCheck(25, "releases", "投标人解密：本人签名，在时限内", "bidders signed the release of their bids for decryption within the decryption window"),
         ReplayCheck(26, "window", "延长与归责依规则", "extensions of the decryption window and decisions on responsibility for decryption failures follow the rules"),
         ReplayCheck(27, "window-closed", "解密截止书可重算", "the statement that closes the decryption window lists exactly the bidders that released their bids"),

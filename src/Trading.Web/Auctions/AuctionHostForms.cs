@@ -21,7 +21,7 @@ internal sealed class AuctionHostForms(PageLocalizer t, AuctionId auction, Role 
     /// <param name="headers">The headers of the encrypted price files.</param>
     public CommandForm KeyShares(ImmutableArray<string> headers) => new(
         typeof(ReleasePrices), Target, t["启封密封的价格"],
-        t["竞价时间已到。中心和监督部门各用自己的加密密钥启封一半，两半齐全才能读出底价和一次报价。"])
+        t["竞价时间已到。中心和监督部门各用自己的加密密钥启封，双方都确认后才能读出底价和一次报价。"])
     {
         Button = t["确认启封"], ScriptData = headers, ScriptAdds = ["halves"],
     };

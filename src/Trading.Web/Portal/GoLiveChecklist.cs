@@ -79,7 +79,8 @@ internal sealed class GoLiveChecklist(
 
     private async Task<ImmutableArray<GoLiveChecklistItem>> OfReception(CentreId? centre, DateTimeOffset now) =>
     [
-        new(Role.Reception, "评标专家已入库", "/experts", draws.Pools.Any(), "每个专业不少于抽取人数的两倍；导入之后由见证人员审核，并邀请专家绑定证书。"),
+        new(Role.Reception, "评标专家已入库", "/experts", draws.Pools.Any(),
+            "先导入专业分类，页面才显示专业名称。每个专业不少于抽取人数的两倍；导入之后由见证人员审核，并邀请专家绑定证书。"),
         new(Role.Reception, "评标室和工位已登记", "/venues#rooms",
             !(await seats.Day(centre == CentreId.All ? null : centre, BeijingDay.Of(now))).Seats.IsEmpty,
             "先添加评标室，再在“工位预约”添加至少五个工位；评委凭工位签到和录像。"),

@@ -5,6 +5,7 @@ import { sm3OfText } from '@client/proofs/primitives/sm3';
 import { canonicalText } from '@client/proofs/records/canonical';
 import { RecordError, type Field } from '@client/proofs/records/line-record';
 import { shapes } from '@client/proofs/records/shapes';
+import { commandRows } from '@client/summary/command';
 import { isListed, summaryOf, type Context } from '@client/summary/statement';
 import { choices, lines } from '@client/summary/statement-words';
 import { beijingTime, labelOf } from '@client/summary/values';
@@ -63,6 +64,16 @@ test('a confirmation shows the command that it names by digest, and no other', (
   const text = example('step-up/1').replace(/^content .*/m, `content ${base64(sm3OfText(command))}`);
   assert.match(shown(text, { command }), /证书：测试通知员（abababab）\n标的 1：名称：桌；单价：120.50 元.*\nnovel：7\n角色：通知员/);
   assert.throws(() => shown(text, { command: command.replace('notifier', 'finance') }), RecordError);
+});
+
+test('a check-in and a list of experts are confirmed in Chinese', () => {
+  const commands = [
+    ...['seen', 'gate'].map((kind) => ({ kind })),
+    ...['all', 'waiting', 'due', 'frequent', 'unbound'].map((list) => ({ list })),
+  ];
+  for (const command of commands) {
+    assert.match(commandRows(command, context.nameOf).join(), /^[\p{Script=Han},]+$/u);
+  }
 });
 
 test('a text with an extra line gets no summary', () => {

@@ -50,7 +50,7 @@ public sealed class DrawRoomTests
         await watcher.Page.GetByText("名单已密封，启封前任何人不可见").WaitForAsync();
         Assert.Equal(
             room.Indices.Select(place => $"{place}"), await watcher.Page.Locator(".draw-tiles .drawn b").AllInnerTextsAsync());
-        await watcher.Page.Locator("#places").AssertContainsText("序号从 0 起");
+        await watcher.Page.Locator("#places").AssertContainsText("专家编为 0 至");
         await watcher.Page.ClickAsync("[data-replay-start]");
         await watcher.Page.GetByText("与公布的序号一致").WaitForAsync();
         await watcher.AssertNoOverflow("draw-phone");

@@ -5,6 +5,7 @@ using Trading.Application.Platform;
 using Trading.Application.Platform.Access;
 using Trading.Application.Tendering.Evaluations;
 using Trading.Evaluation.Scoring;
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
@@ -84,7 +85,7 @@ internal sealed partial record ReportWithPartyNames(ReportView View, ImmutableDi
     /// <summary>Returns a finding's text in the reader's language, with bidder ids replaced by names.</summary>
     public string Describe(EvaluationFinding finding, bool isEnglish, Func<string[], string>? list = null)
     {
-        var words = isEnglish ? finding.English : finding.Chinese;
+        var words = BidCheckFindings.TextOf(finding, isEnglish);
         // Always name the affected bidders, even if the text does not.
         var unmentioned = finding.Bidders.Where(bidder => !words.Contains(bidder.Value, StringComparison.Ordinal)).Select(NameOf).ToArray();
         return (unmentioned.Length == 0 ? "" : $"{list?.Invoke(unmentioned) ?? string.Join("、", unmentioned)} · ")

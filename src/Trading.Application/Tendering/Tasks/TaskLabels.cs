@@ -66,7 +66,7 @@ internal static class TaskLabels
             { Page = task => $"{task.LotAddress}/source#{task.Command}" },
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
-        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人加密之前看得到。")
+        new("accept_custody", "验证保管密钥并承诺保管", "去验证", "试解密一次，证明您的密钥可用；投标人加密之前看得到。")
             { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
@@ -106,7 +106,7 @@ internal static class TaskLabels
             { Form = TaskInputKind.Plain, IsInOpening = true },
         new("extend_window", "延长解密时限", "延长时限", "只能延长一次，延长之后不能收回。")
             { Form = TaskInputKind.Extend, IsInOpening = true, IsFallback = true, IsOptional = _ => true },
-        new("reopen_session", "恢复开标会话", "确认恢复开标", "两半到齐，开标或评标从中断处继续；交出之后不能收回。")
+        new("reopen_session", "恢复开标会话", "确认恢复开标", "见证、监督双方都确认后，开标或评标从中断处继续；交出之后不能收回。")
             { Form = TaskInputKind.Reopen, IsInOpening = true },
         new("hand_in_secret", "用应急解密文件补交保管密钥", "去补交", "保管人份额不足；交出应急解密文件里的密钥，投标文件仍可开启。")
             { Page = task => $"{task.LotAddress}/release", IsInOpening = true },

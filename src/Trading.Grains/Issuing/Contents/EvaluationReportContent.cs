@@ -1,4 +1,5 @@
 using Trading.Documents;
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -156,7 +157,8 @@ internal static class EvaluationReportContent
         .Table(["级别", "投标人", "事项", "说明"], report.Findings.Select(one => new[]
         {
             one.Label(), DocumentWording.Join("、", one.Finding.Bidders.Select(facts.NameOf)),
-            $"{facts.WithNames(one.Finding.Chinese)}（{LegalBasisFormatter.Of(GovernmentProcurementTerminology.ArticleFor(facts.Rules.Kind, one.Finding.Article))}）",
+            facts.WithNames(BidCheckFindings.TextOf(one.Finding, isEnglish: false))
+                + $"（{LegalBasisFormatter.Of(GovernmentProcurementTerminology.ArticleFor(facts.Rules.Kind, one.Finding.Article))}）",
             one.Outcome(),
         }));
 

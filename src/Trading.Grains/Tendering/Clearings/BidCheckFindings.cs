@@ -34,6 +34,14 @@ public static partial class BidCheckFindings
             ? (groups[2].Value, int.Parse(groups[1].Value, CultureInfo.InvariantCulture))
             : null;
 
+    /// <summary>
+    /// Returns a finding's text for display, without the id of a bid checking rule. The recorded text keeps the id,
+    /// because replay compares it.
+    /// </summary>
+    public static string TextOf(EvaluationFinding finding, bool isEnglish) => isEnglish
+        ? EnglishRuleId().Replace(finding.English, "Bid checking found ")
+        : ChineseRuleId().Replace(finding.Chinese, "清标发现 ");
+
     public static ImmutableArray<EvaluationFinding> Of(ClearedLot lot)
     {
         var pack = ClearingPack.Find(lot.Report.Pack);
@@ -146,6 +154,12 @@ public static partial class BidCheckFindings
 
     [GeneratedRegex("^清标 [A-Z0-9]+，([0-9]{1,9}) 处，首处 (.+?![A-Z]+[0-9]+)：")]
     private static partial Regex Place();
+
+    [GeneratedRegex("清标 [A-Z0-9]+，(?=[0-9]+ 处，首处 )")]
+    private static partial Regex ChineseRuleId();
+
+    [GeneratedRegex("Clearing [A-Z0-9]+, (?=[0-9]+ in all, first at )")]
+    private static partial Regex EnglishRuleId();
 
     /// <summary>Quotes both values if the committee must establish which one holds.</summary>
     private static (string Zh, string En) BothValues(Finding finding) => (finding.Rule, finding.Case) switch

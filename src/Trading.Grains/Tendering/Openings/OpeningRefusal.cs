@@ -30,12 +30,12 @@ public static class OpeningRefusal
         nameof(SessionClosed),
         "The session cannot continue, because the server was restarted. The attestation officer and the "
         + "supervisor must submit their shares of the session key.",
-        "系统已重启，须由见证人与监督人交回会话密钥的两份。", "docs/sealing.md C.3");
+        "系统已重启，须由见证人与监督人共同确认恢复开标。", "docs/sealing.md C.3");
 
     public static readonly Refusal SessionOpen = new(
         nameof(SessionOpen),
             "The session does not need to be restored, because the server still has its key.",
-            "会话密钥在内存中，无需恢复。", "docs/sealing.md C.3");
+            "开标没有中断，无需恢复。", "docs/sealing.md C.3");
 
     public static readonly Refusal KeeperUnfit = new(
         nameof(KeeperUnfit), "Each key-share holder must have the required role and a valid encryption certificate.",
@@ -44,13 +44,13 @@ public static class OpeningRefusal
     public static readonly Refusal HalfWrong = new(
         nameof(HalfWrong),
         "The submitted key share is not the one issued to your role for this session.",
-        "提交的并非所保管的会话密钥份。", "docs/sealing.md C.3");
+        "提交的并非所保管的那一份开标密钥。", "docs/sealing.md C.3");
 
     public static readonly Refusal EnvelopeUnreadable = new(
         nameof(EnvelopeUnreadable),
         "The submitted data cannot be read. It must be encrypted for the current session and have the expected "
         + "content.",
-        "信封无法用会话密钥打开，或内容不符。", "docs/sealing.md C.3");
+        "信封无法用本场开标密钥打开，或内容不符。", "docs/sealing.md C.3");
 
     public static readonly Refusal CopyMissing = new(
         nameof(CopyMissing),

@@ -175,11 +175,11 @@ public static class TenderRefusal
         "docs/sealing.md F.8");
     public static readonly Refusal TooManyCustodyTests = Define(
         "This key custodian has already requested the maximum number of tests of its decryption key.",
-        "该保管人申请的测试信封已达上限。",
+        "该保管人申请验证密钥的次数已达上限。",
         "docs/sealing.md C.3");
     public static readonly Refusal CustodyTestMissing = Define(
         "No test of this key custodian's decryption key has been started. Start one first.",
-        "没有为该保管人密钥准备的测试信封。",
+        "没有为该保管人密钥准备的验证密文。",
         "docs/sealing.md C.3");
     public static readonly Refusal CommitteeNamed = Define(
         "The evaluation committee has already been formed.",
@@ -322,7 +322,7 @@ public static class TenderRefusal
 
     public static readonly Refusal CustodyTestWrong = Define(
         "The custodian's key test failed, because the test message was not decrypted correctly.",
-        "这不是测试信封中的值。",
+        "这不是验证密文中的值。",
         "docs/sealing.md C.3");
 
     // ---- Bidding (投标)
@@ -461,7 +461,7 @@ public static class TenderRefusal
         "电子招标投标办法 第三十一条");
     public static readonly Refusal NoSuchHalf = Define(
         "You cannot resume this bid opening session, because your role is not one of its key holders.",
-        "没有为该角色保管会话密钥。",
+        "没有为该角色保管本场开标密钥。",
         "docs/sealing.md C.3");
 
     // ---- Coefficient draw (抽取系数)

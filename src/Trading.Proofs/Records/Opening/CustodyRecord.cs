@@ -33,7 +33,7 @@ public sealed record CustodyRecord(
         new("custodian", "保管人序号", RecordForm.Index),
         CommonStatementFields.Digest("certificate", "加密证书公钥摘要"),
         CommonStatementFields.Digest("test-sm3", "测试值摘要"),
-        CommonStatementFields.Digest("opened", "测试信封中的值"),
+        CommonStatementFields.Digest("opened", "验证密文中的值"),
         CommonStatementFields.Time,
     ]);
 

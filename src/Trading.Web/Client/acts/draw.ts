@@ -166,8 +166,8 @@ async function keptOf(step: Step): Promise<KeptDraw> {
   const file = field.files?.[0];
   if (file === undefined) {
     field.closest<HTMLElement>('[data-lost]')?.removeAttribute('hidden');
-    throw new Sentence('这个浏览器里没有您的随机数；请选择参加抽取时保存的 .draw.json 文件，或回到参加抽取时所用的浏览器。',
-      'Your random bytes are not in this browser; choose the .draw.json file saved with the commitment, or go back to that browser.');
+    throw new Sentence('这个浏览器里没有您的随机数；请选择参加抽取时保存的抽取凭据文件，或回到参加抽取时所用的浏览器。',
+      'Your random bytes are not in this browser; choose the draw file that you saved when you joined, or go back to that browser.');
   }
 
   return takeDraw(await file.text(), step.draw, step.commitment);

@@ -52,8 +52,8 @@ export function findDraw(draw: string, commitment: string): KeptDraw | null {
 export function takeDraw(text: string, draw: string, commitment: string): KeptDraw {
   const kept = readKept(text);
   if (kept?.draw !== draw || kept.commitment !== commitment) {
-    throw new Sentence('这个文件不是本次抽取的；请选择参加抽取时保存的 .draw.json 文件。',
-      'This file does not belong to this draw; choose the .draw.json file saved with the commitment.');
+    throw new Sentence('这个文件不是本次抽取的；请选择参加抽取时保存的抽取凭据文件。',
+      'This file does not belong to this draw; choose the draw file that you saved when you joined.');
   }
 
   remember('browser', nameOf(draw, commitment), text);

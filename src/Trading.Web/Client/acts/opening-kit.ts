@@ -42,8 +42,8 @@ export async function checkSession(kit: SessionWire, tender: string, lot: string
   const certificate = Certificate.fromPem(kit.session_certificate);
   const announced = SignedText.fromWire(kit.session);
   const record = readSession(announced.text);
-  expect(centre !== undefined && announced.check([centre.publicKey]) === null, '会话密钥的中心签名', 'the centre\'s signature under the session key');
-  expect(record.tender === tender && record.lot === lot && sameBytes(certificate.publicKey.spki, record.session), '会话密钥', 'the session key');
+  expect(centre !== undefined && announced.check([centre.publicKey]) === null, '本场开标密钥的中心签名', 'the centre\'s signature under the session key');
+  expect(record.tender === tender && record.lot === lot && sameBytes(certificate.publicKey.spki, record.session), '本场开标密钥', 'the session key');
   return certificate;
 }
 

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Razor.TagHelpers;
 
 namespace Trading.Web.Experts.Specialties;
 
-/// <summary>Renders a specialty's code and name: <c>&lt;specialty code="A080101" /&gt;</c>.</summary>
+/// <summary>Renders a specialty's name, if it is known, and its code: <c>&lt;specialty code="A080101" /&gt;</c>.</summary>
 [HtmlTargetElement("specialty", TagStructure = TagStructure.WithoutEndTag)]
 public sealed class SpecialtyTag(IServiceProvider services) : TagHelper
 {
@@ -13,10 +13,11 @@ public sealed class SpecialtyTag(IServiceProvider services) : TagHelper
         output.TagName = "span";
         output.TagMode = TagMode.StartTagAndEndTag;
         output.Attributes.SetAttribute("class", "specialty");
-        output.Content.AppendHtml("<span class=\"code\">").Append(Code).AppendHtml("</span>");
         if (services.GetRequiredService<SpecialtyNames>().Of(Code) is { } name)
         {
-            output.Content.AppendHtml(" <span lang=\"zh\">").Append(name).AppendHtml("</span>");
+            output.Content.AppendHtml("<span lang=\"zh\">").Append(name).AppendHtml("</span> ");
         }
+
+        output.Content.AppendHtml("<span class=\"code\">").Append(Code).AppendHtml("</span>");
     }
 }

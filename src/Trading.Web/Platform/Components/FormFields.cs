@@ -80,7 +80,7 @@ internal static class FormFields
     public static CommandFormField NameList(string name, string label) => Of(name, "names", label);
 
     public static CommandFormField SpecialtyCode(string name, string label) =>
-        Of(name, "specialty", label, "专业代码是一个字母加 2、4、6 或 8 位数字，如 A080101。");
+        Of(name, "specialty", label, "请从列表中选择专业，或者填写专业代码（一个字母加 2、4、6 或 8 位数字）。");
 
     public static CommandFormField SpecialtyCodes(string name, string label) =>
         SpecialtyCode(name, label) with { Kind = "specialties" };

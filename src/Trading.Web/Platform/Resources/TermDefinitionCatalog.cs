@@ -21,7 +21,7 @@ internal static class TermDefinitionCatalog
             "One of the people, named in the notice, who each keep a part of the key. Without the bidder, all of them together open nothing."),
         new("应急解密文件", "recovery file", "加密时保存到您电脑上的小文件。密钥丢了，凭它仍能解密；开标之前不要交给任何人。",
             "A small file, also called a seal record, that decrypts your bid if your key is lost. Keep it private until the opening."),
-        new("会话密钥", "session key", "只用于这一场开标的密钥。见证人员与监督人员各保管一半，服务器重启后凭两半恢复。",
+        new("本场开标密钥", "session key", "只用于这一场开标的密钥。见证人员与监督人员各保管一份，服务器重启后由双方共同恢复。",
             "A key used only for this opening. The attestation officer and the supervisor each hold a key share, from "
             + "which it is restored after a restart."),
         new("揭示", "reveal", "抽取时每一方先交出自己随机数的校验码（承诺），都交齐后才公开随机数（揭示），所以谁也不能左右结果。",

@@ -67,7 +67,7 @@ export async function openTest(tender: string, box: KeyBox, now: () => Date): Pr
     }
   }
 
-  throw new Sentence('中心给的测试信封不是为这份规则和这把密钥所封，没有签署任何东西；请告知交易中心。',
+  throw new Sentence('中心给的验证密文不是为这份规则和这把密钥所封，没有签署任何东西；请告知交易中心。',
     'The test envelope was not made for this policy and this key; nothing was signed. Tell the centre.');
 }
 

@@ -38,7 +38,7 @@ function start(card: HTMLElement, tender: string, box: KeyBox, now: () => Date):
   };
   open.addEventListener('click', () => {
     wrong.hidden = true;
-    void busy(open, find(card, '[data-working]'), say('正在打开测试信封…', 'Opening the test envelope …'), async () => {
+    void busy(open, find(card, '[data-working]'), say('正在验证密钥…', 'Testing the key …'), async () => {
       acceptance = await openTest(tender, box, now);
       find<HTMLElement>(card, '[data-text]').textContent = acceptance.text;
       find<HTMLElement>(card, '[data-step="open"]').classList.add('done');

@@ -259,7 +259,7 @@ internal sealed class CommitteeModel(
     /// </summary>
     public string TextOf(EvaluationFinding finding)
     {
-        var words = texts.IsEnglish ? finding.English : finding.Chinese;
+        var words = BidCheckFindings.TextOf(finding, texts.IsEnglish);
         var unmentioned = finding.Bidders.Where(bidder => !words.Contains(bidder.Value, StringComparison.Ordinal)).Select(BidderOf).ToArray();
         return (unmentioned.Length == 0 ? "" : $"{texts.ListBidders(unmentioned)} · ") + finding.Bidders.Aggregate(
             words, (text, bidder) => text.Replace(bidder.Value, BidderOf(bidder), StringComparison.Ordinal));

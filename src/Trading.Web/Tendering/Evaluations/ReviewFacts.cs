@@ -108,8 +108,9 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         where alert.Kind == kind
         let answer = kind == AlertKind.Finding ? alert.Answer : null
         let isFlagged = finding.Weight == FindingWeight.Grave && answer is null
-        let english = answer is null ? finding.English : $"{finding.English} The committee has answered this."
-        select new ReviewFact(finding.Bidders, texts.IsEnglish ? english : finding.Chinese + answer, isFlagged)
+        let text = BidCheckFindings.TextOf(finding, texts.IsEnglish)
+        let english = answer is null ? text : $"{text} The committee has answered this."
+        select new ReviewFact(finding.Bidders, texts.IsEnglish ? english : text + answer, isFlagged)
         {
             Cell = BidCheckFindings.PlaceOf(finding)?.Cell,
         };
@@ -117,7 +118,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     private IEnumerable<ReviewFact> LetterPrices() =>
         from finding in page.Room.Findings.Select(one => one.Finding)
         where finding.Id.Split(' ') is ["clearing", "F17", _] or ["clearing", "R1", _, "letter"]
-        select new ReviewFact(finding.Bidders, texts.IsEnglish ? finding.English : finding.Chinese, IsFlagged: true);
+        select new ReviewFact(finding.Bidders, BidCheckFindings.TextOf(finding, texts.IsEnglish), IsFlagged: true);
 
     private IEnumerable<ReviewFact> Unchecked(Func<EvaluationFinding, bool> isRelevant) =>
         from alert in page.Room.Findings

@@ -34,7 +34,7 @@ internal static class ReviewWorksheet
             // A reviewer must give a reason to pass a bid in row.Flagged, so add a generic warning for each such bid
             // that has no specific warning yet.
             facts.Add(new([.. row.Flagged.Except(facts.Where(fact => fact.IsFlagged).SelectMany(fact => fact.Bidders))], texts["系统记录有疑点，请核对"], true));
-            string?[] notes = [row.Notice is { } notice ? texts["招标公告：{0}", notice] : null, .. notesOf(row), row.Ground.Source];
+            string?[] notes = [row.Notice is { } notice ? texts["招标公告：{0}", notice] : null, .. notesOf(row), LegalCitationFormatter.Of(row.Ground.Source)];
             yield return new WorksheetRow(row.Id, texts[GroupOf(row)], texts.IsEnglish ? row.RequirementEn ?? row.Requirement : row.Requirement, row.Find)
             {
                 IsDeduction = ReviewCriteria.IsDeduction(row) ? true : null,

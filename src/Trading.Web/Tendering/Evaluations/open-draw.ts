@@ -120,7 +120,8 @@ function read(): Conditions | null {
   const isAlone = form.querySelector<HTMLInputElement>('#alone')?.checked === true && lent.length > 0;
   const some = (text: string): string | null => (text === '' ? null : text);
   const specialtyOf = (id: string): string => take(id, (text) => /^[A-Z](\d\d){1,4}$/.exec(text.toUpperCase())?.[0] ?? null,
-    '专业代码是一个字母加 2、4、6 或 8 位数字，如 A080101。', 'A specialty is a letter and 2, 4, 6 or 8 digits, such as A080101.');
+    '请从列表中选择专业，或者填写专业代码（一个字母加 2、4、6 或 8 位数字）。',
+    'Choose a specialty, or enter its code: a letter and 2, 4, 6 or 8 digits.');
   const lending = lent.length > 0 ? { lent, ...(isAlone ? { lent_alone: true } : {}) } : {};
   const others = partsOf().map((part) => {
     const region = part.querySelector<HTMLSelectElement>('[data-region]')?.value ?? '';

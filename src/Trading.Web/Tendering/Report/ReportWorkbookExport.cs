@@ -4,6 +4,7 @@ using Trading.Application.Tendering.Report;
 using Trading.Evaluation;
 using Trading.Evaluation.Scoring;
 using Trading.Evaluation.Tables;
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -168,8 +169,9 @@ internal static class ReportWorkbookExport
         from one in named.View.Report.Findings
         select (object?[])
         [
-            one.Label(), one.Finding.Member, string.Join('、', one.Finding.Bidders.Select(named.NameOf)), one.Finding.Chinese,
-            one.Finding.Article, one.Outcome(),
+            one.Label(), one.Finding.Member, string.Join('、', one.Finding.Bidders.Select(named.NameOf)),
+            BidCheckFindings.TextOf(one.Finding, isEnglish: false),
+            LegalBasisFormatter.Of(one.Finding.Article), one.Outcome(),
         ]);
 
     /// <summary>Returns the workbook's localizer: always Chinese, in the terminology of the tender's law.</summary>

@@ -56,6 +56,12 @@ public sealed class BidCheckFindingsTests
         Assert.Contains("6 → \"9\"", findings[^2].Chinese, StringComparison.Ordinal);
         Assert.EndsWith("投标函 90 元，开标一览表 100 元。", findings[^1].Chinese, StringComparison.Ordinal);
 
+        // The rule's id is recorded, but not shown.
+        var recorded = findings[1];
+        Assert.StartsWith("清标 R1，1 处", recorded.Chinese, StringComparison.Ordinal);
+        Assert.StartsWith("清标发现 1 处", BidCheckFindings.TextOf(recorded, false), StringComparison.Ordinal);
+        Assert.StartsWith("Bid checking found 1 ", BidCheckFindings.TextOf(recorded, true), StringComparison.Ordinal);
+
         static Finding Problem(string cause) =>
             new("R1", cause, Severity.Yellow, "", null, null, null, null, "100", "90", null, null, "", "");
     }

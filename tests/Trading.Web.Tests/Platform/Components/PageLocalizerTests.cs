@@ -44,7 +44,7 @@ public sealed partial class PageLocalizerTests
     [Theory]
     [InlineData("docs/sealing.md C.3", "")]
     [InlineData("招标投标法 第三十四条；docs/specification.md 双信封", "招标投标法 第三十四条")]
-    [InlineData("本平台默认值（platform default）", "本平台默认值")]
+    [InlineData("本平台默认值（platform default）", "交易平台规定")]
     public void A_legal_basis_shown_to_users_omits_references_to_repository_documents(string basis, string shown) => Assert.Equal(shown, LegalBasisFormatter.Of(basis));
 
     [Fact]

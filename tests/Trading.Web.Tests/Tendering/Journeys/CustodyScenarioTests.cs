@@ -52,7 +52,7 @@ public sealed class CustodyScenarioTests
         await page.Locator("main").AssertContainsText("已验证密钥 1 名");
         await scenario.Custodians[2].Client.AcceptCustody(TenderApiScenario.Id, scenario.Custodians[2].EncryptionKey);
         await page.ReloadAsync();
-        await page.Locator("main").AssertContainsText("已用测试信封验证密钥 2 名");
+        await page.Locator("main").AssertContainsText("已验证密钥 2 名");
         await custodian.SaveScreenshot("tender-custodians");
 
         TestUser[] bidders = [await scenario.NewBidder(1), await scenario.NewBidder(2), await scenario.NewBidder(3)];

@@ -10,7 +10,7 @@ namespace Trading.Grains.Tenders;
 /// A key custodian asks the server for a test value encrypted to the custodian's key. By decrypting it, the custodian
 /// can prove that it holds the private key.
 /// </summary>
-[Act("申请测试信封", "A custodian asks for a test envelope to the encryption key that the policy names.")]
+[Act("申请验证密钥", "A custodian asks for a test envelope to the encryption key that the policy names.")]
 [By(Role.Custodian)]
 public sealed record AskCustodyTest(CustodyTestSealed? Test) : TenderCommand
 {
@@ -43,7 +43,7 @@ public sealed record AskCustodyTest(CustodyTestSealed? Test) : TenderCommand
 /// A test message was encrypted to a custodian's key, so that the custodian can show that it can decrypt. The server
 /// keeps only a digest of the plaintext.
 /// </summary>
-[Title("发布保管测试信封", "Test envelope published")]
+[Title("开始验证保管密钥", "Test envelope published", InDossier = "发布保管测试信封")]
 [ReplayCheck("custody")]
 public sealed record CustodyTestSet(int Custodian, CustodyTestSealed Test) : TenderEvent
 {

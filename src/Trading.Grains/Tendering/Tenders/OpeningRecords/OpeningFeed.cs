@@ -66,7 +66,7 @@ internal static class OpeningFeed
             $"{FormatNumber(e.Verdicts.Length)} 份响应文件已解密，只交评审小组", $"{FormatNumber(e.Verdicts.Length)} responses were decrypted for the review panel only"),
         BidsOpened e => ($"开启完成，唱标：{FormatNumber(e.Verdicts.Length)} 份投标文件", $"Opened: {FormatNumber(e.Verdicts.Length)} bids are read out"),
         SessionReopened e => (
-            $"系统重启后，{ChineseRoleNames.Chinese(e.Half)} 交回会话密钥的一半",
+            $"系统重启后，{ChineseRoleNames.Chinese(e.Half)} 交回所保管的一份开标密钥",
             $"A key share ({e.Half}) was submitted after a restart"),
         DrawCommitted e when (opening.Draw.Rounds.Record ?? opening.OrderDraw.Rounds.Record) is not null =>
             DescribeDrawStep(e.Party, "已核对其他各方的证书", "checked the other parties' certificates"),

@@ -43,7 +43,7 @@ async function signaturesUnder(record: OpenedRecord, act: SaidAct): Promise<numb
       const centre = await centreOf(record);
       const keys = [...(await record.certificates()).values()].filter(({ creditCode }) => creditCode === centre).map(({ publicKey }) => publicKey);
       const fault = body.one('session').signed('announcement').check(keys);
-      expect(fault === null, `事件 ${version}：会话密钥的公告不是中心签的（${fault}）`, `event ${version}: the announcement of the session key: ${fault}`);
+      expect(fault === null, `事件 ${version}：本场开标密钥的公告不是中心签的（${fault}）`, `event ${version}: the announcement of the session key: ${fault}`);
       return 1;
     }
     case 'lottery_moved':

@@ -195,7 +195,7 @@ export const tenderChecks: Checks = {
       expect(
         certificate !== undefined && test?.body.one('test').text('envelope')
           === base64(buildCustodyTest(policySm3, number, value, new Certificate(certificate))),
-        `事件 ${version}：保管人 ${number} 的测试信封不能由所述的值重做`, `event ${version}: the test envelope of custodian ${number} cannot be rebuilt from the value that it disclosed`);
+        `事件 ${version}：保管人 ${number} 的验证密文不能由所述的值重做`, `event ${version}: the test envelope of custodian ${number} cannot be rebuilt from the value that it disclosed`);
     }
 
     return signaturesHold(checking);
