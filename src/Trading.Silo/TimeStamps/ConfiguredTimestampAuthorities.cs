@@ -15,7 +15,7 @@ internal sealed class ConfiguredTimestampAuthorities : ITimestampAuthorities
         [
             .. options.Services.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(text =>
                 Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address!
-                : throw new InvalidDataException($"Stamps:Services contains {text}, which is not an HTTP or HTTPS URL.")),
+                : throw new InvalidDataException("Stamps:Services contains an entry that is not an HTTP or HTTPS URL.")),
         ];
         Certificates = _addresses.IsEmpty ? []
             : options.Issuers.Length > 0 ? [File.ReadAllText(options.Issuers)]

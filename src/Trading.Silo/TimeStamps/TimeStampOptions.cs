@@ -5,7 +5,7 @@ public sealed record TimeStampOptions
 {
     /// <summary>
     /// Space-separated URLs of RFC 3161 timestamping services, tried in order. If empty, no timestamps are obtained,
-    /// except that a test centre uses a built-in test service.
+    /// except that a test centre uses a built-in test service. A URL may contain a user and password.
     /// </summary>
     public string Services { get; init; } = "";
 

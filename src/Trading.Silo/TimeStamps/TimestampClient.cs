@@ -1,4 +1,5 @@
 using System.Net.Http.Headers;
+using System.Text;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
@@ -52,8 +53,8 @@ internal sealed partial class TimestampClient(
             try
             {
                 var request = StampRequest.Of(algorithm, data, entropy);
-                using var body = new ByteArrayContent(request.ToDer()) { Headers = { ContentType = new MediaTypeHeaderValue(StampRequest.MediaType) } };
-                using var answer = await _http.PostAsync(address, body, cancellation);
+                using var message = MessageTo(address, request.ToDer());
+                using var answer = await _http.SendAsync(message, cancellation);
                 answer.EnsureSuccessStatusCode();
                 var stamp = request.Read(await answer.Content.ReadAsByteArrayAsync(cancellation));
                 if (stamp.Fault(data, roots) is not { } fault)
@@ -91,6 +92,21 @@ internal sealed partial class TimestampClient(
     }
 
     public void Dispose() => _http.Dispose();
+
+    /// <summary>Builds a request. A user and password in the address move to an HTTP Basic header (RFC 7617).</summary>
+    internal static HttpRequestMessage MessageTo(Uri address, byte[] query)
+    {
+        var service = new Uri(address.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped));
+        var message = new HttpRequestMessage(HttpMethod.Post, service) { Content = new ByteArrayContent(query) };
+        message.Content.Headers.ContentType = new MediaTypeHeaderValue(StampRequest.MediaType);
+        if (address.UserInfo.Length > 0)
+        {
+            var credentials = Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo));
+            message.Headers.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(credentials));
+        }
+
+        return message;
+    }
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "No timestamping service returned a valid timestamp; the log continues without one: {Cause}")]

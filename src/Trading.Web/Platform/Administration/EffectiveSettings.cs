@@ -18,6 +18,7 @@ internal sealed class EffectiveSettings(IConfiguration configuration)
         "Messages:SmtpUser", "Messages:SmtpPassword", "Messages:Gateway", "Messages:GatewaySecret", "Seats:RelaySecret", "Assist:Token",
         "Engine:Certificate", "Engine:Key", "Engine:Issuers", "Exchange:Token", "Centre:Methods",
         "Messages:SmtpIssuers", "Messages:SmsKeyId", "Messages:SmsSecret", "Messages:WeComSecret", "Revocations:Folder", "Backups:Folder",
+        "Stamps:Services",
     ];
 
     private readonly List<SettingRow> _rows = [];
