@@ -124,14 +124,31 @@ internal sealed class ObjectStore
         {
             var response = await Execute(() => _client.ListObjectsV2Async(request).WaitAsync(ListTimeout)).ConfigureAwait(false);
             keys.AddRange((response.S3Objects ?? []).Select(one => one.Key[_folder.Length..]));
-            request.ContinuationToken = response.NextContinuationToken;
             if (response.IsTruncated != true)
             {
                 break;
             }
+
+            MoveToNextPage(request, response);
         }
 
         return keys;
+    }
+
+    /// <summary>Continues after the last key if the store omits the continuation token, as Huawei OBS has.</summary>
+    private void MoveToNextPage(ListObjectsV2Request request, ListObjectsV2Response response)
+    {
+        var token = string.IsNullOrEmpty(response.NextContinuationToken) ? null : response.NextContinuationToken;
+        var lastKey = token is null ? response.S3Objects?.LastOrDefault()?.Key : null;
+        var isStuck = (token is null && lastKey is null)
+            || (token == request.ContinuationToken && lastKey == request.StartAfter);
+        if (isStuck)
+        {
+            throw new IOException($"The store {Name} truncated a listing and gave no way to continue it.");
+        }
+
+        request.ContinuationToken = token;
+        request.StartAfter = lastKey;
     }
 
     private async Task<byte[]> ReadBody(GetObjectResponse response, CancellationToken cancellation)
