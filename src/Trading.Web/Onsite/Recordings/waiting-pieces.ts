@@ -57,6 +57,11 @@ export class WaitingPieces {
 }
 
 function open(): Promise<IDBDatabase> {
+  // Otherwise a browser may evict the store when its disk runs low. It may also decline, and needs HTTPS to be asked.
+  if (window.isSecureContext) {
+    navigator.storage.persist().catch(() => false);
+  }
+
   return new Promise((done, fail) => {
     const request = indexedDB.open('recordings', 1);
     request.onupgradeneeded = (): void => {

@@ -60,7 +60,9 @@ function browser(): string {
     throw new Sentence(`请升级浏览器，它缺少：${lacking}`, `Update the browser; it lacks: ${lacking}`);
   }
 
-  return '';
+  return window.isSecureContext ? '' : say(
+    '本站没有使用 HTTPS。仍可投标，但评委的草稿不能保存到服务器，请告知交易中心。',
+    'This site does not use HTTPS. You can bid, but experts cannot save drafts to the server. Tell the centre.');
 }
 
 function isCurrent({ certificate }: OpenKey): boolean {
