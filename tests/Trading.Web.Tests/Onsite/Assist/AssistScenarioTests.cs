@@ -80,7 +80,7 @@ public sealed class AssistScenarioTests
 
         model.Handler = MockLanguageModelServer.RespondWithQuote(1, 1, "不得少于五日", "至少<i>五日</i>。");
         (_, page) = await stranger.Send(page, "#answers form");
-        Assert.Matches("(?s)机器辅助，仅供参考.*test-model v1<b>.*至少<i>五日</i>。.*第十六条.*不得少于五日", page.QuerySelector("[data-answer=Shown]")!.TextContent);
+        Assert.Matches("(?s)人工智能生成，仅供参考.*test-model v1<b>.*至少<i>五日</i>。.*第十六条.*不得少于五日", page.QuerySelector("[data-answer=Shown]")!.TextContent);
         Assert.Equal(("/v1/chat/completions", "Bearer test"), (model.Requests.Single().Path, model.Requests.Single().Authorization));
         Assert.StartsWith("""{"model":"test-model","temperature":0,""", model.Requests.Single().Body, StringComparison.Ordinal);
         Assert.Contains(Digest.OfUtf8(model.Requests.Single().Body).ToString(), page.Body!.InnerHtml, StringComparison.Ordinal);
