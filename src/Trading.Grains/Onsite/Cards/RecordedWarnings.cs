@@ -1,5 +1,6 @@
 using System.Globalization;
 using Trading.Grains.Auctions;
+using Trading.Grains.Clearings;
 using Trading.Grains.Contracts;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Findings;
@@ -65,7 +66,9 @@ public static class RecordedWarnings
         EvaluationFinding? detail)
     {
         var fact = detail is null ? new Wording(rule.Zh, rule.En)
-            : new Wording(RuleHitAlertMapper.Sanitize(detail.Chinese), RuleHitAlertMapper.Sanitize(detail.English));
+            : new Wording(
+                RuleHitAlertMapper.Sanitize(BidCheckFindings.TextOf(detail, isEnglish: false)),
+                RuleHitAlertMapper.Sanitize(BidCheckFindings.TextOf(detail, isEnglish: true)));
         var finding = new CardFinding(
             rule.Id, new TenderId(place.Subject), place.Lot, [], rule.Id, 1, TextOf(measure.Value), InputsOf(measure.Value, measure.Since),
             fact, measure.Since)
@@ -90,7 +93,14 @@ internal sealed record RecordedWarning(CardFinding Finding, CardRow Row, Evaluat
     /// <summary>Returns the finding with company names in place of the credit codes in its text.</summary>
     public CardFinding WithNames(IReadOnlyDictionary<PartyId, string> names)
     {
-        return Detail is null ? Finding : Finding with { Fact = new(Named(Detail.Chinese), Named(Detail.English)) };
+        if (Detail is null)
+        {
+            return Finding;
+        }
+
+        var chinese = BidCheckFindings.TextOf(Detail, isEnglish: false);
+        var english = BidCheckFindings.TextOf(Detail, isEnglish: true);
+        return Finding with { Fact = new(Named(chinese), Named(english)) };
 
         string Named(string text) => RuleHitAlertMapper.Sanitize(
             names.Aggregate(text, (named, one) => named.Replace(one.Key.Value, one.Value, StringComparison.Ordinal)));
