@@ -16,7 +16,7 @@ public static class DossierGaps
 
     public static readonly DossierGap Credit = new("credit", "投标人信用查询记录");
 
-    public static readonly DossierGap AgencyCredit = new("agency-credit", "招标代理机构信用查询记录（登记时未能自动查询）");
+    public static readonly DossierGap AgencyCredit = new("agency-credit", "招标代理机构信用查询记录（留存的名称须含“信用”）");
 
     public static readonly DossierGap Sources = new("sources", "数据来源记录");
 

@@ -1,3 +1,5 @@
+using Trading.Grains.Dossiers;
+using Trading.Grains.Evaluations;
 using Trading.Grains.KeptPapers;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Support;
@@ -83,6 +85,26 @@ public sealed class DocumentFilingRulesTests
         withdrawn.AssertRefused(By(Reception, new StrikePaper(1, "重复")), DocumentFilingRefusal.KeptPaperUnknown);
         Planned.AssertRefused(By(Reception, new StrikePaper(1, "")), DocumentFilingRefusal.KeptPaperTextWrong);
         Assert.Equal(2, withdrawn.When(By(Reception, FileDocument(KeptKind.Plan))).State.Papers[^1].Number);
+    }
+
+    [Theory]
+    [InlineData(null, "立项批复", false)]
+    [InlineData("查询接口没有答复", "立项批复", true)]
+    [InlineData("查询接口没有答复", "代理机构信用查询", false)]
+    public void A_dossier_lacks_an_unchecked_agencys_credit_report_until_it_is_filed(
+        string? failure, string title, bool isMissing)
+    {
+        var (scenario, agency) = (TenderScenario.Empty, TestParticipants.Stranger.Party);
+        var answer = new CreditAnswer(agency, scenario.Now, null, null, [], failure);
+        var registration = TestTenderTerms.Registration with { Agency = agency, AgencyCredit = answer };
+        var tender = scenario.When(Reception, registration).State;
+        var collector = new DossierDocumentCollector(tender, tender.Lots.Keys.First(), new Dictionary<PartyId, string>());
+        var filing = FileDocument(KeptKind.Approval);
+
+        ExternalDocumentFiler.AddManuallyFiled(
+            collector, Empty.When(By(Reception, filing with { Paper = filing.Paper with { Title = title } })).State.Papers);
+
+        Assert.Equal(isMissing, collector.Missing.Contains(DossierGaps.AgencyCredit));
     }
 
     [Fact]

@@ -45,6 +45,12 @@ public static class ExternalDocumentFiler
 
         collector.AddGapIfMissing(DossierGaps.Plan, !HasPlan(collector.Tender.Notice?.Documents.Plan, own));
         collector.AddGapIfMissing(DossierGaps.Contract, collector.Lot is { Failed: null, Award.Awarded: not null } && !ContractSigningRules.IsOnFile(collector.Lot) && !Has(own, KeptKind.Contract));
+
+        // Project approvals have the same kind as the agency's credit report, so only the title tells them apart.
+        var isAgencyUnchecked = collector.Tender.Registration?.AgencyCredit?.Missing is not null;
+        var hasCreditReport = own.Any(one => one is { Withdrawn: null, Paper.Kind: KeptKind.Approval }
+            && one.Paper.Title.Contains("信用", StringComparison.Ordinal));
+        collector.AddGapIfMissing(DossierGaps.AgencyCredit, isAgencyUnchecked && !hasCreditReport);
     }
 
     /// <summary>

@@ -51,8 +51,6 @@ public static class TenderEventFiler
         }
 
         collector.AddGapIfMissing(DossierGaps.Credit, collector.Lot is { Evaluation: { Review: not null } evaluation, Credit.IsEmpty: true } && CreditCheckRules.RuleOn(collector.Tender, evaluation.Formed.At) is not null);
-        collector.AddGapIfMissing(
-            DossierGaps.AgencyCredit, collector.Tender.Registration?.AgencyCredit?.Missing is not null);
     }
 
     /// <summary>
