@@ -32,6 +32,7 @@ internal static class LivePagesSetup
         .AddKeyedSingleton<ILivePage>("talks", new TimedLivePage(Lot + "talks", "body", Seconds: 5))
         .AddKeyedSingleton<ILivePage>("decision", new TimedLivePage(Lot + "decision", "body", Seconds: 5) { IsPublic = true })
         .AddKeyedSingleton<ILivePage>("call-off", new TimedLivePage(CallOff, "body", Seconds: 3) { IsPublic = true })
+        .AddKeyedSingleton<ILivePage>("today", new TimedLivePage("today", "rows", Seconds: 3))
         .AddKeyedSingleton<ILivePage, DrawLivePage>("draw")
         .AddKeyedSingleton<ILivePage, SelectionLivePage>("selection")
         .AddKeyedSingleton<ILivePage, SupervisionLivePage>("supervision");

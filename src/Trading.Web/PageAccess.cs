@@ -58,6 +58,7 @@ internal sealed class PageAccess : IPageAccess
         ["/admin/system"] = ("/Administration/System", RoleAccessRule.Of(Role.SystemAdministrator)),
         ["/admin/audit"] = ("/Administration/Audit", RoleAccessRule.Of(Role.AuditAdministrator, Role.Auditor, Role.Supervisor)),
         ["/desk"] = ("/Desk/Index", RoleAccessRule.LoggedIn),
+        ["/today"] = ("/Today/Index", RoleAccessRule.Of([.. Trading.Web.Portal.Today.TodayModel.Roles])),
         ["/supervision"] = ("/Supervision/Index", RoleAccessRule.Of(Role.Supervisor)),
         ["/supervision/history"] = ("/Supervision/HistorySearch", RoleAccessRule.Of(Role.Supervisor, Role.Auditor)),
         ["/supervision/history/{party}"] = ("/Supervision/History", RoleAccessRule.Of(Role.Supervisor, Role.Auditor)),

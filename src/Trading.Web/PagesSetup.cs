@@ -38,6 +38,7 @@ using Trading.Web.Platform.Rooms;
 using Trading.Web.Portal;
 using Trading.Web.Portal.Departments;
 using Trading.Web.Portal.Projects;
+using Trading.Web.Portal.Today;
 using Trading.Web.Supervision;
 using Trading.Web.Supervision.Audit;
 using Trading.Web.Tendering.Bidder;
@@ -76,6 +77,8 @@ public static class PagesSetup
         services.AddScoped<PartyReceiptsQuery>();
         services.AddScoped<AuctionFormBuilder>();
         services.AddScoped<DashboardTaskBuilder>();
+        services.AddScoped<TodayOpeningsQuery>();
+        services.AddScoped<TodayDrawsQuery>();
         services.AddScoped<OpeningOversightQuery>();
         services.AddInbox();
         services.AddLivePages();

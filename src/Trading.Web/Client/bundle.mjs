@@ -30,6 +30,7 @@ const result = await build({
     'Client/sign/keys-worker.ts',
     'Tendering/Tasks/tasks.ts',
     'Portal/live-tasks.ts',
+    'Portal/Today/today.ts',
     'Tendering/Sealing/sealing.ts',
     'Tendering/Sealing/seal-worker.ts',
     'Tendering/Sealing/forms/forms-worker.ts',

@@ -74,8 +74,6 @@ internal sealed class InboxModel(
 
     public bool HasSearch => Search.Length > 0 || All.Length >= SearchBoxThreshold || (!All.IsEmpty && Visitor.Roles.Any(role => CentreId.Roles.Contains(role) || role == Role.Supervisor));
 
-    public DashboardTask[] HandOvers => [.. Cards.Values.Where(card => card.To is not null).OrderBy(card => card.Key, StringComparer.Ordinal)];
-
     /// <summary>Which of the user's private keys the page's tasks need; null if no task signs or decrypts.</summary>
     public string? Keys => DashboardTask.KeysOf(Cards.Values);
 

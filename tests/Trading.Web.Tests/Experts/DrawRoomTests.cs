@@ -113,8 +113,8 @@ public sealed class DrawRoomTests
         await officer.GoTo($"/draws/{ExpertDrawScenario.Id}");
         await officer.ChooseKeyFiles(UserBrowser.KeysOf(tender.Organiser));
         await page.Locator("[data-command=print_sheet] [data-do]").ClickAsync();
-        await page.Locator("#print_sheet-organisation-reason-error:visible").WaitForAsync();
-        await page.FillAsync("#print_sheet-organisation-reason", "打印机卡纸");
+        await page.Locator("[data-command=print_sheet] [id$=reason-error]:visible").WaitForAsync();
+        await page.FillAsync("[data-command=print_sheet] [data-name=reason]", "打印机卡纸");
         await officer.DoubleClick("[data-command=print_sheet] [data-do]");
         await officer.Confirm();
         await Eventually.WaitFor("the wish for a further copy", async () =>

@@ -63,14 +63,14 @@ public sealed class InboxScenarioTests
 
         await userBrowser.GoTo("/desk");
         await page.GetByRole(AriaRole.Checkbox, new PageGetByRoleOptions { Name = "测试医院改造工程" }).UncheckAsync();
-        await page.ClickAsync("#hand-overs button");
-        await page.Locator("#hand-overs [data-error]:visible").WaitForAsync();
+        await page.ClickAsync("#batch button");
+        await page.Locator("#batch [data-error]:visible").WaitForAsync();
         await userBrowser.ChooseKeyFiles(UserBrowser.SigningKeyOf(scenario.Reception));
         await userBrowser.DisableAutoConfirm();
-        await page.DblClickAsync("#hand-overs button");
+        await page.DblClickAsync("#batch button");
         await page.Locator("dialog.step-up").AssertContainsText("测试学校扩建工程");
         await page.ClickAsync("dialog.step-up .act:first-child:enabled");
-        await page.GetByText("已签署 2 份。").WaitForAsync();
+        await page.GetByText("已办理 2 项。").WaitForAsync();
         await page.Locator("h1 .count").AssertContainsText("1");
         await page.SetViewportSizeAsync(360, 800);
         await userBrowser.AssertNoOverflow("inbox-handed-over-phone");

@@ -17,7 +17,7 @@ internal sealed class CrawledPage(string template, string html)
     /// </summary>
     private static readonly (string Template, string Selector, string Endpoints)[] ScriptedControls =
     [
-        ("", "[data-print], [data-copy], [data-refresh-frame], [data-steps], [data-replay-start]", ""),
+        ("", "[data-print], [data-copy], [data-refresh-frame], [data-steps], [data-replay-start], [data-confirm-batch]", ""),
         ("/auctions/{auction}", "[data-open-key]", ""),
         ("/calendars", "#enter button", "enter_holidays"),
         ("/check", "[data-reseal]", ""),
@@ -27,7 +27,7 @@ internal sealed class CrawledPage(string template, string html)
         ("/seat/{code}", "[data-again] button", ""),
         ("/custody", "[data-open]", "ask_custody_test"),
         ("/custody", "[data-sign]", "accept_custody"),
-        ("/desk", "#hand-overs button", ""),
+        ("/today", "[data-unlock], [data-slept] button", ""),
         ("/drafts", "#start button", "start_draft"),
         ("/drafts/{draft}", "[data-look]", "custodian_candidates"),
         ("/drafts/{draft}", "[data-name], [data-unname]", "name_custodians"),

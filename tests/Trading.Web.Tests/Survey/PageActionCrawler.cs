@@ -58,7 +58,7 @@ internal sealed class PageActionCrawler(CentreHost host, string name, TestUser? 
             // Avoid repeated visits. Pages without route parameters and the steps of the draft wizard are opened once.
             // Dashboards and tender pages are reopened at each stage of the scenario, because their content changes.
             if (Regex.Match(link.To, @"\?step=\w+") is { Success: true } step ? !_known.Add(step.Value)
-                : !visited.Add(path) || seen[template] > MaxPagesPerRoute || (template != "/desk" && !template.Contains('{', StringComparison.Ordinal) && !_known.Add(template)))
+                : !visited.Add(path) || seen[template] > MaxPagesPerRoute || (template is not ("/desk" or "/today") && !template.Contains('{', StringComparison.Ordinal) && !_known.Add(template)))
             {
                 continue;
             }

@@ -15,7 +15,7 @@ namespace Trading.Application.Experts.Draws;
 internal sealed record DrawActionForm(DrawRoom Room, Role Role, string Command, DrawActions Actions)
 {
     /// <summary>The form's key, unique on the page.</summary>
-    public string Key => $"{Command}-{Role}".ToLowerInvariant();
+    public string Key => $"{Command}-{Room.Id}-{Role}".ToLowerInvariant();
 
     /// <summary>
     /// The encryption keys of the computers that may print the sealed letter, which lists the drawn experts.

@@ -9,7 +9,7 @@ internal static class DrawTaskLabels
     /// <summary>Titles, button labels and descriptions of the draw room's commands.</summary>
     public static readonly ActionLabelCatalog Tasks = new(
     [
-        new("countersign_draw", "会签抽取条件", "会签", "核对左边的条件；会签之后专家库立即冻结，条件不能再改。"),
+        new("countersign_draw", "会签抽取条件", "会签", "核对抽取条件；会签之后专家库立即冻结，条件不能再改。"),
         new("refuse_terms", "退回抽取条件", "退回", "条件有误时退回：本次抽取作废，另行录入。"),
         new("join_draw", "参加抽取", "参加抽取", "只需点一次：三方都参加之后，本页自动完成抽取。请保持本页打开。"),
         new("send_to_printer", "密封打印", "确认密封打印", "交易中心与监督部门都确认后，打印机自动打出一份：名单夹在封面和封底之间，屏幕上不显示，电脑里不保存。通知结束后再打印，不能参加的专家会逐一注明。"),

@@ -20,6 +20,13 @@ const conflict_retries = 3;
 /** The steps that this page completed. A late response may show the card of one again. */
 const completed = new Set<string>();
 
+/** Whether the person has agreed that the page runs this card's step. */
+export function runsAutomatically(card: HTMLElement): boolean {
+  const duty = duties[card.dataset['command'] ?? ''];
+  return duty === undefined ? card.querySelector('[data-draw]') !== null && isDrawAgreed(card)
+    : new Participation(card).duties.includes(duty);
+}
+
 /**
  * Runs a card's step as soon as the person has agreed to it and the keys are unlocked.
  * @param run Makes one attempt.
@@ -36,7 +43,6 @@ export async function runWhenAgreed(
 
   const step = `${card.id} ${draw ?? card.dataset['scope'] ?? ''}`;
   card.addEventListener('done', () => completed.add(step));
-  const isAgreed = (): boolean => (duty === undefined ? isDrawAgreed(card) : new Participation(card).duties.includes(duty));
   const tell = (words: string): void => {
     if (line.textContent !== words) {
       line.textContent = words;
@@ -49,7 +55,7 @@ export async function runWhenAgreed(
       return;
     }
 
-    if (button.disabled || !isAgreed()) {
+    if (button.disabled || !runsAutomatically(card)) {
       continue;
     }
 

@@ -8,7 +8,7 @@ import { say, Sentence } from '../pages/say';
 import { runWhenAgreed } from './automatic';
 import { startConditionalFields } from './conditional-fields';
 import { startDraw } from './draw';
-import { isAutomatic } from './participation';
+import { isCovered } from './participation';
 
 /** What the button of a card does. */
 export type Act = (card: HTMLElement, box: KeyBox | null, now: () => Date) => Promise<ActAnswer>;
@@ -27,28 +27,22 @@ function startCard(card: HTMLElement, box: KeyBox | null, now: () => Date, act: 
 
   startConditionalFields(card);
   card.querySelector('[data-do]')?.addEventListener('click', () => {
-    void doCard(card, box, now, act);
+    attempt(card, 'pressed', () => act(card, box, now)).catch((failure: unknown) => {
+      showFailure(card, failure);
+    });
   });
   if (box !== null) {
-    void runWhenAgreed(card, box, () => attempt(card, true, () => act(card, box, now)), (failure) => {
+    void runWhenAgreed(card, box, () => attempt(card, 'automatic', () => act(card, box, now)), (failure) => {
       showFailure(card, failure);
       card.querySelector('[data-do]')?.scrollIntoView({ block: 'nearest' });
     });
   }
 }
 
-/** Does what the card's button does, and says on the card how it went. True where it is done. */
-export async function doCard(card: HTMLElement, box: KeyBox | null, now: () => Date, act: Act): Promise<boolean> {
-  try {
-    await attempt(card, false, () => act(card, box, now));
-  } catch (failure) {
-    showFailure(card, failure);
-  }
-
-  return card.classList.contains('is-done');
-}
-
-async function attempt(card: HTMLElement, automatically: boolean, send: () => Promise<ActAnswer>): Promise<void> {
+/** Sends a card's command and shows its success. The caller shows a failure. */
+export async function attempt(
+  card: HTMLElement, origin: 'pressed' | 'batched' | 'automatic', send: () => Promise<ActAnswer>,
+): Promise<void> {
   find<HTMLElement>(card, '[data-error]').hidden = true;
   card.querySelector('[data-done]')?.setAttribute('hidden', '');
   forgetFaults(card);
@@ -56,7 +50,8 @@ async function attempt(card: HTMLElement, automatically: boolean, send: () => Pr
   card.dispatchEvent(new Event('refresh'));
   try {
     await busy(find<HTMLButtonElement>(card, '[data-do]'), find(card, '[data-working]'), say('正在办理…', 'Working …'), async () => {
-      card.toggleAttribute('data-automatic', automatically);
+      card.toggleAttribute('data-automatic', origin === 'automatic');
+      card.toggleAttribute('data-batched', origin === 'batched');
       showDone(card, await send());
     });
   } catch (failure) {
@@ -68,7 +63,7 @@ async function attempt(card: HTMLElement, automatically: boolean, send: () => Pr
   }
 }
 
-function showFailure(card: HTMLElement, failure: unknown): void {
+export function showFailure(card: HTMLElement, failure: unknown): void {
   if (!(failure instanceof Sentence && failure.field !== null && document.getElementById(`${failure.field}-error`) !== null)) {
     const wrong = find<HTMLElement>(card, '[data-error]');
     wrong.textContent = fileErrorOf(card, failure) ?? sentenceOf(failure);
@@ -83,7 +78,7 @@ function showDone(card: HTMLElement, answer: ActAnswer | null): void {
   const done = find<HTMLElement>(card, '[data-done]');
   done.hidden = false;
   find<HTMLElement>(done, '[data-event]').textContent = answer === null ? '' : eventText(answer);
-  if (!isAutomatic(card)) {
+  if (!isCovered(card)) {
     // The button that had the keyboard is gone.
     done.focus();
   }

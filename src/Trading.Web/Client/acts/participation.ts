@@ -59,6 +59,11 @@ export function isAutomatic(card: HTMLElement): boolean {
   return card.hasAttribute('data-automatic');
 }
 
+/** Whether an earlier confirmation covers the card's current attempt, so that it opens no dialog of its own. */
+export function isCovered(card: HTMLElement): boolean {
+  return isAutomatic(card) || card.hasAttribute('data-batched');
+}
+
 function current(): Readonly<Record<string, Entry>> {
   try {
     const all = JSON.parse(recall('browser', place) ?? '{}') as Record<string, Entry>;

@@ -13,7 +13,7 @@ import { startCards, type Act } from './cards';
 import { readText } from './field-kinds';
 import { contentOf } from './content';
 import { wrong } from './fields';
-import { isAutomatic } from './participation';
+import { isCovered } from './participation';
 
 /** The request of each command, by the command's name. */
 export type Requests = components['schemas']['Requests'];
@@ -79,7 +79,7 @@ export function submitWith(builders: RequestBuilders): Act {
       keys: () => box ?? noKeys(),
       now,
     };
-    if (asksFirst === 'true') {
+    if (asksFirst === 'true' && !isCovered(card)) {
       await confirm(card, form);
     }
 
@@ -101,7 +101,7 @@ async function send({ card, title, keys }: FilledForm, request: Record<string, J
     delete request['id'];
   }
 
-  const [path, words] = [`${withNewId(acts, card)}/${command}`, isAutomatic(card) ? null : title];
+  const [path, words] = [`${withNewId(acts, card)}/${command}`, isCovered(card) ? null : title];
   try {
     return await (final === 'true' ? finalAct(keys(), words, path, request, role) : act(path, request, role));
   } catch (failure) {

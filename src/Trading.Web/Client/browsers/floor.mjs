@@ -16,6 +16,7 @@ export const polyfilled = [
 /** Newer features that a file uses only after detecting them, with a fallback. */
 export const guarded = {
   'Client/browsers/inflate.ts': /^DecompressionStream$/,
+  'Client/pages/awake.ts': /WakeLock|wakeLock/,
   'Client/proofs/primitives/pieces.ts': /^ReadableStreamBYOBReader/,
   'Onsite/Seats/seat.ts': /^VideoFrame/,
   'Tendering/Sealing/offline/keeping.ts': /^FileSystem/,

@@ -1,6 +1,6 @@
 // The confirmation before a signature: what follows from it, a summary of the text, and the raw text folded beneath.
 import { contextOf } from '../summary/names';
-import { summaryOf } from '../summary/statement';
+import { summaryOf, type Summary } from '../summary/statement';
 import type { Row } from '../summary/values';
 import { summaryView, verificationDetails } from '../summary/view';
 import { caseFacts } from './case-facts';
@@ -19,6 +19,8 @@ export interface Agreement {
   /** Remarks on anything that the confirmation covers beyond the statements. */
   readonly summary?: readonly string[];
   readonly facts?: readonly Row[];
+  /** The tasks of a batch that have no statement to show. */
+  readonly tasks?: readonly Summary[];
   /** The canonical JSON of the command that a step-up/1 statement confirms. */
   readonly command?: string;
   /** Display names of identifiers that only this page knows. */
@@ -90,9 +92,12 @@ function pause(): Promise<void> {
   });
 }
 
-async function contentOf({ summary = [], command, names }: Agreement, texts: readonly string[]): Promise<readonly HTMLElement[]> {
+async function contentOf(
+  { summary = [], tasks = [], command, names }: Agreement, texts: readonly string[],
+): Promise<readonly HTMLElement[]> {
   const parts = await Promise.all(texts.map(async (text) =>
     summaryView(summaryOf(text, { ...await contextOf(text, command, names), command }), text)));
+  parts.push(...tasks.map((task) => summaryView(task, '')));
   if (summary.length > 0) {
     const list = element('ul', '', 'plain-summary');
     list.tabIndex = 0;

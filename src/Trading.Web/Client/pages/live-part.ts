@@ -15,8 +15,9 @@ interface Live {
 /**
  * @param root Its id is the page's name in LivePagesSetup.cs.
  * @param taken Takes what else it needs from each version; returns false if a card in use kept its old content.
+ * @returns The server's clock.
  */
-export function startLive(root: HTMLElement, taken: (part: Document) => boolean = () => true): void {
+export function startLive(root: HTMLElement, taken: (part: Document) => boolean = () => true): () => Date {
   const offset = Date.parse(part(root).dataset['serverTime'] ?? '') - Date.now();
   const live: Live = { root, link: document.querySelector('[data-link]'), offset, rendered: part(root).innerHTML, isRefused: false };
   const page = new LivePage(root.id, {
@@ -51,6 +52,7 @@ export function startLive(root: HTMLElement, taken: (part: Document) => boolean 
     tick(live);
   }, 250);
   tick(live);
+  return () => new Date(Date.now() + live.offset);
 }
 
 function part(root: HTMLElement): HTMLElement {

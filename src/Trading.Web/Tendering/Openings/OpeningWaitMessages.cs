@@ -11,7 +11,7 @@ namespace Trading.Web.Tendering.Openings;
 /// </summary>
 internal static class OpeningWaitMessages
 {
-    private const int NamesShown = 5;
+    public const int NamesShown = 5;
 
     /// <summary>
     /// Returns the message shown while the opening waits for key custodians to sign the list of bids. It names every

@@ -1,10 +1,10 @@
 // The desk: each open task signed and sent from its own card, with the key opened once for the page.
+import { Batch } from '../../Client/acts/batch';
 import { startCards } from '../../Client/acts/cards';
 import { centreTime } from '../../Client/pages/form';
 import { startGrids } from '../../Client/pages/grid';
 import { KeyBox } from '../../Client/pages/key-box';
 import { startCommittee } from './committee';
-import { startHandOvers } from './hand-overs';
 import { perform } from './perform';
 
 const keys = document.querySelector<HTMLElement>('#keys [data-keys]');
@@ -21,9 +21,9 @@ document.querySelectorAll<HTMLElement>('.command-form[data-command=form_committe
 document.querySelector('#fees')?.addEventListener('done', () => {
   window.location.reload();
 });
-const handOvers = document.querySelector<HTMLElement>('#hand-overs');
-if (handOvers !== null && box !== null) {
-  startHandOvers(handOvers, box, now);
+const batch = document.querySelector<HTMLElement>('#batch');
+if (batch !== null && box !== null) {
+  new Batch(batch, box, now, perform).update();
 }
 
 document.addEventListener('done', () => {

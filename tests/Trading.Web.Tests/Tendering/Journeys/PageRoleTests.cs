@@ -69,6 +69,7 @@ public sealed partial class PageRoleTests(SharedCentreFixture centre) : IClassFi
         ["/draws/{draw}/calls"] = "Notifier",
         ["/staff/tenders/{tender}/lots/{lot}/draw"] = "Organisation",
         ["/tenders/{tender}/lots/{lot}/report"] = "Expert Tenderee Agency Organisation Attestation Supervisor",
+        ["/today"] = "Organisation Agency Attestation Custodian Supervisor Tenderee",
         ["/custody"] = "Custodian",
         ["/tenders/{tender}/lots/{lot}/custody"] = "Custodian",
         ["/tenderee/tenders/{tender}/lots/{lot}/qualification"] = "Tenderee Agency",

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using Trading.Application.Experts.Draws;
+using Trading.Application.Tendering.Tasks;
+using Trading.Grains.Draws;
+using Trading.Web.Platform.Components;
+
+namespace Trading.Web.Portal.Today;
+
+/// <summary>An opening or an expert draw on the page for the day.</summary>
+/// <param name="Room">The URL of its room.</param>
+/// <param name="Subject">The names of the tender and the lot.</param>
+/// <param name="Stage">The resource key of its stage.</param>
+/// <param name="StageClass">The CSS class of the stage's badge.</param>
+/// <param name="At">The time of the opening, or of the committee's meeting.</param>
+internal sealed record TodayRow(string Room, string Subject, string Stage, string StageClass, DateTimeOffset At)
+{
+    /// <summary>The expert draw; null for an opening.</summary>
+    public DrawRoom? Draw { get; init; }
+
+    /// <summary>The names of the organisations whose experts the draw excludes.</summary>
+    public ImmutableArray<string> Recused { get; init; } = [];
+
+    public WaitingStatusMessage? Waiting { get; init; }
+
+    public ImmutableArray<TodayCard> Cards { get; init; } = [];
+
+    /// <summary>The titles of the user's tasks that can be done only in the room, as resource keys.</summary>
+    public ImmutableArray<string> InRoom { get; init; } = [];
+}
+
+/// <summary>A task's card: that of <see cref="Task"/> in an opening, or of <see cref="DrawForm"/> in a draw.</summary>
+/// <param name="Fingerprint">A value that changes when the card must be replaced.</param>
+/// <param name="Title">The resource key of the task's title.</param>
+internal sealed record TodayCard(string Key, string Fingerprint, string Title)
+{
+    public DashboardTask? Task { get; init; }
+
+    public DrawActionForm? DrawForm { get; init; }
+
+    /// <summary>Whether the task may be confirmed together with others.</summary>
+    public bool IsRoutine { get; init; }
+
+    /// <summary>Whether the procedure waits for this task.</summary>
+    public bool IsDue { get; init; }
+
+    /// <summary>The resource key of the reason why the task needs a separate decision.</summary>
+    public string? Warning { get; init; }
+}
