@@ -11,7 +11,7 @@ namespace Trading.Web.Tendering.Openings;
 /// </summary>
 internal static class OpeningWaitMessages
 {
-    private const int NamesShown = 5;
+    public const int NamesShown = 5;
 
     /// <summary>
     /// Returns the message shown between the deadline and the opening. It names every custodian, because the viewer
