@@ -24,7 +24,50 @@ namespace Trading.Grains.Venues;
 public sealed record BookSeats(
     ImmutableArray<string> Seats, DateTimeOffset From, DateTimeOffset Until, TenderId? Tender = null, LotId? Lot = null, string? Note = null) : VenueCommand
 {
+    /// <summary>
+    /// True to book the rooms of a committee's seats for the same period, as far as the tender has not booked them.
+    /// </summary>
+    public bool? WithRooms { get; init; }
+
     internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
+    {
+        var decision = DecideSeats(book, act);
+        if (WithRooms != true || Tender is null || decision is not Decision<VenueEvent>.Accepted { Events: [var seats] })
+        {
+            return decision;
+        }
+
+        var rooms = RoomsFor(seats.Evolve(book), seats is SeatsExtended longer ? longer.Number : book.Made + 1);
+        return book.BookingsOn(BeijingDay.Of(From)).Length + rooms.Length > VenueState.MaxBookingsPerDay
+            ? VenueRefusal.TooManyBookings
+            : ImmutableArray.Create<VenueEvent>(
+                [seats, .. rooms.Select(room => new VenueBooked(room) { At = act.ReceivedAt, By = act.Actor })]);
+    }
+
+    private ImmutableArray<VenueBooking> RoomsFor(VenueState book, int seatBooking)
+    {
+        var day = BeijingDay.Of(From);
+        var seats = book.SeatsOn(day).Single(one => one.Number == seatBooking);
+        var rooms = ImmutableArray.CreateBuilder<VenueBooking>();
+        foreach (var venue in seats.Seats.Select(seat => seat.Venue).Distinct())
+        {
+            var bookedUntil = book.BookingsOn(day).Where(one => (one.Venue, one.Tender) == (venue, Tender))
+                .OrderBy(one => one.From)
+                .Aggregate(seats.From, (end, one) => one.From <= end && end < one.Until ? one.Until : end);
+            if (bookedUntil < seats.Until)
+            {
+                var number = book.Made + rooms.Count + 1;
+                rooms.Add(new(number, venue, bookedUntil, seats.Until, VenueUse.Evaluation, Tender, Note: null)
+                {
+                    SeatBooking = seatBooking,
+                });
+            }
+        }
+
+        return rooms.ToImmutable();
+    }
+
+    private Decision<VenueEvent> DecideSeats(VenueState book, CommandEnvelope<VenueCommand> act)
     {
         var refusal = !IsTimeToBook(From, Until, act.ReceivedAt) ? VenueRefusal.BookingTimeWrong
             : (Tender is null) != (Lot is null) || (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)) ? VenueRefusal.BookingUnexplained
@@ -70,7 +113,9 @@ public sealed record SeatsExtended(DateOnly Day, int Number, DateTimeOffset Unti
         book with { SeatDays = book.SeatDays.SetItem(Day, [.. book.SeatsOn(Day).Select(one => one.Number != Number ? one : one with { Until = Until })]) };
 }
 
-/// <summary>Ends or cancels a seat booking (释放工位). Does nothing if there is none.</summary>
+/// <summary>
+/// Ends or cancels a seat booking (释放工位) and the room bookings that were made with it. Does nothing if there is none.
+/// </summary>
 [Act("释放工位", "Releases booked seats before or during their use.")]
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record ReleaseSeats(DateOnly Day, int Number) : VenueCommand
@@ -89,5 +134,11 @@ public sealed record SeatsReleased(DateOnly Day, int Number) : VenueEvent
     {
         SeatDays = book.SeatDays.SetItem(
             Day, [.. book.SeatsOn(Day).Select(one => one.Number != Number ? one : one with { IsReleased = true, Until = At > one.From ? At : one.From })]),
+        Days = book.BookingsOn(Day).All(room => room.SeatBooking != Number) ? book.Days : book.Days.SetItem(Day,
+        [
+            .. from room in book.BookingsOn(Day)
+               where room.SeatBooking != Number || room.From < At
+               select room.SeatBooking == Number && At < room.Until ? room with { Until = At } : room,
+        ]),
     };
 }

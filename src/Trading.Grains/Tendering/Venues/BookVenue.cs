@@ -24,7 +24,7 @@ public sealed record BookVenue(string Venue, DateTimeOffset From, DateTimeOffset
         return !book.Venues.Contains(Venue) ? VenueRefusal.VenueUnknown
             : !IsTimeToBook(From, Until, act.ReceivedAt) ? VenueRefusal.BookingTimeWrong
             : (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)) ? VenueRefusal.BookingUnexplained
-            : book.BookingsOn(day).Any(one => one == booking with { Number = one.Number }) ? Nothing
+            : book.BookingsOn(day).Any(one => one == booking with { Number = one.Number, SeatBooking = one.SeatBooking }) ? Nothing
             : book.BookingsOn(day).Length >= VenueState.MaxBookingsPerDay ? VenueRefusal.TooManyBookings
             : new VenueBooked(booking) { At = act.ReceivedAt, By = act.Actor };
     }

@@ -77,7 +77,11 @@ public sealed record VenueState(CentreId? Centre)
 /// <summary>A room booking within one day.</summary>
 /// <param name="Until">The end of the booking, exclusive, so the next booking may begin at this time.</param>
 /// <param name="Tender">The tender; if null, the note gives the purpose.</param>
-public sealed record VenueBooking(int Number, string Venue, DateTimeOffset From, DateTimeOffset Until, VenueUse Use, TenderId? Tender, string? Note);
+public sealed record VenueBooking(int Number, string Venue, DateTimeOffset From, DateTimeOffset Until, VenueUse Use, TenderId? Tender, string? Note)
+{
+    /// <summary>The number of the seat booking with which the room was booked; null if it was booked alone.</summary>
+    public int? SeatBooking { get; init; }
+}
 
 /// <summary>A room booking's purpose.</summary>
 public enum VenueUse

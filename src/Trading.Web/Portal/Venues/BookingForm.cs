@@ -29,6 +29,9 @@ public sealed class BookingForm
     /// <summary>The codes of the seats that are ticked.</summary>
     public List<string> Seats { get; } = [];
 
+    /// <summary>For a committee's seats, whether their rooms are booked too.</summary>
+    public bool WithRooms { get; set; }
+
     /// <summary>Parses a date; null if it is invalid or outside 2000 to 2100, which indicates a typing error.</summary>
     internal static DateOnly? DayOf(string? text) =>
         DateOnly.TryParseExact(text, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and <= 2100 ? day : null;
@@ -50,7 +53,10 @@ public sealed class BookingForm
     internal BookSeats? ReadSeats() => Read() is not { } time ? null : (Lot ?? "").Split('/') switch
     {
         [""] => new BookSeats([.. Seats], time.From, time.Until, Note: time.Note),
-        [var tender, var lot] => new BookSeats([.. Seats], time.From, time.Until, TenderId.Create(tender), LotId.Create(lot), time.Note),
+        [var tender, var lot] => new BookSeats([.. Seats], time.From, time.Until, TenderId.Create(tender), LotId.Create(lot), time.Note)
+        {
+            WithRooms = WithRooms ? true : null,
+        },
         _ => throw new FormatException("A lot is written TENDER/LOT."),
     };
 

@@ -22,6 +22,9 @@ internal sealed class VenueSeatsModel(CurrentUserAccessor visitors, VenueQueries
 
     public bool ReadsDoor => Actors.Any(actor => EntryListBuilder.Readers.Roles.Contains(actor.Role) && actor.Serves(Shown.Id));
 
+    /// <summary>False if the form is refilled with the seats of a refused or an existing booking.</summary>
+    public bool BooksRoomsByDefault => Form.Seats.Count == 0;
+
     public string Address => $"/venues/seats?day={BookingForm.TextOf(Day)}&centre={Shown.Word}";
 
     protected override string Again => Address;
@@ -33,6 +36,7 @@ internal sealed class VenueSeatsModel(CurrentUserAccessor visitors, VenueQueries
     public string AddressToExtend(SeatBooking booking) => Address + string.Concat(
         booking.Seats.Select(seat => ("seats", (string?)seat.Code))
             .Concat([("from", BookingForm.TextOf(booking.From)), ("lot", booking.Tender is null ? null : $"{booking.Tender}/{booking.Lot}"), ("note", booking.Note)])
+            .Append(("withRooms", Booked.Rooms.Any(room => room.SeatBooking == booking.Number) ? "true" : null))
             .Where(one => one.Item2 is not null).Select(one => $"&{one.Item1}={Uri.EscapeDataString(one.Item2!)}")) + "#book";
 
     public Task<IActionResult> OnPostAsync() => SendCommand(Form.ReadSeats);

@@ -130,6 +130,26 @@ public sealed class VenueRulesTests
     }
 
     [Fact]
+    public void Rooms_that_are_booked_with_their_seats_are_extended_and_released_with_them()
+    {
+        var (from, until) = (Booking.From, Booking.Until);
+        var together = ForCommittee with { WithRooms = true };
+        var booked = WithSeats.When(AsClerk(together));
+        var extended = booked.When(AsClerk(together with { Until = until.AddHours(1) }));
+        var release = AsClerk(new ReleaseSeats(Day, 1));
+        static IEnumerable<(DateTimeOffset, DateTimeOffset)> Periods(Kept kept) =>
+            kept.State.BookingsOf(Booking.Tender!.Value).Rooms.Select(room => (room.From, room.Until));
+
+        Assert.Empty(Periods(WithSeats.When(AsClerk(ForCommittee))));
+        Assert.Equal([(from, until)], Periods(booked.When(AsClerk(together))));
+        Assert.Equal([(from, until)], Periods(WithSeats.When(AsClerk(Booking)).When(AsClerk(together))));
+        Assert.Equal([(from, until), (until, until.AddHours(1))], Periods(extended));
+        Assert.Empty(Periods(extended.When(release)));
+        Assert.Equal([(from, from.AddMinutes(5))], Periods(extended.When(release with { ReceivedAt = from.AddMinutes(5) })));
+        Assert.Single(Periods(WithSeats.When(AsClerk(ForCommittee)).When(AsClerk(Booking)).When(release)));
+    }
+
+    [Fact]
     public void Stored_events_stay_readable_and_none_is_public()
     {
         GoldenFiles.Write(IVenuesGrain.Kind, [.. Booked.When(AsClerk(new CancelBooking(Day, 1))).When(AsClerk(new RemoveVenue(Room))).Events]);
