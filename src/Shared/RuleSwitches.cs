@@ -198,6 +198,12 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>A brief outage that ended before the bid deadline does not hold it.</summary>
     public bool IgnoresBriefEarlyOutage => revision >= 12;
 
+    /// <summary>The organisation department can sign its handover once every lot's evaluation has begun.</summary>
+    public bool AllowsAdvanceHandOver => revision >= 12;
+
+    /// <summary>An amendment that changes no term keeps the fair competition review.</summary>
+    public bool KeepsFairReviewOfSameTerms => revision >= 12;
+
     /// <summary>Whether a rule pack applies that names this first revision in its data.</summary>
     public bool Includes(int firstRevision) => revision.GetValueOrDefault() >= firstRevision;
 }

@@ -64,7 +64,7 @@ public static class DraftChecks
             .. DraftSampleBidChecks.Of(draft, content),
             .. RetenderDraftBuilder.Check(draft),
             .. DraftFairCompetitionChecks.Of(draft, fields ?? draft.Fields, pack.IsProcurement),
-            .. pack.IsProcurement ? [] : DraftFairCompetitionChecks.CheckReview(pack, content.Documents, now, registered.Law.Rules),
+            .. pack.IsProcurement ? [] : DraftFairCompetitionChecks.CheckReview(pack, registered, content.Documents, now),
             .. content.Faults.Select(fault => new DraftCheck(
                 "field", [fault.Field], fault.IsMissing ? CheckOutcome.Open : CheckOutcome.Failed, fault.Chinese, fault.English)),
             .. CheckPublicationRules(draft, content, registered, centre, now),

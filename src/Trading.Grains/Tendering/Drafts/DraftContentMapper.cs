@@ -82,7 +82,13 @@ public static class DraftContentMapper
                 RequiresHearing = started.HasAwardSafeguards ?? basis?.Documents.RequiresHearing,
                 RequiresWinnerConfirmation = started.HasAwardSafeguards ?? basis?.Documents.RequiresWinnerConfirmation,
             };
-        documents = OptionalTermsFieldMapper.Read(reader, documents) with { FairReview = DraftFairCompetitionChecks.Read(reader) };
+        documents = OptionalTermsFieldMapper.Read(reader, documents);
+        var keepsTerms = basis is { Registered: var project } && MinorAmendments.KeepsTerms(
+            new(project.Name, project.Approval, project.StateControlled, project.Lots), basis.Documents, documents);
+        documents = documents with
+        {
+            FairReview = DraftFairCompetitionChecks.Read(reader, keepsTerms ? basis!.Documents.FairReview : null),
+        };
         var times = new DraftTimes(
             reader.Time("sale_from"),
             reader.Time("sale_to"),

@@ -34,13 +34,40 @@ public sealed class FairReviewTests
     }
 
     [Fact]
+    public void An_amendment_keeps_the_review_only_while_it_changes_no_term()
+    {
+        var unconfirmed = DraftOf(
+            "works-comprehensive", ("fair_result", "passed"), ("fair_by", "测试审查科"), ("fair_day", "2026-03-02"));
+        var digest = FairReview.DigestOf(DraftContentMapper.Read(unconfirmed).Documents);
+        var notice = unconfirmed with { Fields = unconfirmed.Fields.SetItem("fair_of", digest.ToString()) };
+        var (tender, amendment) = (DraftPreview.Publish(notice, null, Centre.Id, Now, null)!, AmendmentOf(notice));
+        var published = tender.Notice!.Documents;
+        TenderDocuments With(string field, string value) =>
+            DraftContentMapper.Read(amendment, amendment.Fields.SetItem(field, value)).Documents;
+        string? RefusalOf(Tender of, TenderDocuments documents) =>
+            NoticeRules.CheckChange(of, of.Notice!, documents, of.Notice!.Schedule, "更正", Now)?.Code;
+
+        var (renamed, stricter) = (With("name", "更正后的项目"), With("lot/001/validity_days", "91"));
+
+        Assert.Equal(published.FairReview, renamed.FairReview);
+        var check = DraftFairCompetitionChecks.CheckReview(RulePack.Load("works/2027"), tender, renamed, Now).Single();
+        Assert.Equal(CheckOutcome.Passed, check.Outcome);
+        Assert.Null(stricter.FairReview!.Documents);
+        const string Stale = nameof(TenderRefusal.FairReviewStale);
+        Assert.NotEqual(Stale, RefusalOf(tender, renamed));
+        Assert.Equal(Stale, RefusalOf(tender, stricter with { FairReview = published.FairReview }));
+        Assert.Equal(Stale, RefusalOf(tender, renamed with { FairReview = published.FairReview! with { By = "别的科室" } }));
+        Assert.Equal(Stale, RefusalOf(tender with { Law = LawInForce.OfRelease with { Rules = 10 } }, renamed));
+    }
+
+    [Fact]
     public void Once_the_fair_competition_rules_apply_a_draft_needs_a_review_but_API_clients_may_omit_it()
     {
         var documents = TenderStageFixture.Published.State.Notice!.Documents;
-        var pack = RulePack.Load("works/2027");
+        var (pack, tender) = (RulePack.Load("works/2027"), TenderStageFixture.Published.State);
 
-        Assert.Equal(CheckOutcome.Note, Assert.Single(DraftFairCompetitionChecks.CheckReview(pack, documents, EffectiveFrom.AddTicks(-1), LawInForce.CurrentRules)).Outcome);
-        Assert.Equal(CheckOutcome.Open, Assert.Single(DraftFairCompetitionChecks.CheckReview(pack, documents, EffectiveFrom, LawInForce.CurrentRules)).Outcome);
+        Assert.Equal(CheckOutcome.Note, Assert.Single(DraftFairCompetitionChecks.CheckReview(pack, tender, documents, EffectiveFrom.AddTicks(-1))).Outcome);
+        Assert.Equal(CheckOutcome.Open, Assert.Single(DraftFairCompetitionChecks.CheckReview(pack, tender, documents, EffectiveFrom)).Outcome);
         Assert.Null(FairReview.Check(documents, EffectiveFrom));
         Assert.Null(FairReview.Check(documents with { FairReview = new(FairResult.NotBound) }, EffectiveFrom));
     }

@@ -40,7 +40,8 @@ internal static class DraftFairCompetitionChecks
     }
 
     /// <summary>Reads the fair competition review from the draft's fields; null if no result is entered.</summary>
-    public static FairReview? Read(DraftFieldReader reader)
+    /// <param name="kept">The published review, if it still covers an amendment. Entering a new one replaces it.</param>
+    public static FairReview? Read(DraftFieldReader reader, FairReview? kept)
     {
         if (reader.Raw(ResultField).Length == 0)
         {
@@ -54,6 +55,11 @@ internal static class DraftFairCompetitionChecks
         }
 
         var (day, digestText) = (reader.Raw("fair_day"), reader.Raw(ReviewedDigestField));
+        if (day.Length == 0 && digestText.Length == 0 && result == kept?.Result && reader.Raw("fair_by") == kept.By)
+        {
+            return kept;
+        }
+
         return new FairReview(
             result,
             reader.Text("fair_by", FairReview.MaximumText),
@@ -66,7 +72,7 @@ internal static class DraftFairCompetitionChecks
 
     /// <summary>
     /// Returns the fair competition review fields with which an amendment's draft is prefilled. The review date is left
-    /// out, because the amended documents need a new review.
+    /// out, because amended terms need a new review.
     /// </summary>
     public static IEnumerable<(string Field, string Value)> Write(FairReview? review) => review is null ? []
         : review.Result == FairResult.NotBound ? [(ResultField, "not_bound")]
@@ -77,16 +83,23 @@ internal static class DraftFairCompetitionChecks
     /// suggests that digest to the author. If no review has been entered, asks for one or states the date from which
     /// one is required.
     /// </summary>
-    public static IEnumerable<DraftCheck> CheckReview(RulePack pack, TenderDocuments documents, DateTimeOffset now, int rules)
+    public static IEnumerable<DraftCheck> CheckReview(RulePack pack, Tender tender, TenderDocuments documents, DateTimeOffset now)
     {
         var (law, review, digest) = (FairCompetitionRulePack.Current, documents.FairReview, FairReview.DigestOf(documents));
         if (review is null)
         {
-            var isRequired = law.IsReviewRequired(pack.Kind, BeijingDay.Of(now), rules);
+            var isRequired = law.IsReviewRequired(pack.Kind, BeijingDay.Of(now), tender.Law.Rules);
             yield return new DraftCheck(
                 "fair_review", [ResultField], isRequired ? CheckOutcome.Open : CheckOutcome.Note,
                 isRequired ? "请写明公平竞争审查的情况。" : $"{law.AskedFrom:yyyy-MM-dd} 起发布的招标文件须写明公平竞争审查的情况。",
                 isRequired ? "Enter the result of the fair competition review." : $"From {law.AskedFrom:yyyy-MM-dd}, tender documents must state the result of the fair competition review.",
+                law.Source);
+        }
+        else if (review.Result != FairResult.NotBound && FairReview.IsKept(tender, documents))
+        {
+            yield return new DraftCheck(
+                "fair_review", [ResultField], CheckOutcome.Passed, "对投标人的要求没有改动，沿用原公平竞争审查。",
+                "The requirements for bidders are unchanged, so the earlier fair competition review still applies.",
                 law.Source);
         }
         else if (review.Day > BeijingDay.Of(now))

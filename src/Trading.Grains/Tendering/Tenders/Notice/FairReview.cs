@@ -19,8 +19,8 @@ public enum FairResult
 
 /// <summary>
 /// The fair competition review (公平竞争审查) of the tender documents. It is itself part of the documents, which the tenderee
-/// signs with the schedule. It contains the digest of the rest of the documents, so any change to them requires a new
-/// review.
+/// signs with the schedule. It contains the digest of the rest of the documents, so a change to them requires a new
+/// review, unless an amendment keeps all terms.
 /// </summary>
 /// <param name="By">The name of the reviewer; null if no review is required.</param>
 /// <param name="Rules">The regulations against which the documents were reviewed.</param>
@@ -46,6 +46,13 @@ public sealed record FairReview(FairResult Result, string? By = null, string? Ru
             : !IsText(review.By) || !IsText(review.Rules) || review.Day is not { } day || day > BeijingDay.Of(at) ? TenderRefusal.TermsMalformed.With("field", "fair_review")
             : review.Documents != DigestOf(documents) ? TenderRefusal.FairReviewStale.With("documents", DigestOf(documents))
             : null;
+
+    /// <summary>
+    /// Whether an amendment keeps the published review, which still covers it because it changes no term.
+    /// </summary>
+    internal static bool IsKept(Tender tender, TenderDocuments amended) =>
+        tender.Rules.KeepsFairReviewOfSameTerms && amended.FairReview is { } review
+        && review == tender.Notice?.Documents.FairReview && MinorAmendments.KeepsTerms(tender, amended);
 
     private static bool IsText(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= MaximumText && !text.Any(char.IsControl);
 }

@@ -27,7 +27,12 @@ internal static class MinorAmendments
     /// </summary>
     public static bool KeepsTerms(Tender tender, TenderDocuments documents) =>
         tender is { Registration: { } registered, Notice: { } notice }
-        && DigestOfTerms(registered, notice.Documents) == DigestOfTerms(registered.CorrectedBy(documents), documents);
+        && KeepsTerms(new(registered.Name, registered.Approval, registered.StateControlled, registered.Lots), notice.Documents, documents);
+
+    /// <inheritdoc cref="KeepsTerms(Tender, TenderDocuments)"/>
+    /// <param name="project">The project's details as last corrected.</param>
+    public static bool KeepsTerms(ProjectCorrection project, TenderDocuments published, TenderDocuments amended) =>
+        DigestOfTerms(project, published) == DigestOfTerms(amended.Correction ?? project, amended);
 
     /// <summary>
     /// Whether the new deadline is closer than the statutory notice period for an amendment. A longer postponement does
@@ -44,9 +49,9 @@ internal static class MinorAmendments
         FairReview.DigestOf(documents with { Correction = new(registered.Name, registered.Approval, registered.StateControlled, registered.Lots) }),
         schedule.SaleTo, schedule.ReleaseWindowMinutes, schedule.Place);
 
-    private static Digest DigestOfTerms(TenderRegistered registered, TenderDocuments documents) => Notice.DigestOf(documents with
+    private static Digest DigestOfTerms(ProjectCorrection project, TenderDocuments documents) => Notice.DigestOf(documents with
     {
-        Correction = new("", "", registered.StateControlled, [.. registered.Lots.Select(plan => plan with { Name = "" })]),
+        Correction = new("", "", project.StateControlled, [.. project.Lots.Select(plan => plan with { Name = "" })]),
         Lots = [.. documents.Lots.Select(terms => terms with { MethodApproval = null })],
         Particulars = (documents.Particulars ?? new()) with { Tenderee = null, Agency = null, AgencyLeader = null, ProjectCode = null },
         Authority = null,

@@ -48,7 +48,7 @@ internal static class NoticeRules
         Tender tender, Notice notice, TenderDocuments documents, ScheduleRecord schedule, string explanation, DateTimeOffset at) =>
         documents.Correction?.Check(tender.Registration!)
         ?? NoticeTermsValidator.CheckTerms(tender.CorrectedBy(documents), documents, at)
-        ?? FairReview.Check(documents, at)
+        ?? (FairReview.IsKept(tender, documents) ? null : FairReview.Check(documents, at))
         ?? (NoticeTermsValidator.HasParts(notice.Policy, documents) ? null : TenderRefusal.TermsMalformed.With("field", "is_blind"))
         ?? CheckSafeguards(notice.Documents, documents)
         ?? AmendmentImpact.Check(tender, documents, at)
