@@ -46,6 +46,7 @@ public static class ApplicationSetup
             .AddSingleton<LedgerFactsReader>()
             .AddSingleton<LedgerSynchronizer>()
             .AddSingleton<LotDepositReader>()
+            .AddSingleton<LotLedgerOpener>()
             .AddSingleton<BuyerPaymentDueQuery>()
             .AddSingleton<NoticeSigner>()
             .AddSingleton<OfferRateLimiter>()

@@ -22,7 +22,7 @@ internal static class ApiContract
         new("tenders", "招标项目: from the notice through bids, opening and evaluation to the award.", "tenders"),
         new("feed", "动态与推送: what is new for the caller, followed tenders, saved searches, webhooks.", "feed", "follows", "webhooks"),
         new("drafts", "招标文件编制: what a tenderee writes before a notice.", "drafts"),
-        new("deposits", "投标保证金: ledgers, guarantees and refunds.", "ledgers", "bank-layouts"),
+        new("deposits", "投标保证金: ledgers, guarantees and refunds.", "ledgers", "bank-layouts", "centre-accounts"),
         new("auctions", "挂牌与限时竞价.", "auctions", "auction-hosts"),
         new("experts", "评审专家: pools and draws.", "experts", "specialties", "draws"),
         new("agencies", "中介服务: pools and selections.", "agencies", "selections"),

@@ -83,6 +83,7 @@ internal sealed class PageAccess : IPageAccess
         ["/auctions/{auction}/ledger"] = ("/Deposits/AuctionLedger", RoleAccessRule.Of(Role.Finance, Role.Supervisor, Role.Auditor)),
         ["/auctions/{auction}/deposit"] = ("/Deposits/AuctionDeposit", RoleAccessRule.Of(Role.Bidder)),
         ["/auctions/{auction}/receipts"] = ("/Bidder/OfferReceipts", RoleAccessRule.Of(Role.Bidder)),
+        ["/deposits/account"] = ("/Deposits/Account", RoleAccessRule.Of(Role.Finance)),
         ["/deposits/auctions"] = ("/Deposits/Auctions", RoleAccessRule.Of(Role.Finance)),
         ["/deposits/layouts"] = ("/Deposits/Layouts", RoleAccessRule.Of(Role.Finance)),
         ["/deposits"] = ("/Deposits/Index", RoleAccessRule.Of(Role.Finance, Role.Supervisor)),

@@ -59,9 +59,22 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
 
     private static IEnumerable<InboxItem> LotItems(LotLedger lot, InboxItem item) => lot.Waits switch
     {
-        LedgerPendingStep.Account => [WithCommand(item, "open_ledger", LedgerPendingStep.Account) with { Due = lot.Bonds.Deadline }],
+        LedgerPendingStep.Account =>
+        [
+            WithCommand(item, "open_ledger", LedgerPendingStep.Account) with
+            {
+                Due = lot.Bonds.Deadline, Sentence = "在“保证金”页面启用中心保证金账户之后，新发布的标段不必再办。",
+            },
+        ],
         LedgerPendingStep.Deadline => [WithCommand(item, "import_statement", LedgerPendingStep.Statement) with { Wait = InboxBlockReason.Of(LedgerRefusal.BankFileTooEarly, lot.Bonds.Deadline) }],
         LedgerPendingStep.Statement => [WithCommand(item, "import_statement", LedgerPendingStep.Statement)],
+        LedgerPendingStep.Refunds when lot.MayDeferRefunds =>
+        [
+            WithCommand(item, "prepare_refunds", LedgerPendingStep.Refunds) with
+            {
+                IsOptional = true, Sentence = "现在可以退还未中标人的保证金，也可以在合同签订之后与中标人的一并退还。",
+            },
+        ],
         LedgerPendingStep.Refunds => [WithCommand(item, "prepare_refunds", LedgerPendingStep.Refunds)],
         _ => [],
     };

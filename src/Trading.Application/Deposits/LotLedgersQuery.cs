@@ -28,6 +28,12 @@ internal sealed record LotLedger(TenderId Tender, string TenderName, LotId Lot, 
     /// </summary>
     public CentreId? Centre { get; init; }
 
+    /// <summary>
+    /// Whether all refundable money belongs to bidders whose refund period has not begun, so that one batch can later
+    /// refund them together with the winner.
+    /// </summary>
+    public bool MayDeferRefunds { get; init; }
+
     public string Address => $"/tenders/{Tender}/lots/{Lot}/ledger";
 
     public Money Open => Ledger.Balances[BookAccount.Held] + Ledger.Balances[BookAccount.Unmatched] + Ledger.Balances[BookAccount.Refunding];
@@ -75,7 +81,10 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
 
             var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(tender, lot)).View();
             var (waits, due) = PendingStepOf(bonds, ledger);
-            found.Add(new LotLedger(tender, view.Name, lot, view.Lots.First(one => one.Id == lot).Name, bonds, ledger, waits, due) { Centre = view.Centre });
+            found.Add(new LotLedger(tender, view.Name, lot, view.Lots.First(one => one.Id == lot).Name, bonds, ledger, waits, due)
+            {
+                Centre = view.Centre, MayDeferRefunds = waits == LedgerPendingStep.Refunds && MayDeferRefunds(bonds, ledger),
+            });
         }
 
         return found.ToImmutable();
@@ -88,8 +97,7 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
     public static (LedgerPendingStep Waits, DateOnly? Due) PendingStepOf(LotBonds bonds, LedgerView ledger)
     {
         var payers = LotDeposits.ByPayer(bonds, ledger);
-        var free = ledger.Payments.Where(payment => payment is { Stage: PaymentStage.Held, IsSpent: false }
-            && payers is { } known && (payment.IsInterest || known.FirstOrDefault(bond => bond.Bidder == payment.Party) is not { IsNeeded: true })).ToList();
+        var free = Refundable(payers, ledger);
         var dues = free.Select(payment => payers?.FirstOrDefault(bond => bond.Bidder == payment.Party)?.Due).OfType<DateOnly>().ToList();
         return (ledger.Account is null ? LedgerPendingStep.Account
             : !bonds.HasBiddingClosed ? LedgerPendingStep.Deadline
@@ -99,4 +107,17 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
             : free.Count > 0 ? LedgerPendingStep.Refunds
             : LedgerPendingStep.Nothing, dues.Count > 0 ? dues.Min() : null);
     }
+
+    private static bool MayDeferRefunds(LotBonds bonds, LedgerView ledger)
+    {
+        var payers = LotDeposits.ByPayer(bonds, ledger) ?? [];
+        return bonds.Awaited.Contains(BondOwners.Winner) && Refundable(payers, ledger).All(payment =>
+            payers.FirstOrDefault(bond => bond.Bidder == payment.Party) is { Due: null, Article: null });
+    }
+
+    private static List<Payment> Refundable(ImmutableArray<LotBond>? payers, LedgerView ledger) =>
+    [
+        .. ledger.Payments.Where(payment => payment is { Stage: PaymentStage.Held, IsSpent: false } && payers is { } known
+            && (payment.IsInterest || known.FirstOrDefault(bond => bond.Bidder == payment.Party) is not { IsNeeded: true })),
+    ];
 }

@@ -5,6 +5,7 @@ using Trading.Grains.Auctions;
 using Trading.Grains.BankLayouts;
 using Trading.Grains.Calendars;
 using Trading.Grains.Cards;
+using Trading.Grains.CentreAccounts;
 using Trading.Grains.Complaints;
 using Trading.Grains.Contracts;
 using Trading.Grains.Credit;
@@ -55,6 +56,7 @@ internal sealed record CommandFamily(Type Type, string Kind, CommandFamily.Dispa
         Define<CalendarCommand, ICalendarsGrain>(ICalendarsGrain.Kind),
         Define<CardCommand, ICardGrain>(ICardGrain.Kind),
         Define<CaseCommand, ICaseGrain>(ICaseGrain.Kind),
+        Define<CentreAccountCommand, ICentreAccountGrain>(ICentreAccountGrain.Kind),
         Define<ComplaintCommand, IComplaintGrain>(ComplaintGrain.Kind),
         Define<ContactCommand, IContactsGrain>(IContactsGrain.Kind),
         Define<ContractCommand, IContractGrain>(ContractGrain.Kind),

@@ -12,7 +12,7 @@ internal static class RefusalNextActions
             new("由现在经办的科室办理或者移交；项目页面写有经办科室。",
                 "The department that has the tender must act or hand it over. The project page names it.")),
         ("ActedInOtherDepartment EnteredBySame HolidaysEnteredBySame AgreedBySame DecidedBySame PenaltyDecidedBySame BatchOfOwn SelfGrant "
-            + "SecondOfficerNeeded CardNeedsAnother ScoreNeedsAnother",
+            + "SecondOfficerNeeded CardNeedsAnother ScoreNeedsAnother CentreAccountOfOwn",
             new("请另一名有该角色的同事办理。", "Ask another colleague with this role to do it.")),
         ("AlreadyExtended AlreadyDecided CommitteeNamed ClearedAlready ClearingOfOtherFacts InviteesListedAlready LeaderIsElected "
             + "VotedAlready MotionVotedAlready QuestionedAlready CorrectionSettled LastOfferMade DrawJoinedAlready SeatAnsweredAlready SeatToldAlready "

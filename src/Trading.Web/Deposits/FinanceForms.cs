@@ -118,7 +118,7 @@ internal sealed class FinanceForms(PageLocalizer t, string ledger)
         IsTicked = !payment.MayRedirect, Details = payment.Notes,
     };
 
-    private static ImmutableArray<CommandFormField> AccountFields(string path, BankAccount? account) =>
+    public static ImmutableArray<CommandFormField> AccountFields(string path, BankAccount? account) =>
     [
         Line($"{path}name", "户名") with { Length = 100, Value = account?.Name },
         AccountNumber($"{path}number", "账号") with { Value = account?.Number },

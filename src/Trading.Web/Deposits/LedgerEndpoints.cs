@@ -2,6 +2,7 @@ using Trading.Application.Deposits;
 using Trading.Application.Platform.Access;
 using Trading.Client.Messages;
 using Trading.Evaluation.Tables;
+using Trading.Grains.CentreAccounts;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
 using Trading.Web.Platform.Api;
@@ -48,5 +49,11 @@ internal static class LedgerEndpoints
             ForCommand<ImportStatementRequest, ImportStatement>(ActPath, Use<LedgerApi>(api => api.Import))),
         ForCommand<ClaimLine, ClaimLine>(ActPath, Use<LedgerApi>(api => api.Claim)),
         .. BankStatementLayoutApi.All,
+        .. new CommandRoute("/api/centre-accounts/{centre}/acts/", CentreOf).ForAll<CentreAccountCommand>(),
     ];
+
+    private static string CentreOf(ApiRequestContext call) =>
+        call.Centres.TryFind(call.Http.Request.RouteValues["centre"] as string, out var centre)
+            ? centre.Word
+            : throw new RefusedException(CentreRefusal.CentreUnknown);
 }

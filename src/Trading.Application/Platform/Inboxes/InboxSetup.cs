@@ -33,6 +33,7 @@ internal static class InboxSetup
         .AddScoped<IInboxSource, AgencyMarketInbox>()
         .AddScoped<IInboxSource, AuctionInbox>()
         .AddScoped<IInboxSource, LedgerInbox>()
+        .AddScoped<IInboxSource, CentreAccountInbox>()
         .AddScoped<IInboxSource, DepositInbox>()
         .AddScoped<IInboxSource, ComplaintInbox>()
         .AddScoped<IInboxSource, ContractInbox>()

@@ -1,14 +1,18 @@
+using Trading.Application.Deposits;
 using Trading.Application.Pipeline;
 using Trading.Grains.Openings;
 using Trading.Grains.Plans;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Tendering.Notices;
 
 /// <summary>
 /// Countersigns a tender notice for the centre, and looks up the previously published tender plan that it links to.
+/// After publication, opens the lots' deposit ledgers.
 /// </summary>
-internal sealed class PublishTenderHandler(IGrainFactory grains, NoticeSigner signer, IOpeningReadiness readiness)
+internal sealed class PublishTenderHandler(
+    IGrainFactory grains, NoticeSigner signer, IOpeningReadiness readiness, LotLedgerOpener ledgers)
     : ICommandHandler<PublishTender, PublishTender>
 {
     public async Task<PublishTender> Prepare(CommandContext context, PublishTender request, CancellationToken cancellation)
@@ -25,4 +29,7 @@ internal sealed class PublishTenderHandler(IGrainFactory grains, NoticeSigner si
                 : null,
         };
     }
+
+    public Task Complete(CommandContext context, PublishTender request, CommandOutcome answer) =>
+        answer.IsAccepted ? ledgers.Open(context.Tender) : Task.CompletedTask;
 }

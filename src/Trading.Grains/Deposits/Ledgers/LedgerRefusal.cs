@@ -202,6 +202,11 @@ public static class LedgerRefusal
         "A centre can save at most 50 bank statement layouts. Remove one first.", "最多保存 50 种流水格式，请先删除不用的格式。");
     public static readonly Refusal BankLayoutUnknown = Is(
         "No saved bank statement layout has this name.", "没有这种流水格式。");
+    public static readonly Refusal CentreAccountNotEntered = Is(
+        "This account does not await confirmation. Reload the page and check the account again.",
+        "这个账户不是待复核的账户，请刷新页面后重新核对。");
+    public static readonly Refusal CentreAccountOfOwn = Is(
+        "The person who entered the account cannot confirm it.", "录入人不能复核自己录入的账户。");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -9,7 +9,7 @@ namespace Trading.Grains.Ledgers;
 
 /// <summary>
 /// Finance staff set the bank account that receives the deposits of a lot or auction (设立收款账户). Several ledgers may
-/// share the same account.
+/// share the same account. The platform sets the centre's own account, but never replaces one.
 /// </summary>
 /// <param name="Tender">The lot's tender; null if the ledger is for an auction.</param>
 /// <param name="Auction">The auction's number; null if the ledger is for a lot of a tender.</param>
@@ -18,7 +18,7 @@ namespace Trading.Grains.Ledgers;
 /// The trading centre that owns the ledger; null for the installation's first centre. Set by the server.
 /// </param>
 [Act("设立保证金收款账户", "Names the account into which a lot's deposits are paid.")]
-[By(Role.Finance)]
+[By(Role.Finance, Role.Platform)]
 public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, BankAccount Account, Digest Codes, CentreId? Centre = null) : LedgerCommand
 {
     internal override bool NeedsAccount => false;
@@ -34,6 +34,7 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
 
     internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
         CentreRefusal.Check(Centre, act.Actor) is { } elsewhere ? elsewhere
+        : act.Actor.Role == Role.Platform && ledger.Account is not null ? LedgerRefusal.LedgerInUse
         : Needed == Money.Zero ? LedgerRefusal.LotAsksNoDeposit
         : HasSharedStatement == true && ledger.Account?.Number != Account.Number ? LedgerRefusal.LedgerInUse
         : !Account.IsWhole ? LedgerRefusal.AccountMalformed

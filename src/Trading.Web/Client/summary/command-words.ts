@@ -16,6 +16,7 @@ export const wrappers: readonly string[] = ['agency', 'notice', 'terms'];
 export const members: Labels = {
   absent: ['缺勤人员', 'Absent officer'],
   accept_damage: ['放弃受损的投标文件，继续开标', 'Open without the damaged bids'],
+  account: ['账户', 'Account'],
   added: ['添购金额', 'Additional amount'],
   address: ['地址', 'Address'],
   admits: ['认可告知的事由', 'Admits the grounds'],

@@ -17,7 +17,7 @@ internal static class RefusalStatusCodes
         "CodeNotYours", "DrawRoleOther", "DrawPartyOther", "NotThisRole", "EnteredBySame", "SelectionRoleOther", "SelectionPartyOther", "OnlyOwnAgency", "AgencyBarred",
         "OnlyOwnCertificate", "OwnOffice", "SecondOfficerNeeded",
         "PersonNeeded", "InvitationOfOther",
-        "DutyRoleOther", "TradersOfOther", "ScoreRoleOther", "ScoreNeedsAnother",
+        "DutyRoleOther", "TradersOfOther", "ScoreRoleOther", "ScoreNeedsAnother", "CentreAccountOfOwn",
         "RecordingRoleOther", "NotRecordingKeeper", "NotAtThisSeat",
         "CalendarRoleOther", "HolidaysEnteredBySame", "StopOfAnother", "AuctionStopOfAnother", "AuctionAuthorityOther", "KeptPaperRoleOther", "NotThisPerson", "NotComplainant",
         "SubscriptionsOfOther", "LedgerRoleOther", "LedgerOfOthers", "BatchOfOwn", "PenaltyOfOther", "PenaltyDecidedBySame", "PapersOfOther",

@@ -55,6 +55,8 @@ public sealed partial class CommandDefinitionTests(ITestOutputHelper output)
         ("Framework agreements 框架协议", "/api/frameworks/{framework}/acts/", CommandDefinition.AllOf(typeof(FrameworkCommand))),
         ("Ledgers 投标保证金台账", "/api/ledgers/{ledger}/acts/", CommandDefinition.AllOf(typeof(LedgerCommand))),
         ("Shared deposit accounts 共用保证金账户", "/api/ledgers/{ledger}/acts/", CommandDefinition.AllOf(typeof(AccountCommand))),
+        ("The centre's deposit account 中心保证金账户", "/api/centre-accounts/{centre}/acts/",
+            CommandDefinition.AllOf(typeof(CentreAccounts.CentreAccountCommand))),
         ("Experts 评审专家", "/api/experts/{pool}/acts/", CommandDefinition.AllOf(typeof(ExpertCommand))),
         ("Specialties 专业分类", "/api/specialties/acts/", CommandDefinition.AllOf(typeof(SpecialtyCommand))),
         ("Complaints 投诉, at their own [stages](stages.md#complaint-投诉)", "/api/complaints/{complaint}/acts/", CommandDefinition.AllOf(typeof(ComplaintCommand))),
