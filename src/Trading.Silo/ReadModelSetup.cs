@@ -24,6 +24,7 @@ public static class ReadModelSetup
     public static IServiceCollection AddPageReadModels(this IServiceCollection services) => services
         .Add<IRunningTenders, RunningTenderProjection>()
         .Add<ISupervisedTenders, SupervisedTenderProjection>()
+        .Add<ICustodyTestIndex, CustodyTestProjection>()
         .Add<ICertificateBindingIndex, CertificateBindingProjection>()
         .Add<IRegisteredExperts, RegisteredExpertProjection>()
         .Add<IRecentPartyChanges, RecentPartyProjection>()

@@ -77,6 +77,7 @@ public static class PagesSetup
         services.AddScoped<AuctionFormBuilder>();
         services.AddScoped<DashboardTaskBuilder>();
         services.AddScoped<OpeningOversightQuery>();
+        services.AddScoped<KeyTestQuery>();
         services.AddInbox();
         services.AddLivePages();
         services.AddScoped<CommitteeCandidatesQuery>();

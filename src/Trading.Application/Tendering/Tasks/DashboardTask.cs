@@ -85,6 +85,12 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
     /// <summary>For a refund: whether the deposits are in the centre's account, whose ledger records refunds automatically.</summary>
     public bool IsKeptByCentre { get; init; }
 
+    /// <summary>For a custodian's key test: whether the same keys recently passed one in another tender.</summary>
+    public bool IsKeyTested { get; init; }
+
+    /// <summary>Whether the handover to the attestation department can be signed together with this task.</summary>
+    public bool OffersHandOver { get; init; }
+
     /// <summary>Whether the party has withdrawn a bid for the lot.</summary>
     public bool HasWithdrawn { get; init; }
 
@@ -182,12 +188,11 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
     /// <summary>
     /// Identifies the bid opening that this task belongs to. The user either joins that opening by doing this task, or
     /// must have joined it for the browser to perform the task automatically. Null if the user must decide explicitly,
-    /// for example to exclude a late bidder or repeat a voided draw.
+    /// for example to repeat a voided draw.
     /// </summary>
     public string? Scope => Command switch
     {
         "begin_opening" => ScopeOf(LotAddress, isSecond: Opening is not null),
-        "close_window" when Opening?.Rows.All(row => row.State is RowState.Released or RowState.Sealed) != true => null,
         _ when Draw is { Tied: not null } or { Places: not null } or { Voids.IsEmpty: false } => null,
         _ when NeedsOpeningRoom || Command == "close_window" => ScopeOf(LotAddress, Opening?.Stage == OpeningStage.Second),
         _ => null,

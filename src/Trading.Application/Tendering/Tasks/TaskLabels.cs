@@ -67,7 +67,7 @@ internal static class TaskLabels
         new("publish_tender", "发布公告与招标文件", "去发布", "公告一经发布即公开，只能按法定程序澄清修改。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("accept_custody", "验证保管密钥并承诺保管", "去验证", "用测试信封证明您手中有解密用的私钥；投标人加密之前看得到。")
-            { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"] },
+            { Page = task => $"/custody#held-{task.Tender}", Or = ["ask_custody_test"], IsOptional = task => task.IsKeyTested },
         new("amend_documents", "重新公布投标截止时间", "去办理", "投标截止时间在暂停期间届满：由招标人编制澄清修改，补足暂停时剩余的投标时间。")
             { Page = task => $"/drafts?tender={task.Tender}" },
         new("keep_deadline", "决定是否顺延投标截止时间", "去办理", "投标截止前发生系统中断。您决定之前不开标。截止时间在数据丢失时段之内的，顺延须经监督部门同意。")

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Application.Tendering.Evaluations;
+using Trading.Application.Tendering.Openings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Openings;
@@ -13,7 +14,8 @@ namespace Trading.Application.Tendering.Tasks;
 
 /// <summary>Finds a user's open tasks in one tender.</summary>
 internal sealed class TenderTasksQuery(
-    IGrainFactory grains, TimeProvider clock, IBidOpeningService? openings = null, IScoreSheetService? evaluations = null)
+    IGrainFactory grains, TimeProvider clock, IBidOpeningService? openings = null, IScoreSheetService? evaluations = null,
+    KeyTestQuery? keyTests = null)
     : IPageQuery
 {
     /// <summary>Returns the tasks without form data, so no people are looked up and no access is logged.</summary>
@@ -52,6 +54,7 @@ internal sealed class TenderTasksQuery(
                     Draw = TaskLabels.Find(task.Command)?.Form == TaskInputKind.Draw ? await grain.DrawOf(task.Lot!.Value) : null,
                     IsKeptByCentre = task.Command == "note_refund"
                         && await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(tender, task.Lot!.Value)).View() is { Account: not null },
+                    IsKeyTested = task.Command == "accept_custody" && await IsKeyTested(view!, visitor.As(role)),
                     IsRecheck = task.Command == "answer_finding"
                         && await grain.EvaluationFor(task.Lot!.Value, visitor.As(role)) is { } room && ScoreRechecks.AwaitsRecheck(room),
                     HasWithdrawn = mine?.OwnBids.Any(bid => bid.Lot == task.Lot && bid.IsWithdrawn) == true,
@@ -60,6 +63,13 @@ internal sealed class TenderTasksQuery(
         }
 
         return found.ToImmutable();
+    }
+
+    private async Task<bool> IsKeyTested(TenderView view, Actor custodian)
+    {
+        var own = PolicyRecord.Parse(view.Policy!).Custodians
+            .FirstOrDefault(one => custodian.IsByItself(Notice.IdOf(one.SignCertificate)));
+        return own is not null && keyTests is not null && (await keyTests.Of(view)).ContainsKey(own.Number);
     }
 
     /// <summary>Returns the tasks with which the two key-share holders restore a session key lost in a restart.</summary>

@@ -12,15 +12,10 @@ namespace Trading.Web.Tendering.Custody;
 /// <param name="Encryption">
 /// The custodian's encryption certificate, which bidders use when they seal their bids.
 /// </param>
-/// <param name="State">
-/// The custodian's progress in preparing for the opening, such as whether custody has been accepted.
-/// </param>
 /// <param name="Tasks">The open tasks.</param>
 internal sealed record CustodianAssignment(
-    TenderView Tender, PolicyRecord Policy, Custodian Custodian, Certificate Encryption, CustodianView State, ImmutableArray<OpenTask> Tasks)
+    TenderView Tender, PolicyRecord Policy, Custodian Custodian, Certificate Encryption, ImmutableArray<OpenTask> Tasks)
 {
-    public int Proved => Tender.Custodians.Count(one => one.AcceptedAt is not null);
-
     /// <summary>Whether the encryption certificate expires before the opening.</summary>
     public bool EndsBeforeOpening => Tender.Schedule is { } schedule && Encryption.NotAfter < schedule.Opening;
 
@@ -37,7 +32,6 @@ internal sealed record CustodianAssignment(
             return null;
         }
 
-        return new CustodianAssignment(
-            tender, policy, own, own.ReadEncryptCertificate(), tender.Custodians.Single(one => one.Number == own.Number), tasks);
+        return new CustodianAssignment(tender, policy, own, own.ReadEncryptCertificate(), tasks);
     }
 }
