@@ -39,7 +39,7 @@ internal sealed class CrawledPage(string template, string html)
         ("/drafts/{draft}", "[data-discard]", "discard_draft"),
         ("/drafts/{draft}", "[data-return]", "return_draft"),
         ("/drafts/{draft}", "[data-sign]", "sign_draft"),
-        ("/drafts/{draft}", "[data-register]", "register_tender accept_draft"),
+        ("/drafts/{draft}", "[data-register]", "register_tender accept_draft hand_over"),
         ("/drafts/{draft}", "[data-publish]", "publish_tender"),
         ("/draws/{draw}/calls", "[data-open]", ""),
         ("/draws/{draw}/calls", "[data-answer=told]", "note_told"),

@@ -110,7 +110,12 @@ public sealed class OfficeScoreTally(OfficeScoreRegister register, DateOnly mont
     /// </summary>
     public void AddAlert(Card alert, IEnumerable<TenderEvent> events)
     {
-        var office = events.OfType<HandedOver>().LastOrDefault(one => one.At <= alert.FoundAt)?.To ?? Role.Reception;
+        var office = events.Where(one => one.At <= alert.FoundAt).Aggregate(Role.Reception, (desk, one) => one switch
+        {
+            HandedOver { IsInAdvance: null } handOver => handOver.To,
+            RecordClosed => Role.Attestation,
+            _ => desk,
+        });
         CardEvent[] decisions = [.. alert.History.Where(step => step is CardDecided or CardReviewed)];
         _deducted.Add(KeyOf(alert));
         _deductions.Add(new OfficeDeduction(

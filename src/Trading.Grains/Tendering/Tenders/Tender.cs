@@ -27,6 +27,9 @@ public sealed record Tender
     /// </summary>
     public Role Desk { get; init; } = Role.Reception;
 
+    /// <summary>Whether the organisation department has signed its handover in advance.</summary>
+    public bool IsHandOverSigned { get; init; }
+
     /// <summary>
     /// Maps each staff certificate to the department for which it has acted in this tender. One person may not act for
     /// two departments.
@@ -123,6 +126,13 @@ public sealed record Tender
     /// </summary>
     internal RuleSwitches RecordedRules => new(NotedLaw?.Rules);
 
+    /// <summary>Whether every lot is awarded, has ended with a shortlist or has failed.</summary>
+    internal bool AreLotsFinished => Notice is not null
+        && Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed);
+
+    /// <summary>Whether the attestation department has the handover that it needs to archive a lot.</summary>
+    internal bool IsHandedOverForArchiving => Desk == Role.Attestation || (IsHandOverSigned && AreLotsFinished);
+
     public static Tender Initial(string key) => new() { Id = TenderId.Create(key) };
 
     /// <summary>The lots in the order of their registration.</summary>
@@ -135,6 +145,7 @@ public sealed record Tender
         var next = @event.Evolve(tender);
         return next with
         {
+            Desk = @event is RecordClosed && next.IsHandOverSigned ? Role.Attestation : next.Desk,
             OpeningBegan = next.OpeningBegan || @event is OpeningBegan { IsConfidential: not true },
             Changes = next.Changes + (tender.IsVisible(@event) ? 1 : 0),
             NotedLaws = @event.Law is { } law ? next.NotedLaws.Add(law) : next.NotedLaws,

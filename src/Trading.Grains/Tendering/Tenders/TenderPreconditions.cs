@@ -82,5 +82,6 @@ internal static class TenderPreconditions
     /// </summary>
     private static bool IsResponsibleDepartment(Tender tender, Lot? lot, Actor actor, TenderCommandDefinition definition) =>
         (actor.Role != Role.Organisation && !definition.By.IsOfDesk) || tender.Desk == actor.Role
+        || (actor.Role == Role.Attestation && tender.IsHandedOverForArchiving)
         || (actor.Role == Role.Organisation && lot is { Withdrawals.IsEmpty: false, Stage: < LotStage.Awarded });
 }

@@ -48,6 +48,9 @@ public sealed record TenderView(
     /// </summary>
     public ImmutableArray<CustodianView> Custodians { get; init; } = [];
 
+    /// <summary>True if the organisation department can sign its handover in advance now; otherwise null.</summary>
+    public bool? AcceptsAdvanceHandOver { get; init; }
+
     /// <summary>
     /// The <see cref="Deadlines"/> that were extended because public holidays were announced later, with their new
     /// times; null if there are none.

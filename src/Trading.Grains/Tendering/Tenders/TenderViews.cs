@@ -34,6 +34,7 @@ public static class TenderViews
         tender.Changes)
     {
         Custodians = [.. (tender.Notice?.Policy.Custodians ?? []).Select(custodian => Of(tender, custodian))],
+        AcceptsAdvanceHandOver = HandOver.MayBeSignedInAdvance(tender) ? true : null,
         Stops = [.. tender.Stops.Reverse().Select(stop => Of(tender, stop))],
         IsDeadlineSuspended = SuspensionRules.IsDeadlineSuspended(tender),
         Outages = tender.Outages,

@@ -2,7 +2,7 @@
 import type { components } from '../api/generated';
 import { confirmAction } from '../pages/agree';
 import { act, Refused, type ActAnswer } from '../pages/centre';
-import { centreTime } from '../pages/form';
+import { centreTime, find } from '../pages/form';
 import { KeyBox } from '../pages/key-box';
 import { say, Sentence } from '../pages/say';
 import { finalAct } from '../pages/step-up';
@@ -13,6 +13,7 @@ import { startCards, type Act } from './cards';
 import { readText } from './field-kinds';
 import { contentOf } from './content';
 import { wrong } from './fields';
+import { runFollowUp, type FollowUp } from './follow-up';
 import { isAutomatic } from './participation';
 
 /** The request of each command, by the command's name. */
@@ -40,9 +41,12 @@ export type RequestBuilders = {
 
 type Built<Request> = Request | readonly Request[];
 
+/** Prepares the follow-up of a command before that command is sent; null if it has none this time. */
+export type FollowUps = { readonly [Name in keyof Requests]?: (form: FilledForm) => Promise<FollowUp | null> };
+
 /** Starts all forms of a page that reloads after each command. */
-export function startForms(builders: RequestBuilders = {}): void {
-  startFormsWith(submitWith(builders), openNext);
+export function startForms(builders: RequestBuilders = {}, followUps: FollowUps = {}): void {
+  startFormsWith(submitWith(builders, followUps), openNext);
 }
 
 export function startFormsWith(submit: Act, whenDone: (card: HTMLElement) => void): void {
@@ -67,7 +71,7 @@ export function openNext(card: HTMLElement): void {
 }
 
 /** Returns the function that reads a form, has the user confirm or sign it, and sends its command. */
-export function submitWith(builders: RequestBuilders): Act {
+export function submitWith(builders: RequestBuilders, followUps: FollowUps = {}): Act {
   return async (card: HTMLElement, box: KeyBox | null, now: () => Date): Promise<ActAnswer> => {
     const { command = '', heading, script, asksFirst } = card.dataset;
     const form: FilledForm = {
@@ -86,16 +90,23 @@ export function submitWith(builders: RequestBuilders): Act {
     const build = (builders as Readonly<Record<string, (form: FilledForm) => unknown>>)[command];
     const built: unknown = await build?.(form) ?? form.content;
     const [first, ...others] = [built].flat() as readonly Content[];
-    let answer = await send(form, { ...first });
+    const followUp = await followUps[command as keyof Requests]?.(form);
+    let answer = await send(form, { ...first }, followUp?.statement);
     for (const request of others) {
       answer = await send(form, { ...request });
+    }
+
+    if (followUp) {
+      await runFollowUp(followUp, find(card, '[data-error]'));
     }
 
     return answer;
   };
 }
 
-async function send({ card, title, keys }: FilledForm, request: Record<string, Json>): Promise<ActAnswer> {
+async function send(
+  { card, title, keys }: FilledForm, request: Record<string, Json>, alsoSigned?: string,
+): Promise<ActAnswer> {
   const { command = '', acts = '', role = '', final } = card.dataset;
   if (acts.includes('{id}')) {
     delete request['id'];
@@ -103,7 +114,8 @@ async function send({ card, title, keys }: FilledForm, request: Record<string, J
 
   const [path, words] = [`${withNewId(acts, card)}/${command}`, isAutomatic(card) ? null : title];
   try {
-    return await (final === 'true' ? finalAct(keys(), words, path, request, role) : act(path, request, role));
+    return await (final === 'true' ? finalAct(keys(), words, path, request, role, alsoSigned)
+      : act(path, request, role));
   } catch (failure) {
     markRefusedField(card, failure);
     throw failure;

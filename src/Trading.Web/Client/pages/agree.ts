@@ -1,6 +1,6 @@
 // The confirmation before a signature: what follows from it, a summary of the text, and the raw text folded beneath.
 import { contextOf } from '../summary/names';
-import { summaryOf } from '../summary/statement';
+import { summaryOf, typeOf } from '../summary/statement';
 import type { Row } from '../summary/values';
 import { summaryView, verificationDetails } from '../summary/view';
 import { caseFacts } from './case-facts';
@@ -91,8 +91,10 @@ function pause(): Promise<void> {
 }
 
 async function contentOf({ summary = [], command, names }: Agreement, texts: readonly string[]): Promise<readonly HTMLElement[]> {
-  const parts = await Promise.all(texts.map(async (text) =>
-    summaryView(summaryOf(text, { ...await contextOf(text, command, names), command }), text)));
+  const parts = await Promise.all(texts.map(async (text) => {
+    const confirmed = typeOf(text) === 'step-up/1' ? command : undefined;
+    return summaryView(summaryOf(text, { ...await contextOf(text, confirmed, names), command: confirmed }), text);
+  }));
   if (summary.length > 0) {
     const list = element('ul', '', 'plain-summary');
     list.tabIndex = 0;

@@ -42,13 +42,16 @@ export function finalDrawAct(
   return finalAct(box, words, `/api/draws/${draw}/acts/${name}`, command, role);
 }
 
-/** A final act of anything else, by its address. Without words no dialogue opens, because an earlier one covered it. */
+/**
+ * A final act of anything else, by its address. Without words no dialogue opens, because an earlier one covered it.
+ * @param alsoSigned A statement that the caller signs afterwards. The same dialogue covers it.
+ */
 export function finalAct(
-  box: KeyBox, words: string | null, path: string, command: Command, role: string,
+  box: KeyBox, words: string | null, path: string, command: Command, role: string, alsoSigned?: string,
 ): Promise<ActAnswer> {
   const tender = /^\/api\/tenders\/([^/]+)\/acts\//.exec(path)?.[1] ?? null;
   const party = /^\/api\/parties\/([^/]+)\/acts\//.exec(path)?.[1] ?? null;
-  return perform(box, words, { tender, party, path }, path.slice(path.lastIndexOf('/') + 1), command, role);
+  return perform(box, words, { tender, party, path }, path.slice(path.lastIndexOf('/') + 1), command, role, alsoSigned);
 }
 
 /** A final act of an auction. */
@@ -60,6 +63,7 @@ export function finalAuctionAct(
 
 async function perform(
   box: KeyBox, words: string | null, { tender, party, path }: Subject, act: string, command: Command, role?: string,
+  alsoSigned?: string,
 ): Promise<ActAnswer> {
   const { key, certificate } = await box.signing();
   const { origin, nonce, time } = await ask<Challenge>('/api/step-up/challenge', { method: 'POST' });
@@ -86,7 +90,7 @@ async function perform(
       '此事项办理后不可撤回。请核对以下内容，在两分钟内签名；签名只对这一次办理有效。',
       'This action is irreversible. Check the details and sign within two minutes. The signature is valid for this action only.'),
     button: say('签名并办理', 'Sign and submit'),
-  }, text);
+  }, alsoSigned === undefined ? text : [text, alsoSigned]);
   try {
     const statement = await SignedText.sign(text, key);
     const answer = await sendAct(path, {

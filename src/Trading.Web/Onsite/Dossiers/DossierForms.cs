@@ -10,10 +10,12 @@ namespace Trading.Web.Onsite.Dossiers;
 /// <summary>Defines the forms that make a dossier and give an authority access to it.</summary>
 internal sealed class DossierForms(PageLocalizer t)
 {
-    public CommandForm Make(TenderId tender, LotId lot, string title) => new(
-        typeof(MakeVolume), TargetOf($"dossiers/{tender}"), title, t["现有的材料入卷，缺少的列入目录。形成之后不能改动。"])
+    /// <summary>Compiles a volume. The page's script then asks for its countersignature.</summary>
+    public CommandForm Make(TenderId tender, LotId lot, int number, string title, bool holdsKeys) => new(
+        typeof(MakeVolume), TargetOf($"dossiers/{tender}"), title, t["现有的材料入卷，缺少的列入目录。形成之后不能改动，随即核对目录并会签。"])
     {
         Button = title, Fixed = new { lot }, Next = $"/dossiers?tender={tender}&lot={lot}",
+        ScriptData = new { tender, number }, HoldsKeys = holdsKeys,
     };
 
     public CommandForm Countersign(TenderId tender, LotId lot, int number, Digest digest) => new(

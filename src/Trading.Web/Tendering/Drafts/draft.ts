@@ -13,11 +13,13 @@ import { startScoreEditors } from './score-editor';
 import { listenForLinks } from './step-links';
 import { StepStatus } from './step-status';
 import { DraftWire } from './wire';
+import { runFollowUp } from '../../Client/acts/follow-up';
+import { handOverOf } from '../../Client/acts/hand-over';
 import { readLines } from '../../Client/proofs/records/line-record';
 import { shapeOf } from '../../Client/proofs/records/shapes';
 import { SignedText } from '../../Client/proofs/records/signed-text';
 import { Refused, tenderAct } from '../../Client/pages/centre';
-import { busy, fault, find, sentenceOf } from '../../Client/pages/form';
+import { busy, centreTime, fault, find, sentenceOf } from '../../Client/pages/form';
 import { KeyBox } from '../../Client/pages/key-box';
 import { say, Sentence } from '../../Client/pages/say';
 
@@ -154,8 +156,9 @@ function listenForActs(root: HTMLElement, wire: DraftWire, box: KeyBox | null, r
     await sign(root, wire, keysOf(box));
     window.location.reload();
   });
+  const now = centreTime(root.querySelector<HTMLElement>('[data-keys]') ?? root);
   on(root, 'register', say('正在登记…', 'Registering …'), async () => {
-    await register(root, wire, revision);
+    await register(root, wire, revision, keysOf(box), now());
   });
   on(root, 'publish', say('正在签名并发布…', 'Signing and publishing …'), async () => {
     await publish(root, wire, keysOf(box));
@@ -173,8 +176,8 @@ async function sign(root: HTMLElement, wire: DraftWire, box: KeyBox): Promise<vo
   });
 }
 
-/** Reception registers what the draft says; the draft then says which tender it became. */
-async function register(root: HTMLElement, wire: DraftWire, revision: number): Promise<void> {
+/** Reception registers what the draft says; the draft then says which tender it became. The handover follows. */
+async function register(root: HTMLElement, wire: DraftWire, revision: number, box: KeyBox, time: Date): Promise<void> {
   const number = find<HTMLInputElement>(root, '#number');
   fault(number, null);
   const tender = number.value.trim();
@@ -189,6 +192,7 @@ async function register(root: HTMLElement, wire: DraftWire, revision: number): P
     throw new Sentence('草稿在您查看之后又有改动，请刷新后再办。', 'The draft changed since you looked at it; refresh the page.');
   }
 
+  const handOver = await handOverOf(box, { tender, role: 'Reception', time });
   try {
     await tenderAct(tender, 'register_tender', view.registration, 'Reception');
   } catch (failure) {
@@ -199,7 +203,10 @@ async function register(root: HTMLElement, wire: DraftWire, revision: number): P
   }
 
   await wire.do('accept_draft', { tender, revision });
-  done(find(root, '#register'));
+  const place = find<HTMLElement>(root, '#register');
+  const isHandedOver = await runFollowUp(handOver, find(place, ':scope > [data-error]'));
+  find<HTMLElement>(place, isHandedOver ? '[data-handed-over]' : '[data-not-handed-over]').hidden = false;
+  done(place);
 }
 
 async function publish(root: HTMLElement, wire: DraftWire, box: KeyBox): Promise<void> {

@@ -15,9 +15,10 @@ namespace Trading.Web.Tendering.Tasks;
 internal sealed class CommitteeForms(PageLocalizer t, FormLot lot)
 {
     /// <param name="isDrawn">Whether the experts come from a draw, so that none may be appointed here.</param>
+    /// <param name="handsOver">Whether the handover to the attestation department is signed with the list.</param>
     public CommandForm Appointment(
         IEnumerable<CommitteeCandidate> people, IEnumerable<FieldChoice> attestors,
-        IEnumerable<FieldChoice> supervisors, bool isDrawn, bool isReconvened) => new(
+        IEnumerable<FieldChoice> supervisors, bool isDrawn, bool isReconvened, bool handsOver) => new(
         typeof(FormCommittee), lot.Target, lot.Labels,
         [
             Entries("members", "评标专家和招标人代表", "请至少选择一项。", people.Select(one => EntryOf(one, isReconvened))),
@@ -27,9 +28,11 @@ internal sealed class CommitteeForms(PageLocalizer t, FormLot lot)
                 Length = 1000, IsOptional = true,
             }),
             .. OpeningForms.Keepers(attestors, supervisors),
+            .. When(handsOver, Flag("defers_hand_over", "暂不签署移交书，各标段结束之后另行签署") with { IsForScript = true }),
         ])
     {
         Fixed = new { lot.Lot }, Confirmation = lot.Confirmation,
+        ScriptData = handsOver ? HandOver.AdvanceRemarks : null,
     };
 
     public CommandForm Reevaluation(

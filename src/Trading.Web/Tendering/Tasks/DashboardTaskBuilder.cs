@@ -53,6 +53,7 @@ internal sealed class DashboardTaskBuilder(
         },
         TaskInputKind.Committee when await grains.GetGrain<ITenderGrain>(tender.Id.Value).FormerCommittee(task.Task.Lot!.Value) is var former => task with
         {
+            OffersHandOver = tender.AcceptsAdvanceHandOver == true,
             IsReconvened = former is { IsNew: false },
             Choices = CommitteeCandidatesQuery.ForReevaluation(former, await committee.Of(tender, task.Task.Lot.Value, task.Role, "组建评标委员会", cancellation)),
             Draws = committee.DrawsOf(tender.Id, task.Task.Lot.Value),

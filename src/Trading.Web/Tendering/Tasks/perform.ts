@@ -10,12 +10,12 @@ import { Certificate } from '../../Client/proofs/certificates/certificate';
 import { base64, fromBase64 } from '../../Client/proofs/primitives/bytes';
 import { systemEntropy } from '../../Client/proofs/primitives/entropy';
 import { openEnvelope, sealForSession } from '../../Client/proofs/sealing/envelope';
-import { statementOf, taskRequests } from './requests';
+import { statementOf, taskFollowUps, taskRequests } from './requests';
 
 export async function perform(card: HTMLElement, keys: KeyBox | null, now: () => Date): Promise<ActAnswer> {
   const { command = '', tender = '', lot = '', role = '', form } = card.dataset;
   if (form === undefined) {
-    const answer = await submitWith(taskRequests)(card, keys, now);
+    const answer = await submitWith(taskRequests, taskFollowUps)(card, keys, now);
     if (command === 'begin_opening') {
       new Participation(card).join('host');
     }

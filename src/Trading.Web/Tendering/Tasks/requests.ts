@@ -1,6 +1,7 @@
 // Builds the requests of the inbox's and the opening room's forms that need more than their content.
+import { handOverOf } from '../../Client/acts/hand-over';
 import { placeOf } from '../../Client/acts/lot-requests';
-import type { FilledForm, RequestBuilders, Requests } from '../../Client/acts/submit';
+import type { FilledForm, FollowUps, RequestBuilders, Requests } from '../../Client/acts/submit';
 import { signConsent, type SignedTerms } from '../../Client/pages/consent';
 import { find } from '../../Client/pages/form';
 import { Sentence } from '../../Client/pages/say';
@@ -31,7 +32,8 @@ export const taskRequests: RequestBuilders = {
   },
   form_committee: ({ card, content }) => {
     checkCommittee(card);
-    return content as Requests['form_committee'];
+    const members = Object.entries(content).filter(([name]) => name !== 'defers_hand_over');
+    return Object.fromEntries(members) as Requests['form_committee'];
   },
   answer_clarification: async (form) => {
     const { number, price = 'declined', paragraphs, files } = form.content;
@@ -47,6 +49,14 @@ export const taskRequests: RequestBuilders = {
     const order = content as Requests['order_reevaluation'];
     const { decision = '', ...rest } = order;
     return /^\d{1,6}$/.test(decision) ? { ...rest, objection: Number(decision) } : order;
+  },
+};
+
+export const taskFollowUps: FollowUps = {
+  form_committee: async (form) => {
+    const remarks = form.data as string | null;
+    return remarks === null || form.content['defers_hand_over'] === true ? null
+      : handOverOf(form.keys(), { tender: placeOf(form).tender, role: 'Organisation', time: form.now(), remarks });
   },
 };
 

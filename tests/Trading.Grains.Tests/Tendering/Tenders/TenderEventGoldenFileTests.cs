@@ -19,7 +19,7 @@ public sealed class TenderEventGoldenFileTests
     /// were added later.
     /// </summary>
     public static TheoryData<string> Types => [.. EventCodec<TenderEvent>.Instance.Types, "candidates_published.notice", "clarification_answered.files", "objection_raised.framed",
-        "tender_published.fair_review", "tender_published.other_method", "tender_registered.centre"];
+        "handed_over.in_advance", "tender_published.fair_review", "tender_published.other_method", "tender_registered.centre"];
 
     [Theory]
     [MemberData(nameof(Types))]

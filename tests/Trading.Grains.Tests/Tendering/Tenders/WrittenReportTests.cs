@@ -35,6 +35,20 @@ public sealed class WrittenReportTests
     }
 
     [Fact]
+    public void The_winners_credit_check_is_not_requested_before_the_day_on_which_the_award_is_allowed()
+    {
+        var reported = WithCategory(TenderStageFixture.Candidates, LotCategory.Buildings)
+            .At(TestTenderTerms.Beijing(2027, 1, 5, 9, 0))
+            .When(Tenderee, new NoteWrittenReport(TestTenderTerms.Lot, new(2027, 1, 5)));
+        var from = TenderDeadlines.EarliestAwardTime(reported.State, reported.State.Lots[TestTenderTerms.Lot])!.At;
+        bool IsRequested(DateTimeOffset now) =>
+            TenderTasks.Of(reported.State, Tenderee, now).Any(task => task.Command == "look_up_credit");
+
+        Assert.False(IsRequested(from.AddTicks(-1)));
+        Assert.True(IsRequested(from));
+    }
+
+    [Fact]
     public void The_award_need_not_wait_for_the_written_report_in_non_building_lots_or_if_the_centre_disables_the_wait()
     {
         var scenario = TenderStageFixture.Candidates.At(TestTenderTerms.Beijing(2026, 3, 27, 9, 0));

@@ -63,7 +63,11 @@ public sealed class DraftingScenarioTests
         await reception.ChooseKeyFiles(UserBrowser.SigningKeyOf(participants.Reception));
         await reception.SaveScreenshot("draft-register");
         await reception.DoubleClick("button[data-register]");
-        await UserBrowser.WaitForSuccess(reception.Page.Locator("#register [data-done]"), reception.Page.Locator("#register > .error"));
+
+        // Declining to sign the handover leaves the tender registered, with the ordinary task.
+        await reception.Page.Locator("dialog.step-up").AssertContainsText("部门交接单");
+        await reception.Page.ClickAsync("dialog.step-up .acts > .act:last-child");
+        await reception.Page.Locator("#register [data-not-handed-over]").AssertVisible();
         await Eventually.WaitFor("the hand-over", () => participants.Reception.Client.FindTask(TenderId.Create(Number), null, "hand_over"));
         await reception.CompleteTask("hand_over", UserBrowser.SigningKeyOf(participants.Reception));
 

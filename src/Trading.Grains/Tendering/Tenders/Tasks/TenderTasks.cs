@@ -30,7 +30,7 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> TenderWideTasks(Tender tender, Actor actor, DateTimeOffset now)
     {
-        if (actor.Role == tender.Desk && (actor.Role == Role.Reception || IsFinished(tender) && actor.Role == Role.Organisation))
+        if (actor.Role == tender.Desk && !tender.IsHandedOverForArchiving && (actor.Role == Role.Reception || tender.AreLotsFinished))
         {
             var (from, to) = actor.Role == Role.Reception
                 ? (Department.Reception, Department.Organisation)
@@ -255,7 +255,9 @@ public static class TenderTasks
             yield break;
         }
 
+        // The winner's check counts only on the day of the award, so it is not asked for while the award must wait.
         if (lot.Stage == LotStage.CandidatesPublished && CreditCheckRules.IsDueFromTenderee(tender, lot, now)
+            && AuthorityReportRules.CheckAward(tender, lot, now) is null
             && (!TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity || now >= lot.Award.Published!.Until))
         {
             yield return new(lot.Id, "look_up_credit", null, null, CreditCheckRules.RuleOn(tender, now)!.Source);
@@ -368,10 +370,7 @@ public static class TenderTasks
     /// give a reason for archiving without one.
     /// </summary>
     private static IEnumerable<OpenTask> ArchivingTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
-        tender.Desk == Role.Attestation && lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed
+        tender.IsHandedOverForArchiving && lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed
             ? [new(lot.Id, "close_record", null, null, null) { Wait = TaskWait.Of(tender, actor, new CloseRecord(lot.Id, NoContract: "无"), now) }]
             : [];
-
-    private static bool IsFinished(Tender tender) =>
-        tender.Notice is not null && tender.Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed);
 }
