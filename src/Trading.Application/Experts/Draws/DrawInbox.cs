@@ -44,6 +44,9 @@ internal sealed class DrawInbox(DrawTasksQuery tasks, IExpertDrawIndex draws, IR
                {
                    // Show no tender on the item, because the person who calls the experts must not mention it.
                    Matter = InboxSubject.General, Or = ["note_told", "note_reminded", "note_dismissed"], Address = $"/draws/{calls.Draw}/calls", Count = count,
+
+                   // No rule requires reminding an expert who has accepted.
+                   IsOptional = calls.Waiting.IsEmpty && calls.ToDismiss.IsEmpty,
                    Sentence = "只告知时间和地点，不说项目、单位和其他专家。", Button = "去打电话",
                },
             .. from role in visitor.Roles

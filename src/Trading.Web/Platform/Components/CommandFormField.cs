@@ -80,7 +80,7 @@ internal sealed record CommandFormField(string Id, string Name, string Kind, str
     /// <summary>The resource key of the fold that holds this rarely used field; null if it is always shown.</summary>
     public string? Fold { get; init; }
 
-    /// <summary>Preselects the option if there is no other. Not for a party or a person.</summary>
+    /// <summary>Preselects the option if there is no other. Not for a party.</summary>
     public CommandFormField WithSoleChosen() => Choices is [var sole] ? this with { Value = sole.Value } : this;
 
     /// <summary>Preselects the first option. Not for a party, a person or a verdict.</summary>

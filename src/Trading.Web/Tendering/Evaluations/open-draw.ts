@@ -1,5 +1,6 @@
 // The conditions of a draw: read from the form, signed, and the draw's room opened.
 import { untilOf } from '../../Client/acts/fields';
+import { Participation } from '../../Client/acts/participation';
 import { fromCard } from '../../Client/pages/card-act';
 import { Refused } from '../../Client/pages/centre';
 import { fault, find, summarise } from '../../Client/pages/form';
@@ -39,6 +40,9 @@ form.addEventListener('submit', (event) => {
     }
   }).then((isDone) => {
     if (isDone) {
+      // Publishing the conditions is the centre's decision to take part, so the draw room joins automatically.
+      form.dataset['scope'] = `/draws/${number}`;
+      new Participation(form).join('draw');
       window.location.assign(`/draws/${number}`);
     }
   });

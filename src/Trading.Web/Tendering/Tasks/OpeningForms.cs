@@ -41,11 +41,11 @@ internal sealed class OpeningForms(PageLocalizer t, FormLot lot)
     public static IEnumerable<CommandFormField> Keepers(
         IEnumerable<FieldChoice> attestors, IEnumerable<FieldChoice> supervisors) =>
     [
-        Choice("attestation_certificate", "见证人员", attestors) with
+        Choice("attestation_certificate", "见证人员", attestors).WithSoleChosen() with
         {
             Hint = "请选择今天在场的两位：服务器若中途重启，须由他们共同恢复。",
         },
-        Choice("supervisor_certificate", "监督人员", supervisors),
+        Choice("supervisor_certificate", "监督人员", supervisors).WithSoleChosen(),
     ];
 
     public static IEnumerable<FieldChoice> ChoicesOf(IEnumerable<EncryptionRecipient> keepers) => keepers.Select(one =>
