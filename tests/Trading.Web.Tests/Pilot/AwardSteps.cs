@@ -42,9 +42,7 @@ internal static class AwardSteps
     public static async Task CloseWithStandIn(this PilotCentreFixture pilot)
     {
         var (deputy, security) = (pilot.SystemAdministrator, pilot.SecurityAdministrator);
-        // Use a later day for government procurement, because its archive cannot be closed while the result can still
-        // be challenged.
-        await pilot.BeginDay(2, pilot.IsProcurement ? 24 : 3, deputy, security, pilot.AuditAdministrator, pilot.Attestor);
+        await pilot.BeginDay(2, 3, deputy, security, pilot.AuditAdministrator, pilot.Attestor);
         await security.GoTo($"/admin/parties/{security.Credentials.Code}");
         await security.Select("#assign_cover-choice", (await security.Page.GetAttributeAsync("#cover option:has-text('测试组织员')", "value"))!);
         await security.CheckPage("staff");
@@ -53,12 +51,17 @@ internal static class AwardSteps
         await pilot.AuditAdministrator.CheckPage("cover");
         await pilot.AuditAdministrator.Submit("confirm_cover");
         await deputy.CompleteTask("hand_over");
-        await pilot.Attestor.OpenInboxTask("close_record");
-        await pilot.Attestor.Fill(("[data-command=close_record] textarea", "试运行，不签订合同。"));
-        await pilot.Attestor.Send("close_record", "[data-command=close_record][data-content*='001'] [data-do]");
-        await (pilot.IsProcurement ? Task.CompletedTask : pilot.Attestor.Send("close_record", "[data-command=close_record][data-content*='002'] [data-do]"));
+        await pilot.CloseWithoutContract();
+        await pilot.Attestor.Send("close_record", "[data-command=close_record][data-content*='002'] [data-do]");
         await deputy.OpenInboxTask("end_cover");
         await deputy.Submit("end_cover");
         await deputy.WaitForInbox("中心启用清单");
+    }
+
+    public static async Task CloseWithoutContract(this PilotCentreFixture pilot)
+    {
+        await pilot.Attestor.OpenInboxTask("close_record");
+        await pilot.Attestor.Fill(("[data-command=close_record] textarea", "试运行，不签订合同。"));
+        await pilot.Attestor.Send("close_record", "[data-command=close_record][data-content*='001'] [data-do]");
     }
 }

@@ -11,10 +11,8 @@ internal static class BiddingSteps
     {
         var (agency, tenderee, reception) = (pilot.Agency, pilot.Tenderee, pilot.Reception);
         await Task.WhenAll(tenderee.LogIn(), pilot.Organiser.LogIn(), pilot.Supervisor.LogIn());
-        await reception.OpenInboxTask("accept_draft");
-        pilot.Tender = await reception.Page.InputValueAsync("#number");
-        await reception.Send("accept_draft", "button[data-register]");
-        await reception.CompleteTask("hand_over");
+        await pilot.StoreDepositAccount();
+        pilot.Tender = await reception.RegisterDraft();
         await reception.OpenInboxTask("keep_paper");
         await reception.Fill(("#keep_paper-title", "招标计划"), ("#keep_paper-dated", "2026-12-01"));
         await reception.Attach("#keep_paper-file", "招标计划.pdf", PilotCentreFixture.Pdf("招标计划"));
@@ -27,9 +25,7 @@ internal static class BiddingSteps
         await agency.Fill(pilot.IsProcurement ? [("#request_draw-001-seats-1-take", "5")] : []);
         await agency.CheckPage("draw-request");
         await agency.Submit("request_draw");
-        await reception.OpenInboxTask("open_ledger");
-        await reception.Fill(("#open_ledger-name", "测试启用中心"), ("#open_ledger-number", "6217000000000001"), ("#open_ledger-bank", "测试银行"));
-        await reception.Submit("open_ledger");
+        await reception.WaitForInbox("import_statement");
         await Task.WhenAll(new[] { tenderee, pilot.Attestor, pilot.Supervisor }.Select(async custodian =>
         {
             await custodian.OpenInboxTask("accept_custody");
@@ -38,6 +34,16 @@ internal static class BiddingSteps
             await custodian.Click("article[data-held] [data-open]");
             await custodian.Send("accept_custody", "article[data-held] [data-sign]");
         }));
+    }
+
+    /// <summary>Registers the submitted draft and hands it over in one action. Returns the tender's number.</summary>
+    public static async Task<string> RegisterDraft(this PilotParticipant reception)
+    {
+        await reception.OpenInboxTask("accept_draft");
+        var number = await reception.Page.InputValueAsync("#number");
+        await reception.Send("hand_over", "button[data-register]");
+        await reception.Page.Locator("[data-handed-over]").AssertVisible();
+        return number;
     }
 
     public static async Task SignAndPublish(this PilotCentreFixture pilot)

@@ -22,7 +22,8 @@ internal static class CorrectionSteps
     }
 
     /// <summary>
-    /// Corrects the tender's name after the bids are submitted, a week before the deadline. The deadline does not move.
+    /// Corrects the tender's name after the bids are submitted, a week before the deadline. The deadline does not move,
+    /// and the fair competition review is not repeated.
     /// </summary>
     public static async Task CorrectTypo(this PilotCentreFixture pilot)
     {
@@ -30,7 +31,6 @@ internal static class CorrectionSteps
         await agency.GoTo($"/tenders/{pilot.Tender}");
         await agency.Submit("start_amendment", "#start_amendment [data-do]");
         await agency.Enter(("explanation", "更正项目名称中的错字。"), ("name", Name));
-        await agency.ConfirmFairReview();
         await agency.OpenStep("check");
         await agency.Submit("sign_draft", "button[data-sign]");
         await organiser.LogIn();
@@ -55,10 +55,7 @@ internal static class CorrectionSteps
         Assert.DoesNotContain("data-item=\"start_draft\"", await agency.Read("/desk"), StringComparison.Ordinal);
 
         await Task.WhenAll(reception.LogIn(), pilot.Organiser.LogIn());
-        await reception.OpenInboxTask("accept_draft");
-        var number = await reception.Page.InputValueAsync("#number");
-        await reception.Send("accept_draft", "button[data-register]");
-        await reception.CompleteTask("hand_over");
+        var number = await reception.RegisterDraft();
         await pilot.SignAndPublish();
         Assert.Matches($"(?s){Name}.*此前已流标 1 次", await agency.Read($"/tenders/{number}"));
     }

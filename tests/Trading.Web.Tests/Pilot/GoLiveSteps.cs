@@ -82,6 +82,21 @@ internal static class GoLiveSteps
         await open.AssertCount(3);
     }
 
+    /// <summary>Has one finance officer enter the centre's deposit account, and the other confirm it.</summary>
+    public static async Task StoreDepositAccount(this PilotCentreFixture pilot)
+    {
+        var (first, second) = (pilot.Reception, pilot.Attestor);
+        await first.GoTo("/deposits/account");
+        await first.Fill(
+            ("#enter_centre_account-name", "测试启用中心"), ("#enter_centre_account-number", "6217000000000001"),
+            ("#enter_centre_account-bank", "测试银行"));
+        await first.Submit("enter_centre_account");
+        await first.Page.Locator("#confirm_centre_account").AssertCount(0);
+        await second.OpenInboxTask("confirm_centre_account");
+        await second.CheckPage("centre-account");
+        await second.Submit("confirm_centre_account");
+    }
+
     public static async Task Register(this PilotParticipant person, string? kind = null)
     {
         var (name, code, _, _) = person.Credentials;

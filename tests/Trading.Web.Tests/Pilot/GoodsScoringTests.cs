@@ -71,7 +71,9 @@ public sealed class GoodsScoringTests
         Assert.Contains("69.80", await pilot.Agency.Read($"{pilot.LotPath}/report?former=0"), StringComparison.Ordinal);
 
         await Award(pilot);
-        await pilot.CloseWithStandIn();
+        // The archive cannot be closed while the result can still be challenged.
+        await pilot.BeginDay(2, 24, pilot.Attestor);
+        await pilot.CloseWithoutContract();
         await pilot.Supervisor.LogIn();
         foreach (var archive in new[] { "record", "restricted-record" })
         {

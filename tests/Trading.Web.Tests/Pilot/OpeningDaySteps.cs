@@ -24,7 +24,7 @@ internal static class OpeningDaySteps
         await organiser.CheckPage("draw-conditions");
         await organiser.Submit("open_draw", "#open button[type=submit]");
         await pilot.Supervisor.CompleteTask("countersign_draw");
-        await Task.WhenAll(organiser.Send("join_draw"), pilot.Agency.CompleteTask("join_draw"));
+        await pilot.Agency.CompleteTask("join_draw");
         await organiser.OpenInboxTask("note_answer");
         await organiser.Unlock();
         await organiser.Click("[data-open]");
@@ -70,7 +70,8 @@ internal static class OpeningDaySteps
         return pilot.Everybody.Sum(one => one.Actions) - before;
     }
 
-    public static async Task FormCommittee(this PilotCentreFixture pilot)
+    /// <param name="defersHandOver">Whether the organiser declines to sign the handover with the committee.</param>
+    public static async Task FormCommittee(this PilotCentreFixture pilot, bool defersHandOver = false)
     {
         var (organiser, reception) = (pilot.Organiser, pilot.Reception);
         await reception.OpenInboxTask("import_statement");
@@ -100,7 +101,8 @@ internal static class OpeningDaySteps
             await expert.Submit("bind_expert", "#invitation button[type=submit]");
         }));
         await organiser.GoTo("/desk");
-        await organiser.Send("form_committee");
+        await (defersHandOver ? organiser.Click("[data-name=defers_hand_over]") : Task.CompletedTask);
+        await organiser.Send(defersHandOver ? "form_committee" : "hand_over", "[data-command=form_committee] [data-do]");
         Assert.DoesNotContain("note_answer", await organiser.Read("/desk"), StringComparison.Ordinal);
         await Task.WhenAll(organiser.Leave(), pilot.Supervisor.Leave(), reception.Leave());
     }

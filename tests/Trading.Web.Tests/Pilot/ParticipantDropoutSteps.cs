@@ -49,11 +49,9 @@ internal static class ParticipantDropoutSteps
             await official.Send("decide_failure");
         }
 
-        // A custodian's page normally signs the closing of the decryption window automatically. Here it asks for
-        // confirmation first, because closing excludes a bidder that has not decrypted its bid.
+        // After the rulings, the host's page closes the decryption window. A custodian's page normally signs that
+        // automatically. Here it asks first, because closing excludes a bidder that has not decrypted its bid.
         await pilot.Supervisor.GoTo($"{pilot.LotPath}/room");
-        await pilot.Agency.Page.Locator("main").AssertContainsText("请主持人点击“截止解密”");
-        await pilot.Agency.Send("close_window");
         await Task.WhenAll(new[] { pilot.Attestor, pilot.Supervisor }.Select(async custodian =>
         {
             await custodian.Page.Locator("[data-command=sign_window_shut]").AssertContainsText("有 1 家投标人没有解密");

@@ -59,7 +59,10 @@ internal sealed class PilotParticipant
     public UserInteractionCounts Effort => new(_pages, _clicks, _fields, _keyFileSelections, _passphrases);
 
     /// <summary>The number of buttons pressed that sent a command.</summary>
-    public int Actions { get; private set; }
+    public int Actions => Sent.Count;
+
+    /// <summary>The command of each action. An action with a follow-up is listed under the follow-up.</summary>
+    public List<string> Sent { get; } = [];
 
     /// <summary>
     /// Creates a participant whose browser simulates typing on the inbox page, which stops that page from reloading
@@ -191,10 +194,9 @@ internal sealed class PilotParticipant
     {
         button ??= $"[data-command={command}] [data-do]";
         await Page.Locator($"{button} >> visible=true").First.WaitForAsync();
-        await UserBrowser.ChooseKeepers(Page.Locator($"[data-command={command}]:visible"));
         await Unlock();
         _accepted.Clear();
-        Actions++;
+        Sent.Add(command);
         await Click(button);
         await Eventually.WaitFor($"{command} by {Credentials.Name}", async () =>
         {
@@ -212,6 +214,13 @@ internal sealed class PilotParticipant
 
     /// <summary>Sends a command after which the page reloads or moves on.</summary>
     public Task Submit(string command, string? button = null) => RunAndWaitForLoad(() => Send(command, button));
+
+    /// <summary>Submits a form that the page posts to itself, without a script.</summary>
+    public Task Post(string command, string button)
+    {
+        Sent.Add(command);
+        return RunAndWaitForLoad(() => Click(button));
+    }
 
     /// <summary>Opens a task from the inbox and submits its form with the default values.</summary>
     public async Task CompleteTask(string command)

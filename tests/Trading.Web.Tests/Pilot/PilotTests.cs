@@ -31,7 +31,7 @@ public sealed class PilotTests(ITestOutputHelper output)
         await pilot.Join(pilot.Bidders[0].Credentials.Name, pilot.Bidders[0]);
         var openingActions = await pilot.OpenBids(pilot.DecideUndecryptedBid);
         await pilot.CheckUndecryptedBidNotice();
-        await pilot.FormCommittee();
+        await pilot.FormCommittee(defersHandOver: true);
         await pilot.Evaluate();
         await pilot.Award();
         await pilot.ReplaceWinner();
@@ -44,8 +44,8 @@ public sealed class PilotTests(ITestOutputHelper output)
             output.WriteLine($"{person.Credentials.Name}: {person.Effort}");
         }
 
-        // The opening may take at most 17 user actions, five of which deal with the bid that was not decrypted.
-        Assert.InRange(openingActions, 1, 17);
+        // The opening may take at most 16 user actions, four of which deal with the bid that was not decrypted.
+        Assert.InRange(openingActions, 1, 16);
         // The tenderee acts six times: it signs two mandates for the agency, accepts the role of key custodian, breaks
         // the tie and makes two awards.
         Assert.Equal(6, pilot.Tenderee.Actions);
