@@ -80,6 +80,7 @@ public static class PagesSetup
         services.AddScoped<TodayOpeningsQuery>();
         services.AddScoped<TodayDrawsQuery>();
         services.AddScoped<OpeningOversightQuery>();
+        services.AddScoped<KeyTestQuery>();
         services.AddInbox();
         services.AddLivePages();
         services.AddScoped<CommitteeCandidatesQuery>();

@@ -47,14 +47,13 @@ internal sealed class AwaitedPeople(IPartyNames names, PageLocalizer texts)
     private async Task<string> LabelOf(Tender tender, IGrouping<Role, NextStep> steps)
     {
         // Only an opening names its bidders. The committee's questions to a bidder stay off the screen.
-        var parties = steps.Where(step => step.Owner == Role.Custodian || step.Command == "release_bid")
-            .Select(step => step.Party).OfType<PartyId>().Distinct().ToArray();
+        var silent = steps.Where(step => step.Command == "release_bid").Select(step => step.Bidder).OfType<PartyId>();
         return steps.Key switch
         {
             Role.Platform => texts["系统处理"],
             Role.Expert => texts["{0} 号评委", Join(steps.Select(step => $"{step.Seat}").Distinct())],
-            Role.Custodian => Join(tender.Notice!.Policy.Custodians.Where(one => parties.Contains(new(one.Code))).Select(one => one.Name)),
-            Role.Bidder when await Bidders(parties) is { } bidders => bidders,
+            Role.Custodian => Join(tender.Notice!.Policy.Custodians.Where(one => steps.Any(step => step.Custodian == one.Number)).Select(one => one.Name)),
+            Role.Bidder when await Bidders([.. silent]) is { } bidders => bidders,
             _ => texts[RoleLabels.Of(steps.Key)],
         };
     }

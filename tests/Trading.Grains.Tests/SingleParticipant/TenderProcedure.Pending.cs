@@ -24,9 +24,12 @@ internal sealed partial class TenderProcedure
 
     private bool IsAccepted(PendingTask pending, Random random)
     {
-        var owner = pending.Seat is { } seat
-            ? Seated.ElementAt(seat - 1)
-            : Parties.First(one => one.Role == pending.Role && (pending.Party ?? one.Party) == one.Party);
+        var owner = pending switch
+        {
+            { Seat: { } seat } => Seated.ElementAt(seat - 1),
+            { Custodian: { } number } => Custodians[number - 1],
+            _ => Parties.First(one => one.Role == pending.Role && (pending.Bidder ?? one.Party) == one.Party),
+        };
         var run = (TenderProcedure)Copy();
         var command = Commands.First(type => CommandGenerator.NameOf(type) == pending.Task.Command);
         var isAccepted = run.CommandsFor(owner, pending.Task.Command).Any(one => one is not null && run.Send(owner, one))

@@ -65,8 +65,9 @@ internal sealed class DrawInbox(DrawTasksQuery tasks, IExpertDrawIndex draws, IR
                    // Show no tender on the item, because the person who calls the experts must not mention it.
                    Matter = InboxSubject.General, Or = ["note_told", "note_reminded", "note_dismissed"], Address = $"/draws/{calls.Draw}/calls", Count = count,
                    Sentence = "只告知时间和地点，不说项目、单位和其他专家。", Button = "去打电话",
-                   // While only replies are awaited, the item just leads to the page on which to record them.
-                   IsOptional = due == 0,
+
+                   // Awaited replies need no call, and no rule requires reminding an expert who has accepted.
+                   IsOptional = due == calls.ToRemind.Length,
                },
             .. from room in actor.Role is Role.Organisation or Role.Supervisor ? rooms : []
                let opens = room.Terms.Meeting - DrawRules.UnsealingTime

@@ -19,8 +19,11 @@ internal sealed record NextStep(LotId? Lot, Role Owner, string Command, string T
     /// <summary>The inbox item's <see cref="InboxItem.Part"/>, such as the id of a draw.</summary>
     public string? Part { get; init; }
 
-    /// <summary>The bidder or custodian that must act, if the reader may know it.</summary>
-    public PartyId? Party { get; init; }
+    /// <summary>The bidder that must act, if the reader may know it.</summary>
+    public PartyId? Bidder { get; init; }
+
+    /// <summary>The number of the custodian who must act.</summary>
+    public int? Custodian { get; init; }
 
     /// <summary>The seat of the committee member who must act, if the reader may know it.</summary>
     public int? Seat { get; init; }

@@ -63,6 +63,11 @@ internal sealed class NextStepsQuery(
         var steps = new List<NextStep>();
         foreach (var one in pending)
         {
+            if (one.Task.Command == "accept_custody" && await tasks.IsKeyTested(view, one.Custodian))
+            {
+                continue;
+            }
+
             // Insiders see the ledger's own steps instead of a refund that finance makes.
             var isForFinance = await tasks.IsRefundedByCentre(view.Id, one.Task);
             if (!(isForFinance && isInsider) && StepOf(view, isForFinance ? one with { Role = Role.Finance } : one) is { } step)
@@ -91,7 +96,8 @@ internal sealed class NextStepsQuery(
         {
             Title = task.Labels.NeutralTitle ?? step.Title,
             IsParallel = task.Labels.IsParallel,
-            Party = pending.Party,
+            Bidder = pending.Bidder,
+            Custodian = pending.Custodian,
             Seat = pending.Seat,
         };
     }

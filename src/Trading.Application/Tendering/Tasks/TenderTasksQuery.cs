@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Application.Tendering.Evaluations;
+using Trading.Application.Tendering.Openings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Openings;
@@ -13,7 +14,8 @@ namespace Trading.Application.Tendering.Tasks;
 
 /// <summary>Finds a user's open tasks in one tender.</summary>
 internal sealed class TenderTasksQuery(
-    IGrainFactory grains, TimeProvider clock, IBidOpeningService? openings = null, IScoreSheetService? evaluations = null)
+    IGrainFactory grains, TimeProvider clock, IBidOpeningService? openings = null, IScoreSheetService? evaluations = null,
+    KeyTestQuery? keyTests = null)
     : IPageQuery
 {
     /// <summary>The roles that together restore a session key.</summary>
@@ -54,6 +56,7 @@ internal sealed class TenderTasksQuery(
                     Demonstration = mine?.Demonstrations?.FirstOrDefault(one => one.Lot == task.Lot)?.Demonstration,
                     Draw = TaskLabels.Find(task.Command)?.Form == TaskInputKind.Draw ? await grain.DrawOf(task.Lot!.Value) : null,
                     IsKeptByCentre = await IsRefundedByCentre(tender, task),
+                    IsKeyTested = task.Command == "accept_custody" && await IsKeyTested(view!, NumberOf(view!, visitor.As(role))),
                     IsRecheck = task.Command == "answer_finding"
                         && await grain.EvaluationFor(task.Lot!.Value, visitor.As(role)) is { } room && ScoreRechecks.AwaitsRecheck(room),
                 });
@@ -83,6 +86,13 @@ internal sealed class TenderTasksQuery(
         select RecoveryTask(lot.Id);
 
     private static OpenTask RecoveryTask(LotId lot) => new(lot, "reopen_session", null, null, "电子招标投标办法 第三十一条");
+
+    /// <summary>Whether the custodian's keys recently passed a test in another tender.</summary>
+    public async Task<bool> IsKeyTested(TenderView view, int? custodian) =>
+        custodian is { } number && keyTests is not null && (await keyTests.Of(view)).ContainsKey(number);
+
+    private static int? NumberOf(TenderView view, Actor custodian) => PolicyRecord.Parse(view.Policy!).Custodians
+        .FirstOrDefault(one => custodian.IsByItself(Notice.IdOf(one.SignCertificate)))?.Number;
 
     private async Task<ImmutableArray<OpenTask>> GetKeyRecoveryTasks(ITenderGrain grain, TenderView? view, Actor shareHolder)
     {

@@ -14,8 +14,11 @@ public sealed record PendingTask(Role Role, OpenTask Task)
     /// <summary>Stands for all tasks up to a lot's result, for a reader who may not know the lot's progress.</summary>
     public const string Confidential = "await_result";
 
-    /// <summary>The bidder or custodian that owns the task; null if the role is enough to name the owner.</summary>
-    public PartyId? Party { get; init; }
+    /// <summary>The bidder that owns the task; null for other roles, and while bidders are confidential.</summary>
+    public PartyId? Bidder { get; init; }
+
+    /// <summary>The number of the custodian who owns the task; otherwise null.</summary>
+    public int? Custodian { get; init; }
 
     /// <summary>The seat number of the committee member who owns the task; otherwise null.</summary>
     public int? Seat { get; init; }

@@ -77,7 +77,7 @@ public static class PendingTaskViews
         var isCommitteeWork = pending.Role is Role.Expert or Role.Bidder or Role.Platform;
         return isCommitteeWork && pending.Task.Lot is { } id && tender.Lots[id] is { Stage: LotStage.Evaluating } lot
             ? PendingTask.Placeholder(Role.Expert, lot, PendingTask.Evaluation)
-            : pending with { Party = null };
+            : pending with { Bidder = null };
     }
 
     /// <summary>Returns the task to show while a lot's events are withheld; null while they are public.</summary>

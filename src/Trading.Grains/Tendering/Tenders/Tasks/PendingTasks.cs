@@ -21,7 +21,7 @@ internal static class PendingTasks
         var ofTender =
             from actor in TaskOwners.Officials(tender).Concat(TaskOwners.Custodians(tender)).Append(Actor.Withheld)
             from task in TenderTasks.Of(tender, lots, actor, now)
-            select Assign(actor, task);
+            select Assign(actor, task) with { Custodian = actor.Role == Role.Custodian ? tender.Notice!.CustodianOf(actor)?.Number : null };
         var needed = ofTender.Concat(lots.SelectMany(lot => OfLotParticipants(tender, lot, now)))
             .Where(pending => IsNeeded(tender, pending.Task)).Distinct().ToList();
         var owners = needed.ToLookup(pending => (pending.Task.Lot, pending.Task.Command), pending => pending.Role);
@@ -48,7 +48,7 @@ internal static class PendingTasks
 
     private static PendingTask Assign(Actor actor, OpenTask task) => new(actor.Role, task with { Text = null })
     {
-        Party = actor.Role is Role.Bidder or Role.Custodian && actor != Actor.Withheld ? actor.Party : null,
+        Bidder = actor.Role == Role.Bidder && actor != Actor.Withheld ? actor.Party : null,
     };
 
     private static bool IsNeeded(Tender tender, OpenTask task)
