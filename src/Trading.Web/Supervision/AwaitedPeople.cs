@@ -1,3 +1,4 @@
+using Trading.Application.Parties;
 using Trading.Application.Platform;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Shell;
