@@ -33,7 +33,7 @@ public sealed class DepartmentQueueTests
 
     [Theory]
     [InlineData(TransactionKind.Works, "招标投标法 第二十八条")]
-    [InlineData(TransactionKind.GovernmentProcurement, "政府采购货物和服务招标投标管理办法 第三十三条")]
+    [InlineData(TransactionKind.Procurement, "政府采购货物和服务招标投标管理办法 第三十三条")]
     public void A_step_cites_the_article_of_the_tenders_law(TransactionKind kind, string article)
     {
         var step = new NextStep(TenderApiScenario.Lot, Role.Bidder, "submit_bid", "递交投标文件", Due, "招标投标法 第二十八条");
