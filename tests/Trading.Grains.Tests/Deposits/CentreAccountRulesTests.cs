@@ -27,7 +27,7 @@ public sealed class CentreAccountRulesTests
         var changing = Confirmed.When(Second(new EnterCentreAccount(Other)));
         var withNewKey = LedgerFixture.FirstOfficer with
         {
-            Certificate = Digest.OfUtf8("new key"), Former = [LedgerFixture.FirstOfficer.Certificate],
+            Certificate = Digest.OfUtf8("new key"), Former = [new FormerKey(LedgerFixture.FirstOfficer.Certificate, null)],
         };
 
         Assert.Equal((null, Account, Account), (Entered.State.Account, Confirmed.State.Account, changing.State.Account));

@@ -31,22 +31,26 @@ public sealed class KeyTestQueryTests
             string.Join(' ', (await scope.ServiceProvider.GetRequiredService<KeyTestQuery>().Of(tender)).Keys.Order());
         TenderView OpeningAt(DateTimeOffset at) => view with { Schedule = view.Schedule! with { Deadline = at, Opening = at } };
 
+        // The revocation of an unregistered key would go unnoticed, so its test does not count.
+        Assert.Equal("2", await Tested(view));
+        await first.Tenderee.Client.AddCertificate(first.Custodians[0].Encryption);
+        await first.Supervisor.Client.AddCertificate(first.Custodians[2].Encryption);
         Assert.Equal("1 2 3", await Tested(view));
         Assert.True((await CustodyItem(scope, first.Custodians[0])).IsOptional);
         Assert.Contains($"验证记录见 {first.Tender}", await ReadPage(host, second.Tender), StringComparison.Ordinal);
         Assert.Equal("", await Tested(OpeningAt(first.Custodians[0].Encryption.NotAfter.AddDays(1))));
 
-        var (revoking, replacing) = (first.Custodians[0], first.Custodians[1]);
+        var (revoking, replacing) = (first.Custodians[0], first.Custodians[2]);
         await revoking.Client.Execute(revoking.Party, new RevokeCertificate(revoking.Encryption.Id, "遗失"));
         await replacing.Client.SucceedKey((await CentreHost.Certify(replacing.Client, "测试保管人", replacing.Party.Value)).Identity);
-        Assert.Equal("3", await Tested(view));
+        Assert.Equal("2", await Tested(view));
         Assert.False((await CustodyItem(scope, revoking)).IsOptional);
 
         var lapse = testedAt.AddDays(KeyTestQuery.ValidDays);
         host.Clock.MoveTo(lapse.AddMinutes(-1));
-        Assert.Equal("3", await Tested(OpeningAt(lapse.AddDays(1))));
+        Assert.Equal("2", await Tested(OpeningAt(lapse.AddDays(1))));
         host.Clock.MoveTo(lapse.AddMinutes(1));
-        Assert.Equal(("", "3"), (await Tested(OpeningAt(lapse.AddDays(1))), await Tested(view)));
+        Assert.Equal(("", "2"), (await Tested(OpeningAt(lapse.AddDays(1))), await Tested(view)));
     }
 
     private static async Task<string> ReadPage(CentreHost host, TenderId tender)
