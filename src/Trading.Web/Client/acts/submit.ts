@@ -14,7 +14,7 @@ import { readText } from './field-kinds';
 import { contentOf } from './content';
 import { wrong } from './fields';
 import { runFollowUp, type FollowUp } from './follow-up';
-import { isAutomatic } from './participation';
+import { isCovered } from './participation';
 
 /** The request of each command, by the command's name. */
 export type Requests = components['schemas']['Requests'];
@@ -83,7 +83,7 @@ export function submitWith(builders: RequestBuilders, followUps: FollowUps = {})
       keys: () => box ?? noKeys(),
       now,
     };
-    if (asksFirst === 'true') {
+    if (asksFirst === 'true' && !isCovered(card)) {
       await confirm(card, form);
     }
 
@@ -112,7 +112,7 @@ async function send(
     delete request['id'];
   }
 
-  const [path, words] = [`${withNewId(acts, card)}/${command}`, isAutomatic(card) ? null : title];
+  const [path, words] = [`${withNewId(acts, card)}/${command}`, isCovered(card) ? null : title];
   try {
     return await (final === 'true' ? finalAct(keys(), words, path, request, role, alsoSigned)
       : act(path, request, role));
