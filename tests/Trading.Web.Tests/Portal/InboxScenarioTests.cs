@@ -30,7 +30,8 @@ public sealed class InboxScenarioTests
 
     private static async Task HandOver(TenderApiScenario scenario, SharedBrowserScope browser)
     {
-        (string Id, string Name)[] tenders = [("SZ2026-011", Formula), ("SZ2026-012", "测试学校扩建工程"), ("SZ2026-013", "测试医院改造工程")];
+        (string Id, string Name)[] tenders =
+            [("SZ2026-010", "测试泵站工程"), ("SZ2026-011", Formula), ("SZ2026-012", "测试学校扩建工程"), ("SZ2026-013", "测试医院改造工程")];
         foreach (var (id, name) in tenders)
         {
             await scenario.Reception.Client.Execute(new TenderId(id), new RegisterTender(
@@ -42,8 +43,8 @@ public sealed class InboxScenarioTests
         var userBrowser = await UserBrowser.Open(browser, scenario.Host);
         var page = userBrowser.Page;
         await userBrowser.LogInAndOpen(UserBrowser.SigningKeyOf(scenario.Reception), "/desk");
-        await page.Locator("h1 .count").AssertContainsText("3");
-        await page.Locator(".matter").AssertCount(3);
+        await page.Locator("h1 .count").AssertContainsText("4");
+        await page.Locator(".matter").AssertCount(4);
         await userBrowser.AssertNoOverflow("inbox-reception");
 
         await page.FillAsync("#inbox-q", "移交　ｓｚ2026-011");
@@ -69,12 +70,19 @@ public sealed class InboxScenarioTests
         await userBrowser.DisableAutoConfirm();
         await page.DblClickAsync("#batch button");
         await page.Locator("dialog.step-up").AssertContainsText("测试学校扩建工程");
+
+        // The first tender is handed over elsewhere while the dialog is open. Its refusal must not stop the others.
+        var (first, officer) = (new TenderId(tenders[0].Id), scenario.Reception);
+        var statement = officer.Identity.Sign((await officer.Client.FindTask(first, null, "hand_over"))!.Text!);
+        await officer.Client.Execute(first, new HandOver(statement, Role.Organisation, officer.Identity.Certificate.ToPem()));
         await page.ClickAsync("dialog.step-up .act:first-child:enabled");
         await page.GetByText("已办理 2 项。").WaitForAsync();
-        await page.Locator("h1 .count").AssertContainsText("1");
+        await page.Locator("#batch [data-left-out] li:has(a[href*=sz2026-010]) .words").AssertContainsText("刷新");
+        await page.Locator("#batch input:checked").AssertCount(0);
+        await page.Locator("h1 .count").AssertContainsText("2");
         await page.SetViewportSizeAsync(360, 800);
         await userBrowser.AssertNoOverflow("inbox-handed-over-phone");
-        foreach (var (id, expected) in tenders.Select(one => one.Id).Zip([Role.Organisation, Role.Organisation, Role.Reception]))
+        foreach (var (id, expected) in tenders.Select(one => one.Id).Zip([Role.Organisation, Role.Organisation, Role.Organisation, Role.Reception]))
         {
             Assert.Equal(expected, (await scenario.Reception.Client.Tender(new TenderId(id))).Desk);
         }

@@ -22,6 +22,7 @@ const act: Act = (card, ...rest) => (drawOf(card) === undefined ? perform : perf
 const now = startLive(root, mergeRows);
 const batch = new Batch(find(root, '#batch'), box, now, act);
 start(rows);
+showState();
 
 keys.addEventListener('submit', (event) => {
   event.preventDefault();
