@@ -80,6 +80,7 @@ public static class PagesSetup
         services.AddScoped<TodayOpeningsQuery>();
         services.AddScoped<TodayDrawsQuery>();
         services.AddScoped<OpeningOversightQuery>();
+        services.AddScoped<KeyTestQuery>();
         services.AddInbox();
         services.AddLivePages();
         services.AddScoped<CommitteeCandidatesQuery>();
@@ -95,7 +96,6 @@ public static class PagesSetup
         services.AddSingleton<ConfirmedCredentialMatcher>();
         services.AddAssist();
         services.AddScoped<DepartmentQueueBuilder>();
-        services.AddScoped<NextStepsQuery>();
         services.AddScoped<UserProjectsQuery>();
         services.AddScoped<BidHistoryQuery>();
         services.AddScoped<QueueModel>();

@@ -1,14 +1,17 @@
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Auctions;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 
 namespace Trading.Application.Deposits;
 
 /// <summary>Finance's inbox items for the ledgers of lots and auctions.</summary>
-internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, IDepositAccountService accounts, IGrainFactory grains) : IInboxSource
+internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, IDepositAccountService accounts, IGrainFactory grains)
+    : IInboxSource, INextStepSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
@@ -21,15 +24,11 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         var shared = new HashSet<string>();
         foreach (var lot in (await lots.Active()).Where(one => actor.Serves(one.Centre)))
         {
-            var item = Item(InboxSubject.OfTender(lot.Tender.Value, lot.TenderName), lot.Address) with
-            {
-                Part = lot.Lot.Value, Detail = lot.LotName, Due = lot.Due is { } day ? BeijingDay.EndOf(day) : null,
-            };
-            found.AddRange([.. LotItems(lot, item), .. PaymentItems(lot.Ledger, actor, item)]);
+            found.AddRange(ItemsOf(lot, actor));
             if (lot.Ledger is { IsAccountShared: true, Terms: not null, Account: { } account } && shared.Add(account.Number)
                 && !(await accounts.Unmatched(IDepositAccountGrain.KeyOf(account))).IsEmpty)
             {
-                found.Add(item with { Command = "claim_line", Title = "共用账户的未匹配流水", Due = null });
+                found.Add(Item(lot) with { Command = "claim_line", Title = "共用账户的未匹配流水", Due = null });
             }
         }
 
@@ -46,6 +45,10 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         return found;
     }
 
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) => owner.Role != Role.Finance
+        ? []
+        : (await lots.Read(tender.Lots.Select(lot => (tender.Id, lot.Id)))).SelectMany(lot => ItemsOf(lot, owner));
+
     public static string TitleOf(LedgerPendingStep wait) => wait switch
     {
         LedgerPendingStep.Account => "设立收款账户",
@@ -57,11 +60,32 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
         _ => "无待办",
     };
 
+    private static IEnumerable<InboxItem> ItemsOf(LotLedger lot, Actor actor) =>
+        [.. LotItems(lot, Item(lot)), .. PaymentItems(lot.Ledger, actor, Item(lot))];
+
+    private static InboxItem Item(LotLedger lot) => Item(InboxSubject.OfTender(lot.Tender.Value, lot.TenderName), lot.Address) with
+    {
+        Part = lot.Lot.Value, Detail = lot.LotName, Due = lot.Due is { } day ? BeijingDay.EndOf(day) : null,
+    };
+
     private static IEnumerable<InboxItem> LotItems(LotLedger lot, InboxItem item) => lot.Waits switch
     {
-        LedgerPendingStep.Account => [WithCommand(item, "open_ledger", LedgerPendingStep.Account) with { Due = lot.Bonds.Deadline }],
+        LedgerPendingStep.Account =>
+        [
+            WithCommand(item, "open_ledger", LedgerPendingStep.Account) with
+            {
+                Due = lot.Bonds.Deadline, Sentence = "在“保证金”页面启用中心保证金账户之后，新发布的标段不必再办。",
+            },
+        ],
         LedgerPendingStep.Deadline => [WithCommand(item, "import_statement", LedgerPendingStep.Statement) with { Wait = InboxBlockReason.Of(LedgerRefusal.BankFileTooEarly, lot.Bonds.Deadline) }],
         LedgerPendingStep.Statement => [WithCommand(item, "import_statement", LedgerPendingStep.Statement)],
+        LedgerPendingStep.Refunds when lot.MayDeferRefunds =>
+        [
+            WithCommand(item, "prepare_refunds", LedgerPendingStep.Refunds) with
+            {
+                IsOptional = true, Sentence = "现在可以退还未中标人的保证金，也可以在合同签订之后与中标人的一并退还。",
+            },
+        ],
         LedgerPendingStep.Refunds => [WithCommand(item, "prepare_refunds", LedgerPendingStep.Refunds)],
         _ => [],
     };

@@ -61,7 +61,8 @@ internal sealed class GoLiveChecklist(
         [
             Step("受理、组织、见证三个部门都有人任职", Departments.All(HasKey), "各一人，每人添加签名和加密两张证书，再授予角色。"),
             Step("两名财务人员已指定", centre.Holders(Role.Finance, now).Skip(1).Any(), "退还保证金须两人办理，可由受理和见证人员兼任。"),
-            Step("通知员已指定", HasKey(Role.Notifier), "宜由不经办项目的人员担任，或者使用自动通知。"),
+            Step("通知员已指定", HasKey(Role.Notifier), "请启用自动通知，通知员只处理例外。通知员看得到专家的电话，应由不接触项目的人员担任。")
+                with { HelpTopic = "calls" },
             Step("中心的保管人已指定", HasKey(Role.Custodian), "可由见证人员兼任。"),
             Step("有人缺勤时可以代岗", HasKey(Role.SystemAdministrator) || Departments.All(role => centre.Holders(role, now).Skip(1).Any()),
                 "为系统管理员添加加密证书，或者每个部门配备两人。见证和通知员宜各有两人。"),
@@ -78,7 +79,8 @@ internal sealed class GoLiveChecklist(
 
     private async Task<ImmutableArray<GoLiveChecklistItem>> OfReception(CentreId? centre, DateTimeOffset now) =>
     [
-        new(Role.Reception, "评标专家已入库", "/experts", draws.Pools.Any(), "每个专业不少于抽取人数的两倍；导入之后由见证人员审核，并邀请专家绑定证书。"),
+        new(Role.Reception, "评标专家已入库", "/experts", draws.Pools.Any(),
+            "先导入专业分类，页面才显示专业名称。每个专业不少于抽取人数的两倍；导入之后由见证人员审核，并邀请专家绑定证书。"),
         new(Role.Reception, "评标室和工位已登记", "/venues#rooms",
             !(await seats.Day(centre == CentreId.All ? null : centre, BeijingDay.Of(now))).Seats.IsEmpty,
             "先添加评标室，再在“工位预约”添加至少五个工位；评委凭工位签到和录像。"),
@@ -92,4 +94,7 @@ internal sealed record GoLiveChecklistItem(Role Role, string What, string Addres
 {
     /// <summary>The setting that the operator must change; null if the step is done on a page.</summary>
     public string? Setting { get; init; }
+
+    /// <summary>The anchor of the step's instructions on the help page, if it has any.</summary>
+    public string? HelpTopic { get; init; }
 }

@@ -48,6 +48,9 @@ public sealed record TenderView(
     /// </summary>
     public ImmutableArray<CustodianView> Custodians { get; init; } = [];
 
+    /// <summary>True if the organisation department can sign its handover in advance now; otherwise null.</summary>
+    public bool? AcceptsAdvanceHandOver { get; init; }
+
     /// <summary>
     /// The <see cref="Deadlines"/> that were extended because public holidays were announced later, with their new
     /// times; null if there are none.
@@ -175,6 +178,9 @@ public sealed record LotView(
 
     /// <summary>The new opening time after a suspension or postponement; null unless announced.</summary>
     public DateTimeOffset? NewOpening { get; init; }
+
+    /// <summary>True if a suspension outlasted the opening time and the host has yet to announce a new one; otherwise null.</summary>
+    public bool? AwaitsOpeningTime { get; init; }
 
     /// <summary>The reason for postponing the opening (推迟开标), or null.</summary>
     public string? Postponed { get; init; }

@@ -22,7 +22,7 @@ internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex dra
         foreach (var listed in draws.Current.Where(room => room.Stage != DrawStage.Void))
         {
             var grain = grains.GetGrain<IDrawGrain>(listed.Id.Value);
-            if (await DrawActionForm.Of(visitor, grain) is not { } forms)
+            if (await DrawActionForm.Of(visitor.InEachRole, grain) is not { } forms)
             {
                 continue;
             }
