@@ -13,8 +13,8 @@ namespace Trading.Application.Experts.Draws;
 /// </param>
 internal sealed record DrawActionForm(DrawRoom Room, Role Role, string Command, DrawActions Actions)
 {
-    /// <summary>The form's key, unique on the page.</summary>
-    public string Key => $"{Command}-{Room.Id}-{Role}".ToLowerInvariant();
+    /// <summary>The form's key, which equals that of its inbox item.</summary>
+    public string Key => $"{Command}-{Room.Terms.Tender}-{Room.Id}-{Role}".ToLowerInvariant();
 
     /// <summary>
     /// The encryption keys of the computers that may print the sealed letter, which lists the drawn experts.

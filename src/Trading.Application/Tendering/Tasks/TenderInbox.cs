@@ -77,7 +77,7 @@ internal sealed class TenderInbox(
         return
             from lot in tender.Lots
             let formsCommittee = mine.Tasks.Any(task => task.Command == "form_committee" && task.Lot == lot.Id)
-            let item = DrawItem(tender, lot, mine.Preparations.FirstOrDefault(one => one.Lot == lot.Id), formsCommittee)
+            let item = DrawItem(tender, lot, mine.Preparations?.FirstOrDefault(one => one.Lot == lot.Id), formsCommittee)
             where item is not null
             select item with { Part = lot.Id.Value };
     }

@@ -1,6 +1,6 @@
 // Asks once for a choice that several cards of a batch need, such as the two key holders of each opening.
 import { element } from '../pages/element';
-import type { BatchItem } from './batch-item';
+import { batchItems, type BatchItem } from './batch-item';
 
 export class BatchChoices {
   private readonly chosen = new Map<string, string>();
@@ -29,7 +29,8 @@ export class BatchChoices {
     shared.value = this.chosen.get(name) ?? (values.size === 1 ? [...values].join() : '');
     shared.addEventListener('change', () => {
       this.chosen.set(name, shared.value);
-      for (const list of lists) {
+      // A live page may have replaced the cards since this field was made.
+      for (const list of batchItems().flatMap(({ card }) => listsOf(card)).filter((one) => nameOf(one) === name)) {
         choose(list, shared.value);
       }
     });

@@ -3,6 +3,7 @@ import { factsOf } from '../pages/case-facts';
 import { find } from '../pages/form';
 import { commandRows } from '../summary/command';
 import type { Summary } from '../summary/statement';
+import type { Row } from '../summary/values';
 import { runsAutomatically } from './automatic';
 import { contentOf } from './content';
 import { needsOwnCheck } from './custody';
@@ -19,6 +20,8 @@ export interface BatchItem {
 /** What a person confirms of one card. The card is sent only while it still says the same. */
 export interface Confirmed {
   readonly statement: string | null;
+  readonly facts: readonly Row[];
+  /** Stands in for the statement if there is none. */
   readonly summary: Summary;
   readonly fingerprint: string;
 }
@@ -45,6 +48,7 @@ export async function describe({ card, title, subject }: BatchItem, now: () => D
   const draw = card.querySelector<HTMLElement>('[data-draw]')?.dataset['draw'];
   return {
     statement,
+    facts,
     summary: { title: `${title} · ${subject}`, rows: [...facts, ...commandRows(entered, () => undefined)] },
     fingerprint: JSON.stringify([statement, content, card.dataset['script'], draw]),
   };

@@ -45,6 +45,11 @@ export class Batch {
       return;
     }
 
+    if (items.some(({ card }) => !this.listed.includes(`${card.id} `))) {
+      // Beside new tasks, the last result would read as theirs.
+      find(this.panel, '[data-result]').textContent = '';
+    }
+
     this.listed = listed;
     this.panel.hidden &&= items.length < Number(this.panel.dataset['fewest']);
     find<HTMLElement>(this.panel, '[data-ready]').hidden = items.length === 0;
@@ -75,21 +80,25 @@ export class Batch {
 
   private async start(): Promise<void> {
     const [wrong, line] = [find<HTMLElement>(this.panel, '[data-error]'), find<HTMLElement>(this.panel, '[data-working]')];
-    wrong.hidden = true;
+    const result = find<HTMLElement>(this.panel, '[data-result]');
+    [wrong.hidden, result.textContent] = [true, ''];
     try {
-      await busy(this.button, line, say('正在办理…', 'Working …'), (tell) => this.run(tell));
+      let done = 0;
+      await busy(this.button, line, say('正在办理…', 'Working …'), async (tell) => {
+        done = await this.run(tell);
+      });
+      this.update();
+      result.textContent = say(`已办理 ${done} 项。`, `Done: ${done}.`);
+      result.focus();
     } catch (failure) {
       wrong.textContent = sentenceOf(failure);
       wrong.hidden = false;
     }
-
-    this.update();
   }
 
-  private async run(tell: (words: string) => void): Promise<void> {
+  /** Returns the number of tasks that were done. */
+  private async run(tell: (words: string) => void): Promise<number> {
     const ticked = [...this.panel.querySelectorAll<HTMLInputElement>('input:checked')].map(({ value }) => value);
-    const result = find<HTMLElement>(this.panel, '[data-result]');
-    result.textContent = '';
     find(this.panel, '[data-left-out]').replaceChildren();
     // A wrong key is reported once, not on every card.
     await this.box.open(this.panel.dataset['needs'] === 'encrypt' ? 'encrypt' : 'sign');
@@ -102,8 +111,7 @@ export class Batch {
       done += Number(isDone);
       tell(say(`正在办理：${done} / ${members.length}`, `Working: ${done} / ${members.length}`));
     });
-    result.textContent = say(`已办理 ${done} 项。`, `Done: ${done}.`);
-    result.focus();
+    return done;
   }
 
   private async prepare(items: readonly BatchItem[]): Promise<readonly Member[]> {
@@ -149,7 +157,7 @@ export class Batch {
 
   private report({ title, subject, address }: BatchItem, failure: unknown): void {
     const [entry, link] = [element('li'), element('a', `${title} · ${subject}`)];
-    link.href = address;
+    [link.href, link.target] = [address, address.startsWith('#') ? '' : '_blank'];
     entry.append(link, element('span', sentenceOf(failure), 'words'));
     find(this.panel, '[data-left-out]').append(entry);
   }
@@ -165,6 +173,7 @@ async function confirm(members: readonly Member[]): Promise<void> {
       'Each task is signed and recorded separately, and cannot be taken back. Check the details.'),
     button: say('确认并办理', 'Confirm and submit'),
     tasks: members.filter(({ statement }) => statement === null).map(({ summary }) => summary),
+    statementFacts: new Map(members.map(({ statement, facts }) => [statement ?? '', facts])),
     summary: [...new Set(sentences)],
   }, members.flatMap(({ statement }) => statement ?? []));
   await closed;

@@ -21,6 +21,8 @@ export interface Agreement {
   readonly facts?: readonly Row[];
   /** The tasks of a batch that have no statement to show. */
   readonly tasks?: readonly Summary[];
+  /** What a batch shows under each statement, by its text, because the statement names it only by a digest. */
+  readonly statementFacts?: ReadonlyMap<string, readonly Row[]>;
   /** The canonical JSON of the command that a step-up/1 statement confirms. */
   readonly command?: string;
   /** Display names of identifiers that only this page knows. */
@@ -93,11 +95,12 @@ function pause(): Promise<void> {
 }
 
 async function contentOf(
-  { summary = [], tasks = [], command, names }: Agreement, texts: readonly string[],
+  { summary = [], tasks = [], statementFacts, command, names }: Agreement, texts: readonly string[],
 ): Promise<readonly HTMLElement[]> {
   const parts = await Promise.all(texts.map(async (text) => {
     const confirmed = typeOf(text) === 'step-up/1' ? command : undefined;
-    return summaryView(summaryOf(text, { ...await contextOf(text, confirmed, names), command: confirmed }), text);
+    const { title, rows } = summaryOf(text, { ...await contextOf(text, confirmed, names), command: confirmed });
+    return summaryView({ title, rows: [...rows, ...statementFacts?.get(text) ?? []] }, text);
   }));
   parts.push(...tasks.map((task) => summaryView(task, '')));
   if (summary.length > 0) {

@@ -42,7 +42,7 @@ internal sealed class DrawForms(PageLocalizer t, DrawId draw, Role role)
             "refuse_appointment" => Disagree(),
             _ => throw new InvalidOperationException($"The draw room has no form for {card.Command}."),
         };
-        return form with { Suffix = $"{draw}-{role}", IsOptional = card.IsOptional };
+        return form with { Suffix = card.Key[(card.Command.Length + 1)..], IsOptional = card.IsOptional };
     }
 
     private CommandForm Countersign(Digest terms) => new(typeof(CountersignDraw), _target, _labels)

@@ -54,12 +54,13 @@ internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex dra
     private static bool IsDue(DrawActionForm form, DateTimeOffset now) =>
         !form.IsOptional && !(form.Command == "recover_secret" && now < form.Actions.OthersMayActAt);
 
-    /// <summary>Only the room shows why a draw is repeated or widened, and what the other tasks are about.</summary>
+    /// <summary>Only the room shows why a draw is repeated or widened, which regions lend to it, and what the other tasks are about.</summary>
     private static bool IsDoneHere(DrawActionForm form) =>
         form.Command == "countersign_draw" ? IsOrdinary(form.Room)
         : form.Step is not null || form.Command == "join_draw" || KeyShares.Contains(form.Command);
 
-    private static bool IsOrdinary(DrawRoom room) => room.Terms is { Replaces: null, Widening: null, Lent: null };
+    private static bool IsOrdinary(DrawRoom room) =>
+        room.Terms is { Replaces: null, Widening: null } && room.Terms.AllParts().All(part => part.Lent is null);
 
     private static TodayCard CardOf(DrawActionForm form) => new(form.Key, form.Print, DrawTaskLabels.Tasks.Title(form.Command))
     {

@@ -19,6 +19,8 @@ internal sealed class TodayOpeningsQuery(
     IGrainFactory grains, IRunningTenders running, DashboardTaskBuilder tasks, IBidOpeningService openings,
     IPartyNames names, PageLocalizer texts)
 {
+    private const int MaxBidsShown = 20;
+
     public async Task<IReadOnlyList<TodayRow>> Of(CurrentUser visitor, DateTimeOffset now, CancellationToken cancellation)
     {
         var (rows, today) = (new List<TodayRow>(), BeijingDay.Of(now));
@@ -44,9 +46,13 @@ internal sealed class TodayOpeningsQuery(
 
                 var stage = TenderPage.StageOf(tender, lot, now);
                 var room = $"/tenders/{tender.Id}/lots/{lot.Id}/room";
+                var bids = cards.FirstOrDefault(card => card.Task!.Command == "confirm_opening")?.Task!.Opening?.Rows ?? [];
                 rows.Add(new(room, $"{tender.Name} · {lot.Name}", DomainLabels.Of(stage), DomainLabels.ClassOf(stage), at)
                 {
                     Cards = [.. cards],
+                    ReadOut = [.. await Task.WhenAll(
+                        bids.Take(MaxBidsShown).Select(async row => (await names.NameOf(row.Bidder, cancellation), row)))],
+                    MoreBids = Math.Max(0, bids.Length - MaxBidsShown),
                     Waiting = stage <= LotStage.Opened ? await WaitingOf(official, tender, lot, now, cancellation) : null,
                 });
             }

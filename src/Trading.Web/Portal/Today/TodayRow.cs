@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Application.Experts.Draws;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Draws;
+using Trading.Grains.Tenders;
 using Trading.Web.Platform.Components;
 
 namespace Trading.Web.Portal.Today;
@@ -19,6 +20,12 @@ internal sealed record TodayRow(string Room, string Subject, string Stage, strin
 
     /// <summary>The names of the organisations whose experts the draw excludes.</summary>
     public ImmutableArray<string> Recused { get; init; } = [];
+
+    /// <summary>The first rows of the opening record, while it awaits confirmation.</summary>
+    public ImmutableArray<(string Bidder, OpeningRow Row)> ReadOut { get; init; } = [];
+
+    /// <summary>The number of further rows in the opening record.</summary>
+    public int MoreBids { get; init; }
 
     public WaitingStatusMessage? Waiting { get; init; }
 

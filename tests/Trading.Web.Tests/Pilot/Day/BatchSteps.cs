@@ -20,25 +20,8 @@ internal static class BatchSteps
     public static async Task ConfirmTogether(this PilotParticipant official, string command, int count)
     {
         await official.Ticks(command).AssertCount(count);
-        foreach (var list in await official.Page.Locator("#batch select").AllAsync())
-        {
-            if (await list.InputValueAsync() == "")
-            {
-                var first = await list.Locator("option:nth-child(2)").GetAttributeAsync("value");
-                await official.Select($"#{await list.GetAttributeAsync("id")}", first!);
-            }
-        }
-
         await official.Browser.SaveScreenshot($"day-ready-{command}");
         await official.Send(command, "[data-confirm-batch]", times: count);
-        await official.Page.Locator("#batch [data-result]").AssertContainsText($"已办理 {count} 项");
-    }
-
-    public static async Task ConfirmIfOffered(this PilotParticipant official, string command)
-    {
-        if (await official.Ticks(command).CountAsync() is > 0 and var count)
-        {
-            await official.ConfirmTogether(command, count);
-        }
+        await official.Page.Locator("[data-confirm-batch]:disabled, [data-left-out] li").AssertCount(0);
     }
 }

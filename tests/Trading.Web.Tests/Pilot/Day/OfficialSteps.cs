@@ -15,10 +15,9 @@ internal sealed class OfficialSteps(DayCentre centre)
         await reception.LogIn();
         await DoEach(reception, "accept_draft", async () =>
         {
-            await reception.Send("accept_draft", "button[data-register]");
-            await reception.Page.Locator("#register [data-done]").AssertVisible();
+            await reception.Send("hand_over", "button[data-register]");
+            await reception.Page.Locator("[data-handed-over]").AssertVisible();
         });
-        await reception.ConfirmIfOffered("hand_over");
         await reception.EndDay();
     }
 
@@ -60,7 +59,6 @@ internal sealed class OfficialSteps(DayCentre centre)
         await supervisor.Page.Locator("[data-fact=回避单位]:has-text('测试县教育局')").AssertCount(Count);
         await supervisor.CheckPage("day-draws");
         await supervisor.ConfirmTogether("countersign_draw", Count);
-        await organiser.ConfirmIfOffered("join_draw");
         await companies.DrawExperts();
         await centre.CallExperts();
     }

@@ -1,5 +1,4 @@
 using Trading.Grains.Tenders;
-using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Pilot.Day;
@@ -26,6 +25,7 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         DayTender[] all = [.. centre.Tenders];
         centre.Host.Clock.MoveTo(centre.Deadline);
         await ConfirmTogether(Custodians, "sign_live_set", all);
+        await ChooseKeyHolderOnce();
         await ConfirmTogether([centre.Organiser], "begin_opening", all);
         await companies.Decrypt(..2);
 
@@ -36,6 +36,7 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         await UnlockAgain(centre.Organiser);
 
         await companies.DrawCoefficients(all[..^1]);
+        await centre.Attestor.Page.Locator("[data-read-out]:has-text('7,600,000.00 元')").AssertCount(1);
         await ConfirmTogether([centre.Organiser, centre.Attestor], "confirm_opening", all[..^1]);
         Assert.Equal(LotStage.BidderRelease, (await centre.LotOf(Troubled)).Stage);
         await OpenWithoutSilentBidder();
@@ -46,6 +47,19 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         }
 
         Assert.All(centre.Officials, one => Assert.Equal(one.Actions - before[one], _actions[one].Count));
+    }
+
+    private async Task ChooseKeyHolderOnce()
+    {
+        const string Shared = "#batch-attestation_certificate";
+        var host = centre.Organiser;
+        await host.Ticks("begin_opening").AssertCount(centre.Tenders.Count);
+        var holder = await host.Page.InputValueAsync(Shared);
+        var unchosen = host.Page.Locator("[data-name=attestation_certificate] option[value='']:checked");
+        await host.Page.SelectOptionAsync(Shared, "");
+        await unchosen.AssertCount(centre.Tenders.Count);
+        await host.Select(Shared, holder);
+        await unchosen.AssertCount(0);
     }
 
     /// <summary>A page that is loaded after a restart has no key. It asks once, and then runs the steps of all lots.</summary>
@@ -72,7 +86,6 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
             await DecideAlone(official, "decide_failure", "有投标人没有解密");
         }
 
-        await CloseDecryption();
         foreach (var custodian in Custodians)
         {
             await custodian.Page.Locator($"{TroubledRow} [data-command=sign_window_shut]").AssertContainsText("有 1 家投标人没有解密");
@@ -84,18 +97,6 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         await centre.Attestor.CheckPage("day-warning");
         await centre.Attestor.Browser.CheckAccessibility();
         await DecideAlone(centre.Attestor, "confirm_opening", "有投标文件未开启");
-    }
-
-    /// <summary>The host presses the button only if the page asks for it.</summary>
-    private async Task CloseDecryption()
-    {
-        var button = centre.Organiser.Page.Locator($"{TroubledRow} details[open] [data-command=close_window] [data-do]");
-        var asks = await Eventually.WaitFor("the end of decryption", async () =>
-            (await centre.LotOf(Troubled)).Stage != LotStage.BidderRelease ? "no" : await button.IsVisibleAsync() ? "yes" : null);
-        if (asks == "yes")
-        {
-            await DecideAlone(centre.Organiser, "close_window", "有投标人没有解密");
-        }
     }
 
     /// <summary>Checks that the task is not in the batch, says why and links to its room. Then does it on its own card.</summary>
