@@ -5,11 +5,12 @@ using Trading.Grains.Shell;
 using Trading.Proofs.Tests.Certificates;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
+using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Pilot;
 
 /// <summary>Counts the officials' actions in a works tender without detours, from registration to the dossier.</summary>
-public sealed class ActionCountTests
+public sealed class ActionCountTests(ITestOutputHelper output)
 {
     /// <summary>
     /// The officials also do these in this test, but not for each tender in a running centre: set-up, the monthly key
@@ -42,9 +43,18 @@ public sealed class ActionCountTests
         await CheckIn(pilot);
         await pilot.Evaluate();
         await pilot.Award();
+        Assert.Contains(
+            "按错了键", await pilot.Tenderee.Read($"/tenders/{pilot.Tender}/issued?kind=EvaluationReport&lot=001"), StringComparison.Ordinal);
         await SignContract(pilot);
         await Refund(pilot);
         await Archive(pilot);
+
+        foreach (var person in pilot.Everybody.Except([pilot.AuditAdministrator]))
+        {
+            output.WriteLine($"{person.Credentials.Name}: {person.Effort}");
+            // Once to register, and once on each day on which the person uses the system.
+            Assert.InRange(person.Effort.Passphrases, 1, 4);
+        }
 
         Assert.Equal("hand_over import_statement prepare_refunds import_statement", PerTender(pilot.Reception));
         Assert.Equal("publish_tender open_draw commit_draw release_half hand_over", PerTender(pilot.Organiser));

@@ -71,7 +71,7 @@ internal static class CorrectionSteps
         [
             ("/desk", Name), ("/drafts", Name), ("/?q=教学楼", $"/tenders/{pilot.Tender}"), ($"/parties/{pilot.Agency.Credentials.Code}", Name),
             ($"{issued}OpeningRecord&lot=001", $"{PilotCentreFixture.SilentBidder}.*投标人原因，视为撤销.*投标人自行放弃解密"),
-            ($"{issued}EvaluationReport&lot=001", "按错了键"),
+            ($"{issued}EvaluationReport&lot=001", Name),
             ($"{issued}AwardLetter&lot=001", $"{pilot.Bidders[0].Credentials.Name}.*7,650,000.00"),
             ($"{issued}FailureNotice&lot=002", "流标公告.*室外工程.*投标人不足三个"),
         ];

@@ -24,8 +24,7 @@ public sealed class GoodsScoringTests
         var pilot = await PilotCentreFixture.Open(host, browser, PilotCentreFixture.Issue(ca, host.Keys.Party.Value));
         pilot.IsProcurement = true;
 
-        await pilot.AppointStaff();
-        await pilot.PrepareEvaluations();
+        await pilot.SkipGoLive();
         await pilot.Draft(GoodsTableSteps.Enter);
         await pilot.Publish();
         Assert.Matches("(?s)采购清单.*巡查摄像机.*核心产品.*不接受进口产品.*1000 台.*★不低于 400 万像素", await pilot.Agency.Read($"/tenders/{pilot.Tender}"));
@@ -34,7 +33,7 @@ public sealed class GoodsScoringTests
             ("#list-price", OpeningValues[bidder].Price), ("#list-delivery_days", "30"), ("#list-brand", $"测试品牌{bidder}"), ("#list-model", $"T{bidder}"),
             ("#list-supplier", OpeningValues[bidder].IsSmall), ("#list-domestic", "0"), ("#list-claim_item10", OpeningValues[bidder].Contracts),
         ]);
-        await pilot.DrawExperts();
+        await pilot.SkipDraw();
         await pilot.OpenBids();
         await pilot.Agency.GoTo($"{pilot.LotPath}/room");
         await pilot.Agency.Page.ClickAsync(".board-details > summary");
@@ -43,7 +42,9 @@ public sealed class GoodsScoringTests
         Assert.True(await pilot.Agency.Page.Locator(".board th[scope=col]").CountAsync() >= 10);
         Assert.Equal(0, await pilot.Agency.Page.Locator(".table-box:has(.board)").EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth"));
         await Qualify(pilot);
-        await pilot.FormCommittee();
+        await pilot.AppointCommittee();
+        await pilot.OpenExpertBrowsers(pilot.Appointees.Select(one => one.Name));
+        await Task.WhenAll(pilot.Experts.Select(one => one.LogIn()));
         await pilot.ReviewBids();
         await Demonstrate(pilot, pilot.Experts[0]);
         await Task.WhenAll(pilot.Experts.Select((expert, seat) => Score(pilot, expert, seat)));

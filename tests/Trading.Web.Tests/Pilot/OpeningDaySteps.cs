@@ -12,7 +12,8 @@ internal static class OpeningDaySteps
 {
     private static readonly DateTimeOffset Opening = new(2027, 1, 27, 1, 30, 0, TimeSpan.Zero);
 
-    public static async Task DrawExperts(this PilotCentreFixture pilot, bool oneDeclines = false)
+    /// <summary>Draws the experts and calls them. The first one declines.</summary>
+    public static async Task DrawExperts(this PilotCentreFixture pilot)
     {
         var organiser = pilot.Organiser;
         await pilot.BeginDay(1, 27, organiser, pilot.Supervisor, pilot.Agency, pilot.Attestor, pilot.Reception);
@@ -29,12 +30,8 @@ internal static class OpeningDaySteps
         await organiser.Unlock();
         await organiser.Click("[data-open]");
         await organiser.Page.GetByText("000-000000").First.WaitForAsync();
-        if (oneDeclines)
-        {
-            await organiser.Fill((".call [data-why] >> nth=0", "当日另有评审任务"));
-            await organiser.Send("note_answer", "[data-answer=declines]");
-        }
-
+        await organiser.Fill((".call [data-why] >> nth=0", "当日另有评审任务"));
+        await organiser.Send("note_answer", "[data-answer=declines]");
         for (var accepted = 1; accepted <= 5; accepted++)
         {
             await organiser.Send("note_answer", "#calls:not([data-noting]) [data-answer=accepts]");
@@ -70,16 +67,20 @@ internal static class OpeningDaySteps
         return pilot.Everybody.Sum(one => one.Actions) - before;
     }
 
-    /// <param name="defersHandOver">Whether the organiser declines to sign the handover with the committee.</param>
-    public static async Task FormCommittee(this PilotCentreFixture pilot, bool defersHandOver = false)
+    public static async Task ImportDeposits(this PilotCentreFixture pilot)
     {
-        var (organiser, reception) = (pilot.Organiser, pilot.Reception);
+        var reception = pilot.Reception;
         await reception.OpenInboxTask("import_statement");
         var statement = string.Join('\n', pilot.Payments.Prepend("交易时间,流水号,收入,支出,对方户名,对方账号,用途"));
         await reception.Attach("#import_statement-file", "流水.csv", Encoding.UTF8.GetBytes(statement));
         await reception.Submit("import_statement");
         await reception.Page.Locator("main").AssertContainsText("余额未核对");
+    }
 
+    public static async Task FormCommittee(this PilotCentreFixture pilot)
+    {
+        var (organiser, reception) = (pilot.Organiser, pilot.Reception);
+        await pilot.ImportDeposits();
         pilot.Host.Clock.MoveTo(Opening.AddMinutes(31));
         await Task.WhenAll(organiser.CompleteTask("release_half"), pilot.Supervisor.CompleteTask("release_half"));
         await organiser.Page.GetByText("查看名单").First.WaitForAsync();
@@ -101,8 +102,7 @@ internal static class OpeningDaySteps
             await expert.Submit("bind_expert", "#invitation button[type=submit]");
         }));
         await organiser.GoTo("/desk");
-        await (defersHandOver ? organiser.Click("[data-name=defers_hand_over]") : Task.CompletedTask);
-        await organiser.Send(defersHandOver ? "form_committee" : "hand_over", "[data-command=form_committee] [data-do]");
+        await organiser.Send("hand_over", "[data-command=form_committee] [data-do]");
         Assert.DoesNotContain("note_answer", await organiser.Read("/desk"), StringComparison.Ordinal);
         await Task.WhenAll(organiser.Leave(), pilot.Supervisor.Leave(), reception.Leave());
     }

@@ -46,6 +46,9 @@ internal sealed class PilotCentreFixture(CentreHost host, SharedBrowserScope bro
 
     public PilotParticipant[] Experts { get; private set; } = [];
 
+    /// <summary>The five experts whom the organiser appoints if none are drawn.</summary>
+    public Credentials[] Appointees => pool[^5..];
+
     /// <summary>The tender number, assigned when reception staff accept the draft.</summary>
     public string Tender { get; set; } = "";
 

@@ -14,7 +14,8 @@ public sealed class LongestFirst : ITestCollectionOrderer
 {
     private static readonly string[] _slowest =
     [
-        nameof(PageSurveyFixture), nameof(Pilot.PilotTests), nameof(Pilot.GoodsScoringTests), nameof(Auctions.AuctionRoomTests),
+        nameof(PageSurveyFixture), nameof(Pilot.ActionCountTests), nameof(Pilot.GoodsScoringTests),
+        nameof(Pilot.DetourTests), nameof(Pilot.Day.BusyDayTests), nameof(Auctions.AuctionRoomTests),
         nameof(ProcurementMethodsFixture), nameof(TenderCrashRecoveryTests), DemoArchivesCollection.Name, nameof(NewcomerScenarioTests), nameof(ConformanceTests),
         nameof(ActionFormBrowserTests), nameof(BidAndOpeningBrowserTests),
     ];
