@@ -14,11 +14,7 @@ internal static class GoLiveSteps
         var (system, security) = (pilot.SystemAdministrator, pilot.SecurityAdministrator);
         await pilot.BeginDay(1, 4, system, security);
         await security.CheckPage("checklist");
-        await OpenChecklistItem(system, "服务电话");
-        await system.Fill(
-            ("#change_contact-phone", "000-12345678"), ("#change_contact-hours", "工作日 9:00–17:00"),
-            ("#change_contact-address", "测试县政务路 1 号"));
-        await system.Submit("change_contact");
+        await pilot.EnterServicePhone();
 
         await OpenChecklistItem(security, "三个部门");
         PilotParticipant[] staff = [system, pilot.Reception, pilot.Organiser, pilot.Attestor];
@@ -46,6 +42,16 @@ internal static class GoLiveSteps
         }
 
         await security.Send("appoint_keepers");
+    }
+
+    public static async Task EnterServicePhone(this PilotCentreFixture pilot)
+    {
+        var system = pilot.SystemAdministrator;
+        await OpenChecklistItem(system, "服务电话");
+        await system.Fill(
+            ("#change_contact-phone", "000-12345678"), ("#change_contact-hours", "工作日 9:00–17:00"),
+            ("#change_contact-address", "测试县政务路 1 号"));
+        await system.Submit("change_contact");
     }
 
     public static async Task PrepareEvaluations(this PilotCentreFixture pilot)

@@ -16,7 +16,7 @@ internal static class ShortcutSteps
 {
     private static readonly LotId Lot = LotId.Create("001");
 
-    /// <summary>Gives the staff and the parties their roles through the API.</summary>
+    /// <summary>Gives the staff and the parties their roles through the API. No notice is published without a telephone.</summary>
     public static async Task SkipGoLive(this PilotCentreFixture pilot)
     {
         var host = pilot.Host;
@@ -48,7 +48,9 @@ internal static class ShortcutSteps
             await host.Grant(user, [.. roles]);
         }
 
-        await Task.WhenAll(pilot.Reception.LogIn(), pilot.Attestor.LogIn());
+        await Task.WhenAll(pilot.SystemAdministrator.LogIn(), pilot.Reception.LogIn(), pilot.Attestor.LogIn());
+        await pilot.EnterServicePhone();
+        await pilot.SystemAdministrator.Leave();
     }
 
     /// <summary>Begins the opening day without drawing experts.</summary>

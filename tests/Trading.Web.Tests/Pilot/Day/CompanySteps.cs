@@ -8,6 +8,7 @@ using Trading.Demo;
 using Trading.Grains.Documents;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -23,6 +24,7 @@ namespace Trading.Web.Tests.Pilot.Day;
 internal sealed class CompanySteps(DayCentre centre)
 {
     private readonly Dictionary<string, DrawSecret> _secrets = [];
+    private readonly Dictionary<DayTender, EvaluationReport> _reports = [];
 
     private CentreClient Tenderee => centre.Tenderee.Client;
 
@@ -164,6 +166,7 @@ internal sealed class CompanySteps(DayCentre centre)
             }
 
             await committee.Finish(async () => await Tenderee.FindTask(tender.Id, DayCentre.Lot, "publish_candidates") is not null);
+            _reports[tender] = (await members[0].Evaluation(tender.Id, DayCentre.Lot)).Report!;
         }
     }
 
@@ -173,7 +176,7 @@ internal sealed class CompanySteps(DayCentre centre)
         var noticeEnd = new DateTimeOffset(2027, 2, 1, 16, 0, 0, TimeSpan.Zero);
         foreach (var tender in centre.Tenders)
         {
-            var report = (await Tenderee.Evaluation(tender.Id, DayCentre.Lot)).Report!;
+            var report = _reports[tender];
             await Tenderee.Execute(tender.Id, new PublishCandidates(DayCentre.Lot, noticeEnd) { Details = DemoAwardSteps.DetailsOf(report) });
         }
 
