@@ -44,7 +44,8 @@ internal static class RoutineTasks
     public static string SubjectOf(DashboardTask task) =>
         task.LotName is null ? task.TenderName : $"{task.TenderName} · {task.LotName}";
 
-    private static bool IsInOrder(OpeningRow row) => row is { State: RowState.Opened or RowState.Sealed, Invalid: null };
+    private static bool IsInOrder(OpeningRow row) =>
+        row is { State: RowState.Opened or RowState.Sealed, Invalid: null };
 
     private static bool AllRows(DashboardTask task, Func<OpeningRow, bool> condition) =>
         task.Opening?.Rows.All(condition) == true;

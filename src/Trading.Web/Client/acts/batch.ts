@@ -79,7 +79,8 @@ export class Batch {
   }
 
   private async start(): Promise<void> {
-    const [wrong, line] = [find<HTMLElement>(this.panel, '[data-error]'), find<HTMLElement>(this.panel, '[data-working]')];
+    const wrong = find<HTMLElement>(this.panel, '[data-error]');
+    const line = find<HTMLElement>(this.panel, '[data-working]');
     const result = find<HTMLElement>(this.panel, '[data-result]');
     [wrong.hidden, result.textContent] = [true, ''];
     try {

@@ -30,7 +30,8 @@ internal sealed class TodayModel(
     {
         var visitor = (await visitors.Find())!;
         Now = clock.GetUtcNow();
-        TodayRow[] all = [.. await openings.Of(visitor, Now, cancellation), .. await draws.Of(visitor, Now, cancellation)];
+        TodayRow[] all =
+            [.. await openings.Of(visitor, Now, cancellation), .. await draws.Of(visitor, Now, cancellation)];
         Rows =
         [
             .. all.OrderBy(row => row.Cards.IsEmpty).Take(MaxShown)

@@ -9,14 +9,16 @@ using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Portal.Today;
 
-/// <summary>Lists the expert draws of an official that begin or meet today, or that have a task for the official.</summary>
-internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex draws, IPartyNames names, PageLocalizer texts)
+/// <summary>Lists an official's expert draws that begin or meet today, or that have a task for them.</summary>
+internal sealed class TodayDrawsQuery(
+    IGrainFactory grains, IExpertDrawIndex draws, IPartyNames names, PageLocalizer texts)
 {
     private static readonly string[] Decisions = ["countersign_draw", "join_draw", "commit_secret"];
 
     private static readonly string[] KeyShares = ["recover_pool", "release_half"];
 
-    public async Task<IReadOnlyList<TodayRow>> Of(CurrentUser visitor, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IReadOnlyList<TodayRow>> Of(
+        CurrentUser visitor, DateTimeOffset now, CancellationToken cancellation)
     {
         var (rows, today) = (new List<TodayRow>(), BeijingDay.Of(now));
         foreach (var listed in draws.Current.Where(room => room.Stage != DrawStage.Void))
@@ -37,14 +39,16 @@ internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex dra
             var tender = (await grains.GetGrain<ITenderGrain>(room.Terms.Tender.Value).View())!;
             var subject = $"{tender.Name} · {tender.Lots.First(lot => lot.Id == room.Terms.Lot).Name}";
             var recused = room.Stage == DrawStage.Countersigning ? room.Terms.Recused : [];
-            rows.Add(new($"/draws/{room.Id}", subject, DrawLabels.Of(room.Stage), DrawLabels.ClassOf(room.Stage), room.Terms.Meeting)
+            var (stage, badge) = (DrawLabels.Of(room.Stage), DrawLabels.ClassOf(room.Stage));
+            rows.Add(new($"/draws/{room.Id}", subject, stage, badge, room.Terms.Meeting)
             {
                 Draw = room,
                 Recused = [.. await Task.WhenAll(recused.Select(party => names.NameOf(party, cancellation).AsTask()))],
                 Cards = [.. due.Where(IsDoneHere).Select(CardOf)],
-                InRoom = [.. due.Where(form => !IsDoneHere(form)).Select(form => DrawTaskLabels.Tasks.Title(form.Command))],
+                InRoom = [.. due.Where(form => !IsDoneHere(form)).Select(TitleOf)],
                 Waiting = room.Stage is DrawStage.Countersigning or DrawStage.Rounds && forms is [var own, ..]
-                    ? WaitingStatusMessage.OfDraw(own.Actions.Parties, own.Actions.OthersMayActAt, own.Role, texts) : null,
+                    ? WaitingStatusMessage.OfDraw(own.Actions.Parties, own.Actions.OthersMayActAt, own.Role, texts)
+                    : null,
             });
         }
 
@@ -54,7 +58,7 @@ internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex dra
     private static bool IsDue(DrawActionForm form, DateTimeOffset now) =>
         !form.IsOptional && !(form.Command == "recover_secret" && now < form.Actions.OthersMayActAt);
 
-    /// <summary>Only the room shows why a draw is repeated or widened, which regions lend to it, and what the other tasks are about.</summary>
+    /// <summary>Only the room shows the terms of an unusual draw, and what the other tasks are about.</summary>
     private static bool IsDoneHere(DrawActionForm form) =>
         form.Command == "countersign_draw" ? IsOrdinary(form.Room)
         : form.Step is not null || form.Command == "join_draw" || KeyShares.Contains(form.Command);
@@ -62,7 +66,9 @@ internal sealed class TodayDrawsQuery(IGrainFactory grains, IExpertDrawIndex dra
     private static bool IsOrdinary(DrawRoom room) =>
         room.Terms is { Replaces: null, Widening: null } && room.Terms.AllParts().All(part => part.Lent is null);
 
-    private static TodayCard CardOf(DrawActionForm form) => new(form.Key, form.Print, DrawTaskLabels.Tasks.Title(form.Command))
+    private static string TitleOf(DrawActionForm form) => DrawTaskLabels.Tasks.Title(form.Command);
+
+    private static TodayCard CardOf(DrawActionForm form) => new(form.Key, form.Print, TitleOf(form))
     {
         DrawForm = form, IsDue = true,
         IsRoutine = KeyShares.Contains(form.Command) || (Decisions.Contains(form.Command) && IsOrdinary(form.Room)),

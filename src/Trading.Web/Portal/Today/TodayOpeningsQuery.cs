@@ -14,14 +14,15 @@ using Trading.Web.Tendering.Tasks;
 
 namespace Trading.Web.Portal.Today;
 
-/// <summary>Lists the openings of an official that are held today, or that still have a task for the official.</summary>
+/// <summary>Lists an official's openings that are held today, or that still have a task for them.</summary>
 internal sealed class TodayOpeningsQuery(
     IGrainFactory grains, IRunningTenders running, DashboardTaskBuilder tasks, IBidOpeningService openings,
     IPartyNames names, PageLocalizer texts)
 {
     private const int MaxBidsShown = 20;
 
-    public async Task<IReadOnlyList<TodayRow>> Of(CurrentUser visitor, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IReadOnlyList<TodayRow>> Of(
+        CurrentUser visitor, DateTimeOffset now, CancellationToken cancellation)
     {
         var (rows, today) = (new List<TodayRow>(), BeijingDay.Of(now));
         var official = visitor with { Roles = visitor.Roles.Remove(Role.Bidder) };
@@ -33,33 +34,38 @@ internal sealed class TodayOpeningsQuery(
                 continue;
             }
 
-            var open = await tasks.Of(
-                official, tender.Id, tender.Name, task => TaskLabels.Find(task.Command)?.IsInOpening == true, cancellation);
+            var open = await tasks.Of(official, tender.Id, tender.Name, IsInOpening, cancellation);
             foreach (var lot in tender.Lots)
             {
                 var at = lot.SecondOpening ?? lot.Opening?.Began ?? lot.NewOpening ?? schedule.Opening;
-                TodayCard[] cards = [.. open.Where(task => task.Task.Lot == lot.Id && IsOwn(task, official)).Select(CardOf)];
-                if (cards.Length == 0 && BeijingDay.Of(at) != today)
+                DashboardTask[] own = [.. open.Where(task => task.Task.Lot == lot.Id && IsOwn(task, official))];
+                if (own.Length == 0 && BeijingDay.Of(at) != today)
                 {
                     continue;
                 }
 
                 var stage = TenderPage.StageOf(tender, lot, now);
-                var room = $"/tenders/{tender.Id}/lots/{lot.Id}/room";
-                var bids = cards.FirstOrDefault(card => card.Task!.Command == "confirm_opening")?.Task!.Opening?.Rows ?? [];
-                rows.Add(new(room, $"{tender.Name} · {lot.Name}", DomainLabels.Of(stage), DomainLabels.ClassOf(stage), at)
+                var (room, subject) = ($"/tenders/{tender.Id}/lots/{lot.Id}/room", $"{tender.Name} · {lot.Name}");
+                var bids = own.FirstOrDefault(task => task.Command == "confirm_opening")?.Opening?.Rows ?? [];
+                var readOut = bids.Take(MaxBidsShown)
+                    .Select(async row => (await names.NameOf(row.Bidder, cancellation), row));
+                rows.Add(new(room, subject, DomainLabels.Of(stage), DomainLabels.ClassOf(stage), at)
                 {
-                    Cards = [.. cards],
-                    ReadOut = [.. await Task.WhenAll(
-                        bids.Take(MaxBidsShown).Select(async row => (await names.NameOf(row.Bidder, cancellation), row)))],
+                    Cards = [.. own.Select(CardOf)],
+                    ReadOut = [.. await Task.WhenAll(readOut)],
                     MoreBids = Math.Max(0, bids.Length - MaxBidsShown),
-                    Waiting = stage <= LotStage.Opened ? await WaitingOf(official, tender, lot, now, cancellation) : null,
+                    Waiting = await WaitingOf(official, tender, lot, now, cancellation),
                 });
             }
         }
 
         return rows;
     }
+
+    private static bool IsInOpening(OpenTask task) => TaskLabels.Find(task.Command)?.IsInOpening == true;
+
+    private static bool IsAwaited(OpeningRow row) =>
+        row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad;
 
     private static bool TakesPart(CurrentUser visitor, TenderView tender) =>
         visitor.Roles.Intersect(TodayModel.Roles).Any(role => role == Role.Custodian
@@ -74,8 +80,7 @@ internal sealed class TodayOpeningsQuery(
     {
         // A second restart loses a share that was already submitted, so its card must be offered again.
         var start = task.Form == TaskInputKind.Reopen ? $"{Digest.OfUtf8(openings.ReopeningCertificate)}" : "";
-        var awaitsBidders = task.Command == "close_window"
-            && task.Opening?.Rows.Any(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad) == true;
+        var awaitsBidders = task.Command == "close_window" && task.Opening?.Rows.Any(IsAwaited) == true;
         var (isRoutine, warning) = (RoutineTasks.IsRoutine(task), awaitsBidders ? null : RoutineTasks.WarningOf(task));
         var fingerprint = $"{OpeningParticipantPanel.FingerprintOf(task)} {task.Scope} {isRoutine} {warning} {start}";
         return new(task.Key, fingerprint, task.Labels.Title)
@@ -88,7 +93,7 @@ internal sealed class TodayOpeningsQuery(
     private async Task<WaitingStatusMessage?> WaitingOf(
         CurrentUser visitor, TenderView tender, LotView lot, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (lot.Opening is not { } opening)
+        if (lot is not { Stage: <= LotStage.Opened, Failure: null, Opening: { } opening })
         {
             return null;
         }
@@ -100,12 +105,12 @@ internal sealed class TodayOpeningsQuery(
         }
 
         var late = new Dictionary<PartyId, string>();
-        foreach (var row in opening.Rows.Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad)
-            .Take(OpeningWaitMessages.NamesShown))
+        foreach (var row in opening.Rows.Where(IsAwaited).Take(OpeningWaitMessages.NamesShown))
         {
             late[row.Bidder] = await names.NameOf(row.Bidder, cancellation);
         }
 
-        return OpeningWaitMessages.DuringOpening(opening, party => late.GetValueOrDefault(party, party.Value), now, texts);
+        return OpeningWaitMessages.DuringOpening(
+            opening, party => late.GetValueOrDefault(party, party.Value), now, texts);
     }
 }
