@@ -16,7 +16,9 @@ internal static class ShortcutSteps
 {
     private static readonly LotId Lot = LotId.Create("001");
 
-    /// <summary>Gives the staff and the parties their roles through the API. No notice is published without a telephone.</summary>
+    /// <summary>
+    /// Gives the staff and the parties their roles through the API. No notice is published without a telephone.
+    /// </summary>
     public static async Task SkipGoLive(this PilotCentreFixture pilot)
     {
         var host = pilot.Host;
@@ -42,7 +44,8 @@ internal static class ShortcutSteps
             }
             else
             {
-                await user.Client.Register(user.Identity, kind, person.Credentials.Name, [user.Encryption], ContactOf(person.Credentials));
+                await user.Client.Register(
+                    user.Identity, kind, person.Credentials.Name, [user.Encryption], ContactOf(person.Credentials));
             }
 
             await host.Grant(user, [.. roles]);
@@ -59,7 +62,8 @@ internal static class ShortcutSteps
 
     /// <summary>Registers five experts through the API. The organiser appoints them directly.</summary>
     /// <param name="defersHandOver">Whether the organiser declines to sign the handover with the committee.</param>
-    public static async Task<CentreClient[]> AppointCommittee(this PilotCentreFixture pilot, bool defersHandOver = false)
+    public static async Task<CentreClient[]> AppointCommittee(
+        this PilotCentreFixture pilot, bool defersHandOver = false)
     {
         const string Form = "[data-command=form_committee]";
         var (organiser, members) = (pilot.Organiser, new List<CentreClient>());
@@ -99,7 +103,8 @@ internal static class ShortcutSteps
             [
                 .. from bidder in pilot.Bidders.Index()
                    from item in new (string Id, int Score)[] { ("plan", 16), ("schedule", 8), ("record", 7) }
-                   select new Mark(bidder.Item.Credentials.Code!, item.Id, item.Score + (bidder.Index < 2 ? 1 : 0) + (seat / 10m)),
+                   select new Mark(
+                       bidder.Item.Credentials.Code!, item.Id, item.Score + (bidder.Index < 2 ? 1 : 0) + (seat / 10m)),
             ]);
         }
 
@@ -109,12 +114,15 @@ internal static class ShortcutSteps
 
     private static PartyContact ContactOf(Credentials person) => new($"{person.Name}联系人", "000-00000009");
 
-    /// <summary>Reads a key file: a certificate and its key for signing, then a pair for encryption if there is one.</summary>
+    /// <summary>
+    /// Reads a key file: a certificate and its key for signing, then a pair for encryption if there is one.
+    /// </summary>
     private static TestUser UserOf(CentreHost host, Credentials person, string party)
     {
         var pairs = person.Keys.Split("-----END ENCRYPTED PRIVATE KEY-----")[..^1]
             .Select(pair => pair + "-----END ENCRYPTED PRIVATE KEY-----\n")
-            .Select(pair => (Certificate: Certificate.ReadAll(pair).Single(), Key: KeyFile.Read(pair, PilotParticipant.Passphrase)))
+            .Select(pair => (
+                Certificate: Certificate.ReadAll(pair).Single(), Key: KeyFile.Read(pair, PilotParticipant.Passphrase)))
             .ToArray();
         var identity = new ClientIdentity(pairs[0].Key, pairs[0].Certificate, PartyId.Create(party));
         return new TestUser(host.Client(), identity, pairs[^1].Key, pairs[^1].Certificate);

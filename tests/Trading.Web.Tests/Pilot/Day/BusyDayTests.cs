@@ -6,7 +6,8 @@ namespace Trading.Web.Tests.Pilot.Day;
 
 /// <summary>
 /// Runs several works tenders with one deadline, without the demo. The three officers and the supervisor act only
-/// through pages, in one tab each. All others use the client library. <c>TRADING_TENDERS</c> sets the number of tenders.
+/// through pages, in one tab each. All others use the client library. <c>TRADING_TENDERS</c> sets the number of
+/// tenders.
 /// </summary>
 public sealed class BusyDayTests(ITestOutputHelper output)
 {
@@ -59,7 +60,8 @@ public sealed class BusyDayTests(ITestOutputHelper output)
         foreach (var tender in centre.Tenders)
         {
             var lot = await centre.LotOf(tender);
-            var coefficient = decimal.Parse(lot.Opening!.Draw!.DescribeCoefficients()![..^1], CultureInfo.InvariantCulture);
+            var coefficient =
+                decimal.Parse(lot.Opening!.Draw!.DescribeCoefficients()![..^1], CultureInfo.InvariantCulture);
             var ranking = Rank([.. tender.Bids.Where(bid => !bid.IsSilent)], coefficient);
             Assert.Equal(ranking.Select(bid => bid.Bidder.Party), lot.Result!.Candidates);
             Assert.Equal(ranking[0].Bidder.Party, lot.Result.Winner);

@@ -41,23 +41,29 @@ internal sealed class CompanySteps(DayCentre centre)
         foreach (var tender in centre.Tenders)
         {
             var draft = tender.Draft;
-            await Tenderee.Execute(draft, new DraftCommand.StartDraft(centre.Tenderee.Party, null, "works-comprehensive"));
+            await Tenderee.Execute(
+                draft, new DraftCommand.StartDraft(centre.Tenderee.Party, null, "works-comprehensive"));
             await Change(
-                draft, ("name", tender.Name), ("size", "3,000 平方米"), ("approval", "测试核准〔2026〕17号"), ("scope", "教学楼土建和安装"),
+                draft, ("name", tender.Name), ("size", "3,000 平方米"), ("approval", "测试核准〔2026〕17号"),
+                ("scope", "教学楼土建和安装"),
                 ("funding", "财政资金"), ("site", "测试县城关镇"), ("period", "300 日历天"), ("qualifications", "建筑工程施工总承包资质"),
                 ("tenderee_address", "测试路 1 号"), ("tenderee_person", "测试联系人甲"), ("tenderee_phone", "000-00000001"),
                 ("authority", centre.Supervisor.Credentials.Name), ("authority_code", authority.Party.Value),
                 ("lot/001/estimate", "8000000"), ("lot/001/ceiling", "8000000"), ("lot/001/bond", "0"),
                 ("sale_from", "2027-01-05T09:00"), ("sale_to", "2027-01-12T17:00"), ("deadline", "2027-01-27T09:30"),
                 ("fair_result", "passed"), ("fair_by", "测试法规股"), ("fair_day", "2027-01-04"));
-            var file = await Tenderee.Upload(new MemoryStream("招标文件（仅供测试）。技术要求：按图施工。"u8.ToArray()), DocumentClass.Restricted);
+            var file =
+                await Tenderee.Upload(new MemoryStream("招标文件（仅供测试）。技术要求：按图施工。"u8.ToArray()), DocumentClass.Restricted);
             await Tenderee.PutFile(draft, new PutFileRequest("招标文件.txt", 1, file, "text/plain"));
             await Tenderee.NameCustodians(draft, new NameCustodiansRequest(
-                [], [Of(centre.Tenderee, CustodianRole.Tenderee), Of(attestor, CustodianRole.Centre), Of(authority, CustodianRole.Supervisor)]));
-            var review = (await Check(draft)).Checks.SelectMany(one => one.Suggestions).Single(one => one.Field == "fair_of");
+                [], [Of(centre.Tenderee, CustodianRole.Tenderee), Of(attestor, CustodianRole.Centre),
+                    Of(authority, CustodianRole.Supervisor)]));
+            var review =
+                (await Check(draft)).Checks.SelectMany(one => one.Suggestions).Single(one => one.Field == "fair_of");
             await Change(draft, (review.Field, review.Value));
             var check = await Check(draft);
-            Assert.True(check.IsComplete, string.Join('\n', check.Checks.Select(one => $"{one.Outcome} {one.Id} {one.English}")));
+            Assert.True(check.IsComplete,
+                string.Join('\n', check.Checks.Select(one => $"{one.Outcome} {one.Id} {one.English}")));
             await Tenderee.Execute(draft, new DraftCommand.HandInDraft(check.Revision));
         }
 
@@ -83,7 +89,8 @@ internal sealed class CompanySteps(DayCentre centre)
         centre.Host.Clock.Advance(TimeSpan.FromDays(16));
         foreach (var (tender, view) in centre.Tenders.Zip(published))
         {
-            await Tenderee.Execute(tender.Id, new RequestDraw(DayCentre.Lot, [new(DayCentre.Specialty, 5)], centre.Meeting, []));
+            await Tenderee.Execute(
+                tender.Id, new RequestDraw(DayCentre.Lot, [new(DayCentre.Specialty, 5)], centre.Meeting, []));
             foreach (var bid in tender.Bids)
             {
                 var files = await Seal(bid, PolicyRecord.Parse(view.Policy!));
@@ -100,7 +107,8 @@ internal sealed class CompanySteps(DayCentre centre)
             switch ((await Tenderee.DrawActions(draw)).Command)
             {
                 case "commit_secret":
-                    _secrets[draw.Value] = await Tenderee.CommitToDraw(draw, centre.Tenderee.Encryption, OtherDrawParties);
+                    _secrets[draw.Value] =
+                        await Tenderee.CommitToDraw(draw, centre.Tenderee.Encryption, OtherDrawParties);
                     break;
                 case "hand_in_envelope":
                     await Tenderee.Execute(draw, new HandInEnvelope(Signer.Sign(_secrets[draw.Value].Envelope)));
@@ -111,7 +119,8 @@ internal sealed class CompanySteps(DayCentre centre)
             }
         }
 
-        return centre.Draws.Count(one => one is { Stage: DrawStage.Sealed, Calls: not null }) == centre.Tenders.Count ? this : null;
+        return centre.Draws.Count(one => one is { Stage: DrawStage.Sealed, Calls: not null }) == centre.Tenders.Count
+            ? this : null;
     });
 
     /// <summary>Takes the tenderee's part in the draws of these tenders' coefficients.</summary>
@@ -149,7 +158,8 @@ internal sealed class CompanySteps(DayCentre centre)
             var members = new List<CentreClient>();
             foreach (var expert in centre.Experts.Select(one => one.Client))
             {
-                members.AddRange(await expert.FindTask(tender.Id, DayCentre.Lot, "declare_interest") is null ? [] : [expert]);
+                members.AddRange(await expert.FindTask(tender.Id, DayCentre.Lot, "declare_interest") is null
+                    ? [] : [expert]);
             }
 
             var committee = new DemoCommittee(tender.Id, DayCentre.Lot, members);
@@ -165,7 +175,8 @@ internal sealed class CompanySteps(DayCentre centre)
                 ]);
             }
 
-            await committee.Finish(async () => await Tenderee.FindTask(tender.Id, DayCentre.Lot, "publish_candidates") is not null);
+            await committee.Finish(
+                async () => await Tenderee.FindTask(tender.Id, DayCentre.Lot, "publish_candidates") is not null);
             _reports[tender] = (await members[0].Evaluation(tender.Id, DayCentre.Lot)).Report!;
         }
     }
@@ -177,7 +188,8 @@ internal sealed class CompanySteps(DayCentre centre)
         foreach (var tender in centre.Tenders)
         {
             var report = _reports[tender];
-            await Tenderee.Execute(tender.Id, new PublishCandidates(DayCentre.Lot, noticeEnd) { Details = DemoAwardSteps.DetailsOf(report) });
+            await Tenderee.Execute(tender.Id,
+                new PublishCandidates(DayCentre.Lot, noticeEnd) { Details = DemoAwardSteps.DetailsOf(report) });
         }
 
         centre.Host.Clock.MoveTo(noticeEnd.AddHours(10));
@@ -186,8 +198,10 @@ internal sealed class CompanySteps(DayCentre centre)
             await DemoCreditCheck.LookUp(Tenderee, tender.Id, DayCentre.Lot);
             var lot = await centre.LotOf(tender);
             var first = lot.Opening!.Rows.Single(row => row.Bidder == lot.Result!.Candidates[0]);
-            var award = new AwardRecord(tender.Id.Value, DayCentre.Lot.Value, first.Bidder.Value, first.Price!.Value.Fen, Now);
-            await Tenderee.Execute(tender.Id, new AwardLot(DayCentre.Lot, Signer.Sign(award), Signer.Certificate.ToPem()));
+            var award =
+                new AwardRecord(tender.Id.Value, DayCentre.Lot.Value, first.Bidder.Value, first.Price!.Value.Fen, Now);
+            await Tenderee.Execute(
+                tender.Id, new AwardLot(DayCentre.Lot, Signer.Sign(award), Signer.Certificate.ToPem()));
         }
     }
 
@@ -229,14 +243,16 @@ internal sealed class CompanySteps(DayCentre centre)
             ["price"] = bid.Yuan * 100, ["duration_days"] = 300, ["quality"] = "合格", ["manager"] = $"测试经理{party[^5..]}",
         });
         var files = ImmutableArray.CreateBuilder<SealedFile>();
-        foreach (var (part, content) in new[] { (SealPart.Summary, list), (SealPart.All, Zip($"{party}：建筑工程施工总承包资质。")) })
+        foreach (var (part, content) in new[] { (SealPart.Summary, list),
+            (SealPart.All, Zip($"{party}：建筑工程施工总承包资质。")) })
         {
             var request = new SealRequest
             {
                 Tender = policy.Tender, Lot = DayCentre.Lot.Value, Part = part, Bidder = party, Version = 1,
                 Opening = Digest.OfUtf8(policy.ToText()), Threshold = policy.Threshold.Needed,
                 BidderCertificates = [bid.Bidder.Encryption],
-                CustodianCertificates = [.. policy.Custodians.Select(one => Certificate.FromDer(one.EncryptCertificate.AsSpan()))],
+                CustodianCertificates =
+                    [.. policy.Custodians.Select(one => Certificate.FromDer(one.EncryptCertificate.AsSpan()))],
             };
             var output = new MemoryStream();
             await Sealer.SealAsync(request, SealSecrets.Draw(CentreHost.Entropy), new MemoryStream(content), output);

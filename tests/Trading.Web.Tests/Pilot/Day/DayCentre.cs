@@ -13,7 +13,9 @@ using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Pilot.Day;
 
-/// <summary>A centre after its go-live: three administrators, three officers, a pool of experts and a call service.</summary>
+/// <summary>
+/// A centre after its go-live: three administrators, three officers, a pool of experts and a call service.
+/// </summary>
 internal sealed class DayCentre(CentreHost host)
 {
     public const string Specialty = "A080101";
@@ -70,7 +72,8 @@ internal sealed class DayCentre(CentreHost host)
     {
         foreach (var draw in Draws)
         {
-            var caller = new PendingExpertCaller(_callService.Client, draw.Id, _callService.EncryptionKey, new AcceptingGateway());
+            var caller = new PendingExpertCaller(
+                _callService.Client, draw.Id, _callService.EncryptionKey, new AcceptingGateway());
             Assert.Equal(0, await caller.CallPending(CancellationToken.None));
         }
     }
@@ -83,7 +86,8 @@ internal sealed class DayCentre(CentreHost host)
         Organiser = await Seat("测试组织员", await host.NewStaff("测试组织员", Role.Organisation));
         Attestor = await Seat("测试见证员", attestor);
         Supervisor = await Seat(
-            "测试县住建局", await host.NewParty("测试县住建局", CentreHost.Code(5), PartyKind.Supervisor, Role.Supervisor, Role.Custodian));
+            "测试县住建局", await host.NewParty(
+                "测试县住建局", CentreHost.Code(5), PartyKind.Supervisor, Role.Supervisor, Role.Custodian));
         _callService = await host.NewStaff("测试语音通知服务", Role.Notifier);
         Tenderee = await host.NewParty("测试县教育局", CentreHost.Code(1), PartyKind.Tenderee, Role.Tenderee, Role.Custodian);
         Tenderee.Client.Role = Role.Tenderee;
@@ -92,7 +96,8 @@ internal sealed class DayCentre(CentreHost host)
         {
             var keys = UserBrowser.ProtectedKeysOf(user, PilotParticipant.Passphrase);
             var official = await PilotParticipant.Create(
-                new Credentials(name, user.Party.Value, "", keys), await UserBrowser.Open(browser, host, 1366), host.Url);
+                new Credentials(name, user.Party.Value, "", keys), await UserBrowser.Open(browser, host, 1366),
+                host.Url);
             _users[official] = user;
             return official;
         }
@@ -107,7 +112,8 @@ internal sealed class DayCentre(CentreHost host)
             var expert = await host.NewParty(name, $"P{number:D17}", PartyKind.Expert, Role.Expert);
             Experts.Add(expert);
             entries.Add(new Expert(
-                ExpertNumber.Create($"E{number:D4}"), expert.Party, expert.Identity.Certificate.Id, name, null, [Specialty],
+                ExpertNumber.Create($"E{number:D4}"), expert.Party, expert.Identity.Certificate.Id, name, null,
+                [Specialty],
                 "测试高级工程师", phone, ends, ends));
         }
 
@@ -115,7 +121,8 @@ internal sealed class DayCentre(CentreHost host)
         attestor.Role = Role.Attestation;
         await reception.Execute(DemoSpecialties.List);
         await reception.Execute("main", new EnterExperts(entries.ToImmutable()));
-        await attestor.Execute("main", new ApproveExperts([.. entries.Select(one => one.Number)], FirstDay.AddYears(1)));
+        await attestor.Execute(
+            "main", new ApproveExperts([.. entries.Select(one => one.Number)], FirstDay.AddYears(1)));
     }
 
     /// <summary>Each company bids for up to three tenders, and offers its best price for a different one.</summary>
@@ -129,7 +136,8 @@ internal sealed class DayCentre(CentreHost host)
 
         for (var i = 0; i < tenders; i++)
         {
-            DayBid[] bids = [new(bidders[i + 1], 7_920_000 + i), new(bidders[i], 7_600_000 + i), new(bidders[i + 2], 7_980_000 + i)];
+            DayBid[] bids = [new(bidders[i + 1], 7_920_000 + i), new(bidders[i], 7_600_000 + i),
+                new(bidders[i + 2], 7_980_000 + i)];
             DayBid[] silent = i == tenders - 1 ? [new(bidders[^1], 7_650_000, IsSilent: true)] : [];
             Tenders.Add(new DayTender($"测试县第{i + 1}小学教学楼", DraftId.Create($"day{i + 1}"), [.. bids, .. silent]));
         }

@@ -68,7 +68,8 @@ internal sealed class OfficialSteps(DayCentre centre)
         var (organiser, supervisor) = (centre.Organiser, centre.Supervisor);
         centre.Host.Clock.MoveTo(centre.Meeting.AddMinutes(-30));
         await centre.CallExperts();
-        await Task.WhenAll(organiser.ConfirmTogether("release_half", Count), supervisor.ConfirmTogether("release_half", Count));
+        await Task.WhenAll(
+            organiser.ConfirmTogether("release_half", Count), supervisor.ConfirmTogether("release_half", Count));
         await Eventually.WaitFor("the lists of experts", () =>
             Task.FromResult(centre.Draws.All(draw => draw.Stage == DrawStage.Unsealed) ? this : null));
         await AssertSleepIsReported(supervisor);

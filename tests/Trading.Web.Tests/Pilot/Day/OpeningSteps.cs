@@ -3,7 +3,9 @@ using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Pilot.Day;
 
-/// <summary>Runs all openings from the officials' pages for the day, and records which tenders each action concerned.</summary>
+/// <summary>
+/// Runs all openings from the officials' pages for the day, and records which tenders each action concerned.
+/// </summary>
 internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
 {
     private readonly Dictionary<PilotParticipant, List<DayTender[]>> _actions =
@@ -62,7 +64,9 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         await unchosen.AssertCount(0);
     }
 
-    /// <summary>A page that is loaded after a restart has no key. It asks once, and then runs the steps of all lots.</summary>
+    /// <summary>
+    /// A page that is loaded after a restart has no key. It asks once, and then runs the steps of all lots.
+    /// </summary>
     private static async Task UnlockAgain(PilotParticipant host)
     {
         await host.Page.Locator("[data-needs-key]").AssertVisible();
@@ -88,7 +92,8 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
 
         foreach (var custodian in Custodians)
         {
-            await custodian.Page.Locator($"{TroubledRow} [data-command=sign_window_shut]").AssertContainsText("有 1 家投标人没有解密");
+            await custodian.Page.Locator($"{TroubledRow} [data-command=sign_window_shut]")
+                .AssertContainsText("有 1 家投标人没有解密");
             await DecideAlone(custodian, "sign_window_shut", "有投标人没有解密");
         }
 
@@ -99,11 +104,14 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
         await DecideAlone(centre.Attestor, "confirm_opening", "有投标文件未开启");
     }
 
-    /// <summary>Checks that the task is not in the batch, says why and links to its room. Then does it on its own card.</summary>
+    /// <summary>
+    /// Checks that the task is not in the batch, says why and links to its room. Then does it on its own card.
+    /// </summary>
     private async Task DecideAlone(PilotParticipant official, string command, string warning)
     {
         var (page, card) = (official.Page, $"[data-command={command}]:not(.is-done)");
-        await page.Locator($"{TroubledRow} [data-cards] > details[open]:has({card}) [data-warning]").AssertContainsText(warning);
+        await page.Locator($"{TroubledRow} [data-cards] > details[open]:has({card}) [data-warning]")
+            .AssertContainsText(warning);
         await page.Locator($"{TroubledRow} a[href='{TroubledRoom}']").AssertVisible();
         await official.Ticks(command).AssertCount(0);
         await official.Browser.SaveScreenshot($"day-alone-{command}");
