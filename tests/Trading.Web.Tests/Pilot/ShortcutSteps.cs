@@ -1,5 +1,6 @@
 using Trading.Client;
 using Trading.Demo;
+using Trading.Grains.Experts;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
@@ -51,6 +52,7 @@ internal static class ShortcutSteps
             await host.Grant(user, [.. roles]);
         }
 
+        await StartPool(pilot);
         await Task.WhenAll(pilot.SystemAdministrator.LogIn(), pilot.Reception.LogIn(), pilot.Attestor.LogIn());
         await pilot.EnterServicePhone();
         await pilot.SystemAdministrator.Leave();
@@ -110,6 +112,28 @@ internal static class ShortcutSteps
 
         await committee.Finish(async () =>
             (await members[0].Evaluation(tender, Lot)).Stage == Grains.Evaluations.EvaluationStage.Completed);
+    }
+
+    /// <summary>The agency is asked to request a draw only if the centre has a pool.</summary>
+    private static async Task StartPool(PilotCentreFixture pilot)
+    {
+        var (host, number, ends) = (pilot.Host, ExpertNumber.Create("E0001"), new DateOnly(2028, 1, 1));
+        var expert = await host.NewParty("测试在库专家", $"P{99:D17}", PartyKind.Expert, Role.Expert);
+        var entry = new Expert(
+            number, expert.Party, expert.Identity.Certificate.Id, "测试在库专家", null, [PilotCentreFixture.Specialty],
+            "测试高级工程师", "000-00000099", ends, ends);
+        using var reception = await LogIn(pilot.Reception, Role.Reception);
+        using var attestor = await LogIn(pilot.Attestor, Role.Attestation);
+        await reception.Execute("main", new EnterExperts([entry]));
+        await attestor.Execute("main", new ApproveExperts([number], host.Clock.GetUtcNow().AddYears(1)));
+
+        async Task<CentreClient> LogIn(PilotParticipant officer, Role role)
+        {
+            var user = UserOf(host, officer.Credentials, officer.Credentials.Code!);
+            user.Client.Role = role;
+            await user.Client.Login(user.Identity);
+            return user.Client;
+        }
     }
 
     private static PartyContact ContactOf(Credentials person) => new($"{person.Name}联系人", "000-00000009");
