@@ -1,5 +1,6 @@
 using Trading.Client;
 using Trading.Demo;
+using Trading.Grains.Experts;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Proofs.Certificates;
@@ -16,7 +17,9 @@ internal static class ShortcutSteps
 {
     private static readonly LotId Lot = LotId.Create("001");
 
-    /// <summary>Gives the staff and the parties their roles through the API.</summary>
+    /// <summary>
+    /// Gives the staff and the parties their roles through the API. No notice is published without a telephone.
+    /// </summary>
     public static async Task SkipGoLive(this PilotCentreFixture pilot)
     {
         var host = pilot.Host;
@@ -42,13 +45,17 @@ internal static class ShortcutSteps
             }
             else
             {
-                await user.Client.Register(user.Identity, kind, person.Credentials.Name, [user.Encryption], ContactOf(person.Credentials));
+                await user.Client.Register(
+                    user.Identity, kind, person.Credentials.Name, [user.Encryption], ContactOf(person.Credentials));
             }
 
             await host.Grant(user, [.. roles]);
         }
 
-        await Task.WhenAll(pilot.Reception.LogIn(), pilot.Attestor.LogIn());
+        await StartPool(pilot);
+        await Task.WhenAll(pilot.SystemAdministrator.LogIn(), pilot.Reception.LogIn(), pilot.Attestor.LogIn());
+        await pilot.EnterServicePhone();
+        await pilot.SystemAdministrator.Leave();
     }
 
     /// <summary>Begins the opening day without drawing experts.</summary>
@@ -57,7 +64,8 @@ internal static class ShortcutSteps
 
     /// <summary>Registers five experts through the API. The organiser appoints them directly.</summary>
     /// <param name="defersHandOver">Whether the organiser declines to sign the handover with the committee.</param>
-    public static async Task<CentreClient[]> AppointCommittee(this PilotCentreFixture pilot, bool defersHandOver = false)
+    public static async Task<CentreClient[]> AppointCommittee(
+        this PilotCentreFixture pilot, bool defersHandOver = false)
     {
         const string Form = "[data-command=form_committee]";
         var (organiser, members) = (pilot.Organiser, new List<CentreClient>());
@@ -97,7 +105,8 @@ internal static class ShortcutSteps
             [
                 .. from bidder in pilot.Bidders.Index()
                    from item in new (string Id, int Score)[] { ("plan", 16), ("schedule", 8), ("record", 7) }
-                   select new Mark(bidder.Item.Credentials.Code!, item.Id, item.Score + (bidder.Index < 2 ? 1 : 0) + (seat / 10m)),
+                   select new Mark(
+                       bidder.Item.Credentials.Code!, item.Id, item.Score + (bidder.Index < 2 ? 1 : 0) + (seat / 10m)),
             ]);
         }
 
@@ -105,14 +114,39 @@ internal static class ShortcutSteps
             (await members[0].Evaluation(tender, Lot)).Stage == Grains.Evaluations.EvaluationStage.Completed);
     }
 
+    /// <summary>The agency is asked to request a draw only if the centre has a pool.</summary>
+    private static async Task StartPool(PilotCentreFixture pilot)
+    {
+        var (host, number, ends) = (pilot.Host, ExpertNumber.Create("E0001"), new DateOnly(2028, 1, 1));
+        var expert = await host.NewParty("测试在库专家", $"P{99:D17}", PartyKind.Expert, Role.Expert);
+        var entry = new Expert(
+            number, expert.Party, expert.Identity.Certificate.Id, "测试在库专家", null, [PilotCentreFixture.Specialty],
+            "测试高级工程师", "000-00000099", ends, ends);
+        using var reception = await LogIn(pilot.Reception, Role.Reception);
+        using var attestor = await LogIn(pilot.Attestor, Role.Attestation);
+        await reception.Execute("main", new EnterExperts([entry]));
+        await attestor.Execute("main", new ApproveExperts([number], host.Clock.GetUtcNow().AddYears(1)));
+
+        async Task<CentreClient> LogIn(PilotParticipant officer, Role role)
+        {
+            var user = UserOf(host, officer.Credentials, officer.Credentials.Code!);
+            user.Client.Role = role;
+            await user.Client.Login(user.Identity);
+            return user.Client;
+        }
+    }
+
     private static PartyContact ContactOf(Credentials person) => new($"{person.Name}联系人", "000-00000009");
 
-    /// <summary>Reads a key file: a certificate and its key for signing, then a pair for encryption if there is one.</summary>
+    /// <summary>
+    /// Reads a key file: a certificate and its key for signing, then a pair for encryption if there is one.
+    /// </summary>
     private static TestUser UserOf(CentreHost host, Credentials person, string party)
     {
         var pairs = person.Keys.Split("-----END ENCRYPTED PRIVATE KEY-----")[..^1]
             .Select(pair => pair + "-----END ENCRYPTED PRIVATE KEY-----\n")
-            .Select(pair => (Certificate: Certificate.ReadAll(pair).Single(), Key: KeyFile.Read(pair, PilotParticipant.Passphrase)))
+            .Select(pair => (
+                Certificate: Certificate.ReadAll(pair).Single(), Key: KeyFile.Read(pair, PilotParticipant.Passphrase)))
             .ToArray();
         var identity = new ClientIdentity(pairs[0].Key, pairs[0].Certificate, PartyId.Create(party));
         return new TestUser(host.Client(), identity, pairs[^1].Key, pairs[^1].Certificate);
