@@ -14,6 +14,7 @@ public sealed class CommandCoverageTests
         "works A; file_report#1 silence",
         "works member; file_report#1 silence",
         "works supervisor; confirm_opening#1 order_stop",
+        "works supervisor; confirm_opening#1 order_stop; confirm_opening#1 silence days=20",
         "works A; release_shares#2 raise_objection",
         "works tenderee; start revoke_mandate",
         "works tenderee; start announce_site_visit begins=6d",

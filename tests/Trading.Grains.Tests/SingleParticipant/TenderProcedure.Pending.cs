@@ -43,9 +43,22 @@ internal sealed partial class TenderProcedure
     private IEnumerable<object?> CommandsFor(Participant owner, string task) => task switch
     {
         "accept_custody" => [TestedCustody(owner)],
+        "publish_answers" => [AllAnswers(owner)],
         "hand_over" => [Routine(owner, task) is HandOver one ? one with { To = Role.Attestation } : null],
         _ => Perform(owner, task),
     };
+
+    private PublishAnswers AllAnswers(Participant owner)
+    {
+        var queue = EnquiryViews.Queue(Tender, owner.Actor)!;
+        (Enquiry, int)[] items =
+        [
+            .. queue.Questions.Select(one => (Enquiry.Question, one.Number)),
+            .. queue.Objections.Select(one => (Enquiry.Objection, one.Number)),
+        ];
+        var record = TenderStageFixture.AnswerRecord(queue.NextNumber, null, items) with { Respondent = owner.Party.Value };
+        return new(Statement: owner.Person.SignStatement(record), Certificate: owner.Person.Pem);
+    }
 
     private AcceptCustody TestedCustody(Participant owner)
     {

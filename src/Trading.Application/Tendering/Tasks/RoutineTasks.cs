@@ -29,9 +29,9 @@ internal static class RoutineTasks
     /// <summary>Returns the resource key of the reason to decide the task separately; null if there is none.</summary>
     public static string? WarningOf(DashboardTask task) => task.Command switch
     {
-        "close_window" or "sign_window_shut" or "decide_failure"
+        _ when task.Form == TaskInputKind.Failure => "有投标人没有解密",
+        "close_window" or "sign_window_shut"
             when !AllRows(task, row => row.State is RowState.Released or RowState.Sealed) => "有投标人没有解密",
-        "close_shares" => "有投标文件的保管人份额不足",
         "answer_objection" or "confirm_opening" when task.Opening is { Objections.IsEmpty: false } => "有投标人提出异议",
         "confirm_opening" when !AllRows(task, IsInOrder) => "有投标文件未开启或者无效",
         "confirm_opening" when task.Opening is { Restored: not null } => "有投标凭回执恢复",

@@ -99,6 +99,10 @@ public sealed record DrawRounds
                 ? "recover_draw_reveal" : null;
     }
 
+    /// <summary>Whether the command would act for another party that still has time to act itself.</summary>
+    internal bool IsEarlyRecovery(string command, DateTimeOffset now) =>
+        command == "recover_draw_reveal" && now < LastStep + DrawRoundRules.Patience;
+
     /// <summary>
     /// Applies an event to the state of the rounds. Voiding a draw resets the state, so that the draw can restart under
     /// a new number.

@@ -85,7 +85,7 @@ internal static class EvaluationTasks
         .Select(vote => vote.Motion.Columns is null ? "decide_correction" : "remap_bill")
         .Distinct()
         .Where(command => OfAlerts(tender, lot, seat).All(duty => duty.Command != command))
-        .Select(command => new OpenTask(lot.Id, command, null, null, null));
+        .Select(command => new OpenTask(lot.Id, command, null, null, null) { IsOptional = true });
 
     /// <summary>
     /// Returns the task to vote for a chair. A member who has already voted gets it again only if all members have

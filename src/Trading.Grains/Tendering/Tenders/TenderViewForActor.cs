@@ -235,4 +235,6 @@ public sealed record OpenTask(LotId? Lot, string Command, string? Text, DateTime
 
     /// <summary>True if the tender continues without this task; otherwise null.</summary>
     public bool? IsOptional { get; init; }
+
+    internal OpenTask OptionalIf(bool condition) => this with { IsOptional = condition ? true : null };
 }

@@ -268,7 +268,8 @@ public static class TenderViews
             Admitted = lot.Admitted?.Bidders,
             SecondOpening = lot.Admitted is null ? null : lot.Called?.Opening,
             NewOpening = lot.Admitted is null ? lot.Called?.Opening : null,
-            AwaitsOpeningTime = lot.Stage is LotStage.Bidding or LotStage.Closed && !SuspensionRules.IsDeadlineSuspended(tender)
+            AwaitsOpeningTime = lot.Stage is LotStage.Bidding or LotStage.Closed && tender.Notice is not null
+                && !SuspensionRules.IsDeadlineSuspended(tender)
                 && SuspensionRules.NeedsNewOpeningTime(tender, lot with { Stage = LotStage.Closed }) ? true : null,
             Postponed = lot.Postponed?.Reason,
             Failure = FailureView.Of(tender, lot),

@@ -141,7 +141,7 @@ internal sealed class OpeningRoomModel(
             await LoadPartyNames(IsPublic ? [] : opening.Rows.Select(row => row.Bidder), cancellation);
             waiting = OpeningWaitMessages.DuringOpening(opening, party => IsPublic ? View.NameOf(party) : NameOf(party), Now, texts);
         }
-        else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command is "begin_opening" or "call_opening"))
+        else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command == "begin_opening"))
         {
             waiting = OpeningWaitMessages.BeforeOpening(Tender, Lot, Policy!.Threshold.Needed, texts);
         }

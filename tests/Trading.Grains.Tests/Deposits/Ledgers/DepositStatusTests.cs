@@ -46,8 +46,11 @@ public sealed class DepositStatusTests
         Assert.False(IsUnchecked(confirmed.State));
 
         // Payments from a checked account help only if they cover the deposit by themselves.
-        Assert.True(IsUnchecked(paid.Paid("2", InTime, 199_999.99m, A).State));
-        Assert.False(IsUnchecked(paid.Paid("2", InTime, 200_000, A).State));
+        Assert.True(IsUnchecked(AlsoPaid(199_999.99m)));
+        Assert.False(IsUnchecked(AlsoPaid(200_000)));
+
+        Ledger AlsoPaid(decimal yuan) => Open.When(By(FirstOfficer, Import(
+            [Line("1", InTime, 200_000), Line("2", InTime, yuan)], owner, new LineOwner("2", A, PayerStanding.Own)))).State;
 
         static bool IsUnchecked(Ledger ledger) => DepositValidityRules.Of(ledger, A).IsAccountUnchecked == true;
     }

@@ -154,11 +154,11 @@ public sealed class ContractSigningTests
     [Fact]
     public void Only_tenderee_and_winner_get_contract_tasks()
     {
-        Assert.Equal(["draft_contract"], TasksOf(Awarded, Tenderee));
-        Assert.Equal(["sign_contract"], TasksOf(Drafted, Tenderee));
+        Assert.Equal(["note_written_report", "draft_contract"], TasksOf(Awarded, Tenderee));
+        Assert.Equal(["note_written_report", "sign_contract"], TasksOf(Drafted, Tenderee));
         Assert.Equal(["sign_contract"], TasksOf(Drafted, Winner.As(Role.Bidder)));
         Assert.Empty(TasksOf(Drafted, TestParticipants.Bidders.First(one => one.Party != Winner.Party).As(Role.Bidder)));
-        var text = TenderTasks.Of(Drafted.State, Tenderee, Drafted.Now).Single().Text!;
+        var text = TenderTasks.Of(Drafted.State, Tenderee, Drafted.Now).Single(task => task.Command == "sign_contract").Text!;
         Drafted.When(Tenderee, new SignContract(TestTenderTerms.Lot, TestParticipants.Tenderee.SignStatement(text), TestParticipants.Tenderee.Pem));
     }
 

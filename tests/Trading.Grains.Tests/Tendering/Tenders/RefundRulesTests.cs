@@ -13,6 +13,8 @@ namespace Trading.Grains.Tests.Tenders;
 /// </summary>
 public sealed class RefundRulesTests
 {
+    private const string Report = "note_written_report";
+
     private static readonly Actor _tenderee = TestParticipants.Tenderee.As(Role.Tenderee);
     private static readonly DateOnly _awarded = new(2026, 3, 27);
     private static readonly TenderScenario _signed = TenderStageFixture.Awarded.At(TestTenderTerms.Beijing(2026, 4, 10, 15, 0)).When(_tenderee, Contract(10));
@@ -108,9 +110,9 @@ public sealed class RefundRulesTests
     [Fact]
     public void The_tenderee_has_tasks_for_the_contract_and_then_the_refunds()
     {
-        Assert.Equal(["note_contract"], TasksOf(TenderStageFixture.Awarded));
-        Assert.Equal(["note_refund"], TasksOf(_signed));
-        Assert.Empty(TasksOf(_signed.When(_tenderee, Refund(BondOwners.Others, 10)).When(_tenderee, Refund(BondOwners.Winner, 10))));
+        Assert.Equal([Report, "note_contract"], TasksOf(TenderStageFixture.Awarded));
+        Assert.Equal([Report, "note_refund"], TasksOf(_signed));
+        Assert.Equal([Report], TasksOf(_signed.When(_tenderee, Refund(BondOwners.Others, 10)).When(_tenderee, Refund(BondOwners.Winner, 10))));
     }
 
     /// <summary>If the centre's own ledger made the refund, the tenderee need not record it again.</summary>
@@ -119,7 +121,7 @@ public sealed class RefundRulesTests
     {
         Assert.Equal([BondOwners.Others, BondOwners.Winner], BondsOf(_signed).Awaited.ToArray());
         var noted = _signed.When(Actor.Platform, Refund(BondOwners.Others, 10)).When(Actor.Platform, Refund(BondOwners.Winner, 10));
-        Assert.Empty(TasksOf(noted));
+        Assert.Equal([Report], TasksOf(noted));
         Assert.Empty(BondsOf(noted).Awaited);
     }
 

@@ -20,7 +20,7 @@ internal static class MandateTasks
             if (TenderPreconditions.Allows<PrepareAward>(tender, lot, actor) && PrepareAward.ProposalOf(lot) is null
                 && !TieRules.NeedsDraw(tender, lot) && AwardLifecycle.Allows(tender, lot, AwardStep.Award, now))
             {
-                yield return new(lot.Id, "prepare_award", null, null, null);
+                yield return new(lot.Id, "prepare_award", null, null, null) { IsOptional = true };
             }
         }
     }

@@ -7,6 +7,9 @@ namespace Trading.Grains.Tenders;
 /// <summary>Finds a tender's pauses, and the tasks of those who must end them.</summary>
 internal static class TenderPauses
 {
+    /// <summary>The commands that held bidding waits for, in their order.</summary>
+    public static readonly ImmutableArray<string> HoldingCommands = ["decide_lost_period", "keep_deadline", "restore_bid"];
+
     /// <summary>Returns the pauses that follow from public events alone.</summary>
     public static IEnumerable<ProcedurePause> Public(Tender tender)
     {

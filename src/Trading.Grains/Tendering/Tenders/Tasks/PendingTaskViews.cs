@@ -14,11 +14,7 @@ public static class PendingTaskViews
     /// <summary>Commands whose events are not public. In the public state, their tasks would never be done.</summary>
     private static readonly FrozenSet<string> _unseenCommands = FrozenSet.Create(
         StringComparer.Ordinal,
-        "request_draw", "look_up_credit", "confirm_winner", "sign_decision_report", "note_reevaluation_report",
-        "answer_validity_extension");
-
-    /// <summary>The commands that held bidding waits for, in their order.</summary>
-    private static readonly ImmutableArray<string> _holdingCommands = ["decide_lost_period", "keep_deadline", "restore_bid"];
+        "request_draw", "look_up_credit", "confirm_winner", "sign_decision_report", "answer_validity_extension");
 
     /// <summary>Whether the user runs or supervises the tender, and so may know its confidential progress.</summary>
     public static bool IsOfficial(Tender tender, Actor actor) =>
@@ -44,8 +40,8 @@ public static class PendingTaskViews
         var isOverdue = now >= visible.Notice?.Schedule.Deadline && visible.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding);
         return !isOverdue || !(TenderOutages.IsDeadlineHeld(visible) || LostHistory.HoldsBidding(visible, now))
             ? null
-            : ForPublic(visible, now).Where(pending => _holdingCommands.Contains(pending.Task.Command))
-                .MinBy(pending => _holdingCommands.IndexOf(pending.Task.Command));
+            : ForPublic(visible, now).Where(pending => TenderPauses.HoldingCommands.Contains(pending.Task.Command))
+                .MinBy(pending => TenderPauses.HoldingCommands.IndexOf(pending.Task.Command));
     }
 
     /// <summary>Returns the pending tasks that an official may know; empty for anybody else.</summary>
@@ -99,8 +95,9 @@ public static class PendingTaskViews
     private static bool IsAwardWithheld(Tender visible, Lot lot, DateTimeOffset now)
     {
         var isBeforePanel = AwardPanelRules.IsAwaited(lot) && now >= lot.Award.Published!.Until;
-        var mayBeRevised = CandidateListRules.FollowsOtherLots(visible, lot)
-            && (!ProcurementMethodDefinition.Of(visible).HasPublicOpening || CandidateListRules.IsOutdated(visible, lot));
+        var mayBeRevised = ProcurementMethodDefinition.Of(visible).HasPublicOpening
+            ? CandidateListRules.IsOutdated(visible, lot)
+            : CandidateListRules.FollowsOtherLots(visible, lot) || !lot.Award.PassedOver.IsEmpty;
         return isBeforePanel || mayBeRevised;
     }
 
@@ -110,7 +107,7 @@ public static class PendingTaskViews
         var host = Mandate.Grants(visible, MandatePower.Opening) ? Role.Agency : Role.Organisation;
         if (SuspensionRules.NeedsNewOpeningTime(visible, lot))
         {
-            return PendingTask.Placeholder(host, lot, "call_opening");
+            return new(host, TenderTasks.NewOpeningTime(lot));
         }
 
         return SuspensionRules.FindActive(visible, lot.Id, TenderPhase.Opening) is null

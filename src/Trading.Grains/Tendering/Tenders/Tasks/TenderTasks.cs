@@ -41,17 +41,15 @@ public static class TenderTasks
     internal static IEnumerable<OpenTask> OfMember(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         Offer(tender, actor, EvaluationTasks.OfMember(tender, lot, actor, now), now);
 
+    internal static OpenTask NewOpeningTime(Lot lot) => new(lot.Id, "call_opening", null, null, TenderRefusal.DeadlineSuspended.Article);
+
     internal static OpenTask BeginOpening(Tender tender, Lot lot) =>
         new(lot.Id, "begin_opening", null, lot.Called?.Opening ?? tender.Notice!.Schedule.Opening, "招标投标法 第三十四条");
 
     private static IEnumerable<OpenTask> Offer(Tender tender, Actor actor, IEnumerable<OpenTask> tasks, DateTimeOffset now) =>
         from task in tasks
         where !IsBlocked(tender, task)
-        select task with
-        {
-            Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now),
-            IsOptional = OptionalTasks.Include(tender, actor, task, now) ? true : null,
-        };
+        select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) };
 
     /// <summary>Whether a suspension blocks the task or the procurement method excludes it.</summary>
     private static bool IsBlocked(Tender tender, OpenTask task) => TenderCommandDefinition.Find(task.Command) is { } act
@@ -88,7 +86,10 @@ public static class TenderTasks
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
             {
-                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
+                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article))
+                {
+                    IsOptional = true,
+                };
             }
         }
 
@@ -127,9 +128,9 @@ public static class TenderTasks
     {
         Role.Bidder => BidderTasks(tender, lot, actor, now),
         Role.Custodian => CustodianTasks(tender, lot, actor),
-        Role.Organisation => [.. HostTasks(tender, lot, now), .. TasksForDraw(tender, lot, actor, now), .. ConfirmOpeningTasks(tender, lot, actor, now)],
+        Role.Organisation => [.. HostTasks(tender, lot, actor, now), .. TasksForDraw(tender, lot, actor, now), .. ConfirmOpeningTasks(tender, lot, actor, now)],
         Role.Attestation => [.. ConfirmOpeningTasks(tender, lot, actor, now), .. ArchivingTasks(tender, lot, actor, now)],
-        Role.Supervisor => [.. DecryptionFailureTasks(lot, now), .. TasksForDraw(tender, lot, actor, now)],
+        Role.Supervisor => [.. DecryptionFailureTasks(lot, actor, now), .. TasksForDraw(tender, lot, actor, now)],
         Role.Tenderee or Role.Agency =>
             [.. TasksForDraw(tender, lot, actor, now), .. EvaluationTasks.OfPurchaser(tender, lot, now), .. TendereeTasks(tender, lot, actor, now), .. PostAwardTasks(tender, lot, now), .. ContractTasks.Of(tender, lot, actor, now), .. EvaluationTasks.OfMember(tender, lot, actor, now)],
         Role.Expert => EvaluationTasks.OfMember(tender, lot, actor, now),
@@ -142,7 +143,8 @@ public static class TenderTasks
         if (tender.Notice is { } notice && now < notice.Schedule.Deadline && lot.Stage == LotStage.Bidding
             && !BiddingRules.IsBarred(tender, actor.Party) && (actor == Actor.Withheld || InvitationRules.MayBid(tender, lot, actor)))
         {
-            yield return new(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条");
+            yield return new OpenTask(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条")
+                .OptionalIf(lot.Bids.ContainsKey(actor.Party));
             if (AmendmentImpact.IsOutdated(tender, lot, actor.Party))
             {
                 yield return new(lot.Id, "replace_bid", null, notice.Schedule.Deadline, null);
@@ -151,7 +153,8 @@ public static class TenderTasks
             {
                 var text = new ConfirmRecord(
                     tender.Id.Value, actor.Party.Value, notice.Schedule.Number, notice.DocumentsSm3, now).ToText();
-                yield return new(lot.Id, "confirm_amendment", text, notice.Schedule.Deadline, null);
+                yield return new OpenTask(lot.Id, "confirm_amendment", text, notice.Schedule.Deadline, null)
+                    .OptionalIf(lot.LiveBidOf(actor.Party) is null);
             }
         }
 
@@ -211,34 +214,35 @@ public static class TenderTasks
     /// </summary>
     private static IEnumerable<OpenTask> AgencyHostTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         actor.Role != Role.Agency || !Mandate.Grants(tender, MandatePower.Opening) ? []
-        : HostTasks(tender, lot, now).Concat(ConfirmOpeningTasks(tender, lot, actor, now))
+        : HostTasks(tender, lot, actor, now).Concat(ConfirmOpeningTasks(tender, lot, actor, now))
             .Where(task => TenderCommandDefinition.Find(task.Command)?.Power == MandatePower.Opening);
 
-    private static IEnumerable<OpenTask> HostTasks(Tender tender, Lot lot, DateTimeOffset now)
+    private static IEnumerable<OpenTask> HostTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
         if (SuspensionRules.NeedsNewOpeningTime(tender, lot))
         {
-            yield return new(lot.Id, "call_opening", null, null, TenderRefusal.DeadlineSuspended.Article);
+            yield return NewOpeningTime(lot);
         }
         else if (lot.Stage == LotStage.Closed && EnquiryRules.CheckNotPaused(tender, lot: null) is null
             && AbsentCustodianRules.IsQuorum(tender.Notice!, lot, lot.LiveSetSignatures.Count))
         {
-            yield return BeginOpening(tender, lot);
+            yield return BeginOpening(tender, lot).OptionalIf(IsLeftToAgency(tender, actor));
         }
 
         if (lot is { Stage: LotStage.Evaluating, AwaitsSecondOpening: true } && EnquiryRules.CheckNotPaused(tender, lot: null) is null)
         {
-            yield return new(lot.Id, "call_opening", null, null, "docs/specification.md 双信封");
+            yield return new OpenTask(lot.Id, "call_opening", null, null, "docs/specification.md 双信封").OptionalIf(lot.Called is not null);
             if (lot.Called is { } called && !SuspensionRules.NeedsNewOpeningTime(tender, lot))
             {
-                yield return new(lot.Id, "begin_opening", null, called.Opening, "docs/specification.md 双信封");
+                yield return new OpenTask(lot.Id, "begin_opening", null, called.Opening, "docs/specification.md 双信封")
+                    .OptionalIf(IsLeftToAgency(tender, actor));
             }
         }
 
         if (lot is { Stage: LotStage.BidderRelease, Opening: { IsExtended: false } window } && now < window.WindowEnds
             && !Outages.PausedClock.IsStopped(window.WindowEnds) && tender.Notice!.Policy.Remedies.Contains(Remedy.ExtendOnce))
         {
-            yield return new(lot.Id, "extend_window", null, window.WindowEnds, "电子招标投标办法 第三十一条");
+            yield return new(lot.Id, "extend_window", null, window.WindowEnds, "电子招标投标办法 第三十一条") { IsOptional = true };
         }
 
         if (lot.Stage == LotStage.BidderRelease)
@@ -254,7 +258,7 @@ public static class TenderTasks
             yield return new(lot.Id, "close_shares", null, null, "电子招标投标办法 第三十一条");
         }
 
-        foreach (var task in DecryptionFailureTasks(lot, now).Concat(AnswerObjectionTasks(lot)).Concat(EvaluationTasks.OfHost(tender, lot, now)))
+        foreach (var task in DecryptionFailureTasks(lot, actor, now).Concat(AnswerObjectionTasks(lot)).Concat(EvaluationTasks.OfHost(tender, lot, now)))
         {
             yield return task;
         }
@@ -368,10 +372,16 @@ public static class TenderTasks
     private static bool HasPublicationTask(Tender tender, Lot lot, DateTimeOffset now) =>
         AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code is null or nameof(TermsRefusal.EarlierLotFirst);
 
-    private static IEnumerable<OpenTask> DecryptionFailureTasks(Lot lot, DateTimeOffset now) =>
-        lot.Stage == LotStage.BidderRelease && DecryptionWindowRules.UndecidedFailures(lot, now).Any()
-            ? [new(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条")]
-            : [];
+    private static bool IsLeftToAgency(Tender tender, Actor actor) =>
+        actor.Role == Role.Organisation && Mandate.Grants(tender, MandatePower.Opening);
+
+    /// <summary>The task is optional for a role that has given its opinions and awaits the other's.</summary>
+    private static IEnumerable<OpenTask> DecryptionFailureTasks(Lot lot, Actor actor, DateTimeOffset now)
+    {
+        var undecided = lot.Stage == LotStage.BidderRelease ? DecryptionWindowRules.UndecidedFailures(lot, now).ToArray() : [];
+        var hasAnswered = undecided.All(release => release.Proposals.Keys.SequenceEqual([actor.Role]));
+        return undecided is [] ? [] : [new OpenTask(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条").OptionalIf(hasAnswered)];
+    }
 
     private static IEnumerable<OpenTask> AnswerObjectionTasks(Lot lot) =>
         lot.Opening is { } opening && lot.Stage <= LotStage.Opened && opening.Objections.Any(one => one.Answered is null)
@@ -386,7 +396,11 @@ public static class TenderTasks
         }
 
         var command = draw.Rounds.NextOf(DrawParties.NumberOf(actor.Role), now);
-        return command is null ? [] : [new(lot.Id, command, null, null, $"docs/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")];
+        return command is null ? [] :
+        [
+            new OpenTask(lot.Id, command, null, null, $"docs/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")
+                .OptionalIf(draw.Rounds.IsEarlyRecovery(command, now)),
+        ];
     }
 
     private static IEnumerable<OpenTask> ConfirmOpeningTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
@@ -398,9 +412,15 @@ public static class TenderTasks
         }
 
         var recordDigest = OpeningViewCache.Of(lot).GetRecordDigest(tender, lot);
-        return OpeningConfirmationRules.HasConfirmed(lot.Opening, recordDigest, actor)
-            ? []
-            : [new(lot.Id, "confirm_opening", new OpeningRecord(tender.Id.Value, lot.Id.Value, recordDigest, now).ToText(), null, null)];
+        if (OpeningConfirmationRules.HasConfirmed(lot.Opening, recordDigest, actor))
+        {
+            return [];
+        }
+
+        Role[] office = actor.Role == Role.Attestation ? [Role.Attestation] : [Role.Organisation, Role.Agency];
+        var isOptional = actor.Role == Role.Bidder || IsLeftToAgency(tender, actor) || TenderViews.HasConfirmedOpening(tender, lot, office);
+        var text = new OpeningRecord(tender.Id.Value, lot.Id.Value, recordDigest, now).ToText();
+        return [new OpenTask(lot.Id, "confirm_opening", text, null, null).OptionalIf(isOptional)];
     }
 
     /// <summary>
