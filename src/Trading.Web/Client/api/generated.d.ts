@@ -524,6 +524,7 @@ export interface components {
             readonly tender?: components["schemas"]["TenderId"];
             readonly lot?: components["schemas"]["LotId"];
             readonly note?: string;
+            readonly with_rooms?: boolean;
         };
         readonly BookVenue: {
             readonly venue: string;
@@ -767,6 +768,9 @@ export interface components {
             readonly arrived_at: components["schemas"]["Time"];
         };
         readonly ConfirmCard: Record<string, never>;
+        readonly ConfirmCentreAccount: {
+            readonly account: components["schemas"]["BankAccount"];
+        };
         readonly ConfirmContract: {
             readonly document: components["schemas"]["Digest"];
         };
@@ -1417,6 +1421,9 @@ export interface components {
         readonly EndShare: {
             readonly share: number;
             readonly reason: string;
+        };
+        readonly EnterCentreAccount: {
+            readonly account: components["schemas"]["BankAccount"];
         };
         readonly EnterDeposit: {
             readonly party: components["schemas"]["PartyId"];
@@ -3053,6 +3060,7 @@ export interface components {
             readonly confirm_amendment: components["schemas"]["ConfirmAmendment"];
             readonly confirm_arrival: components["schemas"]["ConfirmArrival"];
             readonly confirm_card: components["schemas"]["ConfirmCard"];
+            readonly confirm_centre_account: components["schemas"]["ConfirmCentreAccount"];
             readonly confirm_contract: components["schemas"]["ConfirmContract"];
             readonly confirm_cover: components["schemas"]["ConfirmCover"];
             readonly confirm_custodian_key: components["schemas"]["ConfirmCustodianKeyRequest"];
@@ -3105,6 +3113,7 @@ export interface components {
             readonly end_cover: components["schemas"]["EndCover"];
             readonly end_examination: components["schemas"]["EndExamination"];
             readonly end_share: components["schemas"]["EndShare"];
+            readonly enter_centre_account: components["schemas"]["EnterCentreAccount"];
             readonly enter_deposit: components["schemas"]["EnterDeposit"];
             readonly enter_experts: components["schemas"]["EnterExperts"];
             readonly enter_figures: components["schemas"]["EnterFigures"];
@@ -3369,6 +3378,7 @@ export interface components {
             readonly vote_for_leader: components["schemas"]["VoteForLeader"];
             readonly waive_forfeiture: components["schemas"]["WaiveForfeiture"];
             readonly withdraw_bid: components["schemas"]["WithdrawBid"];
+            readonly withdraw_centre_account: components["schemas"]["WithdrawCentreAccount"];
             readonly withdraw_complaint: components["schemas"]["CasePaperRequest"];
             readonly withdraw_hearing: components["schemas"]["WithdrawHearing"];
             readonly withdraw_objection: components["schemas"]["WithdrawObjection"];
@@ -4035,6 +4045,9 @@ export interface components {
             readonly certificate: string;
             readonly receipt?: components["schemas"]["PresentedReceipt"];
             readonly lot: components["schemas"]["LotId"];
+        };
+        readonly WithdrawCentreAccount: {
+            readonly account: components["schemas"]["BankAccount"];
         };
         readonly WithdrawHearing: {
             readonly number: number;

@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
+using System.Text.RegularExpressions;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Web.Platform.Administration;
 
 /// <summary>The settings that the node started with: name, effective value and source.</summary>
-internal sealed class EffectiveSettings(IConfiguration configuration)
+internal sealed partial class EffectiveSettings(IConfiguration configuration)
 {
     /// <summary>
     /// The names of the settings that hold paths, keys or passwords. The administration page shows whether they are
@@ -18,7 +19,6 @@ internal sealed class EffectiveSettings(IConfiguration configuration)
         "Messages:SmtpUser", "Messages:SmtpPassword", "Messages:Gateway", "Messages:GatewaySecret", "Seats:RelaySecret", "Assist:Token",
         "Engine:Certificate", "Engine:Key", "Engine:Issuers", "Exchange:Token", "Centre:Methods",
         "Messages:SmtpIssuers", "Messages:SmsKeyId", "Messages:SmsSecret", "Messages:WeComSecret", "Revocations:Folder", "Backups:Folder",
-        "Stamps:Services",
     ];
 
     private readonly List<SettingRow> _rows = [];
@@ -54,10 +54,15 @@ internal sealed class EffectiveSettings(IConfiguration configuration)
     {
         null => "—",
         string { Length: 0 } => "—",
+        string text => UrlCredentials().Replace(text, "***@"),
         Digest digest => digest.ToString(),
         IFormattable formattable => formattable.ToString(null, CultureInfo.InvariantCulture),
         _ => $"{value}",
     };
+
+    /// <summary>Matches the user and password in a URL.</summary>
+    [GeneratedRegex(@"(?<=://)\S*@")]
+    private static partial Regex UrlCredentials();
 
     /// <summary>Returns the last provider that has the setting, which is the one that takes precedence.</summary>
     private SettingSource SourceOf(string name)

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Trading.Application.Parties;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Codes;
 using Trading.Grains.Complaints;
 using Trading.Grains.Credit;
@@ -57,6 +59,10 @@ internal sealed class LiveRoomTestHost : IAsyncDisposable
                 services.AddSingleton<IDealCodeIndex, EmptyDealCodesStub>();
                 services.AddSingleton<ICreditLists, EmptyCreditListsStub>();
                 services.AddSingleton(new InstalledCentres([new InstalledCentre(null, "", "测试交易中心", "")]));
+
+                // The scripted journal has no drafts, draws, ledgers or registered users.
+                services.RemoveAll<INextStepSource>();
+                services.AddSingleton(new UserDirectory(centre.Grains, keys: null!, revocations: null!));
                 services.AddTradingRooms().AddTenderObserver<OpeningRoomRegistry>("opening-rooms", rooms => rooms.Apply);
                 services.AddSingleton(centre.Runtime).AddPageReadModels();
             },

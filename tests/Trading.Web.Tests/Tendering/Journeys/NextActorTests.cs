@@ -39,7 +39,9 @@ public sealed class NextActorTests
         var unsigned = new TenderApiScenario(host) { Tender = TenderId.Create("SZ2026-002"), Agency = agency };
         await unsigned.Register(scenario);
         await scenario.Tenderee.Client.Execute(unsigned.Tender, new RevokeMandate());
-        await WaitForNextStep(unsigned, agency, "招标人 · 签署授权委托书");
+
+        // A mandate is awaited only for a draft, which the pilot checks.
+        await WaitForNextStep(unsigned, agency, "组织 · 发布公告与招标文件");
 
         var bidders = await Bid(scenario);
         await scenario.Open(bidders);

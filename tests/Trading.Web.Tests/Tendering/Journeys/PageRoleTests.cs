@@ -89,6 +89,7 @@ public sealed partial class PageRoleTests(SharedCentreFixture centre) : IClassFi
         ["/auctions/{auction}/ledger"] = "Finance Supervisor Auditor",
         ["/auctions/{auction}/deposit"] = "Bidder",
         ["/auctions/{auction}/receipts"] = "Bidder",
+        ["/deposits/account"] = "Finance",
         ["/deposits/layouts"] = "Finance",
         ["/deposits/auctions"] = "Finance",
         ["/exchange"] = "Reception Organisation SystemAdministrator",
