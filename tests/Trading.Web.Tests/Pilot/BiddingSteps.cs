@@ -51,7 +51,7 @@ internal static class BiddingSteps
         var (agency, tenderee) = (pilot.Agency, pilot.Tenderee);
         await agency.WaitForInbox("等(招标|采购)人签署授权委托书");
         await tenderee.OpenInboxTask("sign_mandate");
-        await tenderee.Page.Locator("[data-next-steps]").AssertContainsText("招标人 · 签署授权委托书");
+        await tenderee.Page.Locator("[data-next-steps]").AssertContainsText($"{(pilot.IsProcurement ? "采购人" : "招标人")} · 签署授权委托书");
         await tenderee.Fill(("#sign_mandate-engagement", "招标代理合同 2026-17"));
         await tenderee.CheckPage("mandate");
         await tenderee.Submit("sign_mandate");
