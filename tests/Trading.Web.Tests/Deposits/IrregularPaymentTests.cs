@@ -122,7 +122,7 @@ public sealed class IrregularPaymentTests
     private static Task<Digest> Upload(TestUser by, string text) => by.Client.Upload(new MemoryStream(Encoding.UTF8.GetBytes($"%PDF-1.7 {text}")), DocumentClass.Restricted);
 
     /// <summary>The company enters its basic account (基本账户) and reception confirms it.</summary>
-    private static async Task RegisterBasicAccount(TenderApiScenario scenario, TestUser company, string number)
+    internal static async Task RegisterBasicAccount(TenderApiScenario scenario, TestUser company, string number)
     {
         await company.Client.Execute(company.Party, new EnterPaper(
             PaperKind.BasicAccount, await Upload(company, number), new PaperWords("基本存款账户信息", Account: new BankAccount("测试投标人公司", number, "测试银行"))));

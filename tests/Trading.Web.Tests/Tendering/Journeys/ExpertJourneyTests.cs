@@ -330,6 +330,7 @@ public sealed class ExpertJourneyTests
         for (var number = 1; number <= 8; number++)
         {
             _bidders.Add(await scenario.NewBidder(number));
+            await IrregularPaymentTests.RegisterBasicAccount(scenario, _bidders[^1], $"6217000{number - 1}");
         }
 
         decimal[] percents = [79.3m, 81.7m, 78.1m, 82.2m, 80.4m, 80.9m, 82.6m, 77.8m];
