@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Trading.Application.Platform;
 using Trading.Grains.Law;
-using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Tendering.Tasks;

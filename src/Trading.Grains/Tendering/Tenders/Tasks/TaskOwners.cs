@@ -1,4 +1,3 @@
-using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
