@@ -60,7 +60,17 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
             "--demo", "--exit", "--limits", "--Limits:OffersPerSecond=3",
             "--urls", $"http://127.0.0.1:{FreePort()}", "--data", Data,
         ]);
-        var exitCode = await DemoRunner.Run(options, output, new DemoClock(Day, TimeProvider.System), Inboxes, error);
+        int exitCode;
+        try
+        {
+            exitCode = await DemoRunner.Run(options, output, new DemoClock(Day, TimeProvider.System), Inboxes, error);
+        }
+        catch (Xunit.Sdk.XunitException failure) when (error.ToString().Length > 0)
+        {
+            // A demo that stops early also fails the monitor's closing checks. Its own error names the cause.
+            throw new InvalidOperationException($"The demo stopped early. {error}", failure);
+        }
+
         Output = output.ToString();
         Assert.True(exitCode == 0, $"The demo exited with {exitCode}. {error}");
 
