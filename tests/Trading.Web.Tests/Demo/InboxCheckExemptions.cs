@@ -39,21 +39,23 @@ internal static class InboxCheckExemptions
 
     /// <summary>
     /// Inbox tasks that may still be open when the main demo ends: refunding the auction's deposits, reporting its
-    /// data, and recording the selected agency's contract.
+    /// data, recording the selected agency's contract, and the tenderee's written report, which no demo submits.
     /// </summary>
-    public static readonly HashSet<string> LeftByTheMainDemo = ["return_deposit", "state_fields", "record_contract", .. OnSiteTasks];
+    public static readonly HashSet<string> LeftByTheMainDemo = ["return_deposit", "state_fields", "record_contract", "note_written_report", .. OnSiteTasks];
 
     /// <summary>
     /// Inbox tasks that the procurement methods demo may leave open. It skips key custody proofs, data reporting and
-    /// contracts, because the main demo covers them. It also skips expert reviews that fall due after a year.
+    /// contracts, because the main demo covers them. It also skips expert reviews that fall due after a year, and
+    /// the tenderee's written report.
     /// </summary>
-    public static readonly HashSet<string> LeftByMethodsDemo = ["accept_custody", "state_particulars", "draft_contract", "approve_experts due", .. OnSiteTasks];
+    public static readonly HashSet<string> LeftByMethodsDemo =
+        ["accept_custody", "state_particulars", "draft_contract", "note_written_report", "approve_experts due", .. OnSiteTasks];
 
     /// <summary>
     /// Inbox tasks that the on-site demo may leave open. Its scripted users never open the evaluation seat's page,
-    /// score fast enough to raise alerts, and report nothing to the national platform.
+    /// score fast enough to raise alerts, and report nothing to the national platform or the supervisory authority.
     /// </summary>
-    public static readonly HashSet<string> LeftOnSite = ["open_seat", "inspect_seat", "confirm_card", "state_particulars", "state_fields"];
+    public static readonly HashSet<string> LeftOnSite = ["open_seat", "inspect_seat", "confirm_card", "state_particulars", "state_fields", "note_written_report"];
 
     /// <summary>
     /// Commands that may be sent several times for one inbox task (such as once per finding or question), so the task
