@@ -1,5 +1,8 @@
 using FsCheck.Fluent;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Grains.Tests.AwardModel;
+using Trading.Grains.Tests.Tenders.Support;
 
 namespace Trading.Grains.Tests.SingleParticipant;
 
@@ -15,6 +18,8 @@ public sealed class NextActorTests
 
     public static TheoryData<string> Scenarios => new(Names);
 
+    public static TheoryData<string> Methods => new(TenderVariant.Methods.Distinct());
+
     [Theory]
     [MemberData(nameof(Scenarios))]
     public void Every_state_of_an_honest_run_names_somebody_whose_action_is_accepted(string name)
@@ -26,6 +31,22 @@ public sealed class NextActorTests
 
         Assert.True(violations is [], string.Join('\n', violations));
     }
+
+    [Theory]
+    [MemberData(nameof(Methods))]
+    public void Every_state_from_the_notice_to_the_report_names_somebody_under_any_terms_and_amendments(string method) =>
+        Prop.ForAll(TenderVariant.Any(method).ToArbitrary(), variant =>
+        {
+            var run = new SimulatedTender(variant.Text).Scenario;
+            var events = 0;
+            foreach (var (before, act) in run.Acts)
+            {
+                var violation = before.Notice is null ? null
+                    : PendingTaskChecks.FindViolation(before, run.Events[..events], act.ReceivedAt, _ => false);
+                Assert.True(violation is null, $"{violation} Before {act.Command.GetType().Name} in {variant.Text}");
+                events += ((Decision<TenderEvent>.Accepted)TenderRules.Decide(before, act)).Events.Length;
+            }
+        }).CheckSeeded(int.Parse(Environment.GetEnvironmentVariable("TRADING_SEQUENCES") ?? "3", null));
 
     [Fact]
     public void Every_state_after_a_random_detour_names_somebody_whose_action_is_accepted() =>

@@ -267,7 +267,12 @@ public sealed class IssuingTests
         Assert.Contains($"最新为 {Id}-BGGG-1", await Read("/issued?kind=Notice"), StringComparison.Ordinal);
         Assert.DoesNotContain("部分内容已更正", await Read("/issued?kind=Amendment"), StringComparison.Ordinal);
 
-        async Task<string> Read(string page) => WebUtility.HtmlDecode((await UnrelatedUsers.Read(scenario.Host, tenderee, $"/tenders/{Id}{page}")).Body);
+        async Task<string> Read(string page)
+        {
+            var (status, body) = await UnrelatedUsers.Read(scenario.Host, tenderee, $"/tenders/{Id}{page}");
+            Assert.Equal(HttpStatusCode.OK, status);
+            return WebUtility.HtmlDecode(body);
+        }
     }
 
     private static async Task<string?> SendSeal(HttpClient http, SealOffer offer, TestUser signer)

@@ -31,7 +31,8 @@ internal static class EvaluationTasks
 
     public static IEnumerable<OpenTask> OfHost(Tender tender, Lot lot, DateTimeOffset now)
     {
-        if (lot.Stage == LotStage.Evaluating && lot.Evaluation is null && !QualificationRules.IsAwaited(tender, lot))
+        // Between two openings the committee exists, although the public state does not show it.
+        if (lot is { Stage: LotStage.Evaluating, Evaluation: null, AwaitsSecondOpening: false } && !QualificationRules.IsAwaited(tender, lot))
         {
             yield return new(lot.Id, "form_committee", null, null, Article(tender, "招标投标法 第三十七条", "四十七"));
         }

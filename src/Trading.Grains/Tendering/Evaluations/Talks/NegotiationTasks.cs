@@ -29,6 +29,19 @@ internal static class NegotiationTasks
         _ => [],
     };
 
+    /// <summary>Returns the chair's next task while the time for final offers runs, even if all of them are in.</summary>
+    public static IEnumerable<OpenTask> Upcoming(Tender tender, Lot lot, DateTimeOffset now)
+    {
+        if (lot is { Stage: LotStage.Evaluating, Evaluation: { Stage: EvaluationStage.LastOffers, Talks.Called.Until: var deadline } }
+            && now < deadline)
+        {
+            yield return Task(tender, lot, "close_last_offers", NegotiationCitations.LastOffers) with
+            {
+                Wait = TaskWait.By(EvaluationRefusal.LastOffersRunning)! with { From = deadline },
+            };
+        }
+    }
+
     private static OpenTask Task(Tender tender, Lot lot, string command, string article, DateTimeOffset? due = null) =>
         new(lot.Id, command, null, due, ProcurementMethodDefinition.Of(tender).Cite(article));
 }

@@ -11,10 +11,11 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 public static class PendingTaskViews
 {
-    /// <summary>Commands whose events are not public. In the public state, their tasks would never be done.</summary>
+    /// <summary>Commands whose tasks begin or end with events that are not public, so the public state misjudges them.</summary>
     private static readonly FrozenSet<string> _unseenCommands = FrozenSet.Create(
         StringComparer.Ordinal,
-        "request_draw", "look_up_credit", "confirm_winner", "sign_decision_report", "answer_validity_extension");
+        "request_draw", "look_up_credit", "confirm_winner", "sign_decision_report", "answer_validity_extension",
+        "pass_over_candidate", "open_hearing");
 
     /// <summary>Whether the user runs or supervises the tender, and so may know its confidential progress.</summary>
     public static bool IsOfficial(Tender tender, Actor actor) =>
@@ -107,11 +108,11 @@ public static class PendingTaskViews
         var host = Mandate.Grants(visible, MandatePower.Opening) ? Role.Agency : Role.Organisation;
         if (SuspensionRules.NeedsNewOpeningTime(visible, lot))
         {
-            return new(host, TenderTasks.NewOpeningTime(lot));
+            return new(host, OpeningTasks.NewOpeningTime(lot));
         }
 
         return SuspensionRules.FindActive(visible, lot.Id, TenderPhase.Opening) is null
-            ? new(host, TenderTasks.BeginOpening(visible, lot))
+            ? new(host, OpeningTasks.BeginOpening(visible, lot))
             : PendingTask.Placeholder(Role.Public, lot, PendingTask.Confidential);
     }
 }

@@ -44,6 +44,8 @@ internal static class PendingTasks
         .. from member in TaskOwners.Committee(lot)
            from task in TenderTasks.OfMember(tender, lot, member.Actor, now)
            select Assign(member.Actor, task) with { Role = Role.Expert, Seat = member.Seat },
+        .. from task in NegotiationTasks.Upcoming(tender, lot, now)
+           select new PendingTask(Role.Expert, task) { Seat = lot.Evaluation!.Leader },
     ];
 
     private static PendingTask Assign(Actor actor, OpenTask task) => new(actor.Role, task with { Text = null })
