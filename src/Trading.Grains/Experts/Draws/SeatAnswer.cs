@@ -16,8 +16,8 @@ public enum SeatAnswer
     Recused,
 
     /// <summary>
-    /// 已由先前的抽取抽中: an earlier draw for the same committee had already selected this expert or a colleague. This was
-    /// discovered when the list of names was decrypted.
+    /// 已由先前的抽取抽中: an earlier draw for the same committee had already selected this expert or a colleague, or another
+    /// committee expects the expert at the same time.
     /// </summary>
     DrawnBefore,
 }

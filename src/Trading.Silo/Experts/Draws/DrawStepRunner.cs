@@ -24,7 +24,7 @@ internal sealed class DrawStepRunner(
     IJournal journal, IConsistentQuery<IPartyIndex> parties, IGrainFactory grains, ICommandSequencer sequencer, Entropy entropy, DrawnNamesSealer sealer,
     DrawPoolCache pools, IConsistentQuery<FailedLotProjection> failedLots, IConsistentQuery<TenderSuspensionProjection> suspensions) : ITenderSuspensionPropagator<DrawId>
 {
-    private readonly Dictionary<DrawId, PreviouslyDrawnExperts> _drawn = [];
+    private readonly DrawnExpertCache _drawn = new();
 
     /// <summary>Runs the draw's next automatic step, if one is due.</summary>
     /// <returns>The draw's state before the step.</returns>
@@ -125,7 +125,7 @@ internal sealed class DrawStepRunner(
         else if (draw.Stage == DrawStage.Sealing)
         {
             var names = DrawnNames.Of(draw.Id.Value, pool.Frozen.Candidates, draw.Outcome, pool.Frozen.Excluded);
-            _drawn[draw.Id] = PreviouslyDrawnExperts.Of(names, draw.Terms!);
+            _drawn.Add(draw, names, Now(draw.Id));
             await Send(draw.Id, "seal", await sealer.Seal(draw, names, await LetterOf(draw, pool, names), cancellation) with
             {
                 PassedOver = draw.Terms!.OnePerEmployer == true && OneExpertPerEmployerRule.SkippedPositions(names) is { IsEmpty: false } places ? places : null,
@@ -288,8 +288,8 @@ internal sealed class DrawStepRunner(
     }
 
     /// <summary>
-    /// Replaces experts who must recuse themselves (回避), or whom an earlier draw already picked, with the next reserve
-    /// experts. This happens before they see any bid.
+    /// Replaces experts who must recuse themselves (回避), or whom an earlier draw already picked for this committee or
+    /// a simultaneous one, with the next reserve experts. This happens before they see any bid.
     /// </summary>
     private async Task ReplaceIneligible(Draw draw, CancellationToken cancellation)
     {
@@ -297,6 +297,11 @@ internal sealed class DrawStepRunner(
         foreach (var answer in await IneligibleExpertFinder.Of(draw, before, journal, parties, cancellation))
         {
             await Send(draw.Id, $"recuse-{answer.Place}", answer);
+        }
+
+        foreach (var place in await _drawn.FindBooked(draw, other => Read(other, cancellation), Now(draw.Id)))
+        {
+            await Send(draw.Id, $"booked-{place}", new NoteAnswer(place, SeatAnswer.DrawnBefore));
         }
     }
 
@@ -324,7 +329,7 @@ internal sealed class DrawStepRunner(
         var (drawn, unknown) = (PreviouslyDrawnExperts.Nobody, ImmutableArray.CreateBuilder<DrawId>());
         foreach (var draw in draws)
         {
-            var known = _drawn.GetValueOrDefault(draw)
+            var known = _drawn.Find(draw)
                 ?? (await Read(draw, cancellation) is { Unsealed.Names: { } names, Terms: { } terms } ? PreviouslyDrawnExperts.Of(names, terms) : null);
             if (known is null)
             {

@@ -89,8 +89,8 @@ internal sealed class CompanySteps(DayCentre centre)
         centre.Host.Clock.Advance(TimeSpan.FromDays(16));
         foreach (var (tender, view) in centre.Tenders.Zip(published))
         {
-            await Tenderee.Execute(
-                tender.Id, new RequestDraw(DayCentre.Lot, [new(DayCentre.Specialty, 5)], centre.Meeting, []));
+            var specialty = DayCentre.SpecialtyOf(centre.Tenders.IndexOf(tender));
+            await Tenderee.Execute(tender.Id, new RequestDraw(DayCentre.Lot, [new(specialty, 5)], centre.Meeting, []));
             foreach (var bid in tender.Bids)
             {
                 var files = await Seal(bid, PolicyRecord.Parse(view.Policy!));

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Cli.Calls;
-using Trading.Demo;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Shell;
+using Trading.Grains.Specialties;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
@@ -18,11 +18,12 @@ namespace Trading.Web.Tests.Pilot.Day;
 /// </summary>
 internal sealed class DayCentre(CentreHost host)
 {
-    public const string Specialty = "A080101";
-
     public static readonly LotId Lot = LotId.Create("001");
 
     public static readonly DateTimeOffset FirstDay = new(2027, 1, 4, 1, 30, 0, TimeSpan.Zero);
+
+    /// <summary>Each tender has its own specialty, so that no random draw runs out of free experts.</summary>
+    private const int ExpertsPerSpecialty = 10;
 
     private readonly Dictionary<PilotParticipant, TestUser> _users = [];
     private TestUser _callService = null!;
@@ -57,10 +58,12 @@ internal sealed class DayCentre(CentreHost host)
     {
         var centre = new DayCentre(host);
         await centre.AppointStaff(browser);
-        await centre.FillPool(Math.Max(12, 5 * tenders));
+        await centre.FillPool(tenders);
         await centre.PlanBids(tenders);
         return centre;
     }
+
+    public static string SpecialtyOf(int tender) => $"A0801{tender + 1:D2}";
 
     /// <summary>Returns an official's keys and certificates.</summary>
     public TestUser UserOf(PilotParticipant official) => _users[official];
@@ -103,23 +106,23 @@ internal sealed class DayCentre(CentreHost host)
         }
     }
 
-    private async Task FillPool(int size)
+    private async Task FillPool(int tenders)
     {
         var (entries, ends) = (ImmutableArray.CreateBuilder<Expert>(), new DateOnly(2028, 1, 1));
-        for (var number = 1; number <= size; number++)
+        for (var number = 1; number <= tenders * ExpertsPerSpecialty; number++)
         {
             var (name, phone) = ($"测试专家{number}", $"000-{number:D8}");
             var expert = await host.NewParty(name, $"P{number:D17}", PartyKind.Expert, Role.Expert);
             Experts.Add(expert);
             entries.Add(new Expert(
                 ExpertNumber.Create($"E{number:D4}"), expert.Party, expert.Identity.Certificate.Id, name, null,
-                [Specialty],
-                "测试高级工程师", phone, ends, ends));
+                [SpecialtyOf(number % tenders)], "测试高级工程师", phone, ends, ends));
         }
 
         var (reception, attestor) = (UserOf(Reception).Client, UserOf(Attestor).Client);
         attestor.Role = Role.Attestation;
-        await reception.Execute(DemoSpecialties.List);
+        await reception.Execute(new EnterSpecialties(
+            "测试用专业名称", [.. Enumerable.Range(0, tenders).Select(at => new Specialty(SpecialtyOf(at), $"测试专业{at + 1}"))]));
         await reception.Execute("main", new EnterExperts(entries.ToImmutable()));
         await attestor.Execute(
             "main", new ApproveExperts([.. entries.Select(one => one.Number)], FirstDay.AddYears(1)));
