@@ -87,7 +87,7 @@ public sealed class DrawRoomTests
         await page.FillAsync("#reserve", "2");
         await page.FillAsync("#recused", "");
         await page.FillAsync("#meeting", DraftContentMapper.Write(ExpertDrawScenario.Meeting)[..16]);
-        Assert.Equal($"{TenderApiScenario.Id}-{TenderApiScenario.Lot}-E1", await page.InputValueAsync("#number"));
+        Assert.Matches("^ZJ-[0-9A-F]{12}$", await page.InputValueAsync("#number"));
         await page.FillAsync("#number", ExpertDrawScenario.Id.Value);
         await officer.ChooseKeyFiles(UserBrowser.KeysOf(tender.Organiser));
         await officer.DoubleClick("#open button[type=submit]");

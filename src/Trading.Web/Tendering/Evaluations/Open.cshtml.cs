@@ -7,6 +7,7 @@ using Trading.Grains.Experts;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Proofs.Primitives;
 using Trading.Web.Experts.Specialties;
 using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Identity;
@@ -41,7 +42,7 @@ internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IEx
     /// </summary>
     public DrawRequest? Requested { get; private set; }
 
-    /// <summary>The lot's first unused draw number.</summary>
+    /// <summary>The number of the lot's next draw. It does not show the tender's, because the notifier sees it.</summary>
     public string Number { get; private set; } = "";
 
     /// <summary>The people who may call the experts.</summary>
@@ -66,7 +67,7 @@ internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IEx
         Lent = [.. from one in shares from share in one.Shares where share.IsInForce(Now) select (one.Lender, share)];
         var own = await Grains.GetGrain<ITenderGrain>(Tender.Id.Value).ViewFor((await visitors.Find())!.As(Role.Organisation));
         Requested = own?.Preparations?.FirstOrDefault(one => one.Lot == Lot.Id)?.Draw;
-        Number = $"{Tender.Id}-{Lot.Id}-E{Earlier.Length + 1}";
+        Number = $"ZJ-{Digest.OfUtf8($"{Tender.Id}/{Lot.Id}/{Earlier.Length + 1}").ToString()[..12].ToUpperInvariant()}";
         Notifiers = await recipients.Notifiers(Tender.Centre, cancellation);
         return Page();
     }
