@@ -19,7 +19,8 @@ internal sealed class NextStepsQuery(
     /// <summary>Returns the steps that a reader may know, with those that hold up the procedure first.</summary>
     /// <param name="visible">The tender's state, built from its visible events.</param>
     /// <param name="reader">Null for an anonymous reader.</param>
-    public async Task<ImmutableArray<NextStep>> Of(Tender visible, CurrentUser? reader)
+    /// <param name="withParallel">False leaves out the steps that run beside the procedure, which cost more to find.</param>
+    public async Task<ImmutableArray<NextStep>> Of(Tender visible, CurrentUser? reader, bool withParallel = true)
     {
         if (await grains.GetGrain<ITenderGrain>(visible.Id.Value).View() is not { } view)
         {
@@ -36,6 +37,10 @@ internal sealed class NextStepsQuery(
         var isInsider = official is not null
             || (reader?.Is(Role.Reception) == true && TenderAccessRules.Includes(view, reader.As(Role.Reception)));
         var steps = await StepsOf(view, await WithKeyRecovery(visible, view, pending, official is not null), isInsider);
+        if (!withParallel)
+        {
+            return [.. steps.Where(step => !step.IsParallel)];
+        }
 
         // Before the notice, the only other steps are its signatures, which anybody may know.
         var others = isInsider || visible.Notice is null ? await OtherSteps(visible, view) : [];
@@ -53,6 +58,7 @@ internal sealed class NextStepsQuery(
         [
             .. from task in lost
                from holder in TenderTasksQuery.KeyShareHolders
+               where tasks.OwesKeyShare(view.Id, task, holder)
                select new PendingTask(holder, task),
             .. pending.Where(one => lost.All(task => task.Lot != one.Task.Lot)),
         ];

@@ -35,7 +35,11 @@ internal sealed class TenderTasksQuery(
             if (KeyShareHolders.Contains(role))
             {
                 view ??= await grain.View();
-                tasks = tasks.AddRange(await GetKeyRecoveryTasks(grain, view?.With(mine?.Openings ?? []), visitor.As(role)));
+                foreach (var task in await GetKeyRecoveryTasks(grain, view?.With(mine?.Openings ?? []), visitor.As(role)))
+                {
+                    var isOwn = OwesKeyShare(tender, task, role) && await HoldsKeyShare(grain, task.Lot!.Value, visitor, role);
+                    tasks = isOwn ? tasks.Add(task) : tasks;
+                }
             }
 
             foreach (var task in tasks.Where(filter))
@@ -84,6 +88,18 @@ internal sealed class TenderTasksQuery(
         where lot.Stage is LotStage.BidderRelease or LotStage.WindowShutting or LotStage.CustodianRelease
         where openings?.HasKey(view.Id, lot.Id) == false
         select RecoveryTask(lot.Id);
+
+    /// <summary>Whether a holder has yet to do its part of a recovery task.</summary>
+    public bool OwesKeyShare(TenderId tender, OpenTask recovery, Role holder) =>
+        openings?.HasKeyShare(tender, recovery.Lot!.Value, holder) != true
+        && evaluations?.HasKeyShare(tender, recovery.Lot!.Value, holder) != true;
+
+    /// <summary>Whether the role's key share is encrypted to a certificate of the user's organisation.</summary>
+    private static async Task<bool> HoldsKeyShare(ITenderGrain grain, LotId lot, CurrentUser visitor, Role role)
+    {
+        var session = (await SessionKeyOwnerResolver.FindCommittee(grain, lot))?.Session ?? (await grain.Dossier(lot))?.Session;
+        return session?.Kept.Any(share => share.Role == role && visitor.Party.Certificates.Any(own => own.Id == share.Certificate)) == true;
+    }
 
     private static OpenTask RecoveryTask(LotId lot) => new(lot, "reopen_session", null, null, "电子招标投标办法 第三十一条");
 

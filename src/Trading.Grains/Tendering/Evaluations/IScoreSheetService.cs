@@ -54,4 +54,7 @@ public interface IScoreSheetService
     /// Whether the session key is in memory; false after a restart until both key shares are submitted.
     /// </summary>
     bool HasKey(TenderId tender, LotId lot);
+
+    /// <summary>Whether the holder's share is in memory and awaits the other one.</summary>
+    bool HasKeyShare(TenderId tender, LotId lot, Role holder) => false;
 }

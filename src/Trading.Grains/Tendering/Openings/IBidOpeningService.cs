@@ -84,6 +84,9 @@ public interface IBidOpeningService
     /// Whether the session key is in memory; false after a restart until both key shares are submitted.
     /// </summary>
     bool HasKey(TenderId tender, LotId lot);
+
+    /// <summary>Whether the holder's share is in memory and awaits the other one.</summary>
+    bool HasKeyShare(TenderId tender, LotId lot, Role holder) => false;
 }
 
 /// <summary>Thrown when the opening service refuses a request. It carries the refusal for the caller.</summary>

@@ -31,6 +31,14 @@ internal sealed class OpeningSessionState(OpeningSession announced, ISm2PrivateK
         }
     }
 
+    public bool HasKeyShare(Role holder)
+    {
+        lock (_gate)
+        {
+            return _shares.ContainsKey(holder);
+        }
+    }
+
     /// <summary>
     /// Accepts a key share, and rebuilds the key once both are present. Returns false if they give the wrong key.
     /// </summary>

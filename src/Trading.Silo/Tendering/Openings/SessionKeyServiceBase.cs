@@ -33,6 +33,8 @@ internal abstract class SessionKeyServiceBase(SessionKeyStore keyStore, string p
 
     public bool HasKey(TenderId tender, LotId lot) => Sessions.Find(tender, lot)?.Key is not null;
 
+    public bool HasKeyShare(TenderId tender, LotId lot, Role holder) => Sessions.Find(tender, lot)?.HasKeyShare(holder) == true;
+
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>

@@ -42,6 +42,10 @@ internal static class OpeningWaitMessages
     public static WaitingStatusMessage ForAudience(OpeningView opening, PageLocalizer texts) => new(
         texts["等待各投标人解密，再由主持人截止"], opening.WindowEnds, texts["到时仍未解密的，由交易中心组织科与监督人员依法认定责任，其余投标文件照常开启。"]);
 
+    /// <summary>After a restart, nobody else can act until the session key is restored.</summary>
+    public static WaitingStatusMessage ForKeyRecovery(PageLocalizer texts) => new(
+        texts["系统已重启，等待见证人员与监督人员恢复开标"], null, texts["请主持人电话联系这两人。恢复之前，投标人和保管人都无法解密。"]);
+
     /// <summary>Returns the waiting message during the opening; null once the opening record is confirmed.</summary>
     public static WaitingStatusMessage? DuringOpening(OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts) => opening.Phase switch
     {

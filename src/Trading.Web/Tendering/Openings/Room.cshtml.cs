@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Mvc;
 using Trading.Application.Parties;
 using Trading.Application.Tendering.Openings;
+using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
@@ -128,7 +129,11 @@ internal sealed class OpeningRoomModel(
         }
 
         WaitingStatusMessage? waiting = null;
-        if ((isOfficial || Lot.Stage == LotStage.Opened) && await Grain.DrawOf(Lot.Id) is { } draw)
+        if (services.GetRequiredService<TenderTasksQuery>().PublicKeyRecoveryTasks(Tender).Any(task => task.Lot == Lot.Id))
+        {
+            waiting = OpeningWaitMessages.ForKeyRecovery(texts);
+        }
+        else if ((isOfficial || Lot.Stage == LotStage.Opened) && await Grain.DrawOf(Lot.Id) is { } draw)
         {
             waiting = WaitingStatusMessage.OfDraw(draw.Parties, draw.OthersMayActAt, officialRoles.FirstOrDefault(DrawParties.Roles.Contains), texts);
         }

@@ -54,6 +54,6 @@ async function halfFor(tender: string, lot: string, role: string, box: KeyBox): 
     }
   }
 
-  throw new Sentence('这把加密密钥打不开由您保管的那一半；请换用开标时选定的保管人密钥文件。',
+  throw new Sentence('这把加密密钥打不开由您保管的那份开标密钥；请换用开标时选定的保管人密钥文件。',
     'This encryption key does not open your key share; use the key file of the holder chosen when the opening began.');
 }
