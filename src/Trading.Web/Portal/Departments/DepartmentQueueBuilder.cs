@@ -11,11 +11,11 @@ namespace Trading.Web.Portal.Departments;
 
 /// <summary>
 /// Builds the work queue of the reception, organisation and attestation departments. Each row shows a lot's stage, when
-/// the stage began, and one of the steps that the lot is waiting for.
+/// the stage began, and the steps that the lot is waiting for.
 /// </summary>
 internal sealed class DepartmentQueueBuilder(ISupervisedTenders tenders, NextStepsQuery nextSteps, TimeProvider clock)
 {
-    /// <summary>Returns the pending steps of the running tenders.</summary>
+    /// <summary>Returns a row for each lot of the running tenders.</summary>
     /// <param name="user">The reader, who sees only its own centres' tenders. Null gives all tenders' public steps.</param>
     public async Task<ImmutableArray<QueueRow>> Rows(CurrentUser? user = null)
     {
@@ -36,12 +36,14 @@ internal sealed class DepartmentQueueBuilder(ISupervisedTenders tenders, NextSte
             from lot in tender.LotsInOrder
             where lot.Stage != LotStage.RecordClosed
             let stage = TenderViews.StageAt(tender, lot, now)
-            from line in NextStepLine.Of(steps.Where(step => step.Concerns(lot.Id))).DefaultIfEmpty()
+            let lines = NextStepLine.Of(steps.Where(step => step.Concerns(lot.Id)))
+            let first = lines.Where(line => line.Step.Due is not null).OrderBy(line => !line.Step.IsReady).ThenBy(line => line.Step.Due).FirstOrDefault()
             select new QueueRow(
                 kind, tender.Id, tender.Registration!.Name, lot.Id, lot.Plan.Name, stage, tender.Desk, SinceOf(tender, lot, stage),
-                line, line?.TimeAt(now), [.. warnings.Where(warning => warning.Lot == lot.Id)])
+                lines, first?.TimeAt(now), [.. warnings.Where(warning => warning.Lot == lot.Id)])
             {
                 Centre = tender.Registration!.Centre,
+                MostUrgent = first,
             };
     }
 
@@ -63,16 +65,19 @@ internal sealed class DepartmentQueueBuilder(ISupervisedTenders tenders, NextSte
     };
 }
 
-/// <summary>A lot's pending step with its time limit.</summary>
+/// <summary>A lot's pending steps with their earliest time limit.</summary>
 /// <param name="Kind">The transaction kind, which selects the terminology.</param>
 /// <param name="Since">When the lot came to this stage.</param>
-/// <param name="Next">Null if the lot waits for nothing that the reader may know.</param>
+/// <param name="Steps">Empty if the lot waits for nothing that the reader may know.</param>
 internal sealed record QueueRow(
     TransactionKind Kind, TenderId Tender, string TenderName, LotId Lot, string LotName, LotStage Stage, Role Desk, DateTimeOffset? Since,
-    NextStepLine? Next, DueTime? Due, ImmutableArray<SupervisionWarning> Warnings)
+    ImmutableArray<NextStepLine> Steps, DueTime? Due, ImmutableArray<SupervisionWarning> Warnings)
 {
     /// <summary>The tender's centre; null for the first centre.</summary>
     public CentreId? Centre { get; init; }
+
+    /// <summary>The step that is due first; null if none has a time.</summary>
+    public NextStepLine? MostUrgent { get; init; }
 
     public Urgency Urgency => Due?.Urgency ?? Urgency.None;
 }

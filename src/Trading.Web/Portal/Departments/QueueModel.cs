@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Application.Parties;
+using Trading.Application.Platform.Inboxes;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Auctions;
 using Trading.Grains.Settings;
@@ -11,7 +12,8 @@ using Trading.Web.Tendering.Tasks;
 namespace Trading.Web.Portal.Departments;
 
 /// <summary>A department's queue: current and incoming tenders, with deadlines and their legal basis.</summary>
-internal sealed class QueueModel(DepartmentQueueBuilder queueBuilder, DashboardTaskBuilder tasks, IAuctionIndex auctions, InstalledCentres centres, TimeProvider clock)
+internal sealed class QueueModel(
+    DepartmentQueueBuilder queueBuilder, DashboardTaskBuilder tasks, TenderTaskItems items, IAuctionIndex auctions, InstalledCentres centres, TimeProvider clock)
 {
     public static readonly ImmutableArray<Role> Departments = [Role.Reception, Role.Organisation, Role.Attestation];
 
@@ -83,9 +85,12 @@ internal sealed class QueueModel(DepartmentQueueBuilder queueBuilder, DashboardT
     /// <summary>Tenders that the visitor's departments have handed over.</summary>
     public IEnumerable<QueueRow> HandedOver => Rows.Where(row => Own.All(own => own < row.Desk));
 
-    /// <summary>Returns the user's available tasks for a row's lot or its whole tender.</summary>
+    /// <summary>Returns the user's tasks for a row's lot or its whole tender that the inbox offers now.</summary>
     public IEnumerable<DashboardTask> TasksOf(QueueRow row) =>
-        Tasks.Where(task => task.Tender == row.Tender && task.Wait is null && (task.Task.Lot is null || task.Task.Lot == row.Lot));
+        from task in Tasks
+        where task.Tender == row.Tender && (task.Task.Lot is null || task.Task.Lot == row.Lot)
+        where items.Of(task, InboxSubject.OfTender(row.Tender.Value, row.TenderName)) is { Wait: null }
+        select task;
 
     public static ImmutableArray<LotStage> Stages { get; } =
         [.. Enum.GetValues<LotStage>().Where(stage => stage is not (LotStage.RecordClosed or LotStage.Evaluated)).DistinctBy(stage => DomainLabels.Of(stage))];

@@ -2,12 +2,12 @@ using Trading.Application.Parties;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Law;
 using Trading.Grains.Openings;
-using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Resources;
+using Trading.Web.Portal.Projects;
 using Trading.Web.Tendering;
 using Trading.Web.Tendering.Openings;
 using Trading.Web.Tendering.Tasks;
@@ -16,8 +16,8 @@ namespace Trading.Web.Portal.Today;
 
 /// <summary>Lists an official's openings that are held today, or that still have a task for them.</summary>
 internal sealed class TodayOpeningsQuery(
-    IGrainFactory grains, IRunningTenders running, DashboardTaskBuilder tasks, IBidOpeningService openings,
-    IPartyNames names, PageLocalizer texts)
+    IGrainFactory grains, ISupervisedTenders running, DashboardTaskBuilder tasks, NextStepsQuery nextSteps,
+    IBidOpeningService openings, IPartyNames names, PageLocalizer texts)
 {
     private const int MaxBidsShown = 20;
 
@@ -35,6 +35,7 @@ internal sealed class TodayOpeningsQuery(
             }
 
             var open = await tasks.Of(official, tender.Id, tender.Name, IsInOpening, cancellation);
+            IReadOnlyList<NextStep>? steps = null;
             foreach (var lot in tender.Lots)
             {
                 var at = lot.SecondOpening ?? lot.Opening?.Began ?? lot.NewOpening ?? schedule.Opening;
@@ -44,6 +45,11 @@ internal sealed class TodayOpeningsQuery(
                     continue;
                 }
 
+                steps ??= await nextSteps.Of(one, official, withParallel: false);
+                var next = NextStepLine.Of(steps.Where(step => step.Concerns(lot.Id)))
+                    .Select(async line => new TodayStep(
+                        line, await AwaitedIn(line, tender, lot, cancellation),
+                        IsDoneInInbox(line, official) ? $"/desk#matter-{tender.Id}" : null));
                 var stage = TenderPage.StageOf(tender, lot, now);
                 var (room, subject) = ($"/tenders/{tender.Id}/lots/{lot.Id}/room", $"{tender.Name} · {lot.Name}");
                 var bids = own.FirstOrDefault(task => task.Command == "confirm_opening")?.Opening?.Rows ?? [];
@@ -54,7 +60,8 @@ internal sealed class TodayOpeningsQuery(
                     Cards = [.. own.Select(CardOf)],
                     ReadOut = [.. await Task.WhenAll(readOut)],
                     MoreBids = Math.Max(0, bids.Length - MaxBidsShown),
-                    Waiting = await WaitingOf(official, tender, lot, now, cancellation),
+                    Next = [.. await Task.WhenAll(next)],
+                    Kind = tender.Rules.Kind,
                 });
             }
         }
@@ -64,13 +71,19 @@ internal sealed class TodayOpeningsQuery(
 
     private static bool IsInOpening(OpenTask task) => TaskLabels.Find(task.Command)?.IsInOpening == true;
 
+    private static bool IsDoneInInbox(NextStepLine line, CurrentUser visitor) =>
+        line.Step.IsReady && line.Owners.Any(visitor.Is) && TaskLabels.Find(line.Step.Command) is { IsInOpening: false };
+
     private static bool IsAwaited(OpeningRow row) =>
         row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad;
 
     private static bool TakesPart(CurrentUser visitor, TenderView tender) =>
-        visitor.Roles.Intersect(TodayModel.Roles).Any(role => role == Role.Custodian
-            ? tender.Custodians.Any(custodian => custodian.Party == visitor.Id)
-            : TenderAccessRules.Includes(tender, visitor.As(role)));
+        visitor.Roles.Intersect(TodayModel.Roles).Any(role => role switch
+        {
+            Role.Custodian => tender.Custodians.Any(custodian => custodian.Party == visitor.Id),
+            Role.Supervisor when TenderAuthorities.Of(tender)?.Contains(visitor.Id) == false => false,
+            _ => TenderAccessRules.Includes(tender, visitor.As(role)),
+        });
 
     /// <summary>Only the person who joined a draw for a side can continue it.</summary>
     private static bool IsOwn(DashboardTask task, CurrentUser visitor) =>
@@ -90,27 +103,13 @@ internal sealed class TodayOpeningsQuery(
         };
     }
 
-    private async Task<WaitingStatusMessage?> WaitingOf(
-        CurrentUser visitor, TenderView tender, LotView lot, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>Names the custodians or the first bidders that a step waits for.</summary>
+    private async Task<string> AwaitedIn(NextStepLine line, TenderView tender, LotView lot, CancellationToken cancellation)
     {
-        if (lot is not { Stage: <= LotStage.Opened, Failure: null, Opening: { } opening })
-        {
-            return null;
-        }
-
-        if (await grains.GetGrain<ITenderGrain>(tender.Id.Value).DrawOf(lot.Id) is { } draw)
-        {
-            var side = visitor.Roles.FirstOrDefault(DrawParties.Roles.Contains);
-            return WaitingStatusMessage.OfDraw(draw.Parties, draw.OthersMayActAt, side, texts);
-        }
-
-        var late = new Dictionary<PartyId, string>();
-        foreach (var row in opening.Rows.Where(IsAwaited).Take(OpeningWaitMessages.NamesShown))
-        {
-            late[row.Bidder] = await names.NameOf(row.Bidder, cancellation);
-        }
-
-        return OpeningWaitMessages.DuringOpening(
-            opening, party => late.GetValueOrDefault(party, party.Value), now, texts);
+        var concernsSilentBidders = line.Step.Command is "release_bid" or "decide_failure";
+        OpeningRow[] silent = concernsSilentBidders ? [.. (lot.Opening?.Rows ?? []).Where(IsAwaited)] : [];
+        var bidders = await Task.WhenAll(
+            silent.Take(OpeningWaitMessages.NamesShown).Select(row => names.NameOf(row.Bidder, cancellation).AsTask()));
+        return WaitingStatusMessage.Join(line.CustodiansIn(tender).Concat(bidders), texts) + (silent.Length > bidders.Length ? "…" : "");
     }
 }

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Trading.Application.Experts.Draws;
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Draws;
+using Trading.Grains.Law;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Components;
+using Trading.Web.Portal.Projects;
 
 namespace Trading.Web.Portal.Today;
 
@@ -27,6 +29,13 @@ internal sealed record TodayRow(string Room, string Subject, string Stage, strin
     /// <summary>The number of further rows in the opening record.</summary>
     public int MoreBids { get; init; }
 
+    /// <summary>The transaction kind, which selects the terminology.</summary>
+    public TransactionKind Kind { get; init; }
+
+    /// <summary>The steps that an opening waits for.</summary>
+    public ImmutableArray<TodayStep> Next { get; init; } = [];
+
+    /// <summary>The other parties that an expert draw waits for.</summary>
     public WaitingStatusMessage? Waiting { get; init; }
 
     public ImmutableArray<TodayCard> Cards { get; init; } = [];
@@ -34,6 +43,11 @@ internal sealed record TodayRow(string Room, string Subject, string Stage, strin
     /// <summary>The titles of the user's tasks that can be done only in the room, as resource keys.</summary>
     public ImmutableArray<string> InRoom { get; init; } = [];
 }
+
+/// <summary>A step that an opening waits for.</summary>
+/// <param name="Names">The custodians or bidders concerned.</param>
+/// <param name="Address">Where the user takes the step; null if it is not theirs, or has a card on this page.</param>
+internal sealed record TodayStep(NextStepLine Line, string Names, string? Address);
 
 /// <summary>A task's card: that of <see cref="Task"/> in an opening, or of <see cref="DrawForm"/> in a draw.</summary>
 /// <param name="Fingerprint">A value that changes when the card must be replaced.</param>

@@ -79,7 +79,8 @@ internal sealed class OpeningSteps(DayCentre centre, CompanySteps companies)
     private async Task OpenWithoutSilentBidder()
     {
         var organiser = centre.Organiser;
-        await organiser.Page.Locator(TroubledRow).AssertContainsText("等待 1 家投标人解密");
+        await organiser.Page.Locator($"{TroubledRow} [data-next-step]:has-text('投标人 · 解密投标文件')")
+            .AssertContainsText($"测试投标人{centre.Tenders.Count + 3}公司");
         centre.Host.Clock.MoveTo((await centre.LotOf(Troubled)).Opening!.WindowEnds.AddSeconds(1));
         foreach (var official in new[] { organiser, centre.Supervisor })
         {

@@ -123,6 +123,10 @@ public sealed class DepartmentQueueTests
         var queue = scope.ServiceProvider.GetRequiredService<DepartmentQueueBuilder>();
         var rows = await queue.Rows();
         Assert.Contains(rows, row => row.Stage > LotStage.Registered);
-        return string.Join('\n', rows.Select(row => $"{row.Stage} {row.Next?.Step.Title} {row.Next?.Step.Owner} {row.Next?.Step.Article} {row.Urgency}"));
+        return string.Join(
+            '\n',
+            from row in rows
+            from step in row.Steps.Select(line => line.Step)
+            select $"{row.Stage} {step.Title} {step.Owner} {step.Article} {row.Urgency}");
     }
 }

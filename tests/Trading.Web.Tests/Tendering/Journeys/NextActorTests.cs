@@ -133,6 +133,8 @@ public sealed class NextActorTests
         await WaitForTask(scenario, agency, "处理保管人缺席", isListed: false);
         host.Clock.MoveTo((await agency.Client.Tender(scenario.Tender)).Lots[0].CustodyWait!.Until);
         Assert.Contains("等交易中心组织科与监督人员决定", await WaitForTask(scenario, agency, "处理保管人缺席"), StringComparison.Ordinal);
+        var today = await Read(scenario, scenario.Organiser, "today");
+        Assert.Contains("处理保管人缺席", today.QuerySelector("[data-next-step]:has(a[href^='/desk'])")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -144,6 +146,8 @@ public sealed class NextActorTests
         await scenario.Close();
         await scenario.Supervisor.Client.Execute(tender, new OrderStop("测监〔2026〕1号", "调查投诉"));
         await WaitForNextStep(scenario, organiser, "监督人 · 恢复招标投标活动");
+        await AssertToday("监督人 · 恢复招标投标活动");
+        await WaitForTask(scenario, organiser, "已责令暂停本项目");
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
         await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
@@ -155,11 +159,17 @@ public sealed class NextActorTests
         await organiser.Client.BeginOpening(tender, lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
         await host.Restart();
         await WaitForNextStep(scenario, bidder, "见证、监督人 · 恢复开标");
-        foreach (var holder in new[] { scenario.Officer, scenario.Supervisor })
-        {
-            await holder.Client.ReopenSession(tender, lot, holder.EncryptionKey);
-        }
-
+        await AssertToday("见证、监督人 · 恢复开标");
+        room = await Read(scenario, organiser, $"tenders/{tender}/lots/{lot}/room");
+        Assert.Contains("等待见证人员与监督人员恢复开标", room.Body!.TextContent, StringComparison.Ordinal);
+        var otherBureau = await host.NewParty("测试交通局", CentreHost.Code(77), PartyKind.Supervisor, Role.Supervisor);
+        await WaitForTask(scenario, otherBureau, "恢复开标", isListed: false);
+        Assert.Empty((await Read(scenario, otherBureau, "today")).QuerySelectorAll(".today-row"));
+        await WaitForTask(scenario, scenario.Supervisor, "恢复开标");
+        await scenario.Officer.Client.ReopenSession(tender, lot, scenario.Officer.EncryptionKey);
+        await WaitForNextStep(scenario, bidder, "监督人 · 恢复开标");
+        await WaitForTask(scenario, scenario.Officer, "恢复开标", isListed: false);
+        await scenario.Supervisor.Client.ReopenSession(tender, lot, scenario.Supervisor.EncryptionKey);
         foreach (var other in scenario.Bidders.Skip(1))
         {
             await other.Client.Release(tender, lot, other.EncryptionKey);
@@ -170,6 +180,12 @@ public sealed class NextActorTests
         await WaitForNextStep(scenario, bidder, "组织、监督人 · 认定解密失败的责任");
         await organiser.Client.Execute(tender, new DecideFailure(lot, bidder.Party, Attribution.Platform, "系统中断"));
         await WaitForNextStep(scenario, bidder, "监督人 · 认定解密失败的责任");
+        var row = Assert.Single((await Read(scenario, organiser, "projects")).QuerySelectorAll("[data-queue]"));
+        Assert.Contains("认定解密失败的责任", row.TextContent, StringComparison.Ordinal);
+
+        async Task AssertToday(string step) => Assert.Contains(
+            step, Assert.Single((await Read(scenario, organiser, "today")).QuerySelectorAll("[data-next-step]")).TextContent,
+            StringComparison.Ordinal);
     }
 
     private static async Task AssertNextSteps(TenderApiScenario scenario, TestUser reader, string text, bool isListed)
