@@ -18,6 +18,7 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
         : Command == "award_lot" && Kind.IsProcurement() ? Definition with { Title = TaskLabels.AwardTitle(Kind), Button = "去办理" }
         : Command == "publish_candidates" && Kind.IsProcurement() ? Definition with { Button = "去办理" }
         : Task.MayBeObsolete == true ? Definition with { Sentence = TaskLabels.Sentence(Task) }
+        : IsKeyTested ? Definition with { Sentence = "您的密钥近期已在其他项目中通过验证，本项目可以不再验证。" }
         : IsMotion ? Definition with { Sentence = "有评委提出了提议，过半数同意才生效；不同意的，不必办理。", Button = "查看" }
         : Definition;
 

@@ -159,7 +159,7 @@ internal sealed class TenderInbox(
             yield return new InboxItem("begin_opening", host, subject, TaskLabels.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
             {
                 Due = view.IsDeadlineHeld == true ? null : opening,
-                Wait = view.IsDeadlineHeld == true ? InboxBlockReason.Of(TenderRefusal.DeadlineHeld) : NotReady,
+                Wait = WhyNotBegun(view, lot),
             };
         }
 
@@ -169,6 +169,17 @@ internal sealed class TenderInbox(
         }
 
         InboxItem BlockedItem(string command, Role role, InboxBlockReason wait) => new(command, role, subject, TaskLabels.Title(command), room) { Wait = wait };
+    }
+
+    private static InboxBlockReason WhyNotBegun(TenderView view, LotView lot)
+    {
+        if (view.IsDeadlineHeld == true)
+        {
+            return InboxBlockReason.Of(TenderRefusal.DeadlineHeld);
+        }
+
+        var isSuspended = view.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening));
+        return isSuspended ? InboxBlockReason.Of(TenderRefusal.Stopped) : NotReady;
     }
 
     /// <summary>Reminds an invitee that has neither replied nor bid.</summary>

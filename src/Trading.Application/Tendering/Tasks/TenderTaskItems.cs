@@ -2,6 +2,7 @@ using Trading.Application.Platform;
 using Trading.Application.Platform.Inboxes;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
+using Trading.Grains.Law;
 
 namespace Trading.Application.Tendering.Tasks;
 
@@ -19,13 +20,16 @@ internal sealed class TenderTaskItems(IDraftIndex drafts, IExpertDrawIndex draws
         }
 
         var isUnsigned = task.Command == "publish_tender" && drafts.Of(task.Tender, DraftKind.Notice) is { State: not DraftState.Signed };
+
+        // A works award has an earliest time, but no deadline.
+        var hasDeadline = task.Command != "award_lot" || task.Kind.IsProcurement();
         return new(task.Command, task.Role, subject, task.Labels.Title, task.Page ?? $"/desk#{task.Key}")
         {
             Part = task.Task.Lot?.Value,
             Detail = task.LotName,
             Or = task.Labels.Or,
             IsOptional = task.IsOptional,
-            Due = task.Task.Due,
+            Due = hasDeadline ? task.Task.Due : null,
             Article = task.Task.Article,
             Sentence = task.Labels.Sentence,
             Button = task.Labels.Button,
