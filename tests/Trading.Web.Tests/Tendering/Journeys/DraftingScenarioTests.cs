@@ -62,6 +62,7 @@ public sealed class DraftingScenarioTests
         await reception.Page.FillAsync("#number", Number);
         await reception.ChooseKeyFiles(UserBrowser.SigningKeyOf(participants.Reception));
         await reception.SaveScreenshot("draft-register");
+        await reception.DisableAutoConfirm();
         await reception.DoubleClick("button[data-register]");
 
         // Declining to sign the handover leaves the tender registered, with the ordinary task.
