@@ -31,6 +31,9 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
     /// </summary>
     public bool IsRecheck { get; init; }
 
+    /// <summary>The task's deadline, if any. The time of a works award is only the earliest one.</summary>
+    public DateTimeOffset? Deadline => Command == "award_lot" && !Kind.IsProcurement() ? null : Task.Due;
+
     /// <summary>The task's key for labels and links, unique on the page.</summary>
     public string Key => $"{Command}-{Tender}-{Task.Lot?.Value ?? "0"}-{Role}".ToLowerInvariant();
 

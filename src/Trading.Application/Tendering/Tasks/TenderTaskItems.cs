@@ -2,7 +2,6 @@ using Trading.Application.Platform;
 using Trading.Application.Platform.Inboxes;
 using Trading.Grains.Drafts;
 using Trading.Grains.Draws;
-using Trading.Grains.Law;
 
 namespace Trading.Application.Tendering.Tasks;
 
@@ -20,16 +19,13 @@ internal sealed class TenderTaskItems(IDraftIndex drafts, IExpertDrawIndex draws
         }
 
         var isUnsigned = task.Command == "publish_tender" && drafts.Of(task.Tender, DraftKind.Notice) is { State: not DraftState.Signed };
-
-        // A works award has an earliest time, but no deadline.
-        var hasDeadline = task.Command != "award_lot" || task.Kind.IsProcurement();
         return new(task.Command, task.Role, subject, task.Labels.Title, task.Page ?? $"/desk#{task.Key}")
         {
             Part = task.Task.Lot?.Value,
             Detail = task.LotName,
             Or = task.Labels.Or,
             IsOptional = task.IsOptional,
-            Due = hasDeadline ? task.Task.Due : null,
+            Due = task.Deadline,
             Article = task.Task.Article,
             Sentence = task.Labels.Sentence,
             Button = task.Labels.Button,

@@ -360,7 +360,8 @@ public static class EvaluationRefusal
 
     // ---- Award (定标)
     public static readonly Refusal WinnerNotLookedUp = Define(
-        "The tenderee must check the winner's public credit record on the day of the award.", "招标人应当在定标当日查询中标人的公共信用信息。", CreditArticle);
+        "The tenderee must check the winner's public credit record on the day of the award. A check without a result is not enough.",
+        "招标人应当在定标当日查询中标人的公共信用信息；只记“查询不到”的，不能定标。", CreditArticle);
     public static readonly Refusal WinnerBarred = Define(
         "This candidate is barred from bidding and cannot win. The next candidate takes its place.",
         "该候选人正在限制投标期限内，不得确定为中标人，由下一名递补。", CreditArticle);

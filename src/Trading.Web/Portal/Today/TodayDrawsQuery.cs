@@ -11,7 +11,7 @@ namespace Trading.Web.Portal.Today;
 
 /// <summary>Lists an official's expert draws that begin or meet today, or that have a task for them.</summary>
 internal sealed class TodayDrawsQuery(
-    IGrainFactory grains, IExpertDrawIndex draws, IPartyNames names, PageLocalizer texts)
+    IGrainFactory grains, IExpertDrawIndex draws, DrawTasksQuery tasks, IPartyNames names, PageLocalizer texts)
 {
     private static readonly string[] Decisions = ["countersign_draw", "join_draw", "commit_secret"];
 
@@ -40,12 +40,14 @@ internal sealed class TodayDrawsQuery(
             var subject = $"{tender.Name} · {tender.Lots.First(lot => lot.Id == room.Terms.Lot).Name}";
             var recused = room.Stage == DrawStage.Countersigning ? room.Terms.Recused : [];
             var (stage, badge) = (DrawLabels.Of(room.Stage), DrawLabels.ClassOf(room.Stage));
+            var isShort = visitor.InEachRole.Any(actor => !tasks.FindNeedingSupplement(actor, [room]).IsEmpty);
+            string[] supplement = isShort ? ["补充抽取专家"] : [];
             rows.Add(new($"/draws/{room.Id}", subject, stage, badge, room.Terms.Meeting)
             {
                 Draw = room,
                 Recused = [.. await Task.WhenAll(recused.Select(party => names.NameOf(party, cancellation).AsTask()))],
                 Cards = [.. due.Where(IsDoneHere).Select(CardOf)],
-                InRoom = [.. due.Where(form => !IsDoneHere(form)).Select(TitleOf)],
+                InRoom = [.. due.Where(form => !IsDoneHere(form)).Select(TitleOf), .. supplement],
                 Waiting = room.Stage is DrawStage.Countersigning or DrawStage.Rounds && forms is [var own, ..]
                     ? WaitingStatusMessage.OfDraw(own.Actions.Parties, own.Actions.OthersMayActAt, own.Role, texts)
                     : null,

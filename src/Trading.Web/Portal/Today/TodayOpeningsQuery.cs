@@ -55,7 +55,9 @@ internal sealed class TodayOpeningsQuery(
                 var bids = own.FirstOrDefault(task => task.Command == "confirm_opening")?.Opening?.Rows ?? [];
                 var readOut = bids.Take(MaxBidsShown)
                     .Select(async row => (await names.NameOf(row.Bidder, cancellation), row));
-                rows.Add(new(room, subject, DomainLabels.Of(stage), DomainLabels.ClassOf(stage), at)
+                var isSuspended = tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening));
+                var (label, badge) = isSuspended ? ("已暂停", "bad") : (DomainLabels.Of(stage), DomainLabels.ClassOf(stage));
+                rows.Add(new(room, subject, label, badge, at)
                 {
                     Cards = [.. own.Select(CardOf)],
                     ReadOut = [.. await Task.WhenAll(readOut)],

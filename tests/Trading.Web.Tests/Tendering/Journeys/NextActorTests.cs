@@ -148,6 +148,7 @@ public sealed class NextActorTests
         await WaitForNextStep(scenario, organiser, "监督人 · 恢复招标投标活动");
         await AssertToday("监督人 · 恢复招标投标活动");
         await WaitForTask(scenario, organiser, "已责令暂停本项目");
+        Assert.Equal("已暂停", (await Read(scenario, organiser, "today")).QuerySelector("[data-stage]")!.TextContent);
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
         await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
