@@ -108,7 +108,8 @@ internal sealed class TodayOpeningsQuery(
     /// <summary>Names the custodians or the first bidders that a step waits for.</summary>
     private async Task<string> AwaitedIn(NextStepLine line, TenderView tender, LotView lot, CancellationToken cancellation)
     {
-        var concernsSilentBidders = line.Step.Command is "release_bid" or "decide_failure";
+        var concernsSilentBidders = lot.Stage == LotStage.BidderRelease
+            && (line.Owners.Contains(Role.Bidder) || TaskLabels.Find(line.Step.Command)?.Form == TaskInputKind.Failure);
         OpeningRow[] silent = concernsSilentBidders ? [.. (lot.Opening?.Rows ?? []).Where(IsAwaited)] : [];
         var bidders = await Task.WhenAll(
             silent.Take(OpeningWaitMessages.NamesShown).Select(row => names.NameOf(row.Bidder, cancellation).AsTask()));
