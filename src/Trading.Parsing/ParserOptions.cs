@@ -7,7 +7,7 @@ public sealed record ParserOptions
 
     /// <summary>
     /// The maximum number of worker processes, from 3 to 64. Parsing the files of one lot uses at most this number
-    /// minus two. Workers start on demand.
+    /// minus two. Workers start on demand. If it is not set, a larger machine gets one for each core and 2 GB of memory.
     /// </summary>
     public int Workers { get; init; } = 4;
 

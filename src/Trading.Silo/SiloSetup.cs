@@ -26,6 +26,7 @@ using Trading.Silo.Documents;
 using Trading.Silo.Engines;
 using Trading.Silo.Exchange;
 using Trading.Silo.Faults;
+using Trading.Silo.FileWork;
 using Trading.Silo.Health;
 using Trading.Silo.Hosting;
 using Trading.Silo.Journal;
@@ -91,6 +92,7 @@ public static class SiloSetup
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<LeaseHeartbeat>(
             provider, provider.GetRequiredService<NodeLease>(), options.MachineTime));
         services.AddJournal(options).AddDocuments(options).AddLog(options);
+        services.AddFileWork();
         services.AddSingleton(provider => new CommandSequencer(
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<SqlJournal>().LastRecordedAt()));

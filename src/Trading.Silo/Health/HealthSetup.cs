@@ -4,6 +4,8 @@ using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
 using Trading.Grains.Openings;
 using Trading.Proofs.Certificates;
+using Trading.Silo.Subscriptions;
+using Trading.Silo.Tendering.Openings;
 
 namespace Trading.Silo.Health;
 
@@ -33,6 +35,8 @@ public static class HealthSetup
     /// <summary>Adds the checks that need the centre's keys and tenders.</summary>
     public static void AddOpeningReadiness(this IServiceCollection services, Certificate encryption)
     {
+        services.AddSingleton<SealedFileVerifier>();
+        services.AddSubscriber<OpeningPreparation>();
         services.AddSingleton<IOpeningReadiness, OpeningReadiness>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CertificatesHealthCheck>(provider, encryption));
         services.AddHealthCheck<CertificatesHealthCheck>(HealthComponent.Certificates);

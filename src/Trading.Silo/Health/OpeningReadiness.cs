@@ -7,14 +7,15 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
-using Trading.Silo.Documents;
+using Trading.Silo.FileWork;
 using Trading.Silo.Records;
+using Trading.Silo.Tendering.Openings;
 
 namespace Trading.Silo.Health;
 
 /// <inheritdoc />
 internal sealed class OpeningReadiness(
-    IGrainFactory grains, DocumentIntegrityScanner documents, ArchiveOptions centre, TimeProvider time, IHostApplicationLifetime lifetime)
+    IGrainFactory grains, SealedFileVerifier verifier, ArchiveOptions centre, TimeProvider time, IHostApplicationLifetime lifetime)
     : IOpeningReadiness
 {
     /// <summary>The longest time that one request waits for the integrity check of a lot's sealed bids.</summary>
@@ -77,7 +78,8 @@ internal sealed class OpeningReadiness(
     /// </summary>
     private async Task<bool> AreIntact((TenderId, LotId) lot, ImmutableArray<Digest> files, CancellationToken cancellation)
     {
-        var check = _checks.GetOrAdd(lot, new Lazy<Task<bool>>(() => VerifyAll(files))).Value;
+        var check = _checks.GetOrAdd(lot, new Lazy<Task<bool>>(
+            () => verifier.AreIntact(files, FileWorkPriority.Urgent, lifetime.ApplicationStopping))).Value;
         await ((Task)check).WaitAsync(RequestTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!check.IsCompleted)
         {
@@ -86,18 +88,5 @@ internal sealed class OpeningReadiness(
 
         _checks.TryRemove(lot, out _);
         return await check;
-    }
-
-    private async Task<bool> VerifyAll(ImmutableArray<Digest> files)
-    {
-        var damaged = 0;
-        await Parallel.ForEachAsync(files, lifetime.ApplicationStopping, async (file, stopping) =>
-        {
-            if (!await documents.IsIntact(file, stopping))
-            {
-                Interlocked.Increment(ref damaged);
-            }
-        });
-        return damaged == 0;
     }
 }

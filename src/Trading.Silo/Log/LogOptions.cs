@@ -5,6 +5,9 @@ namespace Trading.Silo.Log;
 /// <summary>The public log's name, batch size and publication interval.</summary>
 public sealed record LogOptions
 {
+    /// <summary>The leaves per minute that are reserved for each lot whose deadline is near.</summary>
+    private const int LeavesPerLotAndMinute = 8;
+
     /// <summary>
     /// The public log's permanent name, such as <c>log.example.cn/sm3</c>. Choose it before the first start.
     /// </summary>
@@ -22,4 +25,8 @@ public sealed record LogOptions
     /// </summary>
     internal int OpeningBatchSize() =>
         BatchSize * (TimeSpan.FromMinutes(1) / Interval) >= LogLimits.BatchLeaves ? BatchSize : LogLimits.BatchLeaves;
+
+    /// <summary>Returns the number of leaves in a batch while the given number of lots are near their deadline.</summary>
+    internal int BatchSizeFor(int lots) =>
+        Math.Max(BatchSize, (int)Math.Min(LogLimits.BatchLeaves, Interval.TotalMinutes * lots * LeavesPerLotAndMinute));
 }

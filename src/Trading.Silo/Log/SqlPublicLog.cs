@@ -41,6 +41,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     private readonly FaultInjectionPoints _faults;
     private readonly SemaphoreSlim _publishing = new(1);
     private bool _isOpeningDue;
+    private volatile int _lotsDue;
 
     /// <summary>Opens or creates the log. A new log starts with the checkpoint of an empty tree.</summary>
     /// <exception cref="InvalidDataException">The stored checkpoint was signed for another origin or by another key.</exception>
@@ -72,10 +73,16 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     /// Publishes the oldest unpublished events as one fixed-size batch, padded with dummy leaves, and returns the new
     /// checkpoint. Excess events wait for the next batch.
     /// </summary>
-    public Task<SignedNote> Publish(CancellationToken cancellation = default) =>
-        Publish(Interlocked.Exchange(ref _isOpeningDue, false) ? _options.OpeningBatchSize() : _options.BatchSize, cancellation);
+    public Task<SignedNote> Publish(CancellationToken cancellation = default)
+    {
+        var forOpening = Interlocked.Exchange(ref _isOpeningDue, false) ? _options.OpeningBatchSize() : 0;
+        return Publish(Math.Max(forOpening, _options.BatchSizeFor(_lotsDue)), cancellation);
+    }
 
     public void PrepareForOpening() => Volatile.Write(ref _isOpeningDue, true);
+
+    /// <summary>Enlarges the batches for a busy morning. The count must not depend on any submission.</summary>
+    internal void ExpectLots(int count) => _lotsDue = count;
 
     /// <summary>
     /// Publishes batches until the log has the given number of leaves. Used after restoring a backup, when the new log

@@ -10,9 +10,10 @@ namespace Trading.Silo.Storage;
 public sealed class PostgresDatabases : IDatabases
 {
     /// <summary>
-    /// The pool's size limit. PostgreSQL allows 100 connections by default, and other clients need some.
+    /// The pool's size unless the connection string sets it. PostgreSQL allows 100 connections by default,
+    /// and other nodes and clients need some.
     /// </summary>
-    private const int MaxConnections = 32;
+    private const int DefaultConnections = 32;
 
     /// <summary>The connection and command timeout, in seconds.</summary>
     private const int TimeoutSeconds = 10;
@@ -134,7 +135,7 @@ public sealed class PostgresDatabases : IDatabases
         _pool.Dispose();
     }
 
-    private static NpgsqlConnectionStringBuilder ParseSettings(string connection)
+    internal static NpgsqlConnectionStringBuilder ParseSettings(string connection)
     {
         try
         {
@@ -152,7 +153,11 @@ public sealed class PostgresDatabases : IDatabases
             settings.TcpKeepAlive = true;
             settings.MaxAutoPrepare = 64;
             settings.AutoPrepareMinUsages = 2;
-            settings.MaxPoolSize = Math.Min(settings.MaxPoolSize, MaxConnections);
+            if (!settings.ShouldSerialize("Maximum Pool Size"))
+            {
+                settings.MaxPoolSize = DefaultConnections;
+            }
+
             settings.ApplicationName ??= "trading";
             settings.Options = $"{settings.Options} -c synchronous_commit=on -c idle_in_transaction_session_timeout=20s"
                 + " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";

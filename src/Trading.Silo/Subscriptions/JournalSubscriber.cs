@@ -187,9 +187,15 @@ public abstract class JournalSubscriber : Subscription
 
     /// <summary>Declares a durable queue of idempotent jobs. Call it from the constructor.</summary>
     /// <param name="newestFirst">Whether the jobs found while catching up run in reverse order.</param>
-    protected WorkQueue Queue(string name, Func<string, CancellationToken, Task> work, bool newestFirst = false)
+    /// <param name="maxRunning">Returns how many different jobs may run at once; one by default.</param>
+    protected WorkQueue Queue(
+        string name, Func<string, CancellationToken, Task> work, bool newestFirst = false, Func<int>? maxRunning = null)
     {
-        var queue = new WorkQueue(this, name, Table<WorkQueue.Job>(name, isOpen: _ => true), work) { NewestFirst = newestFirst };
+        var queue = new WorkQueue(this, name, Table<WorkQueue.Job>(name, isOpen: _ => true), work)
+        {
+            NewestFirst = newestFirst,
+            MaxRunning = maxRunning,
+        };
         _queues.Add(queue);
         return queue;
     }

@@ -5,9 +5,9 @@ using Trading.Silo.Storage;
 namespace Trading.Silo.Subscriptions;
 
 /// <summary>
-/// A durable queue of jobs, identified by key and stored together with the subscriber's checkpoint. Jobs run one at a
-/// time once the subscriber has caught up. A job is removed only after it succeeds, so it runs at least once. A failing
-/// job backs off and does not block the others.
+/// A durable queue of jobs, identified by key and stored together with the subscriber's checkpoint. Jobs run once the
+/// subscriber has caught up, by default one at a time. A job is removed only after it succeeds, so it runs at least
+/// once. A failing job backs off and does not block the others.
 /// </summary>
 public sealed class WorkQueue
 {
@@ -23,7 +23,8 @@ public sealed class WorkQueue
     /// </summary>
     private readonly ConcurrentDictionary<string, long> _lastRun = [];
     private long _runs;
-    private volatile bool _isRunning;
+    private int _running;
+    private int _failures;
 
     internal WorkQueue(JournalSubscriber owner, string name, ReadTable<Job> jobs, Func<string, CancellationToken, Task> work)
     {
@@ -33,10 +34,13 @@ public sealed class WorkQueue
 
     internal bool NewestFirst { get; init; }
 
+    /// <summary>Returns how many different jobs may run at once; null to run one at a time.</summary>
+    internal Func<int>? MaxRunning { get; init; }
+
     /// <summary>The number of pending jobs that were queued while catching up.</summary>
     internal int Backlog => _jobs.Open.Values.Count(job => job.IsBacklog);
 
-    internal int Failures { get; private set; }
+    internal int Failures => Volatile.Read(ref _failures);
 
     /// <summary>Queues a job. If the job is running, it runs once more.</summary>
     public void Add(string key)
@@ -90,21 +94,56 @@ public sealed class WorkQueue
     /// </summary>
     internal async Task Drained(CancellationToken cancellation)
     {
-        for (var next = _attempted.Next; _jobs.Open.Count > 0 || _isRunning; next = _attempted.Next)
+        for (var next = _attempted.Next; _jobs.Open.Count > 0 || Volatile.Read(ref _running) > 0; next = _attempted.Next)
         {
             await next.WaitAsync(cancellation);
         }
     }
 
-    internal async Task Run(CancellationToken cancellation)
+    internal Task Run(CancellationToken cancellation) =>
+        MaxRunning is null ? RunInSequence(cancellation) : RunSideBySide(MaxRunning, cancellation);
+
+    private List<KeyValuePair<string, Job>> DueJobs() =>
+    [
+        .. _jobs.Open.Where(one => _retries.IsDue(one.Key))
+            .OrderBy(one => one.Value.IsBacklog)
+            .ThenBy(one => one.Value.IsBacklog && NewestFirst ? -one.Value.Position : one.Value.Position),
+    ];
+
+    private async Task RunSideBySide(Func<int> maxRunning, CancellationToken cancellation)
+    {
+        var attempts = new Dictionary<string, Task>();
+        try
+        {
+            while (true)
+            {
+                cancellation.ThrowIfCancellationRequested();
+                var added = _added.Next;
+                attempts = attempts.Where(one => !one.Value.IsCompleted).ToDictionary();
+                var startable = DueJobs().Select(one => one.Key).Except(attempts.Keys);
+                foreach (var key in startable.Take(maxRunning() - attempts.Count).ToList())
+                {
+                    attempts[key] = Task.Run(() => Attempt(key, cancellation), cancellation);
+                }
+
+                Task changed = Task.WhenAny([added, .. attempts.Values]);
+                var pause = _jobs.Open.Count > 0 ? _owner.RetryDelay : Timeout.InfiniteTimeSpan;
+                await changed.WaitAsync(pause, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(attempts.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task RunInSequence(CancellationToken cancellation)
     {
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();
             var added = _added.Next;
-            var due = _jobs.Open.Where(one => _retries.IsDue(one.Key))
-                .OrderBy(one => one.Value.IsBacklog)
-                .ThenBy(one => one.Value.IsBacklog && NewestFirst ? -one.Value.Position : one.Value.Position).ToList();
+            var due = DueJobs();
             foreach (var (key, job) in due)
             {
                 await Attempt(key, cancellation);
@@ -134,7 +173,7 @@ public sealed class WorkQueue
     private async Task Attempt(string key, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        _isRunning = true;
+        Interlocked.Increment(ref _running);
         var run = Interlocked.Increment(ref _runs);
         try
         {
@@ -156,11 +195,14 @@ public sealed class WorkQueue
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested)
         {
-            Failures += e is ReadModelBehindException ? 0 : 1;
+            Interlocked.Add(ref _failures, e is ReadModelBehindException ? 0 : 1);
             _retries.RecordFailure(key, await SubjectOf(key, cancellation), e, _owner.RetryDelay);
         }
+        finally
+        {
+            Interlocked.Decrement(ref _running);
+        }
 
-        _isRunning = false;
         Finish(key);
     }
 

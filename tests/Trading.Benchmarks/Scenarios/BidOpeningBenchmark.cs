@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using Microsoft.Extensions.DependencyInjection;
 using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
-using Trading.Silo.Tendering.Openings;
+using Trading.Silo.FileWork;
 
 namespace Trading.Benchmarks.Scenarios;
 
@@ -27,7 +26,7 @@ internal static class BidOpeningBenchmark
         await centre.OpenUpToLastShares(bidders);
 
         var sample = bids.Take(Math.Min(16, count)).ToArray();
-        var (few, many) = (Environment.ProcessorCount, centre.Services.GetRequiredService<OpeningOptions>().Parallelism);
+        var (few, many) = (Environment.ProcessorCount, MachineLimits.FileJobs);
         var before = (Few: await MeasureLibraryOnly(centre, sample, few), Many: await MeasureLibraryOnly(centre, sample, many));
         PeakMemory.Reset();
         await centre.ReleaseLastShares();

@@ -308,6 +308,22 @@ public abstract class PublicLogTests : IDisposable
     }
 
     [StoreFact]
+    public async Task Batches_grow_with_the_lots_that_are_due_and_not_with_the_events()
+    {
+        async Task<long> Publish() => Checkpoint.Parse((await _log.Publish()).Text).Size;
+
+        _log.ExpectLots(30);
+        Assert.Equal(240, await Publish());
+        var builder = new EventStreamBuilder("tender-1");
+        await _journal.Append(builder.Entry(null, [.. Enumerable.Range(0, 300).Select(_ => builder.Next())]) with { IsBulk = true });
+        Assert.Equal(480, await Publish());
+        _log.ExpectLots(0);
+
+        Assert.Equal(480 + Options.BatchSize, await Publish());
+        Assert.Equal([64, 64, 72, 2_400, 4_096], new[] { 0, 8, 9, 300, 513 }.Select(new LogOptions().BatchSizeFor));
+    }
+
+    [StoreFact]
     public async Task The_publisher_publishes_at_every_interval_even_without_events()
     {
         var clock = new TestClock();

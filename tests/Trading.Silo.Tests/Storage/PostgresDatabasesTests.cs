@@ -21,6 +21,13 @@ public sealed class PostgresDatabasesTests
         Assert.DoesNotContain('\n', refused.Message);
     }
 
+    [Theory]
+    [InlineData("", 32)]
+    [InlineData(";Maximum Pool Size=100", 100)]
+    [InlineData(";maxpoolsize=8", 8)]
+    public void The_pool_has_32_connections_unless_the_connection_string_sets_its_size(string setting, int size) =>
+        Assert.Equal(size, PostgresDatabases.ParseSettings($"Host=/nowhere;Database=trading{setting}").MaxPoolSize);
+
     [StoreFact]
     public void The_error_for_a_missing_database_includes_the_database_name()
     {

@@ -10,11 +10,12 @@ namespace Trading.Silo.Tests.Subscriptions;
 /// </summary>
 internal sealed class EventCountingSubscriber : JournalSubscriber
 {
-    public EventCountingSubscriber(SubscriptionRuntime runtime, int version = 1, Func<string, Task>? job = null)
+    public EventCountingSubscriber(
+        SubscriptionRuntime runtime, int version = 1, Func<string, Task>? job = null, Func<int>? maxRunning = null)
         : base(runtime, "tally", version, EventFilter.Kind("tender"))
     {
         Rows = Table<Row>("rows", isOpen: row => row.Last != "closed", terms: row => [row.Last], order: row => row.Count);
-        Jobs = Queue("jobs", (key, _) => job?.Invoke(key) ?? Task.CompletedTask);
+        Jobs = Queue("jobs", (key, _) => job?.Invoke(key) ?? Task.CompletedTask, maxRunning: maxRunning);
     }
 
     public ReadTable<Row> Rows { get; }

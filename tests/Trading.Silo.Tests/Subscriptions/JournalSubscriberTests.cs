@@ -60,6 +60,43 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
     }
 
     [StoreFact]
+    public async Task A_long_job_does_not_block_others_and_reruns_only_if_it_was_queued_again()
+    {
+        var (runs, slow) = (new ConcurrentQueue<string>(), new TaskCompletionSource());
+        var subscriber = await Start(runtime => new EventCountingSubscriber(runtime, maxRunning: () => 2, job: key =>
+        {
+            runs.Enqueue(key);
+            return key == _tender.Stream.Value ? slow.Task : Task.CompletedTask;
+        }));
+        await Append(_tender, 1, "closed");
+        await EventCountingSubscriber.WaitUntil(() => runs.Count == 1);
+        await Append(_tender, 1, "closed");
+        await Append(new EventStreamBuilder("tender-quick"), 1, "closed");
+        await EventCountingSubscriber.WaitUntil(() => runs.Count == 2);
+
+        slow.SetResult();
+        await subscriber.Drained(default).WaitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal([_tender.Stream.Value, "tender-quick", _tender.Stream.Value], runs);
+    }
+
+    [StoreFact]
+    public async Task A_job_that_runs_beside_others_counts_as_failing_until_its_retry_succeeds()
+    {
+        var (runs, retry) = (0, new TaskCompletionSource());
+        var subscriber = await Start(runtime => new EventCountingSubscriber(
+            runtime, maxRunning: () => 2, job: _ => Interlocked.Increment(ref runs) <= 3 ? throw new IOException() : retry.Task));
+        await Append(_tender, 1, "closed");
+        await EventCountingSubscriber.WaitUntil(() => Volatile.Read(ref runs) == 4);
+        Assert.Single(subscriber.Runtime.Jobs.List());
+
+        retry.SetResult();
+        await subscriber.Drained(default).WaitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Empty(subscriber.Runtime.Jobs.List());
+    }
+
+    [StoreFact]
     public async Task A_restarted_subscriber_does_not_reread_events_it_already_processed()
     {
         await Append(_tender, 3);

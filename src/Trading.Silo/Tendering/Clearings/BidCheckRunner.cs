@@ -11,6 +11,7 @@ using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Parsing;
 using Trading.Proofs.Primitives;
+using Trading.Silo.FileWork;
 using Trading.Silo.Hosting;
 
 namespace Trading.Silo.Tendering.Clearings;
@@ -21,7 +22,7 @@ namespace Trading.Silo.Tendering.Clearings;
 /// </summary>
 internal sealed partial class BidCheckRunner(
     IJournal journal, IDocumentStore store, BidCheckFileSource files, BidderFactCollector bidders, IGrainFactory grains, ICommandSequencer sequencer,
-    ILogger<BidCheckRunner> log)
+    FileWorkQueue queue, FileWorkThreads threads, ILogger<BidCheckRunner> log)
 {
     /// <summary>
     /// Runs bid checking for a lot if it is due, and normally returns <c>Done</c>. Returns <c>NoBill</c> for a lot that
@@ -37,6 +38,15 @@ internal sealed partial class BidCheckRunner(
             return tender.Lots[lot].Cleared is null ? BidCheckState.NoBill : BidCheckState.Done;
         }
 
+        var states = await queue.RunAll(
+            FileWorkPriority.Background, [lot],
+            (LotId due) => threads.Run(() => Check(id, tender, due, reportProgress, cancellation)), cancellation);
+        return states[0];
+    }
+
+    private async Task<BidCheckState> Check(
+        TenderId id, Tender tender, LotId lot, Action<int, int> reportProgress, CancellationToken cancellation)
+    {
         using var step = NodeTelemetry.StartSpan("clear", $"{id}/{lot}");
 
         // Bids are checked again after the price coefficient is drawn. That second check reuses the bidder facts stored

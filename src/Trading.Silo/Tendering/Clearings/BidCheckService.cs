@@ -6,6 +6,7 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.FileWork;
 using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Tendering.Clearings;
@@ -24,17 +25,16 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
     private readonly BidCheckRunner _runner;
     private readonly ReadTable<Entry> _lots;
     private readonly WorkQueue _due;
-    private readonly ConcurrentJobs _checks;
     private readonly ConcurrentDictionary<string, BidCheckProgress> _progress = [];
     private readonly TaskCompletionSource _folderReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public BidCheckService(SubscriptionRuntime runtime, BidCheckFileSource files, BidCheckRunner runner)
+    public BidCheckService(
+        SubscriptionRuntime runtime, BidCheckFileSource files, BidCheckRunner runner, FileWorkQueue fileWork)
         : base(runtime, "clearings", 2, Events)
     {
         (_files, _runner) = (files, runner);
         _lots = Table<Entry>("lots", terms: entry => entry.IsClosed ? [] : [entry.Tender.Value]);
-        _checks = new ConcurrentJobs(RunCheck, key => Update(() => _due!.Add(key)));
-        _due = Queue("due", _checks.TakeTurn, newestFirst: true);
+        _due = Queue("due", RunCheck, newestFirst: true, maxRunning: () => fileWork.Capacity);
     }
 
     protected internal override TimeSpan RetryDelay => TimeSpan.FromSeconds(5);
@@ -67,7 +67,7 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
         {
             // The tender's suspension was lifted. Queue its open lots again, to repeat any commands that were refused
             // during the suspension.
-            _lots.Find(tender.Value).ToList().ForEach(open => QueueCheck(KeyOf(tender, open.Lot)));
+            _lots.Find(tender.Value).ToList().ForEach(open => _due.Add(KeyOf(tender, open.Lot)));
             return default;
         }
 
@@ -91,7 +91,7 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
         }
         else
         {
-            QueueCheck(key);
+            _due.Add(key);
         }
 
         return default;
@@ -104,12 +104,6 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
     }
 
     private static string KeyOf(TenderId tender, LotId lot) => $"{tender}/{lot}";
-
-    private void QueueCheck(string key)
-    {
-        _checks.Invalidate(key);
-        _due.Add(key);
-    }
 
     private async Task RunCheck(string key, CancellationToken cancellation)
     {

@@ -1,6 +1,8 @@
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Trading.Parsing;
+using Trading.Silo.FileWork;
 
 namespace Trading.Silo.Tendering.Clearings;
 
@@ -14,11 +16,13 @@ public static class ParserSetup
         return services;
     }
 
-    private sealed class PoolStarter(IServiceProvider services) : IHostedService
+    private sealed class PoolStarter(IServiceProvider services, IConfiguration configuration) : IHostedService
     {
         public Task StartAsync(CancellationToken cancellationToken)
         {
-            ParserPool.Configure(services.GetRequiredService<ParserOptions>());
+            var options = services.GetRequiredService<ParserOptions>();
+            var isSet = configuration[$"{ParserOptions.Section}:{nameof(ParserOptions.Workers)}"] is not null;
+            ParserPool.Configure(isSet ? options : options with { Workers = MachineLimits.ParserWorkers });
             return Task.CompletedTask;
         }
 

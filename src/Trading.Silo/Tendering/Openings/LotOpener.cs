@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Documents;
 using Trading.Grains.Journal;
@@ -8,6 +6,8 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
+using Trading.Silo.FileWork;
 using Trading.Silo.Hosting;
 
 namespace Trading.Silo.Tendering.Openings;
@@ -18,7 +18,7 @@ namespace Trading.Silo.Tendering.Openings;
 /// </summary>
 internal sealed partial class LotOpener(
     OpeningOptions options, IDocumentStore store, ConsortiumAgreementExtractor agreements, IGrainFactory grains, ICommandSequencer sequencer,
-    OpeningThreads threads, ILogger<LotOpener> log)
+    FileWorkQueue queue, FileWorkThreads threads, ILogger<LotOpener> log)
 {
     /// <summary>
     /// Decrypts the lot's bids and records the results. Returns false if decryption cannot start yet or the domain
@@ -38,14 +38,18 @@ internal sealed partial class LotOpener(
             store, dossier.Terms.OpeningList,
             [.. policy.Custodians.Select(c => Certificate.FromDer(c.EncryptCertificate.AsSpan()))],
             policy.Threshold.Needed, options.OpeningListBytes);
-        var shares = ReleasedSecrets.SharesOf(dossier, key);
-        var opened = new ConcurrentBag<OpenedBid>();
-        await Parallel.ForEachAsync(
-            dossier.Bids,
-            new ParallelOptions { MaxDegreeOfParallelism = options.Parallelism, CancellationToken = cancellation },
-            async (bid, token) => await threads.Scheduler.Run(async () => opened.Add(await agreements.Add(
-                await opener.Open(bid, ReleasedSecrets.Of(bid, shares, key), KnownFailure(bid, dossier, policy), token), bid, dossier, token))));
-        return await Record(tender, lot, dossier, [.. opened], cancellation);
+        var shares = new Lazy<ILookup<(string Bidder, string Part), ShareRelease>>(
+            () => ReleasedSecrets.SharesOf(dossier, key));
+        var opened = await queue.RunAll(
+            FileWorkPriority.Urgent, dossier.Bids, (ActiveSealedBid bid) => threads.Run(() => OpenBid(bid)), cancellation);
+        return await Record(tender, lot, dossier, opened);
+
+        async Task<OpenedBid> OpenBid(ActiveSealedBid bid)
+        {
+            var secrets = ReleasedSecrets.Of(bid, shares.Value, key);
+            var result = await opener.Open(bid, secrets, KnownFailure(bid, dossier, policy), cancellation);
+            return await agreements.Add(result, bid, dossier, cancellation);
+        }
     }
 
     /// <summary>
@@ -71,12 +75,10 @@ internal sealed partial class LotOpener(
     private static bool HasTooFewShares(ActiveSealedBid bid, BidOpeningInput dossier, PolicyRecord policy) => bid.Parts.Any(part =>
         dossier.Shares.Count(shares => shares.HasGoodShare(bid.Bidder, part.Part)) < policy.Threshold.Needed);
 
-    private async Task<bool> Record(
-        TenderId tender, LotId lot, BidOpeningInput dossier, ImmutableArray<OpenedBid> opened, CancellationToken cancellation)
+    private async Task<bool> Record(TenderId tender, LotId lot, BidOpeningInput dossier, OpenedBid[] opened)
     {
-        var ordered = dossier.Bids.Join(opened, bid => bid.Bidder, one => one.Verdict.Bidder, (_, one) => one).ToImmutableArray();
         var command = new RecordVerdicts(
-            lot, [.. ordered.Select(bid => bid.Verdict)], [.. ordered.SelectMany(bid => bid.Secrets)]);
+            lot, [.. opened.Select(bid => bid.Verdict)], [.. opened.SelectMany(bid => bid.Secrets)]);
         using var ticket = sequencer.IssueTicket(StreamId.Of("tender", tender.Value).Value);
         var answer = await grains.GetGrain<ITenderGrain>(tender.Value).Send(ticket, CommandId.Create($"verdicts-{lot}{(dossier.Opens == OpeningStage.Second ? "-second" : "")}"), Actor.Platform, command);
         if (answer.Refusal is { } refusal)

@@ -25,9 +25,6 @@ public sealed record OpeningOptions(ISm2PrivateKey CentreKey, Entropy Entropy)
     /// <summary>Whether test-only CAs are accepted.</summary>
     public bool AllowTestOnly { get; init; }
 
-    /// <summary>The number of bids opened concurrently. The work is mostly CPU-bound, and several files are hashed together.</summary>
-    public int Parallelism { get; init; } = 4 * Environment.ProcessorCount;
-
     /// <summary>
     /// The validity period of a session key's certificate. It must cover a bid opening, which takes hours, or days if
     /// postponed.

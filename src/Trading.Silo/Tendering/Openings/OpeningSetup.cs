@@ -13,7 +13,6 @@ public static class OpeningSetup
         services.AddSingleton(options);
         services.AddSingleton<SessionKeyStore>();
         services.AddSingleton<ConsortiumAgreementExtractor>();
-        services.AddSingleton<OpeningThreads>();
         services.AddSingleton<LotOpener>();
         services.AddSingleton<BidOpeningService>();
         services.AddSingleton<IBidOpeningService>(provider => provider.GetRequiredService<BidOpeningService>());

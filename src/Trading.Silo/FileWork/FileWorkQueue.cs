@@ -1,0 +1,103 @@
+namespace Trading.Silo.FileWork;
+
+internal enum FileWorkPriority
+{
+    /// <summary>People in an opening are waiting for the result.</summary>
+    Urgent,
+
+    /// <summary>Runs after urgent work and in at most half of the slots, because a job can take minutes.</summary>
+    Background,
+}
+
+/// <summary>
+/// Bounds the file work of all lots together. Lots are served in the order of their arrival, so the first lot finishes
+/// early and memory does not grow with the number of lots.
+/// </summary>
+/// <param name="capacity">Returns the number of jobs that may run at once, at least two.</param>
+internal sealed class FileWorkQueue(Func<int> capacity)
+{
+    private readonly Lock _gate = new();
+    private readonly Lane _urgent = new();
+    private readonly Lane _background = new();
+
+    public int Capacity => capacity();
+
+    /// <summary>Runs one job for each of a lot's items. After a failure, jobs that have not started are dropped.</summary>
+    /// <param name="cancellation">Drops the jobs that have not started.</param>
+    /// <returns>The results, in the order of the items.</returns>
+    public async Task<TResult[]> RunAll<TItem, TResult>(
+        FileWorkPriority priority, IReadOnlyList<TItem> items, Func<TItem, Task<TResult>> work,
+        CancellationToken cancellation)
+    {
+        var lane = priority == FileWorkPriority.Urgent ? _urgent : _background;
+        using var abandoned = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        return await Task.WhenAll(items.Zip(Enqueue(lane, items.Count), RunInTurn));
+
+        async Task<TResult> RunInTurn(TItem item, TaskCompletionSource turn)
+        {
+            await using (abandoned.Token.Register(() => turn.TrySetCanceled(cancellation)))
+            {
+                await turn.Task;
+            }
+
+            try
+            {
+                return await work(item);
+            }
+            catch
+            {
+                await abandoned.CancelAsync();
+                throw;
+            }
+            finally
+            {
+                Leave(lane);
+            }
+        }
+    }
+
+    private List<TaskCompletionSource> Enqueue(Lane lane, int count)
+    {
+        var turns = Enumerable.Range(0, count)
+            .Select(_ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).ToList();
+        lock (_gate)
+        {
+            turns.ForEach(lane.Waiting.Enqueue);
+            StartWaiting();
+        }
+
+        return turns;
+    }
+
+    private void Leave(Lane lane)
+    {
+        lock (_gate)
+        {
+            lane.Running--;
+            StartWaiting();
+        }
+    }
+
+    private void StartWaiting()
+    {
+        var slots = Capacity;
+        _urgent.StartUpTo(slots - _background.Running);
+        _background.StartUpTo(Math.Min(slots / 2, slots - _urgent.Running));
+    }
+
+    private sealed class Lane
+    {
+        public Queue<TaskCompletionSource> Waiting { get; } = [];
+
+        public int Running { get; set; }
+
+        public void StartUpTo(int limit)
+        {
+            while (Running < limit && Waiting.TryDequeue(out var turn))
+            {
+                // A dropped job's turn is already cancelled.
+                Running += turn.TrySetResult() ? 1 : 0;
+            }
+        }
+    }
+}
