@@ -92,7 +92,7 @@ public static class SiloSetup
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<LeaseHeartbeat>(
             provider, provider.GetRequiredService<NodeLease>(), options.MachineTime));
         services.AddJournal(options).AddDocuments(options).AddLog(options);
-        services.AddFileWork();
+        services.AddLeaderFileWork();
         services.AddSingleton(provider => new CommandSequencer(
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<SqlJournal>().LastRecordedAt()));
@@ -164,7 +164,7 @@ public static class SiloSetup
     public static IServiceCollection AddGrainPreloading(this IServiceCollection services) => services.AddHostedService<GrainPreloader>();
 
     /// <summary>
-    /// Registers the services of a non-leader node: the journal, which its grains and live views read, and the leader
+    /// Registers the services of a non-leader node: the journal, which its live views read, file workers and the leader
     /// monitor. Only the leader holds the lease, assigns receive times and runs background jobs. A standby node also
     /// keeps read models and archives current, to shorten failover.
     /// </summary>
@@ -172,6 +172,7 @@ public static class SiloSetup
     {
         services.AddSingleton<IAtRestKey>(_ => DataKeyFile.Open(StorageCompletenessCheck.DataKeyOf(options.Data)));
         services.AddJournal(options);
+        services.AddJoinedFileWork();
         services.AddSingleton(options.Lease);
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<LeaderMonitor>(provider, options.MachineTime));
         services.AddHostedService(provider => provider.GetRequiredService<LeaderMonitor>());

@@ -3,6 +3,7 @@ using Trading.Silo;
 using Trading.Silo.Auctions;
 using Trading.Silo.Engines;
 using Trading.Silo.Leases;
+using Trading.Silo.Tendering.Clearings;
 using Trading.Web.Auctions;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Rooms;
@@ -11,7 +12,7 @@ namespace Trading.Web;
 
 /// <summary>
 /// Configures a joined node, which is a secondary node beside the leader. It serves live rooms to additional viewers,
-/// and hosts grains if the nodes can reach each other. All other requests are proxied to the leader, so that logins,
+/// and takes file work if the nodes trust each other. All other requests are proxied to the leader, so that logins,
 /// commands and sealed files have one entry point and one clock (docs/decisions/0020).
 /// </summary>
 internal static class JoinedNodeSetup
@@ -25,6 +26,7 @@ internal static class JoinedNodeSetup
     public static void AddJoinedNode(this WebApplicationBuilder builder, SiloOptions silo, CentreOptions options)
     {
         builder.Services.AddJoinedSilo(silo);
+        builder.Services.AddParsers();
         builder.Services.AddAuctionRooms();
         builder.AddOrleansGrains(hasSharedDatabase: true);
         builder.Services.AddSingleton<IPartyNames, PartyNames>();

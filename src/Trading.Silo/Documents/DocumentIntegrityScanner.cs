@@ -54,6 +54,13 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
     public async Task<bool> IsIntact(Digest digest, CancellationToken cancellation)
     {
         var isIntact = await _store.Index.SizeOf(digest) is { } size && await _store.IsIntact(digest, size, cancellation);
+        await Record(digest, isIntact);
+        return isIntact;
+    }
+
+    /// <summary>Adds a document to the damaged ones or removes it, after it was read to its end.</summary>
+    public async Task Record(Digest digest, bool isIntact)
+    {
         if (isIntact || await _store.Index.SizeOf(digest) is null)
         {
             _damaged.TryRemove(digest, out _);
@@ -62,8 +69,6 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
         {
             DocumentMissingOrDamaged(_log, digest);
         }
-
-        return isIntact;
     }
 
     /// <summary>

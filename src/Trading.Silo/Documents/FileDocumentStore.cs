@@ -281,36 +281,16 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     public async ValueTask<Stream?> Open(Digest digest, CancellationToken cancellation = default)
     {
         using var digestLock = await _committer.LockDigest(digest, cancellation).ConfigureAwait(false);
-        if (await _index.Describe(digest).ConfigureAwait(false) is not { } document)
-        {
-            return null;
-        }
-
-        var file = await _files.Open(digest.ToString()).ConfigureAwait(false)
-            ?? throw LostDocumentError(digest);
-        file = await DecryptingStream.Open(file, _keys, digest, document.Size, cancellation).ConfigureAwait(false);
-        try
-        {
-            if (document.Class == DocumentClass.Restricted && file.Length != document.Size && await _index.Head(digest).ConfigureAwait(false) is null)
-            {
-                // Truncated or extended ciphertext must not be streamed as if it were the document.
-                throw VerifyingStream.Damaged(digest);
-            }
-
-            return new VerifyingStream(await _index.Head(digest).ConfigureAwait(false) ?? [], file, digest, document.Size);
-        }
-        catch
-        {
-            await file.DisposeAsync().ConfigureAwait(false);
-            throw;
-        }
+        return await _index.Describe(digest).ConfigureAwait(false) is { } document
+            ? await StoredDocumentReader.Open(_files, _keys, _index, document, cancellation).ConfigureAwait(false)
+            : null;
     }
 
     public async ValueTask<byte[]?> ReadHeader(Digest digest, int bytes, CancellationToken cancellation = default)
     {
         using var digestLock = await _committer.LockDigest(digest, cancellation).ConfigureAwait(false);
         var head = await _index.Head(digest, bytes).ConfigureAwait(false);
-        return head is null || await _files.Contains(digest.ToString()).ConfigureAwait(false) ? head : throw LostDocumentError(digest);
+        return head is null || await _files.Contains(digest.ToString()).ConfigureAwait(false) ? head : throw StoredDocumentReader.Lost(digest);
     }
 
     public async ValueTask CheckAvailability(CancellationToken cancellation = default)
@@ -369,6 +349,23 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     public void Dispose() => _index.Close();
 
     internal IAsyncEnumerable<Digest> RestrictedDocuments() => _index.RestrictedDocuments();
+
+    /// <summary>Commits a document that a worker wrote, as if <see cref="Put"/> had stored it.</summary>
+    internal async Task CommitStaged(StagedDocument staged, CancellationToken cancellation)
+    {
+        try
+        {
+            await _committer.Commit(
+                staged.Document, head: null, DocumentIndex.PlatformClaimant, staged.FileName, done: false, Expiry,
+                cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            await DiscardStaged(staged).ConfigureAwait(false);
+        }
+    }
+
+    internal Task DiscardStaged(StagedDocument staged) => _files.Delete(staged.FileName).AsTask();
 
     /// <summary>Reads a whole document and compares it with its digest.</summary>
     internal Task<bool> IsIntact(Digest digest, long size, CancellationToken cancellation) =>
@@ -445,6 +442,4 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
             throw DocumentRefusals.QuotaExceeded(bytes + size, _options.MaximumUnclaimed);
         }
     }
-
-    private static InvalidDataException LostDocumentError(Digest digest) => new($"Document {digest} is lost in storage: DAMAGED_IN_STORAGE.");
 }

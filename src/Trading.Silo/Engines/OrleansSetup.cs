@@ -9,6 +9,7 @@ using Orleans.Configuration;
 using Orleans.Serialization;
 using Orleans.Serialization.Cloning;
 using Trading.Grains.Shell;
+using Trading.Silo.FileWork;
 
 namespace Trading.Silo.Engines;
 
@@ -81,6 +82,8 @@ public static class OrleansSetup
         var settings = builder.Configuration.GetSection(Section);
         var tls = ClusterTls.Load(settings.Get<ClusterTlsOptions>() ?? new ClusterTlsOptions());
         builder.Services.AddGrainServices();
+        var isCluster = hasSharedDatabase && (settings["Address"] ?? settings["Port"]) is not null;
+        builder.Services.AddFileWorkSharing(hasMutualTls: isCluster && tls is not null);
         builder.UseOrleans(silo =>
         {
             silo.ConfigureEndpoints(
@@ -88,13 +91,14 @@ public static class OrleansSetup
                 settings.GetValue("Port", DefaultPort),
                 NoGateway);
             silo.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (Cluster, Cluster));
-            if (!hasSharedDatabase || (settings["Address"] is null && settings["Port"] is null))
+            if (!isCluster)
             {
                 silo.UseSingleNode();
             }
             else
             {
                 silo.UseDatabaseMembership();
+                CallerNodePlacement.MakeDefault(silo);
                 if (tls is not null)
                 {
                     silo.UseTls(tls.Configure);

@@ -22,7 +22,9 @@ internal sealed class FileWorkQueue(Func<int> capacity)
 
     public int Capacity => capacity();
 
-    /// <summary>Runs one job for each of a lot's items. After a failure, jobs that have not started are dropped.</summary>
+    /// <summary>
+    /// Runs one job for each of a lot's items. After a failure, jobs that have not started are dropped.
+    /// </summary>
     /// <param name="cancellation">Drops the jobs that have not started.</param>
     /// <returns>The results, in the order of the items.</returns>
     public async Task<TResult[]> RunAll<TItem, TResult>(

@@ -15,7 +15,8 @@ namespace Trading.Silo.Health;
 
 /// <inheritdoc />
 internal sealed class OpeningReadiness(
-    IGrainFactory grains, SealedFileVerifier verifier, ArchiveOptions centre, TimeProvider time, IHostApplicationLifetime lifetime)
+    IGrainFactory grains, SealedFileVerifier verifier, ArchiveOptions centre, TimeProvider time,
+    IHostApplicationLifetime lifetime)
     : IOpeningReadiness
 {
     /// <summary>The longest time that one request waits for the integrity check of a lot's sealed bids.</summary>

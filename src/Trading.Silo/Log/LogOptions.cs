@@ -26,7 +26,9 @@ public sealed record LogOptions
     internal int OpeningBatchSize() =>
         BatchSize * (TimeSpan.FromMinutes(1) / Interval) >= LogLimits.BatchLeaves ? BatchSize : LogLimits.BatchLeaves;
 
-    /// <summary>Returns the number of leaves in a batch while the given number of lots are near their deadline.</summary>
+    /// <summary>
+    /// Returns the number of leaves in a batch while the given number of lots are near their deadline.
+    /// </summary>
     internal int BatchSizeFor(int lots) =>
         Math.Max(BatchSize, (int)Math.Min(LogLimits.BatchLeaves, Interval.TotalMinutes * lots * LeavesPerLotAndMinute));
 }

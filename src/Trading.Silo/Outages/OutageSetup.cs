@@ -27,8 +27,6 @@ public static class OutageSetup
         .AddProbe(OutageCause.Store, node => node.GetRequiredService<SqlJournal>().ProbeWrite())
         .AddProbe(OutageCause.Store, async node => await node.GetRequiredService<IDocumentStore>().CheckAvailability(CancellationToken.None))
         .AddProbe(OutageCause.SigningKey, _ => Task.FromResult(signer.Sign("availability probe"u8)))
-        .AddSingleton<ClusterProbe>()
-        .AddProbe(OutageCause.Frozen, node => node.GetRequiredService<ClusterProbe>().Run())
         .AddSingleton<RecoveryPointWriter>()
         .AddSingleton<OutageLog>()
         .AddSingleton<BriefOutageTracker>()

@@ -315,7 +315,8 @@ public abstract class PublicLogTests : IDisposable
         _log.ExpectLots(30);
         Assert.Equal(240, await Publish());
         var builder = new EventStreamBuilder("tender-1");
-        await _journal.Append(builder.Entry(null, [.. Enumerable.Range(0, 300).Select(_ => builder.Next())]) with { IsBulk = true });
+        await _journal.Append(
+            builder.Entry(null, [.. Enumerable.Range(0, 300).Select(_ => builder.Next())]) with { IsBulk = true });
         Assert.Equal(480, await Publish());
         _log.ExpectLots(0);
 

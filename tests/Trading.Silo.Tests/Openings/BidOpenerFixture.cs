@@ -122,9 +122,19 @@ internal sealed class BidOpenerFixture : IDisposable
     public Task<OpenedBid> Open(PartyId bidder, params (SealedPart Part, ReleasedFileSecrets Release)[] files)
     {
         var bid = new ActiveSealedBid(bidder, 1, [.. files.Select(f => f.Part)], [BidderCertificate.ToPem()], null, []);
-        return new BidOpener(Store, Schema, Custodians, 2, ListLimit)
+        return new BidOpener(new LeaderJobDocuments(Store), Schema, Custodians, 2, ListLimit)
             .Open(bid, files.ToDictionary(f => f.Part.Part, f => f.Release), null, CancellationToken.None);
     }
+
+    public static OpenBidJob JobOf(params (SealedPart Part, ReleasedFileSecrets Release)[] files) => new(
+        new LotOpeningTerms(
+            TenderId.Create("T-1"), LotId.Create("1"), Schema, ListLimit,
+            [.. Custodians.Select(one => one.Der.ToArray())], 2),
+        new ActiveSealedBid(Bidder, 1, [.. files.Select(f => f.Part)], [BidderCertificate.ToPem()], null, []),
+        files.ToDictionary(f => f.Part.Part, f => f.Release))
+    {
+        AgreementPart = files[0].Part.Part,
+    };
 
     /// <summary>Returns the path of a document's file.</summary>
     public string PathOf(Digest document) =>

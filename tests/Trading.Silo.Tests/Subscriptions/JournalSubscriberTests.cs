@@ -85,7 +85,8 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
     {
         var (runs, retry) = (0, new TaskCompletionSource());
         var subscriber = await Start(runtime => new EventCountingSubscriber(
-            runtime, maxRunning: () => 2, job: _ => Interlocked.Increment(ref runs) <= 3 ? throw new IOException() : retry.Task));
+            runtime, maxRunning: () => 2,
+            job: _ => Interlocked.Increment(ref runs) <= 3 ? throw new IOException() : retry.Task));
         await Append(_tender, 1, "closed");
         await EventCountingSubscriber.WaitUntil(() => Volatile.Read(ref runs) == 4);
         Assert.Single(subscriber.Runtime.Jobs.List());

@@ -47,7 +47,7 @@ public sealed class OutageProcessTests
     }
 
     [PostgresFact]
-    public async Task The_death_of_a_joined_node_restarts_an_auctions_countdown()
+    public async Task The_death_of_a_joined_node_neither_stalls_nor_extends_an_auction()
     {
         var database = PostgresServer.NewSchema();
         await using var host = await CentreHost.StartNew("--database", database);
@@ -67,6 +67,8 @@ public sealed class OutageProcessTests
             await scenario.Offer(1);
         }
 
+        await scenario.Offer(2);
+
         // The clock runs at its real pace, because a jump would count as an outage by itself.
         var (end, step) = (host.Clock.GetUtcNow().AddSeconds(11), TimeSpan.FromMilliseconds(50));
         using var ticks = new PeriodicTimer(step);
@@ -75,11 +77,8 @@ public sealed class OutageProcessTests
             await leader.Advance(step);
         }
 
-        await Eventually.WaitFor("the outage is listed", async () =>
-            await Get(url, "outages") is var page && page.Contains("服务器无响应", StringComparison.Ordinal) ? page : null);
-        await scenario.WaitForStage(AuctionStage.Bidding);
-        await scenario.Offer(2);
-        Assert.Equal(2, (await scenario.Room).Top!.Number);
+        Assert.Equal(2, (await scenario.WaitForStage(AuctionStage.Sold)).Top!.Number);
+        Assert.DoesNotContain("服务器无响应", await Get(url, "outages"), StringComparison.Ordinal);
 
         Task<ClockGuardedCentreProcess> StartNode(Uri address, params string[] more) => ClockGuardedCentreProcess.Start(
             host, address, ["--database", database, $"--Engine:Port={FreeAddress.NonEphemeralPort()}", .. more]);

@@ -3,6 +3,7 @@ using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
+using Trading.Silo.Documents;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Tendering.Clearings;
@@ -10,9 +11,18 @@ namespace Trading.Silo.Tendering.Clearings;
 /// <summary>
 /// Provides seekable streams of documents, through encrypted temporary copies that are deleted on close.
 /// </summary>
-internal sealed class BidCheckFileSource(IDocumentStore store, SiloOptions options) : IBidCheckFileSource
+internal sealed class BidCheckFileSource : IBidCheckFileSource
 {
-    private readonly string _folder = Path.Combine(options.Data, "clearing");
+    private readonly IJobDocuments _documents;
+    private readonly string _folder;
+
+    public BidCheckFileSource(IDocumentStore store, SiloOptions options)
+        : this(new LeaderJobDocuments(store), options)
+    {
+    }
+
+    internal BidCheckFileSource(IJobDocuments documents, SiloOptions options) =>
+        (_documents, _folder) = (documents, Path.Combine(options.Data, "clearing"));
 
     /// <summary>Deletes temporary files left by a crash.</summary>
     public void DeleteLeftovers()
@@ -27,7 +37,7 @@ internal sealed class BidCheckFileSource(IDocumentStore store, SiloOptions optio
 
     public async Task<Stream> Open(Digest document, CancellationToken cancellation)
     {
-        await using var content = await store.Open(document, cancellation)
+        await using var content = await _documents.Open(document, cancellation)
             ?? throw new IOException($"The document {document} is not in the store.");
         var copy = Spool();
         try
@@ -45,7 +55,7 @@ internal sealed class BidCheckFileSource(IDocumentStore store, SiloOptions optio
 
     public async Task<Stream?> OpenInPlace(Digest document, CancellationToken cancellation)
     {
-        var content = await store.Open(document, cancellation);
+        var content = await _documents.Open(document, cancellation);
         if (content is not { CanSeek: false })
         {
             return content;
@@ -62,7 +72,7 @@ internal sealed class BidCheckFileSource(IDocumentStore store, SiloOptions optio
     /// <summary>Reads a document that bid checking produced.</summary>
     public async Task<byte[]> ReadAll(Digest document, CancellationToken cancellation)
     {
-        await using var content = await store.Open(document, cancellation)
+        await using var content = await _documents.Open(document, cancellation)
             ?? throw new IOException($"The report {document} is not in the store.");
         using var bytes = new MemoryStream();
         await content.CopyToAsync(bytes, cancellation);

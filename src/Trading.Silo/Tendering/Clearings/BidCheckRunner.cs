@@ -1,8 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
-using Trading.Evaluation.Papers;
-using Trading.Evaluation.Similarity;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
@@ -17,12 +15,12 @@ using Trading.Silo.Hosting;
 namespace Trading.Silo.Tendering.Clearings;
 
 /// <summary>
-/// Checks one lot's bids (清标): gathers the files, builds the reports, stores them as restricted documents and records
-/// their digests.
+/// Has one lot's bids checked (清标): gathers the platform's facts on the bidders, runs a <see cref="CheckLotJob"/> and
+/// records the digests of its reports.
 /// </summary>
 internal sealed partial class BidCheckRunner(
     IJournal journal, IDocumentStore store, BidCheckFileSource files, BidderFactCollector bidders, IGrainFactory grains, ICommandSequencer sequencer,
-    FileWorkQueue queue, FileWorkThreads threads, ILogger<BidCheckRunner> log)
+    FileWorkQueue queue, FileJobDispatcher dispatcher, ILogger<BidCheckRunner> log)
 {
     /// <summary>
     /// Runs bid checking for a lot if it is due, and normally returns <c>Done</c>. Returns <c>NoBill</c> for a lot that
@@ -31,73 +29,44 @@ internal sealed partial class BidCheckRunner(
     public async Task<BidCheckState> CheckLot(
         TenderId id, LotId lot, Action<int, int> reportProgress, CancellationToken cancellation)
     {
-        var tender = await LoadTender(id, cancellation);
+        var (tender, version) = await LoadTender(id, cancellation);
         if (!BidCheckRules.IsDue(tender.Lots[lot]))
         {
             await SendFindings(id, tender.Lots[lot], cancellation);
             return tender.Lots[lot].Cleared is null ? BidCheckState.NoBill : BidCheckState.Done;
         }
 
-        var states = await queue.RunAll(
-            FileWorkPriority.Background, [lot],
-            (LotId due) => threads.Run(() => Check(id, tender, due, reportProgress, cancellation)), cancellation);
-        return states[0];
-    }
-
-    private async Task<BidCheckState> Check(
-        TenderId id, Tender tender, LotId lot, Action<int, int> reportProgress, CancellationToken cancellation)
-    {
         using var step = NodeTelemetry.StartSpan("clear", $"{id}/{lot}");
 
         // Bids are checked again after the price coefficient is drawn. That second check reuses the bidder facts stored
         // by the first.
-        var platformFacts = tender.Lots[lot].Cleared?.Facts is { } frozen
-            ? PlatformFacts.Parse(await files.ReadAll(frozen, cancellation))
-            : await bidders.Of(tender, tender.Lots[lot], cancellation);
-        var mapping = BillColumnMappingRules.NumberOf(tender.Lots[lot]);
-        using var inputs = await BidCheckInputs.Of(
-            tender, BillColumnMappingRules.Apply(tender.Lots[lot], mapping), BidCheckInputs.CoefficientOf(tender.Lots[lot]),
-            ClearingPack.Works2026, platformFacts, files,
-            new BidFileReaderFactory(tender.Lots[lot].Cleared?.Failures ?? []) { Progress = reportProgress }, cancellation);
-        foreach (var failures in inputs.Failures.CountBy(failure => failure.Reason))
-        {
-            OverBudget(log, id, lot, failures.Value, failures.Key);
-        }
-
-        var documents = await inputs.CheckBids(cancellation);
-        foreach (var document in documents.All)
-        {
-            await StoreDocument(document, cancellation);
-        }
-
-        var facts = await StoreDocument(platformFacts.ToCanonicalJson(), cancellation);
-        var command = documents.ToCommand(lot, facts) with
-        {
-            Failures = inputs.Failures.IsEmpty ? null : inputs.Failures, Mapping = mapping,
-            UncheckedBills = mapping is null ? null : documents.UncheckedBills,
-        };
-        await Send(id, lot, $"clearing{mapping}-{lot}-{(documents.Coefficient is null ? "opened" : "drawn")}", command);
+        var facts = tender.Lots[lot].Cleared?.Facts ?? await StoreFacts(tender, tender.Lots[lot], cancellation);
+        var results = await queue.RunAll(
+            FileWorkPriority.Background, [new CheckLotJob(id, lot, version, facts) { State = tender }],
+            (CheckLotJob job) => dispatcher.Run<CheckLotResult>(job, cancellation, reportProgress), cancellation);
+        var command = results[0].Command;
+        await Send(
+            id, lot, $"clearing{command.Mapping}-{lot}-{(command.Coefficient is null ? "opened" : "drawn")}", command);
         return BidCheckState.Done;
     }
 
     public async Task<bool> HasBill(TenderId id, LotId lot, BillColumns? columns, CancellationToken cancellation)
     {
-        var tender = await LoadTender(id, cancellation);
+        var (tender, _) = await LoadTender(id, cancellation);
         return tender.Lots.TryGetValue(lot, out var found) && await BidCheckInputs.HasBill(
             tender, columns is null ? found : BillColumnMappingRules.With(found, columns), ClearingPack.Works2026.Reader, files,
             new BidFileReaderFactory(found.Cleared?.Failures ?? []) { Queue = ParserQueue.Requests }, cancellation);
     }
 
-    private async Task<Digest> StoreDocument(byte[] document, CancellationToken cancellation)
+    private async Task<Digest> StoreFacts(Tender tender, Lot lot, CancellationToken cancellation)
     {
-        using var content = new MemoryStream(document);
+        using var content = new MemoryStream((await bidders.Of(tender, lot, cancellation)).ToCanonicalJson());
         var stored = await store.Put(DocumentClass.Restricted, PartyId.Platform, content, cancellation);
         return stored.Digest;
     }
 
-    private async Task<Tender> LoadTender(TenderId id, CancellationToken cancellation) =>
-        await journal.Read(StreamId.Of(TenderGrain.Kind, id.Value), cancellation: cancellation)
-            .Select(EventCodec<TenderEvent>.Instance.Decode).AggregateAsync(Tender.Initial(id.Value), Tender.Evolve, cancellation);
+    private Task<(Tender State, long Version)> LoadTender(TenderId id, CancellationToken cancellation) =>
+        CheckLotJob.Replay(journal, id, upTo: long.MaxValue, cancellation);
 
     /// <summary>
     /// Passes the serious findings of bid checking to the evaluation committee, whose report must address them. Does
@@ -127,8 +96,4 @@ internal sealed partial class BidCheckRunner(
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Could not record the bid check of {Tender} {Lot}: {Code}.")]
     private static partial void BidCheckNotRecorded(ILogger log, TenderId tender, LotId lot, string code);
-
-    [LoggerMessage(Level = LogLevel.Information,
-        Message = "Bid checking of {Tender} {Lot} gave up {Count} readings ({Reason}); its report lists the files as unread.")]
-    private static partial void OverBudget(ILogger log, TenderId tender, LotId lot, int count, UnreadReason reason);
 }

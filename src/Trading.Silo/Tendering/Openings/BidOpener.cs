@@ -7,6 +7,7 @@ using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Sealing;
+using Trading.Silo.Documents;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Tendering.Openings;
@@ -37,7 +38,8 @@ internal sealed record OpenedBid(BidVerdict Verdict, ImmutableArray<KeptSecret> 
 /// document store, and its plaintext is streamed back into the store.
 /// </summary>
 internal sealed class BidOpener(
-    IDocumentStore store, OpeningListSchema schema, ImmutableArray<Certificate> custodians, int threshold, int openingListBytes)
+    IJobDocuments store, OpeningListSchema schema, ImmutableArray<Certificate> custodians, int threshold,
+    int openingListBytes)
 {
     /// <summary>
     /// Pipe options that buffer two 256 KB chunks, so that one chunk can be decrypted while the other is being stored.
@@ -55,7 +57,8 @@ internal sealed class BidOpener(
     /// </param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<OpenedBid> Open(
-        ActiveSealedBid bid, IReadOnlyDictionary<string, ReleasedFileSecrets>? releases, (string Cause, Attribution Attribution)? knownFailure,
+        ActiveSealedBid bid, IReadOnlyDictionary<string, ReleasedFileSecrets>? releases,
+        AttributedDecryptionFailure? knownFailure,
         CancellationToken cancellation)
     {
         var parts = ImmutableArray.CreateBuilder<PartVerdict>();
@@ -209,7 +212,7 @@ internal sealed class BidOpener(
         Exception? failure = null;
         try
         {
-            return await store.Put(DocumentClass.Restricted, bid.Bidder, reader.AsStream(leaveOpen: true), cancellation);
+            return await store.Add(bid.Bidder, reader.AsStream(leaveOpen: true), cancellation);
         }
         catch (Exception e)
         {

@@ -1,9 +1,7 @@
 using Microsoft.Extensions.Logging;
-using Trading.Grains.Documents;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Certificates;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Proofs.Sealing;
@@ -17,8 +15,8 @@ namespace Trading.Silo.Tendering.Openings;
 /// together, so that no price is visible before all bids are opened (电子招标投标办法 第三十条).
 /// </summary>
 internal sealed partial class LotOpener(
-    OpeningOptions options, IDocumentStore store, ConsortiumAgreementExtractor agreements, IGrainFactory grains, ICommandSequencer sequencer,
-    FileWorkQueue queue, FileWorkThreads threads, ILogger<LotOpener> log)
+    OpeningOptions options, ConsortiumAgreementChecker agreements, IGrainFactory grains, ICommandSequencer sequencer,
+    FileWorkQueue queue, FileWorkThreads threads, FileJobDispatcher dispatcher, ILogger<LotOpener> log)
 {
     /// <summary>
     /// Decrypts the lot's bids and records the results. Returns false if decryption cannot start yet or the domain
@@ -34,22 +32,30 @@ internal sealed partial class LotOpener(
         }
 
         using var step = NodeTelemetry.StartSpan("open", $"{tender}/{lot}");
-        var opener = new BidOpener(
-            store, dossier.Terms.OpeningList,
-            [.. policy.Custodians.Select(c => Certificate.FromDer(c.EncryptCertificate.AsSpan()))],
-            policy.Threshold.Needed, options.OpeningListBytes);
+        var terms = new LotOpeningTerms(
+            tender, lot, dossier.Terms.OpeningList, options.OpeningListBytes,
+            [.. policy.Custodians.Select(custodian => custodian.EncryptCertificate.ToArray())],
+            policy.Threshold.Needed);
         var shares = new Lazy<ILookup<(string Bidder, string Part), ShareRelease>>(
             () => ReleasedSecrets.SharesOf(dossier, key));
-        var opened = await queue.RunAll(
-            FileWorkPriority.Urgent, dossier.Bids, (ActiveSealedBid bid) => threads.Run(() => OpenBid(bid)), cancellation);
+        var opened = await queue.RunAll<ActiveSealedBid, OpenedBid>(
+            FileWorkPriority.Urgent, dossier.Bids, OpenBid, cancellation);
         return await Record(tender, lot, dossier, opened);
 
         async Task<OpenedBid> OpenBid(ActiveSealedBid bid)
         {
-            var secrets = ReleasedSecrets.Of(bid, shares.Value, key);
-            var result = await opener.Open(bid, secrets, KnownFailure(bid, dossier, policy), cancellation);
-            return await agreements.Add(result, bid, dossier, cancellation);
+            var job = await threads.Run(() => Task.FromResult(JobFor(bid)));
+            var result = await dispatcher.Run<OpenBidResult>(job, cancellation);
+            return agreements.Add(result.Opened, result.Agreement, bid);
         }
+
+        OpenBidJob JobFor(ActiveSealedBid bid) => new(terms, bid, ReleasedSecrets.Of(bid, shares.Value, key))
+        {
+            KnownFailure = KnownFailure(bid, dossier, policy),
+            AgreementPart = dossier.Opens == OpeningStage.Second
+                ? null
+                : SealedConsortiumAgreement.PartOf(dossier.Terms, bid.Parts.Select(part => part.Part)),
+        };
     }
 
     /// <summary>
@@ -66,11 +72,13 @@ internal sealed partial class LotOpener(
     /// in the bidder's decryption window, or the custodians supplied too few valid key shares. The result must agree
     /// with <see cref="DecryptionFailureAttribution"/>.
     /// </summary>
-    private static (string Cause, Attribution Attribution)? KnownFailure(ActiveSealedBid bid, BidOpeningInput dossier, PolicyRecord policy) =>
-        bid.Failure is { } failure ? (failure.Cause, failure.Attribution)
-        : bid is { Release: not null, Secret: null } && HasTooFewShares(bid, dossier, policy)
-            ? (DecryptionFailureAttribution.TooFewShares, Attribution.Platform)
-            : null;
+    private static AttributedDecryptionFailure? KnownFailure(
+        ActiveSealedBid bid, BidOpeningInput dossier, PolicyRecord policy)
+    {
+        var lacksShares = bid is { Release: not null, Secret: null } && HasTooFewShares(bid, dossier, policy);
+        return bid.Failure
+            ?? (lacksShares ? new(DecryptionFailureAttribution.TooFewShares, Attribution.Platform) : null);
+    }
 
     private static bool HasTooFewShares(ActiveSealedBid bid, BidOpeningInput dossier, PolicyRecord policy) => bid.Parts.Any(part =>
         dossier.Shares.Count(shares => shares.HasGoodShare(bid.Bidder, part.Part)) < policy.Threshold.Needed);

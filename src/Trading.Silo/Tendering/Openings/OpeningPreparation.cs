@@ -16,7 +16,9 @@ namespace Trading.Silo.Tendering.Openings;
 /// </summary>
 internal sealed class OpeningPreparation : JournalSubscriber
 {
-    /// <summary>How long before a deadline the preparation starts, and how long after it the preparation ends.</summary>
+    /// <summary>
+    /// How long before a deadline the preparation starts, and how long after it the preparation ends.
+    /// </summary>
     public static readonly TimeSpan Margin = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
@@ -33,7 +35,8 @@ internal sealed class OpeningPreparation : JournalSubscriber
     private readonly ReadTable<BidRow> _bids;
 
     public OpeningPreparation(
-        SubscriptionRuntime runtime, SealedFileVerifier verifier, SqlPublicLog log, JobScheduler jobs, TimeProvider time)
+        SubscriptionRuntime runtime, SealedFileVerifier verifier, SqlPublicLog log, JobScheduler jobs,
+        TimeProvider time)
         : base(runtime, "opening-preparation", 1, Events)
     {
         (_verifier, _log, _jobs, _time) = (verifier, log, jobs, time);

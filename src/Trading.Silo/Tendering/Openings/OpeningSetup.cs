@@ -12,7 +12,7 @@ public static class OpeningSetup
     {
         services.AddSingleton(options);
         services.AddSingleton<SessionKeyStore>();
-        services.AddSingleton<ConsortiumAgreementExtractor>();
+        services.AddSingleton<ConsortiumAgreementChecker>();
         services.AddSingleton<LotOpener>();
         services.AddSingleton<BidOpeningService>();
         services.AddSingleton<IBidOpeningService>(provider => provider.GetRequiredService<BidOpeningService>());

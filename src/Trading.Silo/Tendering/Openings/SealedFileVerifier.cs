@@ -10,7 +10,7 @@ namespace Trading.Silo.Tendering.Openings;
 /// wait for files that were read shortly before. Decryption checks the digest again.
 /// </summary>
 internal sealed class SealedFileVerifier(
-    FileWorkQueue queue, FileWorkThreads threads, DocumentIntegrityScanner scanner, TimeProvider time)
+    FileWorkQueue queue, FileJobDispatcher dispatcher, DocumentIntegrityScanner scanner, TimeProvider time)
 {
     public static readonly TimeSpan RememberedFor = TimeSpan.FromHours(2);
 
@@ -49,7 +49,8 @@ internal sealed class SealedFileVerifier(
             return true;
         }
 
-        var isIntact = await threads.Run(() => scanner.IsIntact(file, cancellation));
+        var isIntact = (await dispatcher.Run<VerifyFileResult>(new VerifyFileJob(file), cancellation)).IsIntact;
+        await scanner.Record(file, isIntact);
         if (isIntact)
         {
             _verifiedAt[file] = time.GetUtcNow();

@@ -1,5 +1,5 @@
-using Trading.Grains.Documents;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Documents;
 
 namespace Trading.Silo.Tendering.Openings;
 
@@ -7,7 +7,7 @@ namespace Trading.Silo.Tendering.Openings;
 /// A seekable document stream: seeking back reopens it, and seeking forward skips bytes. The store verifies the digest
 /// on each pass to the end.
 /// </summary>
-internal sealed class SeekableDocument(IDocumentStore store, Digest digest, long size) : Stream
+internal sealed class SeekableDocument(IJobDocuments store, Digest digest, long size) : Stream
 {
     private const int SkipBuffer = 65_536;
 

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using Trading.Grains.Documents;
+using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
+
+namespace Trading.Silo.Documents;
+
+/// <summary>The document store as one file job sees it: the job can read documents and add restricted ones.</summary>
+internal interface IJobDocuments
+{
+    /// <summary>The documents that were added but are not in the index yet.</summary>
+    ImmutableArray<StagedDocument> Staged { get; }
+
+    /// <inheritdoc cref="IDocumentStore.Describe"/>
+    ValueTask<StoredDocument?> Describe(Digest digest, CancellationToken cancellation);
+
+    /// <inheritdoc cref="IDocumentStore.Open"/>
+    ValueTask<Stream?> Open(Digest digest, CancellationToken cancellation);
+
+    ValueTask<StoredDocument> Add(PartyId owner, Stream content, CancellationToken cancellation);
+
+    Task DiscardStaged();
+}
+
+/// <summary>A restricted document in a temporary file, which only the leader can commit.</summary>
+internal sealed record StagedDocument(Guid Id, Digest Digest, long Size, PartyId Owner)
+{
+    internal string FileName => FileNameOf(Id);
+
+    internal StoredDocument Document => new(Digest, Size, DocumentClass.Restricted, Owner);
+
+    internal static string FileNameOf(Guid id) => UploadWriter.TemporaryName($"{id:N}");
+}
+
+/// <summary>The documents of a job on the leader, which commits each one at once.</summary>
+internal sealed class LeaderJobDocuments(IDocumentStore store) : IJobDocuments
+{
+    public ImmutableArray<StagedDocument> Staged => [];
+
+    public ValueTask<StoredDocument?> Describe(Digest digest, CancellationToken cancellation) =>
+        store.Describe(digest, cancellation);
+
+    public ValueTask<Stream?> Open(Digest digest, CancellationToken cancellation) => store.Open(digest, cancellation);
+
+    public ValueTask<StoredDocument> Add(PartyId owner, Stream content, CancellationToken cancellation) =>
+        store.Put(DocumentClass.Restricted, owner, content, cancellation);
+
+    public Task DiscardStaged() => Task.CompletedTask;
+}
