@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using Trading.Proofs.Log;
@@ -12,6 +13,9 @@ internal sealed class ManagedServerProcess(Uri url, params string[] settings) : 
     private Process? _process;
 
     public Uri Url => url;
+
+    /// <summary>The lines that the server has printed, across restarts.</summary>
+    public ConcurrentQueue<string> Output { get; } = [];
 
     /// <summary>Runs an operator command and returns its exit code and output.</summary>
     public static async Task<(int Code, string Said)> RunCommand(params string[] arguments)
@@ -109,7 +113,14 @@ internal sealed class ManagedServerProcess(Uri url, params string[] settings) : 
         _process?.Dispose();
     }
 
-    private static void Print(object sender, DataReceivedEventArgs line) => Console.Error.Write(line.Data is { Length: > 0 } text ? $"      {text}\n" : "");
+    private void Print(object sender, DataReceivedEventArgs line)
+    {
+        if (line.Data is { Length: > 0 } text)
+        {
+            Output.Enqueue(text);
+            Console.Error.Write($"      {text}\n");
+        }
+    }
 
     private static Process Run(string[] arguments)
     {

@@ -1,3 +1,4 @@
+using Trading.Web.Tests.Chaos;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Nodes;
@@ -28,27 +29,48 @@ public sealed class StandbyNodeTests
         "--Lease:Duration=00:00:05", "--Lease:Heartbeat=00:00:01");
 
     [PostgresFact]
-    public Task Each_of_three_nodes_is_killed_in_turn_and_no_acknowledged_bid_is_lost() => TestCluster.Run(
-        3,
-        async cluster =>
+    public Task Each_of_three_nodes_is_killed_in_turn_and_no_bid_is_lost_or_opened_differently()
+    {
+        var openings = new ClusterOpenings();
+        return TestCluster.Run(
+            3, openings, cluster => KillEachNode(cluster, openings),
+            "--Lease:Duration=00:00:05", "--Lease:Heartbeat=00:00:01", ClusterOpenings.LogSetting);
+    }
+
+    private static async Task KillEachNode(TestCluster cluster, ClusterOpenings openings)
+    {
+        // Orleans' failure detector slows down on a busy machine, and this test is not about speed.
+        cluster.RecoveryLimit = TimeSpan.FromMinutes(3);
+        await cluster.FirstNode.KillWithoutRestart();
+        await Restart(cluster.FirstNode);
+        var successor = cluster.Leader();
+        var worker = cluster.Nodes.Except([cluster.FirstNode, successor]).Single();
+
+        // The opening outlives a worker without anybody's help.
+        await openings.OpenUntilMidway(cluster, openings.First, frozen: worker);
+        await worker.KillWithoutRestart();
+        await ClusterOpenings.WaitForPrices(cluster, openings.First);
+        await Restart(worker);
+
+        // A new leader needs the session key again, and then all three nodes open bids.
+        await openings.OpenUntilMidway(cluster, openings.Second, frozen: worker);
+        await successor.KillWithoutRestart();
+        await worker.SendSignal("CONT");
+        await Restart(successor);
+        await cluster.WaitForNewReceipts();
+        var before = cluster.Nodes.ToDictionary(
+            node => node, node => ClusterOpenings.CountOpened(node, openings.Second));
+        await openings.RestoreSessionKey(cluster, openings.Second);
+        await ClusterOpenings.WaitForPrices(cluster, openings.Second);
+        await Eventually.WaitFor("each node has logged a bid", () => Task.FromResult(
+            cluster.Nodes.All(node => ClusterOpenings.CountOpened(node, openings.Second) > before[node])
+            ? "done" : null));
+
+        async Task Restart(ManagedServerProcess node)
         {
-            // Orleans' failure detector slows down on a busy machine, and this test is not about speed.
-            cluster.RecoveryLimit = TimeSpan.FromMinutes(3);
-
-            // Kill the first leader, then the node that stayed a standby, then the second leader.
-            await KillAndRestart(cluster.FirstNode);
-            var successor = cluster.Leader();
-            await KillAndRestart(cluster.Nodes.Except([cluster.FirstNode, successor]).Single());
-            await KillAndRestart(successor);
-            await cluster.WaitForNewReceipts();
-
-            async Task KillAndRestart(Chaos.ManagedServerProcess node)
-            {
-                await node.KillWithoutRestart();
-                await cluster.WaitForNewReceiptsOf(cluster.BalancedBidder);
-                await node.Start();
-                Assert.All(cluster.Nodes, one => one.EnsureRunning());
-            }
-        },
-        "--Lease:Duration=00:00:05", "--Lease:Heartbeat=00:00:01");
+            await cluster.WaitForNewReceiptsOf(cluster.BalancedBidder);
+            await node.Start();
+            Assert.All(cluster.Nodes, one => one.EnsureRunning());
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Trading.Client;
 using Trading.Demo;
 using Trading.Silo.Leases;
 using Trading.Silo.Storage;
@@ -25,6 +26,8 @@ internal sealed class TestCluster
 
     public IReadOnlyList<ManagedServerProcess> Nodes { get; }
 
+    public required TimeProvider Clock { get; init; }
+
     /// <summary>The initial leader.</summary>
     public ManagedServerProcess FirstNode => Nodes[0];
 
@@ -40,12 +43,19 @@ internal sealed class TestCluster
     /// <summary>Starts a cluster of the given size and runs a fault scenario on it.</summary>
     /// <param name="work">The faults to inject while the bidders submit.</param>
     /// <param name="settings">Settings for all nodes.</param>
-    public static async Task Run(int size, Func<TestCluster, Task> work, params string[] settings)
+    public static Task Run(int size, Func<TestCluster, Task> work, params string[] settings) =>
+        Run(size, openings: null, work, settings);
+
+    /// <inheritdoc cref="Run(int, Func{TestCluster, Task}, string[])"/>
+    /// <param name="openings">Further tenders, which the scenario opens.</param>
+    public static async Task Run(
+        int size, ClusterOpenings? openings, Func<TestCluster, Task> work, params string[] settings)
     {
         var database = PostgresServer.NewSchema();
         await using var host = await CentreHost.StartNew("--database", database, "--Documents:Place=database");
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        await (openings?.Prepare(host) ?? Task.CompletedTask);
+        var scenario = new TenderApiScenario(host) { Day = TenderApiScenario.Published.AddDays(openings is null ? 0 : 22) };
+        await scenario.Publish(usersFrom: openings?.SingleNode);
         var clock = new DemoClock(host.Clock.GetUtcNow() + TimeSpan.FromDays(4), TimeProvider.System);
         DemoDirectoryMarker.Write(host.Data, clock);
         using var ca = new ClusterCa();
@@ -67,7 +77,7 @@ internal sealed class TestCluster
 
                 using var stop = new CancellationTokenSource();
                 var bids = Task.WhenAll(balanced.Run(stop.Token), pinned.Run(stop.Token));
-                var cluster = new TestCluster(nodes, database, balanced, pinned);
+                var cluster = new TestCluster(nodes, database, balanced, pinned) { Clock = clock };
                 await cluster.WaitForNewReceipts();
                 await work(cluster);
                 await stop.CancelAsync();
@@ -86,6 +96,7 @@ internal sealed class TestCluster
             host.Clock.MoveTo(clock.GetUtcNow());
         });
         await AcknowledgedBidsCheck.Check(host.App.Services, [.. balanced.Acknowledged, .. pinned.Acknowledged], isAll: true);
+        await (openings?.Check(host) ?? Task.CompletedTask);
         Array.ForEach(copies, copy => Directory.Delete(copy, recursive: true));
 
         ManagedServerProcess CreateNode(Uri url, string folder) => new(
@@ -104,6 +115,14 @@ internal sealed class TestCluster
         using var databases = new PostgresDatabases(_database);
         var address = LeaderInfo.ReadCurrent(databases, TimeProvider.System)!.Address;
         return Nodes.Single(node => node.Url == address);
+    }
+
+    /// <summary>Logs a user in at the current leader, and sends requests as that user.</summary>
+    public async Task Send(TestUser user, Func<CentreClient, Task> requests)
+    {
+        using var client = new CentreClient(Leader().Url, CentreHost.Entropy, Clock) { Role = user.Client.Role };
+        await client.Login(user.Identity);
+        await requests(client);
     }
 
     /// <summary>Waits, up to the recovery limit, until the bidders get new receipts.</summary>
