@@ -1,4 +1,5 @@
 using Trading.Benchmarks.Centres;
+using Trading.Benchmarks.Kernel;
 using Trading.Demo;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
@@ -45,6 +46,8 @@ internal sealed class BenchmarkDeployment : IDisposable
     /// <summary>The CPU time used by all nodes together, in seconds.</summary>
     public double CpuSeconds => _killedCpu.TotalSeconds + _nodes.Sum(node => node.Process.ProcessorTime.TotalSeconds);
 
+    public double LeaderCpuSeconds => _nodes[0].Process.ProcessorTime.TotalSeconds;
+
     /// <summary>The highest peak memory use of any node, in megabytes.</summary>
     public double PeakMegabytes => Math.Max(_killedPeak, _nodes.Max(node => node.Process.PeakMegabytes));
 
@@ -89,6 +92,26 @@ internal sealed class BenchmarkDeployment : IDisposable
         return AddNode(ServerProcess.FreeUrl(), data);
     }
 
+    /// <summary>Adds a joined node that takes file work, but no user's requests.</summary>
+    public Task AddWorker()
+    {
+        var data = Directory.CreateDirectory(Path.Combine(_folder, $"worker-{_nodes.Count}")).FullName;
+        File.Copy(Path.Combine(Data, "data.key"), Path.Combine(data, "data.key"));
+        return StartNode(
+            ServerProcess.FreeUrl(), data, "--join", $"{Url}", $"--Engine:Port={ServerProcess.FreeUrl().Port}");
+    }
+
+    /// <summary>Confines each node to one core. Nodes share a core if there are too few.</summary>
+    public async Task PinEachNodeToACore()
+    {
+        foreach (var (index, node) in _nodes.Index())
+        {
+            string[] arguments = ["-a", "-p", "-c", $"{index % Environment.ProcessorCount}", $"{node.Process.Id}"];
+            _ = await ChildProcess.TryRun("taskset", arguments)
+                ?? throw new InvalidOperationException("taskset could not confine a node to a core.");
+        }
+    }
+
     public void KillLeader()
     {
         var leader = _nodes[0];
@@ -108,6 +131,12 @@ internal sealed class BenchmarkDeployment : IDisposable
 
     private async Task AddNode(Uri url, string data)
     {
+        await StartNode(url, data);
+        _running = [.. _running, url];
+    }
+
+    private async Task StartNode(Uri url, string data, params string[] overrides)
+    {
         var address = url.ToString().TrimEnd('/');
         string[] lease = _settings.Contains(ServerProcess.Standby) ? [$"--Lease:Address={address}"] : [];
         _nodes.Add(await ServerProcess.StartAndWaitUntilIdle(Clock, url,
@@ -115,8 +144,7 @@ internal sealed class BenchmarkDeployment : IDisposable
             "--urls", address, "--data", data, "--applicationName", "Trading.Web", "--Centre:TestCa=true", "--Recordings:Reserve=0",
             "--Logging:LogLevel:Default=Error", "--Logging:LogLevel:Orleans=Error", "--Logging:Console:LogToStandardErrorThreshold=Trace",
             "--Log:Interval=00:00:02", "--Log:BatchSize=128", "--Sessions:TokenLifetime=365.00:00:00",
-            "--ForwardedHeaders_Enabled=true", .. lease, .. _settings,
+            "--ForwardedHeaders_Enabled=true", .. lease, .. _settings, .. overrides,
         ]));
-        _running = [.. _running, url];
     }
 }

@@ -95,12 +95,25 @@ internal sealed class BenchmarkLot(DemoTenderContext tender, BenchmarkUser[] bid
     /// <summary>Closes the decryption window, and waits until every bid is opened.</summary>
     public async Task Open()
     {
+        await RunToLastShares();
+        await ReleaseLastShares();
+        await WaitUntilOpened(TimeSpan.FromSeconds(2));
+    }
+
+    public async Task RunToLastShares()
+    {
         await tender.Send(Participants.Organisation, new CloseWindow(Lot));
         await Task.WhenAll(Quorum.Select(custodian => custodian.Client.SignWindowShut(tender.Id, Lot)));
-        await Task.WhenAll(Quorum.Select(custodian => custodian.Client.ReleaseShares(tender.Id, Lot, custodian.Locks[0].Key)));
+        await ReleaseShares(Quorum[0]);
+    }
+
+    public Task ReleaseLastShares() => ReleaseShares(Quorum[1]);
+
+    public async Task WaitUntilOpened(TimeSpan pause)
+    {
         while ((await tender.View()).Stage != LotStage.Opened)
         {
-            await Task.Delay(2000);
+            await Task.Delay(pause);
         }
 
         if ((await tender.View()).Opening!.Rows.Count(row => row.State == RowState.Opened) != bidders.Length)
@@ -120,6 +133,9 @@ internal sealed class BenchmarkLot(DemoTenderContext tender, BenchmarkUser[] bid
         await DemoAwardSteps.FormCommittee(seated, "技术复杂，随机抽取的专家难以胜任（测试）");
         await DemoAwardSteps.Members(seated).RunUntil("review_bids");
     }
+
+    private async Task ReleaseShares(DemoPerson custodian) =>
+        await custodian.Client.ReleaseShares(tender.Id, Lot, custodian.Locks[0].Key);
 }
 
 /// <param name="Confirmed">The timestamp of the server's confirmation.</param>

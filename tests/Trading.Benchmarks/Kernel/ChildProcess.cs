@@ -10,6 +10,8 @@ internal sealed class ChildProcess : IDisposable
 
     private ChildProcess(Process process) => _process = process;
 
+    public int Id => _process.Id;
+
     /// <summary>The total CPU time that the child process has used so far.</summary>
     public TimeSpan ProcessorTime
     {

@@ -22,6 +22,8 @@ internal static class BenchmarkCatalog
         OpeningRoomLoadBenchmark.Failover,
         PeakMorningBenchmark.Scenario,
         PeakMorningBenchmark.WithOcr,
+        ProvinceBenchmark.Scenario,
+        ProvinceBenchmark.LargeBids,
         OcrBenchmark.Scenario,
         PortalListBenchmark.Scenario,
         BrowserSealingBenchmark.Scenario,

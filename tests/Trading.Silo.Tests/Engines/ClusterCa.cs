@@ -38,6 +38,9 @@ internal sealed class ClusterCa : IDisposable
         })!;
         var errors = openssl.StandardError.ReadToEnd();
         openssl.WaitForExit();
-        Assert.True(openssl.ExitCode == 0, errors);
+        if (openssl.ExitCode != 0)
+        {
+            throw new InvalidOperationException(errors);
+        }
     }
 }
