@@ -13,7 +13,7 @@ step_lint_build() { dotnet build -p:Lint=true; }
 
 step_build() { dotnet build; }
 
-step_shell_lint() { shellcheck --external-sources --check-sourced --severity=warning .ci/run tests/with-sdk-only tests/released-demos/run; }
+step_shell_lint() { shellcheck --external-sources --check-sourced --severity=warning .ci/run tests/with-sdk-only tests/released-demos/run deploy/local-cluster; }
 
 # The libraries keep the public API of every release.
 step_api_compatibility() { dotnet msbuild tests/api-compat; }
