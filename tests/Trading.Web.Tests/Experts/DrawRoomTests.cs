@@ -50,7 +50,7 @@ public sealed class DrawRoomTests
         await watcher.Page.GetByText("名单已密封，启封前任何人不可见").WaitForAsync();
         Assert.Equal(
             room.Indices.Select(place => $"{place}"), await watcher.Page.Locator(".draw-tiles .drawn b").AllInnerTextsAsync());
-        await watcher.Page.Locator("#places").AssertContainsText("序号从 0 起");
+        await watcher.Page.Locator("#places").AssertContainsText("专家编为 0 至");
         await watcher.Page.ClickAsync("[data-replay-start]");
         await watcher.Page.GetByText("与公布的序号一致").WaitForAsync();
         await watcher.AssertNoOverflow("draw-phone");
@@ -113,8 +113,8 @@ public sealed class DrawRoomTests
         await officer.GoTo($"/draws/{ExpertDrawScenario.Id}");
         await officer.ChooseKeyFiles(UserBrowser.KeysOf(tender.Organiser));
         await page.Locator("[data-command=print_sheet] [data-do]").ClickAsync();
-        await page.Locator("#print_sheet-organisation-reason-error:visible").WaitForAsync();
-        await page.FillAsync("#print_sheet-organisation-reason", "打印机卡纸");
+        await page.Locator("[data-command=print_sheet] [id$=reason-error]:visible").WaitForAsync();
+        await page.FillAsync("[data-command=print_sheet] [data-name=reason]", "打印机卡纸");
         await officer.DoubleClick("[data-command=print_sheet] [data-do]");
         await officer.Confirm();
         await Eventually.WaitFor("the wish for a further copy", async () =>

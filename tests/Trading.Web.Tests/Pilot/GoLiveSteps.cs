@@ -14,11 +14,7 @@ internal static class GoLiveSteps
         var (system, security) = (pilot.SystemAdministrator, pilot.SecurityAdministrator);
         await pilot.BeginDay(1, 4, system, security);
         await security.CheckPage("checklist");
-        await OpenChecklistItem(system, "服务电话");
-        await system.Fill(
-            ("#change_contact-phone", "000-12345678"), ("#change_contact-hours", "工作日 9:00–17:00"),
-            ("#change_contact-address", "测试县政务路 1 号"));
-        await system.Submit("change_contact");
+        await pilot.EnterServicePhone();
 
         await OpenChecklistItem(security, "三个部门");
         PilotParticipant[] staff = [system, pilot.Reception, pilot.Organiser, pilot.Attestor];
@@ -46,6 +42,16 @@ internal static class GoLiveSteps
         }
 
         await security.Send("appoint_keepers");
+    }
+
+    public static async Task EnterServicePhone(this PilotCentreFixture pilot)
+    {
+        var system = pilot.SystemAdministrator;
+        await OpenChecklistItem(system, "服务电话");
+        await system.Fill(
+            ("#change_contact-phone", "000-12345678"), ("#change_contact-hours", "工作日 9:00–17:00"),
+            ("#change_contact-address", "测试县政务路 1 号"));
+        await system.Submit("change_contact");
     }
 
     public static async Task PrepareEvaluations(this PilotCentreFixture pilot)
@@ -80,6 +86,21 @@ internal static class GoLiveSteps
         var open = pilot.SystemAdministrator.Page.Locator($"{Checklist} li:has(.state.wait)");
         Assert.Equal(["Centre:Origin", "Revocations:Lists", "Stamps:Services"], await open.Locator("code").AllInnerTextsAsync());
         await open.AssertCount(3);
+    }
+
+    /// <summary>Has one finance officer enter the centre's deposit account, and the other confirm it.</summary>
+    public static async Task StoreDepositAccount(this PilotCentreFixture pilot)
+    {
+        var (first, second) = (pilot.Reception, pilot.Attestor);
+        await first.GoTo("/deposits/account");
+        await first.Fill(
+            ("#enter_centre_account-name", "测试启用中心"), ("#enter_centre_account-number", "6217000000000001"),
+            ("#enter_centre_account-bank", "测试银行"));
+        await first.Submit("enter_centre_account");
+        await first.Page.Locator("#confirm_centre_account").AssertCount(0);
+        await second.OpenInboxTask("confirm_centre_account");
+        await second.CheckPage("centre-account");
+        await second.Submit("confirm_centre_account");
     }
 
     public static async Task Register(this PilotParticipant person, string? kind = null)

@@ -9,6 +9,10 @@ namespace Trading.Grains.Rounds;
 /// <summary>The state of a draw's three rounds, shared by draws of coefficients, experts and agencies.</summary>
 public sealed record DrawRounds
 {
+    /// <summary>The commands that <see cref="NextOf"/> returns.</summary>
+    internal static readonly ImmutableArray<string> Commands =
+        ["commit_draw", "hand_in_draw_envelope", "reveal_draw", "recover_draw_reveal"];
+
     public ImmutableSortedDictionary<int, PartyCommitted> Commits { get; init; } = ImmutableSortedDictionary<int, PartyCommitted>.Empty;
 
     /// <summary>The text of the draw's <c>draw/1</c> record; null until all parties have committed.</summary>
@@ -94,6 +98,10 @@ public sealed record DrawRounds
             : Commits.Keys.Any(other => !Reveals.ContainsKey(other) && !HasShare(other, party)) || hasTimedOut
                 ? "recover_draw_reveal" : null;
     }
+
+    /// <summary>Whether the command would act for another party that still has time to act itself.</summary>
+    internal bool IsEarlyRecovery(string command, DateTimeOffset now) =>
+        command == "recover_draw_reveal" && now < LastStep + DrawRoundRules.Patience;
 
     /// <summary>
     /// Applies an event to the state of the rounds. Voiding a draw resets the state, so that the draw can restart under

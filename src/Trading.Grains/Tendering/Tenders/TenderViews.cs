@@ -34,6 +34,7 @@ public static class TenderViews
         tender.Changes)
     {
         Custodians = [.. (tender.Notice?.Policy.Custodians ?? []).Select(custodian => Of(tender, custodian))],
+        AcceptsAdvanceHandOver = HandOver.MayBeSignedInAdvance(tender) ? true : null,
         Stops = [.. tender.Stops.Reverse().Select(stop => Of(tender, stop))],
         IsDeadlineSuspended = SuspensionRules.IsDeadlineSuspended(tender),
         Outages = tender.Outages,
@@ -267,6 +268,9 @@ public static class TenderViews
             Admitted = lot.Admitted?.Bidders,
             SecondOpening = lot.Admitted is null ? null : lot.Called?.Opening,
             NewOpening = lot.Admitted is null ? lot.Called?.Opening : null,
+            AwaitsOpeningTime = lot.Stage is LotStage.Bidding or LotStage.Closed && tender.Notice is not null
+                && !SuspensionRules.IsDeadlineSuspended(tender)
+                && SuspensionRules.NeedsNewOpeningTime(tender, lot with { Stage = LotStage.Closed }) ? true : null,
             Postponed = lot.Postponed?.Reason,
             Failure = FailureView.Of(tender, lot),
             Follows = lot.Plan.Follows,

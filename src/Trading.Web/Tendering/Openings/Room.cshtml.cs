@@ -141,9 +141,9 @@ internal sealed class OpeningRoomModel(
             await LoadPartyNames(IsPublic ? [] : opening.Rows.Select(row => row.Bidder), cancellation);
             waiting = OpeningWaitMessages.DuringOpening(opening, party => IsPublic ? View.NameOf(party) : NameOf(party), Now, texts);
         }
-        else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command is "begin_opening" or "call_opening"))
+        else if (StageOf(Lot) == LotStage.Closed && !own.Tasks.Any(task => task.Command == "begin_opening"))
         {
-            waiting = Tender.IsDeadlineHeld == true ? OpeningWaitMessages.ForHeldDeadline(texts) : OpeningWaitMessages.BeforeOpening(Tender, Lot, Policy!.Threshold.Needed, texts);
+            waiting = OpeningWaitMessages.BeforeOpening(Tender, Lot, Policy!.Threshold.Needed, texts);
         }
 
         return own with { Waiting = waiting, AwaitsUnseenStep = isOfficial && waiting is not null && Opening is null or { Phase: OpeningPhase.Confirmed } };

@@ -30,8 +30,24 @@ public sealed class WrittenReportTests
         Assert.Equal((TestTenderTerms.Beijing(2026, 4, 2, 0, 0), "房屋建筑和市政基础设施工程施工招标投标管理办法 第四十五条"), (from.At, from.Article));
         var early = reported.At(from.At.AddMilliseconds(-1));
         early.AssertRefused(TenderRefusal.ReportFirst, Tenderee, TenderStageFixture.Award(early));
+        var pending = Assert.Single(PendingTasks.Of(early.State, early.Now));
+        Assert.Equal((Role.Tenderee, "award_lot", from.At), (pending.Role, pending.Task.Command, pending.Task.Wait?.From));
         var late = reported.At(from.At);
         Assert.Single(late.Then(Tenderee, TenderStageFixture.Award(late)));
+    }
+
+    [Fact]
+    public void The_winners_credit_check_is_not_requested_before_the_day_on_which_the_award_is_allowed()
+    {
+        var reported = WithCategory(TenderStageFixture.Candidates, LotCategory.Buildings)
+            .At(TestTenderTerms.Beijing(2027, 1, 5, 9, 0))
+            .When(Tenderee, new NoteWrittenReport(TestTenderTerms.Lot, new(2027, 1, 5)));
+        var from = TenderDeadlines.EarliestAwardTime(reported.State, reported.State.Lots[TestTenderTerms.Lot])!.At;
+        bool IsRequested(DateTimeOffset now) =>
+            TenderTasks.Of(reported.State, Tenderee, now).Any(task => task.Command == "look_up_credit");
+
+        Assert.False(IsRequested(from.AddTicks(-1)));
+        Assert.True(IsRequested(from));
     }
 
     [Fact]

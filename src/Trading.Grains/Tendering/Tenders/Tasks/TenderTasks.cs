@@ -13,16 +13,43 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 public static class TenderTasks
 {
-    public static ImmutableArray<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now) => tender.Registration is null
-        ? actor.Role == Role.Reception ? [new OpenTask(null, "register_tender", null, null, null)] : []
-        : !TenderPreconditions.IsOpenTo(tender, actor) ? []
-        : [
-            .. from task in TenderWideTasks(tender, actor, now).Concat(tender.LotsInOrder.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
-                   .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
-                   .Concat(actor.Role == Role.Bidder ? LostHistory.TasksOf(tender, actor.Party, now) : [])
-               where !IsBlocked(tender, task)
-               select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) },
-        ];
+    public static ImmutableArray<OpenTask> Of(Tender tender, Actor actor, DateTimeOffset now)
+    {
+        if (tender.Registration is null)
+        {
+            return actor.Role == Role.Reception ? [new OpenTask(null, "register_tender", null, null, null)] : [];
+        }
+
+        return [.. Of(tender, [.. tender.LotsInOrder], actor, now)];
+    }
+
+    /// <summary>Returns the user's tasks in the whole tender and in the given lots.</summary>
+    internal static IEnumerable<OpenTask> Of(Tender tender, ImmutableArray<Lot> lots, Actor actor, DateTimeOffset now)
+    {
+        if (!TenderPreconditions.IsOpenTo(tender, actor))
+        {
+            return [];
+        }
+
+        var tasks = TenderWideTasks(tender, actor, now).Concat(lots.SelectMany(lot => TasksForLot(tender, lot, actor, now)))
+            .Concat(MandateTasks.Of(tender, actor, now)).Concat(TenderPauses.TasksOf(tender, actor, now))
+            .Concat(actor.Role == Role.Bidder ? LostHistory.TasksOf(tender, actor.Party, now) : []);
+        return Offer(tender, actor, tasks, now);
+    }
+
+    /// <summary>Returns only the tasks that the user has as a member of the lot's committee.</summary>
+    internal static IEnumerable<OpenTask> OfMember(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
+        Offer(tender, actor, EvaluationTasks.OfMember(tender, lot, actor, now), now);
+
+    internal static OpenTask NewOpeningTime(Lot lot) => new(lot.Id, "call_opening", null, null, TenderRefusal.DeadlineSuspended.Article);
+
+    internal static OpenTask BeginOpening(Tender tender, Lot lot) =>
+        new(lot.Id, "begin_opening", null, lot.Called?.Opening ?? tender.Notice!.Schedule.Opening, "招标投标法 第三十四条");
+
+    private static IEnumerable<OpenTask> Offer(Tender tender, Actor actor, IEnumerable<OpenTask> tasks, DateTimeOffset now) =>
+        from task in tasks
+        where !IsBlocked(tender, task)
+        select task with { Wait = task.Wait ?? TaskWait.Of(tender, actor, task, now) };
 
     /// <summary>Whether a suspension blocks the task or the procurement method excludes it.</summary>
     private static bool IsBlocked(Tender tender, OpenTask task) => TenderCommandDefinition.Find(task.Command) is { } act
@@ -30,7 +57,7 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> TenderWideTasks(Tender tender, Actor actor, DateTimeOffset now)
     {
-        if (actor.Role == tender.Desk && (actor.Role == Role.Reception || IsFinished(tender) && actor.Role == Role.Organisation))
+        if (actor.Role == tender.Desk && !tender.IsHandedOverForArchiving && (actor.Role == Role.Reception || tender.AreLotsFinished))
         {
             var (from, to) = actor.Role == Role.Reception
                 ? (Department.Reception, Department.Organisation)
@@ -59,7 +86,10 @@ public static class TenderTasks
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
             {
-                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
+                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article))
+                {
+                    IsOptional = true,
+                };
             }
         }
 
@@ -98,9 +128,9 @@ public static class TenderTasks
     {
         Role.Bidder => BidderTasks(tender, lot, actor, now),
         Role.Custodian => CustodianTasks(tender, lot, actor),
-        Role.Organisation => [.. HostTasks(tender, lot, now), .. TasksForDraw(tender, lot, actor, now), .. ConfirmOpeningTasks(tender, lot, actor, now)],
+        Role.Organisation => [.. HostTasks(tender, lot, actor, now), .. TasksForDraw(tender, lot, actor, now), .. ConfirmOpeningTasks(tender, lot, actor, now)],
         Role.Attestation => [.. ConfirmOpeningTasks(tender, lot, actor, now), .. ArchivingTasks(tender, lot, actor, now)],
-        Role.Supervisor => [.. DecryptionFailureTasks(lot, now), .. TasksForDraw(tender, lot, actor, now)],
+        Role.Supervisor => [.. DecryptionFailureTasks(lot, actor, now), .. TasksForDraw(tender, lot, actor, now)],
         Role.Tenderee or Role.Agency =>
             [.. TasksForDraw(tender, lot, actor, now), .. EvaluationTasks.OfPurchaser(tender, lot, now), .. TendereeTasks(tender, lot, actor, now), .. PostAwardTasks(tender, lot, now), .. ContractTasks.Of(tender, lot, actor, now), .. EvaluationTasks.OfMember(tender, lot, actor, now)],
         Role.Expert => EvaluationTasks.OfMember(tender, lot, actor, now),
@@ -109,10 +139,12 @@ public static class TenderTasks
 
     private static IEnumerable<OpenTask> BidderTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
+        // The withheld actor stands for all bidders while nobody may know who they are.
         if (tender.Notice is { } notice && now < notice.Schedule.Deadline && lot.Stage == LotStage.Bidding
-            && !BiddingRules.IsBarred(tender, actor.Party) && InvitationRules.MayBid(tender, lot, actor))
+            && !BiddingRules.IsBarred(tender, actor.Party) && (actor == Actor.Withheld || InvitationRules.MayBid(tender, lot, actor)))
         {
-            yield return new(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条");
+            yield return new OpenTask(lot.Id, "submit_bid", null, notice.Schedule.Deadline, "招标投标法 第二十八条")
+                .OptionalIf(lot.Bids.ContainsKey(actor.Party));
             if (AmendmentImpact.IsOutdated(tender, lot, actor.Party))
             {
                 yield return new(lot.Id, "replace_bid", null, notice.Schedule.Deadline, null);
@@ -121,7 +153,8 @@ public static class TenderTasks
             {
                 var text = new ConfirmRecord(
                     tender.Id.Value, actor.Party.Value, notice.Schedule.Number, notice.DocumentsSm3, now).ToText();
-                yield return new(lot.Id, "confirm_amendment", text, notice.Schedule.Deadline, null);
+                yield return new OpenTask(lot.Id, "confirm_amendment", text, notice.Schedule.Deadline, null)
+                    .OptionalIf(lot.LiveBidOf(actor.Party) is null);
             }
         }
 
@@ -181,34 +214,35 @@ public static class TenderTasks
     /// </summary>
     private static IEnumerable<OpenTask> AgencyHostTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
         actor.Role != Role.Agency || !Mandate.Grants(tender, MandatePower.Opening) ? []
-        : HostTasks(tender, lot, now).Concat(ConfirmOpeningTasks(tender, lot, actor, now))
+        : HostTasks(tender, lot, actor, now).Concat(ConfirmOpeningTasks(tender, lot, actor, now))
             .Where(task => TenderCommandDefinition.Find(task.Command)?.Power == MandatePower.Opening);
 
-    private static IEnumerable<OpenTask> HostTasks(Tender tender, Lot lot, DateTimeOffset now)
+    private static IEnumerable<OpenTask> HostTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
         if (SuspensionRules.NeedsNewOpeningTime(tender, lot))
         {
-            yield return new(lot.Id, "call_opening", null, null, TenderRefusal.DeadlineSuspended.Article);
+            yield return NewOpeningTime(lot);
         }
         else if (lot.Stage == LotStage.Closed && EnquiryRules.CheckNotPaused(tender, lot: null) is null
             && AbsentCustodianRules.IsQuorum(tender.Notice!, lot, lot.LiveSetSignatures.Count))
         {
-            yield return new(lot.Id, "begin_opening", null, lot.Called?.Opening ?? tender.Notice!.Schedule.Opening, "招标投标法 第三十四条");
+            yield return BeginOpening(tender, lot).OptionalIf(IsLeftToAgency(tender, actor));
         }
 
         if (lot is { Stage: LotStage.Evaluating, AwaitsSecondOpening: true } && EnquiryRules.CheckNotPaused(tender, lot: null) is null)
         {
-            yield return new(lot.Id, "call_opening", null, null, "docs/specification.md 双信封");
+            yield return new OpenTask(lot.Id, "call_opening", null, null, "docs/specification.md 双信封").OptionalIf(lot.Called is not null);
             if (lot.Called is { } called && !SuspensionRules.NeedsNewOpeningTime(tender, lot))
             {
-                yield return new(lot.Id, "begin_opening", null, called.Opening, "docs/specification.md 双信封");
+                yield return new OpenTask(lot.Id, "begin_opening", null, called.Opening, "docs/specification.md 双信封")
+                    .OptionalIf(IsLeftToAgency(tender, actor));
             }
         }
 
         if (lot is { Stage: LotStage.BidderRelease, Opening: { IsExtended: false } window } && now < window.WindowEnds
             && !Outages.PausedClock.IsStopped(window.WindowEnds) && tender.Notice!.Policy.Remedies.Contains(Remedy.ExtendOnce))
         {
-            yield return new(lot.Id, "extend_window", null, window.WindowEnds, "电子招标投标办法 第三十一条");
+            yield return new(lot.Id, "extend_window", null, window.WindowEnds, "电子招标投标办法 第三十一条") { IsOptional = true };
         }
 
         if (lot.Stage == LotStage.BidderRelease)
@@ -224,7 +258,7 @@ public static class TenderTasks
             yield return new(lot.Id, "close_shares", null, null, "电子招标投标办法 第三十一条");
         }
 
-        foreach (var task in DecryptionFailureTasks(lot, now).Concat(AnswerObjectionTasks(lot)).Concat(EvaluationTasks.OfHost(tender, lot, now)))
+        foreach (var task in DecryptionFailureTasks(lot, actor, now).Concat(AnswerObjectionTasks(lot)).Concat(EvaluationTasks.OfHost(tender, lot, now)))
         {
             yield return task;
         }
@@ -255,7 +289,9 @@ public static class TenderTasks
             yield break;
         }
 
+        // The winner's check counts only on the day of the award, so it is not asked for while the award must wait.
         if (lot.Stage == LotStage.CandidatesPublished && CreditCheckRules.IsDueFromTenderee(tender, lot, now)
+            && AuthorityReportRules.CheckAward(tender, lot, now) is null
             && (!TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity || now >= lot.Award.Published!.Until))
         {
             yield return new(lot.Id, "look_up_credit", null, null, CreditCheckRules.RuleOn(tender, now)!.Source);
@@ -266,7 +302,8 @@ public static class TenderTasks
             yield return new(lot.Id, "note_written_report", null, null, TenderRefusal.ReportFirst.Article);
         }
 
-        if (lot.Stage == LotStage.CandidatesPublished && actor.Role == Role.Tenderee && !TieRules.NeedsDraw(tender, lot) && AuthorityReportRules.CheckAward(tender, lot, now) is null
+        if (lot.Stage == LotStage.CandidatesPublished && actor.Role == Role.Tenderee && !TieRules.NeedsDraw(tender, lot)
+            && (lot.Award.Report is not null || !AuthorityReportRules.PrecedesAward(tender, lot))
             // The award task is still listed while an objection, a hearing or an earlier lot is undecided, but it is
             // marked as waiting.
             && AwardLifecycle.Check(tender, lot, AwardStep.Award, now)?.Code
@@ -280,9 +317,17 @@ public static class TenderTasks
         }
     }
 
-    /// <summary>Returns the tasks to record the contract (合同) and the refunds of bid bonds (退还投标保证金).</summary>
+    /// <summary>
+    /// Returns the tasks to record the written report (书面报告), the contract (合同) and the refunds of bid bonds (退还投标保证金).
+    /// </summary>
     private static IEnumerable<OpenTask> PostAwardTasks(Tender tender, Lot lot, DateTimeOffset now)
     {
+        if (lot is { Stage: LotStage.Awarded, Award: { Report: null, Awarded: { } award } }
+            && TenderDeadlines.Due(tender, RuleIds.SupervisorReport, award.At) is { } report)
+        {
+            yield return new(lot.Id, "note_written_report", null, report.At, report.Article);
+        }
+
         // If the archive must contain the contract, the tenderee gets the contract-signing tasks instead. Otherwise it
         // only has to record that the contract was signed.
         if (!ContractSigningRules.IsContractRequired(tender) && AwardLifecycle.Allows(tender, lot, AwardStep.Sign, now))
@@ -327,11 +372,16 @@ public static class TenderTasks
     private static bool HasPublicationTask(Tender tender, Lot lot, DateTimeOffset now) =>
         AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code is null or nameof(TermsRefusal.EarlierLotFirst);
 
-    private static IEnumerable<OpenTask> DecryptionFailureTasks(Lot lot, DateTimeOffset now) =>
-        lot.Stage == LotStage.BidderRelease && lot.BidsInOpening.Any(bid =>
-            lot.Opening!.ReleaseOf(bid.Bidder).IsUndecided && lot.Opening.IsWindowOver(bid.Bidder, now))
-            ? [new(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条")]
-            : [];
+    private static bool IsLeftToAgency(Tender tender, Actor actor) =>
+        actor.Role == Role.Organisation && Mandate.Grants(tender, MandatePower.Opening);
+
+    /// <summary>The task is optional for a role that has given its opinions and awaits the other's.</summary>
+    private static IEnumerable<OpenTask> DecryptionFailureTasks(Lot lot, Actor actor, DateTimeOffset now)
+    {
+        var undecided = lot.Stage == LotStage.BidderRelease ? DecryptionWindowRules.UndecidedFailures(lot, now).ToArray() : [];
+        var hasAnswered = undecided.All(release => release.Proposals.Keys.SequenceEqual([actor.Role]));
+        return undecided is [] ? [] : [new OpenTask(lot.Id, "decide_failure", null, null, "电子招标投标办法 第三十一条").OptionalIf(hasAnswered)];
+    }
 
     private static IEnumerable<OpenTask> AnswerObjectionTasks(Lot lot) =>
         lot.Opening is { } opening && lot.Stage <= LotStage.Opened && opening.Objections.Any(one => one.Answered is null)
@@ -346,7 +396,11 @@ public static class TenderTasks
         }
 
         var command = draw.Rounds.NextOf(DrawParties.NumberOf(actor.Role), now);
-        return command is null ? [] : [new(lot.Id, command, null, null, $"docs/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")];
+        return command is null ? [] :
+        [
+            new OpenTask(lot.Id, command, null, null, $"docs/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")
+                .OptionalIf(draw.Rounds.IsEarlyRecovery(command, now)),
+        ];
     }
 
     private static IEnumerable<OpenTask> ConfirmOpeningTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
@@ -358,9 +412,15 @@ public static class TenderTasks
         }
 
         var recordDigest = OpeningViewCache.Of(lot).GetRecordDigest(tender, lot);
-        return OpeningConfirmationRules.HasConfirmed(lot.Opening, recordDigest, actor)
-            ? []
-            : [new(lot.Id, "confirm_opening", new OpeningRecord(tender.Id.Value, lot.Id.Value, recordDigest, now).ToText(), null, null)];
+        if (OpeningConfirmationRules.HasConfirmed(lot.Opening, recordDigest, actor))
+        {
+            return [];
+        }
+
+        Role[] office = actor.Role == Role.Attestation ? [Role.Attestation] : [Role.Organisation, Role.Agency];
+        var isOptional = actor.Role == Role.Bidder || IsLeftToAgency(tender, actor) || TenderViews.HasConfirmedOpening(tender, lot, office);
+        var text = new OpeningRecord(tender.Id.Value, lot.Id.Value, recordDigest, now).ToText();
+        return [new OpenTask(lot.Id, "confirm_opening", text, null, null).OptionalIf(isOptional)];
     }
 
     /// <summary>
@@ -368,10 +428,7 @@ public static class TenderTasks
     /// give a reason for archiving without one.
     /// </summary>
     private static IEnumerable<OpenTask> ArchivingTasks(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>
-        tender.Desk == Role.Attestation && lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed
+        tender.IsHandedOverForArchiving && lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed
             ? [new(lot.Id, "close_record", null, null, null) { Wait = TaskWait.Of(tender, actor, new CloseRecord(lot.Id, NoContract: "无"), now) }]
             : [];
-
-    private static bool IsFinished(Tender tender) =>
-        tender.Notice is not null && tender.Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed);
 }
