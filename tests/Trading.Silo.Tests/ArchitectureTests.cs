@@ -96,6 +96,7 @@ public sealed class ArchitectureTests
 
             // The following classes use a delay only to back off before a retry.
             "Subscription", "OutboxDispatcher", "ChannelDispatcher", "ExchangeMessageSender", "TenderFeedScanner", "PostgresListener", "SqliteFile",
+            "DatabaseRetryPolicy",
 
             // The following classes use a single delay to batch a burst of changes.
             "FeedService", "PendingCommandStore",

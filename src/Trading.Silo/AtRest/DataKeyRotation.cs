@@ -73,7 +73,7 @@ public static class DataKeyRotation
         Folders.Flush(options.Data);
     }
 
-    private static void UpdateStore(IDatabases databases, string store, string[] migrations, Action<DbConnection> change)
+    private static void UpdateStore(IDatabases databases, string store, string[] migrations, Func<DbConnection, Task> change)
     {
         var database = databases.Open(store, migrations);
         database.Write(change);

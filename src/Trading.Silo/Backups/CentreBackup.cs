@@ -100,12 +100,13 @@ public static class CentreBackup
     {
         var path = Path.Combine(folder, SqlJournal.Store + ".db");
         using var journal = SqliteSnapshotCopier.Open(path, SqliteOpenMode.ReadOnly);
-        if (!acknowledged.IsMissingFrom(journal))
+        if (!acknowledged.IsMissingFrom(journal).GetAwaiter().GetResult())
         {
             return [];
         }
 
-        var since = DateTimeOffset.FromUnixTimeMilliseconds(JournalMark.ReadLast(journal).RecordedAt);
+        var last = JournalMark.ReadLast(journal).GetAwaiter().GetResult();
+        var since = DateTimeOffset.FromUnixTimeMilliseconds(last.RecordedAt);
         string[] newer =
         [
             .. ArchiveFiles.ListIn(folder).GroupBy(name => Path.ChangeExtension(name, null))

@@ -68,7 +68,8 @@ public sealed class RecordingBackup(SiloOptions options, string backup)
     {
         using var journal = OpenJournal();
         var key = DataKeyFile.Open(StorageCompletenessCheck.DataKeyOf(options.Data));
-        foreach (var path in RecordedSegments.Paths(journal, key).Where(path => !File.Exists(Path.Combine(folder, path))))
+        var paths = RecordedSegments.Paths(journal, key).ToBlockingEnumerable();
+        foreach (var path in paths.Where(path => !File.Exists(Path.Combine(folder, path))))
         {
             yield return path;
         }

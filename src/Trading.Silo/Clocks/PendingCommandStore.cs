@@ -57,7 +57,8 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
     {
         (_key, _sequencer, _faults) = (key, sequencer, faults ?? FaultInjectionPoints.None);
         _database = databases.Open(Store, Steps);
-        var rows = _database.Read(connection => connection.ReadRows("select id, act from stamped order by id", row => (Id: row.GetInt64(0), Box: row.Bytes(1)!)));
+        var rows = _database.Read(connection => connection.ReadRowsAsync(
+            "select id, act from stamped order by id", row => (Id: row.GetInt64(0), Box: row.Bytes(1)!)));
         Left = [.. rows.Select(row => Read(row.Id, row.Box)).OrderBy(act => act.Ticket.ReceivedAt)];
         _pendingCount = Left.Length;
         _lastId = rows.Count == 0 ? 0 : rows[^1].Id;
@@ -117,9 +118,10 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
     }
 
     /// <summary>Re-encrypts the pending commands with a new key.</summary>
-    internal static void Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
+    internal static async Task Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
     {
-        foreach (var (id, box) in connection.ReadRows("select id, act from stamped", row => (row.GetInt64(0), row.Bytes(1)!)))
+        foreach (var (id, box) in await connection.ReadRowsAsync(
+            "select id, act from stamped", row => (row.GetInt64(0), row.Bytes(1)!)))
         {
             if (to.CanDecrypt(box, Context(id)))
             {
@@ -128,7 +130,9 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
                 continue;
             }
 
-            connection.Run("update stamped set act = @act where id = @id", ("@act", to.Encrypt(from.Decrypt(box, Context(id)), Context(id))), ("@id", id));
+            await connection.RunAsync(
+                "update stamped set act = @act where id = @id",
+                ("@act", to.Encrypt(from.Decrypt(box, Context(id)), Context(id))), ("@id", id));
         }
     }
 
@@ -276,18 +280,18 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
         /// <summary>Cancels an insert. Returns false if the row was, or may have been, written already.</summary>
         public bool TryCancelInsert(long id) => Added.Remove(id, out var row) && !row.IsAgain;
 
-        public void Write(DbConnection connection)
+        public async Task Write(DbConnection connection)
         {
             foreach (var rows in Added.Chunk(RowsPerStatement))
             {
-                connection.Run(
+                await connection.RunAsync(
                     $"insert into stamped (id, act) values {string.Join(", ", rows.Select((_, i) => $"(@id{i}, @act{i})"))} on conflict do nothing",
                     [.. rows.SelectMany((row, i) => new (string, object?)[] { ($"@id{i}", row.Key), ($"@act{i}", row.Value.Act) })]);
             }
 
             foreach (var ids in Removed.Chunk(RowsPerStatement))
             {
-                connection.Run(
+                await connection.RunAsync(
                     $"delete from stamped where id in ({string.Join(", ", ids.Select((_, i) => $"@id{i}"))})",
                     [.. ids.Select((id, i) => ($"@id{i}", (object?)id))]);
             }

@@ -45,7 +45,7 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
 
     public string Initialize() => Mark;
 
-    public ValueTask Create(string name) => new(Writes.Write(connection => connection.Run(
+    public ValueTask Create(string name) => new(Writes.Write(connection => connection.RunAsync(
         "insert into file (name, id, aside) values (@name, @name, 0)", ("@name", name))));
 
     public IFileWriter Write(string name, long at) => new DatabaseFileWriter(Rows, Writes, name, at);
@@ -55,13 +55,14 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
             ? new ChunkedFileStream(found.Length, (at, cancellation) => Rows.ReadAsync(connection => FileChunkQueries.Read(connection, found.Id, at), cancellation))
             : null;
 
-    public async ValueTask<bool> Contains(string name) => await Rows.ReadAsync(connection => connection.ReadNumber(
+    public async ValueTask<bool> Contains(string name) => await Rows.ReadAsync(connection => connection.ReadNumberAsync(
         "select count(*) from file where name = @name and aside = 0", ("@name", name))).ConfigureAwait(false) > 0;
 
-    public ValueTask Rename(string name, string to) => new(Writes.Write(connection =>
+    public ValueTask Rename(string name, string to) => new(Writes.Write(async connection =>
     {
-        Delete(connection, to);
-        ThrowIfNotFound(connection.Run("update file set name = @to where name = @name and aside = 0", ("@to", to), ("@name", name)), name);
+        await Delete(connection, to);
+        ThrowIfNotFound(await connection.RunAsync(
+            "update file set name = @to where name = @name and aside = 0", ("@to", to), ("@name", name)), name);
     }));
 
     public async ValueTask Delete(string name)
@@ -72,15 +73,16 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
         }
     }
 
-    public ValueTask MoveToQuarantine(string name) => new(Writes.Write(connection => ThrowIfNotFound(
-        connection.Run("update file set aside = 1 where name = @name", ("@name", name)), name)));
+    public ValueTask MoveToQuarantine(string name) => new(Writes.Write(async connection => ThrowIfNotFound(
+        await connection.RunAsync("update file set aside = 1 where name = @name", ("@name", name)), name)));
 
-    public async ValueTask<bool> RestoreQuarantined(string name) => await Writes.Write(connection => connection.Run(
+    public async ValueTask<bool> RestoreQuarantined(string name) => await Writes.Write(connection => connection.RunAsync(
         "update file set aside = 0 where name = @name and aside = 1", ("@name", name))).ConfigureAwait(false) > 0;
 
-    public ValueTask<List<string>> ListNames() => databases.Exists(Store)
-        ? Rows.ReadAsync(connection => connection.ReadRows("select name from file where aside = 0", row => row.GetString(0)))
-        : new([]);
+    public async ValueTask<List<string>> ListNames() => await databases.ExistsAsync(Store).ConfigureAwait(false)
+        ? await Rows.ReadAsync(connection => connection.ReadRowsAsync(
+            "select name from file where aside = 0", row => row.GetString(0))).ConfigureAwait(false)
+        : [];
 
     public async ValueTask<bool> IsEmpty() => (await ListNames().ConfigureAwait(false)).Count == 0;
 
@@ -90,10 +92,10 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
 
     public async Task Clear()
     {
-        await Writes.Write(connection =>
+        await Writes.Write(async connection =>
         {
-            connection.RunLong("delete from piece where file in (select id from file where aside = 0)");
-            connection.Run("delete from file where aside = 0");
+            await connection.RunLongAsync("delete from piece where file in (select id from file where aside = 0)");
+            await connection.RunAsync("delete from file where aside = 0");
         }).ConfigureAwait(false);
         Rows.PurgeDeleted("piece");
     }
@@ -102,10 +104,11 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
 
     private GroupCommitWriter Writes => _opened.Value.Writes;
 
-    private static bool Delete(DbConnection connection, string name)
+    private static async Task<bool> Delete(DbConnection connection, string name)
     {
-        connection.Run("delete from piece where file = (select id from file where name = @name)", ("@name", name));
-        return connection.Run("delete from file where name = @name", ("@name", name)) > 0;
+        await connection.RunAsync(
+            "delete from piece where file = (select id from file where name = @name)", ("@name", name));
+        return await connection.RunAsync("delete from file where name = @name", ("@name", name)) > 0;
     }
 
     private static void ThrowIfNotFound(int rows, string name)

@@ -55,30 +55,31 @@ internal sealed class DatabaseFileWriter(Database database, GroupCommitWriter wr
 
     private async Task Save(bool isLast)
     {
-        _at = await (isLast ? writes.Write(Add) : database.WriteAsync(connection =>
+        _at = await (isLast ? writes.Write(Add) : database.WriteAsync(async connection =>
         {
             // Commit without waiting for the disk. The final commit does wait, which also makes the earlier commits
             // durable.
-            connection.Run("set local synchronous_commit = off");
-            return Add(connection);
+            await connection.RunAsync("set local synchronous_commit = off");
+            return await Add(connection);
         })).ConfigureAwait(false);
         _hasBegun = true;
         _pieces.Clear();
     }
 
-    private long Add(DbConnection connection)
+    private async Task<long> Add(DbConnection connection)
     {
-        var id = connection.ReadRow("select id from file where name = @name and aside = 0", row => row.GetString(0), ("@name", name))
+        var id = await FileChunkQueries.IdOf(connection, name)
             ?? throw new FileNotFoundException($"There is no file {name} in the database.");
         if (!_hasBegun)
         {
-            connection.Run("delete from piece where file = @file and at >= @at", ("@file", id), ("@at", _at));
+            await connection.RunAsync(
+                "delete from piece where file = @file and at >= @at", ("@file", id), ("@at", _at));
         }
 
         var end = _at;
         foreach (var piece in _pieces)
         {
-            FileChunkQueries.Add(connection, id, end, piece);
+            await FileChunkQueries.Add(connection, id, end, piece);
             end += piece.Length;
         }
 

@@ -13,7 +13,7 @@ internal sealed class DatabasePointInTimeCopy(Database database, string folder) 
     public void CopyInAdvance()
     {
         using var connection = database.Open();
-        database.TranslateErrors(() => Copy(connection));
+        CopyAndWait(connection);
     }
 
     /// <summary>Starts a snapshot transaction, which still sees files that are deleted later.</summary>
@@ -28,7 +28,7 @@ internal sealed class DatabasePointInTimeCopy(Database database, string folder) 
         });
     }
 
-    public void Finish() => database.TranslateErrors(() => Copy(_snapshotConnection!));
+    public void Finish() => CopyAndWait(_snapshotConnection!);
 
     public void Dispose()
     {
@@ -39,15 +39,20 @@ internal sealed class DatabasePointInTimeCopy(Database database, string folder) 
         }
     }
 
-    private int Copy(DbConnection connection)
+    private void CopyAndWait(DbConnection connection) =>
+        database.TranslateErrors(() => Task.Run(() => Copy(connection)).GetAwaiter().GetResult());
+
+    private async Task<int> Copy(DbConnection connection)
     {
         var count = 0;
-        foreach (var name in connection.ReadRows("select name from file where aside = 0", row => row.GetString(0)))
+        foreach (var name in await connection.ReadRowsAsync(
+            "select name from file where aside = 0", row => row.GetString(0)))
         {
             var copy = Path.Combine(folder, name[..2], name);
-            if (Digest.TryParse(name, out _) && !File.Exists(copy) && FileChunkQueries.Find(connection, name) is { } file)
+            if (Digest.TryParse(name, out _) && !File.Exists(copy)
+                && await FileChunkQueries.Find(connection, name) is { } file)
             {
-                Write(connection, file.Id, file.Length, copy);
+                await Write(connection, file.Id, file.Length, copy);
                 count++;
             }
         }
@@ -56,14 +61,14 @@ internal sealed class DatabasePointInTimeCopy(Database database, string folder) 
     }
 
     /// <summary>Copies through a temporary file, so that a partial copy is never mistaken for a complete one.</summary>
-    private static void Write(DbConnection connection, string id, long length, string copy)
+    private static async Task Write(DbConnection connection, string id, long length, string copy)
     {
         Folders.Create(Path.GetDirectoryName(copy)!);
         using var to = AtomicFile.Beside(copy);
         try
         {
             using var from = new ChunkedFileStream(length, (at, _) => new(FileChunkQueries.Read(connection, id, at)));
-            from.CopyTo(to.Stream);
+            await from.CopyToAsync(to.Stream);
         }
         catch (FileNotFoundException)
         {

@@ -95,7 +95,7 @@ internal sealed class DocumentIndex
         List<Digest> page = [default];
         while (page is [.., var last])
         {
-            page = await _database.ReadAsync(connection => connection.ReadRows(
+            page = await _database.ReadAsync(connection => connection.ReadRowsAsync(
                 "select digest from document where digest > @last and class = @class order by digest limit 1000",
                 row => new Digest(row.Bytes(0)),
                 ("@last", last.ToArray()),
@@ -108,22 +108,22 @@ internal sealed class DocumentIndex
     }
 
     /// <summary>Returns the document with the next higher digest, or null after the last one.</summary>
-    public ValueTask<Digest?> Next(Digest after) => _database.ReadAsync(connection => connection.ReadRow(
+    public ValueTask<Digest?> Next(Digest after) => _database.ReadAsync(connection => connection.ReadRowAsync(
         "select digest from document where digest > @after order by digest limit 1",
         row => (Digest?)new Digest(row.Bytes(0)),
         ("@after", after.ToArray())));
 
-    public ValueTask<long?> SizeOf(Digest digest) => _database.ReadAsync(connection => connection.ReadRow(
+    public ValueTask<long?> SizeOf(Digest digest) => _database.ReadAsync(connection => connection.ReadRowAsync(
         "select size from document where digest = @digest", row => (long?)row.GetInt64(0), ("@digest", digest.ToArray())));
 
-    public Task ReplaceHead(Digest digest, byte[] head) => _writes.Write(connection => connection.Run(
+    public Task ReplaceHead(Digest digest, byte[] head) => _writes.Write(connection => connection.RunAsync(
         """
         insert into sealed_head (id, box) select digest, @box from document where digest = @digest
         on conflict (id) do update set box = excluded.box
         """,
         ("@digest", digest.ToArray()), ("@box", _key.Encrypt(head, HeadContext(digest.ToString())))));
 
-    public ValueTask<UploadRow?> FindUpload(PartyId owner, string id) => _database.ReadAsync(connection => connection.ReadRow(
+    public ValueTask<UploadRow?> FindUpload(PartyId owner, string id) => _database.ReadAsync(connection => connection.ReadRowAsync(
         $"select {UploadColumns}, owner_tag from upload where id = @id",
         row =>
         {
@@ -133,7 +133,7 @@ internal sealed class DocumentIndex
         ("@id", id)));
 
     public ValueTask<UploadRow?> FindUpload(PartyId owner, DocumentClass kind, Digest digest, long size) =>
-        _database.ReadAsync(connection => connection.ReadRow(
+        _database.ReadAsync(connection => connection.ReadRowAsync(
             $"""
              select {UploadColumns} from upload
              where owner_tag in (@owner, @done) and digest = @digest and size = @size and class = @class
@@ -147,15 +147,17 @@ internal sealed class DocumentIndex
             ("@class", (int)kind)));
 
     /// <summary>Checks the owner's quota and adds an upload, in one transaction.</summary>
-    public Task Add(PartyId owner, Upload upload, bool done, Action<long, long> checkQuota) => _writes.Write(connection =>
+    public Task Add(PartyId owner, Upload upload, bool done, Action<long, long> checkQuota) => _writes.Write(async connection =>
     {
         var tag = Tag(owner);
         if (!done)
         {
-            checkQuota(connection.ReadNumber("select count(*) from upload where owner_tag = @o and done = 0", ("@o", tag)), UnclaimedBytes(connection, tag));
+            var unfinished = await connection.ReadNumberAsync(
+                "select count(*) from upload where owner_tag = @o and done = 0", ("@o", tag));
+            checkQuota(unfinished, await UnclaimedBytes(connection, tag));
         }
 
-        connection.Run(
+        await connection.RunAsync(
             """
             insert into upload (id, owner_tag, digest, size, class, received, done, expires_at)
             values (@id, @owner, @digest, @size, @class, @received, @done, @expires)
@@ -180,16 +182,17 @@ internal sealed class DocumentIndex
         // When encrypting the file's first bytes, use the document's digest as associated data rather than the upload
         // id. Completing the upload then only changes the row's id, with no need to encrypt again.
         var ciphertext = head is null ? null : _key.Encrypt(head, HeadContext(upload.Digest.ToString()));
-        return _writes.Write(connection =>
+        return _writes.Write(async connection =>
         {
             if (ciphertext is not null)
             {
-                connection.Run(
+                await connection.RunAsync(
                     "insert into sealed_head (id, box) values (@id, @box) on conflict (id) do update set name = null, box = excluded.box",
                     ("@id", HeadId(upload.Id)), ("@box", ciphertext));
             }
 
-            connection.Run("update upload set received = @received where id = @id", ("@received", received), ("@id", upload.Id));
+            await connection.RunAsync(
+                "update upload set received = @received where id = @id", ("@received", received), ("@id", upload.Id));
         });
     }
 
@@ -197,22 +200,22 @@ internal sealed class DocumentIndex
     /// Returns the first bytes of a sealed upload, as far as they have arrived. They are stored encrypted, with the
     /// file's digest as associated data. Earlier releases used the upload id instead, and those rows can still be read.
     /// </summary>
-    public async ValueTask<byte[]> Head(Upload upload) => await _database.ReadAsync(connection => connection.ReadRow(
+    public async ValueTask<byte[]> Head(Upload upload) => await _database.ReadAsync(connection => connection.ReadRowAsync(
         "select name, box from sealed_head where id = @id",
         row => (Name: row.IsDBNull(0) ? upload.Digest.ToString() : row.GetString(0), Box: row.Bytes(1)),
         ("@id", HeadId(upload.Id)))).ConfigureAwait(false) is { Box: { } ciphertext } head ? _key.Decrypt(ciphertext, HeadContext(head.Name)) : [];
 
-    public async ValueTask<byte[]?> Head(Digest digest, int maxBytes = UploadWriter.HeadSize) => await _database.ReadAsync(connection => connection.ReadRow(
+    public async ValueTask<byte[]?> Head(Digest digest, int maxBytes = UploadWriter.HeadSize) => await _database.ReadAsync(connection => connection.ReadRowAsync(
         "select box from sealed_head where id = @digest", row => row.Bytes(0), ("@digest", digest.ToArray()))).ConfigureAwait(false)
         is { } ciphertext ? _key.Decrypt(ciphertext, HeadContext(digest.ToString()), maxBytes) : null;
 
     public async Task DropUpload(string id)
     {
-        await _writes.Write(connection =>
+        await _writes.Write(async connection =>
         {
-            connection.Run("delete from upload where id = @id", ("@id", id));
-            DropHead(connection, HeadId(id));
-            AddDisposableMark(connection, id);
+            await connection.RunAsync("delete from upload where id = @id", ("@id", id));
+            await DropHead(connection, HeadId(id));
+            await AddDisposableMark(connection, id);
         }).ConfigureAwait(false);
         _database.PurgeDeleted("upload", "sealed_head");
     }
@@ -226,12 +229,14 @@ internal sealed class DocumentIndex
 
     /// <summary>Returns the names of the files that are marked as safe for crash repair to delete.</summary>
     public async ValueTask<HashSet<string>> DisposableNames() =>
-        [.. await _database.ReadAsync(connection => connection.ReadRows("select name from passing", row => row.GetString(0))).ConfigureAwait(false)];
+        [.. await _database.ReadAsync(connection => connection.ReadRowsAsync(
+            "select name from passing", row => row.GetString(0))).ConfigureAwait(false)];
 
     /// <summary>
     /// Removes a file's "safe to delete" mark, after the file of a dropped document or upload has been deleted.
     /// </summary>
-    public Task ClearDisposableMark(string name) => _writes.Write(connection => connection.Run("delete from passing where name = @name", ("@name", name)));
+    public Task ClearDisposableMark(string name) => _writes.Write(connection => connection.RunAsync(
+        "delete from passing where name = @name", ("@name", name)));
 
     /// <summary>
     /// Adds a document and marks its upload as done. The index stores the first bytes of a sealed bid file, and these
@@ -241,9 +246,9 @@ internal sealed class DocumentIndex
     public Task AddDocument(StoredDocument document, byte[]? head, string? claimant, string? uploadId, DateTimeOffset expiresAt)
     {
         var ciphertext = head is null ? null : _key.Encrypt(head, HeadContext(document.Digest.ToString()));
-        return _writes.Write(connection =>
+        return _writes.Write(async connection =>
         {
-            connection.Run(
+            await connection.RunAsync(
                 """
                 insert into document (digest, size, class, owner_tag, owner, claimant, expires_at)
                 values (@digest, @size, @class, @tag, @owner, @claimant, @expires)
@@ -257,16 +262,18 @@ internal sealed class DocumentIndex
                 ("@expires", expiresAt.ToUnixTimeMilliseconds()));
             if (uploadId is not null && document.Class == DocumentClass.Sealed)
             {
-                connection.Run(
+                await connection.RunAsync(
                     "update sealed_head set id = @digest where id = @id", ("@digest", document.Digest.ToArray()), ("@id", HeadId(uploadId)));
             }
             else if (ciphertext is not null)
             {
-                connection.Run("insert into sealed_head (id, box) values (@digest, @box)", ("@digest", document.Digest.ToArray()), ("@box", ciphertext));
+                await connection.RunAsync(
+                    "insert into sealed_head (id, box) values (@digest, @box)",
+                    ("@digest", document.Digest.ToArray()), ("@box", ciphertext));
             }
 
-            connection.Run("delete from passing where name = @name", ("@name", document.Digest.ToString()));
-            MarkDone(connection, uploadId);
+            await connection.RunAsync("delete from passing where name = @name", ("@name", document.Digest.ToString()));
+            await MarkDone(connection, uploadId);
         });
     }
 
@@ -276,13 +283,13 @@ internal sealed class DocumentIndex
     /// Makes a document public and marks it as in use, so that it never expires. <c>claimant</c> is the resource that
     /// references it.
     /// </summary>
-    public Task Publish(Digest digest, string claimant) => _writes.Write(connection => connection.Run(
+    public Task Publish(Digest digest, string claimant) => _writes.Write(connection => connection.RunAsync(
         "update document set class = @class, owner_tag = digest, claimant = coalesce(claimant, @claimant) where digest = @digest",
         ("@class", (int)DocumentClass.Public),
         ("@claimant", EncryptClaimant(claimant, digest)),
         ("@digest", digest.ToArray())));
 
-    public Task Restrict(Digest digest) => _writes.Write(connection => connection.Run(
+    public Task Restrict(Digest digest) => _writes.Write(connection => connection.RunAsync(
         "update document set class = @restricted where digest = @digest and class = @public",
         ("@restricted", (int)DocumentClass.Restricted),
         ("@public", (int)DocumentClass.Public),
@@ -293,9 +300,9 @@ internal sealed class DocumentIndex
     /// </summary>
     public async Task<bool> ExtendExpiry(Digest digest, DateTimeOffset minExpiry, DateTimeOffset expiresAt)
     {
-        var until = await _database.ReadAsync(connection => connection.ReadNumber(
+        var until = await _database.ReadAsync(connection => connection.ReadNumberAsync(
             "select expires_at from document where digest = @digest", ("@digest", digest.ToArray()))).ConfigureAwait(false);
-        return until >= minExpiry.ToUnixTimeMilliseconds() || await _writes.Write(connection => connection.Run(
+        return until >= minExpiry.ToUnixTimeMilliseconds() || await _writes.Write(connection => connection.RunAsync(
             "update document set expires_at = case when expires_at < @expires then @expires else expires_at end where digest = @digest",
             ("@expires", expiresAt.ToUnixTimeMilliseconds()),
             ("@digest", digest.ToArray()))).ConfigureAwait(false) > 0;
@@ -307,14 +314,19 @@ internal sealed class DocumentIndex
     /// </summary>
     public async Task<int> Claim(IReadOnlyCollection<Digest> digests, string claimant)
     {
-        bool IsClaimable(DbConnection connection, Digest digest) => ReadClaimant(connection, digest) is null or PlatformClaimant;
+        var needsWrite = await _database.ReadAsync(connection => digests.ToAsyncEnumerable()
+            .AnyAsync((digest, _) => IsClaimable(connection, digest)).AsTask()).ConfigureAwait(false);
+        return !needsWrite ? digests.Count : await _writes.Write(connection => digests.ToAsyncEnumerable()
+            .CountAsync((digest, _) => TryClaim(connection, digest)).AsTask()).ConfigureAwait(false);
 
-        var needsWrite = await _database.ReadAsync(connection => digests.Any(digest => IsClaimable(connection, digest))).ConfigureAwait(false);
-        return !needsWrite ? digests.Count : await _writes.Write(connection => digests.Count(digest =>
-            !IsClaimable(connection, digest) || connection.Run(
+        async ValueTask<bool> IsClaimable(DbConnection connection, Digest digest) =>
+            await ReadClaimant(connection, digest) is null or PlatformClaimant;
+
+        async ValueTask<bool> TryClaim(DbConnection connection, Digest digest) =>
+            !await IsClaimable(connection, digest) || await connection.RunAsync(
                 "update document set claimant = @claimant, owner_tag = digest where digest = @digest",
                 ("@claimant", EncryptClaimant(claimant, digest)),
-                ("@digest", digest.ToArray())) > 0)).ConfigureAwait(false);
+                ("@digest", digest.ToArray())) > 0;
     }
 
     public ValueTask<string?> ReadClaimant(Digest digest) => _database.ReadAsync(connection => ReadClaimant(connection, digest));
@@ -325,7 +337,7 @@ internal sealed class DocumentIndex
     /// </summary>
     public Task<bool> IsIndexed(Digest digest) => _writes.Write(connection => IsIndexed(connection, digest));
 
-    public ValueTask<StoredDocument?> Describe(Digest digest) => _database.ReadAsync(connection => connection.ReadRow(
+    public ValueTask<StoredDocument?> Describe(Digest digest) => _database.ReadAsync(connection => connection.ReadRowAsync(
         "select size, class, owner from document where digest = @digest",
         row => new StoredDocument(
             digest,
@@ -336,12 +348,13 @@ internal sealed class DocumentIndex
 
     public async Task<bool> Drop(Digest digest)
     {
-        var dropped = await _writes.Write(connection =>
+        var dropped = await _writes.Write(async connection =>
         {
-            DropDoneUploads(connection, digest);
-            AddDisposableMark(connection, digest.ToString());
-            DropHead(connection, digest.ToArray());
-            return connection.Run("delete from document where digest = @digest", ("@digest", digest.ToArray())) > 0;
+            await DropDoneUploads(connection, digest);
+            await AddDisposableMark(connection, digest.ToString());
+            await DropHead(connection, digest.ToArray());
+            return await connection.RunAsync(
+                "delete from document where digest = @digest", ("@digest", digest.ToArray())) > 0;
         }).ConfigureAwait(false);
         PurgeDeleted();
         return dropped;
@@ -354,20 +367,21 @@ internal sealed class DocumentIndex
     /// Returns the storage location that the files are being moved from. Returns null if there was no move or the old
     /// location has been emptied.
     /// </summary>
-    public ValueTask<string?> ReadFormerLocation() => _database.ReadAsync(connection => connection.ReadRow(
+    public ValueTask<string?> ReadFormerLocation() => _database.ReadAsync(connection => connection.ReadRowAsync(
         "select former from place where former is not null", row => row.GetString(0)));
 
     /// <summary>Records the files' new location.</summary>
     public Task MoveTo(DocumentStorageLocation location, string? former) => _writes.Write(connection => MoveTo(connection, location, former));
 
-    public async ValueTask<bool> IsEmpty() => await _database.ReadAsync(connection => connection.ReadNumber(
+    public async ValueTask<bool> IsEmpty() => await _database.ReadAsync(connection => connection.ReadNumberAsync(
         "select (select count(*) from document) + (select count(*) from upload)")).ConfigureAwait(false) == 0;
 
     /// <summary>Returns the digests of all documents.</summary>
     /// <exception cref="InvalidDataException">The index was written with another data key.</exception>
     public async ValueTask<HashSet<Digest>> Digests()
     {
-        var digests = await _database.ReadAsync(connection => connection.ReadRows("select digest from document", row => new Digest(row.Bytes(0))))
+        var digests = await _database.ReadAsync(connection => connection.ReadRowsAsync(
+            "select digest from document", row => new Digest(row.Bytes(0))))
             .ConfigureAwait(false);
         if (digests.Count > 0)
         {
@@ -379,12 +393,12 @@ internal sealed class DocumentIndex
     }
 
     public ValueTask<List<(string Id, Digest Digest, bool Whole, bool Done)>> Uploads(DateTimeOffset? expiredAt = null) =>
-        _database.ReadAsync(connection => connection.ReadRows(
+        _database.ReadAsync(connection => connection.ReadRowsAsync(
             "select id, digest, received = size, done from upload where expires_at <= @now",
             row => (row.GetString(0), new Digest(row.Bytes(1)), row.GetBoolean(2), row.GetInt32(3) == 1),
             ("@now", expiredAt?.ToUnixTimeMilliseconds() ?? long.MaxValue)));
 
-    public ValueTask<List<Digest>> UnclaimedDocuments(DateTimeOffset expiredAt) => _database.ReadAsync(connection => connection.ReadRows(
+    public ValueTask<List<Digest>> UnclaimedDocuments(DateTimeOffset expiredAt) => _database.ReadAsync(connection => connection.ReadRowsAsync(
         "select digest from document where claimant is null and expires_at <= @now",
         row => new Digest(row.Bytes(0)),
         ("@now", expiredAt.ToUnixTimeMilliseconds())));
@@ -392,71 +406,76 @@ internal sealed class DocumentIndex
     /// <summary>
     /// Deletes the document from the index, unless something has started to reference it in the meantime.
     /// </summary>
-    public Task<bool> DropUnclaimed(Digest digest) => _writes.Write(connection =>
+    public Task<bool> DropUnclaimed(Digest digest) => _writes.Write(async connection =>
     {
-        var dropped = connection.Run(
+        var dropped = await connection.RunAsync(
             "delete from document where digest = @digest and claimant is null", ("@digest", digest.ToArray())) > 0;
         if (dropped)
         {
-            DropHead(connection, digest.ToArray());
-            DropDoneUploads(connection, digest);
-            AddDisposableMark(connection, digest.ToString());
+            await DropHead(connection, digest.ToArray());
+            await DropDoneUploads(connection, digest);
+            await AddDisposableMark(connection, digest.ToString());
         }
 
         return dropped;
     });
 
     /// <summary>Runs an empty write, which succeeds only on the leader.</summary>
-    public Task ProbeWrite() => _writes.Write(_ => { });
+    public Task ProbeWrite() => _writes.Write(_ => Task.CompletedTask);
 
     public void PurgeDeleted() => _database.PurgeDeleted("upload", "document", "sealed_head");
 
     public void Close() => _database.Close();
 
-    internal static void MoveTo(DbConnection connection, DocumentStorageLocation location, string? former) => connection.Run(
+    internal static Task<int> MoveTo(DbConnection connection, DocumentStorageLocation location, string? former) => connection.RunAsync(
         """
         insert into place (id, word, mark, former) values (1, @word, @mark, @former)
         on conflict (id) do update set word = excluded.word, mark = excluded.mark, former = excluded.former
         """,
         ("@word", location.Word), ("@mark", location.Mark), ("@former", former));
 
-    private static DocumentStorageLocation? QueryLocation(DbConnection connection) => connection.ReadRow(
+    private static Task<DocumentStorageLocation?> QueryLocation(DbConnection connection) => connection.ReadRowAsync(
         "select word, mark from place", row => new DocumentStorageLocation(row.GetString(0), row.GetString(1)));
 
-    private static long UnclaimedBytes(DbConnection connection, byte[] owner) => connection.ReadNumber(
+    private static Task<long> UnclaimedBytes(DbConnection connection, byte[] owner) => connection.ReadNumberAsync(
         """
         select (select coalesce(sum(size), 0) from upload where owner_tag = @o and done = 0)
           + (select coalesce(sum(size), 0) from document where owner_tag = @o and claimant is null)
         """,
         ("@o", owner));
 
-    private static bool IsIndexed(DbConnection connection, Digest digest) =>
-        connection.ReadNumber("select count(*) from document where digest = @digest", ("@digest", digest.ToArray())) > 0;
+    private static async Task<bool> IsIndexed(DbConnection connection, Digest digest) =>
+        await connection.ReadNumberAsync(
+            "select count(*) from document where digest = @digest", ("@digest", digest.ToArray())) > 0;
 
-    private void MarkDone(DbConnection connection, string? uploadId)
+    private async Task MarkDone(DbConnection connection, string? uploadId)
     {
         if (uploadId is not null)
         {
-            DropHead(connection, HeadId(uploadId));
-            var tag = connection.ReadRow(
+            await DropHead(connection, HeadId(uploadId));
+            var tag = await connection.ReadRowAsync(
                 "select owner_tag, digest from upload where id = @id", row => DoneTag(row.Bytes(0)!, new Digest(row.Bytes(1))), ("@id", uploadId));
-            connection.Run("update upload set done = 1, received = size, owner_tag = @tag where id = @id and done = 0", ("@id", uploadId), ("@tag", tag));
+            await connection.RunAsync(
+                "update upload set done = 1, received = size, owner_tag = @tag where id = @id and done = 0",
+                ("@id", uploadId), ("@tag", tag));
         }
     }
 
-    private static void DropDoneUploads(DbConnection connection, Digest digest) => connection.Run(
+    private static Task<int> DropDoneUploads(DbConnection connection, Digest digest) => connection.RunAsync(
         "delete from upload where digest = @digest and done = 1", ("@digest", digest.ToArray()));
 
-    private static void DropHead(DbConnection connection, byte[] id) => connection.Run("delete from sealed_head where id = @id", ("@id", id));
+    private static Task<int> DropHead(DbConnection connection, byte[] id) => connection.RunAsync(
+        "delete from sealed_head where id = @id", ("@id", id));
 
-    private static void AddDisposableMark(DbConnection connection, string name) =>
-        connection.Run("insert into passing (name) values (@name) on conflict (name) do nothing", ("@name", name));
+    private static Task<int> AddDisposableMark(DbConnection connection, string name) =>
+        connection.RunAsync("insert into passing (name) values (@name) on conflict (name) do nothing", ("@name", name));
 
     /// <summary>
     /// Reads the files' storage location from a copy of the index, as <see cref="ReadLocation"/> does from the live
     /// index.
     /// </summary>
-    internal static DocumentStorageLocation? LocationOf(SqliteConnection index) => index.ReadNumber("pragma user_version") < 4 ? null : QueryLocation(index);
+    internal static DocumentStorageLocation? LocationOf(SqliteConnection index) =>
+        index.ReadNumber("pragma user_version") < 4 ? null : QueryLocation(index).GetAwaiter().GetResult();
 
     /// <summary>Reads each document's digest, size and class from a copy of the index database.</summary>
     internal static List<(Digest Digest, long Size, DocumentClass Class)> FilesOf(SqliteConnection index) => index.ReadRows(
@@ -478,38 +497,46 @@ internal sealed class DocumentIndex
     /// release.
     /// </summary>
     internal static DocumentKeys KeysIn(SqliteConnection index, IAtRestKey key) =>
-        index.ReadNumber("pragma user_version") < 5 ? DocumentKeys.None : DocumentKeys.Read(index, key);
+        index.ReadNumber("pragma user_version") < 5
+            ? DocumentKeys.None
+            : DocumentKeys.Read(index, key).GetAwaiter().GetResult();
 
     /// <summary>
     /// Re-encrypts the index with a new key. Uploads are dropped and must be sent again, because they store only a
     /// keyed hash of their owner, which cannot be recomputed for the new key.
     /// </summary>
-    internal static void Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
+    internal static async Task Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
     {
-        var documents = connection.ReadRows("select digest from document", row => new Digest(row.Bytes(0)));
-        if ((documents is [var first, ..] && IsEncryptedWith(connection, first, to)) || !DocumentKeys.Rotate(connection, from, to))
+        var documents = await connection.ReadRowsAsync("select digest from document", row => new Digest(row.Bytes(0)));
+        var isDone = documents is [var first, ..] && await IsEncryptedWith(connection, first, to);
+        if (isDone || !await DocumentKeys.Rotate(connection, from, to))
         {
             return;
         }
 
-        var uploads = connection.ReadRows("select id from upload", row => row.GetString(0));
-        uploads.ForEach(id => AddDisposableMark(connection, id));
-        uploads.ForEach(id => DropHead(connection, HeadId(id)));
-        connection.Run("delete from upload");
+        foreach (var id in await connection.ReadRowsAsync("select id from upload", row => row.GetString(0)))
+        {
+            await AddDisposableMark(connection, id);
+            await DropHead(connection, HeadId(id));
+        }
+
+        await connection.RunAsync("delete from upload");
         foreach (var digest in documents)
         {
-            var (owner, claimant) = connection.ReadRow(
+            var (owner, claimant) = await connection.ReadRowAsync(
                 "select owner, claimant from document where digest = @digest", row => (row.Bytes(0)!, row.Bytes(1)), ("@digest", digest.ToArray()));
             var (name, headContext) = (from.Decrypt(owner, OwnerContext(digest)), HeadContext(digest.ToString()));
-            connection.Run(
+            await connection.RunAsync(
                 "update document set owner_tag = @tag, owner = @owner, claimant = @claimant where digest = @digest",
                 ("@tag", claimant is null ? TagOf(to, Encoding.UTF8.GetString(name)) : digest.ToArray()),
                 ("@owner", to.Encrypt(name, OwnerContext(digest))),
                 ("@claimant", claimant is null ? null : to.Encrypt(from.Decrypt(claimant, ClaimantContext(digest)), ClaimantContext(digest))),
                 ("@digest", digest.ToArray()));
-            if (connection.ReadRow("select box from sealed_head where id = @digest", row => row.Bytes(0), ("@digest", digest.ToArray())) is { } head)
+            if (await connection.ReadRowAsync(
+                "select box from sealed_head where id = @digest",
+                row => row.Bytes(0), ("@digest", digest.ToArray())) is { } head)
             {
-                connection.Run(
+                await connection.RunAsync(
                     "update sealed_head set box = @box where id = @digest",
                     ("@box", to.Encrypt(from.Decrypt(head, headContext), headContext)), ("@digest", digest.ToArray()));
             }
@@ -520,10 +547,12 @@ internal sealed class DocumentIndex
     /// Whether the given key can decrypt a document's row. An interrupted key rotation uses this on resuming, to skip a
     /// store that it has already re-encrypted.
     /// </summary>
-    private static bool IsEncryptedWith(DbConnection connection, Digest digest, IAtRestKey key) => key.CanDecrypt(
-        connection.ReadRow("select owner from document where digest = @digest", row => row.Bytes(0), ("@digest", digest.ToArray())), OwnerContext(digest));
+    private static async Task<bool> IsEncryptedWith(DbConnection connection, Digest digest, IAtRestKey key) => key.CanDecrypt(
+        await connection.ReadRowAsync(
+            "select owner from document where digest = @digest",
+            row => row.Bytes(0), ("@digest", digest.ToArray())), OwnerContext(digest));
 
-    private string? ReadClaimant(DbConnection connection, Digest digest) => connection.ReadRow(
+    private Task<string?> ReadClaimant(DbConnection connection, Digest digest) => connection.ReadRowAsync(
         "select claimant from document where digest = @digest and claimant is not null",
         row => Encoding.UTF8.GetString(_key.Decrypt(row.Bytes(0), ClaimantContext(digest))),
         ("@digest", digest.ToArray()));

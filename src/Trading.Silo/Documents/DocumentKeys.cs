@@ -25,43 +25,46 @@ internal sealed class DocumentKeys
 
     /// <summary>Loads and decrypts the master keys from the index.</summary>
     /// <exception cref="InvalidDataException">The master keys were encrypted with a different data key.</exception>
-    public static DocumentKeys Read(DbConnection index, IAtRestKey key) => new(index
-        .ReadRows("select number, box from document_key", row => (Number: row.GetInt32(0), Box: row.Bytes(1)))
-        .ToDictionary(row => row.Number, row => key.Decrypt(row.Box, ContextOf(row.Number))));
-
-    public static DocumentKeys ReadOrCreate(DbConnection index, IAtRestKey key)
+    public static async Task<DocumentKeys> Read(DbConnection index, IAtRestKey key)
     {
-        if (index.ReadNumber("select count(*) from document_key") == 0)
+        var rows = await index.ReadRowsAsync(
+            "select number, box from document_key", row => (Number: row.GetInt32(0), Box: row.Bytes(1)));
+        return new(rows.ToDictionary(row => row.Number, row => key.Decrypt(row.Box, ContextOf(row.Number))));
+    }
+
+    public static async Task<DocumentKeys> ReadOrCreate(DbConnection index, IAtRestKey key)
+    {
+        if (await index.ReadNumberAsync("select count(*) from document_key") == 0)
         {
-            Store(index, key, 1, RandomNumberGenerator.GetBytes(MasterKeySize));
+            await Store(index, key, 1, RandomNumberGenerator.GetBytes(MasterKeySize));
         }
 
-        return Read(index, key);
+        return await Read(index, key);
     }
 
     /// <summary>
     /// Re-encrypts the master keys with the new data key, and adds a new master key. Returns false if an earlier,
     /// interrupted rotation has already done this.
     /// </summary>
-    public static bool Rotate(DbConnection index, IAtRestKey from, IAtRestKey to)
+    public static async Task<bool> Rotate(DbConnection index, IAtRestKey from, IAtRestKey to)
     {
         Dictionary<int, byte[]> keys;
         try
         {
-            keys = Read(index, from)._keys;
+            keys = (await Read(index, from))._keys;
         }
         catch (InvalidDataException)
         {
             // The old data key failed, so the master keys may already be encrypted with the new one. This read throws
             // if they are not.
-            _ = Read(index, to);
+            _ = await Read(index, to);
             return false;
         }
 
         keys.Add(keys.Count + 1, RandomNumberGenerator.GetBytes(MasterKeySize));
         foreach (var (number, master) in keys)
         {
-            Store(index, to, number, master);
+            await Store(index, to, number, master);
         }
 
         return true;
@@ -82,7 +85,7 @@ internal sealed class DocumentKeys
             ? new SegmentCipher(Hkdf.Expand(master, header, SegmentCipher.KeySize))
             : null;
 
-    private static void Store(DbConnection index, IAtRestKey key, int number, byte[] master) => index.Run(
+    private static Task<int> Store(DbConnection index, IAtRestKey key, int number, byte[] master) => index.RunAsync(
         "insert into document_key (number, box) values (@number, @box) on conflict (number) do update set box = excluded.box",
         ("@number", number),
         ("@box", key.Encrypt(master, ContextOf(number))));

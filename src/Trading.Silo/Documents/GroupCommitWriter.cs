@@ -16,9 +16,9 @@ internal sealed class GroupCommitWriter(Database database)
     private readonly ConcurrentQueue<QueuedWrite> _waiting = new();
     private int _isWriting;
 
-    /// <inheritdoc cref="Database.Write{T}"/>
+    /// <inheritdoc cref="Database.WriteAsync{T}"/>
     /// <param name="work">The write to run. It may run twice, in which case the first run is rolled back.</param>
-    public Task<T> Write<T>(Func<DbConnection, T> work)
+    public Task<T> Write<T>(Func<DbConnection, Task<T>> work)
     {
         var write = new QueuedWrite<T>(work);
         _waiting.Enqueue(write);
@@ -31,9 +31,9 @@ internal sealed class GroupCommitWriter(Database database)
     }
 
     /// <inheritdoc cref="Write{T}"/>
-    public Task Write(Action<DbConnection> work) => Write(connection =>
+    public Task Write(Func<DbConnection, Task> work) => Write(async connection =>
     {
-        work(connection);
+        await work(connection);
         return true;
     });
 
@@ -67,9 +67,13 @@ internal sealed class GroupCommitWriter(Database database)
         var isCommitting = false;
         try
         {
-            await database.WriteAsync(connection =>
+            await database.WriteAsync(async connection =>
             {
-                batch.ForEach(write => write.Execute(connection));
+                foreach (var write in batch)
+                {
+                    await write.Execute(connection);
+                }
+
                 isCommitting = true;
             }).ConfigureAwait(false);
             batch.ForEach(write => write.Succeed());
@@ -92,21 +96,21 @@ internal sealed class GroupCommitWriter(Database database)
 
     private abstract class QueuedWrite
     {
-        public abstract void Execute(DbConnection connection);
+        public abstract Task Execute(DbConnection connection);
 
         public abstract void Succeed();
 
         public abstract void Fail(Exception e);
     }
 
-    private sealed class QueuedWrite<T>(Func<DbConnection, T> work) : QueuedWrite
+    private sealed class QueuedWrite<T>(Func<DbConnection, Task<T>> work) : QueuedWrite
     {
         private readonly TaskCompletionSource<T> _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private T? _result;
 
         public Task<T> Completion => _completion.Task;
 
-        public override void Execute(DbConnection connection) => _result = work(connection);
+        public override async Task Execute(DbConnection connection) => _result = await work(connection);
 
         public override void Succeed() => _completion.SetResult(_result!);
 

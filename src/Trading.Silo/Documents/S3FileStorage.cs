@@ -79,7 +79,7 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     {
         var id = NewId();
         var ciphertext = dataKey.Value.Encrypt(RandomNumberGenerator.GetBytes(SoftwareAtRestKey.KeySize), ContextOf(id));
-        return new(Writes.Write(connection => connection.Run(
+        return new(Writes.Write(connection => connection.RunAsync(
             "insert into object_file (name, id, aside, box) values (@name, @id, 0, @box)", ("@name", name), ("@id", id), ("@box", ciphertext))));
     }
 
@@ -93,16 +93,18 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     {
         // Probe the store, so that a resumed upload fails immediately if it is unreachable.
         await EnsureReachable().ConfigureAwait(false);
-        return await Rows.ReadAsync(connection => connection.ReadNumber(
+        return await Rows.ReadAsync(connection => connection.ReadNumberAsync(
             "select count(*) from object_file where name = @name and aside = 0", ("@name", name))).ConfigureAwait(false) > 0;
     }
 
     public async ValueTask Rename(string name, string to)
     {
-        var former = await Writes.Write(connection =>
+        var former = await Writes.Write(async connection =>
         {
-            var former = MarkForDeletion(connection, to);
-            if (connection.Run("update object_file set name = @to where name = @name and aside = 0", ("@to", to), ("@name", name)) == 0)
+            var former = await MarkForDeletion(connection, to);
+            if (await connection.RunAsync(
+                "update object_file set name = @to where name = @name and aside = 0",
+                ("@to", to), ("@name", name)) == 0)
             {
                 throw Missing(name);
             }
@@ -115,20 +117,21 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     public async ValueTask Delete(string name) =>
         await Destroy(await Writes.Write(connection => MarkForDeletion(connection, name)).ConfigureAwait(false)).ConfigureAwait(false);
 
-    public ValueTask MoveToQuarantine(string name) => new(Writes.Write(connection =>
+    public ValueTask MoveToQuarantine(string name) => new(Writes.Write(async connection =>
     {
-        if (connection.Run("update object_file set aside = 1 where name = @name", ("@name", name)) == 0)
+        if (await connection.RunAsync("update object_file set aside = 1 where name = @name", ("@name", name)) == 0)
         {
             throw Missing(name);
         }
     }));
 
-    public async ValueTask<bool> RestoreQuarantined(string name) => await Writes.Write(connection => connection.Run(
+    public async ValueTask<bool> RestoreQuarantined(string name) => await Writes.Write(connection => connection.RunAsync(
         "update object_file set aside = 0 where name = @name and aside = 1", ("@name", name))).ConfigureAwait(false) > 0;
 
-    public ValueTask<List<string>> ListNames() => databases.Exists(Store)
-        ? Rows.ReadAsync(connection => connection.ReadRows("select name from object_file where aside = 0", row => row.GetString(0)))
-        : new([]);
+    public async ValueTask<List<string>> ListNames() => await databases.ExistsAsync(Store).ConfigureAwait(false)
+        ? await Rows.ReadAsync(connection => connection.ReadRowsAsync(
+            "select name from object_file where aside = 0", row => row.GetString(0))).ConfigureAwait(false)
+        : [];
 
     /// <summary>
     /// Whether both the database and the bucket have no files. The bucket is checked too, because objects that the
@@ -152,9 +155,10 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     }
 
     /// <summary>Re-encrypts all file keys with a new data key. The objects are unchanged.</summary>
-    public static void Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
+    public static async Task Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
     {
-        foreach (var (id, ciphertext) in connection.ReadRows("select id, box from object_file", row => (row.GetString(0), row.Bytes(1)!)))
+        foreach (var (id, ciphertext) in await connection.ReadRowsAsync(
+            "select id, box from object_file", row => (row.GetString(0), row.Bytes(1)!)))
         {
             if (to.CanDecrypt(ciphertext, ContextOf(id)))
             {
@@ -162,7 +166,7 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
                 return;
             }
 
-            connection.Run(
+            await connection.RunAsync(
                 "update object_file set box = @box where id = @id", ("@box", to.Encrypt(from.Decrypt(ciphertext, ContextOf(id)), ContextOf(id))), ("@id", id));
         }
     }
@@ -170,11 +174,11 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     /// <summary>Returns a file's metadata and pieces, or null if it does not exist.</summary>
     internal async ValueTask<S3FileMetadata?> Find(string name)
     {
-        var (id, ciphertext, pieces) = await Rows.ReadAsync(connection =>
+        var (id, ciphertext, pieces) = await Rows.ReadAsync(async connection =>
         {
-            var found = connection.ReadRow(
+            var found = await connection.ReadRowAsync(
                 "select id, box from object_file where name = @name and aside = 0", row => (Id: row.GetString(0), Box: row.Bytes(1)!), ("@name", name));
-            return (found.Id, found.Box, found.Id is null ? [] : connection.ReadRows(
+            return (found.Id, found.Box, found.Id is null ? [] : await connection.ReadRowsAsync(
                 "select at, size, word from object_piece where file = @file", ReadPiece, ("@file", found.Id)));
         }).ConfigureAwait(false);
         return id is null
@@ -197,18 +201,23 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     /// <summary>Adds pieces to a file, replacing all existing ones from the first new offset on.</summary>
     internal async Task Add(S3FileMetadata file, List<S3FileChunk> pieces)
     {
-        var former = await Writes.Write(connection =>
+        var former = await Writes.Write(async connection =>
         {
-            if (connection.ReadNumber("select count(*) from object_file where id = @id and aside = 0", ("@id", file.Id)) == 0)
+            if (await connection.ReadNumberAsync(
+                "select count(*) from object_file where id = @id and aside = 0", ("@id", file.Id)) == 0)
             {
                 throw Missing(file.Id);
             }
 
-            var former = connection.ReadRows(
+            var former = await connection.ReadRowsAsync(
                 "delete from object_piece where file = @file and at >= @at returning at, size, word", ReadPiece, ("@file", file.Id), ("@at", pieces[0].At));
-            pieces.ForEach(piece => connection.Run(
-                "insert into object_piece (file, at, size, word) values (@file, @at, @size, @word)",
-                ("@file", file.Id), ("@at", piece.At), ("@size", piece.Size), ("@word", piece.Word)));
+            foreach (var piece in pieces)
+            {
+                await connection.RunAsync(
+                    "insert into object_piece (file, at, size, word) values (@file, @at, @size, @word)",
+                    ("@file", file.Id), ("@at", piece.At), ("@size", piece.Size), ("@word", piece.Word));
+            }
+
             return former;
         }).ConfigureAwait(false);
         await objects.Delete(former.Select(piece => KeyOf(file.Id, piece))).ConfigureAwait(false);
@@ -225,7 +234,7 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
         if (await objects.Read(KeyOf(file.Id, piece), cancellation).ConfigureAwait(false) is not { } ciphertext)
         {
             return await Rows.ReadAsync(
-                connection => connection.ReadNumber(
+                connection => connection.ReadNumberAsync(
                     "select count(*) from object_file where id = @file and name <> @leaving", ("@file", file.Id), ("@leaving", file.Id + DeletionSuffix)),
                 cancellation).ConfigureAwait(false) > 0
                 ? null : throw new FileNotFoundException($"The file {file.Id} was deleted while it was read.");
@@ -251,7 +260,7 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
     }
 
     /// <summary>Marks a file for deletion by renaming it, and returns its id.</summary>
-    private static string? MarkForDeletion(DbConnection connection, string name) => connection.ReadRow(
+    private static Task<string?> MarkForDeletion(DbConnection connection, string name) => connection.ReadRowAsync(
         "update object_file set name = id || @leaving where name = @name returning id", row => row.GetString(0), ("@leaving", DeletionSuffix), ("@name", name));
 
     /// <summary>
@@ -267,10 +276,10 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
             try
             {
                 await objects.Delete(await objects.ListKeys($"{Files}{file}/").ConfigureAwait(false)).ConfigureAwait(false);
-                await Writes.Write(connection =>
+                await Writes.Write(async connection =>
                 {
-                    connection.Run("delete from object_piece where file = @file", ("@file", file));
-                    connection.Run("delete from object_file where id = @file", ("@file", file));
+                    await connection.RunAsync("delete from object_piece where file = @file", ("@file", file));
+                    await connection.RunAsync("delete from object_file where id = @file", ("@file", file));
                 }).ConfigureAwait(false);
                 next = null;
             }

@@ -109,11 +109,12 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
     /// Saves the last event applied to the feed store, so that startup can detect a journal that does not match the
     /// store.
     /// </summary>
-    public void SaveLastEvent(DbConnection connection, FeedIndexSnapshot snapshot)
+    public async Task SaveLastEvent(DbConnection connection, FeedIndexSnapshot snapshot)
     {
-        if (snapshot.Last is { } last && !(Store.Find<LastAppliedEvent>(connection, LastEventKey)?.Position >= last.Position))
+        if (snapshot.Last is { } last
+            && !((await Store.Find<LastAppliedEvent>(connection, LastEventKey))?.Position >= last.Position))
         {
-            Store.Save(connection, LastEventKey, new LastAppliedEvent(last.Position, EventHashChain.DigestOf(last)));
+            await Store.Save(connection, LastEventKey, new LastAppliedEvent(last.Position, EventHashChain.DigestOf(last)));
         }
     }
 
@@ -179,29 +180,35 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
         }
     }
 
-    private static bool HasSubscriptions(DbConnection connection) => connection.ReadNumber(
+    private static async Task<bool> HasSubscriptions(DbConnection connection) => await connection.ReadNumberAsync(
         "select 1 from event where stream > @from and stream < @to limit 1", ("@from", ISubscriptionsGrain.Kind + "-"), ("@to", ISubscriptionsGrain.Kind + ".")) == 1;
 
     /// <summary>Opens the store, and clears it if it belongs to another journal or data key.</summary>
     private async Task OpenStore(CancellationToken cancellation)
     {
         var store = Store;
-        var (begun, reached) = store.Database.Read(connection => (store.Find<FeedStartTime>(connection, StartTimeKey), store.Find<LastAppliedEvent>(connection, LastEventKey)));
+        var (begun, reached) = await store.Database.ReadAsync(
+            async connection => (
+                await store.Find<FeedStartTime>(connection, StartTimeKey),
+                await store.Find<LastAppliedEvent>(connection, LastEventKey)),
+            cancellation);
         if (begun is null || (reached is not null
             && (await Journal.ReadAll(reached.Position, cancellation).FirstOrDefaultAsync(cancellation) is not { } found || EventHashChain.DigestOf(found) != reached.Event)))
         {
             begun = new FeedStartTime(DateTimeOffset.FromUnixTimeMilliseconds(_clock.GetUtcNow().ToUnixTimeMilliseconds()));
-            await store.Database.WriteAsync(connection =>
+            await store.Database.WriteAsync(async connection =>
             {
-                FeedStore.Clear(connection);
-                store.Save(connection, StartTimeKey, begun);
+                await FeedStore.Clear(connection);
+                await store.Save(connection, StartTimeKey, begun);
             });
         }
 
-        await store.Database.WriteAsync(connection =>
+        await store.Database.WriteAsync(async connection =>
         {
-            connection.Run("delete from feed_note where name = @name", ("@name", store.KeyedHash(ObsoleteIndexKey)));
-            (StoreCreatedAt, _announced) = (begun.At, store.Find<WebhookCheckpoint>(connection, WebhookCheckpointKey)?.Position ?? 0);
+            await connection.RunAsync(
+                "delete from feed_note where name = @name", ("@name", store.KeyedHash(ObsoleteIndexKey)));
+            var announced = await store.Find<WebhookCheckpoint>(connection, WebhookCheckpointKey);
+            (StoreCreatedAt, _announced) = (begun.At, announced?.Position ?? 0);
         });
     }
 
@@ -215,15 +222,19 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
         }
 
         var now = _machineTime.GetUtcNow();
-        await Store.Database.WriteAsync(connection =>
+        await Store.Database.WriteAsync(async connection =>
         {
             // An earlier write may have queued this item without reporting success. Read the stored checkpoint first,
             // so that the item is not queued twice.
-            if (!(Store.Find<WebhookCheckpoint>(connection, WebhookCheckpointKey)?.Position >= snapshot.Position))
+            if (!((await Store.Find<WebhookCheckpoint>(connection, WebhookCheckpointKey))?.Position >= snapshot.Position))
             {
-                recipients.ForEach(hook => new WebhookQueue(Store, hook).Add(connection, new AddressedFeedItem(item, null, MayBePushed: false), now));
-                Store.Save(connection, WebhookCheckpointKey, new WebhookCheckpoint(snapshot.Position));
-                SaveLastEvent(connection, snapshot);
+                foreach (var queue in recipients.Select(hook => new WebhookQueue(Store, hook)))
+                {
+                    await queue.Add(connection, new AddressedFeedItem(item, null, MayBePushed: false), now);
+                }
+
+                await Store.Save(connection, WebhookCheckpointKey, new WebhookCheckpoint(snapshot.Position));
+                await SaveLastEvent(connection, snapshot);
             }
         });
         _announced = snapshot.Position;

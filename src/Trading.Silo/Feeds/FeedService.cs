@@ -134,19 +134,25 @@ internal sealed class FeedService(FeedProjection projection, TenderFeedScanner t
         var (store, webhooks) = (projection.Store, snapshot.Index.Of(reader.Party).Subscriptions.WebhooksOf(reader.Person));
         try
         {
-            await store.Database.WriteAsync(connection =>
+            await store.Database.WriteAsync(async connection =>
             {
-                foreach (var item in items.Add(connection, scans.SelectMany(scan => scan.Items).OrderBy(one => one.Item.At)).Where(one => one.MayBePushed))
+                var added = await items.Add(connection, scans.SelectMany(scan => scan.Items).OrderBy(one => one.Item.At));
+                foreach (var item in added.Where(one => one.MayBePushed))
                 {
                     foreach (var webhook in webhooks.Where(one => projection.ShouldDeliver(one, item.Item)))
                     {
-                        new WebhookQueue(store, new WebhookKey(reader.Party, webhook.Id)).Add(connection, item, silo.MachineTime.GetUtcNow());
+                        await new WebhookQueue(store, new WebhookKey(reader.Party, webhook.Id))
+                            .Add(connection, item, silo.MachineTime.GetUtcNow());
                     }
                 }
 
-                scans.ForEach(scan => store.Save(connection, TenderFeedScanner.NameOf(reader, scan.Tender), scan.Mark));
-                store.Save(connection, items.Name, checkpoint);
-                projection.SaveLastEvent(connection, snapshot);
+                foreach (var scan in scans)
+                {
+                    await store.Save(connection, TenderFeedScanner.NameOf(reader, scan.Tender), scan.Mark);
+                }
+
+                await store.Save(connection, items.Name, checkpoint);
+                await projection.SaveLastEvent(connection, snapshot);
             });
         }
         finally

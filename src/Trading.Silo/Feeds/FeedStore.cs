@@ -29,13 +29,14 @@ internal sealed class FeedStore(IDatabases databases, IAtRestKey key) : IDisposa
 
     public Database Database { get; } = databases.Open(Store, Migrations);
 
-    public static void Clear(DbConnection connection) => connection.Run("delete from feed_note; delete from feed_item; delete from feed_delivery");
+    public static Task Clear(DbConnection connection) =>
+        connection.RunAsync("delete from feed_note; delete from feed_item; delete from feed_delivery");
 
     /// <summary>Returns a named value, or null.</summary>
-    public T? Find<T>(DbConnection connection, string name) where T : class =>
-        connection.ReadRow("select box from feed_note where name = @name", row => row.Bytes(0), ("@name", KeyedHash(name))) is { } ciphertext ? Decrypt<T>(ciphertext, name) : null;
+    public Task<T?> Find<T>(DbConnection connection, string name) where T : class => connection.ReadRowAsync(
+        "select box from feed_note where name = @name", row => Decrypt<T>(row.Bytes(0)!, name), ("@name", KeyedHash(name)));
 
-    public void Save<T>(DbConnection connection, string name, T note) => connection.Run(
+    public Task Save<T>(DbConnection connection, string name, T note) => connection.RunAsync(
         "insert into feed_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box", ("@name", KeyedHash(name)), ("@box", Encrypt(note, name)));
 
     public byte[] KeyedHash(string name) => key.KeyedHash(Context(name)).ToArray();

@@ -46,11 +46,11 @@ internal sealed record HistoryMark(JournalMark Journal, LogMark Log)
 /// <param name="RecordedAt">The receive time in Unix milliseconds.</param>
 internal readonly record struct JournalMark(long Position, long RecordedAt)
 {
-    public static JournalMark ReadLast(DbConnection journal) => journal.ReadRow(
+    public static Task<JournalMark> ReadLast(DbConnection journal) => journal.ReadRowAsync(
         "select position, recorded_at from event order by position desc limit 1",
         row => new JournalMark(row.GetInt64(0), row.GetInt64(1)));
 
-    public bool IsMissingFrom(DbConnection journal) => Position > 0 && journal.ReadNumber(
+    public async Task<bool> IsMissingFrom(DbConnection journal) => Position > 0 && await journal.ReadNumberAsync(
         "select count(*) from event where position = @position and recorded_at = @at",
         ("@position", Position), ("@at", RecordedAt)) == 0;
 }
@@ -61,7 +61,7 @@ internal readonly record struct LogMark(Digest Name, long Size, Digest LastEntry
 {
     public static Digest NameOf(string origin) => Digest.Of(Encoding.UTF8.GetBytes(origin));
 
-    public static LogMark ReadLast(DbConnection log) => log.ReadRow(
+    public static Task<LogMark> ReadLast(DbConnection log) => log.ReadRowAsync(
         "select checkpoint, size, entry from head left join leaf on number = size - 1",
         row => new LogMark(
             NameOf(Checkpoint.Parse(SignedNote.Parse(row.GetString(0)).Text).Origin),
@@ -69,7 +69,8 @@ internal readonly record struct LogMark(Digest Name, long Size, Digest LastEntry
             row.Bytes(2) is { } entry ? new Digest(entry) : default));
 
     /// <summary>A log with another name contradicts no checkpoint, so nothing is missing from it.</summary>
-    public bool IsMissingFrom(DbConnection log) => Size > 0 && ReadLast(log).Name == Name && log.ReadNumber(
-        "select count(*) from leaf where number = @number and entry = @entry",
-        ("@number", Size - 1), ("@entry", LastEntry.ToArray())) == 0;
+    public async Task<bool> IsMissingFrom(DbConnection log) =>
+        Size > 0 && (await ReadLast(log)).Name == Name && await log.ReadNumberAsync(
+            "select count(*) from leaf where number = @number and entry = @entry",
+            ("@number", Size - 1), ("@entry", LastEntry.ToArray())) == 0;
 }

@@ -130,7 +130,7 @@ internal sealed class JournalWriter : IDisposable
     private bool TryWrite(List<PreparedEntry> batch, bool[] accepted)
     {
         Guard?.ThrowIfRejected();
-        var position = _database.RetryDuringOutage(() => Begin(batch));
+        var position = _database.RetryDuringOutage(() => Task.FromResult(Begin(batch))).GetAwaiter().GetResult();
         if (position < Guard?.Position)
         {
             // Either the session has not yet seen another node's write, or the journal has shrunk.

@@ -13,12 +13,12 @@ internal sealed record RecoveryPoint(DateTimeOffset CompleteUntil, long? Restore
     /// <summary>How long a command is assumed to have been in flight in a backup of an earlier release.</summary>
     private static readonly TimeSpan InFlightAllowance = TimeSpan.FromMinutes(5);
 
-    public static RecoveryPoint? Read(DbConnection journal) => journal.ReadRow(
+    public static Task<RecoveryPoint?> Read(DbConnection journal) => journal.ReadRowAsync(
         "select complete_until, restored_position from recovery_point",
         row => new RecoveryPoint(
             DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)), row.IsDBNull(1) ? null : row.GetInt64(1)));
 
-    public static void Advance(DbConnection journal, DateTimeOffset completeUntil) => journal.Run(
+    public static Task Advance(DbConnection journal, DateTimeOffset completeUntil) => journal.RunAsync(
         """
         insert into recovery_point (id, complete_until) values (1, @until)
         on conflict (id) do update set complete_until = excluded.complete_until
@@ -26,17 +26,17 @@ internal sealed record RecoveryPoint(DateTimeOffset CompleteUntil, long? Restore
         ("@until", completeUntil.ToUnixTimeMilliseconds()));
 
     /// <summary>Makes the next leader record the lost period, whichever node that is.</summary>
-    public static void MarkRestored(DbConnection journal, DateTimeOffset backupMadeAt)
+    public static async Task MarkRestored(DbConnection journal, DateTimeOffset backupMadeAt)
     {
-        var last = JournalMark.ReadLast(journal);
-        if (Read(journal) is null)
+        var last = await JournalMark.ReadLast(journal);
+        if (await Read(journal) is null)
         {
             // The last event may be a bid, so only its hour becomes public.
             var known = last.Position == 0 ? backupMadeAt : DateTimeOffset.FromUnixTimeMilliseconds(last.RecordedAt);
-            Advance(journal, RoundDown(known - InFlightAllowance, TimeSpan.FromHours(1)));
+            await Advance(journal, RoundDown(known - InFlightAllowance, TimeSpan.FromHours(1)));
         }
 
-        journal.Run("update recovery_point set restored_position = @position", ("@position", last.Position));
+        await journal.RunAsync("update recovery_point set restored_position = @position", ("@position", last.Position));
     }
 
     public static DateTimeOffset RoundDown(DateTimeOffset at, TimeSpan unit) =>

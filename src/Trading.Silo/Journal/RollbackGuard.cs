@@ -46,13 +46,14 @@ internal sealed partial class RollbackGuard(SiloOptions options, IDatabases data
         Remember(journal.Database.Read(JournalMark.ReadLast));
     }
 
-    public void Inspect(DbConnection connection) => Report(FindJournalLoss(connection) ?? FindLogLoss(connection));
+    public async Task Inspect(DbConnection connection) =>
+        Report(await FindJournalLoss(connection) ?? await FindLogLoss(connection));
 
     /// <summary>Checks the journal now, in case it was replaced under open connections.</summary>
     /// <exception cref="IOException">The database has lost history.</exception>
-    public bool CheckJournal(DbConnection journal)
+    public async Task<bool> CheckJournal(DbConnection journal)
     {
-        Report(FindJournalLoss(journal));
+        Report(await FindJournalLoss(journal));
         ThrowIfRejected();
         return true;
     }
@@ -106,11 +107,15 @@ internal sealed partial class RollbackGuard(SiloOptions options, IDatabases data
         }
     }
 
-    private string? FindJournalLoss(DbConnection journal) =>
-        _mark.Journal is var mark && mark.IsMissingFrom(journal) ? Describe($"journal event {mark.Position}") : null;
+    private async Task<string?> FindJournalLoss(DbConnection journal) =>
+        _mark.Journal is var mark && await mark.IsMissingFrom(journal)
+            ? Describe($"journal event {mark.Position}")
+            : null;
 
-    private string? FindLogLoss(DbConnection log) =>
-        _mark.Log is var mark && mark.IsMissingFrom(log) ? Describe($"public log checkpoint {mark.Size}") : null;
+    private async Task<string?> FindLogLoss(DbConnection log) =>
+        _mark.Log is var mark && await mark.IsMissingFrom(log)
+            ? Describe($"public log checkpoint {mark.Size}")
+            : null;
 
     private void Report(string? loss)
     {

@@ -118,13 +118,14 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     }
 
     public ValueTask<StreamHead> Head(StreamId stream, CancellationToken cancellation = default) => _database.ReadAsync(
-        connection =>
+        async connection =>
         {
-            var last = connection.ReadRow(
+            var last = await connection.ReadRowAsync(
                 $"select {JournalSchema.Columns} from event where stream = @stream order by version desc limit 1",
                 _cipher.Read,
                 ("@stream", stream.Value));
-            return PersonalStreamReader.Head(connection, _cipher, stream, last is null ? StreamHead.Empty : EventHashChain.HeadAfter(last));
+            var known = last is null ? StreamHead.Empty : EventHashChain.HeadAfter(last);
+            return await PersonalStreamReader.HeadAsync(connection, _cipher, stream, known);
         },
         cancellation);
 
@@ -136,7 +137,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
             cancellation.ThrowIfCancellationRequested();
             var after = last;
             var page = await _database.ReadAsync(
-                connection => connection.ReadRows(
+                connection => connection.ReadRowsAsync(
                     $"select command_id from command where {CommandsOf(stream)} and command_id > @last order by command_id limit @count",
                     row => row.GetString(0),
                     ("@stream", stream.Value),
@@ -158,7 +159,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
 
     public ValueTask<StoredCommand?> FindCommand(
         StreamId stream, CommandId command, CancellationToken cancellation = default) => _database.ReadAsync(
-        connection => connection.ReadRow(
+        connection => connection.ReadRowAsync(
             $"select {JournalSchema.CommandColumns} from command where {CommandsOf(stream)} and command_id = @id",
             row => _cipher.ReadCommand(row).Command,
             ("@stream", stream.Value),
@@ -187,7 +188,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     public async ValueTask<bool> Erase(StreamId stream, long version, CancellationToken cancellation = default)
     {
         await Snapshots.Erase(stream).ConfigureAwait(false);
-        var erased = await _database.WriteAsync(connection => connection.Run(
+        var erased = await _database.WriteAsync(connection => connection.RunAsync(
             "update event set private = null where ((stream = @stream and version = @version) or stream = @concealed) and private is not null",
             ("@concealed", _cipher.RowName(stream, version)),
             ("@stream", stream.Value),
@@ -211,13 +212,13 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// receive time.
     /// </summary>
     public DateTimeOffset LastRecordedAt() => DateTimeOffset.FromUnixTimeMilliseconds(
-        _database.Read(connection => connection.ReadNumber("select max(recorded_at) from event")));
+        _database.Read(connection => connection.ReadNumberAsync("select max(recorded_at) from event")));
 
     /// <summary>Returns the bid openings that have begun in a stream, in journal order.</summary>
     public async ValueTask<ImmutableArray<OpeningDisclosure>> OpeningsOf(StreamId stream, CancellationToken cancellation = default) =>
         [
             .. (await _database.ReadAsync(
-                connection => connection.ReadRows(
+                connection => connection.ReadRowsAsync(
                     $"select {JournalSchema.Columns} from event where stream = @stream and begins_opening = 1 order by position", _cipher.Read, ("@stream", stream.Value)),
                 cancellation).ConfigureAwait(false)).Select(OpeningDisclosure.Of),
         ];
@@ -233,7 +234,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
         // Adding zero makes the query planner use the stream index instead of scanning by position.
         var (position, end) = filter.IsIndexed ? ("position + 0", last) : ("position", Math.Min(last, after + ScanWindow));
         var events = await _database.ReadAsync(
-            connection => connection.ReadRows(
+            connection => connection.ReadRowsAsync(
                 $"""
                  select {JournalSchema.Columns} from event
                  where {position} > @after and {position} <= @end and {filter.Sql} order by {position} limit @count
@@ -257,7 +258,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
         {
             var after = last;
             var page = await _database.ReadAsync(
-                connection => connection.ReadRows(
+                connection => connection.ReadRowsAsync(
                     $"""
                      select {JournalSchema.Columns} from event
                      where recorded_at >= @at and recorded_at < @until and (recorded_at > @at or position > @position) and type = @type
@@ -296,11 +297,13 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// Ensures that the journal is opened with the key that it is encrypted with. The first call stores a fingerprint
     /// of the key. Later calls reject a key that does not match the stored fingerprint, before it can encrypt anything.
     /// </summary>
-    private static void CheckKey(DbConnection connection, IAtRestKey key)
+    private static async Task CheckKey(DbConnection connection, IAtRestKey key)
     {
         var checkValue = KeyCheckValueOf(key);
-        connection.Run("insert into data_key (id, word) values (1, @word) on conflict (id) do nothing", ("@word", checkValue));
-        if (!connection.ReadRow("select word from data_key", row => row.Bytes(0)).AsSpan().SequenceEqual(checkValue))
+        await connection.RunAsync(
+            "insert into data_key (id, word) values (1, @word) on conflict (id) do nothing", ("@word", checkValue));
+        var stored = await connection.ReadRowAsync("select word from data_key", row => row.Bytes(0));
+        if (!stored.AsSpan().SequenceEqual(checkValue))
         {
             throw new InvalidDataException("The data key does not match this journal. Restore data.key from the key backup.");
         }
@@ -308,20 +311,20 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
 
     /// <summary>Re-encrypts non-public data with a new key, unless that is already done.</summary>
     /// <exception cref="InvalidDataException">The journal matches neither key.</exception>
-    internal static void Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
+    internal static async Task Reencrypt(DbConnection connection, IAtRestKey from, IAtRestKey to)
     {
-        var checkValue = connection.ReadRow("select word from data_key", row => row.Bytes(0));
+        var checkValue = await connection.ReadRowAsync("select word from data_key", row => row.Bytes(0));
         if (checkValue.AsSpan().SequenceEqual(KeyCheckValueOf(to)))
         {
             return;
         }
 
-        CheckKey(connection, from);
+        await CheckKey(connection, from);
         var (before, after) = (new JournalRowCipher(from), new JournalRowCipher(to));
         const int page = 500;
         for (var last = 0L; ;)
         {
-            var events = connection.ReadRows(
+            var events = await connection.ReadRowsAsync(
                 $"select {JournalSchema.Columns} from event where position > @last order by position limit @page",
                 before.Read, ("@last", last), ("@page", page));
             foreach (var one in events.Where(one => one.Visibility != Visibility.Public || one.Private is not null || PersonalStreams.Includes(one.Stream)))
@@ -329,7 +332,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
                 // Rebuilding the row also pseudonymises personal streams that earlier releases stored under their plain
                 // names.
                 var row = after.Row(one);
-                connection.Run(
+                await connection.RunAsync(
                     """
                     update event set stream = @stream, version = @version, previous = @previous, salt = @salt,
                       body = coalesce(@body, body), private = @private
@@ -347,18 +350,19 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
             last = events[^1].Position;
         }
 
-        foreach (var (stream, id) in connection.ReadRows("select stream, command_id from command", row => (row.GetString(0), row.GetString(1))))
+        foreach (var (stream, id) in await connection.ReadRowsAsync(
+            "select stream, command_id from command", row => (row.GetString(0), row.GetString(1))))
         {
-            var stored = connection.ReadRow(
+            var stored = await connection.ReadRowAsync(
                 $"select {JournalSchema.CommandColumns} from command where stream = @stream and command_id = @id",
                 before.ReadCommand, ("@stream", stream), ("@id", id));
             var next = after.Row(stored.Stream, stored.Command);
-            connection.Run(
+            await connection.RunAsync(
                 "update command set stream = @name, content_digest = @content, answer = @answer where stream = @stream and command_id = @id",
                 ("@name", next.Stream.Value), ("@content", next.Content.ToArray()), ("@answer", next.Answer), ("@stream", stream), ("@id", id));
         }
 
-        connection.Run("update data_key set word = @word", ("@word", KeyCheckValueOf(to)));
+        await connection.RunAsync("update data_key set word = @word", ("@word", KeyCheckValueOf(to)));
     }
 
     /// <summary>
@@ -367,10 +371,11 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// </summary>
     private static string CommandsOf(StreamId stream) => PersonalStreams.Includes(stream) ? "stream in (@stream, @stored)" : "stream = @stream";
 
-    private static long LastPosition(DbConnection connection) => connection.ReadNumber("select max(position) from event");
+    private static Task<long> LastPosition(DbConnection connection) => connection.ReadNumberAsync(
+        "select max(position) from event");
 
     private ValueTask<List<RecordedEvent>> Page(string where, long from, string? stream, CancellationToken cancellation) => _database.ReadAsync(
-        connection => connection.ReadRows(
+        connection => connection.ReadRowsAsync(
             $"select {JournalSchema.Columns} from event where {where} limit @count",
             _cipher.Read,
             ("@from", from),

@@ -22,10 +22,10 @@ public sealed record LeaderInfo(long Number, string Machine, Uri? Address, strin
         return database.Read(connection => Read(database, connection, machineTime));
     }
 
-    internal static LeaderInfo? Read(Database database, DbConnection connection, TimeProvider machineTime)
+    internal static async Task<LeaderInfo?> Read(Database database, DbConnection connection, TimeProvider machineTime)
     {
-        var now = database.Now(connection, machineTime);
-        return connection.ReadRow(
+        var now = await database.Now(connection, machineTime);
+        return await connection.ReadRowAsync(
             "select number, machine, address, keys, expires_at from lease",
             row => new LeaderInfo(
                 row.GetInt64(0),

@@ -20,7 +20,7 @@ public sealed partial class LeaseHeartbeat(
             stoppingToken.ThrowIfCancellationRequested();
             try
             {
-                lease.Renew();
+                await lease.RenewAsync().ConfigureAwait(false);
             }
             catch (IOException e)
             {

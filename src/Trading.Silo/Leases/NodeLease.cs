@@ -80,11 +80,12 @@ public sealed class NodeLease : IDisposable
             // must instead wait for the leader's lease to expire.
             var holderName = HolderNameOf(directory, databases, options);
             var node = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
-            var number = database.Write(connection =>
+            var number = database.Write(async connection =>
             {
-                CheckHolder(connection, database.Now(connection, machineTime), holderName, databases);
-                database.AwaitWriters(connection);
-                return Acquire(connection, node, holderName, database.Now(connection, machineTime), options, keys);
+                await CheckHolder(connection, await database.Now(connection, machineTime), holderName, databases);
+                await database.AwaitWriters(connection);
+                return await Acquire(
+                    connection, node, holderName, await database.Now(connection, machineTime), options, keys);
             });
             var lease = new FencingToken(number);
             database.FenceWrites(lease);
@@ -111,12 +112,15 @@ public sealed class NodeLease : IDisposable
     /// <summary>
     /// Renews the lease. Returns false if another node has taken it, in which case this one must stop.
     /// </summary>
-    public bool Renew()
+    public bool Renew() => RenewAsync().GetAwaiter().GetResult();
+
+    /// <inheritdoc cref="Renew"/>
+    public async Task<bool> RenewAsync()
     {
-        var isOurs = _database.Write(connection => connection.Run(
+        var isOurs = await _database.WriteAsync(async connection => await connection.RunAsync(
             "update lease set expires_at = @ends where node = @node",
-            ("@ends", (_database.Now(connection, _machineTime) + _options.Lasts).ToUnixTimeMilliseconds()),
-            ("@node", Node))) == 1;
+            ("@ends", (await _database.Now(connection, _machineTime) + _options.Lasts).ToUnixTimeMilliseconds()),
+            ("@node", Node))).ConfigureAwait(false) == 1;
         if (!isOurs)
         {
             _number.MarkLost();
@@ -132,7 +136,8 @@ public sealed class NodeLease : IDisposable
     {
         try
         {
-            _database.Write(connection => connection.Run("update lease set expires_at = 0 where node = @node", ("@node", Node)));
+            _database.Write(connection => connection.RunAsync(
+                "update lease set expires_at = 0 where node = @node", ("@node", Node)));
         }
         catch (IOException)
         {
@@ -143,9 +148,10 @@ public sealed class NodeLease : IDisposable
         _lockFile.Dispose();
     }
 
-    private static void CheckHolder(DbConnection connection, DateTimeOffset now, string holderName, IDatabases databases)
+    private static async Task CheckHolder(
+        DbConnection connection, DateTimeOffset now, string holderName, IDatabases databases)
     {
-        var holder = connection.ReadRow(
+        var holder = await connection.ReadRowAsync(
             "select machine, expires_at from lease",
             row => new { Machine = row.GetString(0), Ends = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)) });
         if (holder is not null && holder.Machine != holderName && holder.Ends > now)
@@ -156,9 +162,10 @@ public sealed class NodeLease : IDisposable
         }
     }
 
-    private static long Acquire(DbConnection connection, string node, string holderName, DateTimeOffset now, LeaseOptions options, string? keys)
+    private static async Task<long> Acquire(
+        DbConnection connection, string node, string holderName, DateTimeOffset now, LeaseOptions options, string? keys)
     {
-        connection.Run(
+        await connection.RunAsync(
             """
             insert into lease (id, node, machine, taken_at, expires_at, number, address, keys)
             values (1, @node, @machine, @now, @ends, 1, @address, @keys)
@@ -168,7 +175,7 @@ public sealed class NodeLease : IDisposable
             """,
             ("@node", node), ("@machine", holderName), ("@now", now.ToUnixTimeMilliseconds()), ("@ends", (now + options.Lasts).ToUnixTimeMilliseconds()),
             ("@address", options.Address?.ToString()), ("@keys", keys));
-        return connection.ReadNumber("select number from lease");
+        return await connection.ReadNumberAsync("select number from lease");
     }
 
     // Takes the file lock. The OS releases it when the process exits, even after a crash.

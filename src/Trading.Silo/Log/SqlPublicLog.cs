@@ -131,23 +131,33 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
 
     public ValueTask<ImmutableArray<LogProof?>> ProofsOf(
         IReadOnlyCollection<Digest> entries, CancellationToken cancellation = default) => _database.SnapshotAsync(
-        connection =>
+        async connection =>
         {
-            var head = ReadHead(connection);
+            var head = await ReadHead(connection);
             var tree = new TiledMerkleTree(connection, head.Size);
-            return entries.Select(entry => NumberOf(connection, entry) is { } number
-                ? Proof(tree, number, entry, head.Checkpoint)
-                : null).ToImmutableArray();
+            var proofs = ImmutableArray.CreateBuilder<LogProof?>(entries.Count);
+            foreach (var entry in entries)
+            {
+                var number = await NumberOf(connection, entry);
+                proofs.Add(number is null ? null : await Proof(tree, number.Value, entry, head.Checkpoint));
+            }
+
+            return proofs.ToImmutable();
         },
         cancellation);
 
     public ValueTask<ConsistencyProof?> Consistency(long older, long newer, CancellationToken cancellation = default) => _database.SnapshotAsync(
-        connection =>
+        async connection =>
         {
-            var size = ReadHead(connection).Size;
-            return older < 0 || older > newer || newer > size
-                ? null
-                : new TiledMerkleTree(connection, size).Consistency(older, newer);
+            var size = (await ReadHead(connection)).Size;
+            if (older < 0 || older > newer || newer > size)
+            {
+                return null;
+            }
+
+            var tree = new TiledMerkleTree(connection, size);
+            await tree.Load(older - 1, newer - 1);
+            return (ConsistencyProof?)tree.Consistency(older, newer);
         },
         cancellation);
 
@@ -175,7 +185,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         }
 
         var database = databases.Open(Store, Migrations);
-        var position = database.Read(connection => connection.ReadNumber("select position from head"));
+        var position = database.Read(connection => connection.ReadNumberAsync("select position from head"));
         var last = position == 0 ? null
             : journal.ReadAll(position).FirstOrDefaultAsync().AsTask().GetAwaiter().GetResult();
         var isOurs = position == 0
@@ -195,7 +205,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     internal static Database OpenOrCreate(IDatabases databases, string origin, ISm2PrivateKey key)
     {
         var database = databases.Open(Store, Migrations);
-        database.Write(connection => connection.Run(
+        database.Write(connection => connection.RunAsync(
             "insert into head (id, size, position, checkpoint) values (1, 0, 0, @checkpoint) on conflict (id) do nothing",
             ("@checkpoint", new Checkpoint(origin, 0, MerkleHash.Empty).Sign(key).ToString())));
         return database;
@@ -214,9 +224,9 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     internal static void SignWithNewKey(IDatabases databases, string origin, Sm2PublicKey former, ISm2PrivateKey next)
     {
         var database = databases.Open(Store, Migrations);
-        database.Write(connection =>
+        database.Write(async connection =>
         {
-            var note = ReadHead(connection).Checkpoint;
+            var note = (await ReadHead(connection)).Checkpoint;
             if (note.Check(new NoteKey(origin, next.PublicKey)) is null)
             {
                 return;
@@ -227,7 +237,9 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
                 throw Mismatch(note, origin, $"{databases}");
             }
 
-            connection.Run("update head set checkpoint = @checkpoint", ("@checkpoint", Proofs.Log.Checkpoint.Parse(note.Text).Sign(next).ToString()));
+            await connection.RunAsync(
+                "update head set checkpoint = @checkpoint",
+                ("@checkpoint", Proofs.Log.Checkpoint.Parse(note.Text).Sign(next).ToString()));
         });
         database.Close();
     }
@@ -255,12 +267,13 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         return (leaves.ToImmutable(), position);
     }
 
-    private SignedNote Write(DbConnection connection, LogHead before, long position, ImmutableArray<Digest> entries)
+    private async Task<SignedNote> Write(
+        DbConnection connection, LogHead before, long position, ImmutableArray<Digest> entries)
     {
-        var tree = LoadVerifiedTree(connection, before);
+        var tree = await LoadVerifiedTree(connection, before);
         foreach (var entry in entries)
         {
-            connection.Run(
+            await connection.RunAsync(
                 "insert into leaf (number, entry) values (@number, @entry)",
                 ("@number", tree.Size),
                 ("@entry", entry.ToArray()));
@@ -268,15 +281,15 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         }
 
         _faults.At("log.leaves-inserted");
-        tree.Save();
+        await tree.Save();
         _faults.At("log.tiles-written");
         var note = new Checkpoint(_options.Origin, tree.Size, tree.Root).Sign(_key);
-        connection.Run(
+        await connection.RunAsync(
             "update head set size = @size, position = @position, checkpoint = @checkpoint",
             ("@size", tree.Size),
             ("@position", position),
             ("@checkpoint", note.ToString()));
-        _database.NotifyOtherNodes(connection);
+        await _database.NotifyOtherNodes(connection);
         _faults.At("log.before-commit");
         return note;
     }
@@ -286,9 +299,10 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     /// the next root will be computed from. Without the check, a hash corrupted on disk could be signed into the next
     /// checkpoint and all later ones.
     /// </summary>
-    private TiledMerkleTree LoadVerifiedTree(DbConnection connection, LogHead before)
+    private async Task<TiledMerkleTree> LoadVerifiedTree(DbConnection connection, LogHead before)
     {
         var tree = new TiledMerkleTree(connection, before.Size);
+        await tree.Load(before.Size - 1);
         var signed = Proofs.Log.Checkpoint.Parse(before.Checkpoint.Text);
         if (before.Checkpoint.Check(Key) is null && signed.Size == before.Size)
         {
@@ -297,7 +311,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
                 return tree;
             }
 
-            tree.RebuildTiles(before.Size - 1);
+            await tree.RebuildTiles(before.Size - 1);
             if (tree.Root == signed.Root)
             {
                 TileRepairs++;
@@ -309,13 +323,14 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     }
 
     /// <summary>Returns a verified inclusion proof, rebuilding damaged tiles if necessary.</summary>
-    private LogProof Proof(TiledMerkleTree tree, long number, Digest entry, SignedNote head)
+    private async Task<LogProof> Proof(TiledMerkleTree tree, long number, Digest entry, SignedNote head)
     {
+        await tree.Load(number, tree.Size - 1);
         var proof = LogProof.Make(tree, number, head);
         if (!IsValid(proof))
         {
-            tree.RebuildTiles(tree.Size - 1);
-            tree.RebuildTiles(number);
+            await tree.RebuildTiles(tree.Size - 1);
+            await tree.RebuildTiles(number);
             proof = LogProof.Make(tree, number, head);
         }
 
@@ -326,19 +341,20 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
 
     private InvalidDataException Damaged(string cause) => new($"The public log in {_database} is damaged: {cause}. See docs/operations/troubleshooting.md.");
 
-    private static long? NumberOf(DbConnection connection, Digest entry) => connection.ReadRow(
+    private static Task<long?> NumberOf(DbConnection connection, Digest entry) => connection.ReadRowAsync(
         "select number from leaf where entry = @entry limit 1",
         row => (long?)row.GetInt64(0),
         ("@entry", entry.ToArray()));
 
-    private static byte[]? Hashes(DbConnection connection, LogTilePath name) =>
-        new TiledMerkleTree(connection, 0).Tile(name.Level, name.Index) is { } tile && tile.Length >= name.Width * Digest.Size
+    private static async Task<byte[]?> Hashes(DbConnection connection, LogTilePath name) =>
+        await new TiledMerkleTree(connection, 0).Tile(name.Level, name.Index) is { } tile
+        && tile.Length >= name.Width * Digest.Size
             ? tile[..(name.Width * Digest.Size)]
             : null;
 
-    private static byte[]? Entries(DbConnection connection, LogTilePath name)
+    private static async Task<byte[]?> Entries(DbConnection connection, LogTilePath name)
     {
-        var entries = connection.ReadRows(
+        var entries = await connection.ReadRowsAsync(
             "select entry from leaf where number >= @first order by number limit @count",
             row => row.Bytes(0)!,
             ("@first", name.Index * LogLimits.TileWidth),
@@ -346,7 +362,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         return entries.Count == name.Width ? LogTiles.Bundle(entries) : null;
     }
 
-    private static LogHead ReadHead(DbConnection connection) => connection.ReadRow(
+    private static Task<LogHead> ReadHead(DbConnection connection) => connection.ReadRowAsync(
         "select size, position, checkpoint from head",
         row => new LogHead(row.GetInt64(0), row.GetInt64(1), SignedNote.Parse(row.GetString(2))))!;
 

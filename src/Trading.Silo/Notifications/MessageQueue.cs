@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Trading.Grains.Notifications;
 using Trading.Silo.Storage;
 
@@ -16,10 +17,13 @@ internal sealed class MessageQueue(MessageStore store, MessageOptions options, T
         var now = clock.GetUtcNow();
         var messages = notifications.SelectMany(one => CreateMessages(one.Person, one.News, now)).Where(message => only is null || message.Delivery.Channel == only).ToList();
         // Callers submit the same notifications repeatedly, so check first and usually avoid a write.
-        if (messages.Count > 0 && await store.Database.ReadAsync(connection => messages.FindAll(one => !MessageStore.Has(connection, one.Delivery.Id)), cancellation) is { Count: > 0 } news)
+        if (messages.Count > 0 && await store.Database.ReadAsync(FindNew, cancellation) is { Count: > 0 } news)
         {
             await Write(connection => store.Add(connection, news));
         }
+
+        async Task<List<StoredMessage>> FindNew(DbConnection connection) => await messages.ToAsyncEnumerable()
+            .Where(async (one, _) => !await MessageStore.Has(connection, one.Delivery.Id)).ToListAsync(cancellation);
     }
 
     /// <summary>
@@ -37,10 +41,11 @@ internal sealed class MessageQueue(MessageStore store, MessageOptions options, T
         var messages = followers.SelectMany(person => CreateMessages(person, news, now)).ToList();
         var (chinese, english) = (news.Render(english: false, MessageChannel.Email), news.Render(english: true, MessageChannel.Email));
         var batch = new MessageBatch(news.At, new Wording(chinese.Subject, english.Subject), new Wording(chinese.Text, english.Text));
-        await Write(connection => store.Add(connection, store.Add(connection, news.Key, news.Matter!, batch) ? messages : []));
+        await Write(async connection =>
+            await store.Add(connection, await store.Add(connection, news.Key, news.Matter!, batch) ? messages : []));
     }
 
-    private async Task Write(Action<System.Data.Common.DbConnection> work)
+    private async Task Write(Func<DbConnection, Task> work)
     {
         try
         {

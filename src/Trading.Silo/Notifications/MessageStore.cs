@@ -35,14 +35,14 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
         """,
     ];
 
-    private readonly Lock _gate = new();
+    private readonly CooperativeLock _gate = new();
     private Database? _database;
 
     public Database Database
     {
         get
         {
-            lock (_gate)
+            using (_gate.Enter())
             {
                 return _database ??= databases.Open(Store, Migrations);
             }
@@ -50,9 +50,10 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     }
 
     /// <summary>Whether the message store has been created.</summary>
-    public bool Exists => _database is not null || databases.Exists(Store);
+    public async Task<bool> Exists() => _database is not null || await databases.ExistsAsync(Store);
 
-    public static void Clear(DbConnection connection) => connection.Run("delete from message_note; delete from message_batch; delete from message");
+    public static Task Clear(DbConnection connection) =>
+        connection.RunAsync("delete from message_note; delete from message_batch; delete from message");
 
     /// <summary>
     /// Returns the number of the delivery queue for a channel and urgency. Each channel has a normal and an urgent
@@ -63,25 +64,29 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     public static string NameOf(Recipient person) => $"{person.Party}\n{person.Key}";
 
     /// <summary>Returns a named value, or null.</summary>
-    public T? Find<T>(DbConnection connection, string name) where T : class =>
-        connection.ReadRow("select box from message_note where name = @name", row => Decrypt<T>(row.Bytes(0)!, name), ("@name", KeyedHash(name)));
+    public Task<T?> Find<T>(DbConnection connection, string name) where T : class =>
+        connection.ReadRowAsync(
+            "select box from message_note where name = @name",
+            row => Decrypt<T>(row.Bytes(0)!, name), ("@name", KeyedHash(name)));
 
-    public void Save<T>(DbConnection connection, string name, T note) => connection.Run(
+    public Task Save<T>(DbConnection connection, string name, T note) => connection.RunAsync(
         "insert into message_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box", ("@name", KeyedHash(name)), ("@box", Encrypt(note, name)));
 
     /// <summary>Derives a message id that is unpredictable but stays the same if the store is rebuilt.</summary>
     public string IdOf(Recipient person, MessageChannel channel, string notificationKey) => Convert.ToHexStringLower(KeyedHash($"id\n{NameOf(person)}\n{channel}\n{notificationKey}"), 0, 16);
 
-    public static bool Has(DbConnection connection, string id) => connection.ReadNumber("select 1 from message where id = @id", ("@id", Convert.FromHexString(id))) == 1;
+    public static async Task<bool> Has(DbConnection connection, string id) =>
+        await connection.ReadNumberAsync(
+            "select 1 from message where id = @id", ("@id", Convert.FromHexString(id))) == 1;
 
     /// <summary>Adds messages, ignoring those already stored.</summary>
-    public void Add(DbConnection connection, IEnumerable<StoredMessage> messages)
+    public async Task Add(DbConnection connection, IEnumerable<StoredMessage> messages)
     {
-        var number = connection.ReadNumber("select max(number) from message");
+        var number = await connection.ReadNumberAsync("select max(number) from message");
         foreach (var message in messages)
         {
             var delivery = message.Delivery;
-            number += connection.Run(
+            number += await connection.RunAsync(
                 """
                 insert into message (number, id, person, matter, task, lane, due, queued, box) values (@number, @id, @person, @matter, @task, @lane, @due, @queued, @box)
                 on conflict (id) do nothing
@@ -94,19 +99,22 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     }
 
     /// <summary>Saves a message's delivery state.</summary>
-    public void Save(DbConnection connection, StoredMessage message) => connection.Run(
+    public Task Save(DbConnection connection, StoredMessage message) => connection.RunAsync(
         $"update message set due = {(message.Delivery.State <= MessageState.Retrying ? "@due" : "null")}, box = @box where id = @id",
         ("@due", message.Delivery.At.ToUnixTimeMilliseconds()), ("@box", Encrypt(message, message.Delivery.Id)), ("@id", Convert.FromHexString(message.Delivery.Id)));
 
     /// <summary>Returns a queue's earliest pending messages, whether or not they are due.</summary>
-    public List<StoredMessage> Next(DbConnection connection, int lane, int count) => connection.ReadRows(
+    public Task<List<StoredMessage>> Next(DbConnection connection, int lane, int count) => connection.ReadRowsAsync(
         "select id, box from message where lane = @lane and due is not null order by due, number limit @rows", Decrypt, ("@lane", lane), ("@rows", count));
 
-    public ImmutableArray<MessageDelivery> Of(DbConnection connection, Recipient person) => ReadLatest(connection, "person", KeyedHash(NameOf(person)));
+    public Task<ImmutableArray<MessageDelivery>> Of(DbConnection connection, Recipient person) =>
+        ReadLatest(connection, "person", KeyedHash(NameOf(person)));
 
-    public ImmutableArray<MessageDelivery> Of(DbConnection connection, Recipient person, string matter, string command) => ReadLatest(connection, "task", TaskOf(person, matter, command));
+    public Task<ImmutableArray<MessageDelivery>> Of(DbConnection connection, Recipient person, string matter, string command) =>
+        ReadLatest(connection, "task", TaskOf(person, matter, command));
 
-    public ImmutableArray<MessageDelivery> Of(DbConnection connection, PartyId party, string matter) => ReadLatest(connection, "matter", MatterOf(party, matter));
+    public Task<ImmutableArray<MessageDelivery>> Of(DbConnection connection, PartyId party, string matter) =>
+        ReadLatest(connection, "matter", MatterOf(party, matter));
 
     /// <summary>
     /// Returns a keyed hash of a recipient's address. It is used to count the confirmation codes sent to that address
@@ -114,39 +122,45 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     /// </summary>
     public string AddressHashOf(string address) => Convert.ToHexStringLower(KeyedHash($"address\n{address.ToLowerInvariant()}"));
 
-    public long CountCodesSentTo(DbConnection connection, string address, DateTimeOffset after) => connection.ReadNumber(
+    public Task<long> CountCodesSentTo(DbConnection connection, string address, DateTimeOffset after) => connection.ReadNumberAsync(
         "select count(*) from message where matter = @matter and queued > @after", ("@matter", KeyedHash($"code\n{AddressHashOf(address)}")), ("@after", after.ToUnixTimeMilliseconds()));
 
-    public bool HasBatch(DbConnection connection, string notificationKey) => connection.ReadNumber("select 1 from message_batch where id = @id", ("@id", KeyedHash($"batch\n{notificationKey}"))) == 1;
+    public async Task<bool> HasBatch(DbConnection connection, string notificationKey) => await connection.ReadNumberAsync(
+        "select 1 from message_batch where id = @id", ("@id", KeyedHash($"batch\n{notificationKey}"))) == 1;
 
     /// <summary>Stores a batch of messages.</summary>
     /// <returns>False if the batch is already stored.</returns>
-    public bool Add(DbConnection connection, string notificationKey, string matter, MessageBatch batch) => connection.Run(
+    public async Task<bool> Add(
+        DbConnection connection, string notificationKey, string matter, MessageBatch batch) => await connection.RunAsync(
         "insert into message_batch (id, matter, queued, box) values (@id, @matter, @queued, @box) on conflict (id) do nothing",
         ("@id", KeyedHash($"batch\n{notificationKey}")), ("@matter", KeyedHash($"batches\n{matter}")), ("@queued", batch.QueuedAt.ToUnixTimeMilliseconds()), ("@box", Encrypt(batch, matter))) == 1;
 
-    public ImmutableArray<MessageBatch> Batches(DbConnection connection, string matter) =>
+    public async Task<ImmutableArray<MessageBatch>> Batches(DbConnection connection, string matter) =>
     [
-        .. connection.ReadRows(
+        .. await connection.ReadRowsAsync(
             "select box from message_batch where matter = @matter order by queued desc limit @rows",
             row => Decrypt<MessageBatch>(row.Bytes(0)!, matter), ("@matter", KeyedHash($"batches\n{matter}")), ("@rows", MessageLimits.Shown)),
     ];
 
-    public static void DeleteBefore(DbConnection connection, DateTimeOffset before)
+    public static async Task DeleteBefore(DbConnection connection, DateTimeOffset before)
     {
-        connection.Run("delete from message where queued < @before", ("@before", before.ToUnixTimeMilliseconds()));
-        connection.Run("delete from message_batch where queued < @before", ("@before", before.ToUnixTimeMilliseconds()));
+        await connection.RunAsync(
+            "delete from message where queued < @before", ("@before", before.ToUnixTimeMilliseconds()));
+        await connection.RunAsync(
+            "delete from message_batch where queued < @before", ("@before", before.ToUnixTimeMilliseconds()));
     }
 
     public void Dispose() => Interlocked.Exchange(ref _database, null)?.Close();
 
     private static byte[] Context(string name) => Encoding.UTF8.GetBytes($"messages\n{name}");
 
-    private ImmutableArray<MessageDelivery> ReadLatest(DbConnection connection, string column, byte[] name) =>
-    [
-        .. connection.ReadRows($"select id, box from message where {column} = @name order by number desc limit @rows", Decrypt, ("@name", name), ("@rows", MessageLimits.Shown))
-            .Select(message => message.Delivery.Topic == MessageTopic.Code ? message.Delivery with { Text = "" } : message.Delivery),
-    ];
+    private async Task<ImmutableArray<MessageDelivery>> ReadLatest(DbConnection connection, string column, byte[] name)
+    {
+        var deliveries = await connection.ReadRowsAsync(
+            $"select id, box from message where {column} = @name order by number desc limit @rows",
+            row => Decrypt(row).Delivery, ("@name", name), ("@rows", MessageLimits.Shown));
+        return [.. deliveries.Select(one => one.Topic == MessageTopic.Code ? one with { Text = "" } : one)];
+    }
 
     private byte[] MatterOf(PartyId party, string? matter) => KeyedHash($"matter\n{party}\n{matter}");
 

@@ -59,16 +59,17 @@ internal sealed class MessagingService(
         }
 
         var batches = await Read(connection => store.Batches(connection, tender.Value), [], cancellation);
-        var deliveries = await Read<ImmutableArray<BidderDelivery>>(
-            connection =>
-            [
-                .. from bidder in OutboxAccess.PubliclyNamedBidders(view)
-                   from delivery in store.Of(connection, bidder, tender.Value)
-                   where OutboxAccess.IsVisible(view, bidder, delivery)
-                   select new BidderDelivery(bidder, delivery with { Text = "" }),
-            ],
-            [], cancellation);
-        return new OutboxView(tender, view.Name, view.Centre, batches, view.Lots.Any(lot => lot.Opening is not null), deliveries);
+        var deliveries = ImmutableArray.CreateBuilder<BidderDelivery>();
+        foreach (var bidder in OutboxAccess.PubliclyNamedBidders(view))
+        {
+            deliveries.AddRange(
+                from delivery in await Read(connection => store.Of(connection, bidder, tender.Value), [], cancellation)
+                where OutboxAccess.IsVisible(view, bidder, delivery)
+                select new BidderDelivery(bidder, delivery with { Text = "" }));
+        }
+
+        return new OutboxView(
+            tender, view.Name, view.Centre, batches, view.Lots.Any(lot => lot.Opening is not null), [.. deliveries]);
     }
 
     public async Task<bool> AcceptsEmail(Recipient person, CancellationToken cancellation) => await FindEmailRecipient(person, cancellation) is not null;
@@ -97,8 +98,8 @@ internal sealed class MessagingService(
         await Grain(person).View() is var contacts && contacts.For(MessageTopic.Requested, MessageChannel.Email, IsConnected(MessageChannel.Email)) is not null
         && await readers.Find(person.Party, person.Key, cancellation) is not null ? contacts : null;
 
-    private async Task<T> Read<T>(Func<DbConnection, T> work, T fallback, CancellationToken cancellation) =>
-        store.Exists ? await store.Database.ReadAsync(work, cancellation) : fallback;
+    private async Task<T> Read<T>(Func<DbConnection, Task<T>> work, T fallback, CancellationToken cancellation) =>
+        await store.Exists() ? await store.Database.ReadAsync(work, cancellation) : fallback;
 
     /// <summary>
     /// Derives the code that confirms a contact address, using the server's data encryption key. The code can be

@@ -25,7 +25,7 @@ internal sealed class LastAvailableTimeStore(string path, IDatabases databases)
         try
         {
             DateTimeOffset? fromFile = File.Exists(path) && UtcTime.TryParse(File.ReadAllText(path), out var at) ? at : null;
-            return _shared?.Read(connection => connection.ReadNumber("select at from alive")) is { } shared and > 0
+            return _shared?.Read(connection => connection.ReadNumberAsync("select at from alive")) is { } shared and > 0
                 && DateTimeOffset.FromUnixTimeMilliseconds(shared) is var fromDatabase && !(fromFile > fromDatabase) ? fromDatabase : fromFile;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -42,7 +42,7 @@ internal sealed class LastAvailableTimeStore(string path, IDatabases databases)
         file.Commit(path, flushToDisk: false);
         if (_shared is not null)
         {
-            await _shared.WriteAsync(connection => connection.Run(
+            await _shared.WriteAsync(connection => connection.RunAsync(
                 "insert into alive (id, at) values (1, @at) on conflict (id) do update set at = excluded.at", ("@at", at.ToUnixTimeMilliseconds())));
         }
     }

@@ -29,7 +29,7 @@ internal sealed class RecoveryPointWriter(SqlJournal journal, CommandSequencer s
         // The write competes with commands for the journal's lock, and a busy journal is not an outage. Until it
         // succeeds, the earlier point remains true.
         _written = until;
-        Writing = Task.Run(() => journal.Database.WriteAsync(connection => RecoveryPoint.Advance(connection, until)));
+        Writing = journal.Database.WriteAsync(connection => RecoveryPoint.Advance(connection, until));
         await Writing.WaitAsync(LongestWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -166,6 +166,8 @@ public sealed class ProjectionRunner : Subscription
                     ("$name", projection.Name));
             }
         }
+
+        return Task.CompletedTask;
     });
 
     private long Checkpoint() => _file.Read(connection =>

@@ -53,7 +53,7 @@ public sealed class ArchiveStore(SiloOptions options, IDatabases databases, IAtR
     {
         if (_shared.Value is { } shared)
         {
-            await shared.Names.WriteAsync(connection => connection.Run(
+            await shared.Names.WriteAsync(connection => connection.RunAsync(
                 "insert into record (name, document) values (@name, @document) on conflict (name) do update set document = excluded.document",
                 ("@name", Path.GetRelativePath(_folder, path)), ("@document", document.ToString()))).ConfigureAwait(false);
         }
@@ -117,7 +117,7 @@ public sealed class ArchiveStore(SiloOptions options, IDatabases databases, IAtR
     }
 
     private async Task<List<(string Path, string Document)>> ReadMappings() => _shared.Value is { } shared
-        ? await shared.Names.ReadAsync(connection => connection.ReadRows(
+        ? await shared.Names.ReadAsync(connection => connection.ReadRowsAsync(
             "select name, document from record", row => (Path.Combine(_folder, row.GetString(0)), row.GetString(1)))).ConfigureAwait(false)
         : [];
 }

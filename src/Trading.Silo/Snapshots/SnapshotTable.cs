@@ -60,7 +60,7 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
                 """)),
     ];
 
-    private readonly Lock _openLock = new();
+    private readonly CooperativeLock _openLock = new();
     private Database? _database;
 
     /// <summary>The store, which is created or migrated on first use.</summary>
@@ -68,7 +68,7 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
     {
         get
         {
-            using var scope = _openLock.EnterScope();
+            using var scope = _openLock.Enter();
             return _database ??= OpenOrReplace();
         }
     }
@@ -84,12 +84,12 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
     /// <summary>
     /// Deletes all snapshots, but keeps the rows with a null payload, which mark streams whose private data was erased.
     /// </summary>
-    public static void Clear(DbConnection connection) =>
-        connection.Run("delete from grain_snapshot where payload is not null");
+    public static Task Clear(DbConnection connection) =>
+        connection.RunAsync("delete from grain_snapshot where payload is not null");
 
     /// <summary>Lists the tender and auction streams that have enough events to have a snapshot.</summary>
     public ValueTask<List<StreamId>> Streams(CancellationToken cancellation) => Database.ReadAsync(
-        connection => connection.ReadRows(
+        connection => connection.ReadRowsAsync(
             $"select grain from grain_snapshot where payload is not null and grain like '{KeyPrefix}%'",
             row => new StreamId(row.GetString(0)[KeyPrefix.Length..])),
         cancellation);
@@ -100,7 +100,7 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
     /// </summary>
     public async ValueTask Erase(StreamId stream)
     {
-        await Database.WriteAsync(connection => connection.Run(
+        await Database.WriteAsync(connection => connection.RunAsync(
             """
             insert into grain_snapshot (grain, etag) values (@grain, 1)
             on conflict (grain) do update set etag = grain_snapshot.etag + 1, payload = null
@@ -111,7 +111,7 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
 
     public void Close()
     {
-        using var scope = _openLock.EnterScope();
+        using var scope = _openLock.Enter();
         _database?.Close();
     }
 
@@ -125,7 +125,7 @@ internal sealed class SnapshotTable(IDatabases databases, IAtRestKey key)
         try
         {
             database = databases.Open(Store, Migrations);
-            database.Read(connection => connection.ReadNumber(
+            database.Read(connection => connection.ReadNumberAsync(
                 "select sum(length(QueryText)) from OrleansQuery where QueryKey > ''"));
             return database;
         }

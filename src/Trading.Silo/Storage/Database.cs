@@ -3,9 +3,9 @@ using System.Data.Common;
 namespace Trading.Silo.Storage;
 
 /// <summary>
-/// One store's database. Writes are serialized and are durable when <see cref="Write{T}"/> returns. Database errors are
-/// thrown as <see cref="IOException"/>. SQL is shared between providers and uses <c>@name</c> parameters. Startup code
-/// may block; request handlers use the <c>Async</c> methods, so that a slow database blocks no thread.
+/// One store's database. Writes are serialized and are durable when they complete. Database errors are thrown as
+/// <see cref="IOException"/>. SQL is shared between providers and uses <c>@name</c> parameters. A running node uses the
+/// <c>Async</c> methods, so that a slow database blocks no thread. Their callbacks may await only the connection.
 /// </summary>
 public abstract class Database
 {
@@ -28,56 +28,57 @@ public abstract class Database
 
     /// <summary>Runs an atomic, durable write transaction.</summary>
     /// <exception cref="IOException">The database is full, locked, damaged or unreachable.</exception>
-    public virtual T Write<T>(Func<DbConnection, T> work)
-    {
-        using var connection = RetryDuringOutage(Begin);
-        return TranslateErrors(() =>
-        {
-            try
-            {
-                var result = work(connection);
-                connection.Run("commit");
-                return result;
-            }
-            catch
-            {
-                RollBack(connection);
-                throw;
-            }
-        });
-    }
+    public abstract Task<T> WriteAsync<T>(Func<DbConnection, Task<T>> work);
 
-    /// <inheritdoc cref="Write{T}"/>
-    public void Write(Action<DbConnection> work) => Write(AsFunc(work));
-
-    /// <inheritdoc cref="Write{T}"/>
-    public abstract Task<T> WriteAsync<T>(Func<DbConnection, T> work);
-
-    /// <inheritdoc cref="Write{T}"/>
-    public Task WriteAsync(Action<DbConnection> work) => WriteAsync(AsFunc(work));
+    /// <inheritdoc cref="WriteAsync{T}"/>
+    public Task WriteAsync(Func<DbConnection, Task> work) => WriteAsync(WithResult(work));
 
     /// <summary>Runs a query against committed data, retrying during a short database outage.</summary>
-    public virtual T Read<T>(Func<DbConnection, T> work) => RetryDuringOutage(() =>
+    public virtual ValueTask<T> ReadAsync<T>(
+        Func<DbConnection, Task<T>> work, CancellationToken cancellation = default) => new(ReadLongAsync(work));
+
+    /// <summary>Runs a query like <see cref="ReadAsync{T}"/>, but without a limit on its total time.</summary>
+    public virtual Task<T> ReadLongAsync<T>(Func<DbConnection, Task<T>> work) => RetryDuringOutage(async () =>
     {
-        using var connection = Open();
-        return TranslateErrors(() => work(connection));
+        await using var connection = await OpenAsync();
+        return await TranslateErrorsAsync(() => work(connection));
     });
 
-    /// <inheritdoc cref="Read{T}"/>
-    public abstract ValueTask<T> ReadAsync<T>(Func<DbConnection, T> work, CancellationToken cancellation = default);
-
     /// <summary>Runs several reads against one consistent snapshot.</summary>
-    public ValueTask<T> SnapshotAsync<T>(Func<DbConnection, T> work, CancellationToken cancellation = default) =>
+    public ValueTask<T> SnapshotAsync<T>(Func<DbConnection, Task<T>> work, CancellationToken cancellation = default) =>
         ReadAsync(connection => InSnapshot(connection, work), cancellation);
 
+    /// <summary>Blocks until <see cref="WriteAsync{T}"/> has finished.</summary>
+    public virtual T Write<T>(Func<DbConnection, Task<T>> work) => WriteAsync(work).GetAwaiter().GetResult();
+
+    /// <inheritdoc cref="Write{T}(Func{DbConnection, Task{T}})"/>
+    public void Write(Func<DbConnection, Task> work) => Write(WithResult(work));
+
+    /// <inheritdoc cref="Write{T}(Func{DbConnection, Task{T}})"/>
+    public T Write<T>(Func<DbConnection, T> work) => Write(connection => Task.FromResult(work(connection)));
+
+    /// <inheritdoc cref="Write{T}(Func{DbConnection, Task{T}})"/>
+    public void Write(Action<DbConnection> work) => Write(connection =>
+    {
+        work(connection);
+        return Task.CompletedTask;
+    });
+
+    /// <summary>Blocks until <see cref="ReadLongAsync{T}"/> has finished.</summary>
+    public T Read<T>(Func<DbConnection, Task<T>> work) => ReadLongAsync(work).GetAwaiter().GetResult();
+
+    /// <inheritdoc cref="Read{T}(Func{DbConnection, Task{T}})"/>
+    public T Read<T>(Func<DbConnection, T> work) => Read(connection => Task.FromResult(work(connection)));
+
     /// <inheritdoc cref="SnapshotAsync{T}"/>
-    public T Snapshot<T>(Func<DbConnection, T> work) => Read(connection => InSnapshot(connection, work));
+    public T Snapshot<T>(Func<DbConnection, T> work) =>
+        Read(connection => InSnapshot(connection, _ => Task.FromResult(work(connection))));
 
     /// <summary>
     /// Signals <see cref="WriteSignal"/> on other nodes when the current transaction commits. On this node, the store signals
     /// it after the commit.
     /// </summary>
-    public abstract void NotifyOtherNodes(DbConnection connection);
+    public abstract Task NotifyOtherNodes(DbConnection connection);
 
     /// <summary>
     /// Removes leftover copies of deleted rows from the disk, either immediately or as soon as no open read needs them.
@@ -92,15 +93,14 @@ public abstract class Database
     /// Returns a current time that all nodes agree on: the database server's time, or the host's time if the database
     /// has no server.
     /// </summary>
-    internal virtual DateTimeOffset Now(DbConnection connection, TimeProvider machineTime) => machineTime.GetUtcNow();
+    internal virtual Task<DateTimeOffset> Now(DbConnection connection, TimeProvider machineTime) =>
+        Task.FromResult(machineTime.GetUtcNow());
 
     /// <summary>
     /// Called in the transaction that changes the leader node. Waits for running writes and blocks new ones until that
     /// transaction ends. Does nothing on SQLite, which relies on the OS file lock.
     /// </summary>
-    internal virtual void AwaitWriters(DbConnection connection)
-    {
-    }
+    internal virtual Task AwaitWriters(DbConnection connection) => Task.CompletedTask;
 
     /// <summary>
     /// Makes this node's later writes check the given fencing token, so that they fail once another node has become the
@@ -122,7 +122,7 @@ public abstract class Database
     /// Retries an operation during a short outage, which hides a database restart from callers. A failed attempt must
     /// have no effect.
     /// </summary>
-    internal virtual T RetryDuringOutage<T>(Func<T> work) => work();
+    internal virtual Task<T> RetryDuringOutage<T>(Func<Task<T>> work) => work();
 
     internal T TranslateErrors<T>(Func<T> work)
     {
@@ -137,11 +137,35 @@ public abstract class Database
     }
 
     /// <summary>Rolls back, unless the database has already done so.</summary>
-    internal static void RollBack(DbConnection connection)
+    internal static void RollBack(DbConnection connection) => RollBackAsync(connection).GetAwaiter().GetResult();
+
+    /// <inheritdoc cref="Open"/>
+    private protected virtual Task<DbConnection> OpenAsync() => Task.FromResult(Open());
+
+    private protected async Task<T> InTransaction<T>(Func<DbConnection, Task<T>> work)
+    {
+        await using var connection = await RetryDuringOutage(Begin);
+        return await TranslateErrorsAsync(async () =>
+        {
+            try
+            {
+                var result = await work(connection);
+                await connection.RunAsync("commit");
+                return result;
+            }
+            catch
+            {
+                await RollBackAsync(connection);
+                throw;
+            }
+        });
+    }
+
+    private static async Task RollBackAsync(DbConnection connection)
     {
         try
         {
-            connection.Run("rollback");
+            await connection.RunAsync("rollback").ConfigureAwait(false);
         }
         catch (Exception e) when (e is DbException or InvalidOperationException)
         {
@@ -150,38 +174,50 @@ public abstract class Database
         }
     }
 
-    private DbConnection Begin()
+    private static Func<DbConnection, Task<bool>> WithResult(Func<DbConnection, Task> work) => async connection =>
     {
-        var connection = Open();
+        await work(connection);
+        return true;
+    };
+
+    private async Task<T> TranslateErrorsAsync<T>(Func<Task<T>> work)
+    {
         try
         {
-            TranslateErrors(() => connection.Run(BeginWriting));
+            return await work();
+        }
+        catch (DbException e)
+        {
+            throw Translate(e);
+        }
+    }
+
+    private async Task<DbConnection> Begin()
+    {
+        var connection = await OpenAsync();
+        try
+        {
+            await TranslateErrorsAsync(() => connection.RunAsync(BeginWriting));
             return connection;
         }
         catch
         {
-            RollBack(connection);
-            connection.Dispose();
+            await RollBackAsync(connection);
+            await connection.DisposeAsync();
             throw;
         }
     }
 
-    private T InSnapshot<T>(DbConnection connection, Func<DbConnection, T> work)
+    private async Task<T> InSnapshot<T>(DbConnection connection, Func<DbConnection, Task<T>> work)
     {
-        connection.Run(BeginReading);
+        await connection.RunAsync(BeginReading);
         try
         {
-            return work(connection);
+            return await work(connection);
         }
         finally
         {
-            RollBack(connection);
+            await RollBackAsync(connection);
         }
     }
-
-    private static Func<DbConnection, bool> AsFunc(Action<DbConnection> work) => connection =>
-    {
-        work(connection);
-        return true;
-    };
 }

@@ -10,7 +10,7 @@ internal sealed class DatabaseRetryPolicy(TimeSpan retryWindow) : IDisposable
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly ManualResetEventSlim _closing = new();
+    private volatile bool _isClosed;
 
     /// <summary>
     /// The <c>Stopwatch</c> timestamp at which the current outage's first failed attempt began; 0 while the database is
@@ -20,29 +20,31 @@ internal sealed class DatabaseRetryPolicy(TimeSpan retryWindow) : IDisposable
 
     /// <summary>Runs an operation, retrying it during a short outage.</summary>
     /// <exception cref="DatabaseUnreachableException">The database is still unreachable.</exception>
-    public T Execute<T>(Func<T> work)
+    public async Task<T> Execute<T>(Func<Task<T>> work)
     {
         while (true)
         {
             var began = Stopwatch.GetTimestamp();
             try
             {
-                var result = work();
+                var result = await work().ConfigureAwait(false);
                 Volatile.Write(ref _outageStart, 0);
                 return result;
             }
             catch (DatabaseUnreachableException)
             {
-                if (!IsWithinRetryWindow(began) || _closing.Wait(RetryDelay))
+                if (!IsWithinRetryWindow(began) || _isClosed)
                 {
                     throw;
                 }
+
+                await Task.Delay(RetryDelay).ConfigureAwait(false);
             }
         }
     }
 
     /// <summary>Cancels all retries.</summary>
-    public void Dispose() => _closing.Set();
+    public void Dispose() => _isClosed = true;
 
     private bool IsWithinRetryWindow(long began)
     {

@@ -8,7 +8,7 @@ namespace Trading.Silo.Storage;
 /// </summary>
 internal interface IConnectionGuard
 {
-    void Inspect(DbConnection connection);
+    Task Inspect(DbConnection connection);
 
     /// <exception cref="IOException">An inspection has failed. This lasts until the node restarts.</exception>
     void ThrowIfRejected();

@@ -9,6 +9,9 @@ public interface IDatabases : IDisposable
     /// <summary>Whether the store exists.</summary>
     bool Exists(string store);
 
+    /// <inheritdoc cref="Exists"/>
+    Task<bool> ExistsAsync(string store) => Task.FromResult(Exists(store));
+
     /// <summary>Opens a store, creating or migrating its tables.</summary>
     /// <param name="store">The store's name, such as <c>journal</c>.</param>
     /// <param name="steps">The store's schema migrations, in SQLite's dialect (<see cref="SchemaMigrations"/>).</param>

@@ -11,6 +11,7 @@ namespace Trading.Silo.Storage;
 /// One store's tables in PostgreSQL. A transaction-level advisory lock per store serializes the writers of all nodes.
 /// Readers never wait for it.
 /// </summary>
+/// <remarks>Calls start on the thread pool, so that they never wait for their caller's scheduler.</remarks>
 internal sealed class PostgresDatabase : Database
 {
     /// <summary>The time after which a read fails as unanswered. A timed-out read is safe to retry.</summary>
@@ -28,6 +29,13 @@ internal sealed class PostgresDatabase : Database
     /// <summary>The stores that any node may write to, without holding the leader lease.</summary>
     private static readonly string[] UnfencedStores = [NodeLease.Store, MembershipSchema.Store, SnapshotTable.Store];
 
+    /// <summary>
+    /// Admits the lock's holder and the next writer. The others wait without a connection, so that a busy store cannot
+    /// exhaust the pool.
+    /// </summary>
+    private readonly SemaphoreSlim _writers = new(2);
+
+    private readonly TimeSpan _lockTimeout;
     private readonly PostgresConnectionPool _pool;
     private readonly string _store;
     private readonly string[] _begin;
@@ -35,7 +43,7 @@ internal sealed class PostgresDatabase : Database
 
     public PostgresDatabase(PostgresConnectionPool pool, string store, string node, string[] migrations, TimeSpan lockTimeout)
     {
-        (_pool, _store) = (pool, store);
+        (_pool, _store, _lockTimeout) = (pool, store, lockTimeout);
         (_begin, _lock) = BuildLockingSql(store, lockTimeout);
         NotifySql = $"select pg_notify('{store}', '{node}')";
 
@@ -55,17 +63,18 @@ internal sealed class PostgresDatabase : Database
     /// </summary>
     public long Lease => UnfencedStores.Contains(_store) ? 0 : _pool.Lease?.Value ?? 0;
 
-    internal override (string Invariant, DbDataSource Source) AdoNet => ("Npgsql", _pool.AsyncSource);
+    internal override (string Invariant, DbDataSource Source) AdoNet => ("Npgsql", _pool.Source);
 
     protected override string BeginWriting => FencedBeginSql(Lease);
 
     protected override string BeginReading => "begin isolation level repeatable read read only";
 
     /// <summary>Returns a store's schema version, or 0 if it does not exist.</summary>
-    public static long VersionOf(DbConnection connection, string store) =>
-        connection.ReadNumber("select count(*) from pg_tables where schemaname = current_schema() and tablename = 'store'") == 0
+    public static async Task<long> VersionOf(DbConnection connection, string store) =>
+        await connection.ReadNumberAsync(
+            "select count(*) from pg_tables where schemaname = current_schema() and tablename = 'store'") == 0
             ? 0
-            : connection.ReadNumber("select version from store where name = @name", ("@name", store));
+            : await connection.ReadNumberAsync("select version from store where name = @name", ("@name", store));
 
     /// <summary>
     /// Returns SQL that begins an exclusive write transaction and fails if the given leader lease is no longer current.
@@ -92,30 +101,34 @@ internal sealed class PostgresDatabase : Database
 
     public override string ToString() => $"store {_store} in PostgreSQL";
 
-    public override DbConnection Open()
+    public override DbConnection Open() => Task.Run(OpenAsync).GetAwaiter().GetResult();
+
+    public override Task<T> WriteAsync<T>(Func<DbConnection, Task<T>> work) => Task.Run(async () =>
+    {
+        if (!await _writers.WaitAsync(_lockTimeout))
+        {
+            throw new DatabaseUnreachableException("The database does not answer.", new TimeoutException());
+        }
+
+        try
+        {
+            return await InTransaction(work);
+        }
+        finally
+        {
+            _writers.Release();
+        }
+    });
+
+    public override Task<T> ReadLongAsync<T>(Func<DbConnection, Task<T>> work) =>
+        Task.Run(() => base.ReadLongAsync(work));
+
+    public override async ValueTask<T> ReadAsync<T>(
+        Func<DbConnection, Task<T>> work, CancellationToken cancellation = default)
     {
         try
         {
-            // A leader keeps its lease on a rejected database, so that a standby that knows less does not take over.
-            return _store == NodeLease.Store ? _pool.Open() : _pool.OpenGuarded();
-        }
-        catch (NpgsqlException e)
-        {
-            throw Translate(e);
-        }
-    }
-
-    public override T Write<T>(Func<DbConnection, T> work) => ThreadPoolCompensation.Run(() => base.Write(work));
-
-    public override T Read<T>(Func<DbConnection, T> work) => ThreadPoolCompensation.Run(() => base.Read(work));
-
-    public override Task<T> WriteAsync<T>(Func<DbConnection, T> work) => _pool.Threads.Run(() => Write(work));
-
-    public override async ValueTask<T> ReadAsync<T>(Func<DbConnection, T> work, CancellationToken cancellation = default)
-    {
-        try
-        {
-            return await _pool.Threads.Run(() => Read(work)).WaitAsync(ReadTimeout, cancellation).ConfigureAwait(false);
+            return await ReadLongAsync(work).WaitAsync(ReadTimeout, cancellation).ConfigureAwait(false);
         }
         catch (TimeoutException e)
         {
@@ -123,7 +136,7 @@ internal sealed class PostgresDatabase : Database
         }
     }
 
-    public override void NotifyOtherNodes(DbConnection connection) => connection.Run(NotifySql);
+    public override Task NotifyOtherNodes(DbConnection connection) => connection.RunAsync(NotifySql);
 
     /// <summary>
     /// Vacuums in the background without waiting for autovacuum. See docs/operations/security.md for the data that can
@@ -132,7 +145,7 @@ internal sealed class PostgresDatabase : Database
     public override void PurgeDeleted(params ReadOnlySpan<string> tables)
     {
         var vacuum = $"vacuum (skip_locked) {string.Join(", ", tables!)}";
-        _ = _pool.Threads.Run(() => Read(connection => connection.RunLong(vacuum)));
+        _ = ReadLongAsync(connection => connection.RunLongAsync(vacuum));
     }
 
     public override void Close()
@@ -140,39 +153,40 @@ internal sealed class PostgresDatabase : Database
         // Nothing to close: all stores share one connection pool.
     }
 
-    internal override DateTimeOffset Now(DbConnection connection, TimeProvider machineTime) => DateTimeOffset.FromUnixTimeMilliseconds(
-        connection.ReadNumber("select (extract(epoch from clock_timestamp()) * 1000)::bigint"));
+    internal override async Task<DateTimeOffset> Now(DbConnection connection, TimeProvider machineTime) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(
+            await connection.ReadNumberAsync("select (extract(epoch from clock_timestamp()) * 1000)::bigint"));
 
-    internal override void AwaitWriters(DbConnection connection)
+    internal override async Task AwaitWriters(DbConnection connection)
     {
-        connection.Run("savepoint before_lead; set local lock_timeout = '3s'");
+        await connection.RunAsync("savepoint before_lead; set local lock_timeout = '3s'");
         try
         {
-            connection.Run($"select pg_advisory_xact_lock({LeaderLockKey})");
+            await connection.RunAsync($"select pg_advisory_xact_lock({LeaderLockKey})");
             return;
         }
         catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.LockNotAvailable)
         {
-            connection.Run("rollback to savepoint before_lead");
+            await connection.RunAsync("rollback to savepoint before_lead");
         }
 
         // A writer that holds the lock this long has crashed or stalled. Terminating it rolls its transaction back.
-        connection.Run(
+        await connection.RunAsync(
             $"""
              select pg_terminate_backend(pid) from pg_locks
              where locktype = 'advisory' and mode = 'ShareLock' and granted and objsubid = 1
                and database = (select oid from pg_database where datname = current_database())
                and (classid::bigint << 32) | objid::bigint = {LeaderLockKey}
              """);
-        connection.Run("set local lock_timeout = '25s'");
-        connection.RunLong($"select pg_advisory_xact_lock({LeaderLockKey})");
+        await connection.RunAsync("set local lock_timeout = '25s'");
+        await connection.RunLongAsync($"select pg_advisory_xact_lock({LeaderLockKey})");
     }
 
     internal override void FenceWrites(FencingToken lease) => _pool.Lease = lease;
 
     internal override void GuardConnections(IConnectionGuard guard) => _pool.Guard = guard;
 
-    internal override T RetryDuringOutage<T>(Func<T> work) => _pool.RetryPolicy.Execute(work);
+    internal override Task<T> RetryDuringOutage<T>(Func<Task<T>> work) => _pool.RetryPolicy.Execute(work);
 
     internal override IOException Translate(DbException e)
     {
@@ -188,9 +202,35 @@ internal sealed class PostgresDatabase : Database
         }
 
         // Clear the connection pool, because if one connection broke, the idle connections are broken too.
-        _pool.Clear();
+        _pool.Source.Clear();
         return new DatabaseUnreachableException(
             "The connection to the database was lost: whether the last write was kept shows when its command is sent again.", e);
+    }
+
+    private protected override async Task<DbConnection> OpenAsync()
+    {
+        var connection = _pool.Source.CreateConnection();
+        try
+        {
+            await connection.OpenAsync();
+
+            // A leader keeps its lease on a rejected database, so that a standby that knows less does not take over.
+            (_store == NodeLease.Store ? null : _pool.Guard)?.ThrowIfRejected();
+            return connection;
+        }
+        catch (NpgsqlException e)
+        {
+            throw Translate(e);
+        }
+        catch (ObjectDisposedException e)
+        {
+            throw new IOException("The store is closed: nothing was kept.", e);
+        }
+        catch (IOException)
+        {
+            await connection.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>

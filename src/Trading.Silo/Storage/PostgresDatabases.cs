@@ -61,7 +61,7 @@ public sealed class PostgresDatabases : IDatabases
             throw;
         }
 
-        _listener = new PostgresListener(_pool.AsyncSource, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
+        _listener = new PostgresListener(_pool.Source, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
     }
 
     /// <summary>Drops a disposable schema, such as a demo's, with all its stores.</summary>
@@ -73,11 +73,13 @@ public sealed class PostgresDatabases : IDatabases
         session.Run($"drop schema if exists {schema} cascade");
     }
 
-    public bool Exists(string store)
+    public bool Exists(string store) => ExistsAsync(store).GetAwaiter().GetResult();
+
+    public Task<bool> ExistsAsync(string store) => Task.Run(async () =>
     {
-        using var connection = _pool.Open();
-        return PostgresDatabase.VersionOf(connection, store) > 0;
-    }
+        await using var connection = await _pool.Source.OpenConnectionAsync();
+        return await PostgresDatabase.VersionOf(connection, store) > 0;
+    });
 
     public Database Open(string store, string[] steps, TimeSpan? patience = null)
     {
@@ -119,7 +121,7 @@ public sealed class PostgresDatabases : IDatabases
         connection.Run($"begin; {PostgresSchema.SynchronousCommitSql}");
         foreach (var stored in stores)
         {
-            PostgresSchema.Upgrade(connection, stored.Store, stored.Steps);
+            Task.Run(() => PostgresSchema.Upgrade(connection, stored.Store, stored.Steps)).GetAwaiter().GetResult();
             PostgresSqliteTransfer.Import(folder, stored, connection);
         }
 

@@ -64,7 +64,7 @@ internal sealed class PostgresListener : IDisposable
                 signal.Notify();
             }
         };
-        connection.Run("listen journal; listen log");
+        await connection.RunAsync("listen journal; listen log").ConfigureAwait(false);
         while (true)
         {
             foreach (var signal in _signals.Values)

@@ -36,10 +36,10 @@ internal static class PostgresReplication
     }
 
     /// <summary>Returns a message for the operator, or null if there is a synchronous replica or none at all.</summary>
-    public static string? FindRisk(DbConnection connection)
+    public static async Task<string?> FindRisk(DbConnection connection)
     {
         var (isRequired, hasReplica, isConnected) =
-            connection.ReadRow(Sql, row => (row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2)));
+            await connection.ReadRowAsync(Sql, row => (row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2)));
         if (isRequired && !isConnected)
         {
             return Disconnected;

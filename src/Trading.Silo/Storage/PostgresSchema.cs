@@ -31,23 +31,24 @@ internal static class PostgresSchema
     /// <exception cref="InvalidDataException">
     /// The store's schema was written by a later release of this program.
     /// </exception>
-    public static void Upgrade(DbConnection connection, string store, string[] migrations)
+    public static async Task Upgrade(DbConnection connection, string store, string[] migrations)
     {
         // Without the lock, two nodes that start at once would both create the table of versions.
-        connection.RunLong("set local lock_timeout = '60s'; select pg_advisory_xact_lock(hashtextextended(current_schema() || ' migration', 0))");
-        connection.Run("create table if not exists store (name text collate \"C\" primary key, version bigint not null)");
-        var version = PostgresDatabase.VersionOf(connection, store);
+        await connection.RunLongAsync("set local lock_timeout = '60s'; select pg_advisory_xact_lock(hashtextextended(current_schema() || ' migration', 0))");
+        await connection.RunAsync(
+            "create table if not exists store (name text collate \"C\" primary key, version bigint not null)");
+        var version = await PostgresDatabase.VersionOf(connection, store);
         foreach (var migration in SchemaMigrations.Pending($"Store {store}", version, migrations))
         {
-            connection.RunLong(ToPostgresDialect(migration));
+            await connection.RunLongAsync(ToPostgresDialect(migration));
         }
 
         if (version == 1)
         {
-            connection.RunLong(ByteCollationSql);
+            await connection.RunLongAsync(ByteCollationSql);
         }
 
-        connection.Run(
+        await connection.RunAsync(
             "insert into store (name, version) values (@name, @version) on conflict (name) do update set version = excluded.version",
             ("@name", store), ("@version", migrations.Length));
     }

@@ -23,7 +23,8 @@ internal static class PostgresSqliteTransfer
             var file = new SqliteFile(path, stored.Steps);
 
             // A backup may precede the first start of this release, which creates the newer tables.
-            var isCurrent = PostgresDatabase.VersionOf(from, stored.Store) == stored.Steps.Length;
+            var version = Task.Run(() => PostgresDatabase.VersionOf(from, stored.Store)).GetAwaiter().GetResult();
+            var isCurrent = version == stored.Steps.Length;
             file.Write(to =>
             {
                 foreach (var table in stored.Names.Where(table => isCurrent || Exists(from, table)))

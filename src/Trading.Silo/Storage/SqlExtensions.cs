@@ -3,7 +3,10 @@ using System.Globalization;
 
 namespace Trading.Silo.Storage;
 
-/// <summary>Provider-independent helpers for running SQL.</summary>
+/// <summary>
+/// Provider-independent helpers for running SQL. The synchronous ones are for SQLite-only stores, startup and offline
+/// maintenance. On SQLite, the asynchronous ones complete before they return.
+/// </summary>
 public static class SqlExtensions
 {
     /// <summary>Runs statements and returns the number of changed rows.</summary>
@@ -17,9 +20,7 @@ public static class SqlExtensions
     /// <summary>Runs a statement without a timeout, such as an index build.</summary>
     public static int RunLong(this DbConnection connection, string sql)
     {
-        using var command = connection.CreateCommand();
-        command.CommandText = sql;
-        command.CommandTimeout = 0;
+        using var command = LongCommand(connection, sql);
         return command.ExecuteNonQuery();
     }
 
@@ -28,9 +29,7 @@ public static class SqlExtensions
         this DbConnection connection, string sql, params ReadOnlySpan<(string Name, object? Value)> parameters)
     {
         using var statement = new Statement(connection, sql, parameters);
-
-        // Convert instead of casting, because PostgreSQL returns a sum of integers as a decimal.
-        return statement.Command.ExecuteScalar() is { } number and not DBNull ? Convert.ToInt64(number, CultureInfo.InvariantCulture) : 0;
+        return ToNumber(statement.Command.ExecuteScalar());
     }
 
     /// <summary>
@@ -65,9 +64,76 @@ public static class SqlExtensions
         return reader.Read() ? row(reader) : default;
     }
 
+    /// <inheritdoc cref="Run"/>
+    public static async Task<int> RunAsync(
+        this DbConnection connection, string sql, params (string Name, object? Value)[] parameters)
+    {
+        using var statement = new Statement(connection, sql, parameters);
+        return await statement.Command.ExecuteNonQueryAsync().ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="RunLong"/>
+    public static async Task<int> RunLongAsync(this DbConnection connection, string sql)
+    {
+        using var command = LongCommand(connection, sql);
+        return await command.ExecuteNonQueryAsync().ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="ReadNumber"/>
+    public static async Task<long> ReadNumberAsync(
+        this DbConnection connection, string sql, params (string Name, object? Value)[] parameters)
+    {
+        using var statement = new Statement(connection, sql, parameters);
+        return ToNumber(await statement.Command.ExecuteScalarAsync().ConfigureAwait(false));
+    }
+
+    /// <inheritdoc cref="ReadRows"/>
+    public static async Task<List<T>> ReadRowsAsync<T>(
+        this DbConnection connection,
+        string sql,
+        Func<DbDataReader, T> row,
+        params (string Name, object? Value)[] parameters)
+    {
+        using var statement = new Statement(connection, sql, parameters);
+        var reader = await statement.Command.ExecuteReaderAsync().ConfigureAwait(false);
+        await using var closing = reader.ConfigureAwait(false);
+        var rows = new List<T>();
+        while (await reader.ReadAsync().ConfigureAwait(false))
+        {
+            rows.Add(row(reader));
+        }
+
+        return rows;
+    }
+
+    /// <inheritdoc cref="ReadRow"/>
+    public static async Task<T?> ReadRowAsync<T>(
+        this DbConnection connection,
+        string sql,
+        Func<DbDataReader, T> row,
+        params (string Name, object? Value)[] parameters)
+    {
+        using var statement = new Statement(connection, sql, parameters);
+        var reader = await statement.Command.ExecuteReaderAsync().ConfigureAwait(false);
+        await using var closing = reader.ConfigureAwait(false);
+        return await reader.ReadAsync().ConfigureAwait(false) ? row(reader) : default;
+    }
+
     /// <summary>The bytes of a column, or null.</summary>
     public static byte[]? Bytes(this DbDataReader reader, int column) =>
         reader.IsDBNull(column) ? null : (byte[])reader.GetValue(column);
+
+    /// <summary>Converts instead of casting, because PostgreSQL returns a sum of integers as a decimal.</summary>
+    private static long ToNumber(object? value) =>
+        value is null or DBNull ? 0 : Convert.ToInt64(value, CultureInfo.InvariantCulture);
+
+    private static DbCommand LongCommand(DbConnection connection, string sql)
+    {
+        var command = connection.CreateCommand();
+        command.CommandText = sql;
+        command.CommandTimeout = 0;
+        return command;
+    }
 
     /// <summary>A statement with its values, for one use.</summary>
     private readonly struct Statement : IDisposable

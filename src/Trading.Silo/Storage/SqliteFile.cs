@@ -8,7 +8,7 @@ namespace Trading.Silo.Storage;
 
 /// <summary>
 /// A SQLite database file in write-ahead log mode. Deleted data is overwritten, and by default every commit is flushed
-/// to disk.
+/// to disk. Reads run on the calling thread, because a page loads in less time than a switch to another thread takes.
 /// </summary>
 public sealed class SqliteFile : Database
 {
@@ -148,25 +148,17 @@ public sealed class SqliteFile : Database
         }
     }
 
-    public override T Write<T>(Func<DbConnection, T> work)
+    public override T Write<T>(Func<DbConnection, Task<T>> work)
     {
         // Serialize writers in the process, because SQLite does not queue them and only retries.
         using var scope = _writeLock.EnterScope();
-        return base.Write(work);
+        return InTransaction(work).GetAwaiter().GetResult();
     }
 
-    public override Task<T> WriteAsync<T>(Func<DbConnection, T> work) => _writer.Run(() => Write(work));
-
-    /// <summary>
-    /// Reads synchronously, because SQLite pages are either cached or load in less time than a switch to another thread
-    /// takes.
-    /// </summary>
-    public override ValueTask<T> ReadAsync<T>(Func<DbConnection, T> work, CancellationToken cancellation = default) => new(Read(work));
+    public override Task<T> WriteAsync<T>(Func<DbConnection, Task<T>> work) => _writer.Run(() => Write(work));
 
     /// <summary>Does nothing, because no other node uses the file.</summary>
-    public override void NotifyOtherNodes(DbConnection connection)
-    {
-    }
+    public override Task NotifyOtherNodes(DbConnection connection) => Task.CompletedTask;
 
     /// <summary>
     /// Checkpoints and truncates the write-ahead log, so that it retains no erased bytes. Retries later if a reader

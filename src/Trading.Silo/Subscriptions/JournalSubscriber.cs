@@ -40,7 +40,7 @@ public abstract class JournalSubscriber : Subscription
     private readonly List<Action> _afterCommit = [];
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly AsyncLocal<object?> _callerScope = new();
-    private readonly Lock _loadLock = new();
+    private readonly CooperativeLock _loadLock = new();
     private readonly AsyncSignal _rowsChanged = new();
     private volatile object? _scope;
     private volatile bool _isLoaded;
@@ -117,7 +117,7 @@ public abstract class JournalSubscriber : Subscription
             return;
         }
 
-        lock (_loadLock)
+        using (_loadLock.Enter())
         {
             if (!_isLoaded)
             {

@@ -13,6 +13,7 @@ namespace Trading.Silo.Subscriptions;
 /// hashes. In PostgreSQL all nodes share the store but only the leader can write, so a new leader continues from the
 /// old leader's checkpoints.
 /// </summary>
+/// <remarks>Reads block their caller, because the released read model interfaces are synchronous.</remarks>
 internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, IAtRestKey key, ILogger log)
 {
     public const string Store = "subscriptions";
@@ -37,8 +38,8 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
         ? RebuildableSqliteFile.Open(files.PathOf(Store), Migrations, log)
         : databases.Open(Store, Migrations);
 
-    public static void Clear(DbConnection connection) =>
-        connection.Run("delete from read_checkpoint; delete from read_term; delete from read_row");
+    public static Task Clear(DbConnection connection) =>
+        connection.RunAsync("delete from read_checkpoint; delete from read_term; delete from read_row");
 
     /// <summary>
     /// Returns the subscriber's stored journal position. Returns null if there is none, or if it was stored for a
@@ -46,7 +47,7 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     /// </summary>
     public long? Checkpoint(string subscriber, int version)
     {
-        var (position, fingerprint) = _database.Read(connection => connection.ReadRow(
+        var (position, fingerprint) = _database.Read(connection => connection.ReadRowAsync(
             "select position, fingerprint from read_checkpoint where subscriber = @name and version = @version",
             row => (row.GetInt64(0), row.Bytes(1)),
             ("@name", subscriber), ("@version", version)));
@@ -56,7 +57,7 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
             : null;
     }
 
-    public void Reset(string subscriber) => _database.Write(connection => connection.Run(
+    public void Reset(string subscriber) => _database.Write(connection => connection.RunAsync(
         """
         delete from read_checkpoint where subscriber = @name;
         delete from read_term where id in (select id from read_row where subscriber = @name);
@@ -68,12 +69,17 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     public async Task Commit(string subscriber, int version, long position, List<RowChange> changes, FaultInjectionPoints faults)
     {
         var fingerprint = await journal.Database.ReadAsync(connection => Fingerprint(connection, position));
-        await _database.WriteAsync(connection =>
+        await _database.WriteAsync(async connection =>
         {
-            var last = connection.ReadNumber("select max(inserted) from read_row where subscriber = @name", ("@name", subscriber));
-            changes.ForEach(change => Write(connection, subscriber, change, ++last));
+            var last = await connection.ReadNumberAsync(
+                "select max(inserted) from read_row where subscriber = @name", ("@name", subscriber));
+            foreach (var change in changes)
+            {
+                await Write(connection, subscriber, change, ++last);
+            }
+
             faults.At("subscription.before-checkpoint");
-            connection.Run(
+            await connection.RunAsync(
                 """
                 insert into read_checkpoint (subscriber, version, position, fingerprint)
                 values (@name, @version, @position, @fingerprint)
@@ -85,12 +91,13 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     }
 
     public byte[]? Get(string table, string rowKey) => _database.Read(connection =>
-        connection.ReadRow("select id, body from read_row where id = @id", Decrypt, ("@id", Hash("key", table, rowKey))));
+        connection.ReadRowAsync(
+            "select id, body from read_row where id = @id", Decrypt, ("@id", Hash("key", table, rowKey))));
 
     public List<byte[]> Page(string table, string term, int skip, int take, bool descending, long? after = null)
     {
         var order = descending ? "t.sort_key desc, t.inserted desc" : "t.sort_key, t.inserted";
-        return _database.Read(connection => connection.ReadRows(
+        return _database.Read(connection => connection.ReadRowsAsync(
             $"""
              select r.id, r.body
              from (select id, sort_key, inserted from read_term t
@@ -102,7 +109,8 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     }
 
     public int Count(string table, string term) => (int)_database.Read(connection =>
-        connection.ReadNumber("select count(*) from read_term where term = @term", ("@term", Hash("term", table, term))));
+        connection.ReadNumberAsync(
+            "select count(*) from read_term where term = @term", ("@term", Hash("term", table, term))));
 
     /// <summary>
     /// Counts the rows that have any of the index terms, and returns a function that reads a page of those rows in
@@ -119,8 +127,9 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
         (string, object?)[] values = [.. wanted.Concat(excluded).Select(one => (one.Key, (object?)one.Value))];
         var matches = "select distinct id, sort_key, inserted from read_term "
             + $"where term in ({string.Join(", ", wanted.Keys)}) and id not in ({string.Join(", ", excluded.Keys)})";
-        var count = _database.Read(connection => connection.ReadNumber($"select count(*) from ({matches}) t", values));
-        return ((int)count, (skip, take) => _database.Read(connection => connection.ReadRows(
+        var count = _database.Read(connection => connection.ReadNumberAsync(
+            $"select count(*) from ({matches}) t", values));
+        return ((int)count, (skip, take) => _database.Read(connection => connection.ReadRowsAsync(
             $"""
              select r.id, r.body from ({matches} order by sort_key desc, inserted desc limit @take offset @skip) t
              join read_row r on r.id = t.id order by t.sort_key desc, t.inserted desc
@@ -133,17 +142,17 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
 
     public void Close() => _database.Close();
 
-    private void Write(DbConnection connection, string subscriber, RowChange change, long next)
+    private async Task Write(DbConnection connection, string subscriber, RowChange change, long next)
     {
         var id = Hash("key", change.Table, change.Key);
-        connection.Run("delete from read_term where id = @id", ("@id", id));
+        await connection.RunAsync("delete from read_term where id = @id", ("@id", id));
         if (change.Json is null)
         {
-            connection.Run("delete from read_row where id = @id", ("@id", id));
+            await connection.RunAsync("delete from read_row where id = @id", ("@id", id));
             return;
         }
 
-        connection.Run(
+        await connection.RunAsync(
             """
             insert into read_row (id, subscriber, inserted, body) values (@id, @name, @next, @body)
             on conflict (id) do update set body = excluded.body
@@ -151,7 +160,7 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
             ("@id", id), ("@name", subscriber), ("@next", next), ("@body", key.Encrypt(change.Json, id)));
         foreach (var term in change.Terms)
         {
-            connection.Run(
+            await connection.RunAsync(
                 "insert into read_term (id, term, sort_key, inserted) select id, @term, @order, inserted from read_row where id = @id",
                 ("@id", id), ("@term", Hash("term", change.Table, term)), ("@order", change.Order));
         }
@@ -164,10 +173,11 @@ internal sealed class ReadModelStore(IDatabases databases, SqlJournal journal, I
     /// salt of the event at the checkpoint's position, which differs between journals. It is computed with the data
     /// key, so it also differs between keys.
     /// </summary>
-    private byte[] Fingerprint(DbConnection connection, long position) => Hash("checkpoint", "", connection.ReadRow(
-        "select previous, salt from event where position = @position",
-        row => Convert.ToHexString([.. row.Bytes(0)!, .. row.Bytes(1)!]),
-        ("@position", position)) ?? "");
+    private async Task<byte[]> Fingerprint(DbConnection connection, long position) =>
+        Hash("checkpoint", "", await connection.ReadRowAsync(
+            "select previous, salt from event where position = @position",
+            row => Convert.ToHexString([.. row.Bytes(0)!, .. row.Bytes(1)!]),
+            ("@position", position)) ?? "");
 
     private byte[] Hash(string purpose, string table, string text) =>
         key.KeyedHash(Encoding.UTF8.GetBytes($"read model {purpose}\n{table}\n{text}")).ToArray()[..HashSize];

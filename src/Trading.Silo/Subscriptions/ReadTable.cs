@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Trading.Grains.Shell;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Subscriptions;
 
@@ -20,7 +21,7 @@ public sealed class ReadTable<T> : IReadTable
     private readonly Func<T, bool> _isOpen;
     private readonly Func<T, IEnumerable<string>> _terms;
     private readonly Func<T, long> _order;
-    private readonly Lock _caching = new();
+    private readonly CooperativeLock _caching = new();
     private readonly WeakReference<StrongBox<ImmutableDictionary<string, T>>?> _all = new(null);
     private volatile ImmutableDictionary<string, T> _open = [];
     private Draft _accepted = new([], []);
@@ -114,7 +115,7 @@ public sealed class ReadTable<T> : IReadTable
     public IEnumerable<T> All()
     {
         _owner.Load();
-        lock (_caching)
+        using (_caching.Enter())
         {
             if (!_all.TryGetTarget(out var cache))
             {
@@ -165,7 +166,7 @@ public sealed class ReadTable<T> : IReadTable
     {
         foreach (var (key, change) in _accepted.Changes)
         {
-            lock (_caching)
+            using (_caching.Enter())
             {
                 if (_all.TryGetTarget(out var cache))
                 {

@@ -19,7 +19,7 @@ public sealed class SubscriptionRuntime(
     : IDisposable
 {
     private readonly ConcurrentDictionary<string, Subscription> _subscriptions = [];
-    private readonly Lock _opening = new();
+    private readonly CooperativeLock _opening = new();
     private ReadModelStore? _store;
 
     public IEnumerable<ReadModelState> States => Subscriptions.SelectMany(one => one.States);
@@ -54,7 +54,7 @@ public sealed class SubscriptionRuntime(
     {
         get
         {
-            lock (_opening)
+            using (_opening.Enter())
             {
                 return _store ??= new ReadModelStore(databases, journal, key, Logs.CreateLogger<ReadModelStore>());
             }
@@ -104,7 +104,7 @@ public sealed class SubscriptionRuntime(
 
     public void Dispose()
     {
-        lock (_opening)
+        using (_opening.Enter())
         {
             _store?.Close();
         }

@@ -267,7 +267,7 @@ public abstract class BackupTests : IDisposable
         await restored.StartAsync();
         await using var content = await restored.Services.GetRequiredService<IDocumentStore>().Open(Digest.Of(statement));
         Assert.Equal(Digest.Of(statement), await Sm3.HashAsync(content!));
-        restored.Services.GetRequiredService<RecordingMonitor>().Check(CancellationToken.None);
+        await restored.Services.GetRequiredService<RecordingMonitor>().Check(CancellationToken.None);
         await restored.Services.GetRequiredService<HealthMonitor>().Refresh(CancellationToken.None);
         Assert.Contains(new ComponentHealth(HealthComponent.Recordings, health), restored.Services.GetRequiredService<IHealthProvider>().GetHealth().Parts);
         await restored.StopAsync();

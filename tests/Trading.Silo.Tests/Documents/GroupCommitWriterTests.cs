@@ -21,10 +21,14 @@ public abstract class GroupCommitWriterTests : IDisposable
         using var begun = new SemaphoreSlim(0);
 
         // The other writes queue up while the first is blocked.
-        var first = writes.Write(_ => begun.Wait());
-        var others = Enumerable.Range(1, 20).Select(id => writes.Write(connection =>
+        var first = writes.Write(_ =>
         {
-            connection.Run("insert into note (id) values (@id)", ("@id", id == 7 ? 6 : id));
+            begun.Wait();
+            return Task.CompletedTask;
+        });
+        var others = Enumerable.Range(1, 20).Select(id => writes.Write(async connection =>
+        {
+            await connection.RunAsync("insert into note (id) values (@id)", ("@id", id == 7 ? 6 : id));
             return id == 9 ? throw new InvalidOperationException("refused") : id;
         })).ToArray();
         begun.Release();

@@ -53,16 +53,16 @@ public abstract class FeedStoreTests : IDisposable
     {
         var queue = new WebhookQueue(Store, new WebhookKey(Person.Party, new WebhookId("w")));
         var (now, calls) = (Start, new List<(string Id, TimeSpan After)>());
-        Store.Database.Write(connection =>
+        Store.Database.Write(async connection =>
         {
-            queue.Add(connection, Item("never"), now);
-            queue.Add(connection, Item("taken"), now);
-            while (queue.Next(connection) is var (number, message))
+            await queue.Add(connection, Item("never"), now);
+            await queue.Add(connection, Item("taken"), now);
+            while (await queue.Next(connection) is var (number, message))
             {
                 now = message.Delivery.NextAt ?? now;
                 calls.Add((message.Delivery.Id, now - Start));
                 var attempt = message.Delivery.Id == "taken" ? new WebhookAttempt(now, WebhookOutcome.Accepted, 200) : Failed;
-                queue.Save(connection, number, message with { Delivery = WebhookQueue.AfterAttempt(message.Delivery, attempt, null, now) });
+                await queue.Save(connection, number, message with { Delivery = WebhookQueue.AfterAttempt(message.Delivery, attempt, null, now) });
             }
         });
 
@@ -76,10 +76,13 @@ public abstract class FeedStoreTests : IDisposable
     {
         var queue = new WebhookQueue(Store, new WebhookKey(Person.Party, new WebhookId("w")));
         var delivered = new WebhookMessage(new WebhookDelivery("over", "test", null, Start, WebhookDeliveryState.Delivered, 1, null, null), null);
-        Store.Database.Write(connection =>
+        Store.Database.Write(async connection =>
         {
-            queue.Add(connection, Item("waits"), Start);
-            Enumerable.Range(0, FeedLimits.ShownDeliveries + 1).ToList().ForEach(_ => queue.Add(connection, delivered));
+            await queue.Add(connection, Item("waits"), Start);
+            for (var i = 0; i <= FeedLimits.ShownDeliveries; i++)
+            {
+                await queue.Add(connection, delivered);
+            }
         });
 
         Assert.Equal("waits", Store.Database.Read(queue.Next)!.Value.Message.Delivery.Id);

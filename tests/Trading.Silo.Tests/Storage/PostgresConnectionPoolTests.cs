@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Tests.Storage;
@@ -31,6 +32,27 @@ public sealed class PostgresConnectionPoolTests
 
         static Task Queue(Action work) =>
             Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.PreferFairness, TaskScheduler.Default);
+    }
+
+    [StoreFact]
+    public async Task Writers_of_a_locked_store_leave_connections_for_readers()
+    {
+        using var databases = new PostgresDatabases($"{PostgresServer.NewSchema()};Maximum Pool Size=5");
+        var store = OpenNotes(databases);
+        using var holder = store.Open();
+        holder.Run("begin; lock table note in share mode");
+
+        var writers = Enumerable.Range(0, 80).Select(id =>
+            store.WriteAsync(connection => connection.RunAsync(
+                "insert into note values (@id)", ("@id", id)))).ToArray();
+        Assert.Equal(0, await store.ReadAsync(CountNotes));
+        holder.Run("rollback");
+        await Task.WhenAll(writers);
+
+        Assert.Equal(80, await store.ReadAsync(CountNotes));
+
+        static Task<long> CountNotes(DbConnection connection) => connection.ReadNumberAsync(
+            "select count(*) from note");
     }
 
     [StoreFact]

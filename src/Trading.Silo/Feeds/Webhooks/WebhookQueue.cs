@@ -34,15 +34,19 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
         return delivery with { State = state, Attempts = delivery.Attempts + 1, Last = attempt, NextAt = state != WebhookDeliveryState.Waiting ? null : next < end ? next : end };
     }
 
-    public void Add(DbConnection connection, AddressedFeedItem item, DateTimeOffset now) => Add(connection, new WebhookMessage(
+    public Task Add(DbConnection connection, AddressedFeedItem item, DateTimeOffset now) => Add(connection, new WebhookMessage(
         new WebhookDelivery(item.Item.Id, JsonNamingPolicy.SnakeCaseLower.ConvertName(item.Item.Kind.ToString()), item.Item.Tender, Floor(now), WebhookDeliveryState.Waiting, 0, null, null),
         item));
 
-    public void Add(DbConnection connection, WebhookMessage message) =>
-        Save(connection, connection.ReadNumber("select max(number) from feed_delivery where hook = @hook", ("@hook", store.KeyedHash(_name))) + 1, message);
+    public async Task Add(DbConnection connection, WebhookMessage message)
+    {
+        var last = await connection.ReadNumberAsync(
+            "select max(number) from feed_delivery where hook = @hook", ("@hook", store.KeyedHash(_name)));
+        await Save(connection, last + 1, message);
+    }
 
     /// <summary>Returns the pending message that is due first, with its number, or null.</summary>
-    public (long Number, WebhookMessage Message)? Next(DbConnection connection) => connection.ReadRow<(long, WebhookMessage)?>(
+    public Task<(long Number, WebhookMessage Message)?> Next(DbConnection connection) => connection.ReadRowAsync<(long, WebhookMessage)?>(
         "select number, box from feed_delivery where hook = @hook and due is not null order by due, number limit 1",
         row => (row.GetInt64(0), store.Decrypt<WebhookMessage>(row.Bytes(1)!, _name)), ("@hook", store.KeyedHash(_name)));
 
@@ -50,10 +54,10 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
     /// Saves a message's delivery state. If the delivery is finished, drops the payload and deletes the webhook's old
     /// finished messages.
     /// </summary>
-    public void Save(DbConnection connection, long number, WebhookMessage message)
+    public async Task Save(DbConnection connection, long number, WebhookMessage message)
     {
         var (hookHash, isPending) = (store.KeyedHash(_name), message.Delivery.State == WebhookDeliveryState.Waiting);
-        connection.Run(
+        await connection.RunAsync(
             $"""
             insert into feed_delivery (hook, number, due, box) values (@hook, @number, {(isPending ? "@due" : "null")}, @box)
             on conflict (hook, number) do update set due = excluded.due, box = excluded.box
@@ -62,21 +66,22 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
             ("@box", store.Encrypt(isPending ? message : message with { Item = null }, _name)));
         if (!isPending)
         {
-            connection.Run(
+            await connection.RunAsync(
                 "delete from feed_delivery where hook = @hook and due is null and number <= (select max(number) from feed_delivery where hook = @hook) - @kept",
                 ("@hook", hookHash), ("@kept", FeedLimits.ShownDeliveries));
         }
     }
 
     /// <summary>Returns the recent deliveries, newest first.</summary>
-    public ImmutableArray<WebhookDelivery> RecentDeliveries(DbConnection connection) =>
+    public async Task<ImmutableArray<WebhookDelivery>> RecentDeliveries(DbConnection connection) =>
     [
-        .. connection.ReadRows(
+        .. await connection.ReadRowsAsync(
             "select box from feed_delivery where hook = @hook order by number desc limit @rows",
             row => store.Decrypt<WebhookMessage>(row.Bytes(0)!, _name).Delivery, ("@hook", store.KeyedHash(_name)), ("@rows", FeedLimits.ShownDeliveries)),
     ];
 
-    public void Drop(DbConnection connection) => connection.Run("delete from feed_delivery where hook = @hook", ("@hook", store.KeyedHash(_name)));
+    public Task Drop(DbConnection connection) =>
+        connection.RunAsync("delete from feed_delivery where hook = @hook", ("@hook", store.KeyedHash(_name)));
 }
 
 /// <summary>A stored webhook message with its delivery state.</summary>

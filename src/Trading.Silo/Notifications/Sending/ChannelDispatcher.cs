@@ -93,7 +93,13 @@ internal sealed class ChannelDispatcher(
             return;
         }
 
-        await store.Database.WriteAsync(connection => Array.ForEach(finished, message => store.Save(connection, message)));
+        await store.Database.WriteAsync(async connection =>
+        {
+            foreach (var message in finished)
+            {
+                await store.Save(connection, message);
+            }
+        });
         foreach (var message in finished)
         {
             _finished.TryDequeue(out _);

@@ -50,10 +50,10 @@ internal sealed class TenderNotificationJob(
             // Save a checkpoint. After a restart, the job reprocesses tenders that ended later than the checkpoint, and
             // the queue drops the duplicate messages.
             var next = checkpoint with { Position = snapshot.Position };
-            await store.Database.WriteAsync(connection =>
+            await store.Database.WriteAsync(async connection =>
             {
-                store.Save(connection, CheckpointKey, next);
-                MessageStore.DeleteBefore(connection, now - MessageLimits.KeptFor);
+                await store.Save(connection, CheckpointKey, next);
+                await MessageStore.DeleteBefore(connection, now - MessageLimits.KeptFor);
             });
             (_checkpoint, _nextCleanup) = (next, now.AddHours(1));
             foreach (var (id, _) in _progress.Where(progress => progress.Value.Next == DateTimeOffset.MaxValue && !snapshot.Index.Running.ContainsKey(progress.Key)).ToList())

@@ -20,11 +20,11 @@ internal static class RecordedSegments
         journal.ReadNumber("select count(*) from event where type = @type", ("@type", Type));
 
     /// <summary>Returns the path of each segment, relative to the recordings folder.</summary>
-    public static IEnumerable<string> Paths(DbConnection journal, IAtRestKey key)
+    public static async IAsyncEnumerable<string> Paths(DbConnection journal, IAtRestKey key)
     {
         var cipher = new JournalRowCipher(key);
         var last = (Stream: IRecordingsGrain.Kind + "-", Version: 0L);
-        while (journal.ReadRows(
+        while (await journal.ReadRowsAsync(
             $"""
              select {JournalSchema.Columns} from event
              where (stream, version) > (@stream, @version) and stream < @end and type = @type

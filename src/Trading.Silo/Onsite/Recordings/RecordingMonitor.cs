@@ -20,30 +20,32 @@ internal sealed partial class RecordingMonitor(
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
         Task.FromResult(_missing == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded("Recording segments are missing."));
 
-    internal void Check(CancellationToken cancellation)
+    internal async Task Check(CancellationToken cancellation)
     {
         var folder = options.Recordings.FolderIn(options.Data);
-        var missing = journal.Database.Read(connection => RecordedSegments.Paths(connection, key).Count(path =>
-        {
-            cancellation.ThrowIfCancellationRequested();
-            return !File.Exists(Path.Combine(folder, path));
-        }));
+        var missing = await journal.Database.ReadLongAsync(async connection => await RecordedSegments
+            .Paths(connection, key).CountAsync(IsMissing, cancellation));
         if (missing > 0 && missing != _missing)
         {
             SegmentsMissing(log, missing, folder);
         }
 
         _missing = missing;
+
+        bool IsMissing(string path)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return !File.Exists(Path.Combine(folder, path));
+        }
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         jobs.Run("missing-recordings", Execute, stoppingToken);
 
-    private Task Execute(JobRun run)
+    private async Task Execute(JobRun run)
     {
-        Check(run.Cancellation);
+        await Check(run.Cancellation);
         run.RerunAfter(_missing == 0 ? NormalInterval : IntervalWhileMissing);
-        return Task.CompletedTask;
     }
 
     [LoggerMessage(Level = LogLevel.Warning,

@@ -26,26 +26,27 @@ internal sealed class MemberDraftTable(IDatabases databases) : IDisposable
 
     private readonly Lazy<Database> _database = new(() => databases.Open(Store, Migrations), LazyThreadSafetyMode.PublicationOnly);
 
-    private bool Exists => _database.IsValueCreated || databases.Exists(Store);
-
     public async Task<MemberDraft> Read(DraftOwner owner) =>
-        Exists ? await _database.Value.ReadAsync(connection => Read(connection, owner)) : new MemberDraft(0, null);
+        await Exists() ? await _database.Value.ReadAsync(connection => Read(connection, owner)) : new(0, null);
 
-    public Task<MemberDraftAnswer> Save(DraftOwner owner, long version, string content) => _database.Value.WriteAsync(connection =>
+    public Task<MemberDraftAnswer> Save(DraftOwner owner, long version, string content) => _database.Value.WriteAsync(async connection =>
     {
-        var changed = connection.Run(
+        var changed = await connection.RunAsync(
             version == 0
                 ? "insert into member_draft (tender, lot, seat, version, content) values (@tender, @lot, @seat, @version + 1, @content) on conflict do nothing"
                 : $"update member_draft set version = version + 1, content = @content where {OwnerCondition} and version = @version",
             [.. KeyOf(owner), ("@version", version), ("@content", content)]);
-        return changed == 1 ? new MemberDraftAnswer(true, new MemberDraft(version + 1, null)) : new MemberDraftAnswer(false, Read(connection, owner));
+        return changed == 1
+            ? new MemberDraftAnswer(true, new MemberDraft(version + 1, null))
+            : new MemberDraftAnswer(false, await Read(connection, owner));
     });
 
-    public async Task<List<DraftOwner>> OwnersIn(TenderId tender) => !Exists ? [] : await _database.Value.ReadAsync(connection => connection.ReadRows(
+    public async Task<List<DraftOwner>> OwnersIn(TenderId tender) => !await Exists() ? [] : await _database.Value.ReadAsync(connection => connection.ReadRowsAsync(
         "select lot, seat from member_draft where tender = @tender",
         row => new DraftOwner(tender, LotId.Create(row.GetString(0)), row.GetString(1)), ("@tender", tender.Value)));
 
-    public Task Delete(DraftOwner owner) => _database.Value.WriteAsync(connection => connection.Run($"delete from member_draft where {OwnerCondition}", KeyOf(owner)));
+    public Task Delete(DraftOwner owner) => _database.Value.WriteAsync(connection => connection.RunAsync(
+        $"delete from member_draft where {OwnerCondition}", KeyOf(owner)));
 
     public void Dispose()
     {
@@ -55,7 +56,9 @@ internal sealed class MemberDraftTable(IDatabases databases) : IDisposable
         }
     }
 
-    private static MemberDraft Read(DbConnection connection, DraftOwner owner) => connection.ReadRow(
+    private async Task<bool> Exists() => _database.IsValueCreated || await databases.ExistsAsync(Store);
+
+    private static async Task<MemberDraft> Read(DbConnection connection, DraftOwner owner) => await connection.ReadRowAsync(
         $"select version, content from member_draft where {OwnerCondition}", row => new MemberDraft(row.GetInt64(0), row.GetString(1)), KeyOf(owner)) ?? new(0, null);
 
     private static (string, object?)[] KeyOf(DraftOwner owner) => [("@tender", owner.Tender.Value), ("@lot", owner.Lot.Value), ("@seat", owner.Seat)];
