@@ -53,7 +53,10 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         _keys = _index.ReadOrCreateKeys().GetAwaiter().GetResult();
         _wholeWriter = new WholeDocumentWriter(_files, _committer, _keys, _options.MaximumDocument, _faults);
         Converter = new PlaintextFileEncryptor(_files, _index, _committer, _keys, _faults);
+        Staging = new StagingArea(_files, () => new(_keys), _options.MaximumDocument);
     }
+
+    internal StagingArea Staging { get; }
 
     internal PlaintextFileEncryptor Converter { get; }
 
@@ -351,21 +354,9 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     internal IAsyncEnumerable<Digest> RestrictedDocuments() => _index.RestrictedDocuments();
 
     /// <summary>Commits a document that a worker wrote, as if <see cref="Put"/> had stored it.</summary>
-    internal async Task CommitStaged(StagedDocument staged, CancellationToken cancellation)
-    {
-        try
-        {
-            await _committer.Commit(
-                staged.Document, head: null, DocumentIndex.PlatformClaimant, staged.FileName, done: false, Expiry,
-                cancellation).ConfigureAwait(false);
-        }
-        finally
-        {
-            await DiscardStaged(staged).ConfigureAwait(false);
-        }
-    }
-
-    internal Task DiscardStaged(StagedDocument staged) => _files.Delete(staged.FileName).AsTask();
+    internal async Task CommitStaged(StagedDocument staged, CancellationToken cancellation) => await _committer.Commit(
+        staged.Document, head: null, DocumentIndex.PlatformClaimant, staged.FileName, done: false, Expiry,
+        cancellation).ConfigureAwait(false);
 
     /// <summary>Reads a whole document and compares it with its digest.</summary>
     internal Task<bool> IsIntact(Digest digest, long size, CancellationToken cancellation) =>

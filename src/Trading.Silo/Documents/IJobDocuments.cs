@@ -18,8 +18,6 @@ internal interface IJobDocuments
     ValueTask<Stream?> Open(Digest digest, CancellationToken cancellation);
 
     ValueTask<StoredDocument> Add(PartyId owner, Stream content, CancellationToken cancellation);
-
-    Task DiscardStaged();
 }
 
 /// <summary>A restricted document in a temporary file, which only the leader can commit.</summary>
@@ -44,6 +42,4 @@ internal sealed class LeaderJobDocuments(IDocumentStore store) : IJobDocuments
 
     public ValueTask<StoredDocument> Add(PartyId owner, Stream content, CancellationToken cancellation) =>
         store.Put(DocumentClass.Restricted, owner, content, cancellation);
-
-    public Task DiscardStaged() => Task.CompletedTask;
 }

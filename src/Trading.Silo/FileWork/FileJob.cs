@@ -49,4 +49,7 @@ internal sealed record FileJobStatus(int Done, int Total)
 
     /// <summary>The documents that the job wrote and the leader has yet to commit.</summary>
     public ImmutableArray<StagedDocument> Staged { get; init; } = [];
+
+    /// <summary>A file that the leader reads once and does not keep as a document.</summary>
+    public StagedDocument? Output { get; init; }
 }

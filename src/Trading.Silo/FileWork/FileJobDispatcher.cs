@@ -16,54 +16,83 @@ internal sealed partial class FileJobDispatcher(
 
     private long _warnedAt;
 
-    /// <summary>Runs a job and commits its documents. Call it from a turn of the <see cref="FileWorkQueue"/>.</summary>
+    /// <summary>Runs a job and commits its documents. The caller limits the number of jobs.</summary>
+    /// <param name="readOutput">Reads the job's output, if it has one. After a failure it is called again.</param>
     public async Task<TResult> Run<TResult>(
-        FileJob job, CancellationToken cancellation, Action<int, int>? report = null)
+        FileJob job, CancellationToken cancellation, Action<int, int>? report = null,
+        Func<Stream, Task>? readOutput = null)
         where TResult : FileJobResult
     {
-        if (sharing.IsEnabled && job.MayLeaveLeader && await TryInCluster(job, report, cancellation) is { } result)
+        if (sharing.IsEnabled && job.MayLeaveLeader && await TryInCluster() is { IsAdverse: false } result)
         {
             return (TResult)result;
         }
 
-        var status = await Complete(grains.GetGrain<ILocalFileWorkerGrain>(job.Key), job, report, cancellation);
-        return (TResult)status.Result!;
+        return (TResult)await RunOn(grains.GetGrain<ILocalFileWorkerGrain>(job.Key));
+
+        async Task<FileJobResult?> TryInCluster()
+        {
+            try
+            {
+                return await RunOn(grains.GetGrain<IClusterFileWorkerGrain>(job.Key));
+            }
+            catch (Exception e) when (!cancellation.IsCancellationRequested)
+            {
+                WarnAtIntervals(e);
+                return null;
+            }
+        }
+
+        async Task<FileJobResult> RunOn(IFileWorkerGrain worker)
+        {
+            var status = await Complete(worker, job, report, cancellation);
+            try
+            {
+                await (status.Result!.IsAdverse ? Task.CompletedTask : Collect(status, readOutput, cancellation));
+                return status.Result;
+            }
+            finally
+            {
+                await store.Staging.Discard([.. status.Staged, status.Output]);
+            }
+        }
     }
 
     private static async Task<FileJobStatus> Complete(
         IFileWorkerGrain worker, FileJob job, Action<int, int>? report, CancellationToken cancellation)
     {
+        cancellation.ThrowIfCancellationRequested();
         var request = new FileJobRequest(RandomNumberGenerator.GetHexString(32), FileJobRequest.ThisRelease, job);
-        FileJobStatus status;
-        do
-        {
-            cancellation.ThrowIfCancellationRequested();
-            status = await worker.Run(request).WaitAsync(cancellation);
-            report?.Invoke(status.Done, status.Total);
-        }
-        while (status.Result is null);
-
-        return status;
-    }
-
-    private async Task<FileJobResult?> TryInCluster(
-        FileJob job, Action<int, int>? report, CancellationToken cancellation)
-    {
         try
         {
-            var status = await Complete(grains.GetGrain<IClusterFileWorkerGrain>(job.Key), job, report, cancellation);
-            var isAccepted = !status.Result!.IsAdverse;
-            foreach (var document in status.Staged)
+            FileJobStatus status;
+            do
             {
-                await (isAccepted ? store.CommitStaged(document, cancellation) : store.DiscardStaged(document));
+                status = await worker.Run(request).WaitAsync(cancellation);
+                report?.Invoke(status.Done, status.Total);
             }
+            while (status.Result is null);
 
-            return isAccepted ? status.Result : null;
+            return status;
         }
-        catch (Exception e) when (!cancellation.IsCancellationRequested)
+        catch
         {
-            WarnAtIntervals(e);
-            return null;
+            worker.Abandon(request.Attempt).Ignore();
+            throw;
+        }
+    }
+
+    private async Task Collect(FileJobStatus status, Func<Stream, Task>? readOutput, CancellationToken cancellation)
+    {
+        foreach (var document in status.Staged)
+        {
+            await store.CommitStaged(document, cancellation);
+        }
+
+        if (status.Output is { } output)
+        {
+            await using var content = await store.Staging.Open(output, cancellation);
+            await readOutput!(content);
         }
     }
 

@@ -22,17 +22,19 @@ internal static class FileWorkSetup
             return () => documents;
         });
         services.AddSingleton<FileJobDispatcher>();
+        services.AddSingleton(node => node.GetRequiredService<FileDocumentStore>().Staging);
+        services.AddSingleton<FileWorkNodes>();
         services.AddSingleton(node =>
         {
-            var isShared = node.GetRequiredService<FileWorkSharing>().IsEnabled;
-            var membership = node.GetRequiredService<IClusterMembershipService>();
-            return new FileWorkQueue(() => MachineLimits.FileJobs * (isShared ? CountNodes(membership) : 1));
+            var nodes = node.GetRequiredService<FileWorkNodes>();
+            return new FileWorkQueue(() => MachineLimits.FileJobs * nodes.Count);
         });
     }
 
     public static void AddJoinedFileWork(this IServiceCollection services)
     {
         services.AddSingleton<WorkerDocumentStore>();
+        services.AddSingleton(node => node.GetRequiredService<WorkerDocumentStore>().Staging);
         services.AddFileJobRunner(node =>
         {
             var store = node.GetRequiredService<WorkerDocumentStore>();
@@ -61,7 +63,4 @@ internal static class FileWorkSetup
         services.AddSingleton<FileWorkThreads>();
         services.AddSingleton(node => ActivatorUtilities.CreateInstance<FileJobRunner>(node, documents(node)));
     }
-
-    private static int CountNodes(IClusterMembershipService membership) =>
-        Math.Max(1, membership.CurrentSnapshot.Members.Values.Count(member => member.Status == SiloStatus.Active));
 }

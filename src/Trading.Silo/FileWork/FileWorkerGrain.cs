@@ -11,6 +11,10 @@ internal interface IFileWorkerGrain : IGrainWithStringKey
     /// </summary>
     [AlwaysInterleave]
     Task<FileJobStatus> Run(FileJobRequest request);
+
+    /// <summary>Stops a job whose result is no longer wanted, and deletes its files.</summary>
+    [AlwaysInterleave]
+    Task Abandon(string attempt);
 }
 
 /// <summary>A worker on the caller's own node.</summary>
@@ -22,15 +26,17 @@ internal interface IClusterFileWorkerGrain : IFileWorkerGrain;
 internal sealed class LocalFileWorkerGrain(FileJobRunner runner) : FileWorkerGrain(runner), ILocalFileWorkerGrain;
 
 /// <summary>
-/// Placed by its key, so that repeated requests reach the same node without a shared grain directory.
+/// Placed by its key, so that repeated requests reach the same node without a shared grain directory. The short
+/// idle time ends the jobs of a lost leader, and with them their secrets.
 /// </summary>
 [HashBasedPlacement]
+[CollectionAgeLimit(Minutes = 2)]
 internal sealed class ClusterFileWorkerGrain(FileJobRunner runner) : FileWorkerGrain(runner), IClusterFileWorkerGrain;
 
 /// <summary>
 /// Runs the jobs of one bid, file or lot. It stores nothing, and its jobs end when it is deactivated.
 /// </summary>
-internal abstract class FileWorkerGrain(FileJobRunner runner) : Grain, IFileWorkerGrain, IDisposable
+internal abstract class FileWorkerGrain(FileJobRunner runner) : Grain, IFileWorkerGrain
 {
     private const ConfigureAwaitOptions Quietly =
         ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
@@ -38,7 +44,6 @@ internal abstract class FileWorkerGrain(FileJobRunner runner) : Grain, IFileWork
     private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(500);
 
     private readonly Dictionary<string, RunningFileJob> _attempts = [];
-    private readonly CancellationTokenSource _deactivation = new();
 
     public async Task<FileJobStatus> Run(FileJobRequest request)
     {
@@ -50,30 +55,33 @@ internal abstract class FileWorkerGrain(FileJobRunner runner) : Grain, IFileWork
 
         if (!_attempts.TryGetValue(request.Attempt, out var job))
         {
-            _attempts[request.Attempt] = job = runner.Start(request.Job, _deactivation.Token);
+            _attempts[request.Attempt] = job = runner.Start(request.Job);
         }
 
         await ((Task)job.Outcome).WaitAsync(LongestWait).ConfigureAwait(Quietly);
         if (!job.Outcome.IsCompleted)
         {
-            return job.Context.Progress;
+            return job.Progress;
         }
 
-        _attempts.Remove(request.Attempt);
+        Forget(request.Attempt)?.Dispose();
+        return await job.Outcome;
+    }
+
+    public Task Abandon(string attempt) => Forget(attempt)?.Abandon() ?? Task.CompletedTask;
+
+    public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
+        await Task.WhenAll(_attempts.Values.Select(job => job.Abandon()))
+            .WaitAsync(cancellationToken).ConfigureAwait(Quietly);
+
+    private RunningFileJob? Forget(string attempt)
+    {
+        _attempts.Remove(attempt, out var job);
         if (_attempts.Count == 0)
         {
             DeactivateOnIdle();
         }
 
-        return await job.Outcome;
+        return job;
     }
-
-    public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
-    {
-        await _deactivation.CancelAsync();
-        await Task.WhenAll(_attempts.Values.Select(job => (Task)job.Outcome))
-            .WaitAsync(cancellationToken).ConfigureAwait(Quietly);
-    }
-
-    public void Dispose() => _deactivation.Dispose();
 }

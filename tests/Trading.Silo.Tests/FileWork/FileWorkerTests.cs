@@ -75,10 +75,7 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
         Assert.Equal(results.Length, _workerLog.Lines.Count + _leaderLog.Lines.Count);
         Assert.Single(results.Select(Json).Distinct());
         await AssertOpenedAndStored(results[0]);
-        var files = DocumentStorageLocation.Find(
-            documents, _folder.File("leader"), Leader.GetRequiredService<IDatabases>(),
-            Leader.GetRequiredService<IAtRestKey>());
-        Assert.DoesNotContain(await files.ListNames(), UploadWriter.IsTemporaryName);
+        Assert.Empty(await TemporaryFiles(documents));
     }
 
     [StoreTheory]
@@ -155,6 +152,27 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
         await Assert.ThrowsAsync<InvalidOperationException>(() => worker.Run(new FileJobRequest("1", "0.1", job)));
     }
 
+    [StoreTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_job_whose_caller_gives_up_is_stopped_and_leaves_no_temporary_file(bool finishesAnyway)
+    {
+        var documents = await NewPlace("folder");
+        await StartNode("leader", documents, _leaderLog, (services, options) => services.AddTradingSilo(options));
+        using var caller = new CancellationTokenSource();
+        var job = new EndlessJob(finishesAnyway);
+        var run = Leader.GetRequiredService<FileJobDispatcher>().Run<VerifyFileResult>(job, caller.Token);
+        await job.HasWritten.Task;
+        Assert.Single(await TemporaryFiles(documents));
+
+        await caller.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
+        await EventCountingSubscriber.WaitUntil(
+            () => !Folders.FilesBelow(documents.Place, documents.Place).Any(UploadWriter.IsTemporaryName));
+        Assert.Empty(await TemporaryFiles(documents));
+    }
+
     /// <summary>Replaces the custodians' shares with the secret that the bidder kept.</summary>
     private static ReleasedFileSecrets FromSealRecord(ReleasedFileSecrets release) => release with
     {
@@ -200,22 +218,33 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
 
     private async Task Start(DocumentOptions leaders, DocumentOptions workers, bool hasTls = true)
     {
-        await StartNode("leader", leaders, _leaderLog, (services, options) => services.AddTradingSilo(options));
+        await StartNode(
+            "leader", leaders, _leaderLog, (services, options) => services.AddTradingSilo(options), hasTls);
         Directory.CreateDirectory(_folder.File("leader/clearing"));
         Directory.CreateDirectory(_folder.File("worker"));
         File.Copy(_folder.File("leader/data.key"), _folder.File("worker/data.key"));
-        await StartNode("worker", workers, _workerLog, (services, options) => services.AddJoinedSilo(options));
+        await StartNode(
+            "worker", workers, _workerLog, (services, options) => services.AddJoinedSilo(options), hasTls);
         var manifests = Leader.GetRequiredService<IClusterManifestProvider>();
         await EventCountingSubscriber.WaitUntil(() => manifests.Current.Silos.Count == 2);
+    }
 
-        async Task StartNode(
-            string name, DocumentOptions documents, FileWorkLog log, Action<IServiceCollection, SiloOptions> add)
-        {
-            var options = TestNode.Options(_folder.File(name), _database) with { Documents = documents };
-            _nodes.Add(await TestNode.StartReachable(
-                services => add(services.AddLogging(log.AddTo), options),
-                hasTls ? ClusterCa.Arguments(_ca.Issue(name)) : []));
-        }
+    private async Task StartNode(
+        string name, DocumentOptions documents, FileWorkLog log, Action<IServiceCollection, SiloOptions> add,
+        bool hasTls = true)
+    {
+        var options = TestNode.Options(_folder.File(name), _database) with { Documents = documents };
+        _nodes.Add(await TestNode.StartReachable(
+            services => add(services.AddLogging(log.AddTo), options),
+            hasTls ? ClusterCa.Arguments(_ca.Issue(name)) : []));
+    }
+
+    private async Task<IEnumerable<string>> TemporaryFiles(DocumentOptions documents)
+    {
+        var files = DocumentStorageLocation.Find(
+            documents, _folder.File("leader"), Leader.GetRequiredService<IDatabases>(),
+            Leader.GetRequiredService<IAtRestKey>());
+        return (await files.ListNames()).Where(UploadWriter.IsTemporaryName);
     }
 
     private async Task<OpenBidJob> NewBid()
@@ -247,6 +276,24 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
                 digest, BidOpenerFixture.Documents.Length, DocumentClass.Restricted, BidOpenerFixture.Bidder),
             await store.Describe(result.Opened.Verdict.Parts[1].ContentSm3!.Value));
         Assert.True(await store.IsIntact(digest, BidOpenerFixture.Documents.Length, default));
+    }
+
+    private sealed record EndlessJob(bool FinishesWhenCancelled) : FileJob
+    {
+        public TaskCompletionSource HasWritten { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        internal override string Key => "endless";
+
+        internal override bool MayLeaveLeader => false;
+
+        internal override async Task<FileJobResult> Run(FileJobContext context, CancellationToken cancellation)
+        {
+            await context.WriteOutput(new MemoryStream([1]), cancellation);
+            HasWritten.SetResult();
+            await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(
+                FinishesWhenCancelled ? ConfigureAwaitOptions.SuppressThrowing : ConfigureAwaitOptions.None);
+            return new VerifyFileResult(IsIntact: true);
+        }
     }
 
     private sealed class FileWorkLog : ILoggerProvider, ILogger

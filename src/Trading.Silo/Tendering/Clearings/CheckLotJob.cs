@@ -35,7 +35,7 @@ internal sealed partial record CheckLotJob(TenderId Tender, LotId Lot, long Vers
 
     internal override async Task<FileJobResult> Run(FileJobContext context, CancellationToken cancellation)
     {
-        var tender = State ?? await Load(context.Journal, cancellation);
+        var tender = State ?? await Load(context.Get<IJournal>(), cancellation);
         var lot = tender.Lots[Lot];
         var facts = PlatformFacts.Parse(await context.Files.ReadAll(Facts, cancellation));
         var mapping = BillColumnMappingRules.NumberOf(lot);
