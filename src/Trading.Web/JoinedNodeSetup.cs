@@ -1,4 +1,5 @@
 using Trading.Application.Parties;
+using Trading.Grains.Evaluations;
 using Trading.Silo;
 using Trading.Silo.Auctions;
 using Trading.Silo.Engines;
@@ -7,6 +8,7 @@ using Trading.Silo.Tendering.Clearings;
 using Trading.Web.Auctions;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Rooms;
+using Trading.Web.Tendering.Scans;
 
 namespace Trading.Web;
 
@@ -27,6 +29,7 @@ internal static class JoinedNodeSetup
     {
         builder.Services.AddJoinedSilo(silo);
         builder.Services.AddParsers();
+        builder.Services.AddSingleton<IOcrEngine, OcrEngine>();
         builder.Services.AddAuctionRooms();
         builder.AddOrleansGrains(hasSharedDatabase: true);
         builder.Services.AddSingleton<IPartyNames, PartyNames>();

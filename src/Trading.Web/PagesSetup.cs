@@ -18,7 +18,6 @@ using Trading.Application.Platform.Inboxes;
 using Trading.Application.Tendering.Clearings;
 using Trading.Application.Tendering.Openings;
 using Trading.Application.Tendering.Report;
-using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Web.Agencies.Selections;
 using Trading.Web.Auctions;
@@ -92,7 +91,6 @@ public static class PagesSetup
         services.AddSingleton<ReportAccess>();
         services.AddSingleton<Trading.Web.Tendering.Viewer.ViewerResources>();
         services.AddSingleton<Trading.Web.Tendering.Viewer.WordToPdfCache>();
-        services.AddSingleton<OpenedBidFileReader>();
         services.AddSingleton<ConfirmedCredentialMatcher>();
         services.AddAssist();
         services.AddScoped<DepartmentQueueBuilder>();

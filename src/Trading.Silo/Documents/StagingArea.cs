@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Faults;

@@ -1,8 +1,12 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
+using Trading.Parsing;
 using Trading.Silo.Documents;
 using Trading.Silo.Tendering.Clearings;
+using Trading.Silo.Tendering.Evaluations;
 
 namespace Trading.Silo.FileWork;
 
@@ -11,7 +15,7 @@ namespace Trading.Silo.FileWork;
 /// </summary>
 internal sealed record FileWorkSharing(bool IsEnabled);
 
-/// <summary>Registers the services that verify, decrypt and check bids (docs/decisions/0055).</summary>
+/// <summary>Registers the services that verify, decrypt, check, convert and read bids (docs/decisions/0055).</summary>
 internal static class FileWorkSetup
 {
     public static void AddLeaderFileWork(this IServiceCollection services)
@@ -35,11 +39,18 @@ internal static class FileWorkSetup
     {
         services.AddSingleton<WorkerDocumentStore>();
         services.AddSingleton(node => node.GetRequiredService<WorkerDocumentStore>().Staging);
+        services.AddSingleton<IBidCheckFileSource>(node =>
+        {
+            var files = new BidCheckFileSource(
+                node.GetRequiredService<WorkerDocumentStore>().BeginJob(), node.GetRequiredService<SiloOptions>());
+            files.DeleteLeftovers();
+            return files;
+        });
         services.AddFileJobRunner(node =>
         {
-            var store = node.GetRequiredService<WorkerDocumentStore>();
-            new BidCheckFileSource(store.BeginJob(), node.GetRequiredService<SiloOptions>()).DeleteLeftovers();
-            return store.BeginJob;
+            // This prepares the folder of temporary copies before the first job.
+            node.GetRequiredService<IBidCheckFileSource>();
+            return node.GetRequiredService<WorkerDocumentStore>().BeginJob;
         });
     }
 
@@ -61,6 +72,8 @@ internal static class FileWorkSetup
         this IServiceCollection services, Func<IServiceProvider, Func<IJobDocuments>> documents)
     {
         services.AddSingleton<FileWorkThreads>();
+        services.AddSingleton(node => new OpenedBidFileReader(node.GetRequiredService<IBidCheckFileSource>()));
+        services.AddSingleton(node => new BidConversions(node.GetRequiredService<ParserOptions>()));
         services.AddSingleton(node => ActivatorUtilities.CreateInstance<FileJobRunner>(node, documents(node)));
     }
 }

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Runtime.Versioning;
+using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -6,10 +8,13 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Evaluation.Similarity;
 using Trading.Evaluation.Tests.Bills;
+using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Tenders.Support;
+using Trading.Parsing;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Sealing;
 using Trading.Silo.AtRest;
@@ -17,6 +22,7 @@ using Trading.Silo.Documents;
 using Trading.Silo.FileWork;
 using Trading.Silo.Storage;
 using Trading.Silo.Tendering.Clearings;
+using Trading.Silo.Tendering.Evaluations;
 using Trading.Silo.Tendering.Openings;
 using Trading.Silo.Tests.Clearings;
 using Trading.Silo.Tests.Engines;
@@ -38,6 +44,7 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
     private readonly FileWorkLog _workerLog = new();
     private readonly List<IHost> _nodes = [];
     private readonly string _database = PostgresServer.NewSchema();
+    private Action<string, IServiceCollection>? _addServices;
 
     private IServiceProvider Leader => _nodes[0].Services;
 
@@ -155,6 +162,39 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
     [StoreTheory]
     [InlineData(true)]
     [InlineData(false)]
+    [SupportedOSPlatform("linux")]
+    public async Task Conversions_and_scans_are_shared_and_the_leader_repeats_what_a_worker_cannot_do(bool isWorkerAble)
+    {
+        var office = _folder.File("office");
+        await File.WriteAllTextAsync(office, "#!/bin/bash\ncat document >document.pdf\n");
+        File.SetUnixFileMode(office, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        _addServices = (name, services) => services
+            .AddSingleton(new ParserOptions { LibreOffice = name == "leader" || isWorkerAble ? office : "" })
+            .AddSingleton<IOcrEngine>(new EchoingOcrEngine(isBroken: name != "leader" && !isWorkerAble));
+        var documents = await NewPlace("folder");
+        await Start(documents, documents);
+        var workers = ActivatorUtilities.CreateInstance<BidFileWorkers>(Leader);
+
+        foreach (var text in Enumerable.Range(1, 6).Select(number => $"PK {number}"))
+        {
+            var stored = await Leader.GetRequiredService<IDocumentStore>().Put(
+                DocumentClass.Restricted, PartyId.Platform, new MemoryStream(Encoding.ASCII.GetBytes(text)));
+            var part = new OpenedPart("all", stored.Digest);
+            using var pdf = new StreamReader((await workers.ConvertToPdf(part, 0, default))!.Value.Pdf);
+            Assert.Equal(text, await pdf.ReadToEndAsync());
+            Assert.Equal($"{text} 7", (await workers.ReadScan(part, 0, new(7, false, false), default)).Lines);
+        }
+
+        Assert.Equal(2, workers.Nodes);
+        Assert.Equal(isWorkerAble, _workerLog.Lines.Contains("This node converted a Word file."));
+        Assert.Contains("This node read a scanned page.", _workerLog.Lines);
+        Assert.Equal(isWorkerAble, _leaderLog.Lines.Count(line => line.Contains("scanned", StringComparison.Ordinal)) < 6);
+        Assert.Empty(await TemporaryFiles(documents));
+    }
+
+    [StoreTheory]
+    [InlineData(true)]
+    [InlineData(false)]
     public async Task A_job_whose_caller_gives_up_is_stopped_and_leaves_no_temporary_file(bool finishesAnyway)
     {
         var documents = await NewPlace("folder");
@@ -235,7 +275,12 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
     {
         var options = TestNode.Options(_folder.File(name), _database) with { Documents = documents };
         _nodes.Add(await TestNode.StartReachable(
-            services => add(services.AddLogging(log.AddTo), options),
+            services =>
+            {
+                services.AddLogging(log.AddTo).AddSingleton<IBidCheckFileSource, BidCheckFileSource>();
+                add(services, options);
+                _addServices?.Invoke(name, services);
+            },
             hasTls ? ClusterCa.Arguments(_ca.Issue(name)) : []));
     }
 
@@ -276,6 +321,16 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
                 digest, BidOpenerFixture.Documents.Length, DocumentClass.Restricted, BidOpenerFixture.Bidder),
             await store.Describe(result.Opened.Verdict.Parts[1].ContentSm3!.Value));
         Assert.True(await store.IsIntact(digest, BidOpenerFixture.Documents.Length, default));
+    }
+
+    private sealed class EchoingOcrEngine(bool isBroken) : IOcrEngine
+    {
+        public async Task<OcrResult> Read(Stream file, OcrRequest request, CancellationToken cancellation)
+        {
+            using var text = new StreamReader(file, leaveOpen: true);
+            var lines = $"{await text.ReadToEndAsync(cancellation)} {request.Page}";
+            return new OcrResult(TimeSpan.FromSeconds(1.5), isBroken ? null : lines);
+        }
     }
 
     private sealed record EndlessJob(bool FinishesWhenCancelled) : FileJob

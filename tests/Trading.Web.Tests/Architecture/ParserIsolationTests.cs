@@ -37,7 +37,7 @@ public sealed partial class ParserIsolationTests
         // Check that the analysis can detect a violation: each of these types must be reported when its worker jobs are
         // treated as direct parser calls.
         Assert.All(
-            ["TechnicalBidText", "ViewerPage", "ExpertPoolFileApi", "CreditListParser", "BidPackageInspector", "ScanWorkers"],
+            ["TechnicalBidText", "ViewerPage", "ExpertPoolFileApi", "CreditListParser", "BidPackageInspector", "OcrEngine"],
             type => Assert.NotEmpty(PathsToParsers(parsers, callers, withoutWorkers: type)));
     }
 

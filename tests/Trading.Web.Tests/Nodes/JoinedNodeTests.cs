@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Trading.Client;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Silo.Storage;
 using Trading.Silo.Tests.Storage;
@@ -28,6 +29,10 @@ public sealed class JoinedNodeTests
         var url = new Uri(node.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
         using var http = new HttpClient { BaseAddress = url };
         Assert.False(await HasOpened(http));
+
+        // Without these, the leader would quietly repeat all of the node's conversions and scans.
+        Assert.NotNull(node.Services.GetService<IOcrEngine>());
+        Assert.NotNull(node.Services.GetService<OpenedBidFileReader>());
         host.Clock.Advance(TimeSpan.FromHours(2));
 
         // The bidder logs in at the joined (non-leader) node, which forwards the request to the leader.

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Clearings;
+using Trading.Grains.Evaluations;
+using Trading.Silo.Tendering.Evaluations;
 
 namespace Trading.Silo.Tendering.Clearings;
 
@@ -10,6 +12,7 @@ public static class BidCheckSetup
     {
         services.AddSingleton<BidCheckFileSource>();
         services.AddSingleton<IBidCheckFileSource>(provider => provider.GetRequiredService<BidCheckFileSource>());
+        services.AddSingleton<IBidFileWorkers, BidFileWorkers>();
         services.AddSingleton<BidderFactCollector>();
         services.AddSingleton<BidCheckRunner>();
         services.AddSingleton<BidCheckService>();

@@ -1,5 +1,6 @@
 using Trading.Application.Onsite.Assist;
 using Trading.Application.Tendering.Evaluations;
+using Trading.Grains.Evaluations;
 using Trading.Web.Tendering.Evaluations;
 using Trading.Web.Tendering.Scans;
 
@@ -11,6 +12,8 @@ internal static class AssistSetup
     public static IServiceCollection AddAssist(this IServiceCollection services) => services
         .AddSingleton(provider => AssistOptions.Of(provider.GetRequiredService<IConfiguration>()))
         .AddSingleton<BidTextExtractor>()
+        .AddSingleton<OcrEngine>()
+        .AddSingleton<IOcrEngine>(provider => provider.GetRequiredService<OcrEngine>())
         .AddSingleton<IScanWorkers, ScanWorkers>()
         .AddSingleton<ScanQueue>()
         .AddSingleton<BlindBidAnonymityCheck>()

@@ -74,7 +74,10 @@ internal sealed class ScanFinder(OpenedBidFileReader fileReader, WordToPdfCache 
     {
         var (part, file) = place;
         var source = new ScanSource(
-            await KeyOf(place), typed ?? PagedPaper.Unread, stop => fileReader.OpenRanges(part, file.Number, stop));
+            await KeyOf(place), typed ?? PagedPaper.Unread, stop => fileReader.OpenRanges(part, file.Number, stop))
+        {
+            Place = place,
+        };
         var found = (ViewerFile.FormatOf(file.Extension) ?? file.Extension) switch
         {
             "image" => source with { Typed = Pictures(1) },
@@ -92,8 +95,9 @@ internal sealed class ScanFinder(OpenedBidFileReader fileReader, WordToPdfCache 
         ScanSource AsPdf(int pictures) => source with
         {
             WordPictures = pictures,
+            Place = null,
             Open = async stop => conversions.IsInstalled && file.Length <= ViewerFile.MaximumWholeBytes
-                ? (await conversions.Open(place, fileReader, stop))?.Pdf
+                ? (await conversions.Open(place, stop))?.Pdf
                 : null,
         };
     }

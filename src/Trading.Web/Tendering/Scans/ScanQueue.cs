@@ -78,7 +78,7 @@ internal sealed partial class ScanQueue(
         using var detached = ExecutionContext.SuppressFlow();
         while (!IsUnavailable && _backlog.Next() is { } step)
         {
-            if (_running.Count >= options.OcrWorkers)
+            if (_running.Count >= options.OcrWorkers * workers.Nodes)
             {
                 // On a busy server a page of idle priority can take minutes, so it gives way.
                 _ = _running.FirstOrDefault(one => step.IsUrgent && !one.Key.IsUrgent).Value.Stop?.CancelAsync();

@@ -1,4 +1,5 @@
 using Trading.Evaluation.Papers;
+using Trading.Web.Tendering.Evaluations;
 
 namespace Trading.Web.Tendering.Scans;
 
@@ -10,6 +11,9 @@ internal sealed record ScanSource(string Key, PagedPaper Typed, Func<Cancellatio
 {
     /// <summary>The file's index among the bid's searchable files.</summary>
     public int Index { get; init; }
+
+    /// <summary>Where any node finds the content; null for a Word file, whose PDF only the leader has.</summary>
+    public BidFileLocation? Place { get; init; }
 
     public bool IsOfd { get; init; }
 

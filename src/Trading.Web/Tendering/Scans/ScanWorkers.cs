@@ -1,57 +1,56 @@
-using Trading.Evaluation.Papers;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Tenders;
 using Trading.Parsing;
-using Trading.Scans;
 
 namespace Trading.Web.Tendering.Scans;
 
 /// <summary>Runs the steps of OCR.</summary>
 internal interface IScanWorkers
 {
+    /// <summary>The number of nodes that share the pages.</summary>
+    int Nodes { get; }
+
     /// <exception cref="ParserUnavailableException">The libraries or models cannot be loaded.</exception>
     Task SelfTest(CancellationToken cancellation);
 
     Task<ScanOutcome> Run(ScanStep step, CancellationToken cancellation);
 }
 
-/// <summary>Runs OCR in sandboxed parser workers on this machine.</summary>
-internal sealed class ScanWorkers(ParserOptions options, ISupervisedTenders? tenders = null) : IScanWorkers
+/// <summary>Sends the pages of stored files to any node, and reads converted Word files on this one.</summary>
+internal sealed class ScanWorkers(OcrEngine engine, IBidFileWorkers workers, ISupervisedTenders tenders) : IScanWorkers
 {
     /// <summary>LibreOffice's CPU time is not reported, so a bid is charged this much for each Word file.</summary>
     private static readonly TimeSpan ConversionTime = TimeSpan.FromSeconds(10);
 
-    private readonly ParserQueue _queue = ParserQueue.CreateSandboxed(options.OcrWorkers, options.BudgetFactor);
+    public int Nodes => workers.Nodes;
 
     /// <summary>Bidders decrypt against a deadline, so during an opening even urgent pages give way.</summary>
     public static bool HasIdlePriority(bool isUrgent, IEnumerable<LotStage> lots) =>
         !isUrgent || lots.Contains(LotStage.BidderRelease);
 
-    public async Task SelfTest(CancellationToken cancellation)
-    {
-        var result = await _queue.Run(
-            Stream.Null, 0, static (_, _) => ScanReader.SelfTest(), cancellation, ScanReader.Budget);
-        if (!result.Value)
-        {
-            throw new ParserUnavailableException($"The self-test failed. {result.Failure}");
-        }
-    }
+    public Task SelfTest(CancellationToken cancellation) => engine.SelfTest(cancellation);
 
     public async Task<ScanOutcome> Run(ScanStep step, CancellationToken cancellation)
     {
-        await using var content = await step.File.Source.Open(cancellation);
+        var source = step.File.Source;
         if (step.Page == ScannedFile.Conversion)
         {
-            var converted = content is null ? default
-                : await _queue.Run(content, 0, static (file, _) => PagedPaper.Read(file, ".pdf"), cancellation);
+            await using var pdf = await source.Open(cancellation);
+            var converted = pdf is null ? default : await engine.ListPages(pdf, cancellation);
             return new(ConversionTime + converted.ProcessorTime, Converted: converted.Value);
         }
 
-        var stages = (tenders?.All ?? []).SelectMany(tender => tender.Lots.Values, (_, lot) => lot.Stage);
-        var budget = ScanReader.Budget with { HasIdlePriority = HasIdlePriority(step.IsUrgent, stages) };
-        ParserJob<int, ScanLine[]?> job = step.File.Source.IsOfd ? OfdScans.Read : ScanReader.Read;
-        var read = content is null ? default : await _queue.Run(content, step.Page, job, cancellation, budget);
+        var stages = tenders.All.SelectMany(tender => tender.Lots.Values, (_, lot) => lot.Stage);
+        var request = new OcrRequest(step.Page, source.IsOfd, HasIdlePriority(step.IsUrgent, stages));
+        var result = source.Place is { } place
+            ? await workers.ReadScan(place.Part, place.Paper.Number, request, cancellation)
+            : await ReadHere(source, request, cancellation);
+        return new(result.ProcessorTime, OcrEngine.LinesOf(result));
+    }
 
-        // A failure also costs a new worker, so it is charged in full.
-        return new(read.Failure is null ? read.ProcessorTime : budget.Time, read.Value);
+    private async Task<OcrResult> ReadHere(ScanSource source, OcrRequest request, CancellationToken cancellation)
+    {
+        await using var content = await source.Open(cancellation);
+        return content is null ? new(TimeSpan.Zero, null) : await engine.Read(content, request, cancellation);
     }
 }

@@ -189,7 +189,7 @@ internal sealed partial class BidViewerModel(
         fileReader.OpenRanges(_locations[file.Id].Part, _locations[file.Id].Paper.Number, Aborted);
 
     protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file) =>
-        resources.Conversions.Open(_locations[file.Id], fileReader, Aborted);
+        resources.Conversions.Open(_locations[file.Id], Aborted);
 
     protected override async Task<CellFinding[]> FindingsIn(string sheet)
     {

@@ -57,8 +57,8 @@ internal sealed class TenderViewerModel(
             ?? await resources.PublishedCopies.Open(file.Id, async () => await copies.Open(digest, CancellationToken.None), Aborted);
     }
 
-    protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file) => resources.Conversions.Open(
-        file.Id, isPublished: true, async stopping => await copies.Open(_published.First(one => IdOf(one) == file.Id).Digest, stopping), Aborted);
+    protected override Task<ConvertedWordFile?> OpenAsPdf(ViewerFile file) => resources.Conversions.OpenPublished(
+        file.Id, async stopping => await copies.Open(_published.First(one => IdOf(one) == file.Id).Digest, stopping), Aborted);
 
     private static string IdOf(PublishedFile file) => ViewerFile.IdOf(file.Digest, 0);
 }

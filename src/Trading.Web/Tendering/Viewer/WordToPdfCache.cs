@@ -11,7 +11,9 @@ using Trading.Web.Tendering.Evaluations;
 namespace Trading.Web.Tendering.Viewer;
 
 /// <summary>Converts Word files to PDF for the viewer, and caches the results as encrypted temporary files.</summary>
-internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource files, IHostApplicationLifetime lifetime) : IDisposable
+internal sealed class WordToPdfCache(
+    ParserOptions options, IBidCheckFileSource files, IBidFileWorkers workers, IHostApplicationLifetime lifetime)
+    : IDisposable
 {
     private const long CachedBytes = 2L << 30;
 
@@ -22,11 +24,8 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
     private readonly OfficeConverter? _converter = OfficeConverter.Find(options.LibreOffice);
     private readonly MemoryCache _failed = new(new MemoryCacheOptions { SizeLimit = 10_000 });
     private readonly MemoryCache _figures = new(new MemoryCacheOptions { SizeLimit = 10_000 });
-
-    // The conversion queue and cache for bid files. Conversions are slow, so they have their own queue and do not delay
-    // page views.
-    private readonly (ParserQueue Queue, SeekableCopyCache Copies) _bids = (new(), new(CachedBytes));
-    private readonly (ParserQueue Queue, SeekableCopyCache Copies) _published = (ParserQueue.Public, new(CachedBytes));
+    private readonly SeekableCopyCache _bids = new(CachedBytes);
+    private readonly SeekableCopyCache _published = new(CachedBytes);
 
     public bool IsInstalled => _converter is not null;
 
@@ -38,52 +37,62 @@ internal sealed class WordToPdfCache(ParserOptions options, IBidCheckFileSource 
     /// Opens a bid's Word file converted to PDF. The cache key covers the whole bid part, so an anonymized or redacted
     /// file never shares a conversion with its original.
     /// </summary>
-    public Task<ConvertedWordFile?> Open(
-        BidFileLocation place, OpenedBidFileReader fileReader, CancellationToken cancellation) => Open(
-        $"{CanonicalJson.DigestOf(place.Part)} {place.Paper.Number}", isPublished: false,
-        stopping => fileReader.OpenRanges(place.Part, place.Paper.Number, stopping), cancellation);
+    public Task<ConvertedWordFile?> Open(BidFileLocation place, CancellationToken cancellation) => Open(
+        _bids, $"{CanonicalJson.DigestOf(place.Part)} {place.Paper.Number}",
+        stopping => workers.ConvertToPdf(place.Part, place.Paper.Number, stopping), cancellation);
 
-    /// <summary>Opens a Word file converted to PDF.</summary>
+    /// <summary>Opens a published Word file converted to PDF.</summary>
     /// <param name="key">Identifies the content that <paramref name="open"/> returns.</param>
     /// <param name="open">Opens the Word file. It may run after the request has ended.</param>
     /// <returns>Null if the file cannot be converted.</returns>
-    public async Task<ConvertedWordFile?> Open(
-        string key, bool isPublished, Func<CancellationToken, Task<Stream?>> open, CancellationToken cancellation)
+    public Task<ConvertedWordFile?> OpenPublished(
+        string key, Func<CancellationToken, Task<Stream?>> open, CancellationToken cancellation) =>
+        Open(_published, key, stopping => ConvertPublished(open, stopping), cancellation);
+
+    public void Dispose()
     {
-        var (queue, copies) = isPublished ? _published : _bids;
-        if (_failed.TryGetValue(key, out _) || await copies.Open(key, () => Convert(key, queue, open), cancellation) is not { } pdf)
+        _bids.Dispose();
+        _published.Dispose();
+        _failed.Dispose();
+        _figures.Dispose();
+    }
+
+    private async Task<ConvertedWordFile?> Open(
+        SeekableCopyCache copies, string key,
+        Func<CancellationToken, Task<(Stream Pdf, FigureComparison Figures)?>> convert, CancellationToken cancellation)
+    {
+        if (_failed.TryGetValue(key, out _) || await copies.Open(key, Convert, cancellation) is not { } pdf)
         {
             return null;
         }
 
         return new(pdf, _figures.Get<FigureComparison>(key) ?? FigureComparison.NotCompared);
+
+        async Task<Stream?> Convert()
+        {
+            if (await convert(lifetime.ApplicationStopping) is not { } converted)
+            {
+                _failed.Set(key, true, FailureEntry);
+                return null;
+            }
+
+            _figures.Set(key, converted.Figures, FiguresEntry);
+            return converted.Pdf;
+        }
     }
 
-    public void Dispose()
+    private async Task<(Stream Pdf, FigureComparison Figures)?> ConvertPublished(
+        Func<CancellationToken, Task<Stream?>> open, CancellationToken stopping)
     {
-        _bids.Copies.Dispose();
-        _published.Copies.Dispose();
-        _failed.Dispose();
-        _figures.Dispose();
-    }
-
-    private async Task<Stream?> Convert(string key, ParserQueue queue, Func<CancellationToken, Task<Stream?>> open)
-    {
-        var stopping = lifetime.ApplicationStopping;
         await using var document = await open(stopping);
+        FigureComparison? figures = null;
         var pdf = document is null ? null : await files.WriteTemporary(async output =>
         {
             await using var scratch = files.Spool();
-            var figures = await WordConversion.Run(_converter!, queue, document, scratch, output, stopping);
-            _figures.Set(key, figures, FiguresEntry);
+            figures = await WordConversion.Run(_converter!, ParserQueue.Public, document, scratch, output, stopping);
             return figures is not null;
         });
-        if (pdf is null)
-        {
-            _failed.Set(key, true, FailureEntry);
-        }
-
-        return pdf;
+        return pdf is null ? null : (pdf, figures!);
     }
 }
 

@@ -66,6 +66,20 @@ public sealed class ScanQueueTests
     }
 
     [Fact]
+    public async Task Each_node_reads_a_page_at_the_same_time()
+    {
+        var (started, all) = (0, new TaskCompletionSource());
+        using var queue = QueueOf(new Workers(WaitForTheOthers) { Nodes = 3 });
+        Assert.Equal(3, (await Settle(queue, "a", 3)).Read);
+
+        Task WaitForTheOthers(ScanStep step, CancellationToken cancellation)
+        {
+            _ = Interlocked.Increment(ref started) == 3 && all.TrySetResult();
+            return all.Task.WaitAsync(TimeSpan.FromMinutes(1), cancellation);
+        }
+    }
+
+    [Fact]
     public void Large_type_is_a_heading_even_in_pieces_and_beside_a_sentence()
     {
         ScanLine[] lines =
@@ -147,6 +161,8 @@ public sealed class ScanQueueTests
     private sealed class Workers(Func<ScanStep, CancellationToken, Task> work) : IScanWorkers
     {
         public bool IsBroken { get; set; }
+
+        public int Nodes { get; init; } = 1;
 
         public Task SelfTest(CancellationToken cancellation) =>
             IsBroken ? throw new ParserUnavailableException("No library.") : Task.CompletedTask;

@@ -1,7 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Evaluations;
-using Trading.Parsing;
 using Trading.Parsing.Tests;
 using Trading.Web.Tendering.Scans;
 using Trading.Web.Tendering.Viewer;
@@ -21,7 +20,7 @@ public sealed class ScanViewerTests
     {
         var (workers, bids) = (new HeldWorkers(), 0);
         await using var host = await CentreHost.StartNew(
-            builder => builder.Services.AddSingleton<IScanWorkers>(workers),
+            builder => builder.Services.AddSingleton<IScanWorkers>(workers.In),
             "--Parsers:OcrWorkers=1", "--Parsers:LibreOffice=soffice");
         var scenario = new TenderApiScenario(host)
         {
@@ -95,9 +94,17 @@ public sealed class ScanViewerTests
     /// <summary>The real workers, which start when the test releases them.</summary>
     private sealed class HeldWorkers : IScanWorkers
     {
-        private readonly ScanWorkers _real = new(new ParserOptions());
+        private ScanWorkers _real = null!;
+
+        public int Nodes => _real.Nodes;
 
         public TaskCompletionSource Release { get; } = new();
+
+        public HeldWorkers In(IServiceProvider centre)
+        {
+            _real = ActivatorUtilities.CreateInstance<ScanWorkers>(centre);
+            return this;
+        }
 
         public async Task SelfTest(CancellationToken cancellation) =>
             await Task.WhenAll(_real.SelfTest(cancellation), Release.Task.WaitAsync(cancellation));

@@ -1,0 +1,40 @@
+using Trading.Documents.Word;
+using Trading.Grains.Clearings;
+using Trading.Grains.Evaluations;
+using Trading.Silo.FileWork;
+
+namespace Trading.Silo.Tendering.Evaluations;
+
+/// <summary>
+/// Runs conversions and OCR as file jobs. They take no slot of the <see cref="FileWorkQueue"/>, because they wait for
+/// each node's parser workers, which have their own limits.
+/// </summary>
+internal sealed class BidFileWorkers(FileJobDispatcher dispatcher, FileWorkNodes nodes, IBidCheckFileSource files)
+    : IBidFileWorkers
+{
+    public int Nodes => nodes.Count;
+
+    public async Task<(Stream Pdf, FigureComparison Figures)?> ConvertToPdf(
+        OpenedPart part, int number, CancellationToken cancellation)
+    {
+        FigureComparison? figures = null;
+        var pdf = await files.WriteTemporary(async copy =>
+        {
+            var job = new ConvertWordJob(part, number);
+            figures = (await dispatcher.Run<ConvertWordResult>(job, cancellation, readOutput: Replace)).Figures;
+            return figures is not null;
+
+            Task Replace(Stream output)
+            {
+                copy.SetLength(0);
+                copy.Position = 0;
+                return output.CopyToAsync(copy, cancellation);
+            }
+        });
+        return pdf is null ? null : (pdf, figures!);
+    }
+
+    public async Task<OcrResult> ReadScan(
+        OpenedPart part, int number, OcrRequest request, CancellationToken cancellation) =>
+        (await dispatcher.Run<ReadScanResult>(new ReadScanJob(part, number, request), cancellation)).Page;
+}
