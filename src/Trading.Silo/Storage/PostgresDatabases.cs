@@ -10,9 +10,10 @@ namespace Trading.Silo.Storage;
 public sealed class PostgresDatabases : IDatabases
 {
     /// <summary>
-    /// The pool's size limit. PostgreSQL allows 100 connections by default, and other clients need some.
+    /// The pool's size unless the connection string sets it. PostgreSQL allows 100 connections by default,
+    /// and other nodes and clients need some.
     /// </summary>
-    private const int MaxConnections = 32;
+    private const int DefaultConnections = 32;
 
     /// <summary>The connection and command timeout, in seconds.</summary>
     private const int TimeoutSeconds = 10;
@@ -60,7 +61,7 @@ public sealed class PostgresDatabases : IDatabases
             throw;
         }
 
-        _listener = new PostgresListener(_pool.AsyncSource, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
+        _listener = new PostgresListener(_pool.Source, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
     }
 
     /// <summary>Drops a disposable schema, such as a demo's, with all its stores.</summary>
@@ -72,11 +73,13 @@ public sealed class PostgresDatabases : IDatabases
         session.Run($"drop schema if exists {schema} cascade");
     }
 
-    public bool Exists(string store)
+    public bool Exists(string store) => ExistsAsync(store).GetAwaiter().GetResult();
+
+    public Task<bool> ExistsAsync(string store) => Task.Run(async () =>
     {
-        using var connection = _pool.Open();
-        return PostgresDatabase.VersionOf(connection, store) > 0;
-    }
+        await using var connection = await _pool.Source.OpenConnectionAsync();
+        return await PostgresDatabase.VersionOf(connection, store) > 0;
+    });
 
     public Database Open(string store, string[] steps, TimeSpan? patience = null)
     {
@@ -118,7 +121,7 @@ public sealed class PostgresDatabases : IDatabases
         connection.Run($"begin; {PostgresSchema.SynchronousCommitSql}");
         foreach (var stored in stores)
         {
-            PostgresSchema.Upgrade(connection, stored.Store, stored.Steps);
+            Task.Run(() => PostgresSchema.Upgrade(connection, stored.Store, stored.Steps)).GetAwaiter().GetResult();
             PostgresSqliteTransfer.Import(folder, stored, connection);
         }
 
@@ -134,7 +137,7 @@ public sealed class PostgresDatabases : IDatabases
         _pool.Dispose();
     }
 
-    private static NpgsqlConnectionStringBuilder ParseSettings(string connection)
+    internal static NpgsqlConnectionStringBuilder ParseSettings(string connection)
     {
         try
         {
@@ -152,7 +155,11 @@ public sealed class PostgresDatabases : IDatabases
             settings.TcpKeepAlive = true;
             settings.MaxAutoPrepare = 64;
             settings.AutoPrepareMinUsages = 2;
-            settings.MaxPoolSize = Math.Min(settings.MaxPoolSize, MaxConnections);
+            if (!settings.ShouldSerialize("Maximum Pool Size"))
+            {
+                settings.MaxPoolSize = DefaultConnections;
+            }
+
             settings.ApplicationName ??= "trading";
             settings.Options = $"{settings.Options} -c synchronous_commit=on -c idle_in_transaction_session_timeout=20s"
                 + " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";

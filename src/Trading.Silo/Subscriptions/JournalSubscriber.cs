@@ -40,7 +40,7 @@ public abstract class JournalSubscriber : Subscription
     private readonly List<Action> _afterCommit = [];
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly AsyncLocal<object?> _callerScope = new();
-    private readonly Lock _loadLock = new();
+    private readonly CooperativeLock _loadLock = new();
     private readonly AsyncSignal _rowsChanged = new();
     private volatile object? _scope;
     private volatile bool _isLoaded;
@@ -117,7 +117,7 @@ public abstract class JournalSubscriber : Subscription
             return;
         }
 
-        lock (_loadLock)
+        using (_loadLock.Enter())
         {
             if (!_isLoaded)
             {
@@ -187,9 +187,15 @@ public abstract class JournalSubscriber : Subscription
 
     /// <summary>Declares a durable queue of idempotent jobs. Call it from the constructor.</summary>
     /// <param name="newestFirst">Whether the jobs found while catching up run in reverse order.</param>
-    protected WorkQueue Queue(string name, Func<string, CancellationToken, Task> work, bool newestFirst = false)
+    /// <param name="maxRunning">Returns how many different jobs may run at once; one by default.</param>
+    protected WorkQueue Queue(
+        string name, Func<string, CancellationToken, Task> work, bool newestFirst = false, Func<int>? maxRunning = null)
     {
-        var queue = new WorkQueue(this, name, Table<WorkQueue.Job>(name, isOpen: _ => true), work) { NewestFirst = newestFirst };
+        var queue = new WorkQueue(this, name, Table<WorkQueue.Job>(name, isOpen: _ => true), work)
+        {
+            NewestFirst = newestFirst,
+            MaxRunning = maxRunning,
+        };
         _queues.Add(queue);
         return queue;
     }

@@ -12,8 +12,7 @@ public static class OpeningSetup
     {
         services.AddSingleton(options);
         services.AddSingleton<SessionKeyStore>();
-        services.AddSingleton<ConsortiumAgreementExtractor>();
-        services.AddSingleton<OpeningThreads>();
+        services.AddSingleton<ConsortiumAgreementChecker>();
         services.AddSingleton<LotOpener>();
         services.AddSingleton<BidOpeningService>();
         services.AddSingleton<IBidOpeningService>(provider => provider.GetRequiredService<BidOpeningService>());

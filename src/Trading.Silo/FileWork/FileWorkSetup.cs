@@ -1,0 +1,79 @@
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
+using Trading.Grains.Clearings;
+using Trading.Grains.Documents;
+using Trading.Grains.Evaluations;
+using Trading.Parsing;
+using Trading.Silo.Documents;
+using Trading.Silo.Tendering.Clearings;
+using Trading.Silo.Tendering.Evaluations;
+
+namespace Trading.Silo.FileWork;
+
+/// <summary>
+/// Whether this node exchanges file work with other nodes. That needs mutual TLS and shared documents.
+/// </summary>
+internal sealed record FileWorkSharing(bool IsEnabled);
+
+/// <summary>Registers the services that verify, decrypt, check, convert and read bids (docs/decisions/0055).</summary>
+internal static class FileWorkSetup
+{
+    public static void AddLeaderFileWork(this IServiceCollection services)
+    {
+        services.AddFileJobRunner(node =>
+        {
+            var documents = new LeaderJobDocuments(node.GetRequiredService<IDocumentStore>());
+            return () => documents;
+        });
+        services.AddSingleton<FileJobDispatcher>();
+        services.AddSingleton(node => node.GetRequiredService<FileDocumentStore>().Staging);
+        services.AddSingleton<FileWorkNodes>();
+        services.AddSingleton(node =>
+        {
+            var nodes = node.GetRequiredService<FileWorkNodes>();
+            return new FileWorkQueue(() => MachineLimits.FileJobs * nodes.Count);
+        });
+    }
+
+    public static void AddJoinedFileWork(this IServiceCollection services)
+    {
+        services.AddSingleton<WorkerDocumentStore>();
+        services.AddSingleton(node => node.GetRequiredService<WorkerDocumentStore>().Staging);
+        services.AddSingleton<IBidCheckFileSource>(node =>
+        {
+            var files = new BidCheckFileSource(
+                node.GetRequiredService<WorkerDocumentStore>().BeginJob(), node.GetRequiredService<SiloOptions>());
+            files.DeleteLeftovers();
+            return files;
+        });
+        services.AddFileJobRunner(node =>
+        {
+            // This prepares the folder of temporary copies before the first job.
+            node.GetRequiredService<IBidCheckFileSource>();
+            return node.GetRequiredService<WorkerDocumentStore>().BeginJob;
+        });
+    }
+
+    /// <summary>Offers this node to Orleans as a worker for other nodes, but only if it can safely be one.</summary>
+    public static void AddFileWorkSharing(this IServiceCollection services, bool hasMutualTls)
+    {
+        services.AddSingleton(node =>
+            new FileWorkSharing(hasMutualTls && node.GetService<SiloOptions>()?.Documents.Place.Length > 0));
+        services.AddOptions<GrainTypeOptions>().PostConfigure<FileWorkSharing>((types, sharing) =>
+        {
+            if (!sharing.IsEnabled)
+            {
+                types.Classes.Remove(typeof(ClusterFileWorkerGrain));
+            }
+        });
+    }
+
+    private static void AddFileJobRunner(
+        this IServiceCollection services, Func<IServiceProvider, Func<IJobDocuments>> documents)
+    {
+        services.AddSingleton<FileWorkThreads>();
+        services.AddSingleton(node => new OpenedBidFileReader(node.GetRequiredService<IBidCheckFileSource>()));
+        services.AddSingleton(node => new BidConversions(node.GetRequiredService<ParserOptions>()));
+        services.AddSingleton(node => ActivatorUtilities.CreateInstance<FileJobRunner>(node, documents(node)));
+    }
+}
