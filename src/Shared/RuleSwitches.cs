@@ -287,6 +287,9 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// <summary>The sealed report lists the replaced members.</summary>
     public bool PrintsReplacedMembers => edition >= 12;
 
+    /// <summary>The sealed report says which passes of credit and deposits rest on the reviewers' own check.</summary>
+    public bool PrintsUncheckedPasses => edition >= 12;
+
     /// <summary>Where seats are booked, reading bids and signing need presence or a recorded exception.</summary>
     public bool RequiresPresence => edition >= 12;
 

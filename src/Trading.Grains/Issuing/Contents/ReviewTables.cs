@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Documents;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 
 namespace Trading.Grains.Issuing;
@@ -50,6 +51,8 @@ internal static class ReviewTables
             false => excluded.Contains(bidder) ? "通过，其后按评标办法排除" : "通过",
         };
         bool IsFailed(PartyId bidder, ReviewRow row) => failures.ContainsKey((bidder.Value, row.Id));
+        var notLookedUp = bidders.Where(bidder => LacksCreditAnswer(facts.Lot, bidder)).ToHashSet();
+        string Pass(PartyId bidder, ReviewRow row) => row.Checks.Contains(ReviewCheckKinds.Credit) && notLookedUp.Contains(bidder) ? "√*" : "√";
 
         // Returns the symbol for one bidder and requirement: × failed, √ passed, — neither. Each requirement belongs to
         // a ground for rejection. A bid can be rejected with no requirement marked as failed, for example in an earlier
@@ -57,7 +60,7 @@ internal static class ReviewTables
         string Cell(PartyId bidder, ReviewRow row) =>
             grounds.Contains((bidder, row.Ground.Id))
                 && (IsFailed(bidder, row) || row.Id == row.Ground.Id && !rows.Any(other => other.Ground.Id == row.Id && IsFailed(bidder, other))) ? "×"
-            : !rejected.Contains(bidder) && (given.Length - failures.GetValueOrDefault((bidder.Value, row.Id))) * 2 > reviews.Length ? "√"
+            : !rejected.Contains(bidder) && (given.Length - failures.GetValueOrDefault((bidder.Value, row.Id))) * 2 > reviews.Length ? Pass(bidder, row)
             : "—";
 
         text.Table(["项", "类别", "要求"], rows.Select((row, index) => new[] { $"{index + 1}", DocumentWording.Of(row.Ground.Kind), row.Requirement }));
@@ -71,6 +74,7 @@ internal static class ReviewTables
 
         var passed = reviews.Length == 1 ? "签署为通过" : "过半数评委签署为通过";
         text.Paragraph($"√ 表示{passed}，× 表示未通过，— 表示已因其他事项未通过，或者没有{passed}。", ParagraphStyle.Note);
+        WriteUncheckedNotes(text, facts, rows, lacksCreditAnswers: notLookedUp.Count > 0);
         if (DocumentWording.Join("、", reviews.Where(one => one.Verdicts is null).Select(one => one.Name)) is { } withoutVerdicts)
         {
             text.Paragraph($"{withoutVerdicts}只列出了不通过的投标，没有逐项作出结论。", ParagraphStyle.Note);
@@ -84,5 +88,24 @@ internal static class ReviewTables
             group review.Name by (cell.Bidder, row.Requirement, cell.Reason) into same
             orderby same.Key.Bidder
             select new[] { facts.NameOf(new PartyId(same.Key.Bidder)), same.Key.Requirement, string.Join('、', same), same.Key.Reason });
+    }
+
+    private static bool LacksCreditAnswer(Lot lot, PartyId bidder) => lot.Evaluation!.Rules.PrintsUncheckedPasses
+        && (CreditCheckRules.AnswerOf(lot, bidder, ofCommittee: true) ?? CreditCheckRules.AnswerOf(lot, bidder, ofCommittee: false))
+            is not { Missing: null };
+
+    private static void WriteUncheckedNotes(DocumentBodyBuilder text, TenderContentContext facts, ImmutableArray<ReviewRow> rows, bool lacksCreditAnswers)
+    {
+        bool HasRow(string check) => rows.Any(row => row.Checks.Contains(check));
+        if (lacksCreditAnswers && HasRow(ReviewCheckKinds.Credit))
+        {
+            text.Paragraph($"* 表示系统没有该单位的信用查询结果，结论由签署人自行核对作出。", ParagraphStyle.Note);
+        }
+
+        // The ledger is another stream, so the report cannot tell what was checked there.
+        if (facts.Lot.Evaluation!.Rules.PrintsUncheckedPasses && facts.Terms.Bond.Fen > 0 && HasRow(ReviewCheckKinds.Deposit))
+        {
+            text.Paragraph($"保证金一项是签署人的结论；到账和付款账户是否经过核对，以保证金台账为准。", ParagraphStyle.Note);
+        }
     }
 }

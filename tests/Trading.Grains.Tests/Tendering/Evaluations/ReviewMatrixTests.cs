@@ -126,6 +126,23 @@ public sealed class ReviewMatrixTests
     }
 
     [Fact]
+    public void The_report_marks_a_pass_for_which_the_credit_check_gave_no_answer()
+    {
+        var now = TestTenderTerms.Beijing(2027, 1, 4, 9, 0);
+        var answers = Reviewing.RoomOf(1).Matrix!.Bidders.Select(bidder => bidder == First
+            ? new CreditAnswer(bidder, now, null, null, [], "网站无法访问")
+            : new CreditAnswer(bidder, now, "信用中国", Digest.Of("无记录"u8), []));
+        var looked = (Reviewing with { Play = Reviewing.Play.At(now) }).When(1, new LookUpCredit(TestTenderTerms.Lot, [.. answers]));
+        var verdicts = AllPass(looked) with { Passed = [new(First.Value, "law.credit", Reason)] };
+
+        var panel = looked.ForEachMember((all, n) => all.When(n, Sign(all, n, verdicts))).EndReview().ScoreAll().SubmitReport();
+
+        var text = panel.Play.Plan().Last(IssuedKind.EvaluationReport).Text();
+        Assert.Equal(1, text.AsSpan().Count("√*"));
+        IssuedDocumentFixture.AssertContains(text, "系统没有该单位的信用查询结果", "以保证金台账为准");
+    }
+
+    [Fact]
     public void A_bid_is_flagged_if_its_bidders_credit_could_not_be_looked_up()
     {
         var now = TestTenderTerms.Beijing(2027, 1, 4, 9, 0);
