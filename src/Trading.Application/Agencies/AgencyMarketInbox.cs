@@ -40,7 +40,7 @@ internal sealed class AgencyMarketInbox(SelectionTasksQuery selections, OpenAppe
                 "enter_selection" => ["leave_selection"],
                 _ => [],
             },
-            IsOptional = card.IsOptional || (card.Command == "recover_secret" && clock.GetUtcNow() < card.Actions.OthersMayActAt),
+            IsOptional = !card.IsRequiredAt(clock.GetUtcNow()),
             Due = card.Command == "confirm_contract" ? room.ConfirmBefore
                 : card.Command == "accept_selection" ? room.RespondBefore
                 : room.Stage is SelectionStage.Reviewing or SelectionStage.Entering ? room.Deadline : null,

@@ -7,6 +7,7 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
+using Trading.Grains.Tenders;
 
 namespace Trading.Application.Auctions;
 
@@ -46,18 +47,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
 
                 var deposits = actor.Role is Role.Bidder or Role.Reception or Role.Finance ? await grains.GetGrain<IDepositGrain>(id.Value).All() : [];
                 var builder = new AuctionItemBuilder(auction, AuctionRoom.Of(auction, now)!, actor, deposits.ToImmutableDictionary(one => one.Party));
-                found.AddRange(builder.OfActions(await grain.ActionsOf(actor)));
-                if (actor.Role == Role.Supervisor && !auction.IsSupervisedBy(actor))
-                {
-                    continue;
-                }
-
-                found.AddRange([.. builder.OfRole(), .. builder.OfCorrections(), .. builder.OfHearings(), .. await AfterSale(builder)]);
-                found.AddRange(actor.Role == Role.Supervisor ? await Warnings(builder) : []);
-                if (builder.Room.Stage == AuctionStage.Lottery && await grain.LotteryActionsOf(actor) is { Command: { } step } lottery)
-                {
-                    found.Add(builder.Item("draw_lots", "请参加摇号") with { Part = step, IsOptional = step == "recover_secret" && now < lottery.OthersMayActAt });
-                }
+                found.AddRange([.. await ProcedureItems(grain, builder), .. await AfterSale(builder)]);
+                found.AddRange(auction.IsSupervisedBy(actor) ? await Warnings(builder) : []);
             }
         }
 
@@ -77,6 +68,47 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
         }
 
         return found;
+    }
+
+    /// <summary>
+    /// Returns the roles whose inbox has a task that holds up a running auction. Bidders act voluntarily, and the
+    /// admission of applicants stays confidential.
+    /// </summary>
+    public async Task<Role[]> AwaitedRoles(AuctionId id)
+    {
+        var grain = grains.GetGrain<IAuctionGrain>(id.Value);
+        if (await grain.Dossier() is not { } auction || AuctionRoom.Of(auction, clock.GetUtcNow()) is not { } room)
+        {
+            return [];
+        }
+
+        var roles = new List<Role>();
+        foreach (var owner in TaskOwners.OfSession(room.Centre, room.Stop?.Authority ?? room.Terms.Authority, room.Terms.Seller))
+        {
+            var items = await ProcedureItems(grain, new AuctionItemBuilder(auction, room, owner, []));
+            roles.AddRange(items.Any(item => item is { IsOptional: false, Wait: null }) ? [owner.Role] : []);
+        }
+
+        return [.. roles];
+    }
+
+    private static async Task<List<InboxItem>> ProcedureItems(IAuctionGrain grain, AuctionItemBuilder builder)
+    {
+        var (auction, room, actor, _) = builder;
+        var items = builder.OfActions(await grain.ActionsOf(actor)).ToList();
+        if (actor.Role == Role.Supervisor && !auction.IsSupervisedBy(actor))
+        {
+            return items;
+        }
+
+        items.AddRange([.. builder.OfRole(), .. builder.OfCorrections(), .. builder.OfHearings()]);
+        if (room.Stage == AuctionStage.Lottery && await grain.LotteryActionsOf(actor) is { Command: { } step } lottery)
+        {
+            var isEarly = step == "recover_secret" && room.At < lottery.OthersMayActAt;
+            items.Add(builder.Item("draw_lots", "请参加摇号") with { Part = step, IsOptional = isEarly });
+        }
+
+        return items;
     }
 
     /// <summary>Returns one item for an auction's warnings. A pause has its own task.</summary>

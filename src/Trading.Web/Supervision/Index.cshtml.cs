@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Agencies.Selections;
 using Trading.Application.Auctions;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
@@ -25,7 +26,8 @@ internal sealed class SupervisionModel(
     SupervisionDashboardBuilder dashboardBuilder, CurrentUserAccessor visitors, Inbox inbox, IExpertDrawIndex draws,
     IAuctionIndex auctions, OfferRefusalTracker refused, IClockOffsetMonitor clocks, ISelectionIndex selections,
     EvaluationWarningMonitor evaluations, UnlawfulAttemptsQuery unlawfulAttempts, IContractIndex contracts, ILawProvider law, AlertListBuilder alerts, LotTileBuilder lotTiles,
-    IPausedProcedures paused, ISupervisedTenders tenders, NextStepsQuery nextSteps, AwaitedPeople people, PageLocalizer texts) : PageModel
+    IPausedProcedures paused, ISupervisedTenders tenders, NextStepsQuery nextSteps, AwaitedPeople people,
+    AuctionInbox auctionTasks, SelectionTasksQuery selectionTasks, PageLocalizer texts) : PageModel
 {
     public SupervisionView View { get; private set; } = null!;
 
@@ -63,8 +65,9 @@ internal sealed class SupervisionModel(
         [
             .. await lotTiles.Of(visitor, View),
             .. await DrawTiles(visitor, rooms),
-            .. sales.Select(rooms.Of),
-            .. selections.Current.Where(room => !room.IsOver && visitor.Serves(room.Centre)).Select(rooms.Of),
+            .. await Task.WhenAll(sales.Select(async sale => rooms.Of(sale, await auctionTasks.AwaitedRoles(sale.Room.Id)))),
+            .. await Task.WhenAll(selections.Current.Where(room => !room.IsOver && visitor.Serves(room.Centre))
+                .Select(async room => rooms.Of(room, await selectionTasks.AwaitedRoles(room, View.ServerTime)))),
         ];
 
         // Sort the dashboard tiles whose status is Running by key instead of by time. Otherwise a live update could

@@ -94,7 +94,7 @@ public sealed class SelectionScenarioTests
             await WaitForPageText(host, scenario.KeyHolders[1], dashboard, "处理投诉", isPresent: true);
         }
 
-        await WaitForPageText(host, scenario.KeyHolders[1], "supervision", "等待：监督部门处理投诉", isPresent: true);
+        await WaitForPageText(host, scenario.KeyHolders[1], "supervision", "等待：监督人", isPresent: true);
         await scenario.KeyHolders[1].Client.Execute(AgencyMarketScenario.Id, new DecideComplaint(1, false, "不属实"));
         foreach (var dashboard in new[] { "desk", "supervision" })
         {

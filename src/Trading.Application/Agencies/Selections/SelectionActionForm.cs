@@ -46,18 +46,25 @@ internal sealed record SelectionActionForm(SelectionRoom Room, Role Role, PartyI
         || Command == "note_selection_letter" || (Command == "print_selection_letter" && Room.Letter is not { Step: null })
         || Command == "enter_selection" && Actions.HasEntered || Command == "report_service" && Role == Role.Tenderee;
 
+    /// <summary>Whether the selection waits for this action now.</summary>
+    public bool IsRequiredAt(DateTimeOffset now) => !IsOptional && !(Command == "recover_secret" && now < Actions.OthersMayActAt);
+
     /// <summary>
     /// Returns the user's forms. Their data is read from the grain after the actions, because the selection index may
     /// not yet have the short list or contract that an action needs.
     /// </summary>
-    public static async Task<ImmutableArray<SelectionActionForm>> Of(CurrentUser visitor, ISelectionGrain grain)
+    public static Task<ImmutableArray<SelectionActionForm>> Of(CurrentUser visitor, ISelectionGrain grain) =>
+        Of(visitor.Roles.Intersect(ParticipantRoles).Select(visitor.As), grain);
+
+    /// <inheritdoc cref="Of(CurrentUser, ISelectionGrain)"/>
+    public static async Task<ImmutableArray<SelectionActionForm>> Of(IEnumerable<Actor> actors, ISelectionGrain grain)
     {
         var forms = ImmutableArray.CreateBuilder<SelectionActionForm>();
-        foreach (var role in visitor.Roles.Intersect(ParticipantRoles))
+        foreach (var actor in actors)
         {
-            if (await grain.ActionsOf(visitor.As(role)) is { Commands.IsEmpty: false } actions && await grain.View() is { } room)
+            if (await grain.ActionsOf(actor) is { Commands.IsEmpty: false } actions && await grain.View() is { } room)
             {
-                forms.AddRange(actions.Commands.Select(command => new SelectionActionForm(room, role, visitor.Person.Party, command, actions)));
+                forms.AddRange(actions.Commands.Select(command => new SelectionActionForm(room, actor.Role, actor.Party, command, actions)));
             }
         }
 

@@ -4,6 +4,7 @@ using Trading.Application.Platform;
 using Trading.Grains.Agencies;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 
 namespace Trading.Application.Agencies.Selections;
 
@@ -21,6 +22,15 @@ internal sealed class SelectionTasksQuery(IGrainFactory grains, ISelectionIndex 
         }
 
         return found.ToImmutable();
+    }
+
+    /// <summary>Returns the roles that have a required task. The agency role stands for the selected agency.</summary>
+    public async Task<Role[]> AwaitedRoles(SelectionRoom room, DateTimeOffset now)
+    {
+        var officials = TaskOwners.OfSession(room.Centre, room.Authority, room.Owner);
+        var owners = room.Selected is { } selected ? officials.Append(new Actor(selected.Party, default, Role.Agency)) : officials;
+        var forms = await SelectionActionForm.Of(owners, grains.GetGrain<ISelectionGrain>(room.Id.Value));
+        return [.. forms.Where(form => form.IsRequiredAt(now)).Select(form => form.Role).Distinct()];
     }
 
     /// <summary>Counts the agency applications awaiting review, by region; empty unless the visitor works in reception.</summary>

@@ -27,6 +27,7 @@ internal static class InboxSetup
         .AddScoped<TenderTasksQuery>()
         .AddScoped<TenderTaskItems>()
         .AddScoped<NextStepsQuery>()
+        .AddScoped<AuctionInbox>()
         .AddScoped<INextStepSource, DraftInbox>()
         .AddScoped<INextStepSource, TenderInbox>()
         .AddScoped<INextStepSource, TenderIncidentInbox>()

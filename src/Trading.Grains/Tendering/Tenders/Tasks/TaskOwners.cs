@@ -3,7 +3,7 @@ using Trading.Grains.Shell;
 namespace Trading.Grains.Tenders;
 
 /// <summary>
-/// Lists everybody who can have a task in a tender. An office is represented by an actor without a certificate, so
+/// Lists everybody who can have a task in a procedure. An office is represented by an actor without a certificate, so
 /// these actors serve only to read tasks.
 /// </summary>
 public static class TaskOwners
@@ -35,6 +35,17 @@ public static class TaskOwners
             yield return new(bureau, default, Role.Supervisor) { Centre = registration.Centre };
         }
     }
+
+    /// <summary>Returns one actor for each office and party that runs an auction or an agency selection.</summary>
+    /// <param name="authority">The competent authority; null if any supervisor may act.</param>
+    /// <param name="owner">The seller or project owner.</param>
+    public static IEnumerable<Actor> OfSession(CentreId? centre, PartyId? authority, PartyId owner) =>
+    [
+        new(authority ?? PartyId.Withheld, default, Role.Supervisor) { Centre = centre },
+        new(PartyId.Withheld, default, Role.Organisation) { Centre = centre },
+        new(PartyId.Withheld, default, Role.Attestation) { Centre = centre },
+        new(owner, default, Role.Tenderee),
+    ];
 
     internal static IEnumerable<Actor> Custodians(Tender tender) =>
         from custodian in tender.Notice?.Policy.Custodians ?? []
