@@ -1,6 +1,3 @@
-using Xunit.Abstractions;
-using Xunit.Sdk;
-
 namespace Trading.Testing;
 
 /// <summary>
@@ -16,12 +13,6 @@ internal static class TestTier
     /// <summary>The trait of extended tests that CI runs for every commit, instead of in one of its groups.</summary>
     public const string Gate = "Gate";
 
-    public const string Discoverer = "Trading.Testing." + nameof(ExtendedTierDiscoverer);
-}
-
-/// <summary>Adds the extended tier's trait for attributes that require a browser or a server.</summary>
-internal sealed class ExtendedTierDiscoverer : ITraitDiscoverer
-{
-    public IEnumerable<KeyValuePair<string, string>> GetTraits(IAttributeInfo traitAttribute) =>
-        [new(TestTier.Name, TestTier.Extended)];
+    /// <summary>The traits of attributes that require a browser or a server.</summary>
+    public static IReadOnlyCollection<KeyValuePair<string, string>> ExtendedTraits { get; } = [new(Name, Extended)];
 }

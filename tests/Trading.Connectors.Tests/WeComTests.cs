@@ -18,12 +18,12 @@ public sealed class WeComTests : IAsyncLifetime
 
     private int TokenRequests => _service.Requests.Count(request => request.Target.StartsWith("/cgi-bin/gettoken", StringComparison.Ordinal));
 
-    public async Task InitializeAsync() => _service = await SimulatedHttpService.Start(http => http.Response.WriteAsync(
+    public async ValueTask InitializeAsync() => _service = await SimulatedHttpService.Start(http => http.Response.WriteAsync(
         http.Request.Path == "/cgi-bin/message/send" ? (http.Request.Query["access_token"] == _token ? _response : """{"errcode":42001}""")
         : http.Request.Query["corpsecret"] == "test-secret" ? $$"""{"errcode":0,"access_token":"{{_token}}","expires_in":7200}"""
         : """{"errcode":40001,"errmsg":"invalid credential"}"""));
 
-    public async Task DisposeAsync() => await _service.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _service.DisposeAsync();
 
     [Fact]
     public async Task Concurrent_sends_share_one_access_token_and_renew_it_once_when_it_is_rejected_or_expired()

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Trading.Parsing.Tests;
 
 /// <summary>
@@ -6,6 +8,7 @@ namespace Trading.Parsing.Tests;
 /// </summary>
 internal sealed class LibreOfficeFactAttribute : FactAttribute
 {
-    public LibreOfficeFactAttribute() =>
+    public LibreOfficeFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+        : base(sourceFilePath, sourceLineNumber) =>
         Skip = OfficeConverter.Find("soffice") is null ? "LibreOffice is not installed; run tests/install-dependencies." : null;
 }

@@ -1,6 +1,8 @@
+using Xunit.Runner.InProc.SystemConsole;
+
 namespace Trading.Silo.Tests;
 
-/// <summary>Entry point for the child processes that tests start, and for repeated test runs. The test runner does not call it.</summary>
+/// <summary>Entry point for the tests, the child processes that they start, and repeated test runs.</summary>
 internal static class Program
 {
     public static async Task<int> Main(string[] arguments)
@@ -30,8 +32,7 @@ internal static class Program
 
         if (arguments is not [Faults.CrashTestProcess.CommandName, .. var places])
         {
-            await Console.Error.WriteLineAsync("These are tests: run them with dotnet test.");
-            return 2;
+            return await ConsoleRunner.Run(arguments);
         }
 
         await Faults.CrashTestProcess.Run(Faults.CrashTestTarget.Read(places));

@@ -1,10 +1,10 @@
 using System.Globalization;
+using Xunit.Runner.InProc.SystemConsole;
 
 namespace Trading.Web.Tests;
 
 /// <summary>
-/// Entry point for the killable test server, the chaos test, released demos, failover measurements and repeated runs.
-/// The test runner does not call it.
+/// Entry point for the tests, the killable test server, the chaos test, released demos, failover measurements and repeated runs.
 /// </summary>
 internal static class Program
 {
@@ -42,8 +42,8 @@ internal static class Program
 
         if (arguments is not [Faults.CrashTestServer.CommandName, var url, var data, var now, var killAt])
         {
-            await Console.Error.WriteLineAsync("These are tests: run them with dotnet test.");
-            return 2;
+            Platform.OpenApi.ApiCaptureMiddleware.Listen();
+            return await ConsoleRunner.Run(arguments);
         }
 
         await Faults.CrashTestServer.Run(url, data, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture), killAt);

@@ -4,7 +4,6 @@ using System.Globalization;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Tests.Bills;
-using Xunit.Abstractions;
 
 namespace Trading.Evaluation.Tests.Clearing;
 

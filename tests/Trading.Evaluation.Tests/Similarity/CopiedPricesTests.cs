@@ -1,6 +1,5 @@
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Similarity;
-using Xunit.Abstractions;
 
 namespace Trading.Evaluation.Tests.Similarity;
 

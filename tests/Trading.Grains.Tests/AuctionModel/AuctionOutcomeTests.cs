@@ -1,5 +1,4 @@
 using System.Globalization;
-using Xunit.Abstractions;
 using Xunit.Sdk;
 
 namespace Trading.Grains.Tests.AuctionModel;

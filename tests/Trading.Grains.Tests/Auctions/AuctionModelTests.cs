@@ -4,7 +4,6 @@ using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
-using Xunit.Abstractions;
 using static Trading.Grains.Tests.Auctions.AuctionFixture;
 
 namespace Trading.Grains.Tests.Auctions;

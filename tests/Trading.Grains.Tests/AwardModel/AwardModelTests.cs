@@ -2,7 +2,6 @@ using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;
 using Trading.Grains.Shell;
-using Xunit.Abstractions;
 using Xunit.Sdk;
 
 namespace Trading.Grains.Tests.AwardModel;

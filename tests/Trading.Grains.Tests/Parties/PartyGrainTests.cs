@@ -14,9 +14,9 @@ public sealed class PartyGrainTests : IAsyncLifetime
     private readonly MemoryJournal _journal = new();
     private GrainHost _host = null!;
 
-    public async Task InitializeAsync() => _host = await GrainHost.Start(_journal);
+    public async ValueTask InitializeAsync() => _host = await GrainHost.Start(_journal);
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
     public async Task An_unregistered_party_has_no_view() => Assert.Null(await Party().View());

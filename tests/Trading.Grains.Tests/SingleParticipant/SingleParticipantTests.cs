@@ -1,5 +1,4 @@
 using Trading.Grains.Law;
-using Xunit.Abstractions;
 
 namespace Trading.Grains.Tests.SingleParticipant;
 

@@ -14,7 +14,6 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Experts;
 using Trading.Grains.Law;
 using Trading.Grains.Packages;
-using Xunit.Abstractions;
 
 namespace Trading.Parsing.Tests;
 

@@ -35,7 +35,7 @@ namespace Trading.Silo.Tests.FileWork;
 /// <summary>A leader and a worker in one process, which exchange real messages over the cluster port.</summary>
 [OnPostgres]
 [OnObjectStore]
-public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
+public sealed class FileWorkerTests : IAsyncLifetime
 {
     private readonly TestFolder _folder = new();
     private readonly ClusterCa _ca = new();
@@ -48,19 +48,16 @@ public sealed class FileWorkerTests : IAsyncLifetime, IDisposable
 
     private IServiceProvider Leader => _nodes[0].Services;
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (var node in Enumerable.Reverse(_nodes))
         {
             await node.StopAsync();
             node.Dispose();
         }
-    }
 
-    public void Dispose()
-    {
         _bids.Dispose();
         _ca.Dispose();
         _folder.Dispose();

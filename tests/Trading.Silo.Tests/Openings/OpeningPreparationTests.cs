@@ -15,7 +15,7 @@ using Trading.Silo.Tests.Journal;
 
 namespace Trading.Silo.Tests.Openings;
 
-public sealed class OpeningPreparationTests : IAsyncLifetime, IDisposable
+public sealed class OpeningPreparationTests : IAsyncLifetime
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
@@ -26,7 +26,7 @@ public sealed class OpeningPreparationTests : IAsyncLifetime, IDisposable
 
     private OpeningPreparation Preparation => _node.Services.GetRequiredService<OpeningPreparation>();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _node = await TestNode.Start(services => services
             .AddSingleton<TimeProvider>(_clock).AddTradingSilo(new SiloOptions { Data = _folder.Path })
@@ -42,10 +42,9 @@ public sealed class OpeningPreparationTests : IAsyncLifetime, IDisposable
         await Preparation.CatchUp();
     }
 
-    public Task DisposeAsync() => _node.StopAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await _node.StopAsync();
         _node.Dispose();
         _folder.Dispose();
     }

@@ -6,7 +6,7 @@ using Trading.Silo.Tests.Notifications;
 
 namespace Trading.Silo.Tests.Outboxes;
 
-public sealed class OutboxDispatcherTests : IAsyncLifetime, IDisposable
+public sealed class OutboxDispatcherTests : IAsyncLifetime
 {
     private readonly TestClock _clock = new();
     private readonly TestOutbox _outbox = new();
@@ -14,11 +14,13 @@ public sealed class OutboxDispatcherTests : IAsyncLifetime, IDisposable
 
     public OutboxDispatcherTests() => _dispatcher = new([_outbox], _clock, NullLogger<OutboxDispatcher>.Instance);
 
-    public Task InitializeAsync() => _dispatcher.StartAsync(default);
+    public async ValueTask InitializeAsync() => await _dispatcher.StartAsync(default);
 
-    public Task DisposeAsync() => _dispatcher.StopAsync(default);
-
-    public void Dispose() => _dispatcher.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _dispatcher.StopAsync(default);
+        _dispatcher.Dispose();
+    }
 
     [Fact]
     public async Task A_stalled_queue_does_not_block_other_queues_and_runs_again_if_woken_during_the_stall()

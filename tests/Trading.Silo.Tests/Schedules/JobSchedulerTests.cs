@@ -7,7 +7,7 @@ using Trading.Silo.Tests.Subscriptions;
 
 namespace Trading.Silo.Tests.Schedules;
 
-public sealed class JobSchedulerTests : IAsyncLifetime, IDisposable
+public sealed class JobSchedulerTests : IAsyncLifetime
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
@@ -26,16 +26,15 @@ public sealed class JobSchedulerTests : IAsyncLifetime, IDisposable
         _jobs = new JobScheduler(_quartz, _centreClock, _failing, NullLogger.Instance);
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
         await _running;
         await _quartz.DisposeAsync();
+        _stop.Dispose();
     }
-
-    public void Dispose() => _stop.Dispose();
 
     [Fact]
     public async Task A_recurring_job_keeps_running_while_another_job_hangs_and_the_system_clock_moves_back()

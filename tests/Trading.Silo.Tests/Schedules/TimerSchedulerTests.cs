@@ -31,14 +31,14 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
         _runtime = new SubscriptionRuntime(_journal, files, key);
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _timers = new TimerScheduler(_runtime, [new FakeTimerPlan(_clock.GetUtcNow())], [_handler], _clock, Options);
         await _timers.StartAsync(default);
         await _timers.CatchUp();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _timers.StopAsync(default);
         _runtime.Dispose();

@@ -31,7 +31,8 @@ public sealed class PostgresDatabasesTests
     [StoreFact]
     public void The_error_for_a_missing_database_includes_the_database_name()
     {
-        var refused = Assert.Throws<UnusableDatabaseException>(() => new PostgresDatabases($"{PostgresServer.NewSchema()};Database=missing"));
+        var setting = PostgresServer.NewSchema();
+        var refused = Assert.Throws<UnusableDatabaseException>(() => new PostgresDatabases($"{setting};Database=missing"));
         Assert.Equal($"The database missing on {PostgresServer.Folder} cannot be used: database \"missing\" does not exist", refused.Message);
     }
 

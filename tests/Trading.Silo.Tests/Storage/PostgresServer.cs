@@ -44,6 +44,11 @@ internal sealed class PostgresServer : IDisposable
     /// <param name="primary">The libpq connection string of the server to replicate; empty for a new database.</param>
     public PostgresServer(string primary = "")
     {
+        if (SkipReason is { } reason)
+        {
+            throw new ServerNotInstalledException(reason);
+        }
+
         // PostgreSQL refuses to run as root, so switch to the postgres user that its package normally creates, or else
         // to nobody.
         string[] switchUser = [];
@@ -136,3 +141,6 @@ internal sealed class PostgresServer : IDisposable
         }
     }
 }
+
+/// <summary>Thrown instead of starting a server whose program is missing.</summary>
+internal sealed class ServerNotInstalledException(string message) : Exception(message);

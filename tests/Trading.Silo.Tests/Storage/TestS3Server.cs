@@ -33,8 +33,9 @@ internal sealed class TestS3Server
 
     private TestS3Server()
     {
+        var program = Program ?? throw new ServerNotInstalledException("MinIO is not installed (conda-forge: minio-server).");
         Port = FreePort();
-        _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", Program!, _folder, $"{Port}"])
+        _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", program, _folder, $"{Port}"])
         {
             RedirectStandardInput = true,
             Environment = { ["MINIO_ROOT_USER"] = User, ["MINIO_ROOT_PASSWORD"] = Secret, ["MINIO_UPDATE"] = "off", ["MINIO_BROWSER"] = "off", ["HOME"] = _folder },
@@ -54,9 +55,6 @@ internal sealed class TestS3Server
             }
         }
     }
-
-    /// <summary>The reason for skipping tests that need the server, or null if it is installed.</summary>
-    public static string? SkipReason => Program is null ? "MinIO is not installed (conda-forge: minio-server)." : null;
 
     /// <summary>The shared server, started on first use.</summary>
     public static TestS3Server Instance => Shared.Value;

@@ -26,9 +26,9 @@ public abstract class JournalSubscriberTests : IAsyncLifetime
         _journal = new SqlJournal(_stores.Databases, _key);
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Stop();
         _journal.Dispose();

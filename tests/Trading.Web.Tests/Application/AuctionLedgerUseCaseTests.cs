@@ -10,7 +10,7 @@ public sealed class AuctionLedgerUseCaseTests : IAsyncLifetime
     private AuctionSteps _auction = null!;
     private AuctionLedgerSteps _ledger = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _host = await UseCaseHost.Start();
         _auction = await AuctionSteps.Announce(_host, bidders: 2);
@@ -18,7 +18,7 @@ public sealed class AuctionLedgerUseCaseTests : IAsyncLifetime
         await _ledger.Open();
     }
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
     public async Task An_auction_payment_is_entered_in_the_deposit_register_and_marked_when_refunded()

@@ -33,7 +33,7 @@ public sealed class ProjectReferencesTests
     public void Every_project_is_in_the_table_of_allowed_references() => Assert.Equal(
         Directory.EnumerateFiles(Path.Combine(Root, "src"), "*.csproj", SearchOption.AllDirectories)
             .Select(file => Path.GetFileNameWithoutExtension(file)).Order(StringComparer.Ordinal),
-        Allowed.Select(row => (string)row[0]).Order(StringComparer.Ordinal));
+        Allowed.Select(row => row.Data.Item1).Order(StringComparer.Ordinal));
 
     /// <summary>
     /// Pages, live rooms, the API and identity code reach Trading.Silo only through interfaces. Only the code for host

@@ -6,7 +6,6 @@ using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Faults;
 using Trading.Web.Tests.Support;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Auctions;
 

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Trading.Web.Tests.Client;
 
 /// <summary>
@@ -7,5 +9,6 @@ namespace Trading.Web.Tests.Client;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class NodeFactAttribute : FactAttribute
 {
-    public NodeFactAttribute() => Skip = NodeJsProcess.SkipReason();
+    public NodeFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+        : base(sourceFilePath, sourceLineNumber) => Skip = NodeJsProcess.SkipReason();
 }

@@ -17,7 +17,7 @@ namespace Trading.Web.Tests.Client;
 /// </summary>
 [Trait(TestTier.Name, TestTier.Extended)]
 [Trait(TestTier.Gate, "true")]
-public sealed class TypeScriptInteropTests : IAsyncLifetime, IDisposable
+public sealed class TypeScriptInteropTests : IAsyncLifetime
 {
     private const string Passphrase = "口令 cross";
 
@@ -28,7 +28,7 @@ public sealed class TypeScriptInteropTests : IAsyncLifetime, IDisposable
     private TestKeyPair _bidder = null!;
     private ImmutableArray<TestKeyPair> _custodians = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         if (NodeJsProcess.SkipReason() is not null)
         {
@@ -41,9 +41,11 @@ public sealed class TypeScriptInteropTests : IAsyncLifetime, IDisposable
         _custodians = [.. Enumerable.Range(1, 3).Select(i => TestKeyPair.Issue(ca, $"测试保管人{i}", _entropy))];
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => _node?.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _node?.Dispose();
+        return ValueTask.CompletedTask;
+    }
 
     [NodeFact]
     public async Task QR_codes_of_recovery_keys_and_invitations_match_an_independent_encoder()

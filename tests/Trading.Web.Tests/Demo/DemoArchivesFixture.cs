@@ -49,7 +49,7 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
     internal ArchivesWithKeys Archives => new(
         Public, Restricted, Root, KeyFile.Read(File.ReadAllText(KeyPath("centre.sign.key"))), KeyFile.Read(File.ReadAllText(KeyPath("log.key"))));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
@@ -78,10 +78,10 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
         Restricted = await ReadRestricted();
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         Directory.Delete(Path.GetDirectoryName(Data)!, recursive: true);
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     public static int FreePort()

@@ -5,7 +5,6 @@ using Trading.Grains.Dossiers;
 using Trading.Grains.Law;
 using Trading.Grains.Records;
 using Trading.Web.Demo;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Demo;
 

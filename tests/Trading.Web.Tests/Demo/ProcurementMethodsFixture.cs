@@ -46,7 +46,7 @@ public sealed class ProcurementMethodsFixture : IAsyncLifetime
     /// <summary>The public archive of a tender.</summary>
     public Task<byte[]> ArchiveOf(string tender) => File.ReadAllBytesAsync(Path.Combine(Records, $"{tender}.zip"));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         var host = _host = await DemoHost.Start(new DateTimeOffset(2026, 12, 23, 1, 0, 0, TimeSpan.Zero), Inboxes);
         await using var browser = ChromiumLauncher.SkipReason is null ? await ChromiumLauncher.OpenScope() : null;
@@ -63,7 +63,7 @@ public sealed class ProcurementMethodsFixture : IAsyncLifetime
         await Inboxes.OnEnded();
     }
 
-    public Task DisposeAsync() => _host?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    public ValueTask DisposeAsync() => _host?.DisposeAsync() ?? ValueTask.CompletedTask;
 }
 
 /// <summary>The tests that read the archives of <see cref="ProcurementMethodsFixture"/>.</summary>

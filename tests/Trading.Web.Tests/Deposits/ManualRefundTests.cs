@@ -27,7 +27,7 @@ public sealed class ManualRefundTests : IAsyncLifetime
 
     private TestUser Bidder => _auction.Bidders[0];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _host = await CentreHost.StartNew();
         (_auction, _bank) = (new AuctionApiScenario(_host), new TestBank(DepositLedgerScenario.Account, _host.Clock));
@@ -35,7 +35,7 @@ public sealed class ManualRefundTests : IAsyncLifetime
         await Finance.OpenLedger(AuctionApiScenario.Id.Value, DepositLedgerScenario.Account);
     }
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
     public async Task The_ledger_refuses_to_refund_a_manually_refunded_payment_but_can_refund_a_later_payment()

@@ -5,7 +5,6 @@ using Trading.Grains.Shell;
 using Trading.Proofs.Tests.Certificates;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Pilot;
 

@@ -34,7 +34,7 @@ public abstract class ReleasedCentre : IAsyncLifetime
     internal static string[][] Settings { get; } =
         [.. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "vectors/released/settings.txt")).Select(line => line.Split(' '))];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await Extract(Path.Combine(AppContext.BaseDirectory, "vectors/released"), _folder.FullName);
         Requests =
@@ -54,7 +54,7 @@ public abstract class ReleasedCentre : IAsyncLifetime
         await Host.WaitUntilIdle();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Host.DisposeAsync();
         _folder.Delete(recursive: true);

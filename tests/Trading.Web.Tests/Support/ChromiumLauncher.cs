@@ -1,5 +1,6 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Playwright;
-using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Trading.Web.Tests.Support;
 
@@ -77,15 +78,19 @@ internal static class ChromiumLauncher
 }
 
 /// <summary>A fact that needs a browser.</summary>
-[TraitDiscoverer(TestTier.Discoverer, "Trading.Web.Tests")]
 internal sealed class ChromiumFactAttribute : FactAttribute, ITraitAttribute
 {
-    public ChromiumFactAttribute() => Skip = ChromiumLauncher.SkipReason;
+    public ChromiumFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+        : base(sourceFilePath, sourceLineNumber) => Skip = ChromiumLauncher.SkipReason;
+
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => TestTier.ExtendedTraits;
 }
 
 /// <summary>A theory that needs a browser.</summary>
-[TraitDiscoverer(TestTier.Discoverer, "Trading.Web.Tests")]
 internal sealed class ChromiumTheoryAttribute : TheoryAttribute, ITraitAttribute
 {
-    public ChromiumTheoryAttribute() => Skip = ChromiumLauncher.SkipReason;
+    public ChromiumTheoryAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+        : base(sourceFilePath, sourceLineNumber) => Skip = ChromiumLauncher.SkipReason;
+
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => TestTier.ExtendedTraits;
 }

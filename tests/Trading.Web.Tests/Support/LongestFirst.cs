@@ -3,9 +3,10 @@ using Trading.Web.Tests.Faults;
 using Trading.Web.Tests.Platform.Connector;
 using Trading.Web.Tests.Survey;
 using Trading.Web.Tests.Tendering.Journeys;
-using Xunit.Abstractions;
+using Xunit.Sdk;
+using Xunit.v3;
 
-[assembly: TestCollectionOrderer("Trading.Web.Tests.Support.LongestFirst", "Trading.Web.Tests")]
+[assembly: TestCollectionOrderer(typeof(Trading.Web.Tests.Support.LongestFirst))]
 
 namespace Trading.Web.Tests.Support;
 
@@ -20,10 +21,12 @@ public sealed class LongestFirst : ITestCollectionOrderer
         nameof(ActionFormBrowserTests), nameof(BidAndOpeningBrowserTests),
     ];
 
-    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(collection =>
-        {
-            var index = Array.FindIndex(_slowest, name => collection.DisplayName.EndsWith(name, StringComparison.Ordinal));
-            return index < 0 ? _slowest.Length : index;
-        });
+    public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
+        where T : ITestCollection => [.. testCollections.OrderBy(collection => Rank(collection.TestCollectionDisplayName))];
+
+    private static int Rank(string collection)
+    {
+        var index = Array.FindIndex(_slowest, name => collection.Contains(name, StringComparison.Ordinal));
+        return index < 0 ? _slowest.Length : index;
+    }
 }

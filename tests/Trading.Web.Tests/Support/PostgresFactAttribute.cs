@@ -1,11 +1,14 @@
+using System.Runtime.CompilerServices;
 using Trading.Silo.Tests.Storage;
-using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Trading.Web.Tests.Support;
 
 /// <summary>A fact that needs a PostgreSQL server.</summary>
-[TraitDiscoverer(TestTier.Discoverer, "Trading.Web.Tests")]
 internal sealed class PostgresFactAttribute : FactAttribute, ITraitAttribute
 {
-    public PostgresFactAttribute() => Skip = PostgresServer.SkipReason;
+    public PostgresFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+        : base(sourceFilePath, sourceLineNumber) => Skip = PostgresServer.SkipReason;
+
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => TestTier.ExtendedTraits;
 }

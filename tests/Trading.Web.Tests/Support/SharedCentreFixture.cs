@@ -15,7 +15,7 @@ public sealed class SharedCentreFixture : IAsyncLifetime
     /// <summary>Returns a number for a party or another resource, which no other test of the class has.</summary>
     internal int NextNumber() => ++_lastNumber;
 
-    public async Task InitializeAsync() => Host = await CentreHost.StartNew();
+    public async ValueTask InitializeAsync() => Host = await CentreHost.StartNew();
 
-    public async Task DisposeAsync() => await Host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Host.DisposeAsync();
 }

@@ -57,7 +57,7 @@ public sealed class PageSurveyFixture : IAsyncLifetime
     /// <summary>The number of printable views.</summary>
     internal int PrintableViews => printableViews;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         if (ChromiumLauncher.SkipReason is not null)
         {
@@ -95,7 +95,7 @@ public sealed class PageSurveyFixture : IAsyncLifetime
         Unreached = [.. pages.Select(page => page.Template).Except(reached)];
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     internal void PrepareBrowser(SharedBrowserScope browser) =>
         (tabs, scriptless) = (new BrowserTabPool(() => Context(browser, script: true)), new BrowserTabPool(() => Context(browser, script: false)));

@@ -59,7 +59,7 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
         _ => [("技术标.txt", Utf8("all"))],
     }, number);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _host = await CentreHost.StartNew("--Log:Interval=00:00:01");
         var sealedBids = new List<string>();
@@ -88,7 +88,7 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
         Record = new ArchivesWithKeys(closed.ToArray(), (await award.Download(isRestricted: true)).ToArray(), _host.Keys.TestCa!.Root, _host.Keys.Centre.SigningKey, _host.Keys.LogKey);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (_host is not null)
         {

@@ -60,7 +60,7 @@ public sealed class TwoEnvelopeApiScenario : IAsyncLifetime
     /// </summary>
     internal ArchivesWithKeys Record { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _host = await CentreHost.StartNew("--Log:Interval=00:00:01");
         Tender = new TenderApiScenario(Host) { Method = Method, Bill = DemoBill.Published() };
@@ -117,7 +117,7 @@ public sealed class TwoEnvelopeApiScenario : IAsyncLifetime
         return read.ToImmutable();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (_host is not null)
         {

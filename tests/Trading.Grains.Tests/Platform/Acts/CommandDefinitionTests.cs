@@ -19,7 +19,6 @@ using Trading.Grains.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Specialties;
 using Trading.Grains.Tenders;
-using Xunit.Abstractions;
 
 namespace Trading.Grains.Tests.Acts;
 

@@ -12,14 +12,14 @@ public sealed class LostPeriodTests : IAsyncLifetime
 
     private readonly FaultInjectionNode _node = new(Start.AddSeconds(58));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _node.Start();
         await _node.Seed(TenderTimedPhases.Stream, TenderTimedPhases.TwoBids.Events, one => one.At);
         await _node.Check();
     }
 
-    public async Task DisposeAsync() => await _node.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _node.DisposeAsync();
 
     [Theory]
     [InlineData(false)]

@@ -16,14 +16,14 @@ public sealed class NodeAvailabilityTests : IAsyncLifetime
 
     private bool IsTrusted => ((JumpGuardedClock)_node.Get<TimeProvider>()).IsTrusted;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _node.Start();
         await _node.Seed(TenderTimedPhases.Stream, TenderTimedPhases.TwoBids.Events, one => one.At);
         await _node.Check();
     }
 
-    public async Task DisposeAsync() => await _node.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _node.DisposeAsync();
 
     [Theory]
     [InlineData(4_999, 0)]

@@ -10,14 +10,14 @@ public sealed class OutageGateTests : IAsyncLifetime
 {
     private readonly FaultInjectionNode _node = new(TestTenderTerms.Deadline.AddSeconds(-1));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _node.Start();
         await _node.Seed(TenderTimedPhases.Stream, TenderTimedPhases.TwoBids.Events, one => one.At);
         await _node.Check();
     }
 
-    public async Task DisposeAsync() => await _node.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _node.DisposeAsync();
 
     [Fact]
     public async Task A_deadline_that_passes_while_a_probe_hangs_waits_for_the_result()

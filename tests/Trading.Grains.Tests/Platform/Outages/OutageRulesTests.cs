@@ -155,7 +155,7 @@ public sealed class OutageRulesTests
         SimulationArchiveVerifier.Verify(scenario, restricted);
         var hold = scenario.Events.OfType<TenderInterrupted>().First();
         var forged = scenario with { Events = scenario.Events.Replace(hold, hold with { Outage = Outage(-9_000, -8_000), Hold = null }) };
-        Assert.Contains("holds_deadline", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
+        Assert.Contains("holds_deadline", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted))?.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -209,7 +209,7 @@ public sealed class RestoredActTests
 
         SimulationArchiveVerifier.Verify(scenario, restricted);
         Assert.Equal(Received, Assert.Single(TenderViews.Of(scenario.State)!.Lots[0].Opening!.Restored!.Value).ReceivedAt);
-        Assert.Contains("ReceiptNotLost", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
+        Assert.Contains("ReceiptNotLost", Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted))?.Message, StringComparison.Ordinal);
     }
 
     private static SubmitBid Replacement(long version, DateTimeOffset received) =>

@@ -13,9 +13,9 @@ public sealed class DecidingGrainTests : IAsyncLifetime
     private readonly MemoryJournal _journal = new();
     private GrainHost _host = null!;
 
-    public async Task InitializeAsync() => _host = await GrainHost.Start(_journal);
+    public async ValueTask InitializeAsync() => _host = await GrainHost.Start(_journal);
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
     public async Task An_accepted_command_returns_the_data_for_a_receipt()

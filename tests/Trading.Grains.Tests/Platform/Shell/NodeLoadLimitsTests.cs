@@ -15,10 +15,10 @@ public sealed class NodeLoadLimitsTests : IAsyncLifetime
     private readonly MemoryJournal _journal = new();
     private GrainHost _host = null!;
 
-    public async Task InitializeAsync() =>
+    public async ValueTask InitializeAsync() =>
         _host = await GrainHost.Start(_journal, services => services.AddSingleton(new NodeLoadLimits { Calls = 3, Grains = 2 }));
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _host.DisposeAsync();
 
     [Fact]
     public async Task A_call_beyond_the_queue_limit_is_rejected_and_queued_calls_complete()

@@ -100,7 +100,7 @@ public sealed class PartialReevaluationTests
         var forged = closed with { Events = closed.Events.Replace(order, beyond) };
         Assert.Contains(
             nameof(EvaluationRefusal.ReevaluationScopeBeyondCause),
-            Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted)).Message, StringComparison.Ordinal);
+            Record.Exception(() => SimulationArchiveVerifier.Verify(forged, restricted))?.Message, StringComparison.Ordinal);
     }
 
     [Fact]

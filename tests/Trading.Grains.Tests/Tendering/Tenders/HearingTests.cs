@@ -197,7 +197,7 @@ public sealed class HearingTests
 
         var withoutAnswers = scenario with { Events = scenario.Events.RemoveAll(one => one is HearingAnswered) };
         Assert.All([true, false], restricted =>
-            Assert.Contains("GroundUnproven", Record.Exception(() => SimulationArchiveVerifier.Verify(withoutAnswers, restricted)).Message,
+            Assert.Contains("GroundUnproven", Record.Exception(() => SimulationArchiveVerifier.Verify(withoutAnswers, restricted))?.Message,
                 StringComparison.Ordinal));
     }
 }

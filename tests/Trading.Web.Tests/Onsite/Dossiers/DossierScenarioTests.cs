@@ -21,7 +21,6 @@ using Trading.Web.Tests.Secrecy;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
 using UglyToad.PdfPig;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Onsite.Dossiers;
 

@@ -42,7 +42,7 @@ public sealed class SeatRecordingTests : IAsyncLifetime
 
     private CentreHost Host => _scenario.Host;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _scenario = await EvaluationSeatScenario.Start("--Recordings:PieceSeconds=2", "--Recordings:Reserve=0");
         await _scenario.Book();
@@ -50,7 +50,7 @@ public sealed class SeatRecordingTests : IAsyncLifetime
         await _scenario.Admit(EvaluationSeatScenario.ArrivalOf(_members[0]));
     }
 
-    public async Task DisposeAsync() => await Host.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Host.DisposeAsync();
 
     [Fact]
     public async Task A_recording_segment_is_accepted_only_if_encrypted_and_sent_by_the_seats_occupant()

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Trading.Web.Tests.Support;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Pilot.Day;
 

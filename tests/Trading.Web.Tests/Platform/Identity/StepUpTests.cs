@@ -24,7 +24,7 @@ public sealed class StepUpTests : IAsyncLifetime
     private TestUser _security = null!;
     private HttpClient _http = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _host = await CentreHost.StartNew();
         _clerk = await _host.NewParty("测试招标人", CentreHost.Code(1), PartyKind.Tenderee);
@@ -38,7 +38,7 @@ public sealed class StepUpTests : IAsyncLifetime
         _http.DefaultRequestHeaders.Accept.ParseAdd("*/*");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _http.Dispose();
         await _host.DisposeAsync();

@@ -3,7 +3,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Trading.Web.Tests.Platform.OpenApi;
-using Xunit.Sdk;
+using Xunit.v3;
 
 [assembly: AsDescribed]
 
@@ -46,9 +46,10 @@ internal sealed class AsDescribedAttribute : BeforeAfterTestAttribute
     /// </summary>
     public static void ExpectViolations() => Current.Value!.ExpectsViolations = true;
 
-    public override void Before(MethodInfo methodUnderTest) => Current.Value = new RunningTest($"{methodUnderTest.DeclaringType?.Name}.{methodUnderTest.Name}");
+    public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>
+        Current.Value = new RunningTest($"{methodUnderTest.DeclaringType?.Name}.{methodUnderTest.Name}");
 
-    public override void After(MethodInfo methodUnderTest)
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         if (End(Current.Value!) is { Length: > 0 } violations)
         {

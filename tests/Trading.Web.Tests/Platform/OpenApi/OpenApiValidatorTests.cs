@@ -87,7 +87,7 @@ public sealed class OpenApiValidatorTests
             await faultyApp.StopAsync();
         }
 
-        var failure = Record.Exception(() => new AsDescribedAttribute().After(null!));
+        var failure = Record.Exception(() => new AsDescribedAttribute().After(null!, null!));
 
         Assert.Contains("complete_upload, answer 200: at $.size", failure?.Message, StringComparison.Ordinal);
     }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Trading.Grains.Tenders;
 using Trading.Silo.Tests;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Platform.Rooms;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Tendering.Journeys;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Tendering.Sealing;
 

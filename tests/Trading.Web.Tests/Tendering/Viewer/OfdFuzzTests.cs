@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Trading.Parsing.Tests;
 using Trading.Web.Tendering.Viewer.Ofd;
-using Xunit.Abstractions;
 
 namespace Trading.Web.Tests.Tendering.Viewer;
 
