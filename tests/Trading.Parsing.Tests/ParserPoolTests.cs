@@ -126,11 +126,11 @@ public sealed class ParserPoolTests
         var pool = NewPool();
         var (first, second) = (new ParserQueue(pool, isBackground: true), new ParserQueue(pool, isBackground: true));
         var files = Enumerable.Range(0, 10).Select(_ => new BlockingFile()).ToList();
-        var stuck = files[..5].ConvertAll(file => first.Run(file, 0, LastByte, default));
-        Assert.Equal(7, (await second.Run(new MemoryStream([7]), 0, LastByte, default)).Value);
+        var stuck = files[..5].ConvertAll(file => first.Run(file, 0, LastByte, TestContext.Current.CancellationToken));
+        Assert.Equal(7, (await second.Run(new MemoryStream([7]), 0, LastByte, TestContext.Current.CancellationToken)).Value);
 
-        stuck.AddRange(files[5..].Select(file => second.Run(file, 0, LastByte, default)));
-        Assert.Equal(8, (await pool.Requests.Run(new MemoryStream([8]), 0, LastByte, default)).Value);
+        stuck.AddRange(files[5..].Select(file => second.Run(file, 0, LastByte, TestContext.Current.CancellationToken)));
+        Assert.Equal(8, (await pool.Requests.Run(new MemoryStream([8]), 0, LastByte, TestContext.Current.CancellationToken)).Value);
 
         files.ForEach(file => file.Release.SetResult());
         Assert.All(await Task.WhenAll(stuck), parsed => Assert.Null(parsed.Failure));
