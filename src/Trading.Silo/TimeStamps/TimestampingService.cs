@@ -36,13 +36,16 @@ internal sealed class TimestampingService(
     private readonly SemaphoreSlim _timestampLock = new(1);
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
 
+    /// <summary>The last journal position that a timestamp of this run covers.</summary>
+    private long _coveredPosition = -1;
+
     public async Task<ImmutableArray<KeptStamp>> All() => [.. (await client.Grain.View()).Stamps.Values.OrderBy(one => one.Size)];
 
     public Task EnsureTimestamped(long position, CancellationToken cancellation) => RunAndLogErrors(
         async () =>
         {
             await log.WaitUntilPublished(position, cancellation);
-            await TimestampCheckpoint(cancellation);
+            await TimestampCheckpoint(position, cancellation);
         },
         cancellation);
 
@@ -68,7 +71,7 @@ internal sealed class TimestampingService(
         var (state, now) = (await client.Grain.View(), time.GetUtcNow());
         if (now - (state.Last?.At ?? _startedAt) >= Daily)
         {
-            await TimestampCheckpoint(cancellation);
+            await TimestampCheckpoint(long.MaxValue, cancellation);
         }
 
         foreach (var old in state.Stamps.Values.Where(one => one.Ends - now <= RenewalLeadTime && now <= one.Ends && one.Stamp.Tokens.Length < LogStamp.TokenLimit))
@@ -80,20 +83,33 @@ internal sealed class TimestampingService(
         }
     }
 
-    /// <summary>Timestamps the latest checkpoint, unless it already has a timestamp.</summary>
-    private async Task TimestampCheckpoint(CancellationToken cancellation)
+    /// <summary>
+    /// Timestamps the latest checkpoint, unless it or the needed position already has a timestamp. Each timestamp is
+    /// itself an event, so the next one waits for another batch of the log.
+    /// </summary>
+    private async Task TimestampCheckpoint(long neededPosition, CancellationToken cancellation)
     {
         await _timestampLock.WaitAsync(cancellation);
         try
         {
+            if (neededPosition <= _coveredPosition)
+            {
+                return;
+            }
+
             // Wait for the log, so that the checkpoint covers everything recorded before the timestamp.
-            var moment = time.GetUtcNow();
-            await log.WaitUntilPublished(await Runtime.Journal.LastPositionAsync(cancellation), cancellation);
+            var (moment, last) = (time.GetUtcNow(), await Runtime.Journal.LastPositionAsync(cancellation));
+            await log.WaitUntilPublished(last, cancellation);
             var note = (await log.Checkpoint(cancellation)).ToString();
             if ((await client.Grain.View()).Last?.Stamp.Checkpoint != note && await client.RequestTimestamp(client.Algorithm, Encoding.UTF8.GetBytes(note), cancellation) is { } token
                 && time.GetUtcNow() - moment < MaxTimestampDelay)
             {
                 await client.Send($"stamp-{Digest.OfUtf8(note).ToString()[..32]}", new KeepStamp(note, token, authorities.Certificates));
+            }
+
+            if ((await client.Grain.View()).Last?.Stamp.Checkpoint == note)
+            {
+                _coveredPosition = last;
             }
         }
         finally
