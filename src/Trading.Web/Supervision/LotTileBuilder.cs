@@ -76,12 +76,14 @@ internal sealed class LotTileBuilder(
             : now < tile.At ? TileProgressStatus.Upcoming
             : isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
         var stage = status == TileProgressStatus.Finished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
+        var isStopped = IsStopped(tender, lot.Id, TenderPhase.Opening);
+        var isSuspended = isStopped && status != TileProgressStatus.Finished;
         var (kind, address) = status == TileProgressStatus.Finished ? (texts["已结束"], $"/tenders/{tender.Id}") : (texts["开标"], tile.Room);
         return new DashboardTile(
-            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address, texts[stage],
-            status > TileProgressStatus.Running ? null : awaited, status, since)
+            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address, texts[isSuspended ? "已暂停" : stage],
+            isSuspended || status <= TileProgressStatus.Running ? awaited : null, status, since)
         {
-            Until = IsStopped(tender, lot.Id, TenderPhase.Opening) ? null : until,
+            Until = isStopped ? null : until,
             Trouble = opening is null || status == TileProgressStatus.Finished ? null : await TroubleIn(opening),
             Progress = opening?.Phase switch
             {

@@ -7,6 +7,9 @@ namespace Trading.Web.Tendering;
 /// <summary>The public note on every page about a failed or delayed lot: the cause, the next steps and what the lot is waiting for.</summary>
 internal sealed record LotIncidentBanner(TenderView Tender, LotView Lot)
 {
+    /// <summary>Whether the page shows by itself, and live, whom the opening waits for.</summary>
+    public bool HasLiveWait { get; init; }
+
     public string Address => $"/tenders/{Tender.Id}/lots/{Lot.Id}";
 
     /// <summary>The next steps that the law allows, given how many times the lot has failed.</summary>

@@ -131,6 +131,8 @@ public sealed class NextActorTests
 
         await agency.Client.Execute(scenario.Tender, new CloseWindow(TenderApiScenario.Lot));
         await WaitForTask(scenario, agency, "处理保管人缺席", isListed: false);
+        var room = await Read(scenario, agency, $"tenders/{scenario.Tender}/lots/{TenderApiScenario.Lot}/room");
+        Assert.DoesNotContain("到场的保管人不足", room.Body!.TextContent, StringComparison.Ordinal);
         host.Clock.MoveTo((await agency.Client.Tender(scenario.Tender)).Lots[0].CustodyWait!.Until);
         Assert.Contains("等交易中心组织科与监督人员决定", await WaitForTask(scenario, agency, "处理保管人缺席"), StringComparison.Ordinal);
         var today = await Read(scenario, scenario.Organiser, "today");
@@ -149,6 +151,7 @@ public sealed class NextActorTests
         await AssertToday("监督人 · 恢复招标投标活动");
         await WaitForTask(scenario, organiser, "已责令暂停本项目");
         Assert.Equal("已暂停", (await Read(scenario, organiser, "today")).QuerySelector("[data-stage]")!.TextContent);
+        Assert.Equal("已暂停", (await Read(scenario, scenario.Supervisor, "supervision")).QuerySelector("[data-tile] [data-stage]")!.TextContent);
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
         await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
