@@ -9,6 +9,8 @@ internal sealed class FileWorkThreads : IDisposable
     private readonly DatabaseThreads _threads = new("file work", MachineLimits.FileThreads);
     private readonly CryptoScheduler _scheduler;
 
+    static FileWorkThreads() => SpareThreads.Reserve();
+
     public FileWorkThreads() => _scheduler = new CryptoScheduler(work =>
     {
         // Fall back to the thread pool once the dedicated threads are disposed, so that work cancelled at shutdown can

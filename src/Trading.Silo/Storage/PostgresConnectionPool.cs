@@ -5,20 +5,10 @@ namespace Trading.Silo.Storage;
 /// <summary>The Npgsql data source that a node's stores, Orleans and the notification listener share.</summary>
 internal sealed class PostgresConnectionPool : IDisposable
 {
-    /// <summary>
-    /// Added to the thread pool's minimum. The pool replaces a thread that waits for a query only while the minimum is
-    /// not used up by threads that are blocked in other ways, such as on a file.
-    /// </summary>
-    private const int SpareThreads = 16;
-
     /// <summary>How long operations are retried during an outage.</summary>
     private static readonly TimeSpan RetryPeriod = TimeSpan.FromSeconds(5);
 
-    static PostgresConnectionPool()
-    {
-        ThreadPool.GetMinThreads(out var workers, out var completionPorts);
-        ThreadPool.SetMinThreads(workers + SpareThreads, completionPorts);
-    }
+    static PostgresConnectionPool() => SpareThreads.Reserve();
 
     public PostgresConnectionPool(NpgsqlConnectionStringBuilder settings) =>
         Source = new NpgsqlDataSourceBuilder(settings.ToString())
