@@ -83,7 +83,7 @@ public static class OrleansSetup
         var tls = ClusterTls.Load(settings.Get<ClusterTlsOptions>() ?? new ClusterTlsOptions());
         builder.Services.AddGrainServices();
         var isCluster = hasSharedDatabase && (settings["Address"] ?? settings["Port"]) is not null;
-        builder.Services.AddFileWorkSharing(hasMutualTls: isCluster && tls is not null);
+        builder.Services.AddFileWorkSharing(isCluster, hasMutualTls: tls is not null);
         builder.UseOrleans(silo =>
         {
             silo.ConfigureEndpoints(

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using Trading.Grains.Clearings;
 using Trading.Grains.Documents;
@@ -16,7 +17,7 @@ namespace Trading.Silo.FileWork;
 internal sealed record FileWorkSharing(bool IsEnabled);
 
 /// <summary>Registers the services that verify, decrypt, check, convert and read bids (docs/decisions/0055).</summary>
-internal static class FileWorkSetup
+internal static partial class FileWorkSetup
 {
     public static void AddLeaderFileWork(this IServiceCollection services)
     {
@@ -55,10 +56,19 @@ internal static class FileWorkSetup
     }
 
     /// <summary>Offers this node to Orleans as a worker for other nodes, but only if it can safely be one.</summary>
-    public static void AddFileWorkSharing(this IServiceCollection services, bool hasMutualTls)
+    public static void AddFileWorkSharing(this IServiceCollection services, bool isCluster, bool hasMutualTls)
     {
         services.AddSingleton(node =>
-            new FileWorkSharing(hasMutualTls && node.GetService<SiloOptions>()?.Documents.Place.Length > 0));
+        {
+            var hasSharedStore = node.GetService<SiloOptions>()?.Documents.Place.Length > 0;
+            var sharing = new FileWorkSharing(isCluster && hasMutualTls && hasSharedStore);
+            if (isCluster && !sharing.IsEnabled)
+            {
+                NotSharing(node.GetRequiredService<ILogger<FileWorkSharing>>(), hasMutualTls ? "Documents:Place" : "Engine:Certificate");
+            }
+
+            return sharing;
+        });
         services.AddOptions<GrainTypeOptions>().PostConfigure<FileWorkSharing>((types, sharing) =>
         {
             if (!sharing.IsEnabled)
@@ -76,4 +86,7 @@ internal static class FileWorkSetup
         services.AddSingleton(node => new BidConversions(node.GetRequiredService<ParserOptions>()));
         services.AddSingleton(node => ActivatorUtilities.CreateInstance<FileJobRunner>(node, documents(node)));
     }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "This node shares no file work with other nodes, because {Setting} is not set.")]
+    private static partial void NotSharing(ILogger log, string setting);
 }
