@@ -14,9 +14,9 @@ public sealed class PostgresMigrationTests
         using var first = new PostgresDatabases(PostgresServer.NewSchema());
         using var second = new PostgresDatabases(PostgresServer.NewSchema());
 
-        first.Open("notes", Notes).Write(connection =>
+        first.Open("notes", Notes).Write(async connection =>
         {
-            PostgresSchema.Upgrade(connection, "notes", Notes);
+            await PostgresSchema.Upgrade(connection, "notes", Notes);
             second.Open("notes", Notes);
         });
 
