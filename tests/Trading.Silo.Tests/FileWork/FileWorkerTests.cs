@@ -106,13 +106,19 @@ public sealed class FileWorkerTests : IAsyncLifetime
     }
 
     [StoreTheory]
-    [InlineData("mutual TLS")]
-    [InlineData("a quorum")]
-    [InlineData("shared documents")]
-    public async Task No_secret_leaves_the_leader_without(string missing)
+    [InlineData("mutual TLS", "Engine:Certificate")]
+    [InlineData("a quorum", null)]
+    [InlineData("shared documents", "Documents:Place")]
+    public async Task No_secret_leaves_the_leader_without(string missing, string? missingSetting)
     {
         var documents = await NewPlace("database");
         await Start(documents, missing == "shared documents" ? new() : documents, hasTls: missing != "mutual TLS");
+        string[] hints = missingSetting is null
+            ? []
+            : [$"This node shares no file work with other nodes, because {missingSetting} is not set."];
+        Assert.Equal(hints, _workerLog.Lines);
+        _workerLog.Lines.Clear();
+        _leaderLog.Lines.Clear();
         var job = await NewBid();
         if (missing == "a quorum")
         {
