@@ -134,10 +134,15 @@ public sealed class SupervisorJourneyTests
         await supervisor.Page.Locator("[data-alert=sign]").AssertCount(0);
     }
 
+    /// <summary>Finds and measures in one script. A locator takes two, between which a live page may replace its rows.</summary>
     private static async Task ExpectOnScreen(UserBrowser user, string selector, int count) => Assert.Equal(
         count,
-        await user.Page.Locator(selector).EvaluateAllAsync<int>(
-            "all => all.map(one => one.getBoundingClientRect()).filter(box => box.height > 0 && box.bottom + scrollY <= innerHeight).length"));
+        await user.Page.EvaluateAsync<int>(
+            """
+            selector => [...document.querySelectorAll(selector)].map(one => one.getBoundingClientRect())
+              .filter(box => box.height > 0 && box.bottom + scrollY <= innerHeight).length
+            """,
+            selector));
 
     private static async Task ExpectEvidence(UserBrowser supervisor)
     {
