@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Evaluation.Statements;
-using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Papers;
 using Trading.Grains.Parties;
@@ -24,7 +23,7 @@ internal sealed class PayerDirectory(IGrainFactory grains, IConsistentQuery<IPar
     public async Task<ImmutableArray<LineOwner>> Owners(IEnumerable<(StatementLine Line, PartyId? Party)> lines, DepositTerms terms)
     {
         var found = ImmutableArray.CreateBuilder<LineOwner>();
-        var needsBasic = terms.Kind is { } kind && DepositRulePack.For(kind).BasicAccount is not null;
+        var needsBasic = DepositValidityRules.NeedsBasicAccount(terms);
         foreach (var (line, owner) in lines)
         {
             if (line.Amount > Money.Zero && owner is { } party && await grains.GetGrain<IPartyGrain>(party.Value).View() is { } view)

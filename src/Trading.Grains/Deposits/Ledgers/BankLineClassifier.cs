@@ -69,7 +69,7 @@ internal static class BankLineClassifier
             ? new InterestCredited(line.Serial, line.Amount, line.At, line.Other, line.Text) { At = act.ReceivedAt, By = act.Actor }
             : new PaymentReceived(line.Serial, line.Amount, line.At, line.Other, line.Text, owner?.Party, owner?.Payer ?? PayerStanding.Own)
             {
-                At = act.ReceivedAt, By = act.Actor, IsAccountUnchecked = owner?.IsAccountUnchecked,
+                At = act.ReceivedAt, By = act.Actor, IsAccountUnchecked = owner?.IsAccountUnchecked == true,
             };
     }
 
@@ -111,14 +111,19 @@ internal static class BankLineClassifier
 [Visible(Visibility.Restricted)]
 public sealed record PaymentReceived(string Payment, Money Amount, BankTime Credited, BankAccount From, string Text, PartyId? Party, PayerStanding Payer) : LedgerEvent
 {
-    /// <summary>True if a basic account (基本账户) is required and the bidder had registered none.</summary>
+    /// <summary>
+    /// True if a basic account (基本账户) is required and the bidder had registered none. Null in the events of earlier
+    /// releases, which did not record whether they compared the account.
+    /// </summary>
     public bool? IsAccountUnchecked { get; init; }
 
     internal override Ledger Evolve(Ledger ledger)
     {
+        var wasAcceptedAsOwn = Party is not null && Payer == PayerStanding.Own;
+        var isUnchecked = IsAccountUnchecked ?? (wasAcceptedAsOwn && DepositValidityRules.NeedsBasicAccount(ledger.Terms));
         var payment = new Payment(Payment, Amount, Credited, From, Text)
         {
-            Party = Party, Payer = Payer, IsAccountUnchecked = IsAccountUnchecked,
+            Party = Party, Payer = Payer, IsAccountUnchecked = isUnchecked ? true : null,
         };
         return (ledger with { Payments = ledger.Payments.SetItem(Payment, payment) }).Post(At, BookAccount.Bank, payment.Place, Amount, Payment);
     }

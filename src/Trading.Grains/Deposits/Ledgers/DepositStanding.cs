@@ -83,6 +83,10 @@ public static class DepositValidityRules
         };
     }
 
+    /// <summary>Whether the law requires the deposit to come from the bidder's basic account (基本账户).</summary>
+    public static bool NeedsBasicAccount(DepositTerms? terms) =>
+        terms?.Kind is { } kind && DepositRulePack.For(kind).BasicAccount is not null;
+
     internal static DepositStanding OfTransfers(Ledger ledger, PartyId party)
     {
         var members = ledger.MembersWith(party);

@@ -269,8 +269,8 @@ public sealed record Payment(string Id, Money Amount, BankTime At, BankAccount F
     public PayerStanding Payer { get; init; }
 
     /// <summary>
-    /// True if the payment must come from the bidder's basic account (基本账户), but the bidder had registered none and
-    /// finance has not checked the account.
+    /// True if the payment must come from the bidder's basic account (基本账户), and no record shows that the server
+    /// or finance has checked this.
     /// </summary>
     public bool? IsAccountUnchecked { get; init; }
 

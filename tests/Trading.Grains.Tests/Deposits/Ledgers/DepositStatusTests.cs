@@ -1,3 +1,4 @@
+using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using static Trading.Grains.Tests.Ledgers.LedgerFixture;
 
@@ -53,6 +54,24 @@ public sealed class DepositStatusTests
             [Line("1", InTime, 200_000), Line("2", InTime, yuan)], owner, new LineOwner("2", A, PayerStanding.Own)))).State;
 
         static bool IsUnchecked(Ledger ledger) => DepositValidityRules.Of(ledger, A).IsAccountUnchecked == true;
+    }
+
+    [Theory]
+    [InlineData(TransactionKind.Works, true)]
+    [InlineData(TransactionKind.Procurement, null)]
+    public void A_payment_of_an_earlier_release_is_unchecked_if_it_had_to_come_from_a_basic_account(TransactionKind kind, bool? isUnchecked)
+    {
+        var import = Import([Line("1", "2026-11-18 10:00:00", 200_000)], new LineOwner("1", A, PayerStanding.Own));
+        var paid = Open.When(By(FirstOfficer, import with { Terms = new DepositTerms(Deadline, RequiredDeposit, kind) }));
+
+        var earlier = paid.Events
+            .Select(one => one is PaymentReceived received ? received with { IsAccountUnchecked = null } : one)
+            .Aggregate(LedgerRules.Initial("K"), LedgerRules.Evolve);
+
+        Assert.Equal(new DepositStanding(A, DepositState.Valid, RequiredDeposit), DepositValidityRules.Of(paid.State, A));
+        Assert.Equal(
+            new DepositStanding(A, DepositState.Valid, RequiredDeposit) { IsAccountUnchecked = isUnchecked },
+            DepositValidityRules.Of(earlier, A));
     }
 
     [Fact]
