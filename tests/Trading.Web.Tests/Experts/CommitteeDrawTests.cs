@@ -57,7 +57,7 @@ public sealed class CommitteeDrawTests
         var bidders = tender.Bidders;
         await new AwardApiScenario(tender).Confirm(bidders[0]);
         var people = new List<TestUser>();
-        for (var number = 1; number <= 8; number++)
+        for (var number = 1; number <= 10; number++)
         {
             people.Add(await host.NewParty($"测试在册专家{number}", $"P{number:D17}", PartyKind.Expert, Role.Expert));
         }
@@ -69,9 +69,22 @@ public sealed class CommitteeDrawTests
         })]);
         var meeting = host.Clock.GetUtcNow().AddHours(2);
         var scenario = new ExpertDrawScenario(tender);
-        scenario = new ExpertDrawScenario(tender) { Conditions = scenario.Conditions with { Meeting = meeting, Take = 4, Reserve = 4 } };
+        var notifier = await host.NewStaff("测试通知员", Role.Notifier);
+        scenario = new ExpertDrawScenario(tender)
+        {
+            Conditions = scenario.Conditions with { Meeting = meeting, Take = 5, Reserve = 3 }, Notifier = notifier,
+        };
         await scenario.Begin();
         await scenario.Draw();
+
+        // Four of the eight drawn experts decline, which leaves one seat vacant. The tenderee's representative will take it.
+        await host.WaitUntilIdle();
+        for (var declined = 0; declined < 4; declined++)
+        {
+            var place = (await notifier.Client.DrawCalls(ExpertDrawScenario.Id)).Waiting[0];
+            await notifier.Client.Execute(ExpertDrawScenario.Id, new NoteAnswer(place, SeatAnswer.Declines, "出差"));
+        }
+
         Assert.Empty(await GetPreselected(host, tender.Organiser));
         Assert.Empty(await GetAccessReasons(host, tender.Organiser));
         host.Clock.MoveTo(meeting);
@@ -97,11 +110,23 @@ public sealed class CommitteeDrawTests
         await DeclareControllers(bidders[1], seated[0].Employer!.Value);
         Assert.Equal(nameof(TenderRefusal.CommitteeConflict), (await Assert.ThrowsAsync<CentreRefusedException>(Form)).Problem.Code);
         await DeclareControllers(bidders[1]);
+        Assert.Equal((true, true), await AsksForSupplement());
         await Form();
+        Assert.Equal((false, false), await AsksForSupplement());
         var formed = (await host.App.Services.GetRequiredService<IGrainFactory>().GetGrain<ITenderGrain>(TenderApiScenario.Id.Value).EvaluationDossier(TenderApiScenario.Lot))!;
         Assert.Equal(
             seated.Select(one => (one.Certificate, one.Employer)),
             formed.Members.Where(one => one.Kind == MemberKind.Expert).Select(one => (one.Certificate, one.Employer)));
+
+        async Task<(bool Inbox, bool Today)> AsksForSupplement()
+        {
+            await host.WaitUntilIdle();
+            using var browser = await BrowserLikeHttpClient.Of(host, tender.Organiser);
+            return (await Asks("desk"), await Asks("today"));
+
+            async Task<bool> Asks(string page) =>
+                (await browser.Read(page)).Body!.TextContent.Contains("补充抽取专家", StringComparison.Ordinal);
+        }
     }
 
     /// <summary>
@@ -122,7 +147,7 @@ public sealed class CommitteeDrawTests
         await tender.Reception.Client.Login(tender.Reception.Identity);
         foreach (var one in drawn)
         {
-            var person = people[one.Name[^1] - '1'];
+            var person = people.Where((_, i) => one.Name == $"测试在册专家{i + 1}").Single();
             await Bind(tender, person, one.Number, $"DOOR-0000-0000-000{one.Name[^1]}");
             bound.Add(one with { Party = person.Party, Certificate = person.Identity.Certificate.Id });
         }

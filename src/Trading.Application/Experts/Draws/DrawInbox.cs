@@ -51,7 +51,7 @@ internal sealed class DrawInbox(DrawTasksQuery tasks, IExpertDrawIndex draws, IR
                    IsOptional = form.Command == "recover_secret" && now < form.Actions.OthersMayActAt,
                    Sentence = DrawTaskLabels.Tasks.Sentence(form.Command),
                },
-            .. from room in tasks.FindNeedingSupplement(actor, rooms)
+            .. from room in await tasks.FindNeedingSupplement(actor, rooms)
                select Item(room, "open_draw", Role.Organisation, "补充抽取专家") with
                {
                    Address = DrawTaskLabels.SupplementAddress(room), Count = room.Missing, Sentence = "候补已经用完，须补充抽取。", Button = "录入补充抽取的条件",

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Application.Platform;
 using Trading.Grains.Draws;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -18,7 +19,7 @@ internal sealed class DrawTasksQuery(IGrainFactory grains, IExpertDrawIndex draw
         foreach (var room in actor.Role == Role.Notifier ? rooms.Where(room => room.Calls is not null && room.Terms.Meeting > clock.GetUtcNow()) : [])
         {
             if (await grains.GetGrain<IDrawGrain>(room.Id.Value).CallsFor(actor) is { } calls
-                && !await HasCommittee(room))
+                && !await HasServedItsPurpose(room))
             {
                 found.Add(calls);
             }
@@ -28,16 +29,11 @@ internal sealed class DrawTasksQuery(IGrainFactory grains, IExpertDrawIndex draw
     }
 
     /// <summary>
-    /// Whether this is the lot's first draw and its committee has been formed, so that no expert is left to call.
-    /// </summary>
-    private async Task<bool> HasCommittee(DrawRoom room) => room is { Stage: DrawStage.Unsealed, Terms.After.IsDefaultOrEmpty: true }
-        && await grains.GetGrain<ITenderGrain>(room.Terms.Tender.Value).EvaluationDossier(room.Terms.Lot) is not null;
-
-    /// <summary>
     /// Returns the draws that have run out of reserve experts, for which the officer must open a supplementary draw.
     /// </summary>
-    public ImmutableArray<DrawRoom> FindNeedingSupplement(Actor actor, IEnumerable<DrawRoom> rooms) =>
-        actor.Role == Role.Organisation ? [.. rooms.Where(room => actor.Serves(room.Centre) && SupplementaryDrawQuery.IsDue(draws, room))] : [];
+    public async Task<DrawRoom[]> FindNeedingSupplement(Actor actor, IEnumerable<DrawRoom> rooms) => await rooms
+        .Where(room => actor.Role == Role.Organisation && actor.Serves(room.Centre) && SupplementaryDrawQuery.IsDue(draws, room))
+        .ToAsyncEnumerable().Where(async (room, _) => !await HasServedItsPurpose(room)).ToArrayAsync();
 
     public async Task<ImmutableArray<DrawActionForm>> Of(Actor actor, IEnumerable<DrawRoom> rooms)
     {
@@ -48,5 +44,21 @@ internal sealed class DrawTasksQuery(IGrainFactory grains, IExpertDrawIndex draw
         }
 
         return found.ToImmutable();
+    }
+
+    /// <summary>
+    /// Whether the lot needs no more experts from this draw. The first draw serves to form the committee. A later one may
+    /// replace a member until the evaluation is complete.
+    /// </summary>
+    private async Task<bool> HasServedItsPurpose(DrawRoom room)
+    {
+        if (room.Stage != DrawStage.Unsealed)
+        {
+            return false;
+        }
+
+        var evaluation = await grains.GetGrain<ITenderGrain>(room.Terms.Tender.Value).EvaluationDossier(room.Terms.Lot);
+        var isFirstDraw = room.Terms.After.IsDefaultOrEmpty;
+        return evaluation is not null && (isFirstDraw || evaluation.Stage == EvaluationStage.Completed);
     }
 }

@@ -2,6 +2,7 @@ using Trading.Application.Experts.Draws;
 using Trading.Application.Parties;
 using Trading.Grains.Draws;
 using Trading.Grains.Law;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Experts.Draws;
 using Trading.Web.Platform.Components;
@@ -40,7 +41,8 @@ internal sealed class TodayDrawsQuery(
             var subject = $"{tender.Name} · {tender.Lots.First(lot => lot.Id == room.Terms.Lot).Name}";
             var recused = room.Stage == DrawStage.Countersigning ? room.Terms.Recused : [];
             var (stage, badge) = (DrawLabels.Of(room.Stage), DrawLabels.ClassOf(room.Stage));
-            var isShort = visitor.InEachRole.Any(actor => !tasks.FindNeedingSupplement(actor, [room]).IsEmpty);
+            var isShort = visitor.Is(Role.Organisation)
+                && await tasks.FindNeedingSupplement(visitor.As(Role.Organisation), [room]) is not [];
             string[] supplement = isShort ? ["补充抽取专家"] : [];
             rows.Add(new($"/draws/{room.Id}", subject, stage, badge, room.Terms.Meeting)
             {
