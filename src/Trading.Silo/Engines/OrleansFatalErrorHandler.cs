@@ -37,7 +37,7 @@ internal sealed partial class OrleansFatalErrorHandler(IHostApplicationLifetime 
     }
 
     [LoggerMessage(Level = LogLevel.Critical,
-        Message = "The cluster declared this node dead, or its Orleans silo failed: stopping. {Cause} "
-            + "If it has just started, check that every node has Engine:Certificate from the same CA and can reach the others.")]
+        Message = "The cluster declared this node dead, or its Orleans silo failed: stopping. "
+            + "If it has just started, check that every node has Engine:Certificate from the same CA and can reach the others. {Cause}")]
     private static partial void StoppingAfterFatalError(ILogger log, string cause);
 }
