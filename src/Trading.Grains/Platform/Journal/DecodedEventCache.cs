@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
@@ -37,19 +36,4 @@ internal sealed class DecodedEventCache<TEvent>(Func<byte[], TEvent> decode) whe
     }
 
     private sealed record Entry(byte[] Key, WeakReference<TEvent> Event);
-}
-
-internal static class DecodedEventCache
-{
-    private static readonly ConditionalWeakTable<object, object> Retained = [];
-
-    /// <summary>
-    /// Keeps an event alive for as long as the given part of it is referenced. Otherwise the next garbage collection
-    /// would remove the event from the cache, which holds only weak references.
-    /// </summary>
-    public static TPart Retain<TPart>(object @event, TPart part) where TPart : class
-    {
-        Retained.TryAdd(part, @event);
-        return part;
-    }
 }

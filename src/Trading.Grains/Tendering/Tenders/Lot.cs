@@ -327,10 +327,16 @@ public sealed record Bid(
     public DateTimeOffset? WithdrawnAt { get; init; }
 
     public static Bid Of(BidSubmitted e) =>
-        new(e.Bidder, e.Version, DecodedEventCache.Retain(e, e.Statement), e.Parts, e.Certificate, e.EncryptionCertificates, e.At,
-            IsWithdrawn: false);
+        new Bid(e.Bidder, e.Version, e.Statement, e.Parts, e.Certificate, e.EncryptionCertificates, e.At, IsWithdrawn: false).WithSharedTexts();
 
     public static Bid Of(BidReplaced e) =>
-        new(e.Bidder, e.Version, DecodedEventCache.Retain(e, e.Statement), e.Parts, e.Certificate, e.EncryptionCertificates, e.At,
-            IsWithdrawn: false);
+        new Bid(e.Bidder, e.Version, e.Statement, e.Parts, e.Certificate, e.EncryptionCertificates, e.At, IsWithdrawn: false).WithSharedTexts();
+
+    private Bid WithSharedTexts() => this with
+    {
+        Statement = SharedText.Of(Statement),
+        Parts = [.. Parts.Select(part => part with { Header = SharedText.Of(part.Header) })],
+        Certificate = SharedText.Of(Certificate),
+        EncryptionCertificates = [.. EncryptionCertificates.Select(SharedText.Of)],
+    };
 }

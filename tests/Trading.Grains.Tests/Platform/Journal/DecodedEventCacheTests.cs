@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text;
 using Trading.Grains.Journal;
 
@@ -17,24 +16,6 @@ public sealed class DecodedEventCacheTests
         var bodies = Enumerable.Range(0, 2_000).Select(Body).ToArray();
 
         Assert.Equal(bodies, Array.ConvertAll(bodies, Decode));
-    }
-
-    [Fact]
-    public void A_cached_event_survives_garbage_collection_while_an_object_linked_to_it_by_Retain_is_still_referenced()
-    {
-        var cache = new DecodedEventCache<string[]>(json => [Encoding.UTF8.GetString(json)]);
-        var part = RetainPart(cache);
-
-        GC.Collect();
-
-        Assert.Same(part, RetainPart(cache));
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private static string RetainPart(DecodedEventCache<string[]> cache)
-    {
-        var decoded = cache.Decode(Encoding.UTF8.GetBytes(Body(1)));
-        return DecodedEventCache.Retain(decoded, decoded[0]);
     }
 
     private static string Body(int number) => $"{number,2000}";

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Grains.Acts;
+using Trading.Grains.Journal;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Proofs.Primitives;
@@ -52,8 +53,11 @@ public sealed record ReleaseBid(
 public sealed record BidReleased(
     LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, ImmutableArray<ReleaseCheck> Checks) : LotEvent(Lot)
 {
-    internal override Lot Evolve(Lot lot) =>
-        lot.InOpening(this, opening => opening.Of(Bidder, release => release with { Released = this, IsFetched = true }));
+    internal override Lot Evolve(Lot lot)
+    {
+        var shared = this with { Statement = SharedText.Of(Statement), Certificate = SharedText.Of(Certificate) };
+        return lot.InOpening(this, opening => opening.Of(Bidder, release => release with { Released = shared, IsFetched = true }));
+    }
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new ReleaseBid(Lot, Statement, Certificate, Checks);
 }
