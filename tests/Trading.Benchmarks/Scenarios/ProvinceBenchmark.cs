@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using System.Threading.Channels;
 using Trading.Benchmarks.Audiences;
 using Trading.Benchmarks.Centres;
 using Trading.Benchmarks.Kernel;
@@ -114,16 +115,22 @@ internal static class ProvinceBenchmark
     {
         await site.WaitUntilIdle();
         var (watch, cpu) = (Stopwatch.StartNew(), site.LeaderCpuSeconds);
-        var releases = Parallel.ForEachAsync(lots, EightAtOnce, async (lot, _) => await lot.ReleaseLastShares());
+        var withQuorum = Channel.CreateUnbounded<BenchmarkLot>();
+        var releases = Parallel.ForEachAsync(lots, EightAtOnce, async (lot, cancellation) =>
+        {
+            await lot.ReleaseLastShares();
+            await withQuorum.Writer.WriteAsync(lot, cancellation);
+        });
         var waiting = WaitForLots();
         await await Task.WhenAny(releases, waiting);
         await releases;
         return await waiting;
 
+        // The server opens lots in the order in which they reach their quorum, which is not the order of the list.
         async Task<Timing> WaitForLots()
         {
             var times = new List<double>();
-            foreach (var lot in lots)
+            await foreach (var lot in withQuorum.Reader.ReadAllAsync().Take(lots.Length))
             {
                 await lot.WaitUntilOpened(TimeSpan.FromMilliseconds(50));
                 times.Add(watch.Elapsed.TotalSeconds);
