@@ -5,7 +5,7 @@ internal enum FileWorkPriority
     /// <summary>People in an opening are waiting for the result.</summary>
     Urgent,
 
-    /// <summary>Runs after urgent work and in at most half of the slots, because a job can take minutes.</summary>
+    /// <summary>Starts once urgent work leaves CPU time, and in at most half of the slots, because a job can take minutes.</summary>
     Background,
 }
 
@@ -84,6 +84,12 @@ internal sealed class FileWorkQueue(Func<int> capacity)
     {
         var slots = Capacity;
         _urgent.StartUpTo(slots - _background.Running);
+        var urgentWorkFillsCores = _urgent.Running > Math.Max(1, slots / MachineLimits.FileJobsPerCore);
+        if (urgentWorkFillsCores)
+        {
+            return;
+        }
+
         _background.StartUpTo(Math.Min(slots / 2, slots - _urgent.Running));
     }
 

@@ -3,13 +3,15 @@ namespace Trading.Silo.FileWork;
 /// <summary>The limits of file work that follow from the size of the machine or container.</summary>
 public static class MachineLimits
 {
+    internal const int FileJobsPerCore = 4;
+
     private const long BytesPerParser = 2L << 30;
 
     /// <summary>
     /// The number of file jobs that a node runs at once. It exceeds the number of cores, because jobs wait for storage
     /// and several files are hashed together.
     /// </summary>
-    public static int FileJobs => 4 * Environment.ProcessorCount;
+    public static int FileJobs => FileJobsPerCore * Environment.ProcessorCount;
 
     /// <summary>The number of threads for file work. With more than two cores, one is left to commands.</summary>
     internal static int FileThreads => Environment.ProcessorCount - (Environment.ProcessorCount > 2 ? 1 : 0);

@@ -6,9 +6,9 @@ namespace Trading.Silo.Tests.FileWork;
 
 public sealed class FileWorkQueueTests
 {
-    private readonly FileWorkQueue _queue = new(() => 2);
     private readonly Channel<string> _started = Channel.CreateUnbounded<string>();
     private readonly ConcurrentDictionary<string, TaskCompletionSource<string>> _jobs = [];
+    private FileWorkQueue _queue = new(() => 2);
 
     [Fact]
     public async Task Lots_share_the_slots_and_are_served_in_order()
@@ -34,6 +34,19 @@ public sealed class FileWorkQueueTests
 
         await Finish("check1", starts: "a2");
         await Finish("a1", starts: "check2");
+    }
+
+    [Fact]
+    public async Task Background_work_waits_while_openings_fill_the_cores_although_slots_are_free()
+    {
+        _queue = new(() => 2 * MachineLimits.FileJobsPerCore);
+        _ = Run(FileWorkPriority.Urgent, "a1", "a2", "a3");
+        await AssertStarted("a1", "a2", "a3");
+
+        _ = Run(FileWorkPriority.Background, "check");
+        await AssertStarted();
+
+        await Finish("a1", starts: "check");
     }
 
     [Fact]
