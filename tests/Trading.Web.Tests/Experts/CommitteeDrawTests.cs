@@ -79,10 +79,11 @@ public sealed class CommitteeDrawTests
 
         // Four of the eight drawn experts decline, which leaves one seat vacant. The tenderee's representative will take it.
         await host.WaitUntilIdle();
-        for (var declined = 0; declined < 4; declined++)
+        for (var call = 0; call < 8; call++)
         {
             var place = (await notifier.Client.DrawCalls(ExpertDrawScenario.Id)).Waiting[0];
-            await notifier.Client.Execute(ExpertDrawScenario.Id, new NoteAnswer(place, SeatAnswer.Declines, "出差"));
+            NoteAnswer answer = call < 4 ? new(place, SeatAnswer.Declines, "出差") : new(place, SeatAnswer.Accepts);
+            await notifier.Client.Execute(ExpertDrawScenario.Id, answer);
         }
 
         Assert.Empty(await GetPreselected(host, tender.Organiser));
