@@ -55,19 +55,18 @@ internal static class PendingTasks
 
     private static bool IsNeeded(Tender tender, OpenTask task)
     {
-        if (task.Wait is { From: null })
+        if (task.Wait is { From: null } || task.IsOptional == true)
         {
             return false;
         }
 
-        // The supervisor need not lift a suspension soon, but nothing continues until it does.
         if (task.Lot is not { } id)
         {
-            return task.IsOptional != true || task.Command == "lift_stop";
+            return true;
         }
 
         var lot = tender.Lots[id];
-        return task.IsOptional != true && task.Command switch
+        return task.Command switch
         {
             "sign_live_set" => !AbsentCustodianRules.IsQuorum(tender.Notice!, lot, lot.LiveSetSignatures.Count)
                 && !SuspensionRules.NeedsNewOpeningTime(tender, lot),

@@ -79,10 +79,7 @@ public static class TenderTasks
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
             {
-                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article))
-                {
-                    IsOptional = true,
-                };
+                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
             }
         }
 
