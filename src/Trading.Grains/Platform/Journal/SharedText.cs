@@ -12,7 +12,7 @@ internal static class SharedText
     /// <summary>The number of additions after which the entries of collected texts are removed.</summary>
     internal const int SweepInterval = 16_384;
 
-    private static readonly ConcurrentDictionary<int, WeakReference<string>> ByHash = [];
+    private static readonly ConcurrentDictionary<int, WeakReference<object>> ByHash = [];
 
     private static long _additions;
 
@@ -20,16 +20,21 @@ internal static class SharedText
 
     public static SignedText Of(SignedText signed) => signed with { Text = Of(signed.Text) };
 
-    public static string Of(string text)
+    public static string Of(string text) => Intern(text);
+
+    public static Utf8Text Of(Utf8Text text) => Intern(text);
+
+    private static T Intern<T>(T text)
+        where T : class
     {
-        var hash = text.GetHashCode(StringComparison.Ordinal);
-        if (ByHash.TryGetValue(hash, out var entry) && entry.TryGetTarget(out var known) && known == text)
+        var hash = text.GetHashCode();
+        if (ByHash.TryGetValue(hash, out var entry) && entry.TryGetTarget(out var known) && text.Equals(known))
         {
-            return known;
+            return (T)known;
         }
 
         // A race or a hash collision only leaves a second copy.
-        ByHash[hash] = new WeakReference<string>(text);
+        ByHash[hash] = new WeakReference<object>(text);
         if (Interlocked.Increment(ref _additions) % SweepInterval == 0)
         {
             foreach (var collected in ByHash.Where(one => !one.Value.TryGetTarget(out _)))

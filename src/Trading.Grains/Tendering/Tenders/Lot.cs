@@ -335,7 +335,6 @@ public sealed record Bid(
     private Bid WithSharedTexts() => this with
     {
         Statement = SharedText.Of(Statement),
-        Parts = [.. Parts.Select(part => part with { Header = SharedText.Of(part.Header) })],
         Certificate = SharedText.Of(Certificate),
         EncryptionCertificates = [.. EncryptionCertificates.Select(SharedText.Of)],
     };

@@ -314,15 +314,6 @@ public enum UnconfirmedBid
 }
 
 /// <summary>
-/// One sealed file of a submitted bid: the details that the bidder declared, and the header read from the stored file.
-/// </summary>
-/// <param name="Part">The name of the bid part, such as <c>summary</c> or <c>all</c>.</param>
-/// <param name="File">SM3 of the whole sealed file.</param>
-/// <param name="Size">The size of the sealed file in bytes.</param>
-/// <param name="Header">The header text, at most 64 KiB (sealing.md B.3).</param>
-public sealed record SealedPart(string Part, Digest File, long Size, string Header);
-
-/// <summary>
 /// An evaluation committee member as named in a public notice. The seat number is omitted, so that scores cannot be
 /// traced to the member.
 /// </summary>

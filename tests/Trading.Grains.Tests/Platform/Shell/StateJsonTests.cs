@@ -55,7 +55,7 @@ public sealed class StateJsonTests
             for (var part = type; part is not null && part != typeof(object); part = part.BaseType)
             {
                 missing.AddRange(part.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-                    .Select(field => field.IsDefined(typeof(CompilerGeneratedAttribute)) ? field.Name.TrimStart('<').Split('>')[0] : field.Name)
+                    .Select(PropertyNameOf)
                     .Where(name => !written.Contains(name) && !MayBeOmitted(part, name))
                     .Select(name => $"{part.Name}.{name}"));
             }
@@ -83,6 +83,17 @@ public sealed class StateJsonTests
 
         var restored = RoundTrip(new Auction(AuctionId.Create("A1")) { Top = top }).Top!;
         Assert.Equal(top!.Down().Take(OfferHistoryJsonConverter.MaxOffers).Select(OfferView.Of), restored.Down().Select(OfferView.Of));
+    }
+
+    /// <summary>Returns the name of the property that a field backs, or else the field's own name.</summary>
+    private static string PropertyNameOf(FieldInfo field)
+    {
+        if (field.IsDefined(typeof(CompilerGeneratedAttribute)))
+        {
+            return field.Name.TrimStart('<').Split('>')[0];
+        }
+
+        return (field.DeclaringType, field.Name) == (typeof(SealedPart), "_header") ? nameof(SealedPart.Header) : field.Name;
     }
 
     /// <summary>
