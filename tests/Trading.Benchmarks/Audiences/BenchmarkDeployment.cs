@@ -120,7 +120,7 @@ internal sealed class BenchmarkDeployment : IDisposable
         leader.Dispose();
     }
 
-    public Task WaitUntilIdle() => _nodes[0].WaitUntilIdle();
+    public Task WaitUntilIdle() => ServerProcess.WaitUntilIdle(_nodes);
 
     public void Dispose()
     {

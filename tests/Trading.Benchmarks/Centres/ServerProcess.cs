@@ -15,6 +15,8 @@ internal sealed class ServerProcess(ChildProcess process, Uri url) : IDisposable
     public const string Step = "server";
     public const string Standby = "--Lease:Standby=true";
 
+    private static readonly TimeSpan IdleCpuTime = TimeSpan.FromMilliseconds(240);
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = url };
 
     public ChildProcess Process => process;
@@ -62,26 +64,26 @@ internal sealed class ServerProcess(ChildProcess process, Uri url) : IDisposable
         // database or a CPU. Check its health endpoint too.
         do
         {
-            await server.WaitUntilIdle();
+            await WaitUntilIdle([server]);
         }
         while (!args.Contains(Standby) && !await server.HasCurrentReadModels());
 
         return server;
     }
 
-    public Task AdvanceClock(DateTimeOffset to) => process.SendLine(to.ToString("O", CultureInfo.InvariantCulture));
-
-    /// <summary>Waits for three seconds in which the server uses less than 8% of a core.</summary>
-    public async Task WaitUntilIdle()
+    /// <summary>Waits for three seconds in which each server uses less than 8% of a core.</summary>
+    public static async Task WaitUntilIdle(IReadOnlyList<ServerProcess> servers)
     {
-        TimeSpan before;
+        TimeSpan[] before;
         do
         {
-            before = process.ProcessorTime;
+            before = [.. servers.Select(server => server.Process.ProcessorTime)];
             await Task.Delay(TimeSpan.FromSeconds(3));
         }
-        while (process.ProcessorTime - before > TimeSpan.FromMilliseconds(240));
+        while (servers.Zip(before, (server, earlier) => server.Process.ProcessorTime - earlier).Max() > IdleCpuTime);
     }
+
+    public Task AdvanceClock(DateTimeOffset to) => process.SendLine(to.ToString("O", CultureInfo.InvariantCulture));
 
     public async Task Get(string path, string? token = null)
     {
