@@ -55,7 +55,7 @@ internal sealed class AwaitedPeople(IPartyNames names, PageLocalizer texts)
             Role.Expert => texts["{0} 号评委", Join(steps.Select(step => $"{step.Seat}").Distinct())],
             Role.Custodian => Join(tender.Notice!.Policy.Custodians.Where(one => steps.Any(step => step.Custodian == one.Number)).Select(one => one.Name)),
             Role.Bidder when await Bidders([.. silent]) is { } bidders => bidders,
-            _ => texts[RoleLabels.Of(steps.Key)],
+            _ => texts.Of(TenderDeadlines.RulePackOf(tender).Kind)[RoleLabels.Of(steps.Key)],
         };
     }
 

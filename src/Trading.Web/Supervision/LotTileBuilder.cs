@@ -47,7 +47,7 @@ internal sealed class LotTileBuilder(
                 else if (due[tender.Id].FirstOrDefault(one => one.Lot == lot.Id) is { } opening)
                 {
                     var tile = await OfOpening(tender, seen, opening, awaited, view);
-                    var mayBeHeld = seen.Stage <= LotStage.Closed && !IsStopped(tender, lot.Id, TenderPhase.Opening);
+                    var mayBeHeld = seen.Stage <= LotStage.Closed && !StageBadge.IsSuspended(tender, lot.Id, LotStage.Closed);
                     tiles.Add(mayBeHeld && PendingTaskViews.BiddingHold(tender, now) is { } hold
                         ? tile.Awaiting(texts[TaskLabels.Title(hold.Task.Command)], texts[RoleLabels.Of(hold.Role)], hold.Task.Due, now)
                         : tile.During(pause, texts, now));
@@ -59,9 +59,6 @@ internal sealed class LotTileBuilder(
     }
 
     private static DateTimeOffset? LastStepOf(LotView lot) => lot.Opening?.Feed.Max(entry => (DateTimeOffset?)entry.At);
-
-    private static bool IsStopped(Tender tender, LotId lot, TenderPhase phase) =>
-        tender.Stops.Any(stop => stop.Lifted is null && stop.Covers(lot, phase));
 
     private async Task<DashboardTile> OfOpening(Tender tender, LotView lot, OpeningTile tile, string? awaited, SupervisionView view)
     {
@@ -75,16 +72,16 @@ internal sealed class LotTileBuilder(
         var status = lot.Stage > LotStage.Opened ? TileProgressStatus.Finished
             : now < tile.At ? TileProgressStatus.Upcoming
             : isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
-        var stage = status == TileProgressStatus.Finished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
-        var isStopped = IsStopped(tender, lot.Id, TenderPhase.Opening);
-        var isSuspended = isStopped && status != TileProgressStatus.Finished;
-        var (kind, address) = status == TileProgressStatus.Finished ? (texts["已结束"], $"/tenders/{tender.Id}") : (texts["开标"], tile.Room);
+        var isFinished = status == TileProgressStatus.Finished;
+        var stage = isFinished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
+        var isSuspended = StageBadge.IsSuspended(tender, lot.Id, isFinished ? lot.Stage : LotStage.Closed);
+        var (kind, address) = isFinished ? (texts["现场已结束"], $"/tenders/{tender.Id}") : (texts["开标"], tile.Room);
         return new DashboardTile(
-            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address, texts[isSuspended ? "已暂停" : stage],
-            isSuspended || status <= TileProgressStatus.Running ? awaited : null, status, since)
+            $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address,
+            texts[isSuspended ? StageBadge.Suspended.Label : stage], awaited, status, since)
         {
-            Until = isStopped ? null : until,
-            Trouble = opening is null || status == TileProgressStatus.Finished ? null : await TroubleIn(opening),
+            Until = isSuspended ? null : until,
+            Trouble = opening is null || isFinished ? null : await TroubleIn(opening),
             Progress = opening?.Phase switch
             {
                 OpeningPhase.BidderRelease =>
@@ -115,12 +112,13 @@ internal sealed class LotTileBuilder(
     {
         var since = room?.Since ?? LastStepOf(lot) ?? now;
         var isFinished = room?.Stage == EvaluationStage.Completed;
+        var isSuspended = StageBadge.IsSuspended(tender, lot.Id, isFinished ? LotStage.Evaluated : LotStage.Evaluating);
         var isStuck = now - since > DashboardTile.EvaluationStuckAfter
             || room?.Seats.Any(seat => seat.HasWithdrawn || now - seat.AwaySince > SeatView.AwayAfter) == true;
         return new DashboardTile(
             $"{tender.Id}/{lot.Id}", texts["评标"], $"{tender.Registration!.Name} · {lot.Name}",
-            $"/tenders/{tender.Id}/lots/{lot.Id}/{(room is null ? "room" : "evaluation")}", StageOf(room, now),
-            isFinished ? null : awaited,
+            $"/tenders/{tender.Id}/lots/{lot.Id}/{(room is null ? "room" : "evaluation")}",
+            isSuspended ? texts[StageBadge.Suspended.Label] : StageOf(room, now), awaited,
             isFinished ? TileProgressStatus.Finished : isStuck ? TileProgressStatus.Late : TileProgressStatus.Running, since)
         {
             Presence = room?.Seats.Any(seat => seat.Presence is not null) == true

@@ -9,6 +9,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
+using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Supervision;
 
@@ -98,9 +99,14 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
         {
             var (word, due, article) = NextOf(tender, lot, now);
             var kind = TenderDeadlines.RulePackOf(tender).Kind;
+            var stage = TenderViews.StageAt(tender, lot, now);
             yield return new SupervisedLot(
-                tender.Id, tender.Registration!.Name, lot.Id, lot.Plan.Name, TenderViews.StageAt(tender, lot, now), tender.Desk, word, due,
-                article is null ? null : GovernmentProcurementTerminology.ArticleFor(kind, article)) { Kind = kind };
+                tender.Id, tender.Registration!.Name, lot.Id, lot.Plan.Name, stage, tender.Desk, word, due,
+                article is null ? null : GovernmentProcurementTerminology.ArticleFor(kind, article))
+            {
+                Kind = kind,
+                IsSuspended = StageBadge.IsSuspended(tender, lot.Id, stage),
+            };
         }
     }
 

@@ -39,4 +39,6 @@ public sealed record SupervisedLot(
     /// <summary>The transaction kind, which selects the page's terminology.</summary>
     [JsonIgnore]
     public TransactionKind Kind { get; init; }
+
+    internal bool IsSuspended { get; init; }
 }

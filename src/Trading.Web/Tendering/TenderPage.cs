@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Application.Parties;
 using Trading.Evaluation.PriceMethods;
@@ -17,6 +18,9 @@ namespace Trading.Web.Tendering;
 /// <summary>Base class of a tender's pages. Loads the public view, the selected lot, party names and the published opening policy.</summary>
 internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, TimeProvider clock) : PageModel
 {
+    // Every live update of every viewer loads the page.
+    private static readonly ConditionalWeakTable<string, PolicyRecord> ParsedPolicies = [];
+
     private Dictionary<PartyId, string> _partyNames = [];
 
     public TenderView Tender { get; private set; } = null!;
@@ -42,6 +46,8 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
 
     public static LotStage StageOf(TenderView tender, LotView lot, DateTimeOffset now) => lot.Failure is not null ? LotStage.Failed
         : lot.Stage == LotStage.Bidding && tender.Schedule is { } schedule && now >= schedule.Deadline && !tender.IsDeadlineSuspended ? LotStage.Closed : lot.Stage;
+
+    public StageBadge BadgeOf(LotView lot) => StageBadge.Of(Tender, lot.Id, StageOf(lot));
 
     /// <summary>
     /// Whether the current user may bid or ask questions in this tender. Returns true for anonymous users, who may
@@ -165,7 +171,7 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
         }
 
         Terms = view.Documents?.Lots.FirstOrDefault(terms => terms.Lot == selectedLot.Id);
-        Policy = view.Policy is null ? null : PolicyRecord.Parse(view.Policy);
+        Policy = view.Policy is null ? null : ParsedPolicies.GetValue(view.Policy, PolicyRecord.Parse);
         await LoadPartyNames([view.Tenderee, .. view.Agency is { } agency ? [agency] : Array.Empty<PartyId>()], cancellation);
         return true;
     }

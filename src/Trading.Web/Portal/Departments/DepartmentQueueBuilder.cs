@@ -5,6 +5,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
 using Trading.Grains.Tenders;
+using Trading.Web.Platform.Resources;
 using Trading.Web.Portal.Projects;
 
 namespace Trading.Web.Portal.Departments;
@@ -44,6 +45,7 @@ internal sealed class DepartmentQueueBuilder(ISupervisedTenders tenders, NextSte
             {
                 Centre = tender.Registration!.Centre,
                 MostUrgent = first,
+                IsSuspended = StageBadge.IsSuspended(tender, lot.Id, stage),
             };
     }
 
@@ -78,6 +80,10 @@ internal sealed record QueueRow(
 
     /// <summary>The step that is due first; null if none has a time.</summary>
     public NextStepLine? MostUrgent { get; init; }
+
+    public bool IsSuspended { get; init; }
+
+    public StageBadge Badge => StageBadge.Of(Stage, IsSuspended);
 
     public Urgency Urgency => Due?.Urgency ?? Urgency.None;
 }

@@ -55,8 +55,7 @@ internal sealed class TodayOpeningsQuery(
                 var bids = own.FirstOrDefault(task => task.Command == "confirm_opening")?.Opening?.Rows ?? [];
                 var readOut = bids.Take(MaxBidsShown)
                     .Select(async row => (await names.NameOf(row.Bidder, cancellation), row));
-                var isSuspended = tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening));
-                var (label, badge) = isSuspended ? ("已暂停", "bad") : (DomainLabels.Of(stage), DomainLabels.ClassOf(stage));
+                var (label, badge) = StageBadge.Of(tender, lot.Id, stage);
                 rows.Add(new(room, subject, label, badge, at)
                 {
                     Cards = [.. own.Select(CardOf)],

@@ -67,6 +67,9 @@ public sealed class NextActorTests
             Assert.NotNull((await Read(scenario, person, link)).QuerySelector("#reevaluation [data-command=order_reevaluation]"));
         }
 
+        var wall = await Read(scenario, scenario.Supervisor, "supervision");
+        var awaited = wall.QuerySelector($"[data-tile='{scenario.Tender}/1'][data-pace=finished] [data-awaited]");
+        Assert.Equal("等待：采购人", awaited?.TextContent);
         Assert.Null((await WaitForNextStep(scenario, bidders[0], "办理进展在结果公布之前保密")).QuerySelector(Reevaluate));
         Assert.DoesNotContain("公告中标结果", await WaitForTask(scenario, scenario.Tenderee, "确认采购结果"), StringComparison.Ordinal);
         await WaitForTask(scenario, agency, "采购人确认之后即可办理");
@@ -150,11 +153,13 @@ public sealed class NextActorTests
         await WaitForNextStep(scenario, organiser, "监督人 · 恢复招标投标活动");
         await AssertToday("监督人 · 恢复招标投标活动");
         await WaitForTask(scenario, organiser, "已责令暂停本项目");
-        Assert.Equal("已暂停", (await Read(scenario, organiser, "today")).QuerySelector("[data-stage]")!.TextContent);
-        Assert.Equal("已暂停", (await Read(scenario, scenario.Supervisor, "supervision")).QuerySelector("[data-tile] [data-stage]")!.TextContent);
+        await AssertStage("已暂停", "已暂停");
+        var resumption = await WaitForTask(scenario, scenario.Supervisor, "恢复招标投标活动");
+        Assert.DoesNotContain("选办", resumption, StringComparison.Ordinal);
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
         await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
+        await AssertStage("已截止，待开标", "待开标");
         var room = await Read(scenario, bidder, $"tenders/{tender}/lots/{lot}/room");
         Assert.Contains("等待主持人通知新的开标时间", room.Body!.TextContent, StringComparison.Ordinal);
 
@@ -186,6 +191,18 @@ public sealed class NextActorTests
         await WaitForNextStep(scenario, bidder, "监督人 · 认定解密失败的责任");
         var row = Assert.Single((await Read(scenario, organiser, "projects")).QuerySelectorAll("[data-queue]"));
         Assert.Contains("认定解密失败的责任", row.TextContent, StringComparison.Ordinal);
+
+        async Task AssertStage(string stage, string onTile)
+        {
+            var wall = await Read(scenario, scenario.Supervisor, "supervision");
+            Assert.Equal(onTile, wall.QuerySelector("[data-tile] [data-stage]")!.TextContent);
+            Assert.Equal(stage, wall.QuerySelector("[aria-labelledby=running] .state")!.TextContent);
+            foreach (var address in new[] { "today", $"tenders/{tender}", "projects" })
+            {
+                var page = await Read(scenario, organiser, address);
+                Assert.Equal(stage, page.QuerySelector("[data-stage], [data-queue] .state")!.TextContent);
+            }
+        }
 
         async Task AssertToday(string step) => Assert.Contains(
             step, Assert.Single((await Read(scenario, organiser, "today")).QuerySelectorAll("[data-next-step]")).TextContent,
