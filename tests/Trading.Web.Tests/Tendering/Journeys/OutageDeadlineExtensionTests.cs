@@ -56,6 +56,7 @@ public sealed class OutageDeadlineExtensionTests
         await IncidentScenarioTests.SubmitForm(tenderee, "keep_deadline", null, ("#keep_deadline-reason", "已经顺延过一次"));
         await tenderee.Page.Locator("#keep_deadline").AssertCount(0);
         await tenderee.Page.WaitForLoadStateAsync();
+        Assert.NotEqual(true, (await scenario.Tenderee.Client.Tender(scenario.Tender)).IsDeadlineHeld);
         await Eventually.WaitFor("the lot closes with too few bids", async () => (await scenario.Tenderee.Client.Tender(scenario.Tender)).Lots[0].Failure);
         await tenderee.GoTo($"/tenders/{scenario.Tender}");
         Assert.Contains("已经顺延过一次", await tenderee.Page.Locator("details[data-outages]:not([open])").TextContentAsync(), StringComparison.Ordinal);
