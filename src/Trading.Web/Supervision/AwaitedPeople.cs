@@ -18,14 +18,10 @@ internal sealed class AwaitedPeople(IPartyNames names, PageLocalizer texts)
     /// <summary>Names the owners of the steps that are ready or, if none is, of those that wait for their time.</summary>
     public async Task<string?> Of(Tender tender, IReadOnlyList<NextStep> steps)
     {
-        if (steps.Any(step => step.Command == "lift_stop") && steps.All(step => step.Lot is null))
-        {
-            return texts["监督部门解除暂停"];
-        }
-
-        var own = steps.Where(step => step.Command != "lift_stop").ToArray();
-        var labels = new List<string>();
-        foreach (var ofRole in (own.Any(step => step.IsReady) ? own.Where(step => step.IsReady) : own).GroupBy(step => step.Owner))
+        var named = steps.Where(step => step.Owner != Role.Public).ToArray();
+        var awaited = named.Any(step => step.IsReady) ? named.Where(step => step.IsReady) : named;
+        List<string> labels = steps.Any(IsResumption) ? [texts["监督部门解除暂停"]] : [];
+        foreach (var ofRole in awaited.Where(step => !IsResumption(step)).GroupBy(step => step.Owner))
         {
             labels.Add(await LabelOf(tender, ofRole));
         }
@@ -44,6 +40,8 @@ internal sealed class AwaitedPeople(IPartyNames names, PageLocalizer texts)
         var first = Join(await Task.WhenAll(bidders.Take(MaxNamedBidders).Select(one => names.NameOf(one).AsTask())));
         return bidders.Length <= MaxNamedBidders ? first : texts["{0}等 {1} 家", first, bidders.Length];
     }
+
+    private static bool IsResumption(NextStep step) => step.Command == "lift_stop";
 
     private async Task<string> LabelOf(Tender tender, IGrouping<Role, NextStep> steps)
     {

@@ -74,7 +74,7 @@ internal sealed class LotTileBuilder(
             : isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
         var isFinished = status == TileProgressStatus.Finished;
         var stage = isFinished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
-        var isSuspended = StageBadge.IsSuspended(tender, lot.Id, isFinished ? lot.Stage : LotStage.Closed);
+        var isSuspended = StageBadge.IsSuspended(tender, lot.Id, lot.Stage == LotStage.Bidding ? tile.Stage : lot.Stage);
         var (kind, address) = isFinished ? (texts["现场已结束"], $"/tenders/{tender.Id}") : (texts["开标"], tile.Room);
         return new DashboardTile(
             $"{tender.Id}/{lot.Id}", kind, $"{tile.TenderName} · {lot.Name}", address,

@@ -54,9 +54,9 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
             yield break;
         }
 
-        var scheduledAt = notice.Schedule.Opening;
         foreach (var (lot, view) in tender.LotsInOrder.Zip(TenderViews.Of(tender)!.Lots))
         {
+            var scheduledAt = view.NewOpening ?? notice.Schedule.Opening;
             var isRunning = lot.Opening is not null && lot.Stage <= LotStage.Opened;
             var isToday = BeijingDay.Of(lot.Opening?.Begun.At ?? scheduledAt) == BeijingDay.Of(now);
             var isUpcoming = lot.Opening is null && lot.Stage < LotStage.BidderRelease && scheduledAt < now + LookAhead;
@@ -119,7 +119,7 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
         { Stage: LotStage.Bidding } when tender.Notice is { Schedule: { } schedule } && now < schedule.Deadline =>
             ("投标截止", schedule.Deadline, "招标投标法 第二十四条"),
         { Stage: LotStage.Bidding or LotStage.Closed } when tender.Notice is { Schedule: { } schedule } && ProcurementMethodDefinition.Of(tender).HasPublicOpening =>
-            ("开标", schedule.Opening, "招标投标法 第三十四条"),
+            ("开标", lot.Called?.Opening ?? schedule.Opening, "招标投标法 第三十四条"),
         { Stage: LotStage.BidderRelease, Opening: { } opening } => ("解密截止", opening.WindowEnds, "电子招标投标办法 第三十条"),
         { Stage: LotStage.CandidatesPublished, Award.Published: not null } =>
             ("公示期满", TenderDeadlines.NoticeEnd(lot),

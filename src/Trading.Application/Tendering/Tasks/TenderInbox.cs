@@ -154,7 +154,8 @@ internal sealed class TenderInbox(
             yield return BlockedItem("begin_opening", host, InboxBlockReason.Of(TenderRefusal.OpeningNotDue, opening));
         }
 
-        if (now >= opening && Hosts(person, view) && !view.IsDeadlineSuspended)
+        var needsNewTime = view.IsDeadlineSuspended || lot.AwaitsOpeningTime == true;
+        if (now >= opening && Hosts(person, view) && !needsNewTime)
         {
             yield return new InboxItem("begin_opening", host, subject, TaskLabels.Title("begin_opening"), $"{room}/lots/{lot.Id}/room")
             {

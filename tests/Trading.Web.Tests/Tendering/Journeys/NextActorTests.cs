@@ -70,6 +70,9 @@ public sealed class NextActorTests
         var wall = await Read(scenario, scenario.Supervisor, "supervision");
         var awaited = wall.QuerySelector($"[data-tile='{scenario.Tender}/1'][data-pace=finished] [data-awaited]");
         Assert.Equal("等待：采购人", awaited?.TextContent);
+        var otherBureau = await host.NewParty("测试交通局", CentreHost.Code(77), PartyKind.Supervisor, Role.Supervisor);
+        var otherTile = (await Read(scenario, otherBureau, "supervision")).QuerySelector($"[data-tile='{scenario.Tender}/1']")!;
+        Assert.Null(otherTile.QuerySelector("[data-awaited]"));
         Assert.Null((await WaitForNextStep(scenario, bidders[0], "办理进展在结果公布之前保密")).QuerySelector(Reevaluate));
         Assert.DoesNotContain("公告中标结果", await WaitForTask(scenario, scenario.Tenderee, "确认采购结果"), StringComparison.Ordinal);
         await WaitForTask(scenario, agency, "采购人确认之后即可办理");
@@ -160,10 +163,18 @@ public sealed class NextActorTests
         await scenario.Supervisor.Client.Execute(tender, new LiftStop(1, "测监〔2026〕2号"));
         await WaitForNextStep(scenario, bidder, "组织 · 通知开标时间");
         await AssertStage("已截止，待开标", "待开标");
+        await WaitForTask(scenario, organiser, "保管人签署投标文件递交名单", isListed: false);
+        var card = (await Read(scenario, organiser, "projects")).QuerySelector("[data-opening]")!;
+        Assert.Contains("等待主持人通知新的开标时间", card.TextContent, StringComparison.Ordinal);
         var room = await Read(scenario, bidder, $"tenders/{tender}/lots/{lot}/room");
         Assert.Contains("等待主持人通知新的开标时间", room.Body!.TextContent, StringComparison.Ordinal);
 
         await organiser.Client.Execute(tender, new CallOpening(lot, host.Clock.GetUtcNow().AddMinutes(5)));
+        await host.WaitUntilIdle();
+        var supervised = await Read(scenario, scenario.Supervisor, "supervision");
+        Assert.Equal("upcoming", supervised.QuerySelector("[data-tile]")!.GetAttribute("data-pace"));
+        Assert.DoesNotContain(
+            "时间已到", supervised.QuerySelector("[aria-labelledby=running]")!.TextContent, StringComparison.Ordinal);
         host.Clock.Advance(TimeSpan.FromMinutes(5));
         await organiser.Client.BeginOpening(tender, lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
         await host.Restart();
@@ -200,7 +211,8 @@ public sealed class NextActorTests
             foreach (var address in new[] { "today", $"tenders/{tender}", "projects" })
             {
                 var page = await Read(scenario, organiser, address);
-                Assert.Equal(stage, page.QuerySelector("[data-stage], [data-queue] .state")!.TextContent);
+                var badges = page.QuerySelectorAll("[data-stage], [data-queue] .state, [data-opening] .state");
+                Assert.Equal([stage], badges.Select(badge => badge.TextContent).Distinct());
             }
         }
 
