@@ -28,10 +28,7 @@ internal sealed record NextStep(LotId? Lot, Role Owner, string Command, string T
     /// <summary>The seat of the committee member who must act, if the reader may know it.</summary>
     public int? Seat { get; init; }
 
-    /// <summary>The only lots that wait for a step of the whole tender; null if all do.</summary>
-    public IReadOnlyList<LotId>? OnlyFor { get; init; }
-
-    public bool Concerns(LotId lot) => OnlyFor?.Contains(lot) ?? (Lot is null || Lot == lot);
+    public bool Concerns(LotId lot) => Lot is null || Lot == lot;
 
     /// <summary>Returns the step for an inbox item; null if the item waits for another person's action.</summary>
     public static NextStep? Of(InboxItem item, LotId? lot) => item.Wait is { From: null }

@@ -105,9 +105,6 @@ internal sealed class NextStepsQuery(
             Bidder = pending.Bidder,
             Custodian = pending.Custodian,
             Seat = pending.Seat,
-            OnlyFor = step.Command == "lift_stop"
-                ? [.. view.Stops.Where(stop => stop.LiftedAt is null).SelectMany(stop => stop.Lots)]
-                : null,
         };
     }
 
