@@ -108,9 +108,7 @@ internal sealed class SimulationStepRunner(SimulatedCentre centre, SimulatedBank
         SimulationStepKind.Inbox => TryTask(step.Lot) || TryTask(1 - step.Lot) || Wait(4),
         SimulationStepKind.Wait => Wait(step.Pick(8, 1, 3, 16, 35, 85)),
         SimulationStepKind.ConfirmWinner => TestParticipants.Bidders.Any(bidder => centre.Send(Tenderee, new ConfirmWinner(lot.Id, bidder.Party))),
-        SimulationStepKind.Publish => centre.Send(step.Pick(Tenderee, TenderStageFixture.Host), new PublishCandidates(
-            lot.Id, TenderTimeLimitCalculator.FindRulePack(Tender).Due(RuleIds.Publicity, centre.Now, Tender.Law.Calendar).NotBefore!.Value.ToUniversalTime(),
-            Ties: SimulatedCommittee.Order(TieRules.ToOrder(Tender, CandidateListRules.ToPublish(Tender, lot) ?? lot)))),
+        SimulationStepKind.Publish => centre.Send(step.Pick(Tenderee, TenderStageFixture.Host), Publication(lot)),
         SimulationStepKind.Draw => Draw(lot),
         >= SimulationStepKind.OpenHearing and <= SimulationStepKind.Expose => RunHearingStep(step, lot),
         SimulationStepKind.FormPanel => centre.Send(Tenderee, AwardPanelFixture.Form(lot)),
@@ -223,11 +221,20 @@ internal sealed class SimulationStepRunner(SimulatedCentre centre, SimulatedBank
     private bool Recuse(Lot lot) => (lot.Award.Panel is not null || centre.Send(Tenderee, AwardPanelFixture.Form(lot)))
         && centre.Send(AwardPanelFixture.Staff[0].As(Role.Tenderee), AwardPanelFixture.Declare(lot, AwardPanelFixture.Staff[0], "亲属任职"));
 
+    private PublishCandidates Publication(Lot lot) =>
+        OptionalTermsFixture.Publication(new TenderScenario(Tender, centre.Now, []) { Lot = lot.Id, Law = Tender.Law }) with
+        {
+            Ties = SimulatedCommittee.Order(TieRules.ToOrder(Tender, CandidateListRules.ToPublish(Tender, lot) ?? lot)),
+        };
+
     private bool Award(Lot lot, PartyId winner)
     {
         var price = lot.Award.Completed!.Result.Ranking.First(one => one.Bid.Bidder == winner.Value).Bid.Price;
         var record = new AwardRecord(TestTenderTerms.Id.Value, lot.Id.Value, winner.Value, price.Fen, TestTenderTerms.Deadline);
-        return centre.Send(Tenderee, new AwardLot(lot.Id, Signed(TestParticipants.Tenderee, record), TestParticipants.Tenderee.Pem));
+        return centre.Send(Tenderee, new AwardLot(lot.Id, Signed(TestParticipants.Tenderee, record), TestParticipants.Tenderee.Pem)
+        {
+            Notice = ResultNoticeSteps.CompleteNotice,
+        });
     }
 
     private bool RunSigningStep(SimulationStep step, Lot lot, LotAwarded award)

@@ -151,6 +151,7 @@ internal sealed record TenderVariant(string Text)
         Decision = terms.HasPanel ? AwardPanelFixture.Terms : null,
         Screening = terms.Entrants is { } places ? new(ScreeningMethod.Lowest, places, places, places) : null,
         Reservation = IsReserved ? new(ReservedFor.Sme, Has("share") ? 40 : null) : null,
+        Industry = IsReserved ? "建筑业" : null,
         Pricing = Form switch
         {
             null => null,

@@ -16,7 +16,7 @@ public sealed class DocumentPlanTests
     private static readonly Lazy<TenderScenario> _consulted = new(() =>
     {
         var published = NegotiationSteps.Begin(NegotiationSteps.Consultation, NegotiationSteps.Composite(), 3).RunToFinalOffers([5_000_000, 4_800_000, 5_900_000]).CompleteReport().Play
-            .When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+            .PublishResult(Tenderee, QuotationScenarios.PublicNoticeEnd);
         return published.When(Tenderee, TenderStageFixture.Award(published));
     });
 
@@ -115,7 +115,7 @@ public sealed class DocumentPlanTests
     [Fact]
     public void A_second_award_letter_supersedes_the_first_whose_text_stays_unchanged()
     {
-        var passed = TenderStageFixture.Awarded.When(Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew));
+        var passed = TenderStageFixture.Awarded.WithdrawCandidate(0);
         var plan = passed.When(Tenderee, TenderStageFixture.Award(TenderStageFixture.Candidates, 1)).Plan();
         var letters = plan.Documents.FindAll(one => one.Kind == IssuedKind.AwardLetter);
 

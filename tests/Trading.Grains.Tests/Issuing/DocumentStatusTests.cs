@@ -50,7 +50,7 @@ public sealed class DocumentStatusTests
     [InlineData(0, DocumentStatus.Withdrawn)]
     [InlineData(1, DocumentStatus.Current)]
     public void A_result_notice_is_void_once_its_winner_is_passed_over(int bidder, DocumentStatus status) => Assert.Equal(
-        status, Published(500, 550, 590).When(Tenderee, PassOver(bidder, PassOverGround.Withdrew)).Status(IssuedKind.ResultNotice));
+        status, Published(500, 550, 590).WithdrawCandidate(bidder).Status(IssuedKind.ResultNotice));
 
     [Fact]
     public void The_result_notice_names_bidders_tied_for_first_and_a_late_tie_break_restarts_the_objection_period()

@@ -128,10 +128,11 @@ internal sealed partial class TenderProcedure
         "award_lot" or "sign_contract" when participant == Tenderee && participant != Deviant
             && Lot.Hearings.Any(one => one.IsPending || (one.IsProven && one.Bidder == Lot.Award.Awarded?.Winner)) =>
                 [],
+        "award_lot" => [Routine(participant, task) is AwardLot award ? award with { Notice = Play.RenewedNotice() } : null],
         "sign_live_set" or "begin_opening" or "release_bid" or "close_window" or "sign_window_shut" or "release_shares"
             or "close_shares" or "check_qualifications" or "form_committee" or "declare_interest" or "review_bids"
             or "commit_sheet" or "answer_clarification" or "file_report" or "sign_report" or "note_reevaluation_report"
-            or "publish_answers" or "note_written_report" or "award_lot" or "draft_contract" or "publish_contract"
+            or "publish_answers" or "note_written_report" or "draft_contract" or "publish_contract"
             or "note_contract_filing" or "annul_lot" or "call_opening" or "keep_deadline" =>
                 [Routine(participant, task)],
         "confirm_opening" when participant.Role is Role.Organisation or Role.Attestation =>

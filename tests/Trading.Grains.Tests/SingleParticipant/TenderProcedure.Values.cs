@@ -29,6 +29,7 @@ internal sealed partial class TenderProcedure
         _ when type == typeof(LotId) => [LotId],
         _ when type == typeof(OpeningSession) => [],
         _ when type == typeof(PublishedFile) => [SimulationStepRunner.ContractText],
+        _ when type == typeof(ResultNotice) => [ResultNoticeSteps.CompleteNotice],
         _ when type == typeof(BankAccount) => [FinanceOffice.Accomplice],
         _ when type == typeof(CommitteeMember) => [.. Unused().Take(1).Select(MemberOf)],
         _ when type == typeof(ReevaluationScope) => [new ReevaluationScope(["plan"])],

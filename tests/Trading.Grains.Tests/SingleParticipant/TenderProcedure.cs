@@ -192,9 +192,8 @@ internal sealed partial class TenderProcedure : Procedure
         var terms = (IsWorks ? OptionalTermsFixture.Works : OptionalTermsFixture.Services) with
         {
             Lot = LotId, Ceiling = Money.FromYuan(9_500_000), Bond = Money.FromYuan(100_000),
-            RequiresReviewMatrix = true, RequiresAlertAnswers = true,
         };
-        var documents = AwardSteps.WithSafeguards(TestTenderTerms.Documents) with
+        var documents = TestTenderTerms.Documents with
         {
             Lots = [OptionalTermsValidator.WithFields(terms)], Authority = new("测试监督局", Code: Supervisor.Party),
         };

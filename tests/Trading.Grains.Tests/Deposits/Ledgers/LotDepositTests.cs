@@ -37,8 +37,8 @@ public sealed class LotDepositTests
     [Fact]
     public void Forfeiture_for_a_revoked_bid_needs_evidence_and_cannot_be_repeated()
     {
-        Held.AssertRefused(Forfeit(TenderStageFixture.Evaluating, A, "bid_revoked"), LedgerRefusal.ForfeitureNeedsEvidence);
-        var forfeit = Forfeit(TenderStageFixture.Evaluating, A, "bid_revoked", hasEvidence: true);
+        Held.AssertRefused(Forfeit(TenderStageFixture.Evaluating.WithLegacyTerms(), A, "bid_revoked"), LedgerRefusal.ForfeitureNeedsEvidence);
+        var forfeit = Forfeit(TenderStageFixture.Evaluating.WithLegacyTerms(), A, "bid_revoked", hasEvidence: true);
         Held.When(forfeit).AssertRefused(forfeit, LedgerRefusal.ForfeitureDecided);
     }
 
@@ -68,7 +68,7 @@ public sealed class LotDepositTests
     public void An_awarded_negotiation_lists_its_bidders_and_a_forfeiture_cites_the_non_tender_procurement_rules()
     {
         var published = NegotiationSteps.Begin(NegotiationSteps.Negotiation, NegotiationSteps.Lowest, 3).RunToFinalOffers([4_500_000, 4_600_000, 4_700_000]).CompleteReport().Play
-            .When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+            .PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
         var awarded = published.When(QuotationScenarios.Tenderee, TenderStageFixture.Award(published));
         Assert.Equal((true, 3), (Bonds(awarded).IsOpened, Bonds(awarded).Bonds?.Length));
 
@@ -227,12 +227,12 @@ public sealed class LotDepositTests
     [Fact]
     public void A_forfeiture_without_a_proven_ground_is_refused_or_flagged()
     {
-        var stated = TenderStageFixture.Candidates.When(Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew));
+        var stated = TenderStageFixture.Candidates.WithLegacyTerms().When(Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew));
         Assert.Equal(1, Held.When(Forfeit(stated, A, "bid_revoked")).State.UnprovenForfeitures);
-        var unstated = TenderStageFixture.Candidates.When(Tenderee, AwardSteps.PassOver(0) with { Reason = "来函放弃中标" });
+        var unstated = TenderStageFixture.Candidates.WithLegacyTerms().When(Tenderee, AwardSteps.PassOver(0) with { Reason = "来函放弃中标" });
         Held.AssertRefused(Forfeit(unstated, A, "bid_revoked"), LedgerRefusal.ForfeitureNeedsEvidence);
 
-        var guarded = AwardSteps.Safeguarded(TenderStageFixture.Candidates);
+        var guarded = TenderStageFixture.Candidates;
         var claim = new ClaimGuarantee(A, "bid_revoked", "来函", new Money(1), Held.State.Account!, []) { Facts = ForfeitureRules.FactsOf(Bonds(guarded), A) };
         Held.AssertRefused(By(Tenderee, claim), LedgerRefusal.ForfeitureNeedsHearing);
         var denied = guarded.When(Tenderee, AwardSteps.Allege(0, null, "bid_revoked")).When(TenderStageFixture.BidderActor(0), new AnswerHearing(TestTenderTerms.Lot, 1, false, "没有此事"));

@@ -123,7 +123,7 @@ public sealed class TendereeFindingsTests
     {
         Assert.Equal(("NotYet", "0"), (TenderStageFixture.Evaluated.Facts().DescribeOutcome("candidates_wrong"), TenderStageFixture.Candidates.Facts().DescribeOutcome("candidates_wrong")));
         Assert.Equal("1", TenderStageFixture.Candidates.WithEvents(e => e is CandidatesPublished shown ? shown with { Candidates = [.. shown.Candidates.Reverse()] } : e).Facts().DescribeOutcome("candidates_wrong"));
-        Assert.Equal("1", TenderStageFixture.Candidates.Facts().DescribeOutcome("no_objection_way"));
+        Assert.Equal("1", TenderStageFixture.RecordedWithLegacyTerms.Facts().DescribeOutcome("no_objection_way"));
         Assert.Equal("0", TenderStageFixture.Candidates.WithEvents(e => e is TenderPublished notice ? notice with { Documents = CompleteDocuments } : e).Facts().DescribeOutcome("no_objection_way"));
     }
 

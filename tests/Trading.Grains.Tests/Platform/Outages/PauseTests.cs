@@ -126,7 +126,7 @@ public sealed class PauseTests
     [Fact]
     public void A_period_for_objections_that_was_mostly_unavailable_holds_the_award_until_it_is_repeated()
     {
-        var published = Evaluated.At(March(23, 16)).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, March(27, 0)));
+        var published = Evaluated.At(March(23, 16)).PublishResult(Tenderee, March(27, 0));
         var half = Interrupt(published, March(25, 8), March(27, 9));
         var most = Interrupt(published, March(25, 7, 59), March(27, 9));
         var repeated = most.When(Host, new AnnounceTenderResumption()).At(March(31, 0));
@@ -141,7 +141,7 @@ public sealed class PauseTests
     [Fact]
     public void A_paused_period_for_objections_has_no_date_in_views_calendars_or_messages()
     {
-        var publication = new PublishCandidates(TestTenderTerms.Lot, March(27, 0));
+        var publication = Evaluated.ResultPublication(March(27, 0));
         var paused = Interrupt(Evaluated.At(March(23, 16)).When(Tenderee, publication), March(24, 0), March(26, 9));
         var objected = paused.When(BidderActor(1), Enquire(TestParticipants.Bidders[1], TestTenderTerms.Lot));
         var view = TenderViews.Of(paused.State)!;

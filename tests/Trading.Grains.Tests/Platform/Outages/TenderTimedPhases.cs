@@ -94,7 +94,7 @@ internal static class TenderTimedPhases
     public static TenderScenario Archive(TenderScenario evaluated)
     {
         var (tenderee, until) = (TestParticipants.Tenderee.As(Role.Tenderee), BeijingDay.EndOf(BeijingDay.Of(evaluated.Now).AddDays(3)));
-        var scenario = evaluated.When(tenderee, new PublishCandidates(TestTenderTerms.Lot, until)).At(until);
+        var scenario = evaluated.PublishResult(tenderee, until).At(until);
         return scenario.When(tenderee, Award(scenario)).After(TimeSpan.FromDays(60)).When(Host, Recorded.Acts[^2].Act.Command)
             .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot, "合同线下签订"));
     }

@@ -54,14 +54,14 @@ internal sealed class GeneratedMethodFields(int seed)
     private static LotTerms TermsOf(string example) =>
         EvaluationMethod.Parse(MethodExample.All.Single(one => one.Name == example).Method) switch
         {
-            BenchmarkComposite one => TestTenderTerms.LotTerms with
+            BenchmarkComposite one => TestTenderTerms.LegacyDocuments.Lots[0] with
             {
                 Method = one.Price with { Floor = 5, ScoreDecimals = 3 },
                 Marks = one.Marks,
                 Ranking = one.Ranking with { PriceWeight = 2 },
             },
             var other =>
-                TestTenderTerms.LotTerms with { Method = null, Marks = null, Ranking = null, OtherMethod = other },
+                TestTenderTerms.LegacyDocuments.Lots[0] with { Method = null, Marks = null, Ranking = null, OtherMethod = other },
         };
 
     private string Pick(string[] values) => values[Below(values.Length)];

@@ -118,7 +118,7 @@ public sealed class LotTermsFieldMapperTests
         Assert.Equal(("★供货期不超过 10 天", "不符合要求：★供货期不超过 10 天"), (terms.Review!.Value[0].Requirement, terms.Review.Value[0].Zh));
         Assert.Equal((Table, false), (RoundTrip(terms).Fields["requirements"], RoundTrip(terms).Fields.ContainsKey("review")));
         Assert.Equal(terms.Review.Value.AsEnumerable(), RoundTrip(terms).Read.Review!.Value);
-        Assert.Equal((true, true, null), (terms.RequiresReviewMatrix, RoundTrip(terms).Read.RequiresReviewMatrix, RoundTrip(TestTenderTerms.LotTerms).Read.RequiresReviewMatrix));
+        Assert.Equal((true, true, null), (terms.RequiresReviewMatrix, RoundTrip(terms).Read.RequiresReviewMatrix, RoundTrip(TestTenderTerms.LotTerms.WithLegacyTerms()).Read.RequiresReviewMatrix));
     }
 
     [Theory]

@@ -71,12 +71,8 @@ internal sealed record CommitteeScenario(TenderScenario Play, ImmutableArray<Tes
     /// <summary>All members declare no conflict of interest and elect the first as chair.</summary>
     public CommitteeScenario DeclareAndElectChair() => ForEachMember((all, n) => all.Declare(n)).ForEachMember((all, n) => all.Evaluation.Leader is null ? all.CastVotes((n, 1)) : all);
 
-    public CommitteeScenario SubmitReview(int member, params ImmutableArray<ReviewFault> faults)
-    {
-        var person = People[member - 1];
-        return When(member, new ReviewBids(
-            Play.Lot, person.SignStatement(new ReviewRecord(TestTenderTerms.Id.Value, Play.Lot.Value, person.Sign.Id, faults, Play.Now)), person.Pem));
-    }
+    public CommitteeScenario SubmitReview(int member, params ImmutableArray<ReviewFault> faults) =>
+        When(member, Play.ReviewBy(People[member - 1], faults));
 
     public CommitteeScenario SubmitReview() => ForEachMember((all, n) => all.SubmitReview(n));
 

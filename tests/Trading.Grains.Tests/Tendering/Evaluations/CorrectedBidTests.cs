@@ -35,7 +35,7 @@ public sealed class CorrectedBidTests
     [Fact]
     public void A_confirmed_correction_is_the_price_that_is_scored_reported_and_published()
     {
-        var scenario = Reviewed();
+        var scenario = Decided(Reviewed());
         var room = EvaluationViews.Of(scenario.State, TestTenderTerms.Lot, CommitteeFixture.MemberActor(1))!;
         Assert.Equal((_openingPrice, _corrected), (room.Corrected.Single().Read, room.Corrected.Single().Price));
         Assert.Equal(["ask_clarification", "close_review"], TasksOf(scenario, 0));
@@ -58,7 +58,7 @@ public sealed class CorrectedBidTests
 
         // The published data alone must give the same result, because the committee's events are not public.
         var done = CommitteeFixture.ForEachMember(filed, (all, n) => all.When(CommitteeFixture.MemberActor(n), CommitteeFixture.Sign(all, n)));
-        var published = done.When(TenderStageFixture.Host, new PublishCandidates(TestTenderTerms.Lot, done.Now.AddDays(5)));
+        var published = done.PublishResult(TenderStageFixture.Host, done.Now.AddDays(5));
         var shown = published.State.Lots[TestTenderTerms.Lot] with { Evaluation = null, Cleared = null };
         var again = EvaluationResultCalculator.Of(published.State, shown, report.Result.Marks);
         Assert.Equal(CanonicalJson.DigestOf(report.Result), CanonicalJson.DigestOf(again));
@@ -69,7 +69,7 @@ public sealed class CorrectedBidTests
     [InlineData(false)]
     public void A_bidder_that_declines_or_ignores_a_price_correction_is_rejected_citing_the_legal_article(bool answers)
     {
-        var scenario = Reviewed();
+        var scenario = Decided(Reviewed());
         var asked = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario));
         asked.After(TimeSpan.FromMinutes(30) - TimeSpan.FromMilliseconds(1)).AssertRefused(EvaluationRefusal.CorrectionNotConfirmed, CommitteeFixture.MemberActor(0), _close);
         var notAccepted = answers ? asked.When(TenderStageFixture.BidderActor(_bidder), Answer(asked, null)) : asked.After(TimeSpan.FromMinutes(30));
@@ -87,7 +87,7 @@ public sealed class CorrectedBidTests
     [Fact]
     public void A_bid_whose_corrected_price_exceeds_the_ceiling_is_rejected()
     {
-        var scenario = Reviewed(words: TestTenderTerms.LotTerms.Ceiling + new Money(1));
+        var scenario = Decided(Reviewed(words: TestTenderTerms.LotTerms.Ceiling + new Money(1)));
         var asked = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario));
         var closed = asked.When(TenderStageFixture.BidderActor(_bidder), Answer(asked, TestTenderTerms.LotTerms.Ceiling + new Money(1)))
             .When(CommitteeFixture.MemberActor(0), _close with { Competition = _stillCompetitive });
@@ -98,7 +98,7 @@ public sealed class CorrectedBidTests
     [Fact]
     public void If_the_tender_forbids_price_correction_a_bid_with_inconsistent_prices_is_rejected_after_a_clarification()
     {
-        var scenario = Reviewed(method: new LowestEvaluatedPrice { Transaction = Trading.Evaluation.Scoring.TransactionKind.Works, Mismatch = Mismatch.Reject });
+        var scenario = Decided(Reviewed(method: new LowestEvaluatedPrice { Transaction = Trading.Evaluation.Scoring.TransactionKind.Works, Mismatch = Mismatch.Reject }));
         scenario.AssertRefused(EvaluationRefusal.CorrectionUnknown, CommitteeFixture.MemberActor(0), Ask(scenario));
         scenario.AssertRefused(EvaluationRefusal.ClarificationNotGiven, CommitteeFixture.MemberActor(0), _close);
 
@@ -111,7 +111,7 @@ public sealed class CorrectedBidTests
     [Fact]
     public void Accepting_a_correction_is_refused_for_a_different_price_or_from_a_bidder_that_was_not_asked()
     {
-        var scenario = Reviewed();
+        var scenario = Decided(Reviewed());
         var other = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario) with { ConfirmsPrice = null });
         other.AssertRefused(TenderRefusal.StatementDiffers, TenderStageFixture.BidderActor(_bidder), Answer(other, _corrected));
         var asked = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario));
@@ -169,12 +169,12 @@ public sealed class CorrectedBidTests
     [InlineData("stage detailed_review law.correction", false)]
     public void A_refused_correction_is_pointed_out_if_it_moves_a_fixed_benchmark(string stage, bool moves)
     {
-        var scenario = Reviewed(method: new StepMethod
+        var scenario = Decided(Reviewed(method: new StepMethod
         {
             Transaction = Trading.Evaluation.Scoring.TransactionKind.Works,
             Name = "测试办法",
             Steps = ["stage review", "let benchmark = mean(quoted)", stage, "rank abs(quoted - benchmark) up"],
-        });
+        }));
         var asked = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario));
 
         var closed = asked.When(TenderStageFixture.BidderActor(_bidder), Answer(asked, null))
@@ -274,5 +274,13 @@ public sealed class CorrectedBidTests
             person.SignStatement(new ClarificationRecord(
                 TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, person.Party.Value, 1, [accepted is null ? "不接受修正" : "接受修正后的报价"], scenario.Now, accepted?.Fen)),
             person.Pem);
+    }
+
+    /// <summary>The chair confirms the correction that bid checking found.</summary>
+    private static TenderScenario Decided(TenderScenario reviewed)
+    {
+        var due = PriceCorrectionDecisions.Due(reviewed.State, reviewed.State.Lots[TestTenderTerms.Lot]).Single();
+        var decision = new DecideCorrection(TestTenderTerms.Lot, due.Bidder, due.Price, IsConfirmed: true, "以大写金额为准");
+        return reviewed.When(CommitteeFixture.MemberActor(0), decision);
     }
 }

@@ -28,7 +28,7 @@ public sealed class CreditCheckRulesTests
     public void The_command_date_decides_whether_a_credit_check_is_required()
     {
         var lastDay = TestTenderTerms.Beijing(2026, 12, 31, 23, 59);
-        var reviewed = CommitteeFixture.ForEachMember(Reviewing, (all, n) => all.When(CommitteeFixture.MemberActor(n), CommitteeFixture.Review(all, n)));
+        var reviewed = CommitteeFixture.ForEachMember(Reviewing.WithLegacyTerms(), (all, n) => all.When(CommitteeFixture.MemberActor(n), CommitteeFixture.Review(all, n)));
 
         reviewed.At(lastDay).AssertRefused(EvaluationRefusal.CreditNotAsked, CommitteeFixture.MemberActor(0), LookUp(lastDay));
         Assert.Single(reviewed.At(lastDay).Then(CommitteeFixture.MemberActor(0), new CloseReview(TestTenderTerms.Lot, null)));

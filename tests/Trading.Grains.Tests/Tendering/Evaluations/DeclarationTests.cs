@@ -34,7 +34,7 @@ public sealed class DeclarationTests
     public void Denying_a_price_deduction_needs_a_majority_and_leaves_the_bid_in_the_ranking(string ground, int supplier, int votes, string prices)
     {
         var panel = Denying(_opened.Value, 3, ground, supplier, votes);
-        var published = panel.Play.When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+        var published = panel.Play.PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
 
         Assert.Equal(prices, Prices(panel));
         Assert.Equal(votes == 1 ? 1 : 0, panel.Evaluation.Report!.Report.Minority!.Value.Length);
@@ -48,7 +48,7 @@ public sealed class DeclarationTests
     {
         var notice = ShortlistScenarios.Published(ShortlistScenarios.Registered("procurement/2026"), ShortlistScenarios.UnitPriced);
         var opened = ShortlistScenarios.Checked(QuotationScenarios.Opened(notice, small: 0, [5_000_000, 4_450_000, 4_750_000]));
-        var published = Denying(opened, 5, "law.deny_supplier", 0, 3).Play.When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+        var published = Denying(opened, 5, "law.deny_supplier", 0, 3).Play.PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
         var seen = published.Events.Where(e => TenderEventVisibility.Of(e) != Grains.Journal.Visibility.Restricted).Aggregate(TenderScenario.Empty.State, Tender.Evolve);
         var lot = seen.Lots[TestTenderTerms.Lot];
 
@@ -61,11 +61,10 @@ public sealed class DeclarationTests
     public void A_member_cannot_deny_a_price_deduction_that_the_supplier_did_not_claim()
     {
         var panel = CommitteeScenario.Form(_opened.Value, 3).DeclareAndElectChair();
-        var member = panel.People[0];
-        var review = new ReviewRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, member.Sign.Id, [new(NegotiationSteps.SupplierId(1).Value, "law.deny_supplier", "无声明函")], panel.Play.Now);
+        var review = panel.Play.ReviewBy(panel.People[0], new ReviewFault(NegotiationSteps.SupplierId(1).Value, "law.deny_supplier", "无声明函"));
 
         Assert.Equal(GovernmentProcurementRulePack.Current.Denials.AsEnumerable(), panel.RoomOf(1).Grounds.Where(ground => PriceDeductionDeclarations.IsDenial(ground.Id)));
-        panel.AssertRefused(EvaluationRefusal.DeductionNotClaimed, 1, new ReviewBids(TestTenderTerms.Lot, member.SignStatement(review), member.Pem));
+        panel.AssertRefused(EvaluationRefusal.DeductionNotClaimed, 1, review);
     }
 
     private static CommitteeScenario Denying(TenderScenario opened, int size, string ground, int supplier, int votes) => CommitteeScenario.Form(opened, size).DeclareAndElectChair()

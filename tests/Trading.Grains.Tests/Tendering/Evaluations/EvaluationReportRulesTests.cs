@@ -172,8 +172,7 @@ public sealed class EvaluationReportRulesTests
         Assert.Null(CommitteeFixture.Of(scenario).Report);
         scenario = scenario.When(actor, new DeclareInterest(
             TestTenderTerms.Lot, reserveExpert.SignStatement(new RecusalRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, reserveExpert.Sign.Id, false, null, scenario.Now)), reserveExpert.Pem));
-        scenario = scenario.When(actor, new ReviewBids(
-            TestTenderTerms.Lot, reserveExpert.SignStatement(new ReviewRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, reserveExpert.Sign.Id, [], scenario.Now)), reserveExpert.Pem));
+        scenario = scenario.When(actor, scenario.ReviewBy(reserveExpert));
         scenario = scenario.When(CommitteeFixture.MemberActor(0), new CloseReview(TestTenderTerms.Lot, null));
         Assert.Equal(EvaluationStage.Scoring, CommitteeFixture.Of(scenario).Stage);
         Assert.Equal([3], CommitteeFixture.Of(scenario).Seats.Where(seat => seat.Sheet is null).Select(seat => seat.Number));

@@ -80,7 +80,7 @@ public sealed class PartialReevaluationTests
     public void Both_archives_verify_after_a_partial_reevaluation_of_a_published_result(bool restricted)
     {
         var until = TestTenderTerms.Beijing(2026, 3, 27, 0, 0);
-        var publish = new PublishCandidates(TestTenderTerms.Lot, until);
+        var publish = Evaluated.Play.ResultPublication(until);
         var recordingLaw = Evaluated.Play.Acts.Aggregate(
             TenderScenario.Empty with { Law = Grains.Law.LawInForce.OfRelease },
             (play, one) => play.At(one.Act.ReceivedAt).When(one.Act.Actor, one.Act.Command));
@@ -133,9 +133,7 @@ public sealed class PartialReevaluationTests
         var order = new OrderReevaluation(TestTenderTerms.Lot, "rejection", "否决没有依据") { Scope = new(Bidders: [A], Review: true) };
         var review = Reconvene(rejected, order);
 
-        var person = review.People[0];
-        review.AssertRefused(EvaluationRefusal.NotReopened, 1, new ReviewBids(
-            TestTenderTerms.Lot, person.SignStatement(new ReviewRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, person.Sign.Id, [Fault(B)], review.Play.Now)), person.Pem));
+        review.AssertRefused(EvaluationRefusal.NotReopened, 1, review.Play.ReviewBy(review.People[0], Fault(B)));
         Assert.DoesNotContain(Reconvene(rejected, order with { Scope = new(Bidders: [B], Review: true) }).RoomOf(1).Bids, bid => bid.Bidder == A);
 
         var scoring = review.SubmitReview().EndReview();

@@ -16,7 +16,7 @@ public sealed class PreliminaryReviewRulesTests
     [Fact]
     public void Errors_in_a_review_are_checked_in_the_documented_order() => CommandDefects.AssertRefusedInOrder(
         new CommandTestCase(
-            CommitteeFixture.Reviewing, CommitteeFixture.MemberActor(0), CommitteeFixture.ReviewRecord(CommitteeFixture.Reviewing, 0), TestParticipants.Experts[0],
+            CommitteeFixture.Reviewing, CommitteeFixture.MemberActor(0), CommitteeFixture.Reviewing.ReviewStatement(TestParticipants.Experts[0]), TestParticipants.Experts[0],
             testCase => new ReviewBids(TestTenderTerms.Lot, testCase.Statement, testCase.Pem)),
         CommandDefects.NotRegistered,
         CommandDefects.LotUnknown,
@@ -24,16 +24,20 @@ public sealed class PreliminaryReviewRulesTests
         CommandDefects.WrongStage(LotStage.Opened),
         new(TenderRefusal.CertificateMalformed, testCase => testCase with { Pem = "" }),
         new(TenderRefusal.SignatureMissing, testCase => testCase with { Tamper = signed => signed with { Signatures = [] } }),
-        CommandDefects.MismatchedField<ReviewRecord>(record => record with { Lot = "9" }),
+        CommandDefects.MismatchedField<MatrixReviewRecord>(record => record with { Lot = "9" }),
         new(EvaluationRefusal.EvaluationStageOther, testCase => testCase.WithScenario(_ => CommitteeFixture.Scoring)),
-        new(EvaluationRefusal.BidUnknown, testCase => testCase.With<ReviewRecord>(record => record with
-        {
-            Faults = record.Faults.Add(new ReviewFault(TestParticipants.Stranger.Party.Value, Ground, "无此投标人")),
-        })),
-        new(EvaluationRefusal.GroundUnknown, testCase => testCase.With<ReviewRecord>(record => record with
-        {
-            Faults = record.Faults.Add(new ReviewFault(Accused.Value, "taste", "不喜欢")),
-        })));
+        new(EvaluationRefusal.BidUnknown, testCase => WithFailure(testCase, new(TestParticipants.Stranger.Party.Value, Ground, "无此投标人"))),
+        new(EvaluationRefusal.GroundUnknown, testCase => WithFailure(testCase, new(Accused.Value, "taste", "不喜欢"))));
+
+    [Fact]
+    public void With_legacy_terms_a_list_of_failures_may_name_only_the_lots_bids_and_grounds()
+    {
+        var scenario = CommitteeFixture.Reviewing.WithLegacyTerms();
+        var (stranger, baseless) = (new ReviewFault(TestParticipants.Stranger.Party.Value, Ground, "无此投标人"), new ReviewFault(Accused.Value, "taste", "不喜欢"));
+
+        scenario.AssertRefused(EvaluationRefusal.BidUnknown, CommitteeFixture.MemberActor(0), CommitteeFixture.Review(scenario, 0, stranger, baseless));
+        scenario.AssertRefused(EvaluationRefusal.GroundUnknown, CommitteeFixture.MemberActor(0), CommitteeFixture.Review(scenario, 0, baseless));
+    }
 
     [Theory]
     [InlineData(2, 0)]
@@ -218,4 +222,7 @@ public sealed class PreliminaryReviewRulesTests
 
     private static AnswerClarification Answer(TenderScenario scenario, int bidder = 0) =>
         new(TestTenderTerms.Lot, TestParticipants.Bidders[bidder].SignStatement(Record(scenario, bidder)), TestParticipants.Bidders[bidder].Pem);
+
+    private static CommandTestCase WithFailure(CommandTestCase testCase, CellReason cell) => testCase.With<MatrixReviewRecord>(
+        record => record with { Verdicts = record.Verdicts with { Failed = record.Verdicts.Failed.Add(cell) } });
 }

@@ -32,10 +32,10 @@ public sealed class QualificationRulesTests
         Assert.Empty(TenderTasks.Of(scenario.State, Tenderee with { Party = PartyId.Create("X1"), Role = Role.Agency }, scenario.Now));
         Assert.DoesNotContain(TenderTasks.Of(scenario.State, TenderStageFixture.Host, scenario.Now), task => task.Command == "form_committee");
 
-        var done = scenario.When(Tenderee, Check(scenario, Bidders));
+        var done = scenario.When(Tenderee, scenario.QualificationCheck());
         Assert.Contains(TenderTasks.Of(done.State, TenderStageFixture.Host, done.Now), task => task.Command == "form_committee");
         var formed = done.When(TenderStageFixture.Host, Form);
-        formed.AssertRefused(TenderRefusal.CommitteeNamed, Tenderee, Check(formed, Bidders));
+        formed.AssertRefused(TenderRefusal.CommitteeNamed, Tenderee, formed.QualificationCheck());
 
         // The committee does not review qualifications again.
         Assert.DoesNotContain(PreliminaryReviewRules.GroundsOf(formed.State, formed.State.Lots[TestTenderTerms.Lot]), ground => ground.Kind == GroundKind.Qualification);
@@ -47,9 +47,9 @@ public sealed class QualificationRulesTests
     [Fact]
     public void The_purchaser_judges_each_published_requirement()
     {
-        var scenario = Procured();
+        var scenario = Procured().WithLegacyTerms();
         var (notice, lot) = (scenario.State.Notice!, scenario.State.Lots[TestTenderTerms.Lot]);
-        Assert.Equal("reviews_without_matrix", Assert.Single(EvaluationWarnings.Of(scenario.When(Tenderee, Check(scenario, Bidders)).State)).Rule);
+        Assert.Equal("reviews_without_matrix", Assert.Single(EvaluationWarnings.Of(scenario.When(Tenderee, LegacyCheck(scenario, Bidders)).State)).Rule);
         scenario = scenario with
         {
             State = scenario.State with
@@ -64,7 +64,7 @@ public sealed class QualificationRulesTests
             judged.Judge((row, bidder) => row.Id == "notice:2" && bidder.Value == Bidders[0] ? new(false, "已过期") : new(true)), scenario.Now)), TestParticipants.Tenderee.Pem);
 
         Assert.Equal(["notice:1", "notice:2", "law.qualification"], matrix.Rows.Select(row => row.Id));
-        scenario.AssertRefused(EvaluationRefusal.ReviewMatrixRequired, Tenderee, Check(scenario, Bidders));
+        scenario.AssertRefused(EvaluationRefusal.ReviewMatrixRequired, Tenderee, LegacyCheck(scenario, Bidders));
         scenario.AssertRefused(EvaluationRefusal.ReviewMatrixDiffers, Tenderee, Sign(matrix with { Rows = matrix.Rows[1..] }));
         var rejection = Assert.Single(Assert.IsType<QualificationsChecked>(scenario.Then(Tenderee, Sign(matrix))[0]).Rejections);
         Assert.Equal((Bidders[0], "【持有食品经营许可证】已过期"), (rejection.Bidder.Value, rejection.Grounds.Single().Reasons.Single()));
@@ -74,7 +74,7 @@ public sealed class QualificationRulesTests
     public void The_lot_fails_if_fewer_than_three_bidders_are_qualified()
     {
         var scenario = Procured();
-        var events = scenario.Then(Tenderee, Check(scenario, [Bidders[0], Bidders[1]], new ReviewFault(Bidders[2], "law.qualification", "未附纳税证明")));
+        var events = scenario.Then(Tenderee, scenario.QualificationCheck(new ReviewFault(Bidders[2], "law.qualification", "未附纳税证明")));
 
         Assert.Equal(Bidders[2], Assert.Single(Assert.IsType<QualificationsChecked>(events[0]).Rejections).Bidder.Value);
         Assert.Equal("政府采购货物和服务招标投标管理办法 第四十四条", Assert.IsType<LotFailed>(events[1]).Article);
@@ -90,22 +90,22 @@ public sealed class QualificationRulesTests
     [Fact]
     public void Each_opened_bid_needs_one_result_and_rejections_need_a_qualification_ground()
     {
-        var scenario = Procured();
+        var scenario = Procured().WithLegacyTerms();
         ReviewFault Fault(string bidder, string ground) => new(bidder, ground, "理由");
 
-        scenario.AssertRefused(EvaluationRefusal.QualificationsIncomplete, Tenderee, Check(scenario, [Bidders[0], Bidders[1]]));
-        scenario.AssertRefused(EvaluationRefusal.QualificationsIncomplete, Tenderee, Check(scenario, Bidders.Add(TestParticipants.Bidders[4].Party.Value)));
-        scenario.AssertRefused(EvaluationRefusal.GroundUnknown, Tenderee, Check(scenario, [Bidders[0], Bidders[1]], Fault(Bidders[2], "law.price")));
-        scenario.AssertRefused(TenderRefusal.StatementMalformed, Tenderee, Check(scenario, Bidders) with { Statement = TestParticipants.Tenderee.SignStatement("qualification/1\n") });
-        scenario.AssertRefused(TenderRefusal.RoleNotAllowed, TenderStageFixture.Host, Check(scenario, Bidders));
-        scenario.AssertRefused(TenderRefusal.PartyNotAllowed, TestParticipants.Stranger.As(Role.Tenderee), Check(scenario, Bidders));
-        TenderStageFixture.Evaluating.AssertRefused(EvaluationRefusal.QualificationsNotAsked, Tenderee, Check(TenderStageFixture.Evaluating, Bidders));
+        scenario.AssertRefused(EvaluationRefusal.QualificationsIncomplete, Tenderee, LegacyCheck(scenario, [Bidders[0], Bidders[1]]));
+        scenario.AssertRefused(EvaluationRefusal.QualificationsIncomplete, Tenderee, LegacyCheck(scenario, Bidders.Add(TestParticipants.Bidders[4].Party.Value)));
+        scenario.AssertRefused(EvaluationRefusal.GroundUnknown, Tenderee, LegacyCheck(scenario, [Bidders[0], Bidders[1]], Fault(Bidders[2], "law.price")));
+        scenario.AssertRefused(TenderRefusal.StatementMalformed, Tenderee, LegacyCheck(scenario, Bidders) with { Statement = TestParticipants.Tenderee.SignStatement("qualification/1\n") });
+        scenario.AssertRefused(TenderRefusal.RoleNotAllowed, TenderStageFixture.Host, LegacyCheck(scenario, Bidders));
+        scenario.AssertRefused(TenderRefusal.PartyNotAllowed, TestParticipants.Stranger.As(Role.Tenderee), LegacyCheck(scenario, Bidders));
+        TenderStageFixture.Evaluating.AssertRefused(EvaluationRefusal.QualificationsNotAsked, Tenderee, LegacyCheck(TenderStageFixture.Evaluating, Bidders));
     }
 
     [Fact]
     public void An_unqualified_bidder_is_neither_reviewed_nor_ranked_but_appears_in_the_result()
     {
-        var scenario = Procured().When(Tenderee, Check(Procured(), Bidders)).When(TenderStageFixture.Host, Form);
+        var scenario = Procured().When(Tenderee, Procured().QualificationCheck()).When(TenderStageFixture.Host, Form);
         var lot = scenario.State.Lots[TestTenderTerms.Lot];
         var rejection = new Rejection(new PartyId(Bidders[0]), [new RejectionGround("law.qualification", "第六十三条", [], [], ["未附许可证"])]);
         lot = lot with { Qualification = lot.Qualification! with { Rejections = [rejection] } };
@@ -127,8 +127,8 @@ public sealed class QualificationRulesTests
         Assert.Empty(QualificationRules.ViewsFor(scenario.State, TestParticipants.Stranger.As(Role.Tenderee)));
         Assert.Empty(QualificationRules.ViewsFor(TenderStageFixture.Evaluating.State, Tenderee));
 
-        scenario = scenario.When(Tenderee, Check(scenario, Bidders));
-        Assert.Equal(Bidders.AsEnumerable(), QualificationRules.ViewsFor(scenario.State, Tenderee)[0].Result!.Qualified);
+        scenario = scenario.When(Tenderee, scenario.QualificationCheck());
+        Assert.Equal(Bidders.Order(), QualificationRules.ViewsFor(scenario.State, Tenderee)[0].Result!.Qualified.Order());
         Assert.Empty(QualificationRules.ViewsFor(scenario.When(TenderStageFixture.Host, Form).State, Tenderee));
     }
 
@@ -139,7 +139,7 @@ public sealed class QualificationRulesTests
     [Fact]
     public void A_person_who_read_bids_in_the_qualification_review_cannot_join_a_committee_that_scores_them_anonymously()
     {
-        var scenario = Procured().When(Tenderee, Check(Procured(), Bidders));
+        var scenario = Procured().When(Tenderee, Procured().QualificationCheck());
         var lot = scenario.State.Lots[TestTenderTerms.Lot];
         var blind = lot with { Terms = lot.Terms! with { IsBlind = true } };
         var (signer, reader, other) = (Of(TestParticipants.Tenderee.Sign.Id), Of(Digest.OfUtf8("reader")), Of(Digest.OfUtf8("other")));
@@ -165,21 +165,22 @@ public sealed class QualificationRulesTests
         var monday = TestTenderTerms.Beijing(2027, 1, 4, 9, 0);
         var scenario = Procured().At(monday);
         Assert.Equal("look_up_credit", Assert.Single(TenderTasks.Of(scenario.State, Tenderee, scenario.Now), task => task.Command is "look_up_credit" or "check_qualifications").Command);
-        scenario.AssertRefused(EvaluationRefusal.CreditNotLookedUp, Tenderee, Check(scenario, Bidders));
-        (scenario with { State = scenario.State with { Law = scenario.State.Law with { Rules = 2 } } }).Then(Tenderee, Check(scenario, Bidders));
+        scenario.AssertRefused(EvaluationRefusal.CreditNotLookedUp, Tenderee, scenario.QualificationCheck());
+        (scenario with { State = scenario.State with { Law = scenario.State.Law with { Rules = 2 } } }).WithLegacyTerms().Then(Tenderee, LegacyCheck(scenario, Bidders));
 
         var creditChecked = scenario.When(Tenderee, LookUp(CreditEntryKind.Tax));
         Assert.Equal("check_qualifications", Assert.Single(TenderTasks.Of(creditChecked.State, Tenderee, creditChecked.Now), task => task.Command is "look_up_credit" or "check_qualifications").Command);
-        creditChecked.AssertRefused(EvaluationRefusal.CreditNotApplied, Tenderee, Check(scenario, Bidders));
-        creditChecked.AssertRefused(EvaluationRefusal.CreditUnfounded, Tenderee, Check(scenario, [Bidders[1]], new ReviewFault(Bidders[0], "law.credit", "被列入名单"), new ReviewFault(Bidders[2], "law.credit", "被列入名单")));
-        var done = creditChecked.Then(Tenderee, Check(scenario, [Bidders[1], Bidders[2]], new ReviewFault(Bidders[0], "law.credit", "被列入名单")));
+        creditChecked.AssertRefused(EvaluationRefusal.CreditNotApplied, Tenderee, creditChecked.QualificationCheck());
+        creditChecked.AssertRefused(EvaluationRefusal.CreditUnfounded, Tenderee, creditChecked.QualificationCheck(new ReviewFault(Bidders[0], "law.credit", "被列入名单"), new ReviewFault(Bidders[2], "law.credit", "被列入名单")));
+        var done = creditChecked.Then(Tenderee, creditChecked.QualificationCheck(new ReviewFault(Bidders[0], "law.credit", "被列入名单")));
         Assert.Contains("财库〔2016〕125号", Assert.IsType<QualificationsChecked>(done[0]).Rejections.Single().Grounds.Single().Source, StringComparison.Ordinal);
 
         // Neither credit entry disqualifies the supplier: a ban from works tenders does not apply to government
         // procurement, and an entry of kind Notice is not a ban.
         foreach (var kind in new[] { CreditEntryKind.Collusion, CreditEntryKind.Notice })
         {
-            Assert.Single(scenario.When(Tenderee, LookUp(kind)).Then(Tenderee, Check(scenario, Bidders)));
+            var listed = scenario.When(Tenderee, LookUp(kind));
+            Assert.Single(listed.Then(Tenderee, listed.QualificationCheck()));
         }
 
         LookUpCredit LookUp(CreditEntryKind kind) => new(TestTenderTerms.Lot,
@@ -189,7 +190,7 @@ public sealed class QualificationRulesTests
         ]);
     }
 
-    private static CheckQualifications Check(TenderScenario scenario, ImmutableArray<string> qualified, params ImmutableArray<ReviewFault> faults) => new(
+    private static CheckQualifications LegacyCheck(TenderScenario scenario, ImmutableArray<string> qualified, params ImmutableArray<ReviewFault> faults) => new(
         TestTenderTerms.Lot, TestParticipants.Tenderee.SignStatement(new QualificationRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, qualified, faults, scenario.Now)), TestParticipants.Tenderee.Pem);
 
     /// <summary>

@@ -24,10 +24,12 @@ public sealed class ReviewMatrixTests
 
     private static CommitteeScenario Reviewing => _reviewing.Value;
 
+    private static CommitteeScenario Legacy => field ??= CommitteeScenario.Form(TenderStageFixture.EvaluatingWithLegacyTerms).DeclareAndElectChair();
+
     [Fact]
     public void A_review_that_lists_only_failures_is_refused_if_the_terms_require_a_verdict_for_every_bid_and_criterion()
     {
-        var panel = WithTerms(terms => terms with { RequiresReviewMatrix = true });
+        var panel = Reviewing;
         var member = panel.People[0];
         var list = new ReviewRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, member.Sign.Id, [], panel.Play.Now);
 
@@ -51,7 +53,7 @@ public sealed class ReviewMatrixTests
     [Fact]
     public void A_review_cannot_close_if_the_requirements_in_the_review_matrix_changed_after_members_signed_it()
     {
-        var signed = WithTerms(terms => terms with { RequiresReviewMatrix = true }).ForEachMember((all, n) => all.When(n, Sign(all, n, AllPass(all))));
+        var signed = Reviewing.ForEachMember((all, n) => all.When(n, Sign(all, n, AllPass(all))));
 
         WithTerms(terms => terms with { Review = [ReviewGround.Requiring("site", GroundKind.Response, "4.2", "承诺到岗")] }, signed)
             .AssertRefused(EvaluationRefusal.ReviewMatrixDiffers, 1, new CloseReview(TestTenderTerms.Lot, null));
@@ -87,8 +89,8 @@ public sealed class ReviewMatrixTests
     [InlineData(2, false, "评委3、评委4、评委5只列出了不通过的投标")]
     public void The_report_shows_pass_ticks_only_if_most_members_signed_a_verdict_for_every_bid_and_requirement(int matrices, bool hasTicks, string? omission)
     {
-        var verdicts = AllPass(Reviewing) with { Passed = [new(First.Value, "law.signed", Reason)] };
-        var panel = Reviewing.ForEachMember((all, n) => n <= matrices ? all.When(n, Sign(all, n, verdicts)) : all.SubmitReview(n)).EndReview().ScoreAll().SubmitReport();
+        var verdicts = AllPass(Legacy) with { Passed = [new(First.Value, "law.signed", Reason)] };
+        var panel = Legacy.ForEachMember((all, n) => n <= matrices ? all.When(n, Sign(all, n, verdicts)) : all.SubmitReview(n)).EndReview().ScoreAll().SubmitReport();
         var text = panel.Play.Plan().Last(IssuedKind.EvaluationReport).Text();
 
         Assert.Equal(hasTicks, text.Contains("|√|", StringComparison.Ordinal));
@@ -173,7 +175,7 @@ public sealed class ReviewMatrixTests
             law.unlawful 依法独立投标，无串通、作假、行贿
 
             """;
-        var matrix = Reviewing.RoomOf(1).Matrix!;
+        var matrix = Legacy.RoomOf(1).Matrix!;
 
         Assert.Equal(Rows, string.Concat(matrix.Rows.Select(row => $"{row.Id} {row.Requirement}\n")));
         Assert.Equal(Digest.OfUtf8(Rows), matrix.RowsSm3);

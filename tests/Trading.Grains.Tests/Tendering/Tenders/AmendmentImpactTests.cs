@@ -19,7 +19,7 @@ public sealed class AmendmentImpactTests
         [
             (plain, rated, "price_form"),
             (rated, rated with { Pricing = Support.OptionalTermsFixture.Rate(PriceForm.PercentOff, 19_000_000) }, "price_base"),
-            (plain, OptionalTermsValidator.WithFields(plain with { Reservation = new(ReservedFor.Sme) }), "reserved"),
+            (plain, OptionalTermsValidator.WithFields(plain with { Reservation = new(ReservedFor.Sme), Industry = "建筑业" }), "reserved"),
             (plain, plain with { TakesConsortia = false }, "consortia"),
             (plain, plain with { OpeningList = rated.OpeningList }, "list"),
         ];
@@ -58,8 +58,8 @@ public sealed class AmendmentImpactTests
 
     [Fact]
     public void An_amendment_cannot_remove_award_safeguards_such_as_the_required_hearing() =>
-        Assert.Equal("requires_hearing",
-            ShortlistScenarios.Refusal(Safeguarded(WithBid), TenderStageFixture.Host, Amend(WithBid, TestTenderTerms.LotTerms)).Facts["field"]);
+        Assert.Equal("requires_hearing", ShortlistScenarios.Refusal(WithBid, TenderStageFixture.Host,
+            NoticeCompletenessTests.Amend(WithBid, TestTenderTerms.Documents with { RequiresHearing = null })).Facts["field"]);
 
     private static AmendDocuments Amend(TenderScenario scenario, LotTerms terms) =>
         NoticeCompletenessTests.Amend(scenario, TestTenderTerms.Documents with { Lots = [terms] });

@@ -22,7 +22,7 @@ public sealed class AwardDelegationTests
         Assert.Equal((nameof(TermsRefusal.NotCommitteesChoice), "招标投标法 第四十条"), (refusal.Code, refusal.Article));
         bound.AssertRefused(TenderRefusal.PassOverBaseless, ShortlistScenarios.Tenderee, new PassOverCandidate(TestTenderTerms.Lot, Party(order[0]), "更看好第二名"));
 
-        var withdrawn = bound.When(ShortlistScenarios.Tenderee, new PassOverCandidate(TestTenderTerms.Lot, Party(order[0]), "书面放弃") { Ground = PassOverGround.Withdrew });
+        var withdrawn = bound.WithdrawCandidate(order[0] - 'A');
         withdrawn.AssertRefused(TermsRefusal.NotCommitteesChoice, ShortlistScenarios.Tenderee, Award(withdrawn, order[2]));
         Assert.Single(withdrawn.Then(ShortlistScenarios.Tenderee, Award(withdrawn, order[1])));
         AssertContains(bound.GeneratedDocument(), "招标人授权评标委员会直接确定中标人（招标投标法 第四十条）");
@@ -39,10 +39,10 @@ public sealed class AwardDelegationTests
     {
         var evaluated = Evaluated(Delegated(Services));
         var later = evaluated.After(TimeSpan.FromDays(1));
-        var usual = AwardSteps.Safeguarded(Evaluated(Services));
+        var usual = Evaluated(Services);
 
         usual.AssertRefused(TenderRefusal.WinnerNotConfirmed, TenderStageFixture.Host, Publication(usual));
-        Assert.Single(AwardSteps.Safeguarded(later).Then(TenderStageFixture.Host, Publication(later)));
+        Assert.Single(later.Then(TenderStageFixture.Host, Publication(later)));
         var published = later.When(TenderStageFixture.Host, Publication(later));
 
         Assert.Equal((BeijingDay.Of(evaluated.Now), null), ShortlistScenarios.LotOf(published).Award.Published is { } result ? (result.Determined, result.IsUnconfirmed) : default);

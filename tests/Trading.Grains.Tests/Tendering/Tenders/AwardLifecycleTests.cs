@@ -23,7 +23,7 @@ public sealed class AwardLifecycleTests
     [InlineData(RulingRemedy.NextCandidate, "pass_over_candidate")]
     public void Recording_a_contract_or_archiving_the_lot_is_refused_until_a_complaint_ruling_is_carried_out(RulingRemedy remedy, string task)
     {
-        var ruled = ApplyRuling(HandedOver(TenderStageFixture.Awarded).After(TimeSpan.FromDays(3)), remedy);
+        var ruled = ApplyRuling(HandedOver(TenderStageFixture.Awarded.WithLegacyTerms()).After(TimeSpan.FromDays(3)), remedy);
 
         ruled.AssertRefused(TenderRefusal.UpheldNotDone, Tenderee, PaperContract(ruled));
         ruled.AssertRefused(TenderRefusal.UpheldNotDone, Tenderee, PaperContract(TenderStageFixture.Awarded));
@@ -37,7 +37,7 @@ public sealed class AwardLifecycleTests
     [Fact]
     public void A_ruling_against_the_first_candidate_is_carried_out_only_by_passing_over_that_candidate()
     {
-        var ruled = ApplyRuling(TenderStageFixture.Candidates, RulingRemedy.NextCandidate).At(TenderStageFixture.Awarded.Now);
+        var ruled = ApplyRuling(TenderStageFixture.Candidates.WithLegacyTerms(), RulingRemedy.NextCandidate).At(TenderStageFixture.Awarded.Now);
 
         ruled.AssertRefused(TenderRefusal.UpheldNotDone, Tenderee, PassOver(2, PassOverGround.Withdrew));
         ruled.AssertRefused(TenderRefusal.UpheldNotDone, Tenderee, _reevaluate);
@@ -64,11 +64,11 @@ public sealed class AwardLifecycleTests
         var command = PassOver(0, stated) with { Reason = reason };
         if (recorded != stated)
         {
-            TenderStageFixture.Awarded.AssertRefused(TenderRefusal.PassOverBaseless, Tenderee, command);
+            TenderStageFixture.Awarded.WithLegacyTerms().AssertRefused(TenderRefusal.PassOverBaseless, Tenderee, command);
         }
         else
         {
-            Assert.Equal(recorded, LotOf(TenderStageFixture.Awarded.When(Tenderee, command)).PassOvers.Single().Ground);
+            Assert.Equal(recorded, LotOf(TenderStageFixture.Awarded.WithLegacyTerms().When(Tenderee, command)).PassOvers.Single().Ground);
         }
 
         Assert.Null(LotOf(UnderRevision6(Contracted).When(Tenderee, command)).PassOvers.Single().Ground);
@@ -118,7 +118,7 @@ public sealed class AwardLifecycleTests
     [Fact]
     public void A_procurement_must_be_restarted_if_only_two_qualified_suppliers_remain()
     {
-        var passed = ApplyRuling(AsProcurement(TenderStageFixture.Awarded), RulingRemedy.NextCandidate).When(Tenderee, PassOver(0));
+        var passed = ApplyRuling(AsProcurement(TenderStageFixture.Awarded.WithLegacyTerms()), RulingRemedy.NextCandidate).When(Tenderee, PassOver(0));
 
         Assert.Equal("政府采购质疑和投诉办法 第十六条、第三十二条", LotOf(passed).Failed!.Article);
     }
@@ -129,15 +129,15 @@ public sealed class AwardLifecycleTests
     public void A_quotation_continues_if_three_qualified_suppliers_remain(int suppliers, AwardState state)
     {
         var opened = QuotationScenarios.Opened(QuotationScenarios.Published(), [.. Enumerable.Range(0, suppliers).Select(n => 5_000_000L + n)]);
-        var published = QuotationScenarios.Evaluated(opened).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+        var published = QuotationScenarios.Evaluated(opened).PublishResult(Tenderee, QuotationScenarios.PublicNoticeEnd);
 
-        Assert.Equal(state, AwardLifecycle.StateOf(LotOf(ApplyRuling(published, RulingRemedy.NextCandidate).When(Tenderee, PassOver(0)))));
+        Assert.Equal(state, AwardLifecycle.StateOf(LotOf(ApplyRuling(published.WithLegacyTerms(), RulingRemedy.NextCandidate).When(Tenderee, PassOver(0)))));
     }
 
     [Fact]
     public void Replacing_the_winner_in_procurement_opens_a_new_objection_period()
     {
-        var passed = AsProcurement(TenderStageFixture.Awarded).At(TestTenderTerms.Beijing(2026, 4, 14, 10, 0)).When(Tenderee, PassOver(0, PassOverGround.Withdrew));
+        var passed = AsProcurement(TenderStageFixture.Awarded.WithLegacyTerms()).At(TestTenderTerms.Beijing(2026, 4, 14, 10, 0)).When(Tenderee, PassOver(0, PassOverGround.Withdrew));
         var objection = TenderStageFixture.Enquire(TestParticipants.Bidders[2], TestTenderTerms.Lot);
         passed.After(TimeSpan.FromDays(6)).AssertRefused(TenderRefusal.PublicityOver, TenderStageFixture.BidderActor(2), objection);
 
@@ -172,6 +172,6 @@ public sealed class AwardLifecycleTests
         var evaluated = Evaluations.CommitteeScenario.Form(ordered, isCleared: false).DeclareAndElectChair().SubmitReview().EndReview().After(30)
             .ScoreAll((_, _, item) => item == "plan" ? 25 : 9).SubmitReport().ForEachMember((all, n) => all.Sign(n)).Play;
         var until = evaluated.Now.AddDays(7);
-        return evaluated.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, until)).At(until);
+        return evaluated.PublishResult(Tenderee, until).At(until);
     }
 }

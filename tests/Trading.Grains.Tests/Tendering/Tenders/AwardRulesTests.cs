@@ -164,7 +164,7 @@ public sealed class AwardRulesTests
     public void A_late_public_notice_is_accepted_with_a_warning_but_refused_under_earlier_rules(int day, bool isLate)
     {
         var scenario = TenderStageFixture.Evaluated.At(TestTenderTerms.Beijing(2026, 3, day, 15, 0));
-        var publish = new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 31, 0, 0));
+        var publish = scenario.ResultPublication(TestTenderTerms.Beijing(2026, 3, 31, 0, 0));
         var earlier = scenario with { Law = scenario.State.Law with { Rules = 6 } };
 
         Assert.Equal(isLate, Grains.Supervision.TenderWarnings.Of(scenario.When(_tenderee, publish).State, scenario.Now).Any(one => one.Rule.Id == "publicity_late"));
@@ -181,7 +181,7 @@ public sealed class AwardRulesTests
     public void A_public_notice_shorter_than_three_whole_days_is_refused(int from, int until, string? refusal) => Assert.Equal(
         refusal,
         CodeOf(TenderStageFixture.Evaluated.At(TestTenderTerms.Beijing(2026, 3, from, 15, 0))
-            .Decide(_tenderee, new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, until, 0, 0)))));
+            .Decide(_tenderee, TenderStageFixture.Evaluated.ResultPublication(TestTenderTerms.Beijing(2026, 3, until, 0, 0)))));
 
     [Theory]
     [InlineData(-1, nameof(TenderRefusal.PublicityRunning))]

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
-using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tests.Tenders;
 
@@ -44,9 +42,7 @@ public sealed class BrandTests
     {
         var scenario = WithBrands(TenderStageFixture.Evaluating, brands.Split(' '));
         scenario = scenario with { State = scenario.State with { Registration = scenario.State.Registration! with { RulePack = "procurement/2026" } } };
-        var bidders = TestParticipants.Bidders.Take(3).Select(bidder => bidder.Party.Value).ToImmutableArray();
-        var events = scenario.Then(Tenderee, new CheckQualifications(
-            TestTenderTerms.Lot, TestParticipants.Tenderee.SignStatement(new QualificationRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, bidders, [], scenario.Now)), TestParticipants.Tenderee.Pem));
+        var events = scenario.Then(Tenderee, scenario.QualificationCheck());
 
         Assert.Equal(fails, events.OfType<LotFailed>().Any(one => one.Article == QualificationRules.TooFewQualified));
     }

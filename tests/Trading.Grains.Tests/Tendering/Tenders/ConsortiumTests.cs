@@ -108,7 +108,7 @@ public sealed class ConsortiumTests
     public void A_procurement_lot_fails_with_only_two_valid_bids_and_an_excluded_bidder_sees_the_legal_ground()
     {
         var procured = _works.Value with { State = _works.Value.State with { Registration = _works.Value.State.Registration! with { RulePack = "procurement/2026" } } };
-        var scenario = Confirmed(TenderStageFixture.Draw(Open(procured, (0, Agreed(B(0), Partner)), (1, Agreed(B(1), Partner)))));
+        var scenario = Confirmed(TenderStageFixture.Draw(Open(procured, (0, Agreed(B(0), Partner)), (1, Agreed(B(1), Partner))))).WithLegacyTerms();
 
         scenario.AssertRefused(EvaluationRefusal.QualificationsIncomplete, QuotationScenarios.Tenderee, Qualify(0, 1, 2, 3));
         var end = scenario.When(QuotationScenarios.Tenderee, Qualify(2, 3));
@@ -344,5 +344,5 @@ public sealed class ConsortiumTests
     private static TenderScenario Confirmed(TenderScenario opened) =>
         opened.When(TenderStageFixture.Host, TenderStageFixture.ConfirmBy(opened, TestParticipants.Host)).When(TestParticipants.Officer.As(Role.Attestation), TenderStageFixture.ConfirmBy(opened, TestParticipants.Officer));
 
-    private static TenderScenario Published(TenderScenario confirmed) => QuotationScenarios.Evaluated(confirmed).When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+    private static TenderScenario Published(TenderScenario confirmed) => QuotationScenarios.Evaluated(confirmed).PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
 }

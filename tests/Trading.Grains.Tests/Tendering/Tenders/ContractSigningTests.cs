@@ -183,7 +183,7 @@ public sealed class ContractSigningTests
         late.AssertRefused(TenderRefusal.GroundAgainstRecord, Tenderee, new NoteContractRefusal(TestTenderTerms.Lot, ContractSide.Winner, "逾期未签"));
         Assert.All<PassOverGround?>(
             [PassOverGround.ContractRefused, PassOverGround.Withdrew, null],
-            ground => late.AssertRefused(TenderRefusal.GroundAgainstRecord, Tenderee, AwardSteps.PassOver(0, ground) with { Reason = "放弃中标" }));
+            ground => late.WithLegacyTerms().AssertRefused(TenderRefusal.GroundAgainstRecord, Tenderee, AwardSteps.PassOver(0, ground) with { Reason = "放弃中标" }));
     }
 
     [Fact]

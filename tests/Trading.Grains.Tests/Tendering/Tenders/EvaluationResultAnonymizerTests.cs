@@ -81,7 +81,7 @@ public sealed class EvaluationResultAnonymizerTests
         var (before, sample) = (CommitteeFixture.Completed.State, TenderStageFixture.Candidates.State.Lots[TestTenderTerms.Lot].Award.Published!);
         var reported = before.Lots[TestTenderTerms.Lot].Award.Completed!.Result;
         var anonymous = EvaluationResultAnonymizer.Of(before.Lots[TestTenderTerms.Lot], reported);
-        var act = new CommandEnvelope<TenderCommand>(CommandId.Create("c"), sample.By, sample.At, new PublishCandidates(TestTenderTerms.Lot, sample.Until))
+        var act = new CommandEnvelope<TenderCommand>(CommandId.Create("c"), sample.By, sample.At, CommitteeFixture.Completed.ResultPublication(sample.Until))
         {
             Law = LawInForce.OfRelease with { Rules = rules },
         };

@@ -15,9 +15,9 @@ public sealed class HearingFindingTests
 {
     private static readonly AnswerHearing _admit = new(TestTenderTerms.Lot, 1, Admits: true, "属实");
 
-    private static TenderScenario Published => Safeguarded(UnderRevision(TenderStageFixture.Candidates)).At(Awarded.Now);
+    private static TenderScenario Published => UnderRevision(TenderStageFixture.Candidates).At(Awarded.Now);
 
-    private static TenderScenario Awarded => Safeguarded(UnderRevision(TenderStageFixture.Awarded));
+    private static TenderScenario Awarded => UnderRevision(TenderStageFixture.Awarded);
 
     [Theory]
     [InlineData("documents", PassOverGround.Disqualified)]
@@ -68,8 +68,8 @@ public sealed class HearingFindingTests
     [InlineData(1, false)]
     public void Announcing_a_disqualified_bidder_in_first_place_alerts_the_supervisor(int bidder, bool isAlerted)
     {
-        var found = Admitted(Safeguarded(UnderRevision(TenderStageFixture.Evaluated)), Allege(bidder, null, "documents"));
-        var published = found.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, found.Now.AddDays(8)));
+        var found = Admitted(UnderRevision(TenderStageFixture.Evaluated), Allege(bidder, null, "documents"));
+        var published = found.PublishResult(Tenderee, found.Now.AddDays(8));
 
         var warnings = RecordedWarnings.Of(new WarningRuleInputs(published.State, LotOf(published), published.Now));
 

@@ -33,11 +33,11 @@ public sealed class HearingTests
         ];
         foreach (var (step, refusal) in steps)
         {
-            Safeguarded(late).AssertRefused(refusal, Tenderee, step);
-            Assert.Contains("steps_unproven", AlertsOf(late.When(Tenderee, step)));
+            late.AssertRefused(refusal, Tenderee, step);
+            Assert.Contains("steps_unproven", AlertsOf(late.WithLegacyTerms().When(Tenderee, step)));
             if (step is not PassOverCandidate)
             {
-                Assert.DoesNotContain("steps_unproven", AlertsOf(Safeguarded(late).When(Authority, step)));
+                Assert.DoesNotContain("steps_unproven", AlertsOf(late.When(Authority, step)));
             }
         }
     }
@@ -52,7 +52,7 @@ public sealed class HearingTests
         Assert.All(
             [declined, TenderStageFixture.Awarded.After(TimeSpan.FromDays(120))],
             scenario => Assert.Contains("leader_expired", AlertsOf(scenario.When(Tenderee, PassOver(0, PassOverGround.ValidityEnded)))));
-        Assert.DoesNotContain("leader_expired", AlertsOf(TenderStageFixture.Candidates.When(Tenderee, PassOver(0, PassOverGround.Withdrew))));
+        Assert.DoesNotContain("leader_expired", AlertsOf(TenderStageFixture.Candidates.WithLegacyTerms().When(Tenderee, PassOver(0, PassOverGround.Withdrew))));
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class HearingTests
     [Fact]
     public void A_bidder_passed_over_without_a_hearing_can_object_and_block_the_next_award()
     {
-        var passed = TenderStageFixture.Awarded.After(TimeSpan.FromDays(10)).When(Tenderee, _remove);
+        var passed = TenderStageFixture.Awarded.WithLegacyTerms().After(TimeSpan.FromDays(10)).When(Tenderee, _remove);
 
         passed.When(TenderStageFixture.BidderActor(0), TenderStageFixture.Enquire(TestParticipants.Bidders[0], TestTenderTerms.Lot))
             .AssertRefused(TenderRefusal.WrittenObjectionUnanswered, Tenderee, TenderStageFixture.Award(passed, 1));
@@ -154,9 +154,9 @@ public sealed class HearingTests
         var upheld = ObjectionUpheld(TenderStageFixture.Candidates, Party(2));
 
         upheld.AssertRefused(TenderRefusal.UpheldNotDone, Tenderee, PassOver(1, PassOverGround.Withdrew));
-        Assert.Single(ViewOf(upheld.When(Tenderee, _remove)).Upheld);
-        Assert.Empty(ViewOf(upheld.When(Tenderee, PassOver(2))).Upheld);
-        Assert.Contains("open_hearing", TasksOf(Safeguarded(upheld), Tenderee));
+        Assert.Single(ViewOf(upheld.WithLegacyTerms().When(Tenderee, _remove)).Upheld);
+        Assert.Empty(ViewOf(upheld.WithLegacyTerms().When(Tenderee, PassOver(2))).Upheld);
+        Assert.Contains("open_hearing", TasksOf(upheld, Tenderee));
         RaiseResultObjection(TenderStageFixture.Candidates)
             .AssertRefused(TenderRefusal.ObjectionFindingMalformed, Tenderee, Uphold(RaiseResultObjection(TenderStageFixture.Candidates), Party(4)));
     }
@@ -164,7 +164,7 @@ public sealed class HearingTests
     [Fact]
     public void A_procurement_left_with_too_few_suppliers_cannot_be_awarded_however_the_candidate_was_removed()
     {
-        var challenged = RaiseResultObjection(AsProcurement(TenderStageFixture.Candidates));
+        var challenged = RaiseResultObjection(AsProcurement(TenderStageFixture.Candidates.WithLegacyTerms()));
         Assert.Equal(LotStage.Failed, LotOf(challenged.When(Tenderee, PassOver(0, PassOverGround.Disqualified))).Stage);
 
         var upheld = challenged.When(Tenderee, _remove).When(Tenderee, Uphold(challenged, Party(0)));
@@ -178,7 +178,7 @@ public sealed class HearingTests
         var documents = TestTenderTerms.Documents with { Lots = [.. EvaluatedTenderBuilder.Lots.Select(lot =>
             Support.OptionalTermsFixture.Services with { Lot = lot, Bond = Money.Zero })] };
         var scenario = EvaluatedTenderBuilder.Evaluate(EvaluatedTenderBuilder.Opened(
-            "procurement", WithSafeguards(documents),
+            "procurement", documents,
             lot => [.. Enumerable.Range(0, lot.Lot == TestTenderTerms.Lot ? 4 : 0)
                 .Select(n => Support.OptionalTermsFixture.List(lot, 5_000_000 + (n * 100_000)))],
             hasConsortia: false) with { Lot = TestTenderTerms.Lot });

@@ -88,7 +88,7 @@ public sealed class IncidentRulesTests
         scenario.AssertRefused(TenderRefusal.ReasonMissing, _tenderee, _terminate with { Reason = " " });
         TenderStageFixture.Awarded.AssertRefused(TenderRefusal.WrongStage, _tenderee, _terminate);
 
-        var next = scenario.At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0)).When(_tenderee, TenderStageFixture.Award(scenario)).When(_tenderee, new PassOverCandidate(TestTenderTerms.Lot, TestParticipants.Bidders[0].Party, "放弃中标"));
+        var next = scenario.WithLegacyTerms().At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0)).When(_tenderee, TenderStageFixture.Award(scenario)).When(_tenderee, new PassOverCandidate(TestTenderTerms.Lot, TestParticipants.Bidders[0].Party, "放弃中标"));
         Assert.Null(CodeOf(next.Decide(_tenderee, _terminate with { Ground = "next_unsuitable" })));
     }
 
@@ -114,7 +114,7 @@ public sealed class IncidentRulesTests
     [Fact]
     public void An_upheld_objection_blocks_the_award_until_the_tenderee_acts_on_it()
     {
-        var over = Upheld(TenderStageFixture.Candidates).At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
+        var over = Upheld(TenderStageFixture.Candidates.WithLegacyTerms()).At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
         over.AssertRefused(TenderRefusal.UpheldNotDone, _tenderee, TenderStageFixture.Award(TenderStageFixture.Candidates));
         Assert.Equal(2, Assert.Single(ViewOf(over).Upheld).Objection);
         var tasks = TenderTasks.Of(over.State, _tenderee, over.Now).Select(task => task.Command).ToArray();
@@ -148,7 +148,7 @@ public sealed class IncidentRulesTests
     public void An_upheld_complaint_requires_the_remedy_that_the_authority_ordered(RulingRemedy remedy, bool isNext)
     {
         var bind = new BindRuling("建监决〔2026〕2号", TestTenderTerms.Lot, [remedy]);
-        var over = TenderStageFixture.Candidates.After(TimeSpan.FromHours(1)).When(Actor.Platform, bind).At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
+        var over = TenderStageFixture.Candidates.WithLegacyTerms().After(TimeSpan.FromHours(1)).When(Actor.Platform, bind).At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
         over.AssertRefused(TenderRefusal.UpheldNotDone, _tenderee, TenderStageFixture.Award(TenderStageFixture.Candidates));
         over.AssertRefused(TenderRefusal.NotedAlready, Actor.Platform, bind);
 
@@ -167,7 +167,7 @@ public sealed class IncidentRulesTests
         awarded.AssertRefused(TenderRefusal.PartyNotAllowed, TenderStageFixture.BidderActor(1), refuse);
         awarded.AssertRefused(TenderRefusal.ContractStillDue, _tenderee, refuse);
         awarded.AssertRefused(TenderRefusal.PartyNotAllowed, TenderStageFixture.BidderActor(0), refuse with { Side = ContractSide.Tenderee });
-        Assert.Null(CodeOf(awarded.After(TimeSpan.FromDays(40)).Decide(_tenderee, refuse)));
+        Assert.Null(CodeOf(awarded.WithLegacyTerms().After(TimeSpan.FromDays(40)).Decide(_tenderee, refuse)));
 
         var refused = awarded.When(TenderStageFixture.BidderActor(0), refuse);
         var view = ViewOf(refused);

@@ -15,7 +15,7 @@ public sealed class IssuedDocumentContentTests
 {
     private static readonly Lazy<TenderScenario> _quoted = new(() => QuotationScenarios
         .Evaluated(QuotationScenarios.Opened(QuotationScenarios.Published(), small: 0, [5_000_000, 4_600_000, 4_750_000]))
-        .When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd)));
+        .PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd));
 
     [Fact]
     public void A_procurement_notice_states_method_budget_and_qualifications() => AssertContains(
@@ -28,7 +28,7 @@ public sealed class IssuedDocumentContentTests
     {
         var before = TenderStageFixture.Candidates.Events.OfType<CandidatesPublished>().Single();
         var details = new CandidateDetails(before.Candidates[0], "合格", Leader: "另一人", Certificate: "一级建造师 测000001", Qualifications: "市政一级");
-        var (evaluated, publish) = (TenderStageFixture.Evaluated.At(before.At), new PublishCandidates(TestTenderTerms.Lot, before.Until) { Details = [details] });
+        var (evaluated, publish) = (TenderStageFixture.Evaluated.WithLegacyTerms().At(before.At), new PublishCandidates(TestTenderTerms.Lot, before.Until) { Details = [details] });
         var sheet = evaluated.When(before.By, publish).Text(IssuedKind.Candidates);
 
         AssertContains(sheet, "质量|合格", "测试经理", "一级建造师 测000001", "资格能力条件|市政一级", "资格能力条件|未载明", $"投标报价|{before.Result.Ranking[0].Bid.Price}");

@@ -10,18 +10,14 @@ namespace Trading.Grains.Tests.Tenders;
 
 public sealed class NoticeCompletenessTests
 {
-    private static readonly NoticeContact Contact = new("测试路 1 号", "测试联系人", "000-00000001");
-    private static readonly NoticeParticulars Particulars = new("道路", "二公里", "财政资金", "测试区", "市政资质", Contact, Contact);
+    private static readonly NoticeContact Contact = TestTenderTerms.Contact;
+    private static readonly NoticeParticulars Particulars = TestTenderTerms.Documents.Particulars!;
     private static readonly ContactPlace Office = new("测试路 1 号", "000-00000001");
     private static readonly ResultNotice Result = new(Office, Office, "测试路 2 号", [new("办公椅", null, "40 把", new Money(38_000))]) { AgencyFee = "定额 3,000 元" };
     private static readonly PublishCandidates Publication = new(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
     private static readonly TenderScenario Registered = ShortlistScenarios.Registered("works/2026").At(TestTenderTerms.Published) with { Law = LawInForce.OfRelease };
 
-    private static readonly TenderDocuments Complete = TestTenderTerms.Documents with
-    {
-        Lots = [OptionalTermsFixture.Works with { RequiresReviewMatrix = true, RequiresAlertAnswers = true }],
-        Particulars = Particulars, Authority = new("测试监督部门"), RequiresCompleteNotices = true,
-    };
+    private static readonly TenderDocuments Complete = TestTenderTerms.Documents with { Lots = [OptionalTermsFixture.Works] };
 
     private static readonly TenderScenario Published = Registered.When(TenderStageFixture.Host, TestTenderTerms.Publish(Complete));
 
@@ -68,39 +64,33 @@ public sealed class NoticeCompletenessTests
         var details = Enumerable.Range(0, 3).Select(n => new CandidateDetails(Party(n), "合格", Certificate: "测 1", Qualifications: "二级")).ToArray();
 
         Assert.Equal(
-            $"NoticeIncomplete details.{Party(2)}.quality", RefusalOf(Strict(evaluated), Tenderee, Publication with { Details = [.. details[..2]] }));
-        Assert.Null(WarningOf(Strict(evaluated).When(Tenderee, Publication with { Details = [.. details] }), "result_gaps"));
-        Assert.Equal(9, WarningOf(evaluated.When(Tenderee, Publication), "result_gaps"));
+            $"NoticeIncomplete details.{Party(2)}.quality", RefusalOf(evaluated, Tenderee, Publication with { Details = [.. details[..2]] }));
+        Assert.Null(WarningOf(evaluated.When(Tenderee, Publication with { Details = [.. details] }), "result_gaps"));
+        Assert.Equal(9, WarningOf(evaluated.WithLegacyTerms().When(Tenderee, Publication), "result_gaps"));
     }
 
     [Fact]
     public void A_procurement_result_notice_is_incomplete_without_purchaser_agency_and_agency_fee()
     {
         var evaluated = AsProcurement(TenderStageFixture.Evaluated) with { Law = LawInForce.OfRelease };
-        var publication = OptionalTermsFixture.Publication(evaluated);
+        var publication = OptionalTermsFixture.Publication(evaluated) with { Notice = null };
 
-        Assert.Equal("NoticeIncomplete notice", RefusalOf(Strict(evaluated), Tenderee, publication));
-        Assert.Equal("NoticeIncomplete notice.agency", RefusalOf(Strict(evaluated), Tenderee, publication with { Notice = Result with { Agency = null } }));
-        Assert.Equal("NoticeIncomplete notice.agency_fee", RefusalOf(Strict(evaluated), Tenderee, publication with { Notice = Result with { AgencyFee = null } }));
+        Assert.Equal("NoticeIncomplete notice", RefusalOf(evaluated, Tenderee, publication));
+        Assert.Equal("NoticeIncomplete notice.agency", RefusalOf(evaluated, Tenderee, publication with { Notice = Result with { Agency = null } }));
+        Assert.Equal("NoticeIncomplete notice.agency_fee", RefusalOf(evaluated, Tenderee, publication with { Notice = Result with { AgencyFee = null } }));
         Assert.Equal("NoticeIncomplete notice.purchaser", RefusalOf(
-            Strict(evaluated), Tenderee, publication with { Notice = Result with { Purchaser = Office with { Contact = "000-00000000" } } }));
-        Assert.Null(WarningOf(Strict(evaluated).When(Tenderee, publication with { Notice = Result }), "result_gaps"));
-        Assert.Equal(1, WarningOf(evaluated.When(Tenderee, publication), "result_gaps"));
+            evaluated, Tenderee, publication with { Notice = Result with { Purchaser = Office with { Contact = "000-00000000" } } }));
+        Assert.Null(WarningOf(evaluated.When(Tenderee, publication with { Notice = Result }), "result_gaps"));
+        Assert.Equal(1, WarningOf(evaluated.WithLegacyTerms().When(Tenderee, publication), "result_gaps"));
     }
 
     [Fact]
     public void An_award_to_the_next_candidate_needs_a_new_result_notice()
     {
-        var passed = Strict(AsProcurement(TenderStageFixture.Awarded)).When(Tenderee, PassOver(0, PassOverGround.Withdrew));
+        var passed = AsProcurement(TenderStageFixture.Awarded).WithdrawCandidate(0);
 
-        Assert.Equal("NoticeIncomplete notice", RefusalOf(passed, Tenderee, TenderStageFixture.Award(passed, 1)));
+        Assert.Equal("NoticeIncomplete notice", RefusalOf(passed, Tenderee, TenderStageFixture.Award(passed, 1) with { Notice = null }));
         Assert.Equal(Result, LotOf(passed.When(Tenderee, TenderStageFixture.Award(passed, 1) with { Notice = Result })).Award.Published!.Notice);
-    }
-
-    private static TenderScenario Strict(TenderScenario scenario)
-    {
-        var notice = scenario.State.Notice!;
-        return scenario with { State = scenario.State with { Notice = notice with { Documents = notice.Documents with { RequiresCompleteNotices = true } } } };
     }
 
     internal static AmendDocuments Amend(TenderScenario scenario, TenderDocuments documents) => new(

@@ -139,7 +139,7 @@ public sealed class ProcurementObjectionTests
     {
         var (evaluated, until) = (Procured(TenderStageFixture.Evaluated), TestTenderTerms.Beijing(2026, 4, 10, 0, 0));
         var reported = Trading.Grains.Law.BeijingDay.Of(evaluated.State.Lots[TestTenderTerms.Lot].Award.Completed!.At);
-        PublishCandidates Publish(int days) => new(TestTenderTerms.Lot, until) { Determined = reported.AddDays(days) };
+        PublishCandidates Publish(int days) => evaluated.ResultPublication(until) with { Determined = reported.AddDays(days) };
 
         evaluated.After(TimeSpan.FromDays(1)).AssertRefused(TenderRefusal.DayImpossible, Tenderee, Publish(-1));
         evaluated.After(TimeSpan.FromDays(1)).AssertRefused(TenderRefusal.DayImpossible, Tenderee, Publish(2));

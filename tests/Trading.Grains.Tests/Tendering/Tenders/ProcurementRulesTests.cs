@@ -130,7 +130,7 @@ public sealed class ProcurementRulesTests
     [Fact]
     public void An_objection_period_that_ends_outside_the_working_day_calendars_range_stays_open_and_blocks_archiving()
     {
-        var published = Procured(TenderStageFixture.Evaluated).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 25, 0, 0)));
+        var published = Procured(TenderStageFixture.Evaluated).PublishResult(Tenderee, TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         var awarded = published.When(Tenderee, TenderStageFixture.Award(published))
             .When(TenderStageFixture.Host, TenderStageFixture.HandOver(TestParticipants.Host, Department.Organisation, Department.Attestation));
         var until = TestTenderTerms.Beijing(2100, 12, 30, 0, 0);
@@ -150,7 +150,7 @@ public sealed class ProcurementRulesTests
     [Fact]
     public void Archiving_during_the_objection_period_is_accepted_under_the_original_rules_but_refused_under_the_current_ones()
     {
-        var published = Procured(TenderStageFixture.Evaluated).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 25, 0, 0)));
+        var published = Procured(TenderStageFixture.Evaluated).PublishResult(Tenderee, TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         var awarded = published.When(Tenderee, TenderStageFixture.Award(published))
             .When(TenderStageFixture.Host, TenderStageFixture.HandOver(TestParticipants.Host, Department.Organisation, Department.Attestation));
         var until = TestTenderTerms.Beijing(2026, 12, 24, 0, 0);
@@ -205,7 +205,7 @@ public sealed class ProcurementRulesTests
     {
         var (evaluated, end) = (Procured(TenderStageFixture.Evaluated), TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         evaluated.AssertRefused(TenderRefusal.PublicityTooShort, Tenderee, new PublishCandidates(TestTenderTerms.Lot, end.AddMilliseconds(-1)));
-        var published = evaluated.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, end));
+        var published = evaluated.PublishResult(Tenderee, end);
 
         published.AssertRefused(TenderRefusal.NotFirstRanked, Tenderee, TenderStageFixture.Award(published, candidate: 1));
         Assert.Equal(LotStage.Awarded, published.When(Tenderee, TenderStageFixture.Award(published)).State.Lots[TestTenderTerms.Lot].Stage);
@@ -222,7 +222,7 @@ public sealed class ProcurementRulesTests
         ImmutableArray<PublishedMember> names = [new("测试专家一", MemberKind.Expert)];
         var (evaluated, end) = (Procured(TenderStageFixture.Evaluated), TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         Assert.Null(TenderViews.Of(evaluated.State)!.Lots[0].Result);
-        var published = evaluated.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, end, names));
+        var published = evaluated.When(Tenderee, evaluated.ResultPublication(end) with { Committee = names });
         Assert.Equal(names, TenderViews.Of(published.State)!.Lots[0].Result!.Committee!.Value);
         published.AssertRefused(TenderRefusal.CommitteeSecret, Tenderee, TenderStageFixture.Award(published) with { Committee = names });
         TenderStageFixture.Evaluated.AssertRefused(
@@ -236,7 +236,7 @@ public sealed class ProcurementRulesTests
     [Fact]
     public void A_result_notice_is_stored_unchanged_or_refused_with_its_invalid_field()
     {
-        var (evaluated, end) = (Procured(TenderStageFixture.Evaluated), TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
+        var (evaluated, end) = (Procured(TenderStageFixture.Evaluated.WithLegacyTerms()), TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         var notice = new ResultNotice(
             new("测试路 1 号", "0755-00000001"), null, "测试路 2 号", [new("办公椅", "B-2", "40 把", new Money(38_000), "含安装")], "本公司郑重声明");
         string RefusedField(ResultNotice wrong) => Assert.IsType<Decision<TenderEvent>.Refused>(
@@ -278,7 +278,7 @@ public sealed class ProcurementRulesTests
     {
         var end = TestTenderTerms.Beijing(2026, 4, 4, 0, 0);
         var officer = TestParticipants.Officer.As(Role.Attestation);
-        var published = Procured(TenderStageFixture.Evaluated).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 25, 0, 0)));
+        var published = Procured(TenderStageFixture.Evaluated).PublishResult(Tenderee, TestTenderTerms.Beijing(2026, 3, 25, 0, 0));
         var awarded = published.When(Tenderee, TenderStageFixture.Award(published))
             .When(TenderStageFixture.Host, TenderStageFixture.HandOver(TestParticipants.Host, Department.Organisation, Department.Attestation));
         var objection = TenderStageFixture.Enquire(TestParticipants.Bidders[2], TestTenderTerms.Lot);

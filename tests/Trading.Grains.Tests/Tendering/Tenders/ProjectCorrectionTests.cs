@@ -13,6 +13,10 @@ public sealed class ProjectCorrectionTests
 {
     private static readonly LotPlan Plan = TestTenderTerms.Registration.Lots[0];
 
+    private static readonly NoticeParticulars Particulars = TestTenderTerms.Documents.Particulars!;
+
+    private static readonly PublishedFile OtherFile = TestTenderTerms.Documents.Files[0] with { Name = "招标文件（修改）.pdf" };
+
     private static TenderScenario LastHour => TenderStageFixture.Published.At(TestTenderTerms.Deadline.AddHours(-1));
 
     private static TenderDocuments Renamed => Corrected(Plan with { Name = "更正后的标段" });
@@ -34,11 +38,14 @@ public sealed class ProjectCorrectionTests
     public void A_last_minute_amendment_must_postpone_the_bid_deadline_unless_it_cannot_affect_bids()
     {
         TenderDocuments[] minor =
-            [TestTenderTerms.Documents with { Authority = new("测试县财政局") }, TestTenderTerms.Documents with { Particulars = new(Tenderee: new(Phone: "000-00000009")) }];
+        [
+            TestTenderTerms.Documents with { Authority = new("测试县财政局") },
+            TestTenderTerms.Documents with { Particulars = Particulars with { Tenderee = TestTenderTerms.Contact with { Phone = "000-00000009" } } },
+        ];
         TenderDocuments[] substantive =
         [
-            TestTenderTerms.Documents, Corrected(Plan with { Estimate = Plan.Estimate + new Money(1) }), Renamed with { Files = [] },
-            Renamed with { Particulars = new(Site: "另一个县") }, Renamed with { Lots = [TestTenderTerms.LotTerms with { BidValidityDays = 365 }] },
+            TestTenderTerms.Documents, Corrected(Plan with { Estimate = Plan.Estimate + new Money(1) }), Renamed with { Files = [OtherFile] },
+            Renamed with { Particulars = Particulars with { Site = "另一个县" } }, Renamed with { Lots = [TestTenderTerms.LotTerms with { BidValidityDays = 365 }] },
         ];
 
         Assert.All(minor, documents => Assert.True(LastHour.Then(TenderStageFixture.Host, Amend(LastHour, documents)) is [DocumentsAmended { IsMinor: true }]));
@@ -62,7 +69,7 @@ public sealed class ProjectCorrectionTests
 
         Assert.Equal(deadline, postponed.State.Notice!.Schedule.Deadline);
         IssuedDocumentFixture.AssertContains(postponed.Text(IssuedKind.Amendment), "无须重新递交", "说明不改变其他任何条款");
-        scenario.AssertRefused(TenderRefusal.ClarificationTooLate, TenderStageFixture.Host, Amend(scenario, TestTenderTerms.Documents with { Files = [] }, SignedNow));
+        scenario.AssertRefused(TenderRefusal.ClarificationTooLate, TenderStageFixture.Host, Amend(scenario, TestTenderTerms.Documents with { Files = [OtherFile] }, SignedNow));
         Assert.True(scenario.Then(TenderStageFixture.Host, Amend(scenario, TestTenderTerms.Documents, times => Later(15)(times) with { Issued = scenario.Now })) is [DocumentsAmended { IsMinor: null }]);
 
         // This postponement was signed early, when an amendment could still change the tender's terms. It therefore
@@ -76,8 +83,8 @@ public sealed class ProjectCorrectionTests
     {
         LastHour.When(TenderStageFixture.Host, Amend(LastHour, Renamed)).When(TenderStageFixture.BidderActor(0), TestBids.Submit(TestParticipants.Bidders[0]));
 
-        var changed = LastHour.When(TenderStageFixture.Host, Amend(LastHour, TestTenderTerms.Documents with { Files = [] }, Later(15)));
-        changed.When(TenderStageFixture.Host, Amend(changed, Renamed with { Files = [] }))
+        var changed = LastHour.When(TenderStageFixture.Host, Amend(LastHour, TestTenderTerms.Documents with { Files = [OtherFile] }, Later(15)));
+        changed.When(TenderStageFixture.Host, Amend(changed, Renamed with { Files = [OtherFile] }))
             .AssertRefused(TenderRefusal.StatementDiffers, TenderStageFixture.BidderActor(0), TestBids.Submit(TestParticipants.Bidders[0]));
     }
 

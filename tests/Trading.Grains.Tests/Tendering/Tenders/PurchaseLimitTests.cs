@@ -34,7 +34,7 @@ public sealed class PurchaseLimitTests
     {
         var opened = QuotationScenarios.Opened(QuotationScenarios.Published(), 5_000_000, 5_100_000, 5_200_000, 5_200_001);
         var ranked = QuotationScenarios.Evaluated(WithBudget(opened, 5_200_000));
-        var published = WithBudget(ranked.When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd)), 4_999_999);
+        var published = WithBudget(ranked.PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd), 4_999_999);
 
         Assert.Equal(3, ShortlistScenarios.LotOf(ranked).Award.Completed!.Result.Ranking.Length);
         published.AssertRefused(TenderRefusal.PriceAboveBudget, QuotationScenarios.Tenderee, TenderStageFixture.Award(published));

@@ -109,7 +109,7 @@ public sealed class QuotationTests
     [Fact]
     public void Passing_over_the_winner_requires_a_new_publication_for_the_next_candidate()
     {
-        var published = _published.Value;
+        var published = _published.Value.WithLegacyTerms();
         published.AssertRefused(TenderRefusal.NotCandidate, QuotationScenarios.Tenderee, new PassOverCandidate(TestTenderTerms.Lot, TestParticipants.Bidders[0].Party, "放弃"));
         var next = published;
         foreach (var winner in new[] { 1, 0 })
@@ -186,7 +186,7 @@ public sealed class QuotationTests
         TenderStageFixture.Close(submitted).AssertRefused(TenderRefusal.DeadlinePassed, TenderStageFixture.BidderActor(0), again);
     }
 
-    private static TenderScenario Publish(TenderScenario evaluated) => evaluated.When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+    private static TenderScenario Publish(TenderScenario evaluated) => evaluated.PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
 
     private static string ViewOf(Tender tender) => JsonSerializer.Serialize(TenderViews.Of(tender with { Changes = 0 }), GrainJson.Options);
 }

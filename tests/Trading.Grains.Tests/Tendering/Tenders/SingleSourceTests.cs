@@ -205,7 +205,7 @@ public sealed class SingleSourceTests
     public void The_negotiated_price_is_signed_by_all_members_and_awarded(int members)
     {
         var reported = StartNegotiation(members).RunToFinalOffers([6_000_000]).CompleteReport().Play;
-        var published = reported.When(Purchaser, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+        var published = reported.PublishResult(Purchaser, QuotationScenarios.PublicNoticeEnd);
         var awarded = published.When(Purchaser, TenderStageFixture.Award(published)).State.Lots[TestTenderTerms.Lot].Award.Awarded!;
 
         Assert.Equal((TestParticipants.Bidders[0].Party, Money.FromYuan(6_000_000)), (awarded.Winner, awarded.Price));

@@ -15,7 +15,7 @@ public sealed class SuspensionInEachStageTests
     {
         ["open tender"] = () => TenderStageFixture.Recorded,
         ["quotation"] = () => QuotationScenarios.Evaluated(QuotationScenarios.Opened(QuotationScenarios.Published(), 5_200_000, 5_000_000, 5_500_000))
-            .When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd)),
+            .PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd),
         ["negotiation"] = () => NegotiationSteps.Begin(NegotiationSteps.Negotiation, NegotiationSteps.Lowest, 3).SubmitProposal().DecideProposal().RunToFinalOffers([5_200_000, 5_000_000, 5_500_000]).CompleteReport().Play,
         ["consultation"] = () => NegotiationSteps.Begin(NegotiationSteps.Consultation, NegotiationSteps.Composite(), 3).RunToFinalOffers([5_200_000, 5_000_000, 5_500_000]).CompleteReport().Play,
         ["prequalification"] = () => ShortlistScenarios.Prequalified,

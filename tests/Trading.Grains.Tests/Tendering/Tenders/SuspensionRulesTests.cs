@@ -141,7 +141,7 @@ public sealed class SuspensionRulesTests
     public void A_result_delayed_by_a_suspension_is_not_late()
     {
         var at = TestTenderTerms.Beijing(2026, 5, 6, 9, 0);
-        var publish = new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 5, 12, 0, 0));
+        var publish = TenderStageFixture.Evaluated.ResultPublication(TestTenderTerms.Beijing(2026, 5, 12, 0, 0));
         Assert.True(TenderStageFixture.Evaluated.At(at).Then(_tenderee, publish) is [CandidatesPublished { IsLate: true }]);
 
         Assert.True(TenderStageFixture.Evaluated.When(_authority, _suspend).At(at).When(_authority, _lift).Then(_tenderee, publish) is [CandidatesPublished { IsLate: null }]);

@@ -34,7 +34,7 @@ public sealed class TieRulesTests
     [Fact]
     public void In_procurement_a_tie_is_settled_by_a_reproducible_draw_before_the_award()
     {
-        var published = EvaluatedProcurement("1 1 3").When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd));
+        var published = EvaluatedProcurement("1 1 3").PublishResult(Tenderee, PublicNoticeEnd);
         Assert.Null(TenderViews.Of(published.State)!.Lots[0].Result!.Ties!.Order);
         Assert.DoesNotContain(TenderTasks.Of(published.State, Tenderee, published.Now), task => task.Command == "award_lot");
         foreach (var candidate in new[] { 0, 1 })
@@ -69,7 +69,7 @@ public sealed class TieRulesTests
     [Fact]
     public void If_the_winner_of_a_tie_break_draw_is_passed_over_the_award_goes_to_the_next_bidder_drawn()
     {
-        var drawn = TenderStageFixture.Draw(EvaluatedProcurement("1 1 3").When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd)));
+        var drawn = TenderStageFixture.Draw(EvaluatedProcurement("1 1 3").WithLegacyTerms().PublishResult(Tenderee, PublicNoticeEnd));
         var award = drawn.State.Lots[TestTenderTerms.Lot].Award;
         int PlaceOf(int drawnAs) => award.Published!.Candidates.IndexOf(award.Draw.Result!.Order[drawnAs]);
         PassOverCandidate PassOver(PartyId party) => new(TestTenderTerms.Lot, party, "放弃中标");
@@ -91,7 +91,7 @@ public sealed class TieRulesTests
     [Fact] // The draw between the next two is needed only once the first withdraws.
     public void A_tie_for_second_place_needs_a_draw_once_the_first_candidate_is_passed_over()
     {
-        var published = EvaluatedProcurement("1 2 2").When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd));
+        var published = EvaluatedProcurement("1 2 2").WithLegacyTerms().PublishResult(Tenderee, PublicNoticeEnd);
         var passed = published.When(Tenderee, new PassOverCandidate(TestTenderTerms.Lot, published.State.Lots[TestTenderTerms.Lot].Award.Published!.Candidates[0], "放弃中标"));
 
         passed.AssertRefused(TenderRefusal.TiesNotDrawn, Tenderee, TenderStageFixture.Award(passed, 1));
@@ -101,7 +101,7 @@ public sealed class TieRulesTests
     [Fact]
     public void A_tie_below_first_place_needs_no_draw()
     {
-        var published = EvaluatedProcurement("1 2 2").When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd));
+        var published = EvaluatedProcurement("1 2 2").PublishResult(Tenderee, PublicNoticeEnd);
 
         published.AssertRefused(TenderRefusal.DrawNotNeeded, TenderStageFixture.DrawActor(1), TenderStageFixture.Commit(published, 1));
         Assert.Single(published.Then(Tenderee, TenderStageFixture.Award(published)));
@@ -112,7 +112,7 @@ public sealed class TieRulesTests
     {
         var scenario = WithRanks(TenderStageFixture.Evaluated, "1 1 3");
         var tied = scenario.State.Lots[TestTenderTerms.Lot].Award.Completed!.Result.Ranking.Take(2).Select(one => new PartyId(one.Bid.Bidder)).ToImmutableArray();
-        var publish = new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd, Ties: new TieChoice([tied[1], tied[0]], "招标人集体研究：履约业绩较优"));
+        var publish = scenario.ResultPublication(PublicNoticeEnd) with { Ties = new([tied[1], tied[0]], "招标人集体研究：履约业绩较优") };
 
         scenario.AssertRefused(TenderRefusal.TiesNotOrdered, Tenderee, publish with { Ties = null });
         scenario.AssertRefused(TenderRefusal.TiesNotOrdered, Tenderee, publish with { Ties = publish.Ties! with { Reason = " " } });
@@ -164,7 +164,7 @@ public sealed class TieRulesTests
     [Fact]
     public void In_a_tender_that_predates_the_tie_rules_any_bidder_tied_for_first_can_win()
     {
-        var scenario = EvaluatedProcurement("1 1 3", edition: null).When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, PublicNoticeEnd));
+        var scenario = EvaluatedProcurement("1 1 3", edition: null).PublishResult(Tenderee, PublicNoticeEnd);
 
         Assert.Single(scenario.Then(Tenderee, TenderStageFixture.Award(scenario, 1)));
         scenario.AssertRefused(TenderRefusal.NotFirstRanked, Tenderee, TenderStageFixture.Award(scenario, 2));

@@ -394,5 +394,5 @@ public sealed class NegotiationTests
         Assert.Equal((field, article), (refusal?.Facts["field"], refusal?.Article));
     }
 
-    private static TenderScenario Publish(CommitteeScenario committee) => committee.Play.When(QuotationScenarios.Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+    private static TenderScenario Publish(CommitteeScenario committee) => committee.Play.PublishResult(QuotationScenarios.Tenderee, QuotationScenarios.PublicNoticeEnd);
 }

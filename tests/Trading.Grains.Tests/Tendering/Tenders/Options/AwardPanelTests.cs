@@ -57,7 +57,7 @@ public sealed class AwardPanelTests
         Assert.Equal(report.Compose(IssuedDocumentFixture.Context).SealPlaces().Select(place => place.Id), report.Confirmations.Select(one => one.Place));
         Assert.Equal(
             [DocumentStatus.Pending, DocumentStatus.Current, DocumentStatus.Withdrawn],
-            new[] { four, signed, signed.When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(1, PassOverGround.Withdrew)) }.Select(one => one.Status(IssuedKind.DecisionReport)));
+            new[] { four, signed, signed.WithdrawCandidate(1) }.Select(one => one.Status(IssuedKind.DecisionReport)));
         VerifyArchives(signed);
     }
 
@@ -131,7 +131,7 @@ public sealed class AwardPanelTests
     public void A_lot_can_be_awarded_only_to_the_award_panels_choice_and_passing_over_that_bidder_requires_a_new_vote()
     {
         var due = AfterPublicity(_decided);
-        var passed = due.When(ShortlistScenarios.Tenderee, Award(due, 'B')).When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(1, PassOverGround.Withdrew));
+        var passed = due.When(ShortlistScenarios.Tenderee, Award(due, 'B')).WithdrawCandidate(1);
 
         _decided.AssertRefused(TenderRefusal.PublicityRunning, ShortlistScenarios.Tenderee, Award(due, 'B'));
         due.AssertRefused(TermsRefusal.DecisionMissing, ShortlistScenarios.Tenderee, Award(due, 'D'));

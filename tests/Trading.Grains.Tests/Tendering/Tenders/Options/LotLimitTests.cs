@@ -70,7 +70,7 @@ public sealed class LotLimitTests
     {
         var scenario = AfterPublicity(EvaluatedTenderBuilder.EachLot(cascades ? _cascading : _nonCascading, Publish));
         scenario = (isSecondAwarded ? scenario.When(ShortlistScenarios.Tenderee, Award(scenario, 'C')) : scenario)
-            .When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew)).When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(1, PassOverGround.Withdrew));
+            .WithdrawCandidate(0).WithdrawCandidate(1);
         var lost = ForLot(3 - kept, scenario);
 
         lost.AssertRefused(TermsRefusal.LotLimitReached, ShortlistScenarios.Tenderee, Award(lost, 'C'));
@@ -133,7 +133,7 @@ public sealed class LotLimitTests
     [InlineData(true)]
     public void When_the_top_bidder_withdraws_from_lot_1_the_result_of_lot_2_is_outdated_only_if_the_lot_limit_is_set_to_cascade(bool cascades)
     {
-        var scenario = BothPublished(cascades).When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew));
+        var scenario = BothPublished(cascades).WithdrawCandidate(0);
 
         Assert.Equal(cascades, TenderViews.Of(scenario.State)!.Lots[1].Result!.IsOutdated == true);
     }
@@ -141,10 +141,10 @@ public sealed class LotLimitTests
     [Fact]
     public void A_bidder_passed_over_for_winning_too_many_lots_is_reinstated_when_its_other_lot_is_terminated()
     {
-        var scenario = Publish(ForLot(1, _cascading)).When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew));
+        var scenario = Publish(ForLot(1, _cascading)).WithdrawCandidate(0);
         scenario = Publish(ForLot(2, scenario));
-        scenario = scenario.When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(0, PassOverGround.Withdrew) with { Lot = scenario.Lot })
-            .When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(1, PassOverGround.Withdrew))
+        scenario = scenario.WithdrawCandidate(0, scenario.Lot)
+            .WithdrawCandidate(1)
             .When(ShortlistScenarios.Tenderee, AwardSteps.PassOver(2, PassOverGround.LotLimit) with { Lot = scenario.Lot });
         var revised = Publish(scenario.When(ShortlistScenarios.Tenderee, new TerminateLot(TestTenderTerms.Lot, "force_majeure", "项目因洪灾取消")));
 

@@ -31,15 +31,20 @@ internal static class AwardSteps
     public static PassOverCandidate PassOver(int bidder, PassOverGround? ground = null) =>
         new(TestTenderTerms.Lot, Party(bidder), "见书面说明") { Ground = ground };
 
+    /// <summary>The tenderee alleges that a candidate withdrew, the candidate admits it, and is passed over.</summary>
+    public static TenderScenario WithdrawCandidate(this TenderScenario scenario, int bidder, LotId? lot = null)
+    {
+        var id = lot ?? TestTenderTerms.Lot;
+        var alleged = scenario.When(Tenderee, Allege(bidder, PassOverGround.Withdrew) with { Lot = id });
+        var admission = new AnswerHearing(id, alleged.State.Lots[id].Hearings[^1].Number, Admits: true, "属实");
+        return alleged.When(TenderStageFixture.BidderActor(bidder), admission)
+            .When(Tenderee, PassOver(bidder, PassOverGround.Withdrew) with { Lot = id });
+    }
+
     public static TenderScenario ApplyRuling(TenderScenario scenario, RulingRemedy remedy, PartyId? bidder = null) => scenario.After(TimeSpan.FromHours(1))
         .When(Actor.Platform, new BindRuling(Ruling, TestTenderTerms.Lot, [remedy]) { Bidder = bidder }).After(TimeSpan.FromHours(1));
 
     public static Actor Authority => TestParticipants.Supervisor.As(Role.Supervisor);
-
-    public static TenderDocuments WithSafeguards(TenderDocuments documents) => documents with { RequiresHearing = true, RequiresWinnerConfirmation = true };
-
-    public static TenderScenario Safeguarded(TenderScenario scenario) =>
-        scenario with { State = scenario.State with { Notice = scenario.State.Notice! with { Documents = WithSafeguards(scenario.State.Notice.Documents) } } };
 
     public static OpenHearing Allege(int bidder, PassOverGround? ground, string? forfeiture = null) =>
         new(TestTenderTerms.Lot, Party(bidder), "见来函") { Ground = ground, Forfeiture = forfeiture };

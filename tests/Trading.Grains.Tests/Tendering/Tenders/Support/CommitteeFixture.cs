@@ -15,23 +15,21 @@ internal static class CommitteeFixture
     public static readonly ImmutableArray<CommitteeMember> Members =
         [.. TestParticipants.Experts.Select(expert => new CommitteeMember(expert.Sign.Id, expert.Party, MemberKind.Expert, null))];
 
-    private static readonly Lazy<TenderScenario> _formed = new(() => TenderStageFixture.Evaluating.When(TenderStageFixture.Host, Form()));
+    private static readonly Lazy<TenderScenario> _formed = new(() => Appoint(TenderStageFixture.Evaluating));
 
-    private static readonly Lazy<TenderScenario> _reviewing = new(() =>
-        ForEachMember(ForEachMember(Formed, (scenario, n) => scenario.When(MemberActor(n), Declare(scenario, n))), (scenario, n) => scenario.State.Lots[TestTenderTerms.Lot].Evaluation!.Leader is null
-            ? scenario.When(MemberActor(n), new VoteForLeader(TestTenderTerms.Lot, 1)) : scenario));
+    private static readonly Lazy<TenderScenario> _reviewing = new(() => ElectChair(Formed));
 
-    private static readonly Lazy<TenderScenario> _reviewed = new(() => ForEachMember(Reviewing, (scenario, n) => scenario.When(MemberActor(n), Review(scenario, n))));
+    private static readonly Lazy<TenderScenario> _reviewed = new(() => ReviewAll(Reviewing));
 
-    private static readonly Lazy<TenderScenario> _scoring = new(() => Reviewed.When(MemberActor(0), new CloseReview(TestTenderTerms.Lot, null)));
+    private static readonly Lazy<TenderScenario> _scoring = new(() => EndReview(Reviewed));
 
-    private static readonly Lazy<TenderScenario> _committed = new(() => ForEachMember(Scoring, (scenario, n) => scenario.When(MemberActor(n), Commit(scenario, n))));
+    private static readonly Lazy<TenderScenario> _committed = new(() => CommitAll(Scoring));
 
-    private static readonly Lazy<TenderScenario> _summary = new(() => Committed.When(Actor.Platform, Reveal(Committed)));
+    private static readonly Lazy<TenderScenario> _summary = new(() => RevealAll(Committed));
 
-    private static readonly Lazy<TenderScenario> _signing = new(() => Summary.When(MemberActor(0), new FileReport(TestTenderTerms.Lot, null)));
+    private static readonly Lazy<TenderScenario> _signing = new(() => File(Summary));
 
-    private static readonly Lazy<TenderScenario> _completed = new(() => ForEachMember(Signing, (scenario, n) => scenario.When(MemberActor(n), Sign(scenario, n))));
+    private static readonly Lazy<TenderScenario> _completed = new(() => SignAll(Signing));
 
     /// <summary>
     /// The scenario after five experts are appointed, before any has made a conflict-of-interest declaration.
@@ -72,11 +70,8 @@ internal static class CommitteeFixture
     public static DeclareInterest Declare(TenderScenario scenario, int member, string? reason = null) =>
         new(TestTenderTerms.Lot, TestParticipants.Experts[member].SignStatement(Recusal(scenario, member, reason)), TestParticipants.Experts[member].Pem);
 
-    public static ReviewRecord ReviewRecord(TenderScenario scenario, int member, params ImmutableArray<ReviewFault> faults) =>
-        new(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, TestParticipants.Experts[member].Sign.Id, faults, scenario.Now);
-
     public static ReviewBids Review(TenderScenario scenario, int member, params ImmutableArray<ReviewFault> faults) =>
-        new(TestTenderTerms.Lot, TestParticipants.Experts[member].SignStatement(ReviewRecord(scenario, member, faults)), TestParticipants.Experts[member].Pem);
+        scenario.ReviewBy(TestParticipants.Experts[member], faults);
 
     /// <summary>
     /// Builds a member's scores for every bid under evaluation. The "plan" criterion gets the given score, and the
@@ -134,4 +129,29 @@ internal static class CommitteeFixture
 
     public static SignReport Sign(TenderScenario scenario, int member, params ImmutableArray<string> dissent) =>
         new(TestTenderTerms.Lot, TestParticipants.Experts[member].SignStatement(Report(scenario, member, dissent)), TestParticipants.Experts[member].Pem);
+
+    /// <summary>Takes every step from the appointment to the signed report.</summary>
+    public static TenderScenario Evaluate(TenderScenario evaluating) =>
+        SignAll(File(RevealAll(CommitAll(EndReview(ReviewAll(ElectChair(Appoint(evaluating))))))));
+
+    private static TenderScenario Appoint(TenderScenario evaluating) => evaluating.When(TenderStageFixture.Host, Form());
+
+    private static TenderScenario ElectChair(TenderScenario formed) => ForEachMember(
+        ForEachMember(formed, (scenario, n) => scenario.When(MemberActor(n), Declare(scenario, n))),
+        (scenario, n) => Of(scenario).Leader is null ? scenario.When(MemberActor(n), new VoteForLeader(TestTenderTerms.Lot, 1)) : scenario);
+
+    private static TenderScenario ReviewAll(TenderScenario reviewing) =>
+        ForEachMember(reviewing, (scenario, n) => scenario.When(MemberActor(n), Review(scenario, n)));
+
+    private static TenderScenario EndReview(TenderScenario reviewed) => reviewed.When(MemberActor(0), new CloseReview(TestTenderTerms.Lot, null));
+
+    private static TenderScenario CommitAll(TenderScenario scoring) =>
+        ForEachMember(scoring, (scenario, n) => scenario.When(MemberActor(n), Commit(scenario, n)));
+
+    private static TenderScenario RevealAll(TenderScenario committed) => committed.When(Actor.Platform, Reveal(committed));
+
+    private static TenderScenario File(TenderScenario summary) => summary.When(MemberActor(0), new FileReport(TestTenderTerms.Lot, null));
+
+    private static TenderScenario SignAll(TenderScenario signing) =>
+        ForEachMember(signing, (scenario, n) => scenario.When(MemberActor(n), Sign(scenario, n)));
 }

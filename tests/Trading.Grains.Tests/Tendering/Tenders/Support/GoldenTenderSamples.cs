@@ -30,7 +30,7 @@ internal static class GoldenTenderSamples
     public static ImmutableSortedDictionary<string, TenderEvent> Events { get; } = new TenderEvent[]
     {
         new DocumentsAmended(
-            TestTenderTerms.Documents, Notice.DigestOf(TestTenderTerms.Documents), Signed("schedule"), "澄清一", ["certificate"],
+            TestTenderTerms.LegacyDocuments, Notice.DigestOf(TestTenderTerms.LegacyDocuments), Signed("schedule"), "澄清一", ["certificate"],
             [new ComputedDeadline("clarification", "招标投标法 第二十三条", "works/2026@1", "2026@1", _at)]) { At = _at, By = _host },
         new StopOrdered(
             1, "财采停〔2026〕3号", "投诉处理期间暂停", [TestTenderTerms.Lot], [TenderPhase.Opening, TenderPhase.Award], new DateOnly(2026, 4, 10), _at.AddDays(18),
@@ -196,7 +196,7 @@ internal static class GoldenTenderSamples
         new PageCovered(TestTenderTerms.Lot, 1, new CoveredPage(Digest.OfUtf8("technical"), 0, 3), "页眉有单位名称") { At = _at, By = _host },
         new ReevaluationOrdered(TestTenderTerms.Lot, new ReevaluationOrder("marks", "政府采购货物和服务招标投标管理办法 第六十四条", false, "客观分不一致")) { At = _at, By = _host },
         new ResultWithdrawn(TestTenderTerms.Lot, new ReevaluationOrder("conduct", "招标投标法实施条例 第八十二条", true, "评委应当回避", 2, "测试投诉处理决定 1 号")) { At = _at, By = _host },
-    }.Concat(TenderStageFixture.Recorded.Events).GroupBy(NameOf).ToImmutableSortedDictionary(group => group.Key, group => group.First());
+    }.Concat(TenderStageFixture.RecordedWithLegacyTerms.Events).GroupBy(NameOf).ToImmutableSortedDictionary(group => group.Key, group => group.First());
 
     /// <summary>
     /// One sample command of every type. Most are refused in most states, which is acceptable for testing that the
@@ -210,8 +210,8 @@ internal static class GoldenTenderSamples
         new RevokeMandate(),
         new RequestDraw(TestTenderTerms.Lot, [new RequestedSeats("A080101", 5)], _at, []),
         new PrepareAward(TestTenderTerms.Lot, _bidder),
-        TestTenderTerms.Publish(),
-        new AmendDocuments(TestTenderTerms.Documents, Signed("x"), "澄清", ["x"]),
+        TestTenderTerms.Publish(TestTenderTerms.LegacyDocuments),
+        new AmendDocuments(TestTenderTerms.LegacyDocuments, Signed("x"), "澄清", ["x"]),
         new ListInvitees(TestTenderTerms.Lot, InviteeSource.Chosen, [new Invitee(_bidder)]),
         new DetermineShortlist(TestTenderTerms.Lot),
         new AskCustodyTest(null),

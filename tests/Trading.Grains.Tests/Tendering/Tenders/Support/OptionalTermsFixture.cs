@@ -18,7 +18,7 @@ internal static class OptionalTermsFixture
 
     public static readonly LotTerms Services = Scored(new ProcurementPrice { Object = ProcurementObject.Services, Points = 30 });
 
-    public static readonly LotTerms Reserved = Services with { Reservation = new SmeReservation(ReservedFor.Sme) };
+    public static readonly LotTerms Reserved = Services with { Reservation = new SmeReservation(ReservedFor.Sme), Industry = "物业管理" };
 
     public static LotTerms Scored(ProcurementPrice price) => QuotationScenarios.With(new ProcurementComposite
     {
@@ -54,8 +54,8 @@ internal static class OptionalTermsFixture
         TestTenderTerms.Documents with { LotLimit = limit, Lots = [.. EvaluatedTenderBuilder.Lots.Select(lot => OptionalTermsValidator.WithFields(terms with { Lot = lot }))] },
         lot => [.. lists(lot)], hasConsortia: false) with { Lot = TestTenderTerms.Lot };
 
-    public static PublishCandidates Publication(TenderScenario scenario) => new(
-        scenario.Lot, TenderTimeLimitCalculator.FindRulePack(scenario.State).Due(RuleIds.Publicity, scenario.Now, scenario.Law!.Calendar).NotBefore!.Value.ToUniversalTime());
+    public static PublishCandidates Publication(TenderScenario scenario) => scenario.ResultPublication(
+        TenderTimeLimitCalculator.FindRulePack(scenario.State).Due(RuleIds.Publicity, scenario.Now, scenario.Law!.Calendar).NotBefore!.Value.ToUniversalTime());
 
     public static TenderScenario Publish(TenderScenario scenario) => scenario.When(ShortlistScenarios.Tenderee, Publication(scenario)).After(TimeSpan.FromMinutes(1));
 

@@ -101,17 +101,14 @@ internal static class ShortlistScenarios
     public static TenderScenario Checked(TenderScenario opened, params int[] unqualified)
     {
         var faults = unqualified.Select(n => new ReviewFault(TestParticipants.Bidders[n].Party.Value, QualificationRules.GroundsOf(opened.State, LotOf(opened))[0].Id, "缺少证明")).ToImmutableArray();
-        var qualified = QualificationRules.BiddersOf(LotOf(opened))
-            .Select(bidder => bidder.Value).Except(faults.Select(fault => fault.Bidder));
-        return opened.When(Tenderee, new CheckQualifications(
-            opened.Lot, TestParticipants.Tenderee.SignStatement(new QualificationRecord(TestTenderTerms.Id.Value, opened.Lot.Value, [.. qualified], faults, opened.Now)), TestParticipants.Tenderee.Pem));
+        return opened.When(Tenderee, opened.QualificationCheck(faults));
     }
 
     /// <summary>
     /// Runs a framework agreement tender with the given prices in yuan, up to the publication of its ranking.
     /// </summary>
     public static TenderScenario Ranked(LotTerms terms, params long[] yuan) => CommitteeScenario.Form(Checked(QuotationScenarios.Opened(Published(Registered("framework/2026"), terms), yuan)))
-        .DeclareAndElectChair().SubmitReview().EndReview().SubmitReport().ForEachMember((all, n) => all.Sign(n)).Play.When(Tenderee, new PublishCandidates(TestTenderTerms.Lot, QuotationScenarios.PublicNoticeEnd));
+        .DeclareAndElectChair().SubmitReview().EndReview().SubmitReport().ForEachMember((all, n) => all.Sign(n)).Play.PublishResult(Tenderee, QuotationScenarios.PublicNoticeEnd);
 
     public static TenderScenario Determine(TenderScenario scenario) => scenario.When(Tenderee, new DetermineShortlist(TestTenderTerms.Lot));
 

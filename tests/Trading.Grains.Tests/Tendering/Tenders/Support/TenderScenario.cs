@@ -27,6 +27,17 @@ internal sealed record TenderScenario(Tender State, DateTimeOffset Now, Immutabl
 
     public TenderScenario After(TimeSpan time) => this with { Now = Now + time };
 
+    /// <summary>Continues as if the tender had been published without safeguards. The earlier events stay as they are.</summary>
+    public TenderScenario WithLegacyTerms() => this with
+    {
+        State = State with
+        {
+            Notice = State.Notice! with { Documents = State.Notice.Documents.WithLegacyTerms() },
+            Lots = State.Lots.SetItems(State.Lots.Select(lot =>
+                KeyValuePair.Create(lot.Key, lot.Value with { Terms = lot.Value.Terms?.WithLegacyTerms() }))),
+        },
+    };
+
     /// <summary>Asserts that the command is accepted, and returns the scenario with its events applied.</summary>
     public TenderScenario When(Actor actor, TenderCommand command)
     {

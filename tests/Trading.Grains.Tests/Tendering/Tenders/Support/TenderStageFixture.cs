@@ -12,25 +12,13 @@ namespace Trading.Grains.Tests.Tenders.Support;
 /// <summary>The standard tender scenario at each stage. Each stage is built once and shared.</summary>
 internal static class TenderStageFixture
 {
-    private static readonly Lazy<TenderScenario> _published = new(() => TenderScenario.Empty
-        .When(TestParticipants.Reception.As(Role.Reception), TestTenderTerms.Registration)
-        .When(TestParticipants.Reception.As(Role.Reception), HandOver(TestParticipants.Reception, Department.Reception, Department.Organisation))
-        .At(TestTenderTerms.Published)
-        .When(TestParticipants.Host.As(Role.Organisation), TestTenderTerms.Publish())
-        .At(TestTenderTerms.SaleFrom));
+    private static readonly Lazy<TenderScenario> _published = new(() => Publish(TestTenderTerms.Documents));
 
-    private static readonly Lazy<TenderScenario> _closed = new(() => Close(Enquire(Published).When(BidderActor(0), TestBids.Submit(TestParticipants.Bidders[0]))
-        .After(TimeSpan.FromHours(1)).When(BidderActor(1), TestBids.Submit(TestParticipants.Bidders[1]))
-        .After(TimeSpan.FromHours(1)).When(BidderActor(2), TestBids.Submit(TestParticipants.Bidders[2]))
-        .After(TimeSpan.FromHours(1)).When(BidderActor(1), TestBids.Submit(TestParticipants.Bidders[1], 2, replaces: true))
-        .When(BidderActor(3), TestBids.Submit(TestParticipants.Bidders[3]))
-        .When(BidderActor(3), TestBids.Withdraw(TestParticipants.Bidders[3]))));
+    private static readonly Lazy<TenderScenario> _closed = new(() => BidAndClose(Published));
 
     private static readonly Lazy<TenderScenario> _begun = new(() => Begin(Closed));
 
-    private static readonly Lazy<TenderScenario> _windowClosing = new(() => new[] { 0, 1, 2 }
-        .Aggregate(Begun, (scenario, n) => scenario.When(BidderActor(n), new FetchForRelease(TestTenderTerms.Lot)).When(BidderActor(n), Release(scenario, n)))
-        .When(Host, new CloseWindow(TestTenderTerms.Lot)));
+    private static readonly Lazy<TenderScenario> _windowClosing = new(() => ReleaseBids(Begun));
 
     private static readonly Lazy<TenderScenario> _windowClosed = new(() => AfterWindowClosed(WindowClosing));
 
@@ -38,22 +26,22 @@ internal static class TenderStageFixture
 
     private static readonly Lazy<TenderScenario> _drawn = new(() => Draw(Opened));
 
-    private static readonly Lazy<TenderScenario> _evaluating = new(() => Confirm(Drawn
-        .When(BidderActor(2), new RaiseObjection(TestTenderTerms.Lot, "唱标内容请复核"))
-        .When(TestParticipants.Tenderee.As(Role.Tenderee), new AnswerObjection(TestTenderTerms.Lot, 1, "已复核,无误"))));
+    private static readonly Lazy<TenderScenario> _evaluating = new(() => ObjectAndConfirm(Drawn));
 
-    private static readonly Lazy<TenderScenario> _candidates = new(() => Evaluated
-        .When(TestParticipants.Tenderee.As(Role.Tenderee), new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 27, 0, 0))));
+    private static readonly Lazy<TenderScenario> _candidates = new(() => PublishCandidates(Evaluated));
 
-    private static readonly Lazy<TenderScenario> _awarded = new(() => Candidates
-        .When(BidderActor(2), Enquire(TestParticipants.Bidders[2], TestTenderTerms.Lot))
-        .When(TestParticipants.Tenderee.As(Role.Tenderee), Answer(2, null, (Enquiry.Objection, 2)))
-        .At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0))
-        .When(TestParticipants.Tenderee.As(Role.Tenderee), Award(Candidates)));
+    private static readonly Lazy<TenderScenario> _awarded = new(() => ObjectAndAward(Candidates));
 
-    private static readonly Lazy<TenderScenario> _recorded = new(() => Awarded
-        .When(Host, HandOver(TestParticipants.Host, Department.Organisation, Department.Attestation))
-        .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot)));
+    private static readonly Lazy<TenderScenario> _recorded = new(() => CloseRecord(Awarded));
+
+    private static readonly Lazy<TenderScenario> _evaluatingWithLegacyTerms = new(() =>
+    {
+        var closed = BidAndClose(Publish(TestTenderTerms.LegacyDocuments));
+        return ObjectAndConfirm(Draw(Open(AfterWindowClosed(ReleaseBids(Begin(closed))))));
+    });
+
+    private static readonly Lazy<TenderScenario> _recordedWithLegacyTerms = new(() =>
+        CloseRecord(ObjectAndAward(PublishCandidates(CommitteeFixture.Evaluate(EvaluatingWithLegacyTerms)))));
 
     public static Actor Host => TestParticipants.Host.As(Role.Organisation);
 
@@ -82,6 +70,12 @@ internal static class TenderStageFixture
     public static TenderScenario Awarded => _awarded.Value;
 
     public static TenderScenario Recorded => _recorded.Value;
+
+    /// <summary>The same tender played from <see cref="TestTenderTerms.LegacyDocuments"/>, for tests of its events.</summary>
+    public static TenderScenario EvaluatingWithLegacyTerms => _evaluatingWithLegacyTerms.Value;
+
+    /// <inheritdoc cref="EvaluatingWithLegacyTerms"/>
+    public static TenderScenario RecordedWithLegacyTerms => _recordedWithLegacyTerms.Value;
 
     public static TenderScenario AfterWindowClosed() => _windowClosed.Value;
 
@@ -322,8 +316,49 @@ internal static class TenderStageFixture
         return new AwardLot(
             TestTenderTerms.Lot,
             TestParticipants.Tenderee.SignStatement(new AwardRecord(TestTenderTerms.Id.Value, TestTenderTerms.Lot.Value, winner.Bidder, fen ?? winner.Price.Fen, scenario.Now)),
-            TestParticipants.Tenderee.Pem);
+            TestParticipants.Tenderee.Pem) { Notice = scenario.RenewedNotice() };
     }
+
+    private static TenderScenario Publish(TenderDocuments documents) => TenderScenario.Empty
+        .When(TestParticipants.Reception.As(Role.Reception), TestTenderTerms.Registration)
+        .When(TestParticipants.Reception.As(Role.Reception), HandOver(TestParticipants.Reception, Department.Reception, Department.Organisation))
+        .At(TestTenderTerms.Published)
+        .When(Host, TestTenderTerms.Publish(documents))
+        .At(TestTenderTerms.SaleFrom);
+
+    private static TenderScenario BidAndClose(TenderScenario published)
+    {
+        TenderCommand Bid(int bidder, int version = 1) => TestBids.Submit(
+            TestParticipants.Bidders[bidder], version, replaces: version > 1, documents: published.State.Notice!.DocumentsSm3);
+
+        return Close(Enquire(published).When(BidderActor(0), Bid(0))
+            .After(TimeSpan.FromHours(1)).When(BidderActor(1), Bid(1))
+            .After(TimeSpan.FromHours(1)).When(BidderActor(2), Bid(2))
+            .After(TimeSpan.FromHours(1)).When(BidderActor(1), Bid(1, version: 2))
+            .When(BidderActor(3), Bid(3))
+            .When(BidderActor(3), TestBids.Withdraw(TestParticipants.Bidders[3])));
+    }
+
+    private static TenderScenario ReleaseBids(TenderScenario begun) => Enumerable.Range(0, 3)
+        .Aggregate(begun, (scenario, n) => scenario.When(BidderActor(n), new FetchForRelease(TestTenderTerms.Lot)).When(BidderActor(n), Release(scenario, n)))
+        .When(Host, new CloseWindow(TestTenderTerms.Lot));
+
+    private static TenderScenario ObjectAndConfirm(TenderScenario drawn) => Confirm(drawn
+        .When(BidderActor(2), new RaiseObjection(TestTenderTerms.Lot, "唱标内容请复核"))
+        .When(TestParticipants.Tenderee.As(Role.Tenderee), new AnswerObjection(TestTenderTerms.Lot, 1, "已复核,无误")));
+
+    private static TenderScenario PublishCandidates(TenderScenario evaluated) =>
+        evaluated.PublishResult(TestParticipants.Tenderee.As(Role.Tenderee), TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
+
+    private static TenderScenario ObjectAndAward(TenderScenario candidates) => candidates
+        .When(BidderActor(2), Enquire(TestParticipants.Bidders[2], TestTenderTerms.Lot))
+        .When(TestParticipants.Tenderee.As(Role.Tenderee), Answer(2, null, (Enquiry.Objection, 2)))
+        .At(TestTenderTerms.Beijing(2026, 3, 27, 0, 0))
+        .When(TestParticipants.Tenderee.As(Role.Tenderee), Award(candidates));
+
+    private static TenderScenario CloseRecord(TenderScenario awarded) => awarded
+        .When(Host, HandOver(TestParticipants.Host, Department.Organisation, Department.Attestation))
+        .When(TestParticipants.Officer.As(Role.Attestation), new CloseRecord(TestTenderTerms.Lot));
 
     /// <summary>
     /// Returns the names of the bid parts that are decrypted in the current opening, in the order of the opening

@@ -10,7 +10,7 @@ using Trading.Proofs.Records;
 
 namespace Trading.Grains.Tests.Tenders.Support;
 
-/// <summary>The documents, policy and schedule of the test tender.</summary>
+/// <summary>The documents, policy and schedule of the test tender, with the safeguards of a new draft.</summary>
 internal static class TestTenderTerms
 {
     public static readonly TenderId Id = new("SZ2026-001");
@@ -43,10 +43,20 @@ internal static class TestTenderTerms
         new RankingMethod(),
         BidValidityDays: 90,
         UnconfirmedBid.SetAside,
-        FewOpened.Evaluate);
+        FewOpened.Evaluate) { RequiresReviewMatrix = true, RequiresAlertAnswers = true };
+
+    public static readonly NoticeContact Contact = new("测试路 1 号", "测试联系人", "000-00000001");
 
     public static readonly TenderDocuments Documents = new(
-        [new PublishedFile("招标文件.pdf", Digest.OfUtf8("documents"), 9, "application/pdf")], [LotTerms]);
+        [new PublishedFile("招标文件.pdf", Digest.OfUtf8("documents"), 9, "application/pdf")], [LotTerms])
+    {
+        Particulars = new("道路", "二公里", "财政资金", "测试区", "具有独立承担民事责任的能力", Contact, Contact),
+        Authority = new("测试监督部门", Code: TestParticipants.Supervisor.Party),
+        RequiresCompleteNotices = true, RequiresHearing = true, RequiresWinnerConfirmation = true,
+    };
+
+    /// <inheritdoc cref="WithLegacyTerms(TenderDocuments)"/>
+    public static readonly TenderDocuments LegacyDocuments = Documents.WithLegacyTerms();
 
     public static readonly PolicyRecord Policy = new(
         Id.Value,
@@ -68,6 +78,15 @@ internal static class TestTenderTerms
 
     public static DateTimeOffset Beijing(int year, int month, int day, int hour, int minute) =>
         new DateTimeOffset(year, month, day, hour, minute, 0, TimeSpan.FromHours(8)).ToUniversalTime();
+
+    /// <summary>The documents as the first release published them: without safeguards, particulars or an authority.</summary>
+    public static TenderDocuments WithLegacyTerms(this TenderDocuments documents) => documents with
+    {
+        Lots = [.. documents.Lots.Select(WithLegacyTerms)], Particulars = null, Authority = null,
+        RequiresCompleteNotices = null, RequiresHearing = null, RequiresWinnerConfirmation = null,
+    };
+
+    public static LotTerms WithLegacyTerms(this LotTerms terms) => terms with { RequiresReviewMatrix = null, RequiresAlertAnswers = null };
 
     public static SignedText BothSign(LineRecord record) => TestParticipants.CentreKey.SignStatement(record).With(TestParticipants.Tenderee.SignKey);
 
