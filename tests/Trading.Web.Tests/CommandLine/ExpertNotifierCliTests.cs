@@ -21,8 +21,9 @@ public sealed class ExpertNotifierCliTests
     [Fact]
     public async Task The_call_gateway_receives_no_names_or_project_details_and_its_answers_are_recorded()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, office) = await SetUpSealedDraw(host);
+        var tender = await TenderApiScenario.Start();
+        await using var host = tender.Host;
+        var (scenario, office) = await SetUpSealedDraw(tender);
         using var tool = office;
         var calls = new List<JsonNode>();
 
@@ -58,8 +59,9 @@ public sealed class ExpertNotifierCliTests
     [Fact]
     public async Task Without_a_gateway_calls_and_answers_are_exchanged_as_files()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, office) = await SetUpSealedDraw(host);
+        var tender = await TenderApiScenario.Start();
+        await using var host = tender.Host;
+        var (scenario, office) = await SetUpSealedDraw(tender);
         using var tool = office;
         var outbox = Directory.CreateDirectory(tool.PathOf("outbox")).FullName;
         string[] command = ["call", .. tool.Identity, "--draw", ExpertDrawScenario.Id.Value, "--encrypt-key", tool.PathOf("keys/encrypt.key"), "--outbox", outbox, "--once"];
@@ -92,8 +94,9 @@ public sealed class ExpertNotifierCliTests
     [Fact]
     public async Task Reserve_experts_are_called_automatically_when_drawn_experts_do_not_answer_in_time()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, office) = await SetUpSealedDraw(host);
+        var tender = await TenderApiScenario.Start();
+        await using var host = tender.Host;
+        var (scenario, office) = await SetUpSealedDraw(tender);
         using var tool = office;
         var outbox = Directory.CreateDirectory(tool.PathOf("outbox")).FullName;
         string[] command = ["call", .. tool.Identity, "--encrypt-key", tool.PathOf("keys/encrypt.key"), "--outbox", outbox, "--once"];
@@ -118,8 +121,9 @@ public sealed class ExpertNotifierCliTests
     [Fact]
     public async Task A_wrong_key_cannot_decrypt_the_phone_numbers()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, office) = await SetUpSealedDraw(host);
+        var tender = await TenderApiScenario.Start();
+        await using var host = tender.Host;
+        var (_, office) = await SetUpSealedDraw(tender);
         using var tool = office;
         Directory.CreateDirectory(tool.PathOf("outbox"));
         Assert.Contains(
@@ -135,10 +139,9 @@ public sealed class ExpertNotifierCliTests
     /// Draws experts, leaving the list of names encrypted, and sets up a CLI user for the staff member who notifies
     /// them.
     /// </summary>
-    private static async Task<(ExpertDrawScenario Play, CliTestUser Office)> SetUpSealedDraw(CentreHost host)
+    private static async Task<(ExpertDrawScenario Play, CliTestUser Office)> SetUpSealedDraw(TenderApiScenario tender)
     {
-        var tender = new TenderApiScenario(host);
-        await tender.Publish();
+        var host = tender.Host;
         var notifier = await host.NewStaff("测试通知员", Role.Notifier);
         var scenario = new ExpertDrawScenario(tender) { Notifier = notifier };
         await scenario.Open();

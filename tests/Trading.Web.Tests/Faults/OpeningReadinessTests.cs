@@ -11,9 +11,9 @@ public sealed class OpeningReadinessTests
     [Fact]
     public async Task A_bid_that_is_damaged_before_the_opening_is_repaired_and_opens()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bids = await PublishAndBid(scenario);
+        var scenario = await TenderApiScenario.Start();
+        await using var host = scenario.Host;
+        var bids = await SubmitBids(scenario);
         var backup = Directory.CreateTempSubdirectory("trading-backup-");
         Assert.Equal(0, Run("--backup"));
         var path = Directory.GetFiles(host.Data, $"{bids[0].Files[^1].Digest}", SearchOption.AllDirectories).Single();
@@ -39,10 +39,9 @@ public sealed class OpeningReadinessTests
     [Fact]
     public async Task A_bid_opening_is_refused_if_the_centres_signing_certificate_is_about_to_expire()
     {
-        await using var host = await CentreHost.StartNew();
+        var scenario = await TenderApiScenario.Start(SavedStage.BidsSubmitted);
+        await using var host = scenario.Host;
         var end = host.Keys.Centre.Signing.NotAfter;
-        var scenario = new TenderApiScenario(host);
-        await PublishAndBid(scenario);
         await scenario.Close();
         Assert.All(await Health(host, HealthComponent.Certificates, HealthComponent.Custodians, HealthComponent.Signing), one => Assert.Equal(HealthStatus.Healthy, one));
         host.Clock.MoveTo(end.AddDays(-29));
@@ -80,9 +79,8 @@ public sealed class OpeningReadinessTests
         Assert.Equal([HealthStatus.Degraded], await Health(host, HealthComponent.Custodians));
     }
 
-    private static async Task<List<SealedBid>> PublishAndBid(TenderApiScenario scenario)
+    private static async Task<List<SealedBid>> SubmitBids(TenderApiScenario scenario)
     {
-        await scenario.Publish();
         scenario.Host.Clock.Advance(TimeSpan.FromHours(2));
         var bids = new List<SealedBid>();
         for (var i = 1; i <= 3; i++)

@@ -13,7 +13,6 @@ using Trading.Web.Platform.Identity;
 using Trading.Web.Tests.Onsite.Recordings;
 using Trading.Web.Tests.Onsite.Seats;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Onsite.Calls;
 
@@ -27,9 +26,9 @@ public sealed class CallAccessTests
     [Fact]
     public async Task Only_present_members_read_bids_and_stay_in_the_call()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.PricesRead);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
 
         await AssertPresenceIsNeeded(scenario, committee);

@@ -13,7 +13,7 @@ using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Platform.Api;
 
-public sealed partial class EndpointRoleTests
+public sealed partial class EndpointRoleTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     private const string Anybody = "*";
     private const string LoggedIn = "+";
@@ -83,8 +83,8 @@ public sealed partial class EndpointRoleTests
     [Fact]
     public async Task Every_endpoint_admits_only_its_expected_roles()
     {
-        await using var host = await CentreHost.StartNew();
-        var users = await TestUsersByRole.Of(host);
+        var host = centre.Host;
+        var users = await centre.UsersByRole;
         var everyRole = Enum.GetValues<Role>().Where(role => role is not (Role.Public or Role.Platform)).ToArray();
         Assert.Equal(everyRole.Order(), users.Keys.Order());
         using var http = new HttpClient { BaseAddress = host.Url };
@@ -124,7 +124,7 @@ public sealed partial class EndpointRoleTests
     [Fact]
     public async Task Every_endpoint_is_in_the_OpenAPI_document_with_a_summary()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = new HttpClient { BaseAddress = host.Url };
         using var description = JsonDocument.Parse(await http.GetStringAsync(ApiSetup.DescriptionPath.TrimStart('/')));
         var described = description.RootElement.GetProperty("paths").EnumerateObject()

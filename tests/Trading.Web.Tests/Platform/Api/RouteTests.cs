@@ -12,7 +12,7 @@ namespace Trading.Web.Tests.Platform.Api;
 /// Lists every route that is neither an API endpoint (<see cref="EndpointRoleTests"/>) nor a page
 /// (<see cref="Trading.Web.Tests.Tendering.Journeys.PageRoleTests"/>), so that none is added unnoticed.
 /// </summary>
-public sealed class RouteTests
+public sealed class RouteTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     private const string Anybody = "*";
 
@@ -58,7 +58,7 @@ public sealed class RouteTests
     [Fact]
     public async Task Every_route_is_listed_in_an_access_table()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         var routes = host.App.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>().ToArray();
 
         Assert.Equal(
@@ -73,10 +73,10 @@ public sealed class RouteTests
     [Fact]
     public async Task Routes_other_than_endpoints_and_pages_admit_only_their_expected_roles()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         using var http = new HttpClient { BaseAddress = host.Url };
         var tokens = new List<(string Role, string? Token)> { ("anonymous", null) };
-        foreach (var (role, someone) in await TestUsersByRole.Of(host))
+        foreach (var (role, someone) in await centre.UsersByRole)
         {
             tokens.Add(($"{role}", (await someone.Client.Login(someone.Identity)).Token));
         }

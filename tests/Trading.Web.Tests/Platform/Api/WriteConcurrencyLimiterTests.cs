@@ -35,9 +35,8 @@ public sealed class WriteConcurrencyLimiterTests
     public async Task A_busy_centre_defers_new_uploads_but_accepts_bids_whose_files_are_uploaded()
     {
         var limiter = new WriteConcurrencyLimiter(limit: 2);
-        await using var host = await CentreHost.StartNew(builder => builder.Services.AddSingleton(limiter));
-        var scenario = new TenderApiScenario(host);
-        await scenario.Publish();
+        var scenario = await TenderApiScenario.Start(builder => builder.Services.AddSingleton(limiter));
+        await using var host = scenario.Host;
         host.Clock.Advance(TimeSpan.FromHours(2));
         var (bidder, handler) = (await scenario.NewBidder(1), new RetryAfterRecordingHandler());
         using var client = host.Client(handler);

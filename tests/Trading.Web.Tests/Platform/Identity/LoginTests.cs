@@ -17,7 +17,7 @@ using Trading.Web.Tests.Support;
 namespace Trading.Web.Tests.Platform.Identity;
 
 /// <summary>Certificate login, including stolen, replayed and unknown credentials.</summary>
-public sealed class LoginTests
+public sealed class LoginTests(SharedCentreFixture centre) : IClassFixture<SharedCentreFixture>
 {
     [Fact]
     public async Task A_registered_certificate_logs_in_and_its_token_expires_on_time()
@@ -38,8 +38,8 @@ public sealed class LoginTests
     [Fact]
     public async Task A_cookie_authorises_commands_only_from_the_same_origin()
     {
-        await using var host = await CentreHost.StartNew();
-        var user = await host.NewParty("测试投标人一公司", CentreHost.Code(1), PartyKind.Bidder);
+        var host = centre.Host;
+        var user = await host.NewParty("测试投标人一公司", CentreHost.Code(centre.NextNumber()), PartyKind.Bidder);
         using var http = new HttpClient(new HttpClientHandler { UseCookies = false }) { BaseAddress = host.Url };
         using var login = await http.PostAsJsonAsync(
             "api/login", await CreateLoginRequest(http, user, cookie: true), GrainJson.Options);
@@ -91,8 +91,8 @@ public sealed class LoginTests
     [Fact]
     public async Task Login_refuses_a_tampered_text_another_keys_signature_and_another_statement_type()
     {
-        await using var host = await CentreHost.StartNew();
-        var user = await host.NewParty("测试投标人一公司", CentreHost.Code(1), PartyKind.Bidder);
+        var host = centre.Host;
+        var user = await host.NewParty("测试投标人一公司", CentreHost.Code(centre.NextNumber()), PartyKind.Bidder);
         using var http = new HttpClient { BaseAddress = host.Url };
 
         var request = await CreateLoginRequest(http, user);
@@ -217,7 +217,7 @@ public sealed class LoginTests
     [Fact]
     public async Task Revoking_a_role_or_certificate_takes_effect_immediately()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         var clerk = await host.NewStaff("测试受理员", Role.Reception);
         using var security = await host.Administrator(Role.SecurityAdministrator);
         await security.Execute(clerk.Party, new RevokeRole(clerk.Identity.Certificate.Id, Role.Reception));
@@ -283,7 +283,7 @@ public sealed class LoginTests
     [Fact]
     public async Task Key_files_are_accessible_only_to_their_owner()
     {
-        await using var host = await CentreHost.StartNew();
+        var host = centre.Host;
         var keys = Directory.GetFiles(Path.Combine(host.Data, "keys"), "*.key");
         Assert.NotEmpty(keys);
         Assert.All(keys, file => Assert.True(

@@ -85,8 +85,8 @@ public sealed class SessionBrowserTests
     [InlineData(-1)]
     public async Task A_machine_whose_clock_is_an_hour_off_logs_in_and_seals_by_the_servers_time(int hours)
     {
-        await using var host = await CentreHost.StartNew("--Sessions:Idle=00:30:00");
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder("--Sessions:Idle=00:30:00");
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var userBrowser = await UserBrowser.Open(browser, host);
         var page = userBrowser.Page;

@@ -52,9 +52,10 @@ public sealed class ActionFormBrowserTests
     [ChromiumFact]
     public async Task Officials_can_extend_decryption_rule_on_a_decryption_failure_and_answer_an_objection()
     {
-        await using var host = await CentreHost.StartNew();
-        var scenario = new TenderApiScenario(host);
-        var bidders = await RunToDecryption(scenario);
+        var scenario = await TenderApiScenario.Start(SavedStage.BidsSubmitted);
+        await using var host = scenario.Host;
+        var bidders = scenario.Bidders;
+        await Begin(scenario);
         await using var browser = await ChromiumLauncher.OpenScope();
         var chair = await UserBrowser.Open(browser, host);
         await chair.LogInAndOpen(UserBrowser.KeysOf(scenario.Organiser), "/desk");
@@ -219,13 +220,6 @@ public sealed class ActionFormBrowserTests
         await form.Locator("[data-do]").ClickAsync();
         await form.Locator("[data-error]:visible").WaitForAsync();
         await form.Locator("[data-error]").AssertContainsText(word);
-    }
-
-    private static async Task<List<TestUser>> RunToDecryption(TenderApiScenario scenario)
-    {
-        var bidders = await RunToBids(scenario);
-        await Begin(scenario);
-        return bidders;
     }
 
     /// <summary>Moves the clock to the bid deadline and begins the bid opening.</summary>

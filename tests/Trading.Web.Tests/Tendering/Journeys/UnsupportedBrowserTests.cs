@@ -49,8 +49,8 @@ public sealed class UnsupportedBrowserTests
     [ChromiumFact]
     public async Task A_missing_browser_feature_is_named_on_the_key_and_sealing_pages()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         foreach (var (without, name) in _missingFeatures)
         {
@@ -76,8 +76,8 @@ public sealed class UnsupportedBrowserTests
     [ChromiumFact]
     public async Task Interactive_pages_show_a_notice_when_their_script_fails_or_does_not_load()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         (string Keys, string[] Pages)[] people =
         [

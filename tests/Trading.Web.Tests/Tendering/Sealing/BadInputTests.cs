@@ -13,8 +13,8 @@ public sealed class BadInputTests
     [ChromiumFact]
     public async Task Wrong_keys_wrong_passphrases_and_a_changed_file_show_errors_and_keep_the_input()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await SealingPageSteps.OpenSealingPage(browser, host, bidder);
         var page = user.Page;
@@ -65,8 +65,8 @@ public sealed class BadInputTests
     [ChromiumFact]
     public async Task Revoked_and_expired_certificates_are_reported_before_sealing_and_at_login()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         var former = await CentreHost.Certify(bidder.Client, "测试旧证书", bidder.Party.Value);
         await bidder.Client.AddCertificate(former.Identity.Certificate);
         await bidder.Client.Execute(bidder.Party, new RevokeCertificate(former.Identity.Certificate.Id, "换发"));
@@ -87,8 +87,8 @@ public sealed class BadInputTests
     [ChromiumFact]
     public async Task Two_tabs_double_clicks_and_the_back_button_submit_only_one_bid()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await SealingPageSteps.OpenSealingPage(browser, host, bidder);
         var page = user.Page;
@@ -137,8 +137,8 @@ public sealed class BadInputTests
     [ChromiumFact]
     public async Task With_a_full_disk_a_bid_is_submitted_from_memory_and_its_files_are_saved_once_space_is_freed()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await SealingPageSteps.OpenSealingPage(browser, host, bidder);
         var page = user.Page;
@@ -171,8 +171,8 @@ public sealed class BadInputTests
     [ChromiumFact]
     public async Task A_browser_without_a_private_file_system_seals_in_memory_and_warns_against_leaving()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await UserBrowser.Open(browser, host);
         await user.Page.Context.AddInitScriptAsync("delete StorageManager.prototype.getDirectory");

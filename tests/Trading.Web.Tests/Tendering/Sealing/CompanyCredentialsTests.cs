@@ -16,8 +16,8 @@ public sealed class CompanyCredentialsTests
     [ChromiumFact]
     public async Task Confirmed_credentials_are_added_to_the_bid_in_one_click()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         var reception = await host.NewStaff("测试核验员", Role.Reception);
         var licence = Encoding.UTF8.GetBytes("%PDF-1.7 测试资质证书");
         using (var file = new MemoryStream(licence))

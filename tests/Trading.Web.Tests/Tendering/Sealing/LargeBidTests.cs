@@ -12,8 +12,8 @@ public sealed class LargeBidTests(ITestOutputHelper output)
     [ChromiumFact]
     public async Task Sealing_a_50_MB_bid_keeps_the_page_responsive_and_an_interrupted_upload_resumes()
     {
-        await using var host = await CentreHost.StartNew();
-        var (_, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await SealingPageSteps.OpenSealingPage(browser, host, bidder);
         var page = user.Page;

@@ -85,8 +85,8 @@ public sealed partial class OfflinePageTests
     [ChromiumFact]
     public async Task The_offline_page_rejects_tampered_sealing_terms_and_wrong_keys_without_losing_input()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         using var cli = new CliTestUser(host.Url.ToString(), host.Clock);
         var terms = System.Text.Encoding.UTF8.GetString(await Download(host, cli));
         await using var browser = await ChromiumLauncher.OpenScope();
@@ -150,8 +150,7 @@ public sealed partial class OfflinePageTests
     [InlineData(1280)]
     public async Task The_page_fits_the_viewport_and_shows_one_language_at_a_time(int width)
     {
-        await using var host = await CentreHost.StartNew();
-        await SealingPageSteps.PublishTenderWithBidder(host);
+        await using var host = (await SealingPageSteps.StartWithBidder()).Play.Host;
         using var cli = new CliTestUser(host.Url.ToString(), host.Clock);
         var terms = await Download(host, cli);
         await using var browser = await ChromiumLauncher.OpenScope();

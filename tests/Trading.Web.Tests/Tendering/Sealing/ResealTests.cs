@@ -19,8 +19,8 @@ public sealed partial class ResealTests
     [ChromiumFact]
     public async Task Sealing_a_bid_again_confirms_that_it_matches_the_original_or_explains_the_mismatch()
     {
-        await using var host = await CentreHost.StartNew();
-        var (scenario, bidder) = await SealingPageSteps.PublishTenderWithBidder(host);
+        var (scenario, bidder) = await SealingPageSteps.StartWithBidder();
+        await using var host = scenario.Host;
         await using var browser = await ChromiumLauncher.OpenScope();
         var user = await SealingPageSteps.OpenSealingPage(browser, host, bidder);
         var page = user.Page;

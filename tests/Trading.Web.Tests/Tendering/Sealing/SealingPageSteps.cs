@@ -29,14 +29,17 @@ internal static class SealingPageSteps
     public static FilePayload Payload(string name, byte[] content) => new() { Name = name, MimeType = "application/octet-stream", Buffer = content };
 
     /// <summary>
-    /// Publishes the default tender, advances the clock into its bidding period and registers one bidder.
+    /// Starts a centre with the default tender, advances the clock into its bidding period and registers one bidder.
     /// </summary>
+    public static async Task<(TenderApiScenario Play, TestUser Bidder)> StartWithBidder(params string[] settings) =>
+        await AddBidder(await TenderApiScenario.Start(settings));
+
+    /// <summary>Does the same on the given centre, for another CA or other terms.</summary>
     public static async Task<(TenderApiScenario Play, TestUser Bidder)> PublishTenderWithBidder(CentreHost host, bool isBlind = false)
     {
         var scenario = new TenderApiScenario(host) { IsBlind = isBlind };
         await scenario.Publish();
-        host.Clock.Advance(TimeSpan.FromHours(2));
-        return (scenario, await scenario.NewBidder(1));
+        return await AddBidder(scenario);
     }
 
     /// <summary>Logs in and opens the sealing page.</summary>
@@ -100,5 +103,11 @@ internal static class SealingPageSteps
     {
         var download = await page.RunAndWaitForDownloadAsync(() => page.ClickAsync(button));
         return Payload(download.SuggestedFilename, await File.ReadAllBytesAsync(await download.PathAsync()));
+    }
+
+    private static async Task<(TenderApiScenario Play, TestUser Bidder)> AddBidder(TenderApiScenario scenario)
+    {
+        scenario.Host.Clock.Advance(TimeSpan.FromHours(2));
+        return (scenario, await scenario.NewBidder(1));
     }
 }
