@@ -16,15 +16,11 @@ internal static class HistoryGrowthBenchmark
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(1);
 
-    private static readonly int[] Sizes =
-    [
-        .. (Environment.GetEnvironmentVariable("TRADING_AGE") ?? "10,100").Split(',')
-            .Select(size => int.Parse(size, CultureInfo.InvariantCulture)).Order(),
-    ];
+    private static readonly string? ChosenSizes = Environment.GetEnvironmentVariable("TRADING_AGE");
 
     public static readonly BenchmarkDefinition Scenario = new("age", "restarts and pages as history grows", Run)
     {
-        Limit = TimeSpan.FromMinutes(10) + TimeSpan.FromSeconds(Sizes[^1]),
+        Limit = TimeSpan.FromMinutes(10) + TimeSpan.FromSeconds(Sizes(isQuick: false)[^1]),
     };
 
     public static readonly BenchmarkDefinition Failover = Scenario with
@@ -39,11 +35,14 @@ internal static class HistoryGrowthBenchmark
         Run = RunRebuild,
     };
 
+    private static int[] Sizes(bool isQuick) =>
+        [.. (ChosenSizes ?? (isQuick ? "2,5" : "10,100")).Split(',').Select(size => int.Parse(size, CultureInfo.InvariantCulture)).Order()];
+
     private static async Task RunRebuild(BenchmarkContext bench, CancellationToken cancellation)
     {
         var centre = new CentreHistoryBuilder(bench.NewFolder("data"));
         await centre.Seed();
-        foreach (var size in Sizes)
+        foreach (var size in Sizes(bench.Quick))
         {
             await Grow(bench, centre, size);
             foreach (var store in (string[])["views", "history", "subscriptions"])
@@ -64,7 +63,7 @@ internal static class HistoryGrowthBenchmark
     {
         await centre.Seed();
         (int Size, List<Sample> Samples)? smaller = null;
-        foreach (var size in Sizes)
+        foreach (var size in Sizes(bench.Quick))
         {
             await Grow(bench, centre, size);
             using (var indexing = await Start(centre))
@@ -174,6 +173,7 @@ internal static class HistoryGrowthBenchmark
             centre.Clock.JumpTo(CentreHistoryBuilder.Deadline.AddSeconds(1));
             await standby.AdvanceClock(centre.Clock.GetUtcNow());
             var (tender, participants) = (centre.Tender, centre.Tender.Cast);
+            await KeepDeadline(tender);
             foreach (var custodian in new[] { participants.Custodians[0], participants.Custodians[2] })
             {
                 await Retry(() => custodian.Client.Login(custodian.Identity));
@@ -185,11 +185,21 @@ internal static class HistoryGrowthBenchmark
             var host = participants.Organisation;
             await host.Client.Login(host.Identity);
             await Retry(() => host.Client.BeginOpening(tender.Id, DemoTenderContext.Lot, participants.Attestation.Encryption, participants.Supervisor.Encryption));
-            bench.Report.Add($"leader killed to opening begun, {Sizes[^1]} tenders", "s", watch.Elapsed.TotalSeconds);
+            bench.Report.Add($"leader killed to opening begun, {Sizes(bench.Quick)[^1]} tenders", "s", watch.Elapsed.TotalSeconds);
         }
 
         Task<ServerProcess> Node(Uri url, string data) => ServerProcess.StartAndWaitUntilIdle(
             centre.Clock, url, [.. centre.Arguments(url, data), ServerProcess.Standby, $"--Lease:Address={url.ToString().TrimEnd('/')}"]);
+    }
+
+    /// <summary>The outage spans the deadline, so bidding closes only after the tenderee has declined to extend it.</summary>
+    private static async Task KeepDeadline(DemoTenderContext tender)
+    {
+        var tenderee = tender.Cast.Tenderee;
+        await Retry(() => tenderee.Client.Login(tenderee.Identity));
+        await DemoTenderContext.WaitUntil(
+            async () => (await tenderee.Client.Tender(tender.Id)).IsDeadlineHeld == true, "the hold on the deadline");
+        await tenderee.Client.Execute(tender.Id, new Grains.Tenders.KeepDeadline("中断未影响投标"));
     }
 
     private static async Task Retry(Func<Task> request)
