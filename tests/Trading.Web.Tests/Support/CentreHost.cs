@@ -112,7 +112,8 @@ internal sealed class CentreHost : IAsyncDisposable
             "--Sessions:Idle=02:00:00", .. settings,
         ];
         var clock = new TestClock(moment ?? Start);
-        configure = (Action<WebApplicationBuilder>)ManualCrlRefreshTrigger.AddTo + SharedHostingServices.AddTo + DelayedSubscriptions.AddTo + configure;
+        configure = (Action<WebApplicationBuilder>)ManualCrlRefreshTrigger.AddTo + SharedHostingServices.AddTo + DelayedSubscriptions.AddTo
+            + FixedDiskSpace.AddTo + configure;
         var app = CentreHostBuilder.Build(args, clock, configure);
         await app.StartAsync();
         return new CentreHost(app, clock, data, args, configure);
