@@ -32,10 +32,12 @@ public sealed class CorrectedBidTests
 
     private static readonly Competition _stillCompetitive = new(true, "两家报价差距明显，仍具有竞争性");
 
-    [Fact]
-    public void A_confirmed_correction_is_the_price_that_is_scored_reported_and_published()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_confirmed_correction_is_the_price_that_is_scored_reported_and_published(bool hasLegacyTerms)
     {
-        var scenario = Decided(Reviewed());
+        var scenario = hasLegacyTerms ? Reviewed().WithLegacyTerms() : Decided(Reviewed());
         var room = EvaluationViews.Of(scenario.State, TestTenderTerms.Lot, CommitteeFixture.MemberActor(1))!;
         Assert.Equal((_openingPrice, _corrected), (room.Corrected.Single().Read, room.Corrected.Single().Price));
         Assert.Equal(["ask_clarification", "close_review"], TasksOf(scenario, 0));
