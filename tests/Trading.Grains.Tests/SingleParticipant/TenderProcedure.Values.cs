@@ -114,18 +114,9 @@ internal sealed partial class TenderProcedure
         return (seat, bidder, item) => item == "plan" ? plans.GetValueOrDefault(bidder, FairScore) : 7 + (seat / 4m);
     }
 
-    private static MatrixVerdicts VerdictsOn(ReviewMatrix matrix, Choices choices)
-    {
-        var failed = choices.Includes("fails") ? choices.Pick("fails", Bidders).Party : (PartyId?)null;
-        var passed =
-            from row in matrix.Rows
-            from bidder in row.Flagged
-            where bidder != failed || row != matrix.Rows[0]
-            select new CellReason(bidder.Value, row.Id, "经核查符合要求");
-        return new(
-            matrix.RowsSm3, matrix.BidsSm3, failed is { } one ? [new(one.Value, matrix.Rows[0].Id, "不符合要求")] : [],
-            [.. passed]);
-    }
+    private static MatrixVerdicts VerdictsOn(ReviewMatrix matrix, Choices choices) => choices.Includes("fails")
+        ? ReviewStatements.Verdicts(matrix, new ReviewFault(choices.Pick("fails", Bidders).Party.Value, matrix.Rows[0].Id, "不符合要求"))
+        : ReviewStatements.Verdicts(matrix);
 
     private IEnumerable<string> EndingGrounds() =>
         LotTerminationRulePack.For(TenderTimeLimitCalculator.FindRulePack(Tender).Kind).Grounds.Select(one => one.Id);

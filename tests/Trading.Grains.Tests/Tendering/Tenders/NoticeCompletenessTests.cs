@@ -1,4 +1,3 @@
-using Trading.Evaluation;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Supervision;
@@ -12,8 +11,7 @@ public sealed class NoticeCompletenessTests
 {
     private static readonly NoticeContact Contact = TestTenderTerms.Contact;
     private static readonly NoticeParticulars Particulars = TestTenderTerms.Documents.Particulars!;
-    private static readonly ContactPlace Office = new("测试路 1 号", "000-00000001");
-    private static readonly ResultNotice Result = new(Office, Office, "测试路 2 号", [new("办公椅", null, "40 把", new Money(38_000))]) { AgencyFee = "定额 3,000 元" };
+    private static readonly ResultNotice Result = ResultNoticeSteps.CompleteNotice;
     private static readonly PublishCandidates Publication = new(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 27, 0, 0));
     private static readonly TenderScenario Registered = ShortlistScenarios.Registered("works/2026").At(TestTenderTerms.Published) with { Law = LawInForce.OfRelease };
 
@@ -79,7 +77,7 @@ public sealed class NoticeCompletenessTests
         Assert.Equal("NoticeIncomplete notice.agency", RefusalOf(evaluated, Tenderee, publication with { Notice = Result with { Agency = null } }));
         Assert.Equal("NoticeIncomplete notice.agency_fee", RefusalOf(evaluated, Tenderee, publication with { Notice = Result with { AgencyFee = null } }));
         Assert.Equal("NoticeIncomplete notice.purchaser", RefusalOf(
-            evaluated, Tenderee, publication with { Notice = Result with { Purchaser = Office with { Contact = "000-00000000" } } }));
+            evaluated, Tenderee, publication with { Notice = Result with { Purchaser = Result.Purchaser with { Contact = "000-00000000" } } }));
         Assert.Null(WarningOf(evaluated.When(Tenderee, publication with { Notice = Result }), "result_gaps"));
         Assert.Equal(1, WarningOf(evaluated.WithLegacyTerms().When(Tenderee, publication), "result_gaps"));
     }

@@ -43,7 +43,7 @@ internal static class ReviewStatements
     }
 
     /// <summary>Fails each fault on its ground's row, and gives a reason for every flagged cell that passes.</summary>
-    private static MatrixVerdicts Verdicts(ReviewMatrix matrix, ImmutableArray<ReviewFault> faults)
+    public static MatrixVerdicts Verdicts(ReviewMatrix matrix, params ImmutableArray<ReviewFault> faults)
     {
         ImmutableArray<CellReason> failed = [.. faults.Select(fault => new CellReason(fault.Bidder, fault.Ground, fault.Reason))];
         var passed =
