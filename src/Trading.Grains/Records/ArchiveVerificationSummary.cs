@@ -46,7 +46,7 @@ public sealed record ArchiveVerificationSummary(bool IsProven, VerificationSumma
         ImmutableArray<VerificationSummaryLine> failures =
         [
             .. results.Where(one => one.IsFailed)
-                .Select(one => new VerificationSummaryLine($"第 {one.Number} 项不成立：“{one.Chinese}”", $"Check {one.Number} could not confirm: \"{one.English}\"")),
+                .Select(one => new VerificationSummaryLine($"第 {one.Number} 项不成立：“{one.Chinese}”", $"Check {one.Number} failed: \"{one.English}\"")),
             .. mismatches,
         ];
         var verdict = failures.IsEmpty ? SummariseConsistent(record, results) : new(false, new(

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
 using Trading.Grains.Records;
@@ -33,6 +34,24 @@ public sealed class ArchiveVerificationSummaryTests
     [Fact]
     public async Task Archive_verification_reports_a_sale_that_was_not_timestamped_until_three_days_later() => Assert.Matches(
         "^Asset sold .* 3 days later", (await Verify(BuildSaleArchive(3, 0, Moments.End.AddDays(3)))).Verdict.CentresWord[0].English);
+
+    [Fact]
+    public async Task A_changed_file_is_reported_as_a_failed_check()
+    {
+        using var changed = new MemoryStream();
+        changed.Write(BuildSaleArchive(offers: 3, unstamped: 0, Moments.End));
+        using (var zip = new ZipArchive(changed, ZipArchiveMode.Update, leaveOpen: true))
+        {
+            using var file = zip.GetEntry(ArchivePaths.PrivateParts)!.Open();
+            file.Seek(0, SeekOrigin.End);
+            file.WriteByte((byte)' ');
+        }
+
+        var (verdict, _) = await Verify(changed.ToArray());
+
+        Assert.False(verdict.IsProven);
+        Assert.Matches(@"^Check \d+ failed: ", verdict.Failures[0].English);
+    }
 
     internal static async Task<(ArchiveVerificationSummary Verdict, List<ArchiveCheckResult> Checks)> Verify(byte[] zip)
     {
