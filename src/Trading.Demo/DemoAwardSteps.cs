@@ -138,7 +138,7 @@ internal static class DemoAwardSteps
         }
 
         await tender.Send(cast.Tenderee, SignAward(tender, winner, price.Fen));
-        await narrator.Step($"招标人签发中标通知：{winner}，{price} 元。", "The tenderee awards the lot.");
+        await narrator.Step($"招标人签发中标通知：{winner}，{price} 元。", $"The tenderee awards the lot to {winner} for {price} yuan.");
         await DemoContract.Run(tender);
         await deposits.RefundAll();
         await Archive(tender);
