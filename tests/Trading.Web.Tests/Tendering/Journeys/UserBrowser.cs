@@ -21,7 +21,7 @@ internal sealed class UserBrowser(IPage page, Uri centre)
 
     private readonly List<(string Act, string Command)> _sent = [];
 
-    private readonly Dictionary<string, (long Second, int Times)> _requestCounts = [];
+    private readonly Dictionary<(string Address, string? Changes), (long Second, int Times)> _requestCounts = [];
 
     private bool _wasDoubleClicked;
 
@@ -312,7 +312,7 @@ internal sealed class UserBrowser(IPage page, Uri centre)
     /// </summary>
     private void InspectRequest(Microsoft.Playwright.IRequest request)
     {
-        DetectRequestLoop(request.Url);
+        DetectRequestLoop(request.Url, DraftChangesOf(request));
         if (request.Method != "POST" || !request.Url.Contains("/acts/", StringComparison.Ordinal) || request.PostData is not { } body)
         {
             return;
@@ -332,15 +332,30 @@ internal sealed class UserBrowser(IPage page, Uri centre)
         }
     }
 
+    /// <summary>
+    /// Returns the changes that a request saves to a draft, or null for any other request. Copying many lots sends
+    /// dozens of different batches to one URL in quick succession, so only repeated changes indicate a loop.
+    /// </summary>
+    private static string? DraftChangesOf(Microsoft.Playwright.IRequest request)
+    {
+        if (!request.Url.EndsWith("/acts/change_fields", StringComparison.Ordinal) || request.PostData is not { } body)
+        {
+            return null;
+        }
+
+        using var sent = JsonDocument.Parse(body);
+        return sent.RootElement.GetProperty("command").GetProperty("changes").GetRawText();
+    }
+
     /// <summary>Detects request loops, which waste battery and server capacity unnoticed.</summary>
-    private void DetectRequestLoop(string address)
+    private void DetectRequestLoop(string address, string? changes)
     {
         var second = Environment.TickCount64 / 1000;
         lock (_requestCounts)
         {
-            var (before, times) = _requestCounts.GetValueOrDefault(address);
+            var (before, times) = _requestCounts.GetValueOrDefault((address, changes));
             times = before == second ? times + 1 : 1;
-            _requestCounts[address] = (second, times);
+            _requestCounts[(address, changes)] = (second, times);
             if (times == RequestLoopThreshold)
             {
                 Errors.Add($"The page asks for {address} without a pause.");
