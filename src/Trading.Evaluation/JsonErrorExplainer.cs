@@ -100,13 +100,35 @@ internal static class JsonErrorExplainer
         }
     }
 
-    private static string DescribeExpected(Type type) =>
-        type.IsEnum ? $"is one of {string.Join(", ", Enum.GetNames(type).Select(JsonNamingPolicy.SnakeCaseLower.ConvertName))}"
-        : type == typeof(Rational) ? "is a number in quotes, such as \"0.02\" or \"2/3\""
-        : type == typeof(Money) ? "is a whole number of fen"
-        : type == typeof(bool) ? "is true or false"
-        : type == typeof(string) ? "is a text in quotes"
-        : "is a whole number";
+    private static string DescribeExpected(Type type)
+    {
+        if (type.IsEnum)
+        {
+            return $"is one of {string.Join(", ", Enum.GetNames(type).Select(JsonNamingPolicy.SnakeCaseLower.ConvertName))}";
+        }
+
+        if (type == typeof(Rational))
+        {
+            return "is a number in quotes, such as \"0.02\" or \"2/3\"";
+        }
+
+        if (type == typeof(Money))
+        {
+            return "is a whole number of fen";
+        }
+
+        if (type == typeof(bool))
+        {
+            return "is true or false";
+        }
+
+        if (type == typeof(string))
+        {
+            return "is a text in quotes";
+        }
+
+        return "is a whole number";
+    }
 
     private static string JoinPath(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 

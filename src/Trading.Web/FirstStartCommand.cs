@@ -101,13 +101,31 @@ internal static class FirstStartCommand
     private static bool IsSamePerson(Certificate one, Certificate other, string centre) =>
         TakenCertificate.Of(one).Name is var name && name == TakenCertificate.Of(other).Name && !name.StartsWith(centre, StringComparison.Ordinal);
 
-    private static string? CheckCertificate(Certificate certificate, CertificateUsage usage, Certificate? centre, Certificate[] issuers, DateTimeOffset now) =>
-        certificate.CreditCode is null ? "No rule finds a credit code in the certificate. Examine it with `trading keys inspect`; "
-            + $"if the code is there, add a rule for its CA to {CreditCodeRules.FileName} in the Centre:Issuers folder."
-        : centre is not null && certificate.CreditCode != centre.CreditCode ? $"The certificate belongs to {certificate.CreditCode}, but the centre's credit code is {centre.CreditCode}."
-        : CitizenIdNumber.IsIn(certificate) ? "The certificate contains an identity number, which archives would publish. Ask the CA for one without it."
-        : CertificateChain.Check(certificate, issuers, now, usage) is { } error ? $"The certificate is not accepted: {error}."
-        : null;
+    private static string? CheckCertificate(Certificate certificate, CertificateUsage usage, Certificate? centre, Certificate[] issuers, DateTimeOffset now)
+    {
+        if (certificate.CreditCode is null)
+        {
+            return "No rule finds a credit code in the certificate. Examine it with `trading keys inspect`; "
+                + $"if the code is there, add a rule for its CA to {CreditCodeRules.FileName} in the Centre:Issuers folder.";
+        }
+
+        if (centre is not null && certificate.CreditCode != centre.CreditCode)
+        {
+            return $"The certificate belongs to {certificate.CreditCode}, but the centre's credit code is {centre.CreditCode}.";
+        }
+
+        if (CitizenIdNumber.IsIn(certificate))
+        {
+            return "The certificate contains an identity number, which archives would publish. Ask the CA for one without it.";
+        }
+
+        if (CertificateChain.Check(certificate, issuers, now, usage) is { } error)
+        {
+            return $"The certificate is not accepted: {error}.";
+        }
+
+        return null;
+    }
 
     private static T? Try<T>(Func<T> read, out string? error)
     {

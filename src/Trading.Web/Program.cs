@@ -12,10 +12,25 @@ static async Task<int> Run(string[] args)
         return await DemoRunner.Run(demo, Console.Out, TimeProvider.System);
     }
 
-    return KeyRotationCommand.IsRequested(args) ? KeyRotationCommand.Run(args, Console.Out, Console.Error, TimeProvider.System)
-        : StorageMaintenanceCommand.IsRequested(args) ? StorageMaintenanceCommand.Run(args, Console.Out, Console.Error, TimeProvider.System)
-        : FirstStartCommand.IsRequested(args) ? FirstStartCommand.Run(args, Console.Out, TimeProvider.System)
-        : RebuildCommand.IsRequested(args)
-        ? await RebuildCommand.Run(args, Console.Out, Console.Error)
-        : await CentreHostBuilder.Run(args);
+    if (KeyRotationCommand.IsRequested(args))
+    {
+        return KeyRotationCommand.Run(args, Console.Out, Console.Error, TimeProvider.System);
+    }
+
+    if (StorageMaintenanceCommand.IsRequested(args))
+    {
+        return StorageMaintenanceCommand.Run(args, Console.Out, Console.Error, TimeProvider.System);
+    }
+
+    if (FirstStartCommand.IsRequested(args))
+    {
+        return FirstStartCommand.Run(args, Console.Out, TimeProvider.System);
+    }
+
+    if (RebuildCommand.IsRequested(args))
+    {
+        return await RebuildCommand.Run(args, Console.Out, Console.Error);
+    }
+
+    return await CentreHostBuilder.Run(args);
 }

@@ -92,8 +92,21 @@ internal sealed class MiddlewareServer(IPEndPoint listen, MiddlewareKeyRing keys
     private HttpStatusCode? GetRejectionStatus(HttpListenerRequest request)
     {
         var protocols = request.Headers["Sec-WebSocket-Protocol"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
-        return !request.IsWebSocketRequest ? HttpStatusCode.UpgradeRequired
-            : !consent.MayConnect(request.Headers["Origin"] ?? "") || !hosts.Contains(request.UserHostName) ? HttpStatusCode.Forbidden
-            : protocols.Contains(SubProtocol, StringComparer.Ordinal) ? null : HttpStatusCode.BadRequest;
+        if (!request.IsWebSocketRequest)
+        {
+            return HttpStatusCode.UpgradeRequired;
+        }
+
+        if (!consent.MayConnect(request.Headers["Origin"] ?? "") || !hosts.Contains(request.UserHostName))
+        {
+            return HttpStatusCode.Forbidden;
+        }
+
+        if (protocols.Contains(SubProtocol, StringComparer.Ordinal))
+        {
+            return null;
+        }
+
+        return HttpStatusCode.BadRequest;
     }
 }

@@ -39,20 +39,70 @@ public sealed record SmsSettings(string Provider, string Endpoint, string KeyId,
     public string? IdOf(SmsTemplate template, string place) => IdIn(Places?.GetValueOrDefault(place), template);
 
     /// <summary>Describes the first unusable setting, starting with its name.</summary>
-    public string? Error(IEnumerable<SmsTemplate> required) =>
-        Provider is not (Aliyun or Tencent) ? "Provider must be aliyun or tencent"
-        : !ProviderHttp.IsEndpoint(Endpoint) ? "Endpoint must be the provider's https address, without a path"
-        : !IsToken(KeyId) ? "KeyId must be the id of the access key"
-        : !IsToken(Secret) ? "Secret must be the secret of the access key, without spaces"
-        : SignName.Length == 0 || SignName.AsSpan().ContainsAny('【', '】') ? "SignName must be the approved signature, without 【】"
-        : Provider == Tencent && !IsToken(AppId) ? "AppId must be the SdkAppId of the SMS application"
-        : !IsToken(Region) ? $"Region must be a region such as {DefaultRegion}"
-        : VariableLength is not (0 or (>= 6 and <= 100)) ? "VariableLength must be 0, or from 6 to 100"
-        : PerSecond is < 1 or > 1000 ? "PerSecond must be from 1 to 1000"
-        : FindInvalidPair(Templates) is { } wrong ? $"Templates has {wrong}"
-        : Places?.Values.Select(FindInvalidPair).FirstOrDefault(one => one is not null) is { } ofPlace ? $"Places has {ofPlace}"
-        : required.FirstOrDefault(template => IdOf(template) is null) is { } missing ? $"Templates must include {missing.Name}=ID"
-        : null;
+    public string? Error(IEnumerable<SmsTemplate> required)
+    {
+        if (Provider is not (Aliyun or Tencent))
+        {
+            return "Provider must be aliyun or tencent";
+        }
+
+        if (!ProviderHttp.IsEndpoint(Endpoint))
+        {
+            return "Endpoint must be the provider's https address, without a path";
+        }
+
+        if (!IsToken(KeyId))
+        {
+            return "KeyId must be the id of the access key";
+        }
+
+        if (!IsToken(Secret))
+        {
+            return "Secret must be the secret of the access key, without spaces";
+        }
+
+        if (SignName.Length == 0 || SignName.AsSpan().ContainsAny('【', '】'))
+        {
+            return "SignName must be the approved signature, without 【】";
+        }
+
+        if (Provider == Tencent && !IsToken(AppId))
+        {
+            return "AppId must be the SdkAppId of the SMS application";
+        }
+
+        if (!IsToken(Region))
+        {
+            return $"Region must be a region such as {DefaultRegion}";
+        }
+
+        if (VariableLength is not (0 or (>= 6 and <= 100)))
+        {
+            return "VariableLength must be 0, or from 6 to 100";
+        }
+
+        if (PerSecond is < 1 or > 1000)
+        {
+            return "PerSecond must be from 1 to 1000";
+        }
+
+        if (FindInvalidPair(Templates) is { } wrong)
+        {
+            return $"Templates has {wrong}";
+        }
+
+        if (Places?.Values.Select(FindInvalidPair).FirstOrDefault(one => one is not null) is { } ofPlace)
+        {
+            return $"Places has {ofPlace}";
+        }
+
+        if (required.FirstOrDefault(template => IdOf(template) is null) is { } missing)
+        {
+            return $"Templates must include {missing.Name}=ID";
+        }
+
+        return null;
+    }
 
     /// <summary>Returns only the provider's name, so that the secret is never printed.</summary>
     public override string ToString() => Provider;

@@ -173,15 +173,28 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
     private BillStandard? Standard(string text)
     {
         var plain = CellText.Heading(text);
-        return plain.Contains("50500-2013", StringComparison.Ordinal) ? BillStandard.Gb2013
-            : plain.Contains("50500-2024", StringComparison.Ordinal) ? BillStandard.Gb2024
-            : !edition.ToleratesVariations ? null
-            : (plain.Contains("2013", StringComparison.Ordinal), plain.Contains("2024", StringComparison.Ordinal)) switch
-            {
-                (true, false) => BillStandard.Gb2013,
-                (false, true) => BillStandard.Gb2024,
-                _ => null,
-            };
+        if (plain.Contains("50500-2013", StringComparison.Ordinal))
+        {
+            return BillStandard.Gb2013;
+        }
+
+        if (plain.Contains("50500-2024", StringComparison.Ordinal))
+        {
+            return BillStandard.Gb2024;
+        }
+
+        if (!edition.ToleratesVariations)
+        {
+            return null;
+        }
+
+        return (
+            plain.Contains("2013", StringComparison.Ordinal), plain.Contains("2024", StringComparison.Ordinal)) switch
+        {
+            (true, false) => BillStandard.Gb2013,
+            (false, true) => BillStandard.Gb2024,
+            _ => null,
+        };
     }
 
     private void AddRow(FormReader form, RunningSums running)

@@ -21,10 +21,20 @@ internal sealed class FormValueReader(
 
     public ReaderEdition Edition => edition;
 
-    public BillText Text(string heading) =>
-        !columns.TryGetValue(heading, out var column) ? _isStrict ? default : BillText.Unknown
-        : !_isStrict && heading == ItemFormLabels.Code ? Code(Text(column))
-        : Text(column);
+    public BillText Text(string heading)
+    {
+        if (!columns.TryGetValue(heading, out var column))
+        {
+            return _isStrict ? default : BillText.Unknown;
+        }
+
+        if (!_isStrict && heading == ItemFormLabels.Code)
+        {
+            return Code(Text(column));
+        }
+
+        return Text(column);
+    }
 
     public BillNumber Number(string heading, bool percent = false) =>
         columns.TryGetValue(heading, out var column) ? Number(column, percent) : _isStrict ? default : BillNumber.Unknown;

@@ -90,11 +90,37 @@ public static class PaperReader
         Span<byte> start = stackalloc byte[1024];
         paper.Position = 0;
         start = start[..paper.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
-        return start is [(byte)'P', (byte)'K', 3, 4, ..] ? ReadPackage(paper, visibleOnly)
-            : start.IndexOf("%PDF-"u8) >= 0 ? (visibleOnly ? PdfTextExtractor.ReadVisible(paper) : Assess(PdfTextExtractor.Read(paper), hasPages: true))
-            : !mayBePlain ? UnreadReason.Damaged
-            : PlainTextDecoder.Read(paper) is not { } text ? UnreadReason.UnsupportedFormat
-            : visibleOnly ? BodyTextExtractor.Of(text, []) : Assess(new PaperText(text, []), hasPages: false);
+        if (start is [(byte)'P', (byte)'K', 3, 4, ..])
+        {
+            return ReadPackage(paper, visibleOnly);
+        }
+
+        if (start.IndexOf("%PDF-"u8) >= 0)
+        {
+            if (visibleOnly)
+            {
+                return PdfTextExtractor.ReadVisible(paper);
+            }
+
+            return Assess(PdfTextExtractor.Read(paper), hasPages: true);
+        }
+
+        if (!mayBePlain)
+        {
+            return UnreadReason.Damaged;
+        }
+
+        if (PlainTextDecoder.Read(paper) is not { } text)
+        {
+            return UnreadReason.UnsupportedFormat;
+        }
+
+        if (visibleOnly)
+        {
+            return BodyTextExtractor.Of(text, []);
+        }
+
+        return Assess(new PaperText(text, []), hasPages: false);
     }
 
     private static PaperReading ReadPackage(Stream paper, bool visibleOnly)
@@ -103,12 +129,29 @@ public static class PaperReader
         {
             using var package = new ZipArchive(paper, ZipArchiveMode.Read, leaveOpen: true);
             var parts = new WorkbookParts(package);
-            return parts.Has("word/document.xml") ? (visibleOnly ? WordTextExtractor.ReadVisible(parts) : Assess(ReadWord(paper), hasPages: false))
-                : !parts.Has(OfdTextExtractor.Root) ? UnreadReason.UnsupportedFormat
-                : package.Entries.Count > MaximumParts
-                    || package.Entries.Where(entry => ExtensionOf(entry.FullName) == ".xml").Sum(entry => (decimal)entry.Length) > MaximumXmlBytes
-                    ? UnreadReason.TooLarge
-                : visibleOnly ? OfdTextExtractor.ReadVisible(parts) : Assess(OfdTextExtractor.Read(parts), hasPages: true);
+            if (parts.Has("word/document.xml"))
+            {
+                return visibleOnly ? WordTextExtractor.ReadVisible(parts) : Assess(ReadWord(paper), hasPages: false);
+            }
+
+            if (!parts.Has(OfdTextExtractor.Root))
+            {
+                return UnreadReason.UnsupportedFormat;
+            }
+
+            if (package.Entries.Count > MaximumParts
+                || package.Entries.Where(entry => ExtensionOf(entry.FullName) == ".xml")
+                    .Sum(entry => (decimal)entry.Length) > MaximumXmlBytes)
+            {
+                return UnreadReason.TooLarge;
+            }
+
+            if (visibleOnly)
+            {
+                return OfdTextExtractor.ReadVisible(parts);
+            }
+
+            return Assess(OfdTextExtractor.Read(parts), hasPages: true);
         }
         catch (Exception e) when (e is InvalidDataException or XmlException or BillLimitException or NotSupportedException or EndOfStreamException)
         {

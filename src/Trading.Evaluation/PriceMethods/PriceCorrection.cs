@@ -81,17 +81,46 @@ public sealed record StatedPrice
     /// <param name="rules">The rules of the tender documents, in order.</param>
     public CorrectedPrice Correct(Money price, ImmutableArray<CorrectionRule> rules) => PriceCorrection.Of(price, this, rules);
 
-    internal MethodFault? Fault() =>
-        Words is not null && !Money.TryParseChinese(Words, out _) ? new MethodFault("words", "is an amount such as 壹佰万元整")
-        : Elsewhere is { Fen: <= 0 } ? new MethodFault("elsewhere_yuan", "is positive")
-        : Sum is { Fen: <= 0 } ? new MethodFault("sum_yuan", "is positive")
-        : Slipped < 0 ? new MethodFault("slipped", "is not negative")
-        : !Lines.IsEmpty && (Sum is not null || Slipped > 0) ? new MethodFault("lines", "stand where no bill was summed")
-        : Lines.Any(line => line.UnitPrice.Sign < 0 || line.Quantity.Sign <= 0 || line.Amount.Fen < 0)
-            ? new MethodFault("lines", "have a positive quantity and no negative price")
-        : Rational.Sum(Lines.Select(line => Rational.Max(line.Exact, line.Amount.InYuan))) > new Rational(Money.MaxFen, 100)
-            ? new MethodFault("lines", "sum to more than any amount here")
-        : null;
+    internal MethodFault? Fault()
+    {
+        if (Words is not null && !Money.TryParseChinese(Words, out _))
+        {
+            return new MethodFault("words", "is an amount such as 壹佰万元整");
+        }
+
+        if (Elsewhere is { Fen: <= 0 })
+        {
+            return new MethodFault("elsewhere_yuan", "is positive");
+        }
+
+        if (Sum is { Fen: <= 0 })
+        {
+            return new MethodFault("sum_yuan", "is positive");
+        }
+
+        if (Slipped < 0)
+        {
+            return new MethodFault("slipped", "is not negative");
+        }
+
+        if (!Lines.IsEmpty && (Sum is not null || Slipped > 0))
+        {
+            return new MethodFault("lines", "stand where no bill was summed");
+        }
+
+        if (Lines.Any(line => line.UnitPrice.Sign < 0 || line.Quantity.Sign <= 0 || line.Amount.Fen < 0))
+        {
+            return new MethodFault("lines", "have a positive quantity and no negative price");
+        }
+
+        if (Rational.Sum(Lines.Select(line => Rational.Max(line.Exact, line.Amount.InYuan)))
+            > new Rational(Money.MaxFen, 100))
+        {
+            return new MethodFault("lines", "sum to more than any amount here");
+        }
+
+        return null;
+    }
 }
 
 /// <summary>A price after arithmetic correction.</summary>

@@ -50,43 +50,132 @@ public static class ScoreTableValidator
         return null;
     }
 
-    private static MethodSentence? ValidateId(string id, string? parent, HashSet<string> seen, Dictionary<string, ScoreSection> sections) =>
-        id.Length is 0 or > 64 ? new("代码须为 1 至 64 个字符", "id has 1 to 64 characters")
-        : !seen.Add(id) ? new("代码重复", "id is there twice")
-        : parent is not null && !sections.ContainsKey(parent) ? new("所属分组不存在", "section must be the id of a section")
-        : ScoreRow.PathOf(parent, sections).Count > MarkMethod.MaxDepth
-            ? new($"分组最多 {MarkMethod.MaxDepth} 层，且不能互相包含", $"sections nest at most {MarkMethod.MaxDepth} deep, without a cycle")
-        : null;
+    private static MethodSentence? ValidateId(string id, string? parent, HashSet<string> seen, Dictionary<string, ScoreSection> sections)
+    {
+        if (id.Length is 0 or > 64)
+        {
+            return new("代码须为 1 至 64 个字符", "id has 1 to 64 characters");
+        }
 
-    private static MethodSentence? ValidateRow(Rational weight, string? name, string? standard) =>
-        weight.Sign <= 0 ? new("权重须大于 0", "weight is positive")
-        : !IsName(name) ? new($"名称不超过 {MaxName} 个字", $"name has 1 to {MaxName} characters")
-        : standard is { Length: 0 or > MaxStandard } ? new($"评分标准不超过 {MaxStandard} 个字", $"standard has 1 to {MaxStandard} characters")
-        : null;
+        if (!seen.Add(id))
+        {
+            return new("代码重复", "id is there twice");
+        }
 
-    private static MethodSentence? ValidateItem(ScoreItem item, MarkMethod method) =>
-        !Enum.IsDefined(item.Group) ? new("类别须为技术或商务", "group is technical or business")
-        : !Enum.IsDefined(item.DecidedBy) ? new("须选择主观分或客观分", "decided_by is members or committee")
-        : item.Claim is not null && item.DecidedBy != ScoreDecider.Committee
-            ? new("只有客观分可以由投标人申报", "claim requires decided_by committee")
-        : item.Choices is { } choices && ValidateChoices(item, choices, Math.Clamp(method.MarkDecimals, 0, 4)) is { } fault ? fault
-        : item.Maximum.Sign < 0 || item.Maximum.Sign == 0 && item.Lowest() >= 0
-            ? new("分值须大于 0；只扣分的评分项填 0", "maximum is positive, or 0 for an item that only deducts")
-        : item.Minimum >= item.Maximum ? new("最低分须低于分值", "minimum must be below maximum")
-        : item.Quantity is { } quantity && ValidateQuantity(item, quantity) is { } malformed ? malformed
-        : item.Demonstration is { } demonstration && (demonstration.AbsentEntry(item) is not { } absent || item.ProblemOf(absent, Math.Clamp(method.MarkDecimals, 0, 4)) is not null)
-            ? new("缺席演示的记分须是本项允许填写的数值", "demonstration.absent must be an entry that the item permits")
-        : null;
+        if (parent is not null && !sections.ContainsKey(parent))
+        {
+            return new("所属分组不存在", "section must be the id of a section");
+        }
 
-    private static MethodSentence? ValidateChoices(ScoreItem item, ImmutableArray<ScoreChoice> choices, int decimals) =>
-        item.Quantity is not null || item.Minimum is not null ? new("分档的评分项不另设数量或最低分", "choices exclude quantity and minimum")
-        : choices.Length is 0 or > MaxChoices || choices.Any(one => one is null || !IsName(one.Label))
-            ? new($"须有 1 至 {MaxChoices} 档，每档名称不超过 {MaxName} 个字", $"choices has 1 to {MaxChoices} entries, with labels of 1 to {MaxName} characters")
-        : choices.Any(one => one.To < one.Points) ? new("每档的上限不得低于下限", "a choice's to must not be below its points")
-        : choices.Any(one => one.Points != one.Points.HalfUp(decimals) || one.To != one.To?.HalfUp(decimals))
-            ? new($"各档最多 {decimals} 位小数", "a choice has more decimals than mark_decimals permits")
-        : choices.Max(one => one.To ?? one.Points) != item.Maximum ? new("最高一档须等于分值", "maximum must equal the highest choice")
-        : null;
+        if (ScoreRow.PathOf(parent, sections).Count > MarkMethod.MaxDepth)
+        {
+            return new(
+                $"分组最多 {MarkMethod.MaxDepth} 层，且不能互相包含",
+                $"sections nest at most {MarkMethod.MaxDepth} deep, without a cycle");
+        }
+
+        return null;
+    }
+
+    private static MethodSentence? ValidateRow(Rational weight, string? name, string? standard)
+    {
+        if (weight.Sign <= 0)
+        {
+            return new("权重须大于 0", "weight is positive");
+        }
+
+        if (!IsName(name))
+        {
+            return new($"名称不超过 {MaxName} 个字", $"name has 1 to {MaxName} characters");
+        }
+
+        if (standard is { Length: 0 or > MaxStandard })
+        {
+            return new($"评分标准不超过 {MaxStandard} 个字", $"standard has 1 to {MaxStandard} characters");
+        }
+
+        return null;
+    }
+
+    private static MethodSentence? ValidateItem(ScoreItem item, MarkMethod method)
+    {
+        if (!Enum.IsDefined(item.Group))
+        {
+            return new("类别须为技术或商务", "group is technical or business");
+        }
+
+        if (!Enum.IsDefined(item.DecidedBy))
+        {
+            return new("须选择主观分或客观分", "decided_by is members or committee");
+        }
+
+        if (item.Claim is not null && item.DecidedBy != ScoreDecider.Committee)
+        {
+            return new("只有客观分可以由投标人申报", "claim requires decided_by committee");
+        }
+
+        if (item.Choices is { } choices
+            && ValidateChoices(item, choices, Math.Clamp(method.MarkDecimals, 0, 4)) is { } fault)
+        {
+            return fault;
+        }
+
+        if (item.Maximum.Sign < 0 || item.Maximum.Sign == 0 && item.Lowest() >= 0)
+        {
+            return new("分值须大于 0；只扣分的评分项填 0", "maximum is positive, or 0 for an item that only deducts");
+        }
+
+        if (item.Minimum >= item.Maximum)
+        {
+            return new("最低分须低于分值", "minimum must be below maximum");
+        }
+
+        if (item.Quantity is { } quantity && ValidateQuantity(item, quantity) is { } malformed)
+        {
+            return malformed;
+        }
+
+        if (item.Demonstration is { } demonstration
+            && (demonstration.AbsentEntry(item) is not { } absent
+                || item.ProblemOf(absent, Math.Clamp(method.MarkDecimals, 0, 4)) is not null))
+        {
+            return new("缺席演示的记分须是本项允许填写的数值", "demonstration.absent must be an entry that the item permits");
+        }
+
+        return null;
+    }
+
+    private static MethodSentence? ValidateChoices(ScoreItem item, ImmutableArray<ScoreChoice> choices, int decimals)
+    {
+        if (item.Quantity is not null || item.Minimum is not null)
+        {
+            return new("分档的评分项不另设数量或最低分", "choices exclude quantity and minimum");
+        }
+
+        if (choices.Length is 0 or > MaxChoices || choices.Any(one => one is null || !IsName(one.Label)))
+        {
+            return new(
+                $"须有 1 至 {MaxChoices} 档，每档名称不超过 {MaxName} 个字",
+                $"choices has 1 to {MaxChoices} entries, with labels of 1 to {MaxName} characters");
+        }
+
+        if (choices.Any(one => one.To < one.Points))
+        {
+            return new("每档的上限不得低于下限", "a choice's to must not be below its points");
+        }
+
+        if (choices.Any(one => one.Points != one.Points.HalfUp(decimals) || one.To != one.To?.HalfUp(decimals)))
+        {
+            return new($"各档最多 {decimals} 位小数", "a choice has more decimals than mark_decimals permits");
+        }
+
+        if (choices.Max(one => one.To ?? one.Points) != item.Maximum)
+        {
+            return new("最高一档须等于分值", "maximum must equal the highest choice");
+        }
+
+        return null;
+    }
 
     private static MethodSentence? ValidateQuantity(ScoreItem item, ScoreQuantity quantity) => quantity switch
     {
@@ -104,22 +193,57 @@ public static class ScoreTableValidator
         _ => new("须填写每单位的分数，或者各名次的得分", "quantity needs a rate other than 0, or else 1 to 100 rank_points or proportional, without base and minimum"),
     };
 
-    private static MethodSentence? ValidateSection(ScoreSection section, ScoreRow? row, MarkMethod method) =>
-        row is null ? new("分组之下须有评分项", "a section must contain an item")
-        : row.Flatten().Any(one => one.Group != row.Group) ? new("同一分组的评分项须属同一类别", "all items of a section must have the same group")
-        : section.Floor >= section.Cap ? new("最低分须低于封顶分", "floor must be below cap")
-        : section.Decimals is < 0 or > 10 ? new("最多保留 10 位小数", "decimals must be from 0 to 10")
-        : section.DropFrom < 3 ? new("去掉最高最低分的起点不少于 3 人", "drop_from must be 3 or more")
-        : section.DropFrom is not null && (method.DropFrom is not null || row.Flatten().Skip(1).Any(one => one.Section?.DropFrom is not null))
-            ? new("最高最低分只能在一个层级去掉", "drop_from may be set on only one level")
-        : section.RankPoints is { } points && !AreRankPoints(points)
-            ? new("各名次的得分须从正数开始，其后不得升高或为负", $"rank_points lists 1 to {MaxChoices} points that start above 0, and neither rise nor are negative")
-        : (section.RankPoints is not null && method is { DropScope: DropScope.PerBidder, DropFrom: not null })
-            || ((section.RankPoints is not null || section.DropFrom is not null) && row.Flatten().Skip(1).Any(one => one.Section?.RankPoints is not null))
-            ? new(
+    private static MethodSentence? ValidateSection(ScoreSection section, ScoreRow? row, MarkMethod method)
+    {
+        if (row is null)
+        {
+            return new("分组之下须有评分项", "a section must contain an item");
+        }
+
+        if (row.Flatten().Any(one => one.Group != row.Group))
+        {
+            return new("同一分组的评分项须属同一类别", "all items of a section must have the same group");
+        }
+
+        if (section.Floor >= section.Cap)
+        {
+            return new("最低分须低于封顶分", "floor must be below cap");
+        }
+
+        if (section.Decimals is < 0 or > 10)
+        {
+            return new("最多保留 10 位小数", "decimals must be from 0 to 10");
+        }
+
+        if (section.DropFrom < 3)
+        {
+            return new("去掉最高最低分的起点不少于 3 人", "drop_from must be 3 or more");
+        }
+
+        if (section.DropFrom is not null
+            && (method.DropFrom is not null || row.Flatten().Skip(1).Any(one => one.Section?.DropFrom is not null)))
+        {
+            return new("最高最低分只能在一个层级去掉", "drop_from may be set on only one level");
+        }
+
+        if (section.RankPoints is { } points && !AreRankPoints(points))
+        {
+            return new(
+                "各名次的得分须从正数开始，其后不得升高或为负",
+                $"rank_points lists 1 to {MaxChoices} points that start above 0, and neither rise nor are negative");
+        }
+
+        if ((section.RankPoints is not null && method is { DropScope: DropScope.PerBidder, DropFrom: not null })
+            || ((section.RankPoints is not null || section.DropFrom is not null)
+                && row.Flatten().Skip(1).Any(one => one.Section?.RankPoints is not null)))
+        {
+            return new(
                 "按名次得分的分组之外，不能再按名次得分或者按合计分去掉最高最低分",
-                "a section with rank_points cannot lie in another such section, or in a total whose extremes are dropped")
-        : null;
+                "a section with rank_points cannot lie in another such section, or in a total whose extremes are dropped");
+        }
+
+        return null;
+    }
 
     private static bool AreRankPoints(ImmutableArray<Rational> points) =>
         points is { Length: <= MaxChoices } and [{ Sign: > 0 }, ..] && points[^1].Sign >= 0 && points.SequenceEqual(points.OrderDescending());

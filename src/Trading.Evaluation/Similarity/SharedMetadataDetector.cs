@@ -74,11 +74,27 @@ internal sealed class SharedMetadataDetector(
     private string CaseOf(ImmutableArray<(int Bidder, PackageFact Fact)> same)
     {
         var kind = same.Min(one => one.Fact.Kind);
-        return !indicators.AllowsForChance ? EvaluationJson.EnumName(kind)
-            : same.Any(one => one.Fact.Kind == FactKind.BrochureImage) ? "common_material"
-            : kind is FactKind.Image or FactKind.Camera && brands.HaveSameBrand(same.Select(one => one.Bidder)) ? OfferedBrands.Case
-            : kind == FactKind.Controller && indicators.IsBidder(same[0].Fact.Value) ? "holding"
-            : EvaluationJson.EnumName(kind);
+        if (!indicators.AllowsForChance)
+        {
+            return EvaluationJson.EnumName(kind);
+        }
+
+        if (same.Any(one => one.Fact.Kind == FactKind.BrochureImage))
+        {
+            return "common_material";
+        }
+
+        if (kind is FactKind.Image or FactKind.Camera && brands.HaveSameBrand(same.Select(one => one.Bidder)))
+        {
+            return OfferedBrands.Case;
+        }
+
+        if (kind == FactKind.Controller && indicators.IsBidder(same[0].Fact.Value))
+        {
+            return "holding";
+        }
+
+        return EvaluationJson.EnumName(kind);
     }
 
     /// <summary>

@@ -76,16 +76,36 @@ public sealed record SimilarityLimits(
     };
 
     /// <summary>Returns the first validation error, or null.</summary>
-    internal string? Fault() =>
-        new[] { SamePriceShare, RatioShare, Similar, Alike, CompanionShare }.Any(share => share.Sign <= 0 || share > 1)
-            ? "a share of the similarity lies above 0 and up to 1"
-        : ProgressionSpread.Sign < 0 || CreatedSeconds < 0 || AddressSeconds < 0 || OwnText < 0
-            ? "a number of the similarity is negative"
-        : new[] { HardwareFrom, SamePriceFrom, SameErrorsFrom, RatioFrom, CompanionFrom }.Any(from => from < 1)
-            ? "a number from which on something counts is at least 1"
-        : ProgressionFrom < 3 ? "a progression has at least three bids"
-        : CommonRun < TextSimilarity.MinRunLength ? $"a common run has at least {TextSimilarity.MinRunLength} characters"
-        : null;
+    internal string? Fault()
+    {
+        if (new[] { SamePriceShare, RatioShare, Similar, Alike, CompanionShare }
+            .Any(share => share.Sign <= 0 || share > 1))
+        {
+            return "a share of the similarity lies above 0 and up to 1";
+        }
+
+        if (ProgressionSpread.Sign < 0 || CreatedSeconds < 0 || AddressSeconds < 0 || OwnText < 0)
+        {
+            return "a number of the similarity is negative";
+        }
+
+        if (new[] { HardwareFrom, SamePriceFrom, SameErrorsFrom, RatioFrom, CompanionFrom }.Any(from => from < 1))
+        {
+            return "a number from which on something counts is at least 1";
+        }
+
+        if (ProgressionFrom < 3)
+        {
+            return "a progression has at least three bids";
+        }
+
+        if (CommonRun < TextSimilarity.MinRunLength)
+        {
+            return $"a common run has at least {TextSimilarity.MinRunLength} characters";
+        }
+
+        return null;
+    }
 
     private static bool Matches(PackageFact fact, string known) => fact.Kind switch
     {

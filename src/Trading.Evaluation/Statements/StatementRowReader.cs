@@ -65,10 +65,30 @@ internal sealed partial class StatementRowReader(
 
     private string? OwnAccount => Digits(Account) is { Length: > 0 } account ? account : null;
 
-    private bool? IsIncoming => NumericFlag is { } flag ? (flag == '1' ? OneIsIncoming : !OneIsIncoming)
-        : layout.Has(Side) ? DirectionOf(Cell(Side).Text)
-        : (OwnAccount ?? titleAccount) is { } own && (own == Digits(PayeeNumber)) != (own == Digits(PayerNumber)) ? own == Digits(PayeeNumber)
-        : layout.Unread.Where(at => row[at].Text.Length == 2).Select(at => DirectionOf(row[at].Text)).FirstOrDefault(one => one is not null);
+    private bool? IsIncoming
+    {
+        get
+        {
+            if (NumericFlag is { } flag)
+            {
+                return flag == '1' ? OneIsIncoming : !OneIsIncoming;
+            }
+
+            if (layout.Has(Side))
+            {
+                return DirectionOf(Cell(Side).Text);
+            }
+
+            if ((OwnAccount ?? titleAccount) is { } own && (own == Digits(PayeeNumber)) != (own == Digits(PayerNumber)))
+            {
+                return own == Digits(PayeeNumber);
+            }
+
+            return layout.Unread.Where(at => row[at].Text.Length == 2)
+                .Select(at => DirectionOf(row[at].Text))
+                .FirstOrDefault(one => one is not null);
+        }
+    }
 
     public StatementRowReader Assuming(bool oneMeansIn) => new(sheet, row, layout, titleAccount, oneMeansIn);
 
@@ -166,12 +186,30 @@ internal sealed partial class StatementRowReader(
             : (credit ?? Money.Zero) + (signedDebits ? debit ?? Money.Zero : -(debit ?? Money.Zero));
     }
 
-    private Money? MoneyOf(StatementField field) =>
-        !layout.Has(field) ? null
-        : !layout.Headings[ColumnOf(field)].TryRead(Cell(field), out var yuan) ? throw Error(StatementFault.AmountWrong, field)
-        : yuan is not { } value ? null
-        : decimal.Round(value, 2) == value ? new Money((long)(value * 100))
-        : throw Error(StatementFault.AmountWrong, field);
+    private Money? MoneyOf(StatementField field)
+    {
+        if (!layout.Has(field))
+        {
+            return null;
+        }
+
+        if (!layout.Headings[ColumnOf(field)].TryRead(Cell(field), out var yuan))
+        {
+            throw Error(StatementFault.AmountWrong, field);
+        }
+
+        if (yuan is not { } value)
+        {
+            return null;
+        }
+
+        if (decimal.Round(value, 2) == value)
+        {
+            return new Money((long)(value * 100));
+        }
+
+        throw Error(StatementFault.AmountWrong, field);
+    }
 
     /// <summary>Returns the field's first filled column, else its first column, else -1.</summary>
     private int ColumnOf(StatementField field) => layout[field].FirstOrDefault(at => row[at].Text.Length > 0, layout[field].FirstOrDefault(-1));

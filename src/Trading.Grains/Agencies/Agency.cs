@@ -25,13 +25,37 @@ public sealed record Agency(PartyId Party, string Name, ImmutableArray<AgencyOff
 
     /// <summary>Returns the first invalid field, or null.</summary>
     /// <param name="today">The current date in Beijing, on which the agency's licences must be valid.</param>
-    internal string? Fault(DateOnly today) =>
-        !IsLine(Name, 100) ? "name"
-        : Capacity is < 1 or > CapacityLimit ? "capacity"
-        : Introduction is not { Length: <= TextLimit } || Introduction.Any(c => char.IsControl(c) && c != '\n') ? "introduction"
-        : Offers.IsDefaultOrEmpty || Offers.Any(offer => offer is null) || Offers.Select(offer => offer.Service).Distinct(StringComparer.Ordinal).Count() < Offers.Length ? "offers"
-        : Offers.FirstOrDefault(offer => !offer.IsWellFormed(today)) is { } wrong ? $"offers.{wrong.Service}"
-        : null;
+    internal string? Fault(DateOnly today)
+    {
+        if (!IsLine(Name, 100))
+        {
+            return "name";
+        }
+
+        if (Capacity is < 1 or > CapacityLimit)
+        {
+            return "capacity";
+        }
+
+        if (Introduction is not { Length: <= TextLimit } || Introduction.Any(c => char.IsControl(c) && c != '\n'))
+        {
+            return "introduction";
+        }
+
+        if (Offers.IsDefaultOrEmpty
+            || Offers.Any(offer => offer is null)
+            || Offers.Select(offer => offer.Service).Distinct(StringComparer.Ordinal).Count() < Offers.Length)
+        {
+            return "offers";
+        }
+
+        if (Offers.FirstOrDefault(offer => !offer.IsWellFormed(today)) is { } wrong)
+        {
+            return $"offers.{wrong.Service}";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether the list of auctioneers is valid. An auction firm must list licensed auctioneers (拍卖法 第十二条); any other

@@ -209,20 +209,77 @@ public sealed record Auction(AuctionId Id)
     public string LotteryId => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Id}.{VoidLotteries + 1}");
 
     /// <summary>Returns the stage at the given time.</summary>
-    public AuctionStage StageAt(DateTimeOffset now) =>
-        Result is AuctionTerminated ? AuctionStage.Terminated
-        : Result is AssetUnsold ? AuctionStage.Unsold
-        : Result is AssetSold ? Default is not null ? AuctionStage.Defaulted : Letter.Count == 2 ? AuctionStage.Confirmed : AuctionStage.Sold
-        : IsPausedAt(now) ? AuctionStage.Paused
-        : Moments is not { } moments || now < moments.Listing ? AuctionStage.Announced
-        : now < moments.Quiet ? AuctionStage.Listing
-        : now < moments.Asking ? AuctionStage.Quiet
-        : Top is null ? AuctionStage.Ended
-        : now < moments.Bidding ? AuctionStage.Asking
-        : (IsAtCeiling ? AtCeiling(now) : HasTimedAuction && now < moments.End ? AuctionStage.Bidding : AuctionStage.Ended) is not AuctionStage.Ended and var stage
-            ? stage
-        : Sealed.AreClosed ? AuctionStage.Reserve
-        : AuctionStage.Ended;
+    public AuctionStage StageAt(DateTimeOffset now)
+    {
+        if (Result is AuctionTerminated)
+        {
+            return AuctionStage.Terminated;
+        }
+
+        if (Result is AssetUnsold)
+        {
+            return AuctionStage.Unsold;
+        }
+
+        if (Result is AssetSold)
+        {
+            if (Default is not null)
+            {
+                return AuctionStage.Defaulted;
+            }
+
+            if (Letter.Count == 2)
+            {
+                return AuctionStage.Confirmed;
+            }
+
+            return AuctionStage.Sold;
+        }
+
+        if (IsPausedAt(now))
+        {
+            return AuctionStage.Paused;
+        }
+
+        if (Moments is not { } moments || now < moments.Listing)
+        {
+            return AuctionStage.Announced;
+        }
+
+        if (now < moments.Quiet)
+        {
+            return AuctionStage.Listing;
+        }
+
+        if (now < moments.Asking)
+        {
+            return AuctionStage.Quiet;
+        }
+
+        if (Top is null)
+        {
+            return AuctionStage.Ended;
+        }
+
+        if (now < moments.Bidding)
+        {
+            return AuctionStage.Asking;
+        }
+
+        if ((IsAtCeiling ? AtCeiling(now)
+            : HasTimedAuction && now < moments.End ? AuctionStage.Bidding
+            : AuctionStage.Ended) is not AuctionStage.Ended and var stage)
+        {
+            return stage;
+        }
+
+        if (Sealed.AreClosed)
+        {
+            return AuctionStage.Reserve;
+        }
+
+        return AuctionStage.Ended;
+    }
 
     /// <summary>Returns the current stage or, during a pause, the stage that was paused.</summary>
     public AuctionStage StageBehindPause(DateTimeOffset now) => IsPausedAt(now) ? (this with { Paused = null }).StageAt(Paused!.At) : StageAt(now);
@@ -304,12 +361,30 @@ public sealed record Auction(AuctionId Id)
         || (LeaderStaysIn && GoingOn.Count == 1 && GoingOn[0] != Incumbent)
         || IsTopOpenToPriority && GoingOn.Any(number => Bidders.TryGetValue(number, out var bidder) && HasPriority(bidder.By.Party));
 
-    private AuctionStage AtCeiling(DateTimeOffset now) =>
-        Contenders.Count < 2 || Lot is not null ? AuctionStage.Ended
-        : Terms!.Ladder.AfterCeiling == CeilingRule.Lottery ? AuctionStage.Lottery
-        : now >= Moments!.End ? AuctionStage.Ended
-        : Terms.Ladder.AfterCeiling == CeilingRule.Quantity ? AuctionStage.Quantity
-        : AuctionStage.FinalOffer;
+    private AuctionStage AtCeiling(DateTimeOffset now)
+    {
+        if (Contenders.Count < 2 || Lot is not null)
+        {
+            return AuctionStage.Ended;
+        }
+
+        if (Terms!.Ladder.AfterCeiling == CeilingRule.Lottery)
+        {
+            return AuctionStage.Lottery;
+        }
+
+        if (now >= Moments!.End)
+        {
+            return AuctionStage.Ended;
+        }
+
+        if (Terms.Ladder.AfterCeiling == CeilingRule.Quantity)
+        {
+            return AuctionStage.Quantity;
+        }
+
+        return AuctionStage.FinalOffer;
+    }
 
     public static Auction Evolve(Auction auction, AuctionEvent @event) =>
         @event.Law is { } law ? @event.Evolve(auction) with { NotedLaws = auction.NotedLaws.Add(law) } : @event.Evolve(auction);

@@ -36,13 +36,29 @@ public static class AuctionResultCalculator
             return Unsold(SingleBidder);
         }
 
-        return BuyerOf(auction) is not { } buyer ? Unsold(NobodyWentOn)
-            : !auction.Bidders[buyer.Number].IsAdmitted ? Unsold(BuyerTurnedAway)
-            : !MeetsReserve(auction, buyer.Price) ? Unsold(BelowReserve)
-            : new AssetSold(buyer.Number, auction.Bidders[buyer.Number].By.Party, auction.Terms.TotalOf(buyer.Price), auction.Top.Quantity)
-            {
-                At = act.ReceivedAt, By = act.Actor, UnitPrice = auction.Terms.Basis is null ? null : buyer.Price,
-            };
+        if (BuyerOf(auction) is not { } buyer)
+        {
+            return Unsold(NobodyWentOn);
+        }
+
+        if (!auction.Bidders[buyer.Number].IsAdmitted)
+        {
+            return Unsold(BuyerTurnedAway);
+        }
+
+        if (!MeetsReserve(auction, buyer.Price))
+        {
+            return Unsold(BelowReserve);
+        }
+
+        return new AssetSold(
+            buyer.Number,
+            auction.Bidders[buyer.Number].By.Party,
+            auction.Terms.TotalOf(buyer.Price),
+            auction.Top.Quantity)
+        {
+            At = act.ReceivedAt, By = act.Actor, UnitPrice = auction.Terms.Basis is null ? null : buyer.Price,
+        };
 
         AssetUnsold Unsold(string cause) => new(cause) { At = act.ReceivedAt, By = act.Actor };
     }
@@ -55,11 +71,27 @@ public static class AuctionResultCalculator
         // If no other bidder goes on to compete, the leading bidder wins, even when the price has reached the ceiling.
         // Its offer is binding (拍卖法 第三十六条).
         var isUncontested = auction.RulesAtAnnouncement.HasStandingOffers ? contenders.IsEmpty : top.IsOfListing && contenders.Count < 2;
-        return !auction.IsAtCeiling || isUncontested ? (top.Number, top.Price)
-            : contenders.IsEmpty ? null
-            : contenders.Count == 1 ? (contenders[0], top.Price)
-            : auction.Sealed.Best(auction.Terms!.Ladder.AfterCeiling) is { } best ? (best.Number, best.Price!.Value)
-            : (auction.Lot?.Number ?? top.Number, top.Price);
+        if (!auction.IsAtCeiling || isUncontested)
+        {
+            return (top.Number, top.Price);
+        }
+
+        if (contenders.IsEmpty)
+        {
+            return null;
+        }
+
+        if (contenders.Count == 1)
+        {
+            return (contenders[0], top.Price);
+        }
+
+        if (auction.Sealed.Best(auction.Terms!.Ladder.AfterCeiling) is { } best)
+        {
+            return (best.Number, best.Price!.Value);
+        }
+
+        return (auction.Lot?.Number ?? top.Number, top.Price);
     }
 
     /// <summary>Whether there is an admitted winner whose price meets the reserve price.</summary>

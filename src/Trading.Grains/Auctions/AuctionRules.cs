@@ -68,14 +68,42 @@ public sealed class AuctionRules : IDecider<Auction, AuctionCommand, AuctionEven
     private static Refusal? Check(Auction state, CommandEnvelope<AuctionCommand> act)
     {
         var (entry, stage) = (CommandDefinition.Of(act.Command.GetType()), state.StageAt(act.ReceivedAt));
-        return act.Command is AnnounceAuction && state.Announced is not null ? AuctionRefusal.AuctionAnnouncedAlready
-            : act.Command is not AnnounceAuction && state.Announced is null ? AuctionRefusal.AuctionUnknown
-            : !entry.By.Roles.Contains(act.Actor.Role) ? AuctionRefusal.AuctionRoleOther.With("role", act.Actor.Role)
-            : AuctioneerRules.CheckParty(state, act) is { } outsider ? outsider
-            : state.Announced is { } announced && CentreRefusal.Check(announced.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : state.Stop?.Check(act) is { } stopped ? stopped
-            : !entry.IsAllowedIn(stage) ? AuctionRefusal.AuctionStageOther.With("stage", stage)
-            : null;
+        if (act.Command is AnnounceAuction && state.Announced is not null)
+        {
+            return AuctionRefusal.AuctionAnnouncedAlready;
+        }
+
+        if (act.Command is not AnnounceAuction && state.Announced is null)
+        {
+            return AuctionRefusal.AuctionUnknown;
+        }
+
+        if (!entry.By.Roles.Contains(act.Actor.Role))
+        {
+            return AuctionRefusal.AuctionRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (AuctioneerRules.CheckParty(state, act) is { } outsider)
+        {
+            return outsider;
+        }
+
+        if (state.Announced is { } announced && CentreRefusal.Check(announced.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (state.Stop?.Check(act) is { } stopped)
+        {
+            return stopped;
+        }
+
+        if (!entry.IsAllowedIn(stage))
+        {
+            return AuctionRefusal.AuctionStageOther.With("stage", stage);
+        }
+
+        return null;
     }
 
     /// <summary>The stages with a short countdown, in which bidders have minutes rather than days to act.</summary>

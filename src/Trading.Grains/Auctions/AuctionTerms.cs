@@ -127,25 +127,98 @@ public sealed record AuctionTerms(
     public Digest ToDigest() => Digest.Of(CanonicalJson.Write(JsonSerializer.SerializeToElement(this, GrainJson.Options)));
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    internal string? Fault() =>
-        AuctionRulePack.Find(Pack) is null ? "pack"
-        : Asset.Name is not { Length: > 0 } || !RecordForm.NameText.Matches(Asset.Name) || !RecordForm.IsParagraph(Asset.Name) ? "name"
-        : Asset.Description.IsDefault || Asset.Description.Length > RecordLimits.Paragraphs || !Asset.Description.All(RecordForm.IsParagraph) ? "description"
-        : Asset.Files.IsDefault || Asset.Files.Length > ListLimit || !Asset.Files.All(file => RecordForm.IsParagraph(file.Name)) ? "files"
-        : !CreditCode.IsValid(Seller.Value) ? "seller"
-        : Ladder.Fault(IsReverse) is { } ladder ? ladder
-        : Deposit < Money.Zero ? "deposit"
-        : Times.Fault() is { } times ? times
-        : ListingEnd.AddSeconds(-Times.QuietSeconds) <= ListingStart ? "listing_end"
-        : Priority.IsDefault || Priority.Length > ListLimit || Priority.Distinct().Count() != Priority.Length
+    internal string? Fault()
+    {
+        if (AuctionRulePack.Find(Pack) is null)
+        {
+            return "pack";
+        }
+
+        if (Asset.Name is not { Length: > 0 }
+            || !RecordForm.NameText.Matches(Asset.Name)
+            || !RecordForm.IsParagraph(Asset.Name))
+        {
+            return "name";
+        }
+
+        if (Asset.Description.IsDefault
+            || Asset.Description.Length > RecordLimits.Paragraphs
+            || !Asset.Description.All(RecordForm.IsParagraph))
+        {
+            return "description";
+        }
+
+        if (Asset.Files.IsDefault
+            || Asset.Files.Length > ListLimit
+            || !Asset.Files.All(file => RecordForm.IsParagraph(file.Name)))
+        {
+            return "files";
+        }
+
+        if (!CreditCode.IsValid(Seller.Value))
+        {
+            return "seller";
+        }
+
+        if (Ladder.Fault(IsReverse) is { } ladder)
+        {
+            return ladder;
+        }
+
+        if (Deposit < Money.Zero)
+        {
+            return "deposit";
+        }
+
+        if (Times.Fault() is { } times)
+        {
+            return times;
+        }
+
+        if (ListingEnd.AddSeconds(-Times.QuietSeconds) <= ListingStart)
+        {
+            return "listing_end";
+        }
+
+        if (Priority.IsDefault || Priority.Length > ListLimit || Priority.Distinct().Count() != Priority.Length
             // A right of first refusal cannot be combined with a price ceiling. Once the ceiling is reached there is no
             // leading price to match, and a lottery would bypass the right.
-            || !Priority.IsEmpty && (Ladder.Ceiling is not null || IsReverse) ? "priority"
-        : Keepers is null != !(HasReserve || Ladder.HasFinalOffers) || Keepers is { } keepers && !AuctionKeyShareHolders.AreValidHolders(keepers) ? "keepers"
-        : Basis?.IsValid() == false || !IsWithinLimit(Ladder.Ceiling ?? Ladder.Start) ? "basis"
-        : Pack.StartsWith("lease/", StringComparison.Ordinal) && Basis?.LeaseMonths is null ? "lease_months"
-        : ApplicationDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds) ? "application_deadline"
-        : DepositDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds) ? "deposit_deadline"
-        : CureDays is < 1 or > DemandPerformance.MaximumDays ? "cure_days"
-        : null;
+            || !Priority.IsEmpty && (Ladder.Ceiling is not null || IsReverse))
+        {
+            return "priority";
+        }
+
+        if (Keepers is null != !(HasReserve || Ladder.HasFinalOffers)
+            || Keepers is { } keepers && !AuctionKeyShareHolders.AreValidHolders(keepers))
+        {
+            return "keepers";
+        }
+
+        if (Basis?.IsValid() == false || !IsWithinLimit(Ladder.Ceiling ?? Ladder.Start))
+        {
+            return "basis";
+        }
+
+        if (Pack.StartsWith("lease/", StringComparison.Ordinal) && Basis?.LeaseMonths is null)
+        {
+            return "lease_months";
+        }
+
+        if (ApplicationDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds))
+        {
+            return "application_deadline";
+        }
+
+        if (DepositDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds))
+        {
+            return "deposit_deadline";
+        }
+
+        if (CureDays is < 1 or > DemandPerformance.MaximumDays)
+        {
+            return "cure_days";
+        }
+
+        return null;
+    }
 }

@@ -61,11 +61,33 @@ public sealed record AuctionTimes(
     }
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    internal string? Fault() =>
-        QuietSeconds is < 0 or > SecondsPerDay ? "quiet_seconds"
-        : AskingSeconds is < 10 or > SecondsPerDay ? "asking_seconds"
-        : TimerSeconds is < 10 or > SecondsPerDay ? "timer_seconds"
-        : ExtendWithinSeconds < 0 || ExtendWithinSeconds > TimerSeconds ? "extend_within_seconds"
-        : LongestSeconds < 0 || LongestSeconds > 0 && LongestSeconds < TimerSeconds ? "longest_seconds"
-        : null;
+    internal string? Fault()
+    {
+        if (QuietSeconds is < 0 or > SecondsPerDay)
+        {
+            return "quiet_seconds";
+        }
+
+        if (AskingSeconds is < 10 or > SecondsPerDay)
+        {
+            return "asking_seconds";
+        }
+
+        if (TimerSeconds is < 10 or > SecondsPerDay)
+        {
+            return "timer_seconds";
+        }
+
+        if (ExtendWithinSeconds < 0 || ExtendWithinSeconds > TimerSeconds)
+        {
+            return "extend_within_seconds";
+        }
+
+        if (LongestSeconds < 0 || LongestSeconds > 0 && LongestSeconds < TimerSeconds)
+        {
+            return "longest_seconds";
+        }
+
+        return null;
+    }
 }

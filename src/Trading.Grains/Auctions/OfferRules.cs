@@ -135,11 +135,23 @@ internal static class OfferRules
     private static DateTimeOffset? DeadlineAfter(Auction state, DateTimeOffset at, Money price)
     {
         var (moments, times) = (state.Moments!, state.Terms!.Times);
-        return state.StageAt(at) == AuctionStage.Listing ? null
-            : price == state.Terms.Ladder.Ceiling && !state.IsAtCeiling ? at + times.Asking
-            // The countdown has been extended to make up for an outage. An offer received during that outage keeps the
-            // extended end time, because recalculating it could shorten the countdown.
-            : times.PausesWhenDown && at < state.Interrupted?.Outage?.Until ? moments.End
-            : times.Moved(moments.End, at, moments.Latest);
+        if (state.StageAt(at) == AuctionStage.Listing)
+        {
+            return null;
+        }
+
+        if (price == state.Terms.Ladder.Ceiling && !state.IsAtCeiling)
+        {
+            return at + times.Asking;
+        }
+
+        // The countdown has been extended to make up for an outage. An offer received during that outage keeps the
+        // extended end time, because recalculating it could shorten the countdown.
+        if (times.PausesWhenDown && at < state.Interrupted?.Outage?.Until)
+        {
+            return moments.End;
+        }
+
+        return times.Moved(moments.End, at, moments.Latest);
     }
 }

@@ -82,14 +82,27 @@ public sealed record PriceLadder(
     internal Refusal? Check(Money price, Money? top, bool isReverse)
     {
         var distance = isReverse ? Start - price : price - Start;
-        return distance < Money.Zero || price <= Money.Zero
-                ? AuctionRefusal.OfferBeyondStart.With("start", Start)
-            : Ceiling < price ? AuctionRefusal.OfferAboveCeiling.With("ceiling", Ceiling)
-            : top is { } last && (isReverse ? last - price : price - last) < Step && !IsLastStep(price, last)
-                ? AuctionRefusal.OfferNotBetter.With("top", last).With("next", Next(top, isReverse))
-            : WholeSteps && distance.Fen % Step.Fen != 0 && price != Ceiling
-                ? AuctionRefusal.OfferNotWholeStep.With("step", Step).With("next", Next(top, isReverse))
-            : null;
+        if (distance < Money.Zero || price <= Money.Zero)
+        {
+            return AuctionRefusal.OfferBeyondStart.With("start", Start);
+        }
+
+        if (Ceiling < price)
+        {
+            return AuctionRefusal.OfferAboveCeiling.With("ceiling", Ceiling);
+        }
+
+        if (top is { } last && (isReverse ? last - price : price - last) < Step && !IsLastStep(price, last))
+        {
+            return AuctionRefusal.OfferNotBetter.With("top", last).With("next", Next(top, isReverse));
+        }
+
+        if (WholeSteps && distance.Fen % Step.Fen != 0 && price != Ceiling)
+        {
+            return AuctionRefusal.OfferNotWholeStep.With("step", Step).With("next", Next(top, isReverse));
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -105,21 +118,67 @@ public sealed record PriceLadder(
         // The next price is one step from the last price, even if that is not a whole number of steps from the starting
         // price. Calculate with integer fen, because adding a step to a price from an old event could overflow Money.
         var next = isReverse ? last.Fen - Step.Fen : last.Fen + Step.Fen;
-        return isReverse ? next > 0 ? new Money(next) : null
-            : last == Ceiling ? null
-            : Ceiling?.Fen < next ? Ceiling
-            : next <= Highest.Fen ? new Money(next) : null;
+        if (isReverse)
+        {
+            return next > 0 ? new Money(next) : null;
+        }
+
+        if (last == Ceiling)
+        {
+            return null;
+        }
+
+        if (Ceiling?.Fen < next)
+        {
+            return Ceiling;
+        }
+
+        if (next <= Highest.Fen)
+        {
+            return new Money(next);
+        }
+
+        return null;
     }
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    internal string? Fault(bool isReverse) =>
-        Start <= Money.Zero || Start > Highest ? "start"
-        : StepPercent is { } percent && !IsPercent(percent) ? "step_percent"
-        : Step <= Money.Zero || (isReverse ? Step >= Start : Step > Highest - Start) || StepPercent is { } share && Step != AmountOf(Start, share) ? "step"
-        : Ceiling is { } ceiling && (isReverse || ceiling <= Start || ceiling > Highest) ? "ceiling"
-        : (QuantityStep is not null) != (Ceiling is not null && AfterCeiling == CeilingRule.Quantity) || QuantityStep is <= 0 or > HighestQuantity ? "quantity_step"
-        : QuantityUnit is { } unit && (QuantityStep is null || !IsUnit(unit)) ? "quantity_unit"
-        : null;
+    internal string? Fault(bool isReverse)
+    {
+        if (Start <= Money.Zero || Start > Highest)
+        {
+            return "start";
+        }
+
+        if (StepPercent is { } percent && !IsPercent(percent))
+        {
+            return "step_percent";
+        }
+
+        if (Step <= Money.Zero
+            || (isReverse ? Step >= Start : Step > Highest - Start)
+            || StepPercent is { } share && Step != AmountOf(Start, share))
+        {
+            return "step";
+        }
+
+        if (Ceiling is { } ceiling && (isReverse || ceiling <= Start || ceiling > Highest))
+        {
+            return "ceiling";
+        }
+
+        if ((QuantityStep is not null) != (Ceiling is not null && AfterCeiling == CeilingRule.Quantity)
+            || QuantityStep is <= 0 or > HighestQuantity)
+        {
+            return "quantity_step";
+        }
+
+        if (QuantityUnit is { } unit && (QuantityStep is null || !IsUnit(unit)))
+        {
+            return "quantity_unit";
+        }
+
+        return null;
+    }
 
     internal static bool IsUnit(string name) =>
         name.Length is > 0 and <= UnitLimit && !name.Any(char.IsControl) && name == name.Trim();

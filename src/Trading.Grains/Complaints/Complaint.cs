@@ -80,17 +80,58 @@ public sealed record Complaint(ComplaintId Id)
     /// <summary>The recorded administrative reviews (行政复议) and lawsuits (行政诉讼).</summary>
     public ImmutableArray<ReviewNoted> Reviews { get; init; } = [];
 
-    public ComplaintStage Stage =>
-        IsAnonymous ? ComplaintStage.Clue
-        : Published is not null ? ComplaintStage.Published
-        : Ruling is not null ? ComplaintStage.Decided
-        : Refused is not null ? ComplaintStage.Refused
-        : PassedOn is not null ? ComplaintStage.PassedOn
-        : IsEnded ? ComplaintStage.Withdrawn
-        : Examinations is [.., { EndedAt: null }] ? ComplaintStage.Examining
-        : Accepted is not null ? ComplaintStage.Investigating
-        : Correction is not null && CorrectedAt is null ? ComplaintStage.Correcting
-        : ComplaintStage.Reviewing;
+    public ComplaintStage Stage
+    {
+        get
+        {
+            if (IsAnonymous)
+            {
+                return ComplaintStage.Clue;
+            }
+
+            if (Published is not null)
+            {
+                return ComplaintStage.Published;
+            }
+
+            if (Ruling is not null)
+            {
+                return ComplaintStage.Decided;
+            }
+
+            if (Refused is not null)
+            {
+                return ComplaintStage.Refused;
+            }
+
+            if (PassedOn is not null)
+            {
+                return ComplaintStage.PassedOn;
+            }
+
+            if (IsEnded)
+            {
+                return ComplaintStage.Withdrawn;
+            }
+
+            if (Examinations is [.., { EndedAt: null }])
+            {
+                return ComplaintStage.Examining;
+            }
+
+            if (Accepted is not null)
+            {
+                return ComplaintStage.Investigating;
+            }
+
+            if (Correction is not null && CorrectedAt is null)
+            {
+                return ComplaintStage.Correcting;
+            }
+
+            return ComplaintStage.Reviewing;
+        }
+    }
 
     /// <summary>Whether the user is a supervisor at the authority that decides the complaint.</summary>
     public bool IsAuthority(Actor actor) => actor.Role == Role.Supervisor && (Matter?.Authority is { } authority ? authority == actor.Party : actor.Serves(Matter?.Centre));

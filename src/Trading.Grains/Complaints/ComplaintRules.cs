@@ -31,13 +31,33 @@ public sealed class ComplaintRules : IDecider<Complaint, ComplaintCommand, Compl
     {
         var entry = CommandDefinition.Of(act.Command.GetType());
         var isLetter = act.Command is LetterCommand;
-        return !entry.By.Roles.Contains(act.Actor.Role) ? ComplaintRefusal.NotThisPerson.With("role", act.Actor.Role)
-            : isLetter && state.Matter is not null ? ComplaintRefusal.ComplaintKnown
-            // Do not reveal that the complaint exists to a caller who may not see it.
-            : !isLetter && !state.IsOpenTo(act.Actor) ? ComplaintRefusal.ComplaintUnknown
-            : !isLetter && !entry.IsAllowedIn(state.Stage) ? ComplaintRefusal.ComplaintElsewhere.With("stage", state.Stage)
-            : ExceedsDocumentLimit(state, act) ? ComplaintRefusal.TooManyPapers
-            : act.Command.Decide(state, act);
+        if (!entry.By.Roles.Contains(act.Actor.Role))
+        {
+            return ComplaintRefusal.NotThisPerson.With("role", act.Actor.Role);
+        }
+
+        if (isLetter && state.Matter is not null)
+        {
+            return ComplaintRefusal.ComplaintKnown;
+        }
+
+        // Do not reveal that the complaint exists to a caller who may not see it.
+        if (!isLetter && !state.IsOpenTo(act.Actor))
+        {
+            return ComplaintRefusal.ComplaintUnknown;
+        }
+
+        if (!isLetter && !entry.IsAllowedIn(state.Stage))
+        {
+            return ComplaintRefusal.ComplaintElsewhere.With("stage", state.Stage);
+        }
+
+        if (ExceedsDocumentLimit(state, act))
+        {
+            return ComplaintRefusal.TooManyPapers;
+        }
+
+        return act.Command.Decide(state, act);
     }
 
     /// <summary>Returns the names of the commands that the user can currently send for this complaint.</summary>

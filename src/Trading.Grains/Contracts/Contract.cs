@@ -110,9 +110,23 @@ public sealed record Contract(ContractId Id)
     /// 逾期利率: the daily interest rate for late payment; null if neither the contract nor the law sets one. A small or
     /// medium firm gets at least the legal minimum if a rate was agreed, and the statutory rate if none was.
     /// </summary>
-    public Rational? LateRate => Firm is not { IsSmall: true } ? Payer?.LateRate
-        : Payer?.LateRate is { } agreed ? IsLateRateLow ? ContractPack.LeastLateRate(SignedOn!.Value) : agreed
-        : Basis.Law.Limit(ContractRuleIds.LateInterest)?.AtLeast;
+    public Rational? LateRate
+    {
+        get
+        {
+            if (Firm is not { IsSmall: true })
+            {
+                return Payer?.LateRate;
+            }
+
+            if (Payer?.LateRate is { } agreed)
+            {
+                return IsLateRateLow ? ContractPack.LeastLateRate(SignedOn!.Value) : agreed;
+            }
+
+            return Basis.Law.Limit(ContractRuleIds.LateInterest)?.AtLeast;
+        }
+    }
 
     /// <summary>
     /// Whether the agreed late-payment rate is below the legal minimum for a small or medium enterprise.

@@ -37,15 +37,45 @@ public sealed class ContractRules : IDecider<Contract, ContractCommand, Contract
         return ContractFacts.Of(after) is var facts && facts == after.Told ? noted : noted.Add(new ContractTold(facts) { At = act.ReceivedAt, By = act.Actor });
     }
 
-    private static Decision<ContractEvent> AuthoriseAndDecide(Contract state, CommandEnvelope<ContractCommand> act) =>
-        !CommandDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role) ? ContractRefusal.ContractRoleOther.With("role", act.Actor.Role)
-        : act.Command is EnterContract ? state.Entered is null ? act.Command.Decide(state, act) : ContractRefusal.ContractEnteredAlready
-        : state.Entered is null ? ContractRefusal.ContractUnknown
-        : act.Command.IsOfParties && !state.IsParty(act.Actor) ? ContractRefusal.ContractPartyOther
-        : CentreRefusal.Check(state.Basis.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-        : state.Ended is not null && !act.Command.IsAfterEnd ? ContractRefusal.ContractHasEnded
-        : act.Command.Performs(state) && CheckPerformance(state, act.Actor) is { } held ? held
-        : act.Command.Decide(state, act);
+    private static Decision<ContractEvent> AuthoriseAndDecide(Contract state, CommandEnvelope<ContractCommand> act)
+    {
+        if (!CommandDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role))
+        {
+            return ContractRefusal.ContractRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (act.Command is EnterContract)
+        {
+            return state.Entered is null ? act.Command.Decide(state, act) : ContractRefusal.ContractEnteredAlready;
+        }
+
+        if (state.Entered is null)
+        {
+            return ContractRefusal.ContractUnknown;
+        }
+
+        if (act.Command.IsOfParties && !state.IsParty(act.Actor))
+        {
+            return ContractRefusal.ContractPartyOther;
+        }
+
+        if (CentreRefusal.Check(state.Basis.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (state.Ended is not null && !act.Command.IsAfterEnd)
+        {
+            return ContractRefusal.ContractHasEnded;
+        }
+
+        if (act.Command.Performs(state) && CheckPerformance(state, act.Actor) is { } held)
+        {
+            return held;
+        }
+
+        return act.Command.Decide(state, act);
+    }
 
     /// <summary>
     /// Refuses a command that carries out the contract while it is suspended or cancelled. Callers who are neither

@@ -90,11 +90,33 @@ public sealed record Deposit(PartyId Party, Money Amount, string Reference, Date
     /// reference names the contract. Such a refund is therefore reported as <c>SetOff</c>.
     /// </summary>
     [JsonIgnore]
-    public DepositStatus Status => IsForfeited ? DepositStatus.Forfeited
-        : Taken is not null || Returned?.Contains(" 用于合同 ", StringComparison.Ordinal) == true ? DepositStatus.SetOff
-        : Returned is not null ? DepositStatus.Refunded
-        : IsFrozen ? DepositStatus.Frozen
-        : DepositStatus.Held;
+    public DepositStatus Status
+    {
+        get
+        {
+            if (IsForfeited)
+            {
+                return DepositStatus.Forfeited;
+            }
+
+            if (Taken is not null || Returned?.Contains(" 用于合同 ", StringComparison.Ordinal) == true)
+            {
+                return DepositStatus.SetOff;
+            }
+
+            if (Returned is not null)
+            {
+                return DepositStatus.Refunded;
+            }
+
+            if (IsFrozen)
+            {
+                return DepositStatus.Frozen;
+            }
+
+            return DepositStatus.Held;
+        }
+    }
 
     /// <summary>The amount that can be refunded to the payer now.</summary>
     [JsonIgnore]

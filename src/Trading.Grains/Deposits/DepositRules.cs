@@ -24,12 +24,30 @@ public sealed class DepositRules : IDecider<DepositRegisterState, DepositCommand
     /// Calls <c>decide</c> with the party's deposit. Returns a refusal instead if there is no deposit, or if it was
     /// already refunded, forfeited or credited towards the price.
     /// </summary>
-    internal static Decision<DepositEvent> DecideForDeposit(DepositRegisterState state, PartyId party, Func<Deposit, Decision<DepositEvent>> decide) =>
-        !state.Deposits.TryGetValue(party, out var deposit) ? DepositRefusal.DepositUnknown
-        : deposit.Returned is not null ? DepositRefusal.DepositReturnedAlready
-        : deposit.IsForfeited ? DepositRefusal.DepositIsForfeited
-        : deposit.Taken is not null ? DepositRefusal.DepositIsSetOff
-        : decide(deposit);
+    internal static Decision<DepositEvent> DecideForDeposit(DepositRegisterState state, PartyId party, Func<Deposit, Decision<DepositEvent>> decide)
+    {
+        if (!state.Deposits.TryGetValue(party, out var deposit))
+        {
+            return DepositRefusal.DepositUnknown;
+        }
+
+        if (deposit.Returned is not null)
+        {
+            return DepositRefusal.DepositReturnedAlready;
+        }
+
+        if (deposit.IsForfeited)
+        {
+            return DepositRefusal.DepositIsForfeited;
+        }
+
+        if (deposit.Taken is not null)
+        {
+            return DepositRefusal.DepositIsSetOff;
+        }
+
+        return decide(deposit);
+    }
 
     internal static bool IsReference(string? text) => text is { Length: > 0 and <= ReferenceLimit } && !text.Any(char.IsControl);
 }

@@ -19,11 +19,25 @@ public sealed record PayOutDeposit(PartyId Party, string Reference) : DepositCom
     /// </summary>
     public bool? IsInLedger { get; init; }
 
-    internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act) =>
-        !DepositRules.IsReference(Reference) ? DepositRefusal.DepositMalformed
-        : book.Deposits.GetValueOrDefault(Party) is not { AwaitsPayout: true } ? DepositRefusal.NothingToPayOut
-        : IsInLedger == true ? DepositRefusal.PayoutInLedger
-        : new DepositPaidOut(Party, Reference) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act)
+    {
+        if (!DepositRules.IsReference(Reference))
+        {
+            return DepositRefusal.DepositMalformed;
+        }
+
+        if (book.Deposits.GetValueOrDefault(Party) is not { AwaitsPayout: true })
+        {
+            return DepositRefusal.NothingToPayOut;
+        }
+
+        if (IsInLedger == true)
+        {
+            return DepositRefusal.PayoutInLedger;
+        }
+
+        return new DepositPaidOut(Party, Reference) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A forfeited or set-off deposit was transferred to the seller or treasury (划转保证金).</summary>

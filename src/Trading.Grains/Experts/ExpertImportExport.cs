@@ -181,15 +181,47 @@ public static class ExpertImportExport
     /// Returns the heading of the row's first invalid column, or null. A row that gives a certificate must also give a
     /// party id.
     /// </summary>
-    private static string? FindInvalidColumn(TableRow row) =>
-        !IsId<ExpertNumber>(row[Number]) ? Number
-        : row[Party].Length + row[Key].Length > 0 && !IsId<PartyId>(row[Party]) ? Party
-        : row[Key].Length > 0 && !Digest.TryParse(row[Key].ToLowerInvariant(), out _) ? Key
-        : row[Employer].Length > 0 && !IsId<PartyId>(UserInputParser.NormalizeCreditCode(row[Employer])) ? Employer
-        : new[] { Certified, Trained }.FirstOrDefault(day => row[day].Length > 0 && TableDay.Read(row[day]) is null) is { } wrong ? wrong
-        : ExpertOf(row) is var expert && !expert.Specialties.All(Expert.IsSpecialty) || expert.Specialties.IsEmpty ? Specialties
-        : !expert.HasPlainTexts ? new[] { Name, Title, Phone }.FirstOrDefault(text => !Expert.IsLine(ToSingleLine(row[text]))) ?? Specialties
-        : null;
+    private static string? FindInvalidColumn(TableRow row)
+    {
+        if (!IsId<ExpertNumber>(row[Number]))
+        {
+            return Number;
+        }
+
+        if (row[Party].Length + row[Key].Length > 0 && !IsId<PartyId>(row[Party]))
+        {
+            return Party;
+        }
+
+        if (row[Key].Length > 0 && !Digest.TryParse(row[Key].ToLowerInvariant(), out _))
+        {
+            return Key;
+        }
+
+        if (row[Employer].Length > 0 && !IsId<PartyId>(UserInputParser.NormalizeCreditCode(row[Employer])))
+        {
+            return Employer;
+        }
+
+        if (new[] { Certified, Trained }.FirstOrDefault(day => row[day].Length > 0 && TableDay.Read(row[day]) is null)
+            is { } wrong)
+        {
+            return wrong;
+        }
+
+        if (ExpertOf(row) is var expert && !expert.Specialties.All(Expert.IsSpecialty) || expert.Specialties.IsEmpty)
+        {
+            return Specialties;
+        }
+
+        if (!expert.HasPlainTexts)
+        {
+            return new[] { Name, Title, Phone }.FirstOrDefault(text => !Expert.IsLine(ToSingleLine(row[text])))
+                ?? Specialties;
+        }
+
+        return null;
+    }
 
     private static Expert ExpertOf(TableRow row) => new(
         ExpertNumber.Create(row[Number]), row[Party].Length == 0 ? default : PartyId.Create(row[Party]),

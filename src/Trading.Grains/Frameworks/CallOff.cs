@@ -49,11 +49,33 @@ public sealed record CallOff(int Number, PartyId Purchaser, LotId Item, int Quan
     public BoughtOutside? Outside { get; init; }
 
     [JsonIgnore]
-    public CallOffStage Stage => Outside is not null ? CallOffStage.Outside
-        : Ended is not null ? CallOffStage.Ended
-        : SignedAt is not null ? CallOffStage.Signed
-        : Award is not null ? CallOffStage.Awarded
-        : CallOffStage.Bidding;
+    public CallOffStage Stage
+    {
+        get
+        {
+            if (Outside is not null)
+            {
+                return CallOffStage.Outside;
+            }
+
+            if (Ended is not null)
+            {
+                return CallOffStage.Ended;
+            }
+
+            if (SignedAt is not null)
+            {
+                return CallOffStage.Signed;
+            }
+
+            if (Award is not null)
+            {
+                return CallOffStage.Awarded;
+            }
+
+            return CallOffStage.Bidding;
+        }
+    }
 
     /// <summary>
     /// 成交金额: the awarded unit price times the quantity; null before the award. The result is clamped to

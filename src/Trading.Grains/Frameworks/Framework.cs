@@ -84,11 +84,25 @@ public sealed record Framework(FrameworkId Id)
     [JsonIgnore]
     public DateTimeOffset Ends => BeijingDay.EndOf(Terms.Until).ToUniversalTime();
 
-    public FrameworkStage StageAt(DateTimeOffset now) =>
-        Summary is not null ? FrameworkStage.Summarised
-        : now >= Ends ? FrameworkStage.Expired
-        : BeijingDay.Of(now) < Terms.From ? FrameworkStage.Entering
-        : FrameworkStage.InForce;
+    public FrameworkStage StageAt(DateTimeOffset now)
+    {
+        if (Summary is not null)
+        {
+            return FrameworkStage.Summarised;
+        }
+
+        if (now >= Ends)
+        {
+            return FrameworkStage.Expired;
+        }
+
+        if (BeijingDay.Of(now) < Terms.From)
+        {
+            return FrameworkStage.Entering;
+        }
+
+        return FrameworkStage.InForce;
+    }
 
     /// <summary>
     /// Whether the user acts for the framework agreement's organiser (征集人), either directly or through its agency.

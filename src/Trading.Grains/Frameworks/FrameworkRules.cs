@@ -24,14 +24,43 @@ public sealed class FrameworkRules : IDecider<Framework, FrameworkCommand, Frame
     private static Refusal? Check(Framework state, CommandEnvelope<FrameworkCommand> act)
     {
         var entry = CommandDefinition.Of(act.Command.GetType());
-        return !entry.By.Roles.Contains(act.Actor.Role) ? FrameworkRefusal.FrameworkRoleOther.With("role", act.Actor.Role)
-            : act.Command is BeginFramework ? state.Begun is null ? null : FrameworkRefusal.FrameworkBegunAlready
-            : state.Begun is null ? FrameworkRefusal.FrameworkUnknown
-            : act.Command.IsOfOrganiser && !state.IsOrganiser(act.Actor) ? FrameworkRefusal.FrameworkPartyOther
-            : CentreRefusal.Check(state.Begun.Centre, act.Actor) is { } elsewhere ? elsewhere
-            : act.Command.IsHeld && state.Stop is { } stop ? FrameworkRefusal.FrameworkHeld.With("notice", stop.Notice)
-            : entry.IsAllowedIn(state.StageAt(act.ReceivedAt)) ? null
-            : FrameworkRefusal.FrameworkStageOther.With("from", FormatDate(state.Terms.From)).With("until", FormatDate(state.Terms.Until));
+        if (!entry.By.Roles.Contains(act.Actor.Role))
+        {
+            return FrameworkRefusal.FrameworkRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (act.Command is BeginFramework)
+        {
+            return state.Begun is null ? null : FrameworkRefusal.FrameworkBegunAlready;
+        }
+
+        if (state.Begun is null)
+        {
+            return FrameworkRefusal.FrameworkUnknown;
+        }
+
+        if (act.Command.IsOfOrganiser && !state.IsOrganiser(act.Actor))
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (CentreRefusal.Check(state.Begun.Centre, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        if (act.Command.IsHeld && state.Stop is { } stop)
+        {
+            return FrameworkRefusal.FrameworkHeld.With("notice", stop.Notice);
+        }
+
+        if (entry.IsAllowedIn(state.StageAt(act.ReceivedAt)))
+        {
+            return null;
+        }
+
+        return FrameworkRefusal.FrameworkStageOther.With("from", FormatDate(state.Terms.From))
+            .With("until", FormatDate(state.Terms.Until));
     }
 
     /// <summary>Returns a refusal unless the caller signed this digest for this framework agreement.</summary>

@@ -55,28 +55,105 @@ public sealed record FrameworkTerms(
         }
 
         var months = (int)pack.Limit(IsOfGoods ? FrameworkRuleIds.TermOfGoods : FrameworkRuleIds.TermOfServices).AtMost!.Value.Floor();
-        return !pack.Grounds.Any(ground => ground.Id == Ground && ground.IsOpen == isOpen) ? FrameworkRefusal.FrameworkGroundUnknown
-            : Until >= From.AddMonths(months) && LongerBecause is null ? FrameworkRefusal.FrameworkTermTooLong.With("latest", FrameworkRules.FormatDate(From.AddMonths(months).AddDays(-1)))
-            : isOpen && Way != CallOffWay.Direct ? FrameworkRefusal.OpenFrameworkIsDirect
-            : MayBuyOutside && (isOpen || !IsOfGoods) ? FrameworkRefusal.OutsideNotAllowed
-            : null;
+        if (!pack.Grounds.Any(ground => ground.Id == Ground && ground.IsOpen == isOpen))
+        {
+            return FrameworkRefusal.FrameworkGroundUnknown;
+        }
+
+        if (Until >= From.AddMonths(months) && LongerBecause is null)
+        {
+            return FrameworkRefusal.FrameworkTermTooLong.With(
+                "latest", FrameworkRules.FormatDate(From.AddMonths(months).AddDays(-1)));
+        }
+
+        if (isOpen && Way != CallOffWay.Direct)
+        {
+            return FrameworkRefusal.OpenFrameworkIsDirect;
+        }
+
+        if (MayBuyOutside && (isOpen || !IsOfGoods))
+        {
+            return FrameworkRefusal.OutsideNotAllowed;
+        }
+
+        return null;
     }
 
-    private string? FindInvalidField(DateOnly today) =>
-        !FrameworkRules.IsLine(Name) ? "name"
-        : !FrameworkRules.IsLine(Plan) ? "plan"
-        : From < today || From > today.AddYears(1) ? "from"
-        : Until < From || Until >= From.AddYears(FrameworkLimits.Years) ? "until"
-        : !Enum.IsDefined(Way) ? "way"
-        : !FrameworkRules.IsPrice(Largest) ? "largest"
-        : !FrameworkRules.IsLine(Scope) ? "scope"
-        : !FrameworkRules.IsLine(Contact) ? "contact"
-        : Document == default ? "document"
-        : Items.IsDefaultOrEmpty || Items.Length > FrameworkLimits.Items || !Items.All(IsValidItem) || Items.DistinctBy(item => item.Id).Count() < Items.Length ? "items"
-        : Items.Any(item => item.Ceiling > Largest) ? "largest"
-        : Purchasers is { } named && (named.IsDefaultOrEmpty || named.Length > FrameworkLimits.Purchasers || !named.All(one => CreditCode.IsValid(one.Value))) ? "purchasers"
-        : LongerBecause is not null && !FrameworkRules.IsLine(LongerBecause) ? "longer_because"
-        : null;
+    private string? FindInvalidField(DateOnly today)
+    {
+        if (!FrameworkRules.IsLine(Name))
+        {
+            return "name";
+        }
+
+        if (!FrameworkRules.IsLine(Plan))
+        {
+            return "plan";
+        }
+
+        if (From < today || From > today.AddYears(1))
+        {
+            return "from";
+        }
+
+        if (Until < From || Until >= From.AddYears(FrameworkLimits.Years))
+        {
+            return "until";
+        }
+
+        if (!Enum.IsDefined(Way))
+        {
+            return "way";
+        }
+
+        if (!FrameworkRules.IsPrice(Largest))
+        {
+            return "largest";
+        }
+
+        if (!FrameworkRules.IsLine(Scope))
+        {
+            return "scope";
+        }
+
+        if (!FrameworkRules.IsLine(Contact))
+        {
+            return "contact";
+        }
+
+        if (Document == default)
+        {
+            return "document";
+        }
+
+        if (Items.IsDefaultOrEmpty
+            || Items.Length > FrameworkLimits.Items
+            || !Items.All(IsValidItem)
+            || Items.DistinctBy(item => item.Id).Count() < Items.Length)
+        {
+            return "items";
+        }
+
+        if (Items.Any(item => item.Ceiling > Largest))
+        {
+            return "largest";
+        }
+
+        if (Purchasers is { } named
+            && (named.IsDefaultOrEmpty
+                || named.Length > FrameworkLimits.Purchasers
+                || !named.All(one => CreditCode.IsValid(one.Value))))
+        {
+            return "purchasers";
+        }
+
+        if (LongerBecause is not null && !FrameworkRules.IsLine(LongerBecause))
+        {
+            return "longer_because";
+        }
+
+        return null;
+    }
 
     private static bool IsValidItem(FrameworkItem? item) => item is { Id.Value: not null, Unit.Length: <= FrameworkLimits.Unit }
         && FrameworkRules.IsLine(item.Name) && FrameworkRules.IsLine(item.Unit) && FrameworkRules.IsLine(item.Need) && FrameworkRules.IsPrice(item.Ceiling);

@@ -34,11 +34,25 @@ public abstract record DocumentPlan(StreamId Stream)
     public DocumentPlan Apply(RecordedEvent recorded, LawInForce law) => Evolve(recorded, law) with { Version = recorded.Version };
 
     /// <summary>Derives a document's status from the current facts.</summary>
-    public DocumentStatus StatusOf(PlannedDocument document) =>
-        document.Withdrawal is not null ? DocumentStatus.Withdrawn
-        : document.ReplacedBy is not null ? DocumentStatus.Corrected
-        : document.IsPending ? DocumentStatus.Pending
-        : StatusOfLatest(document);
+    public DocumentStatus StatusOf(PlannedDocument document)
+    {
+        if (document.Withdrawal is not null)
+        {
+            return DocumentStatus.Withdrawn;
+        }
+
+        if (document.ReplacedBy is not null)
+        {
+            return DocumentStatus.Corrected;
+        }
+
+        if (document.IsPending)
+        {
+            return DocumentStatus.Pending;
+        }
+
+        return StatusOfLatest(document);
+    }
 
     /// <summary>
     /// Returns the latest amendment that follows the given notice or amendment, or null. The given document remains

@@ -85,10 +85,24 @@ public static class FollowerNotifications
             Matter = tender.Id.Value,
         }.With("name", tender.Name).With("tender", tender.Id.Value).WithDeadline(opening);
 
-    private static DateTimeOffset? OpeningOf(TenderView tender, LotView lot) =>
-        lot.Failure is not null || tender.IsDeadlineSuspended || tender.IsDeadlineHeld == true
-            || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening)) ? null
-        : lot.Opening is null ? lot.NewOpening ?? tender.Schedule?.Opening
-        : lot.FirstOpening is null ? lot.SecondOpening
-        : null;
+    private static DateTimeOffset? OpeningOf(TenderView tender, LotView lot)
+    {
+        if (lot.Failure is not null || tender.IsDeadlineSuspended || tender.IsDeadlineHeld == true
+            || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening)))
+        {
+            return null;
+        }
+
+        if (lot.Opening is null)
+        {
+            return lot.NewOpening ?? tender.Schedule?.Opening;
+        }
+
+        if (lot.FirstOpening is null)
+        {
+            return lot.SecondOpening;
+        }
+
+        return null;
+    }
 }

@@ -56,12 +56,30 @@ internal static class AdministratorReplacementRules
     /// <summary>Removes an administrator replacement request from the party once it has been decided.</summary>
     public static Party RemoveRequest(Party party, int number) => party with { Replacements = [.. party.Replacements.Where(one => one.Number != number)] };
 
-    private static Refusal? CheckSuccessor(PartyView party, CommandEnvelope<PartyCommand> act, Role office, Digest successor) =>
-        party.Live(successor) is not { } next ? SuccessorUnknown.With("certificate", successor)
-        : !next.IsPerson ? NotAPerson
-        : !next.IsGoodAt(act.ReceivedAt) ? CertificateEnded.With("ended", next.NotAfter)
-        : next.Roles.Contains(office) ? RoleHeld.With("role", office)
-        : RoleRules.CheckSeparationOfDuties(party, next, office);
+    private static Refusal? CheckSuccessor(PartyView party, CommandEnvelope<PartyCommand> act, Role office, Digest successor)
+    {
+        if (party.Live(successor) is not { } next)
+        {
+            return SuccessorUnknown.With("certificate", successor);
+        }
+
+        if (!next.IsPerson)
+        {
+            return NotAPerson;
+        }
+
+        if (!next.IsGoodAt(act.ReceivedAt))
+        {
+            return CertificateEnded.With("ended", next.NotAfter);
+        }
+
+        if (next.Roles.Contains(office))
+        {
+            return RoleHeld.With("role", office);
+        }
+
+        return RoleRules.CheckSeparationOfDuties(party, next, office);
+    }
 }
 
 /// <summary>Base type of administrator changes. The sender must hold an administrator role in this party.</summary>

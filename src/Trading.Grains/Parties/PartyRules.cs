@@ -16,11 +16,25 @@ public sealed class PartyRules : IDecider<Party, PartyCommand, PartyEvent>
 
     public static Party Evolve(Party state, PartyEvent @event) => AbsenceCoverRules.WithoutExpiredCovers(@event.Evolve(state), @event.At);
 
-    public static Decision<PartyEvent> Decide(Party state, CommandEnvelope<PartyCommand> act) =>
-        !MaySend(state, act) ? PartyRefusal.NotThisActor.With("role", act.Actor.Role)
-        : act.Command is RegisterParty && state.IsRegistered ? PartyRefusal.AlreadyRegistered
-        : act.Command is not (RegisterParty or BindCertificate) && !state.IsRegistered ? PartyRefusal.NotRegistered
-        : act.Command.Decide(AbsenceCoverRules.WithoutExpiredCovers(state, act.ReceivedAt), act);
+    public static Decision<PartyEvent> Decide(Party state, CommandEnvelope<PartyCommand> act)
+    {
+        if (!MaySend(state, act))
+        {
+            return PartyRefusal.NotThisActor.With("role", act.Actor.Role);
+        }
+
+        if (act.Command is RegisterParty && state.IsRegistered)
+        {
+            return PartyRefusal.AlreadyRegistered;
+        }
+
+        if (act.Command is not (RegisterParty or BindCertificate) && !state.IsRegistered)
+        {
+            return PartyRefusal.NotRegistered;
+        }
+
+        return act.Command.Decide(AbsenceCoverRules.WithoutExpiredCovers(state, act.ReceivedAt), act);
+    }
 
     /// <summary>
     /// Whether the caller may send the command to this party. If the command is open to <c>Role.Public</c>, the caller

@@ -89,10 +89,22 @@ public static class RoleRules
             return OneDepartmentOnly.With("held", string.Join(", ", holder.Roles));
         }
 
-        return !isOffice || actor.Role == Role.Platform ? null
-            : !holder.IsGoodAt(at) ? CertificateEnded.With("ended", holder.NotAfter)
-            : party.Holders(role, at).Any() ? AdministratorsTogether.With("role", role)
-            : null;
+        if (!isOffice || actor.Role == Role.Platform)
+        {
+            return null;
+        }
+
+        if (!holder.IsGoodAt(at))
+        {
+            return CertificateEnded.With("ended", holder.NotAfter);
+        }
+
+        if (party.Holders(role, at).Any())
+        {
+            return AdministratorsTogether.With("role", role);
+        }
+
+        return null;
     }
 
     /// <summary>Returns null if the caller may revoke the role; otherwise returns the refusal.</summary>
@@ -121,13 +133,35 @@ public static class RoleRules
             : null;
     }
 
-    private static Refusal? CheckHolder(PartyView party, Actor actor, Digest certificate, Role role) =>
-        party.Live(certificate) is not { } holder ? CertificateUnknown.With("certificate", certificate)
-        : role is Role.Public or Role.Platform or Role.Bidder || !Enum.IsDefined(role) ? RoleNotGrantable.With("role", role)
-        : actor.Certificate == certificate ? SelfGrant
-        : holder.Cover is not null ? CoverInForce
-        : holder.IsPerson ? null
-        : NotAPerson;
+    private static Refusal? CheckHolder(PartyView party, Actor actor, Digest certificate, Role role)
+    {
+        if (party.Live(certificate) is not { } holder)
+        {
+            return CertificateUnknown.With("certificate", certificate);
+        }
+
+        if (role is Role.Public or Role.Platform or Role.Bidder || !Enum.IsDefined(role))
+        {
+            return RoleNotGrantable.With("role", role);
+        }
+
+        if (actor.Certificate == certificate)
+        {
+            return SelfGrant;
+        }
+
+        if (holder.Cover is not null)
+        {
+            return CoverInForce;
+        }
+
+        if (holder.IsPerson)
+        {
+            return null;
+        }
+
+        return NotAPerson;
+    }
 
     /// <summary>Returns the administrator role that would be vacant without this certificate, or null.</summary>
     private static Role? FindVacatedRole(PartyView party, CertificateView held, DateTimeOffset at) =>

@@ -140,13 +140,24 @@ public static class ArchiveReceiptMatcher
 
         // If a bid was withdrawn, the archive omits the body of its submission event. The receipt can then be compared
         // only with the event's digest.
-        return found.Body is null ? null
-            : statement is null
-            ? "the receipt is for a bid, but the archived event that it refers to is not a bid submission"
-            : stated.Bidder == bidder.Value && stated.Version == version && stated.SubmissionSm3 == statement.Sm3()
-                && stated.Parts.Select(p => (p.Part, p.FileSm3, p.FileSize)).SequenceEqual(parts.Select(p => (p.Part, p.File, p.Size)))
-                    ? null
-                    : "the receipt's bidder, version, statement or files differ from the submission in the archive";
+        if (found.Body is null)
+        {
+            return null;
+        }
+
+        if (statement is null)
+        {
+            return "the receipt is for a bid, but the archived event that it refers to is not a bid submission";
+        }
+
+        if (stated.Bidder == bidder.Value && stated.Version == version && stated.SubmissionSm3 == statement.Sm3()
+            && stated.Parts.Select(p => (p.Part, p.FileSm3, p.FileSize))
+                .SequenceEqual(parts.Select(p => (p.Part, p.File, p.Size))))
+        {
+            return null;
+        }
+
+        return "the receipt's bidder, version, statement or files differ from the submission in the archive";
     }
 
     private static bool IsOffer(AuctionEvent? @event, Digest offer) => @event switch

@@ -104,7 +104,28 @@ public sealed record WarningThreshold(decimal? Over = null, decimal? From = null
     public decimal Value => Over ?? From ?? Under ?? To ?? 0;
 
     /// <summary>The comparison symbol shown before the threshold: &gt;, ≥, &lt; or ≤.</summary>
-    public string Sign => Over is not null ? ">" : From is not null ? "≥" : Under is not null ? "<" : "≤";
+    public string Sign
+    {
+        get
+        {
+            if (Over is not null)
+            {
+                return ">";
+            }
+
+            if (From is not null)
+            {
+                return "≥";
+            }
+
+            if (Under is not null)
+            {
+                return "<";
+            }
+
+            return "≤";
+        }
+    }
 
     /// <summary>Whether exactly one threshold is set.</summary>
     internal bool IsValid => new[] { Over, From, Under, To }.Count(bound => bound is not null) == 1;

@@ -47,10 +47,22 @@ public sealed record DrawnNames(string Draw, ImmutableArray<DrawnName> Names, Im
     public string? Fault(DrawRecord record, DrawOutcome outcome)
     {
         var places = outcome.Indices.Concat(outcome.Reserves);
-        return Draw != record.Draw ? $"the list belongs to another draw, {Draw}"
-            : Names.IsDefault || !Names.Select(name => name.Index).SequenceEqual(places) ? "the list does not match the drawn positions in their order"
-            : Names.FirstOrDefault(name => !IsInPool(name, record)) is { } invalid ? $"the name at position {invalid.Index} has no valid proof of inclusion in the pool"
-            : null;
+        if (Draw != record.Draw)
+        {
+            return $"the list belongs to another draw, {Draw}";
+        }
+
+        if (Names.IsDefault || !Names.Select(name => name.Index).SequenceEqual(places))
+        {
+            return "the list does not match the drawn positions in their order";
+        }
+
+        if (Names.FirstOrDefault(name => !IsInPool(name, record)) is { } invalid)
+        {
+            return $"the name at position {invalid.Index} has no valid proof of inclusion in the pool";
+        }
+
+        return null;
     }
 
     /// <summary>

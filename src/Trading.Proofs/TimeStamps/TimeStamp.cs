@@ -97,10 +97,22 @@ public sealed class TimeStamp
             return "it brings no certificate for time stamps";
         }
 
-        return !certificate.HeldAt(At) ? string.Create(CultureInfo.InvariantCulture, $"the certificate of {Service} did not hold at {At:O}")
-            : !MalformedInputGuard.Check(() => TimestampSignatureVerifier.Verifies(_data, certificate.Parsed), false) ? "its signature does not hold"
-            : roots is not null && !roots.Contains(certificate) && !ChainsToRoot([certificate], roots) ? $"{Service} is no service that is known here"
-            : null;
+        if (!certificate.HeldAt(At))
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"the certificate of {Service} did not hold at {At:O}");
+        }
+
+        if (!MalformedInputGuard.Check(() => TimestampSignatureVerifier.Verifies(_data, certificate.Parsed), false))
+        {
+            return "its signature does not hold";
+        }
+
+        if (roots is not null && !roots.Contains(certificate) && !ChainsToRoot([certificate], roots))
+        {
+            return $"{Service} is no service that is known here";
+        }
+
+        return null;
     }
 
     /// <summary>

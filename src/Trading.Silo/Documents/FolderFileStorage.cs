@@ -41,9 +41,28 @@ internal sealed class FolderFileStorage : IFileStorage
 
     public string Quarantine => Path.Combine(Home, "quarantine");
 
-    public string? Mark => !_isShared ? DataDirectoryMarker
-        : !Directory.Exists(_root) ? throw new InvalidDataException($"There is no folder {_root}. Mount or create it. Nothing was changed.")
-        : File.Exists(MarkFile) ? File.ReadAllText(MarkFile) : null;
+    public string? Mark
+    {
+        get
+        {
+            if (!_isShared)
+            {
+                return DataDirectoryMarker;
+            }
+
+            if (!Directory.Exists(_root))
+            {
+                throw new InvalidDataException($"There is no folder {_root}. Mount or create it. Nothing was changed.");
+            }
+
+            if (File.Exists(MarkFile))
+            {
+                return File.ReadAllText(MarkFile);
+            }
+
+            return null;
+        }
+    }
 
     private string Home => _home ?? (_isShared ? NumberedFolders().LastOrDefault(path => File.Exists(MarkerPathIn(path))) : null) ?? _root;
 

@@ -77,18 +77,41 @@ internal sealed class NationalPlatformDestination(
     /// Returns the stream of the tender or auction that must be reported because of this event; null if the event
     /// triggers no report.
     /// </summary>
-    public StreamId? SubjectOf(RecordedEvent recorded) =>
-        recorded.Stream.KeyOf(TenderGrain.Kind) is not null ? ReportedEventTypes.TriggersReport(recorded.Type) ? recorded.Stream : null
-        : recorded.Stream.KeyOf(AuctionGrain.Kind) is not null ? ReportedEventTypes.IsAuctionEvent(recorded.Type) ? recorded.Stream : null
-        : recorded.Stream.KeyOf(IParticularsGrain.Kind) is { } stated ? AuctionParticularsKey.Of(stated) is { } sale ? Of(sale) : StreamId.Of(TenderGrain.Kind, stated)
-        : recorded.Stream.KeyOf(ICodeGrain.Kind) is not null ? EventCodec<DealCodeEvent>.Instance.Decode(recorded) switch
+    public StreamId? SubjectOf(RecordedEvent recorded)
+    {
+        if (recorded.Stream.KeyOf(TenderGrain.Kind) is not null)
         {
-            CodeAssigned { Subject.Tender: { } coded } => Of(coded),
-            CodeAssigned { Subject.Auction: { } coded } => Of(coded),
-            _ => null,
+            return ReportedEventTypes.TriggersReport(recorded.Type) ? recorded.Stream : null;
         }
-        : ReportedEventTypes.IsContractEvent(recorded.Type) && ((ContractTold)EventCodec<ContractEvent>.Instance.Decode(recorded)).Facts.Tender is { } signed ? Of(signed)
-        : null;
+
+        if (recorded.Stream.KeyOf(AuctionGrain.Kind) is not null)
+        {
+            return ReportedEventTypes.IsAuctionEvent(recorded.Type) ? recorded.Stream : null;
+        }
+
+        if (recorded.Stream.KeyOf(IParticularsGrain.Kind) is { } stated)
+        {
+            return AuctionParticularsKey.Of(stated) is { } sale ? Of(sale) : StreamId.Of(TenderGrain.Kind, stated);
+        }
+
+        if (recorded.Stream.KeyOf(ICodeGrain.Kind) is not null)
+        {
+            return EventCodec<DealCodeEvent>.Instance.Decode(recorded) switch
+            {
+                CodeAssigned { Subject.Tender: { } coded } => Of(coded),
+                CodeAssigned { Subject.Auction: { } coded } => Of(coded),
+                _ => null,
+            };
+        }
+
+        if (ReportedEventTypes.IsContractEvent(recorded.Type)
+            && ((ContractTold)EventCodec<ContractEvent>.Instance.Decode(recorded)).Facts.Tender is { } signed)
+        {
+            return Of(signed);
+        }
+
+        return null;
+    }
 
     private static StreamId? Of(TenderId tender) => StreamId.Of(TenderGrain.Kind, tender.Value);
 

@@ -97,15 +97,44 @@ public sealed record MessageOptions
     internal string? Error()
     {
         const string Prefix = Trading.Silo.Feeds.Webhooks.WebhookCaller.SecretPrefix;
-        return Smtp.Length > 0 && !IsUrl(Smtp, "smtp", "smtps") ? "Smtp should be smtps://host:465 or smtp://host:587"
-            : Smtp.Length > 0 && ContactAddressParser.Read(MessageChannel.Email, From) is null ? "From should be one e-mail address"
-            : Gateway.Length > 0 && !IsUrl(Gateway, "http", "https") ? "Gateway should be an https or http address"
-            : Gateway.Length > 0 && !(GatewaySecret.StartsWith(Prefix, StringComparison.Ordinal)
-                && System.Buffers.Text.Base64.IsValid(GatewaySecret.AsSpan(Prefix.Length), out var bytes) && bytes >= 24) ? "GatewaySecret should be whsec_ and at least 24 bytes in base64"
-            : Patience <= TimeSpan.Zero || Patience > TimeSpan.FromHours(1) ? "Patience should be more than nothing and at most an hour"
-            : SmtpIssuers.Length > 0 && SmtpCertificateValidator.ReadIssuers(SmtpIssuers).Count == 0 ? "SmtpIssuers must be a readable file of CA certificates"
-            : Sms()?.Error([Connectors.Messaging.SmsTemplates.Code, Connectors.Messaging.SmsTemplates.Notice]) is { } error ? $"Sms{error}"
-            : WeComError();
+        if (Smtp.Length > 0 && !IsUrl(Smtp, "smtp", "smtps"))
+        {
+            return "Smtp should be smtps://host:465 or smtp://host:587";
+        }
+
+        if (Smtp.Length > 0 && ContactAddressParser.Read(MessageChannel.Email, From) is null)
+        {
+            return "From should be one e-mail address";
+        }
+
+        if (Gateway.Length > 0 && !IsUrl(Gateway, "http", "https"))
+        {
+            return "Gateway should be an https or http address";
+        }
+
+        if (Gateway.Length > 0 && !(GatewaySecret.StartsWith(Prefix, StringComparison.Ordinal)
+            && System.Buffers.Text.Base64.IsValid(GatewaySecret.AsSpan(Prefix.Length), out var bytes) && bytes >= 24))
+        {
+            return "GatewaySecret should be whsec_ and at least 24 bytes in base64";
+        }
+
+        if (Patience <= TimeSpan.Zero || Patience > TimeSpan.FromHours(1))
+        {
+            return "Patience should be more than nothing and at most an hour";
+        }
+
+        if (SmtpIssuers.Length > 0 && SmtpCertificateValidator.ReadIssuers(SmtpIssuers).Count == 0)
+        {
+            return "SmtpIssuers must be a readable file of CA certificates";
+        }
+
+        if (Sms()?.Error([Connectors.Messaging.SmsTemplates.Code, Connectors.Messaging.SmsTemplates.Notice])
+            is { } error)
+        {
+            return $"Sms{error}";
+        }
+
+        return WeComError();
     }
 
     internal SmsSettings? Sms() => SmsProvider.Length + SmsKeyId.Length == 0 ? null
@@ -114,10 +143,25 @@ public sealed record MessageOptions
             AppId = SmsAppId, Region = SmsRegion, VariableLength = SmsVariableLength, PerSecond = SmsPerSecond,
         };
 
-    private string? WeComError() => WeComCorpId.Length + WeComSecret.Length == 0 ? null
-        : WeComCorpId.Length == 0 || WeComSecret.Length == 0 || WeComAgentId <= 0 ? "WeComCorpId, WeComAgentId and WeComSecret must be set together"
-        : !ProviderHttp.IsEndpoint(WeComEndpoint) ? "WeComEndpoint must be WeCom's https address, without a path"
-        : null;
+    private string? WeComError()
+    {
+        if (WeComCorpId.Length + WeComSecret.Length == 0)
+        {
+            return null;
+        }
+
+        if (WeComCorpId.Length == 0 || WeComSecret.Length == 0 || WeComAgentId <= 0)
+        {
+            return "WeComCorpId, WeComAgentId and WeComSecret must be set together";
+        }
+
+        if (!ProviderHttp.IsEndpoint(WeComEndpoint))
+        {
+            return "WeComEndpoint must be WeCom's https address, without a path";
+        }
+
+        return null;
+    }
 
     private static bool IsUrl(string text, params string[] schemes) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && schemes.Contains(url.Scheme) && url.Host.Length > 0 && url.UserInfo.Length == 0;

@@ -39,11 +39,27 @@ internal static class AuditEventParser
     public static AuditEventData Read(RecordedEvent @event, JsonElement body)
     {
         var name = @event.Stream.Value;
-        return name.StartsWith(TenderPrefix, StringComparison.Ordinal) ? OfTender(@event, body, name[TenderPrefix.Length..])
-            : name.StartsWith(PartyPrefix, StringComparison.Ordinal) ? OfParty(@event, body, name[PartyPrefix.Length..])
-            : name.StartsWith(RefusalPrefix, StringComparison.Ordinal) ? OfRefusal(@event, body, name[RefusalPrefix.Length..])
-            : IsAccess(name) ? OfAccess(@event, body)
-            : WithActor(new AuditEventData(ActFamily.Other) { About = AboutOf(body), IsSupervised = true }, body);
+        if (name.StartsWith(TenderPrefix, StringComparison.Ordinal))
+        {
+            return OfTender(@event, body, name[TenderPrefix.Length..]);
+        }
+
+        if (name.StartsWith(PartyPrefix, StringComparison.Ordinal))
+        {
+            return OfParty(@event, body, name[PartyPrefix.Length..]);
+        }
+
+        if (name.StartsWith(RefusalPrefix, StringComparison.Ordinal))
+        {
+            return OfRefusal(@event, body, name[RefusalPrefix.Length..]);
+        }
+
+        if (IsAccess(name))
+        {
+            return OfAccess(@event, body);
+        }
+
+        return WithActor(new AuditEventData(ActFamily.Other) { About = AboutOf(body), IsSupervised = true }, body);
     }
 
     /// <summary>Returns the names of tenders, parties and certificate holders that an event introduces.</summary>

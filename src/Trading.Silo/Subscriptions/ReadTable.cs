@@ -46,11 +46,25 @@ public sealed class ReadTable<T> : IReadTable
 
     private ReadModelStore Store => _owner.Runtime.Store;
 
-    public T? Get(string key) =>
-        Open.TryGetValue(key, out var open) ? open
-        : _owner.IsWriting && _draft.Changes.TryGetValue(key, out var change) ? change.Value
-        : Store.Get(_name, key) is { } json ? Parse(json).Value
-        : null;
+    public T? Get(string key)
+    {
+        if (Open.TryGetValue(key, out var open))
+        {
+            return open;
+        }
+
+        if (_owner.IsWriting && _draft.Changes.TryGetValue(key, out var change))
+        {
+            return change.Value;
+        }
+
+        if (Store.Get(_name, key) is { } json)
+        {
+            return Parse(json).Value;
+        }
+
+        return null;
+    }
 
     public void Put(string key, T row) => Write(key, row);
 

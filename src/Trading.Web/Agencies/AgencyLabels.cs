@@ -5,10 +5,28 @@ namespace Trading.Web.Agencies;
 /// <summary>Labels for an agency's status, as Chinese resource keys.</summary>
 internal static class AgencyLabels
 {
-    public static (string Word, string Class) Of(AgencyMember member, DateTimeOffset now) =>
-        member.Removed is not null ? ("已清退", "bad")
-        : member.IsSuspended(now) ? ("资格暂停", "bad")
-        : member.IsAdmitted(now) ? ("可以选取", "good")
-        : member.AdmittedAt is not null ? ("公示中", "live")
-        : ("等待审核", "wait");
+    public static (string Word, string Class) Of(AgencyMember member, DateTimeOffset now)
+    {
+        if (member.Removed is not null)
+        {
+            return ("已清退", "bad");
+        }
+
+        if (member.IsSuspended(now))
+        {
+            return ("资格暂停", "bad");
+        }
+
+        if (member.IsAdmitted(now))
+        {
+            return ("可以选取", "good");
+        }
+
+        if (member.AdmittedAt is not null)
+        {
+            return ("公示中", "live");
+        }
+
+        return ("等待审核", "wait");
+    }
 }

@@ -79,13 +79,43 @@ internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, 
 
     private static bool AcceptsDeposits(AuctionRoom room) => room.Stage is AuctionStage.Announced or AuctionStage.Listing || room.PausedAt < room.Moments.Quiet;
 
-    private static AuctionDepositState StateOf(Deposit deposit, AuctionRoom room) =>
-        deposit is { Taken: not null, Refundable.Fen: > 0 } ? AuctionDepositState.ToReturn
-        : deposit.Status == DepositStatus.Refunded ? AuctionDepositState.Returned
-        : deposit.Status == DepositStatus.SetOff ? AuctionDepositState.SetOff
-        : deposit.IsForfeited ? AuctionDepositState.Forfeited
-        : deposit.IsFrozen ? AuctionDepositState.Frozen
-        : !AcceptsDeposits(room) ? AuctionDepositState.ToReturn
-        : deposit.Amount < room.Terms.Deposit ? AuctionDepositState.Short
-        : AuctionDepositState.Arrived;
+    private static AuctionDepositState StateOf(Deposit deposit, AuctionRoom room)
+    {
+        if (deposit is { Taken: not null, Refundable.Fen: > 0 })
+        {
+            return AuctionDepositState.ToReturn;
+        }
+
+        if (deposit.Status == DepositStatus.Refunded)
+        {
+            return AuctionDepositState.Returned;
+        }
+
+        if (deposit.Status == DepositStatus.SetOff)
+        {
+            return AuctionDepositState.SetOff;
+        }
+
+        if (deposit.IsForfeited)
+        {
+            return AuctionDepositState.Forfeited;
+        }
+
+        if (deposit.IsFrozen)
+        {
+            return AuctionDepositState.Frozen;
+        }
+
+        if (!AcceptsDeposits(room))
+        {
+            return AuctionDepositState.ToReturn;
+        }
+
+        if (deposit.Amount < room.Terms.Deposit)
+        {
+            return AuctionDepositState.Short;
+        }
+
+        return AuctionDepositState.Arrived;
+    }
 }

@@ -88,15 +88,45 @@ internal static class SettingsValidator
         }
     }
 
-    private static string Describe(Type type) =>
-        type == typeof(bool) ? "true or false"
-        : type == typeof(TimeSpan) ? "a duration as [days.]hours:minutes:seconds, such as 00:01:00"
-        : type == typeof(IPAddress) ? "an IP address"
-        : type == typeof(Uri) ? "a URL"
-        : type == typeof(ushort) ? "a port from 0 to 65535"
-        : type.IsEnum ? $"one of {string.Join(", ", Enum.GetNames(type))}"
-        : type == typeof(int) || type == typeof(long) ? "a whole number"
-        : $"a value of type {type.Name}";
+    private static string Describe(Type type)
+    {
+        if (type == typeof(bool))
+        {
+            return "true or false";
+        }
+
+        if (type == typeof(TimeSpan))
+        {
+            return "a duration as [days.]hours:minutes:seconds, such as 00:01:00";
+        }
+
+        if (type == typeof(IPAddress))
+        {
+            return "an IP address";
+        }
+
+        if (type == typeof(Uri))
+        {
+            return "a URL";
+        }
+
+        if (type == typeof(ushort))
+        {
+            return "a port from 0 to 65535";
+        }
+
+        if (type.IsEnum)
+        {
+            return $"one of {string.Join(", ", Enum.GetNames(type))}";
+        }
+
+        if (type == typeof(int) || type == typeof(long))
+        {
+            return "a whole number";
+        }
+
+        return $"a value of type {type.Name}";
+    }
 
     private static string SectionOf(string key) => key.Split(':')[0];
 

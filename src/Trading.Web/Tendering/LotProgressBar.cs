@@ -77,11 +77,30 @@ internal static class LotProgressBar
     };
 
     /// <summary>Returns the index of the stage at which the lot failed.</summary>
-    private static int FailedStepIndexOf(TenderView tender, LotView lot, FailureView failure) =>
-        failure.Cause == FailureCause.ContractRefused ? 6
-        : lot.Result?.PublishedAt is not null ? ResultStep
-        : lot.Opening is { Phase: OpeningPhase.Confirmed } ? 4
-        : failure.At < tender.Schedule?.Deadline ? 2 : 3;
+    private static int FailedStepIndexOf(TenderView tender, LotView lot, FailureView failure)
+    {
+        if (failure.Cause == FailureCause.ContractRefused)
+        {
+            return 6;
+        }
+
+        if (lot.Result?.PublishedAt is not null)
+        {
+            return ResultStep;
+        }
+
+        if (lot.Opening is { Phase: OpeningPhase.Confirmed })
+        {
+            return 4;
+        }
+
+        if (failure.At < tender.Schedule?.Deadline)
+        {
+            return 2;
+        }
+
+        return 3;
+    }
 
     private static (string Due, DateTimeOffset? At, string? Article) TimeLimitOf(int stage, TenderView tender, LotView lot) =>
         stage switch

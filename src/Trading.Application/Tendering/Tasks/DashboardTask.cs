@@ -14,13 +14,43 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
     public string Command => Task.Command;
 
     /// <summary>The task's display texts, adjusted for a re-evaluation or for government procurement.</summary>
-    public DashboardTaskDefinition Labels => IsRecheck ? Definition with { Title = "重新评审：复核评分", Sentence = "更正重新评审范围内的评分，或者说明维持的理由。" }
-        : Command == "award_lot" && Kind.IsProcurement() ? Definition with { Title = TaskLabels.AwardTitle(Kind), Button = "去办理" }
-        : Command == "publish_candidates" && Kind.IsProcurement() ? Definition with { Button = "去办理" }
-        : Task.MayBeObsolete == true ? Definition with { Sentence = TaskLabels.Sentence(Task) }
-        : IsKeyTested ? Definition with { Sentence = "您的密钥近期已在其他项目中通过验证，本项目可以不再验证。" }
-        : IsMotion ? Definition with { Sentence = "有评委提出了提议，过半数同意才生效；不同意的，不必办理。", Button = "查看" }
-        : Definition;
+    public DashboardTaskDefinition Labels
+    {
+        get
+        {
+            if (IsRecheck)
+            {
+                return Definition with { Title = "重新评审：复核评分", Sentence = "更正重新评审范围内的评分，或者说明维持的理由。" };
+            }
+
+            if (Command == "award_lot" && Kind.IsProcurement())
+            {
+                return Definition with { Title = TaskLabels.AwardTitle(Kind), Button = "去办理" };
+            }
+
+            if (Command == "publish_candidates" && Kind.IsProcurement())
+            {
+                return Definition with { Button = "去办理" };
+            }
+
+            if (Task.MayBeObsolete == true)
+            {
+                return Definition with { Sentence = TaskLabels.Sentence(Task) };
+            }
+
+            if (IsKeyTested)
+            {
+                return Definition with { Sentence = "您的密钥近期已在其他项目中通过验证，本项目可以不再验证。" };
+            }
+
+            if (IsMotion)
+            {
+                return Definition with { Sentence = "有评委提出了提议，过半数同意才生效；不同意的，不必办理。", Button = "查看" };
+            }
+
+            return Definition;
+        }
+    }
 
     /// <summary>Whether the task is to consider another member's motion, which no article requires.</summary>
     public bool IsMotion => Task is { Command: "decide_correction" or "remap_bill", Article: null };

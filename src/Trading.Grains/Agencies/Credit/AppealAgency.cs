@@ -8,11 +8,25 @@ namespace Trading.Grains.Agencies;
 [By(Role.Bidder, Role.Agency)]
 public sealed record AppealAgency(PartyId Party, int Assessment, string Text) : AgencyCommand
 {
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        AgencyRules.Check(pool, Party, Text) is { } refusal ? refusal
-        : Party != act.Actor.Party ? AgencyRefusal.OnlyOwnAgency
-        : AgencyRules.Find(pool, Party, Assessment) is not { Appeal: null } ? AgencyRefusal.NothingToAppeal
-        : new AgencyAppealed(Party, Assessment, Text) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (AgencyRules.Check(pool, Party, Text) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Party != act.Actor.Party)
+        {
+            return AgencyRefusal.OnlyOwnAgency;
+        }
+
+        if (AgencyRules.Find(pool, Party, Assessment) is not { Appeal: null })
+        {
+            return AgencyRefusal.NothingToAppeal;
+        }
+
+        return new AgencyAppealed(Party, Assessment, Text) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>An agency appealed (申诉) against a deduction of credit points.</summary>

@@ -11,10 +11,29 @@ namespace Trading.Grains.Agencies;
 [By(Role.Attestation, Role.Supervisor)]
 public sealed record AssessAgency(PartyId Party, int Points, string Reason, Digest? Evidence = null) : AgencyCommand
 {
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
-        : pool.Find(Party)!.Agency?.Offers.Select(offer => AgencyRules.FindScoringBan(offer.Service, act)).FirstOrDefault(found => found is not null) is { } article
-            ? AgencyRefusal.AgencyNotScored with { Article = article }
-        : Points is < 1 || Points > AgencyMarketRulePack.Current.Credit.Full ? AgencyRefusal.CreditPointsMalformed
-        : AgencyRules.WithSuspension(pool, act, Party, [AgencyRules.CreateAssessedEvent(pool, act, Party, Points, AgencyRules.EscapeReason(Reason), Evidence)]);
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (AgencyRules.Check(pool, Party, Reason) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (pool.Find(Party)!.Agency?.Offers
+            .Select(offer => AgencyRules.FindScoringBan(offer.Service, act))
+            .FirstOrDefault(found => found is not null) is { } article)
+        {
+            return AgencyRefusal.AgencyNotScored with { Article = article };
+        }
+
+        if (Points is < 1 || Points > AgencyMarketRulePack.Current.Credit.Full)
+        {
+            return AgencyRefusal.CreditPointsMalformed;
+        }
+
+        return AgencyRules.WithSuspension(
+            pool,
+            act,
+            Party,
+            [AgencyRules.CreateAssessedEvent(pool, act, Party, Points, AgencyRules.EscapeReason(Reason), Evidence)]);
+    }
 }

@@ -13,11 +13,28 @@ namespace Trading.Grains.Agencies;
 [By(Role.Supervisor)]
 public sealed record DecideAgencyAppeal(PartyId Party, int Assessment, bool Stands, string Reason) : AgencyCommand
 {
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
-        : AgencyRules.Find(pool, Party, Assessment) is not { Appeal: not null, Stands: null } appealed ? AgencyRefusal.NothingToAppeal
-        : act.Actor.Is(appealed.By) ? AgencyRefusal.DecidedBySame
-        : WithReinstatement(pool, act, new AgencyAppealDecided(Party, Assessment, Stands, Reason) { At = act.ReceivedAt, By = act.Actor });
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (AgencyRules.Check(pool, Party, Reason) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (AgencyRules.Find(pool, Party, Assessment) is not { Appeal: not null, Stands: null } appealed)
+        {
+            return AgencyRefusal.NothingToAppeal;
+        }
+
+        if (act.Actor.Is(appealed.By))
+        {
+            return AgencyRefusal.DecidedBySame;
+        }
+
+        return WithReinstatement(
+            pool,
+            act,
+            new AgencyAppealDecided(Party, Assessment, Stands, Reason) { At = act.ReceivedAt, By = act.Actor });
+    }
 
     /// <summary>
     /// Adds a reinstatement event if the appeal cancels a deduction that caused an automatic suspension or removal.

@@ -14,12 +14,30 @@ namespace Trading.Grains.Agencies;
 [By(Role.Bidder, Role.Agency)]
 public sealed record ApplyAgency(Agency Agency) : AgencyCommand
 {
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        Agency.Party != act.Actor.Party ? AgencyRefusal.OnlyOwnAgency
-        : pool.Find(Agency.Party)?.Removed?.Until is { } until && act.ReceivedAt < until ? AgencyRefusal.AgencyBarred.With("until", UtcText.Of(until))
-        : Agency.Fault(BeijingDay.Of(act.ReceivedAt)) is { } field ? AgencyRefusal.AgencyMalformed.With("field", field)
-        : !Agency.HasValidAuctioneers(BeijingDay.Of(act.ReceivedAt)) ? AgencyRefusal.AuctioneersInvalid
-        : new AgencyApplied(Agency) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (Agency.Party != act.Actor.Party)
+        {
+            return AgencyRefusal.OnlyOwnAgency;
+        }
+
+        if (pool.Find(Agency.Party)?.Removed?.Until is { } until && act.ReceivedAt < until)
+        {
+            return AgencyRefusal.AgencyBarred.With("until", UtcText.Of(until));
+        }
+
+        if (Agency.Fault(BeijingDay.Of(act.ReceivedAt)) is { } field)
+        {
+            return AgencyRefusal.AgencyMalformed.With("field", field);
+        }
+
+        if (!Agency.HasValidAuctioneers(BeijingDay.Of(act.ReceivedAt)))
+        {
+            return AgencyRefusal.AuctioneersInvalid;
+        }
+
+        return new AgencyApplied(Agency) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>An agency applied to join the pool or to change its details (入驻申请、变更申请).</summary>

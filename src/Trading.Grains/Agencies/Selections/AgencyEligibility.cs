@@ -31,13 +31,43 @@ public static class AgencyEligibility
     public const string InRotation = "in_rotation";
 
     /// <summary>Returns the reason an agency is ineligible, or null.</summary>
-    public static string? FindExclusionReason(SelectionTerms terms, PartyId owner, AgencyStanding standing) =>
-        !standing.IsAdmitted ? NotAdmitted
-        : !standing.HasOffer ? NoOffer
-        : standing.IsSuspended ? Suspended
-        : standing.Credit < (terms.CreditLine ?? AgencyMarketRulePack.Current.Credit.Least) ? CreditLow
-        : standing.OpenOrders >= standing.Capacity ? AtCapacity
-        : standing.Party == owner || terms.Recused.Contains(standing.Party) ? Recused
-        : standing.DrawsSince < terms.Rotation ? InRotation
-        : null;
+    public static string? FindExclusionReason(SelectionTerms terms, PartyId owner, AgencyStanding standing)
+    {
+        if (!standing.IsAdmitted)
+        {
+            return NotAdmitted;
+        }
+
+        if (!standing.HasOffer)
+        {
+            return NoOffer;
+        }
+
+        if (standing.IsSuspended)
+        {
+            return Suspended;
+        }
+
+        if (standing.Credit < (terms.CreditLine ?? AgencyMarketRulePack.Current.Credit.Least))
+        {
+            return CreditLow;
+        }
+
+        if (standing.OpenOrders >= standing.Capacity)
+        {
+            return AtCapacity;
+        }
+
+        if (standing.Party == owner || terms.Recused.Contains(standing.Party))
+        {
+            return Recused;
+        }
+
+        if (standing.DrawsSince < terms.Rotation)
+        {
+            return InRotation;
+        }
+
+        return null;
+    }
 }

@@ -137,10 +137,30 @@ public sealed record Selection(SelectionId Id)
     /// The time from which the project owner may replace an agency that has not responded; null if the agency has
     /// nothing to confirm or a complaint is pending.
     /// </summary>
-    public DateTimeOffset? MayPassOverFrom => HasOpenComplaint ? null
-        : Contract is not null ? AgencyMarketRulePack.Current.Due("contract", EffectiveStart(Contract.At), Law.Calendar).NotBefore
-        : AwaitsResponse ? AgencyMarketRulePack.Current.ResponseDue(Terms!.ResponseDays!.Value, EffectiveStart(Selected!.At), Law.Calendar).NotBefore
-        : null;
+    public DateTimeOffset? MayPassOverFrom
+    {
+        get
+        {
+            if (HasOpenComplaint)
+            {
+                return null;
+            }
+
+            if (Contract is not null)
+            {
+                return AgencyMarketRulePack.Current.Due(
+                    "contract", EffectiveStart(Contract.At), Law.Calendar).NotBefore;
+            }
+
+            if (AwaitsResponse)
+            {
+                return AgencyMarketRulePack.Current.ResponseDue(
+                    Terms!.ResponseDays!.Value, EffectiveStart(Selected!.At), Law.Calendar).NotBefore;
+            }
+
+            return null;
+        }
+    }
 
     /// <summary>
     /// The deadline for complaints about the result; null if there is no result, or if the working-day calendar does
@@ -158,17 +178,58 @@ public sealed record Selection(SelectionId Id)
     /// <summary>The id of the current draw.</summary>
     public string DrawNumber => DrawNumberOf(Id, Attempt);
 
-    public SelectionStage Stage =>
-        Failed is not null ? SelectionStage.Failed
-        : Published is null || Approvals.Count < SelectionKeyShareHolders.RequiredRoles(Terms!).Length ? SelectionStage.Reviewing
-        : Rated is not null ? SelectionStage.Done
-        : Reported is not null ? SelectionStage.Rating
-        : Confirmed is not null ? SelectionStage.Serving
-        : Selected is not null ? SelectionStage.Selected
-        : Closed is null ? SelectionStage.Entering
-        : Terms!.HasQuotes ? SelectionStage.Opening
-        : Terms.Mode == SelectionMode.CreditChoice && !Waiting.IsEmpty ? SelectionStage.Choosing
-        : SelectionStage.Drawing;
+    public SelectionStage Stage
+    {
+        get
+        {
+            if (Failed is not null)
+            {
+                return SelectionStage.Failed;
+            }
+
+            if (Published is null || Approvals.Count < SelectionKeyShareHolders.RequiredRoles(Terms!).Length)
+            {
+                return SelectionStage.Reviewing;
+            }
+
+            if (Rated is not null)
+            {
+                return SelectionStage.Done;
+            }
+
+            if (Reported is not null)
+            {
+                return SelectionStage.Rating;
+            }
+
+            if (Confirmed is not null)
+            {
+                return SelectionStage.Serving;
+            }
+
+            if (Selected is not null)
+            {
+                return SelectionStage.Selected;
+            }
+
+            if (Closed is null)
+            {
+                return SelectionStage.Entering;
+            }
+
+            if (Terms!.HasQuotes)
+            {
+                return SelectionStage.Opening;
+            }
+
+            if (Terms.Mode == SelectionMode.CreditChoice && !Waiting.IsEmpty)
+            {
+                return SelectionStage.Choosing;
+            }
+
+            return SelectionStage.Drawing;
+        }
+    }
 
     /// <summary>
     /// The time from which the selection has stalled, so that its authority may end it. The keepers, the parties to

@@ -135,16 +135,52 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     private static Refusal? CheckActor(Selection state, CommandEnvelope<SelectionCommand> act)
     {
         var (stages, roles) = PermissionsOf(act.Command);
-        return act.Command is PublishSelection
-                ? state.Published is not null ? SelectionRefusal.SelectionPublishedAlready
-                : roles.Contains(act.Actor.Role) ? null : SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role)
-            : state.Published is null ? SelectionRefusal.SelectionUnknown
-            : !roles.Contains(act.Actor.Role) ? SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role)
-            : !IsAuthorisedParty(state, act) ? SelectionRefusal.SelectionPartyOther
-            : CentreRefusal.Check(state.Published.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : !stages.Contains(state.Stage) ? SelectionRefusal.SelectionStageOther.With("stage", state.Stage)
-            : !state.Holds.IsEmpty && !IsAllowedWhileSuspended(act.Command) ? TenderRefusal.Stopped.With("notice", state.Holds.Values.First().Notice)
-            : null;
+        if (act.Command is PublishSelection)
+        {
+            if (state.Published is not null)
+            {
+                return SelectionRefusal.SelectionPublishedAlready;
+            }
+
+            if (roles.Contains(act.Actor.Role))
+            {
+                return null;
+            }
+
+            return SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (state.Published is null)
+        {
+            return SelectionRefusal.SelectionUnknown;
+        }
+
+        if (!roles.Contains(act.Actor.Role))
+        {
+            return SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (!IsAuthorisedParty(state, act))
+        {
+            return SelectionRefusal.SelectionPartyOther;
+        }
+
+        if (CentreRefusal.Check(state.Published.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (!stages.Contains(state.Stage))
+        {
+            return SelectionRefusal.SelectionStageOther.With("stage", state.Stage);
+        }
+
+        if (!state.Holds.IsEmpty && !IsAllowedWhileSuspended(act.Command))
+        {
+            return TenderRefusal.Stopped.With("notice", state.Holds.Values.First().Notice);
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -174,14 +210,31 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     private static Decision<SelectionEvent> Publish(Selection state, CommandEnvelope<SelectionCommand> act, PublishSelection c) =>
         CentreRefusal.Check(c.Centre, act.Actor) is { } wrongCentre ? wrongCentre : Publish(state, act, c.Terms, c.Centre);
 
-    private static Decision<SelectionEvent> Publish(Selection state, CommandEnvelope<SelectionCommand> act, SelectionTerms terms, CentreId? centre) =>
-        terms.Fault() is { } field ? SelectionRefusal.SelectionTermsMalformed.With("field", field)
-        : terms.Chosen == act.Actor.Party ? SelectionRefusal.SelectionTermsMalformed.With("field", "chosen")
+    private static Decision<SelectionEvent> Publish(Selection state, CommandEnvelope<SelectionCommand> act, SelectionTerms terms, CentreId? centre)
+    {
+        if (terms.Fault() is { } field)
+        {
+            return SelectionRefusal.SelectionTermsMalformed.With("field", field);
+        }
+
+        if (terms.Chosen == act.Actor.Party)
+        {
+            return SelectionRefusal.SelectionTermsMalformed.With("field", "chosen");
+        }
+
         // Validate the excluded agencies' credit codes: a mistyped one would silently admit the agency.
-        : state.Law.Switches.ValidatesNamedCreditCodes && !terms.Recused.All(one => CreditCode.IsValid(one.Value))
-            ? SelectionRefusal.SelectionTermsMalformed.With("field", "recused")
-        : CheckApplicationPeriod(state, terms, act.ReceivedAt) is { } refusal ? refusal
-        : new SelectionPublished(terms, centre) { At = act.ReceivedAt, By = act.Actor };
+        if (state.Law.Switches.ValidatesNamedCreditCodes && !terms.Recused.All(one => CreditCode.IsValid(one.Value)))
+        {
+            return SelectionRefusal.SelectionTermsMalformed.With("field", "recused");
+        }
+
+        if (CheckApplicationPeriod(state, terms, act.ReceivedAt) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new SelectionPublished(terms, centre) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     /// <summary>
     /// Handles an approval of the selection's terms. The agencies' application period is counted from the last required
@@ -190,14 +243,45 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     private static Decision<SelectionEvent> Approve(Selection state, CommandEnvelope<SelectionCommand> act, ApproveSelection c)
     {
         var (terms, holder) = (state.Terms!, SelectionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1);
-        return holder > SelectionKeyShareHolders.RequiredRoles(terms).Length || state.Approvals.ContainsKey(holder) ? SelectionRefusal.SelectionStageOther.With("stage", state.Stage)
-            : c.Terms != terms.ToDigest() ? SelectionRefusal.SelectionTermsOther
-            : c.Signed?.Check(act.Actor, act.ReceivedAt, RecordSubject.Selection, state.Id.Value, c.Terms) is { } unsigned ? unsigned
-            : CheckApplicationPeriod(state, terms with { Deadline = state.Deadline ?? terms.Deadline }, act.ReceivedAt) is { } refusal ? refusal
-            : !terms.HasQuotes ? new SelectionApproved(holder, null, c.Signed) { At = act.ReceivedAt, By = act.Actor }
-            : SignedStatementVerifier.ReadCertificate(c.Certificate) is not { } certificate ? SelectionRefusal.KeeperCertificateNeeded
-            : SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Encrypt, act.ReceivedAt) is { } wrong ? wrong
-            : new SelectionApproved(holder, c.Certificate, c.Signed) { At = act.ReceivedAt, By = act.Actor };
+        if (holder > SelectionKeyShareHolders.RequiredRoles(terms).Length || state.Approvals.ContainsKey(holder))
+        {
+            return SelectionRefusal.SelectionStageOther.With("stage", state.Stage);
+        }
+
+        if (c.Terms != terms.ToDigest())
+        {
+            return SelectionRefusal.SelectionTermsOther;
+        }
+
+        if (c.Signed?.Check(act.Actor, act.ReceivedAt, RecordSubject.Selection, state.Id.Value, c.Terms)
+            is { } unsigned)
+        {
+            return unsigned;
+        }
+
+        if (CheckApplicationPeriod(state, terms with { Deadline = state.Deadline ?? terms.Deadline }, act.ReceivedAt)
+            is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!terms.HasQuotes)
+        {
+            return new SelectionApproved(holder, null, c.Signed) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (SignedStatementVerifier.ReadCertificate(c.Certificate) is not { } certificate)
+        {
+            return SelectionRefusal.KeeperCertificateNeeded;
+        }
+
+        if (SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Encrypt, act.ReceivedAt)
+            is { } wrong)
+        {
+            return wrong;
+        }
+
+        return new SelectionApproved(holder, c.Certificate, c.Signed) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>Rejects terms under review, or ends a selection that has stalled.</summary>
@@ -214,22 +298,63 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             : SelectionRefusal.SelectionReasonNeeded;
     }
 
-    private static Refusal? CheckApplicationPeriod(Selection state, SelectionTerms terms, DateTimeOffset from) =>
-        terms.Mode == SelectionMode.Direct ? null
-        : AgencyMarketRulePack.Current.Due("entry", from, state.Law.Calendar) is not { IsKept: true, NotBefore: { } earliest } ? TimeLimitRefusal.BeyondCalendar
-        : terms.Deadline < earliest ? SelectionRefusal.EntryTooShort.With("from", UtcText.Of(earliest))
-        : null;
+    private static Refusal? CheckApplicationPeriod(Selection state, SelectionTerms terms, DateTimeOffset from)
+    {
+        if (terms.Mode == SelectionMode.Direct)
+        {
+            return null;
+        }
+
+        if (AgencyMarketRulePack.Current.Due("entry", from, state.Law.Calendar)
+            is not { IsKept: true, NotBefore: { } earliest })
+        {
+            return TimeLimitRefusal.BeyondCalendar;
+        }
+
+        if (terms.Deadline < earliest)
+        {
+            return SelectionRefusal.EntryTooShort.With("from", UtcText.Of(earliest));
+        }
+
+        return null;
+    }
 
     private static Decision<SelectionEvent> Enter(Selection state, CommandEnvelope<SelectionCommand> act, EnterSelection c)
     {
         var (terms, party) = (state.Terms!, act.Actor.Party);
-        return terms.Mode == SelectionMode.Direct || IsPastDeadline(state, act) ? SelectionRefusal.EntryOver
-            : c.Standing is not { } standing || standing.Party != party ? SelectionRefusal.EntrantsDiffer
-            : AgencyEligibility.FindExclusionReason(terms, state.Owner!.Value, standing) is { } exclusion ? SelectionRefusal.AgencyNotEligible.With("against", exclusion)
-            : terms.HasQuotes != (c.Quote is not null) || c.Quote is { } quote && !SelectionKeyShareHolders.IsQuoteOf(state, party, quote.Header) ? SelectionRefusal.QuoteWrong
-            : terms.HasQuotes && SignedStatementVerifier.IdOf(c.Certificate ?? "") != act.Actor.Certificate ? SignatureRefusal.CertificateNotActors
-            : SignedStatementVerifier.ReadCertificate(c.Certificate) is { } signer && SignedStatementVerifier.BelongsToSuccessor(signer, act.Actor) ? SignatureRefusal.SuccessorBidsItself
-            : new AgencyEntered(party, c.Certificate, standing, c.Quote) { At = act.ReceivedAt, By = act.Actor };
+        if (terms.Mode == SelectionMode.Direct || IsPastDeadline(state, act))
+        {
+            return SelectionRefusal.EntryOver;
+        }
+
+        if (c.Standing is not { } standing || standing.Party != party)
+        {
+            return SelectionRefusal.EntrantsDiffer;
+        }
+
+        if (AgencyEligibility.FindExclusionReason(terms, state.Owner!.Value, standing) is { } exclusion)
+        {
+            return SelectionRefusal.AgencyNotEligible.With("against", exclusion);
+        }
+
+        if (terms.HasQuotes != (c.Quote is not null)
+            || c.Quote is { } quote && !SelectionKeyShareHolders.IsQuoteOf(state, party, quote.Header))
+        {
+            return SelectionRefusal.QuoteWrong;
+        }
+
+        if (terms.HasQuotes && SignedStatementVerifier.IdOf(c.Certificate ?? "") != act.Actor.Certificate)
+        {
+            return SignatureRefusal.CertificateNotActors;
+        }
+
+        if (SignedStatementVerifier.ReadCertificate(c.Certificate) is { } signer
+            && SignedStatementVerifier.BelongsToSuccessor(signer, act.Actor))
+        {
+            return SignatureRefusal.SuccessorBidsItself;
+        }
+
+        return new AgencyEntered(party, c.Certificate, standing, c.Quote) { At = act.ReceivedAt, By = act.Actor };
     }
 
     private static bool IsPastDeadline(Selection state, CommandEnvelope<SelectionCommand> act) => act.ReceivedAt >= state.Deadline && !(state.HeldSince < state.Deadline);
@@ -238,22 +363,52 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     /// Replaces a selected agency that does not respond, so that it cannot delay the service. The agency loses points
     /// from its credit score as if it had declined the work.
     /// </summary>
-    private static Decision<SelectionEvent> PassOver(Selection state, CommandEnvelope<SelectionCommand> act, string reason) =>
-        !IsText(reason) ? SelectionRefusal.SelectionReasonNeeded
-        : state.HasOpenComplaint ? SelectionRefusal.ComplaintOpen
-        : !(act.ReceivedAt >= state.MayPassOverFrom) ? SelectionRefusal.ContractNotDue
-        : SelectionWinnerRules.Replace(state, act, new AgencyPassedOver(state.Selected!.Party, reason) { At = act.ReceivedAt, By = act.Actor });
+    private static Decision<SelectionEvent> PassOver(Selection state, CommandEnvelope<SelectionCommand> act, string reason)
+    {
+        if (!IsText(reason))
+        {
+            return SelectionRefusal.SelectionReasonNeeded;
+        }
+
+        if (state.HasOpenComplaint)
+        {
+            return SelectionRefusal.ComplaintOpen;
+        }
+
+        if (!(act.ReceivedAt >= state.MayPassOverFrom))
+        {
+            return SelectionRefusal.ContractNotDue;
+        }
+
+        return SelectionWinnerRules.Replace(
+            state, act, new AgencyPassedOver(state.Selected!.Party, reason) { At = act.ReceivedAt, By = act.Actor });
+    }
 
     private static Decision<SelectionEvent> Rate(Selection state, CommandEnvelope<SelectionCommand> act, AgencyRating rating) =>
         !rating.IsWellFormed || rating.IsDefault != (act.Actor.Role == Role.Platform) ? SelectionRefusal.RatingMalformed
         : rating.IsDefault && !(act.ReceivedAt >= AgencyMarketRulePack.Current.Due("rating", state.Reported!.At, state.Law.Calendar).NotBefore) ? SelectionRefusal.RatingNotDue
         : new ServiceRated(rating) { At = act.ReceivedAt, By = act.Actor };
 
-    private static Decision<SelectionEvent> Complain(Selection state, CommandEnvelope<SelectionCommand> act, string text) =>
-        state.Closed!.Entrants.All(entrant => entrant.Standing.Party != act.Actor.Party) ? SelectionRefusal.AgencyNotEntered
-        : !IsText(text) ? SelectionRefusal.SelectionReasonNeeded
-        : act.ReceivedAt >= state.ComplaintsEnd ? SelectionRefusal.ComplaintTooLate
-        : new ComplaintMade(state.Complaints.Length + 1, act.Actor.Party, text) { At = act.ReceivedAt, By = act.Actor };
+    private static Decision<SelectionEvent> Complain(Selection state, CommandEnvelope<SelectionCommand> act, string text)
+    {
+        if (state.Closed!.Entrants.All(entrant => entrant.Standing.Party != act.Actor.Party))
+        {
+            return SelectionRefusal.AgencyNotEntered;
+        }
+
+        if (!IsText(text))
+        {
+            return SelectionRefusal.SelectionReasonNeeded;
+        }
+
+        if (act.ReceivedAt >= state.ComplaintsEnd)
+        {
+            return SelectionRefusal.ComplaintTooLate;
+        }
+
+        return new ComplaintMade(
+            state.Complaints.Length + 1, act.Actor.Party, text) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     /// <summary>
     /// Decides a complaint. An upheld complaint voids the result if the contract is not yet confirmed; afterwards, the

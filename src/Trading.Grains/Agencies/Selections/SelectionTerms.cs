@@ -75,19 +75,74 @@ public sealed record SelectionTerms(
     public Digest ToDigest() => Digest.Of(CanonicalJson.Write(JsonSerializer.SerializeToElement(this, GrainJson.Options)));
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    internal string? Fault() =>
-        !Agency.IsLine(Name, 100) ? "name"
-        : !Agency.IsLine(Pool, 64) ? "pool"
-        : AgencyMarketRulePack.Current.FindService(Service) is null ? "service"
-        : !Enum.IsDefined(Mode) ? "mode"
-        : BudgetFen < 1 || BudgetFen > AgencyMarketRulePack.Current.Rule(Mode).MostFen ? "budget_fen"
-        : Conditions is not { Length: > 0 and <= ConditionsLimit } || Conditions.Any(c => char.IsControl(c) && c != '\n') ? "conditions"
-        : Recused.IsDefault || Recused.Length > RecusedLimit ? "recused"
-        : CreditLine is < 0 || CreditLine > AgencyMarketRulePack.Current.Credit.Full ? "credit_line"
-        : Rotation is < 1 or > RotationLimit || Rotation is not null && Mode != SelectionMode.Draw ? "rotation"
-        : (Mode == SelectionMode.CreditChoice) != (ShortList is >= 2 and <= ShortListLimit) ? "short_list"
-        : (Mode == SelectionMode.Direct) != (Chosen is { } chosen && !Recused.Contains(chosen)) ? "chosen"
-        : (Mode == SelectionMode.Direct) != Agency.IsLine(Reason, Agency.TextLimit) ? "reason"
-        : ResponseDays is < 1 or > ResponseDaysLimit ? "response_days"
-        : null;
+    internal string? Fault()
+    {
+        if (!Agency.IsLine(Name, 100))
+        {
+            return "name";
+        }
+
+        if (!Agency.IsLine(Pool, 64))
+        {
+            return "pool";
+        }
+
+        if (AgencyMarketRulePack.Current.FindService(Service) is null)
+        {
+            return "service";
+        }
+
+        if (!Enum.IsDefined(Mode))
+        {
+            return "mode";
+        }
+
+        if (BudgetFen < 1 || BudgetFen > AgencyMarketRulePack.Current.Rule(Mode).MostFen)
+        {
+            return "budget_fen";
+        }
+
+        if (Conditions is not { Length: > 0 and <= ConditionsLimit }
+            || Conditions.Any(c => char.IsControl(c) && c != '\n'))
+        {
+            return "conditions";
+        }
+
+        if (Recused.IsDefault || Recused.Length > RecusedLimit)
+        {
+            return "recused";
+        }
+
+        if (CreditLine is < 0 || CreditLine > AgencyMarketRulePack.Current.Credit.Full)
+        {
+            return "credit_line";
+        }
+
+        if (Rotation is < 1 or > RotationLimit || Rotation is not null && Mode != SelectionMode.Draw)
+        {
+            return "rotation";
+        }
+
+        if ((Mode == SelectionMode.CreditChoice) != (ShortList is >= 2 and <= ShortListLimit))
+        {
+            return "short_list";
+        }
+
+        if ((Mode == SelectionMode.Direct) != (Chosen is { } chosen && !Recused.Contains(chosen)))
+        {
+            return "chosen";
+        }
+
+        if ((Mode == SelectionMode.Direct) != Agency.IsLine(Reason, Agency.TextLimit))
+        {
+            return "reason";
+        }
+
+        if (ResponseDays is < 1 or > ResponseDaysLimit)
+        {
+            return "response_days";
+        }
+
+        return null;
+    }
 }

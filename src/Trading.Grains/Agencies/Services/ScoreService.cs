@@ -12,13 +12,36 @@ namespace Trading.Grains.Agencies;
 [By(Role.Attestation, Role.Supervisor)]
 public sealed record ScoreService(PartyId Party, SelectionId Selection, int Score, string Reason) : AgencyCommand
 {
-    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act) =>
-        AgencyRules.Check(pool, Party, Reason) is { } refusal ? refusal
-        : pool.Find(Party)!.Orders.FirstOrDefault(order => order.Selection == Selection) is not { Rating: not null } order
-            || order.ScoreOf(act.Actor.Role) is not null ? AgencyRefusal.ServiceNotToScore
-        : AgencyRules.FindScoringBan(order.Service, act) is { } article ? AgencyRefusal.AgencyNotScored with { Article = article }
-        : Score is < 0 or > 100 ? AgencyRefusal.ScoreMalformed
-        : AgencyRules.WithSuspension(pool, act, Party, [new ServiceScored(Party, Selection, Score, Reason) { At = act.ReceivedAt, By = act.Actor }]);
+    internal override Decision<AgencyEvent> Decide(AgencyPool pool, CommandEnvelope<AgencyCommand> act)
+    {
+        if (AgencyRules.Check(pool, Party, Reason) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (pool.Find(Party)!.Orders
+            .FirstOrDefault(order => order.Selection == Selection) is not { Rating: not null } order
+            || order.ScoreOf(act.Actor.Role) is not null)
+        {
+            return AgencyRefusal.ServiceNotToScore;
+        }
+
+        if (AgencyRules.FindScoringBan(order.Service, act) is { } article)
+        {
+            return AgencyRefusal.AgencyNotScored with { Article = article };
+        }
+
+        if (Score is < 0 or > 100)
+        {
+            return AgencyRefusal.ScoreMalformed;
+        }
+
+        return AgencyRules.WithSuspension(
+            pool,
+            act,
+            Party,
+            [new ServiceScored(Party, Selection, Score, Reason) { At = act.ReceivedAt, By = act.Actor }]);
+    }
 }
 
 /// <summary>

@@ -12,20 +12,50 @@ namespace Trading.Grains.Auctions;
 [By(Role.Reception), During(AuctionStage.Announced, AuctionStage.Listing)]
 public sealed record AdmitBidder(int Number, FrozenDeposit? Deposit) : AuctionCommand
 {
-    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act) =>
-        !auction.Bidders.TryGetValue(Number, out var bidder) ? AuctionRefusal.BidderUnknown
-        : bidder.IsAdmitted ? AuctionRefusal.BidderAdmittedAlready
-        : bidder.AwaitsPartners ? AuctionRefusal.JointBidUnconfirmed
-        : Deposit is not { } deposit || deposit.Amount < auction.Terms!.Deposit ? AuctionRefusal.DepositMissing.With("needed", auction.Terms!.Deposit)
-        : deposit.Amount.Fen > 0 && (deposit.ArrivedAt ?? act.ReceivedAt) >= auction.Moments!.Deposits ? AuctionRefusal.DepositArrivedLate
-        : deposit.GuaranteeUntil is { } until && (auction.Terms.AcceptsGuarantees != true || until <= BeijingDay.Of(auction.Moments!.End))
-            ? AuctionRefusal.AuctionGuaranteeRefused
+    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
+    {
+        if (!auction.Bidders.TryGetValue(Number, out var bidder))
+        {
+            return AuctionRefusal.BidderUnknown;
+        }
+
+        if (bidder.IsAdmitted)
+        {
+            return AuctionRefusal.BidderAdmittedAlready;
+        }
+
+        if (bidder.AwaitsPartners)
+        {
+            return AuctionRefusal.JointBidUnconfirmed;
+        }
+
+        if (Deposit is not { } deposit || deposit.Amount < auction.Terms!.Deposit)
+        {
+            return AuctionRefusal.DepositMissing.With("needed", auction.Terms!.Deposit);
+        }
+
+        if (deposit.Amount.Fen > 0 && (deposit.ArrivedAt ?? act.ReceivedAt) >= auction.Moments!.Deposits)
+        {
+            return AuctionRefusal.DepositArrivedLate;
+        }
+
+        if (deposit.GuaranteeUntil is { } until
+            && (auction.Terms.AcceptsGuarantees != true || until <= BeijingDay.Of(auction.Moments!.End)))
+        {
+            return AuctionRefusal.AuctionGuaranteeRefused;
+        }
+
         // Drop a deposit reference that contains a citizen ID number, because the reference is published with the
         // result.
-        : new BidderAdmitted(Number, auction.RulesAtAnnouncement.HidesIdentityNumbersInAuctions && CitizenIdNumber.OccursIn(deposit.Reference) ? deposit with { Reference = "-" } : deposit)
+        return new BidderAdmitted(
+            Number,
+            auction.RulesAtAnnouncement.HidesIdentityNumbersInAuctions && CitizenIdNumber.OccursIn(deposit.Reference)
+                ? deposit with { Reference = "-" }
+                : deposit)
         {
             At = act.ReceivedAt, By = act.Actor,
         };
+    }
 }
 
 /// <summary>A bidder was admitted (确认竞买资格) after its documents and deposit were verified.</summary>

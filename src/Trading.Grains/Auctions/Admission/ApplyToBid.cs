@@ -29,17 +29,56 @@ public sealed record ApplyToBid(string Certificate, ImmutableArray<Digest>? Pape
 
         // A joint application can be replaced until all partners have confirmed it.
         var replaced = auction.BidderOf(act.Actor.Party) is { AwaitsPartners: true } own ? own : null;
-        var refusal = act.Actor.Party == auction.Terms!.Seller ? AuctionRefusal.SellerCannotBid
-            : replaced is null && auction.HasApplied(act.Actor.Party) ? AuctionRefusal.BidderAppliedAlready
-            : act.ReceivedAt >= auction.Moments!.Applications ? AuctionRefusal.AuctionApplicationsClosed
-            : Partners is { } partners && !BidPartner.AreValid(partners, act.Actor.Party, auction.Terms) ? AuctionRefusal.JointBidInvalid
-            : auction.Bidders.Count >= RecordLimits.AuctionBidders ? AuctionRefusal.AuctionFull
-            : Papers is { } papers && (papers.Length > AuctionBidder.MaxPapers || papers.Distinct().Count() < papers.Length) ? AuctionRefusal.PapersTooMany
-            : certificate is null ? SignatureRefusal.CertificateMalformed
-            : certificate.Id != act.Actor.Certificate ? SignatureRefusal.CertificateNotActors
-            : SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-                ?? (SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor) ? SignatureRefusal.SuccessorBidsItself : null);
-        return refusal is not null ? refusal : new BidderApplied(replaced?.Number ?? auction.Bidders.Count + 1, Certificate, Papers)
+        if (act.Actor.Party == auction.Terms!.Seller)
+        {
+            return AuctionRefusal.SellerCannotBid;
+        }
+
+        if (replaced is null && auction.HasApplied(act.Actor.Party))
+        {
+            return AuctionRefusal.BidderAppliedAlready;
+        }
+
+        if (act.ReceivedAt >= auction.Moments!.Applications)
+        {
+            return AuctionRefusal.AuctionApplicationsClosed;
+        }
+
+        if (Partners is { } partners && !BidPartner.AreValid(partners, act.Actor.Party, auction.Terms))
+        {
+            return AuctionRefusal.JointBidInvalid;
+        }
+
+        if (auction.Bidders.Count >= RecordLimits.AuctionBidders)
+        {
+            return AuctionRefusal.AuctionFull;
+        }
+
+        if (Papers is { } papers
+            && (papers.Length > AuctionBidder.MaxPapers || papers.Distinct().Count() < papers.Length))
+        {
+            return AuctionRefusal.PapersTooMany;
+        }
+
+        if (certificate is null)
+        {
+            return SignatureRefusal.CertificateMalformed;
+        }
+
+        if (certificate.Id != act.Actor.Certificate)
+        {
+            return SignatureRefusal.CertificateNotActors;
+        }
+
+        if ((SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            ?? (SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor)
+                ? SignatureRefusal.SuccessorBidsItself
+                : null)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new BidderApplied(replaced?.Number ?? auction.Bidders.Count + 1, Certificate, Papers)
         {
             At = act.ReceivedAt, By = act.Actor, Partners = Partners,
         };

@@ -31,11 +31,25 @@ public sealed record BidPartner(PartyId Party, int Percent)
 [By(Role.Bidder), During(AuctionStage.Announced, AuctionStage.Listing)]
 public sealed record JoinBid(PartyId Bidder, int Percent) : AuctionCommand
 {
-    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act) =>
-        auction.HasApplied(act.Actor.Party) ? AuctionRefusal.BidderAppliedAlready
-        : act.ReceivedAt >= auction.Moments!.Applications ? AuctionRefusal.AuctionApplicationsClosed
-        : auction.BidderOf(Bidder)?.Partners.Contains(new(act.Actor.Party, Percent)) != true ? AuctionRefusal.BidderUnknown
-        : new BidJoined(Bidder, Percent) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
+    {
+        if (auction.HasApplied(act.Actor.Party))
+        {
+            return AuctionRefusal.BidderAppliedAlready;
+        }
+
+        if (act.ReceivedAt >= auction.Moments!.Applications)
+        {
+            return AuctionRefusal.AuctionApplicationsClosed;
+        }
+
+        if (auction.BidderOf(Bidder)?.Partners.Contains(new(act.Actor.Party, Percent)) != true)
+        {
+            return AuctionRefusal.BidderUnknown;
+        }
+
+        return new BidJoined(Bidder, Percent) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A partner confirmed its part in a joint bid (确认联合竞买).</summary>

@@ -20,14 +20,39 @@ public sealed record PresentCertificate(string Certificate) : AuctionCommand
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
         var (bidder, certificate) = (auction.BidderOf(act.Actor.Party), SignedStatementVerifier.ReadCertificate(Certificate));
-        var refusal = bidder is null ? AuctionRefusal.BidderUnknown
-            : !act.Actor.Is(bidder.By.Certificate) && (certificate is null || !SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor)) ? AuctionRefusal.OfferByAnotherKey
-            : bidder.Before.Length >= PartyCertificate.RenewalLimit ? PartyRefusal.TooManyCertificates.With("limit", PartyCertificate.RenewalLimit)
-            : certificate is null ? SignatureRefusal.CertificateMalformed
-            : certificate.Id != act.Actor.Certificate ? SignatureRefusal.CertificateNotActors
-            : SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt);
-        return refusal is not null ? refusal
-            : certificate!.Equals(bidder!.Certificate) ? ImmutableArray<AuctionEvent>.Empty
+        if (bidder is null)
+        {
+            return AuctionRefusal.BidderUnknown;
+        }
+
+        if (!act.Actor.Is(bidder.By.Certificate)
+            && (certificate is null || !SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor)))
+        {
+            return AuctionRefusal.OfferByAnotherKey;
+        }
+
+        if (bidder.Before.Length >= PartyCertificate.RenewalLimit)
+        {
+            return PartyRefusal.TooManyCertificates.With("limit", PartyCertificate.RenewalLimit);
+        }
+
+        if (certificate is null)
+        {
+            return SignatureRefusal.CertificateMalformed;
+        }
+
+        if (certificate.Id != act.Actor.Certificate)
+        {
+            return SignatureRefusal.CertificateNotActors;
+        }
+
+        if (SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            is { } refusal)
+        {
+            return refusal;
+        }
+
+        return certificate!.Equals(bidder!.Certificate) ? ImmutableArray<AuctionEvent>.Empty
             : new CertificatePresented(bidder.Number, Certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 }

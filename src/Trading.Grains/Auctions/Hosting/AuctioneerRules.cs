@@ -10,11 +10,25 @@ public static class AuctioneerRules
     /// Checks that a company's user may pause, resume or post announcements as the auction's auctioneer. Returns a
     /// refusal or null.
     /// </summary>
-    public static Refusal? CheckHosting(Auction auction, Actor actor, AuctionCommand command, DateTimeOffset now) =>
-        auction.Terms?.Host is not { } host || !host.IsAuctioneer(actor) ? AuctionRefusal.AuctionRoleOther.With("role", actor.Role)
-        : !host.IsLicensedOn(BeijingDay.Of(now)) ? AuctionRefusal.AuctionLicenceExpired
-        : command is ResumeAuction && auction.Paused is { } pause && pause.By.Party != host.Firm ? AuctionRefusal.AuctionPauseOfAnother
-        : null;
+    public static Refusal? CheckHosting(Auction auction, Actor actor, AuctionCommand command, DateTimeOffset now)
+    {
+        if (auction.Terms?.Host is not { } host || !host.IsAuctioneer(actor))
+        {
+            return AuctionRefusal.AuctionRoleOther.With("role", actor.Role);
+        }
+
+        if (!host.IsLicensedOn(BeijingDay.Of(now)))
+        {
+            return AuctionRefusal.AuctionLicenceExpired;
+        }
+
+        if (command is ResumeAuction && auction.Paused is { } pause && pause.By.Party != host.Firm)
+        {
+            return AuctionRefusal.AuctionPauseOfAnother;
+        }
+
+        return null;
+    }
 
     /// <summary>Whether the confirmation of the sale needs the auction firm's signature (拍卖法 第五十二条).</summary>
     internal static bool FirmSigns(Auction auction) => auction.Terms?.Host is not null && auction.RulesAtAnnouncement.AuctionFirmSigns;
@@ -37,9 +51,23 @@ public static class AuctioneerRules
         _ => null,
     };
 
-    internal static Refusal? CheckTerms(AuctionTerms terms) =>
-        terms.Host is not { } host ? null
-        : host.Firm == terms.Seller || terms.Priority.Contains(host.Firm) ? AuctionRefusal.AuctionFirmInterested
-        : host.IsLicensedOn(BeijingDay.Of(terms.ListingEnd)) ? null
-        : AuctionRefusal.AuctionLicenceExpired;
+    internal static Refusal? CheckTerms(AuctionTerms terms)
+    {
+        if (terms.Host is not { } host)
+        {
+            return null;
+        }
+
+        if (host.Firm == terms.Seller || terms.Priority.Contains(host.Firm))
+        {
+            return AuctionRefusal.AuctionFirmInterested;
+        }
+
+        if (host.IsLicensedOn(BeijingDay.Of(terms.ListingEnd)))
+        {
+            return null;
+        }
+
+        return AuctionRefusal.AuctionLicenceExpired;
+    }
 }

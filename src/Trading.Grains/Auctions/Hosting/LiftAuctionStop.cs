@@ -21,14 +21,26 @@ public sealed record LiftAuctionStop(string Notice, DateTimeOffset? From = null)
         }
 
         var lifted = new AuctionStopLifted(stop.Ordered.Number, Notice, From?.ToUniversalTime()) { At = act.ReceivedAt, By = act.Actor };
-        return act.Actor.Party != stop.Ordered.By.Party ? AuctionRefusal.AuctionStopOfAnother
-            : !AuctionStop.IsNumber(Notice) ? AuctionRefusal.AuctionStopNumberNeeded
-            : stop.HeldFrom is not { } since ? lifted
-            : ResumeAuction.After(auction, act, since, From) switch
-            {
-                Decision<AuctionEvent>.Accepted resumed => resumed.Events.Insert(0, lifted),
-                var refused => refused,
-            };
+        if (act.Actor.Party != stop.Ordered.By.Party)
+        {
+            return AuctionRefusal.AuctionStopOfAnother;
+        }
+
+        if (!AuctionStop.IsNumber(Notice))
+        {
+            return AuctionRefusal.AuctionStopNumberNeeded;
+        }
+
+        if (stop.HeldFrom is not { } since)
+        {
+            return lifted;
+        }
+
+        return ResumeAuction.After(auction, act, since, From) switch
+        {
+            Decision<AuctionEvent>.Accepted resumed => resumed.Events.Insert(0, lifted),
+            var refused => refused,
+        };
     }
 }
 

@@ -68,12 +68,26 @@ public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null
                 : pack.CountingFirstDay();
         }
 
-        return pack.CheckStartPrice(terms.TotalOf(terms.Ladder.Start)) is { } limit
-                ? AuctionRefusal.AuctionStartOtherPack.With("rule", limit.Limit.Zh)
-            : pack.CheckTimeLimits(announced, terms.ListingStart, terms.ListingEnd, auction.Law.Calendar) is { } timeLimit
-                ? timeLimit.Outcome == ClockOutcome.BeyondCalendar ? TimeLimitRefusal.Beyond(timeLimit) : AuctionRefusal.AuctionClockShort.With("clock", timeLimit.Clock.Id).With("outcome", timeLimit.Outcome).With("rule", timeLimit.Clock.Zh)
-                    .With("not_before", timeLimit.NotBefore is { } from ? UtcText.Of(from) : "")
-            : null;
+        if (pack.CheckStartPrice(terms.TotalOf(terms.Ladder.Start)) is { } limit)
+        {
+            return AuctionRefusal.AuctionStartOtherPack.With("rule", limit.Limit.Zh);
+        }
+
+        if (pack.CheckTimeLimits(announced, terms.ListingStart, terms.ListingEnd, auction.Law.Calendar)
+            is { } timeLimit)
+        {
+            if (timeLimit.Outcome == ClockOutcome.BeyondCalendar)
+            {
+                return TimeLimitRefusal.Beyond(timeLimit);
+            }
+
+            return AuctionRefusal.AuctionClockShort.With("clock", timeLimit.Clock.Id)
+                .With("outcome", timeLimit.Outcome)
+                .With("rule", timeLimit.Clock.Zh)
+                .With("not_before", timeLimit.NotBefore is { } from ? UtcText.Of(from) : "");
+        }
+
+        return null;
     }
 }
 

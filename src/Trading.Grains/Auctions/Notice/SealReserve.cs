@@ -22,13 +22,33 @@ public sealed record SealReserve(SealedPrice Price, string Certificate) : Auctio
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
         var certificate = SignedStatementVerifier.ReadCertificate(Certificate);
-        var refusal = !auction.Terms!.HasReserve ? AuctionRefusal.ReserveNotAsked
-            : auction.Sealed.Reserve is not null ? AuctionRefusal.PriceSealedAlready
-            : certificate is null ? SignatureRefusal.CertificateMalformed
-            : certificate.Id != act.Actor.Certificate ? SignatureRefusal.CertificateNotActors
-            : SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-                ?? AuctionKeyShareHolders.Check(auction, SealPart.Reserve, act.Actor.Party, Price);
-        return refusal is not null ? refusal : new ReserveSealed(Price, Certificate) { At = act.ReceivedAt, By = act.Actor };
+        if (!auction.Terms!.HasReserve)
+        {
+            return AuctionRefusal.ReserveNotAsked;
+        }
+
+        if (auction.Sealed.Reserve is not null)
+        {
+            return AuctionRefusal.PriceSealedAlready;
+        }
+
+        if (certificate is null)
+        {
+            return SignatureRefusal.CertificateMalformed;
+        }
+
+        if (certificate.Id != act.Actor.Certificate)
+        {
+            return SignatureRefusal.CertificateNotActors;
+        }
+
+        if ((SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            ?? AuctionKeyShareHolders.Check(auction, SealPart.Reserve, act.Actor.Party, Price)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new ReserveSealed(Price, Certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

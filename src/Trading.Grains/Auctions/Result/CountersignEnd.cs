@@ -22,15 +22,43 @@ public sealed record CountersignEnd(SignedText Statement) : AuctionCommand
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
         var bidder = auction.BidderOf(act.Actor.Party);
-        var refusal = bidder is null ? AuctionRefusal.BidderUnknown
-            : !bidder.IsAdmitted ? AuctionRefusal.BidderNotAdmitted
-            : bidder.By.Certificate != act.Actor.Certificate || bidder.Certificate is null ? AuctionRefusal.OfferByAnotherKey
-            : auction.EndsSeen.TryGetValue(bidder.Number, out var seen) && seen == auction.Top?.Height ? AuctionRefusal.EndCountersignedAlready
-            : SignedStatementVerifier.TryParse(Statement.Text, AuctionEndRecord.Parse) is not { } end ? SignatureRefusal.StatementMalformed
-            : end != auction.EndFor(bidder.Number) ? AuctionRefusal.EndOther
-            : SignedStatementVerifier.CheckHolder(bidder.Certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-                ?? SignedStatementVerifier.CheckSignature(Statement, bidder.Certificate);
-        return refusal is not null ? refusal : new EndCountersigned(bidder!.Number, Statement) { At = act.ReceivedAt, By = Actor.Withheld };
+        if (bidder is null)
+        {
+            return AuctionRefusal.BidderUnknown;
+        }
+
+        if (!bidder.IsAdmitted)
+        {
+            return AuctionRefusal.BidderNotAdmitted;
+        }
+
+        if (bidder.By.Certificate != act.Actor.Certificate || bidder.Certificate is null)
+        {
+            return AuctionRefusal.OfferByAnotherKey;
+        }
+
+        if (auction.EndsSeen.TryGetValue(bidder.Number, out var seen) && seen == auction.Top?.Height)
+        {
+            return AuctionRefusal.EndCountersignedAlready;
+        }
+
+        if (SignedStatementVerifier.TryParse(Statement.Text, AuctionEndRecord.Parse) is not { } end)
+        {
+            return SignatureRefusal.StatementMalformed;
+        }
+
+        if (end != auction.EndFor(bidder.Number))
+        {
+            return AuctionRefusal.EndOther;
+        }
+
+        if ((SignedStatementVerifier.CheckHolder(bidder.Certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            ?? SignedStatementVerifier.CheckSignature(Statement, bidder.Certificate)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new EndCountersigned(bidder!.Number, Statement) { At = act.ReceivedAt, By = Actor.Withheld };
     }
 }
 

@@ -25,16 +25,28 @@ public sealed record ReleasePrices(ImmutableArray<string> Halves) : AuctionComma
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
         var (holder, holders, prices) = (AuctionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1, AuctionKeyShareHolders.Of(auction.Terms!), auction.Sealed.All);
-        return auction.Sealed.Halves.ContainsKey(holder) ? AuctionRefusal.PriceHalfReleased
-            : Halves.IsDefault || Halves.Length != prices.Count
-                || !prices.Values.Zip(Halves).Skip(IsReserveWithheld ? 1 : 0)
-                    .All(pair => StrictBase64.TryDecode(pair.Second ?? "", out var keyShare) && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders))
-                ? AuctionRefusal.PriceHalfWrong
-            : auction.Sealed.Reserve is null || !auction.RulesAtAnnouncement.HidesUnmetReserve
-                ? new PricesReleased(holder, Halves) { At = act.ReceivedAt, By = act.Actor }
-            : ImmutableArray.Create<AuctionEvent>(
-                new PricesReleased(holder, Halves.SetItem(0, "")) { At = act.ReceivedAt, By = act.Actor },
-                new ReserveReleased(holder, Halves[0]) { At = act.ReceivedAt, By = act.Actor });
+        if (auction.Sealed.Halves.ContainsKey(holder))
+        {
+            return AuctionRefusal.PriceHalfReleased;
+        }
+
+        if (Halves.IsDefault || Halves.Length != prices.Count
+            || !prices.Values.Zip(Halves).Skip(IsReserveWithheld ? 1 : 0)
+                .All(pair =>
+                    StrictBase64.TryDecode(pair.Second ?? "", out var keyShare)
+                    && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders)))
+        {
+            return AuctionRefusal.PriceHalfWrong;
+        }
+
+        if (auction.Sealed.Reserve is null || !auction.RulesAtAnnouncement.HidesUnmetReserve)
+        {
+            return new PricesReleased(holder, Halves) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return ImmutableArray.Create<AuctionEvent>(
+            new PricesReleased(holder, Halves.SetItem(0, "")) { At = act.ReceivedAt, By = act.Actor },
+            new ReserveReleased(holder, Halves[0]) { At = act.ReceivedAt, By = act.Actor });
     }
 }
 

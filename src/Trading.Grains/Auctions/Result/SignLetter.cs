@@ -17,12 +17,32 @@ public sealed record SignLetter(SignedText Statement, string Certificate) : Auct
     {
         var read = SignedStatementVerifier.Read(act.Actor, act.ReceivedAt, Statement, Certificate, DealRecord.Parse);
         var isFirm = AuctioneerRules.SignsForFirm(auction, act.Actor);
-        var refusal = !isFirm && auction.Letter.Count == 2 ? AuctionRefusal.AuctionStageOther.With("stage", AuctionStage.Confirmed)
-            : !isFirm && act.Actor.Role == Role.Bidder && act.Actor.Party.Value != auction.Deal!.Buyer ? AuctionRefusal.AuctionPartyOther
-            : auction.AwaitsReview ? AuctionRefusal.BuyerNotReviewed
-            : (isFirm ? auction.FirmSignature is not null : auction.Letter.ContainsKey(act.Actor.Party)) ? AuctionRefusal.LetterSignedAlready
-            : read.Refusal ?? (read.Record == auction.Deal ? null : AuctionRefusal.LetterOther);
-        return refusal is not null ? refusal : new LetterSigned(Statement, Certificate) { At = act.ReceivedAt, By = act.Actor };
+        if (!isFirm && auction.Letter.Count == 2)
+        {
+            return AuctionRefusal.AuctionStageOther.With("stage", AuctionStage.Confirmed);
+        }
+
+        if (!isFirm && act.Actor.Role == Role.Bidder && act.Actor.Party.Value != auction.Deal!.Buyer)
+        {
+            return AuctionRefusal.AuctionPartyOther;
+        }
+
+        if (auction.AwaitsReview)
+        {
+            return AuctionRefusal.BuyerNotReviewed;
+        }
+
+        if (isFirm ? auction.FirmSignature is not null : auction.Letter.ContainsKey(act.Actor.Party))
+        {
+            return AuctionRefusal.LetterSignedAlready;
+        }
+
+        if ((read.Refusal ?? (read.Record == auction.Deal ? null : AuctionRefusal.LetterOther)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new LetterSigned(Statement, Certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

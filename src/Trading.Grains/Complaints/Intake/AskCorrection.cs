@@ -14,11 +14,25 @@ namespace Trading.Grains.Complaints;
 [By(Role.Supervisor), At(ComplaintStage.Reviewing)]
 public sealed record AskCorrection(string Text, DateOnly Until) : ComplaintCommand
 {
-    internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
-        complaint.Correction is not null ? ComplaintRefusal.CorrectionAskedOnce
-        : !EnquiryRules.IsValidText(Text) ? ComplaintRefusal.CaseTextMalformed
-        : Until <= BeijingDay.Of(act.ReceivedAt) ? ComplaintRefusal.CaseDayImpossible
-        : new CorrectionAsked(Text, Until) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act)
+    {
+        if (complaint.Correction is not null)
+        {
+            return ComplaintRefusal.CorrectionAskedOnce;
+        }
+
+        if (!EnquiryRules.IsValidText(Text))
+        {
+            return ComplaintRefusal.CaseTextMalformed;
+        }
+
+        if (Until <= BeijingDay.Of(act.ReceivedAt))
+        {
+            return ComplaintRefusal.CaseDayImpossible;
+        }
+
+        return new CorrectionAsked(Text, Until) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("要求补正", "Correction requested")]

@@ -31,13 +31,35 @@ public sealed record EnterLetter(
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act)
     {
         var today = BeijingDay.Of(act.ReceivedAt);
-        var refusal = Matter is null ? ComplaintRefusal.MatterUnknown
-            : CentreRefusal.Check(Matter.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : !EnquiryRules.IsValidText(Summary) || SenderName is { } name && (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength || name.Any(char.IsControl))
-                ? ComplaintRefusal.CaseTextMalformed
-            : ReceivedOn > today || PostedOn > ReceivedOn ? ComplaintRefusal.CaseDayImpossible
-            : AnswerFile.Check([new(Scan.Sm3, Scan.Name)], [new(Scan.Sm3, Scan.Size, Scan.Kind)]);
-        return refusal is not null ? refusal : new LetterEntered(ReceivedOn, Summary, Scan, Matter!, Sender, PostedOn, Sender is null && SenderName is null, SenderName)
+        if (Matter is null)
+        {
+            return ComplaintRefusal.MatterUnknown;
+        }
+
+        if (CentreRefusal.Check(Matter.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (!EnquiryRules.IsValidText(Summary)
+            || SenderName is { } name
+                && (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength || name.Any(char.IsControl)))
+        {
+            return ComplaintRefusal.CaseTextMalformed;
+        }
+
+        if (ReceivedOn > today || PostedOn > ReceivedOn)
+        {
+            return ComplaintRefusal.CaseDayImpossible;
+        }
+
+        if (AnswerFile.Check([new(Scan.Sm3, Scan.Name)], [new(Scan.Sm3, Scan.Size, Scan.Kind)]) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new LetterEntered(
+            ReceivedOn, Summary, Scan, Matter!, Sender, PostedOn, Sender is null && SenderName is null, SenderName)
         {
             At = act.ReceivedAt, By = act.Actor,
         };

@@ -58,16 +58,46 @@ public sealed record IssueRuling(string Number, RulingOutcome Outcome, string Te
     /// </summary>
     public PartyId? Bidder { get; init; }
 
-    internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
-        !SuspensionRules.IsValidNoticeNumber(Number) ? ComplaintRefusal.CaseNumberMissing
-        : !EnquiryRules.IsValidText(Text) || !Enum.IsDefined(Outcome) ? ComplaintRefusal.CaseTextMalformed
-        : Outcome == RulingOutcome.Ended && complaint.Withdrawn is null ? ComplaintRefusal.WithdrawalMissing
-        : Orders is { } orders && (Outcome is not (RulingOutcome.Upheld or RulingOutcome.PartlyUpheld) || orders.Distinct().Count() != orders.Length || !orders.All(Enum.IsDefined))
-            ? ComplaintRefusal.OrdersMisplaced
-        : Bidder is not null && Orders?.Contains(RulingOrder.NextCandidate) != true ? ComplaintRefusal.OrdersMisplaced
-        : File is { } file && AnswerFile.Check([new(file.Sm3, file.Name)], [new(file.Sm3, file.Size, file.Kind)]) is { } refusal ? refusal
-        : new RulingIssued(Number, Outcome, Text, Orders, File, Orders is { IsDefaultOrEmpty: false } ? true : null)
+    internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act)
+    {
+        if (!SuspensionRules.IsValidNoticeNumber(Number))
+        {
+            return ComplaintRefusal.CaseNumberMissing;
+        }
+
+        if (!EnquiryRules.IsValidText(Text) || !Enum.IsDefined(Outcome))
+        {
+            return ComplaintRefusal.CaseTextMalformed;
+        }
+
+        if (Outcome == RulingOutcome.Ended && complaint.Withdrawn is null)
+        {
+            return ComplaintRefusal.WithdrawalMissing;
+        }
+
+        if (Orders is { } orders
+            && (Outcome is not (RulingOutcome.Upheld or RulingOutcome.PartlyUpheld)
+                || orders.Distinct().Count() != orders.Length
+                || !orders.All(Enum.IsDefined)))
+        {
+            return ComplaintRefusal.OrdersMisplaced;
+        }
+
+        if (Bidder is not null && Orders?.Contains(RulingOrder.NextCandidate) != true)
+        {
+            return ComplaintRefusal.OrdersMisplaced;
+        }
+
+        if (File is { } file
+            && AnswerFile.Check([new(file.Sm3, file.Name)], [new(file.Sm3, file.Size, file.Kind)]) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new RulingIssued(
+            Number, Outcome, Text, Orders, File, Orders is { IsDefaultOrEmpty: false } ? true : null)
             { Bidder = Bidder, At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <param name="Binds">

@@ -12,9 +12,20 @@ public sealed record AnswerDelivery(int Number, bool IsAgreed, string? Text = nu
 {
     internal override bool Performs(Contract contract) => true;
 
-    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        Text is null ? IsAgreed ? RecordAnswer(contract, act) : ContractRefusal.DeliveryMalformed
-        : ContractRules.IsText(Text) ? RecordAnswer(contract, act) : ContractRefusal.DeliveryMalformed;
+    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        if (Text is null)
+        {
+            return IsAgreed ? RecordAnswer(contract, act) : ContractRefusal.DeliveryMalformed;
+        }
+
+        if (ContractRules.IsText(Text))
+        {
+            return RecordAnswer(contract, act);
+        }
+
+        return ContractRefusal.DeliveryMalformed;
+    }
 
     private Decision<ContractEvent> RecordAnswer(Contract contract, CommandEnvelope<ContractCommand> act) =>
         contract.Deliveries.Any(one => one.Noted.Number == Number && one.Awaits(contract, act.Actor))

@@ -95,11 +95,25 @@ public sealed record SalePaper(string Text, ImmutableArray<ContractFile> Files, 
         }
 
         var late = FindMissedDeadline(ContractRuleIds.FirstInstalment, Instalments[0].Day) ?? FindMissedDeadline(ContractRuleIds.LastInstalment, Instalments[^1].Day);
-        return Money.Sum(Instalments.Select(one => one.Amount)) != contract.Basis.Price ? ContractRefusal.InstalmentsWrong.With("price", contract.Basis.Price)
-            : late is not null ? (ContractRefusal.InstalmentsWrong with { Article = late.Article }).With("until", late.LastDay?.ToString("O"))
-            : law.Limit(ContractRuleIds.FirstInstalment) is { } minimum && !minimum.Allows(new Rational(Instalments[0].Amount.Fen, contract.Basis.Price.Fen))
-                ? (ContractRefusal.InstalmentTooSmall with { Article = minimum.Source }).With("least", minimum.AtLeast)
-            : null;
+        if (Money.Sum(Instalments.Select(one => one.Amount)) != contract.Basis.Price)
+        {
+            return ContractRefusal.InstalmentsWrong.With("price", contract.Basis.Price);
+        }
+
+        if (late is not null)
+        {
+            return (ContractRefusal.InstalmentsWrong with { Article = late.Article })
+                .With("until", late.LastDay?.ToString("O"));
+        }
+
+        if (law.Limit(ContractRuleIds.FirstInstalment) is { } minimum
+            && !minimum.Allows(new Rational(Instalments[0].Amount.Fen, contract.Basis.Price.Fen)))
+        {
+            return (ContractRefusal.InstalmentTooSmall with { Article = minimum.Source })
+                .With("least", minimum.AtLeast);
+        }
+
+        return null;
 
         ClockCheck? FindMissedDeadline(string ruleId, DateOnly day) =>
             law.DueWhere(ruleId, act.ReceivedAt, calendar) is { LastDay: { } last } due && day > last ? due : null;
@@ -181,17 +195,46 @@ public sealed record AcceptancePaper(
 
     internal override ImmutableArray<PaperSigner> SignersOf(Contract contract, RuleSwitches rules) => Members;
 
-    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        contract.SignedOn is null ? ContractRefusal.PaperNotAsked
-        : Items.IsDefaultOrEmpty || Items.Length > MaxItems || Items.Any(one => one is null || !ContractRules.IsLine(one.Name) || !ContractRules.IsLine(one.Required) || !ContractRules.IsLine(one.Found))
-            ? ContractRefusal.ContractPaperMalformed.With("field", "items")
+    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        if (contract.SignedOn is null)
+        {
+            return ContractRefusal.PaperNotAsked;
+        }
+
+        if (Items.IsDefaultOrEmpty
+            || Items.Length > MaxItems
+            || Items.Any(one =>
+                one is null
+                || !ContractRules.IsLine(one.Name)
+                || !ContractRules.IsLine(one.Required)
+                || !ContractRules.IsLine(one.Found)))
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "items");
+        }
+
         // Members are identified by certificate, so that nobody can sign for another.
-        : Members.IsDefaultOrEmpty || Members.Length > MaxMembers || Members.Any(one => one?.Certificate is null || !ContractRules.IsLine(one.Name))
-            || Members.DistinctBy(one => one.Certificate).Count() != Members.Length || Members.All(one => one.Party != contract.Basis.Tenderee)
-            ? ContractRefusal.ContractPaperMalformed.With("field", "members")
-        : Users is not null && !ContractRules.IsText(Users) ? ContractRefusal.ContractPaperMalformed.With("field", "users")
-        : IsPassed && Items.Any(one => !one.IsConforming) ? ContractRefusal.AcceptanceContradicts
-        : null;
+        if (Members.IsDefaultOrEmpty
+            || Members.Length > MaxMembers
+            || Members.Any(one => one?.Certificate is null || !ContractRules.IsLine(one.Name))
+            || Members.DistinctBy(one => one.Certificate).Count() != Members.Length
+            || Members.All(one => one.Party != contract.Basis.Tenderee))
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "members");
+        }
+
+        if (Users is not null && !ContractRules.IsText(Users))
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "users");
+        }
+
+        if (IsPassed && Items.Any(one => !one.IsConforming))
+        {
+            return ContractRefusal.AcceptanceContradicts;
+        }
+
+        return null;
+    }
 }
 
 /// <summary>An inspected item.</summary>
@@ -202,11 +245,25 @@ public sealed record SettlementPaper(string Text, ImmutableArray<ContractFile> F
 {
     internal override ContractPaperKind Kind => ContractPaperKind.Settlement;
 
-    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        contract.SignedOn is null ? ContractRefusal.PaperNotAsked
-        : Amount <= Money.Zero ? ContractRefusal.ContractPaperMalformed.With("field", "amount")
-        : Amount > contract.Basis.Budget && Amount > contract.Price ? ContractRefusal.ContractAboveBudget.With("maximum", contract.Basis.Budget)
-        : null;
+    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        if (contract.SignedOn is null)
+        {
+            return ContractRefusal.PaperNotAsked;
+        }
+
+        if (Amount <= Money.Zero)
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "amount");
+        }
+
+        if (Amount > contract.Basis.Budget && Amount > contract.Price)
+        {
+            return ContractRefusal.ContractAboveBudget.With("maximum", contract.Basis.Budget);
+        }
+
+        return null;
+    }
 }
 
 /// <summary>A handover certificate (交接书) for land, an asset or works.</summary>

@@ -18,12 +18,27 @@ public sealed record PublishSupplement(int Number, string Clauses, ImmutableArra
 {
     internal override bool IsAfterEnd => true;
 
-    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        !ContractRules.IsText(Clauses) ? ContractRefusal.ContractPaperMalformed.With("field", "clauses")
-        : !ContractRules.AreFiles(Files) || Files.IsEmpty ? ContractRefusal.ContractPaperMalformed.With("field", "files")
-        : contract.Unpublished.FirstOrDefault(one => one.Number == Number) is not { Paper: SupplementPaper paper, SignedAt: { } signed }
-            ? ContractRefusal.SupplementNotAwaited
-        : new SupplementPublished(Number, BeijingDay.Of(signed), paper.Amount, Clauses, Files) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        if (!ContractRules.IsText(Clauses))
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "clauses");
+        }
+
+        if (!ContractRules.AreFiles(Files) || Files.IsEmpty)
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "files");
+        }
+
+        if (contract.Unpublished.FirstOrDefault(one => one.Number == Number)
+            is not { Paper: SupplementPaper paper, SignedAt: { } signed })
+        {
+            return ContractRefusal.SupplementNotAwaited;
+        }
+
+        return new SupplementPublished(
+            Number, BeijingDay.Of(signed), paper.Amount, Clauses, Files) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A change to the contract was published.</summary>

@@ -19,16 +19,34 @@ public sealed record AskPayment(Money Amount, PaymentGround Ground, DateOnly Sin
 
     internal override bool Performs(Contract contract) => true;
 
-    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        Amount <= Money.Zero || !Enum.IsDefined(Ground) || Ground == PaymentGround.Instalment || !ContractRules.IsText(Text)
+    internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
+    {
+        if (Amount <= Money.Zero
+            || !Enum.IsDefined(Ground)
+            || Ground == PaymentGround.Instalment
+            || !ContractRules.IsText(Text)
             || !ContractRules.IsBetweenSigningAndToday(contract, Since, act.ReceivedAt) || contract.Basis.WinnerPays
             // If the payment period runs from acceptance of the work or goods, it must start on a day on which an
             // acceptance report was signed.
-            || (Ground == PaymentGround.Acceptance && !contract.InForce<AcceptancePaper>().Any(one => BeijingDay.Of(one.SignedAt!.Value) == Since))
-            ? ContractRefusal.PaymentMalformed
-        : contract.Payables.Length >= MaxPayables ? ContractRefusal.TooManyContractPapers
-        : Money.Sum(contract.Payables.Select(one => one.Amount)) + Amount > contract.Total ? ContractRefusal.PaymentBeyondPrice.With("total", contract.Total)
-        : new PaymentAsked(contract.Payables.Length + 1, Amount, Ground, Since, Text) { At = act.ReceivedAt, By = act.Actor };
+            || (Ground == PaymentGround.Acceptance
+                && !contract.InForce<AcceptancePaper>().Any(one => BeijingDay.Of(one.SignedAt!.Value) == Since)))
+        {
+            return ContractRefusal.PaymentMalformed;
+        }
+
+        if (contract.Payables.Length >= MaxPayables)
+        {
+            return ContractRefusal.TooManyContractPapers;
+        }
+
+        if (Money.Sum(contract.Payables.Select(one => one.Amount)) + Amount > contract.Total)
+        {
+            return ContractRefusal.PaymentBeyondPrice.With("total", contract.Total);
+        }
+
+        return new PaymentAsked(
+            contract.Payables.Length + 1, Amount, Ground, Since, Text) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>An amount payable was recorded (登记应付款).</summary>

@@ -43,12 +43,31 @@ internal sealed partial class CreditRowReader(SourceRow row, CreditListColumnMap
     private string Penalties => $"{Text(Sanction)} {Text(SecondSanction)}";
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    public string? InvalidField(DateOnly listDate) =>
-        Text(Reference).Length == 0 && NeedsReference(list) ? Reference
-        : ReadDate(From) is not { } from || from > listDate ? From
-        : HasEnd && Text(Until) is not ("" or "长期" or "永久") && !(ReadDate(Until) > from) ? Until
-        : LacksFine && columns.Has(Fine) ? Fine
-        : new[] { Fine, FieldLimit }.FirstOrDefault(field => Text(field).Length > 0 && ReadYuan(field) is not >= 0);
+    public string? InvalidField(DateOnly listDate)
+    {
+        if (Text(Reference).Length == 0 && NeedsReference(list))
+        {
+            return Reference;
+        }
+
+        if (ReadDate(From) is not { } from || from > listDate)
+        {
+            return From;
+        }
+
+        if (HasEnd && Text(Until) is not ("" or "长期" or "永久") && !(ReadDate(Until) > from))
+        {
+            return Until;
+        }
+
+        if (LacksFine && columns.Has(Fine))
+        {
+            return Fine;
+        }
+
+        return new[] { Fine, FieldLimit }
+            .FirstOrDefault(field => Text(field).Length > 0 && ReadYuan(field) is not >= 0);
+    }
 
     public CreditRow Read()
     {
@@ -90,11 +109,25 @@ internal sealed partial class CreditRowReader(SourceRow row, CreditListColumnMap
         new[] { "刑事", "有期徒刑", "拘役", "罚金", "停产停业", "吊销", "撤销许可" }.Any(Penalties.Contains)
         || ReadYuan(Fine) >= Math.Max(CreditRulePack.Current.Major.FineFen / 100m, ReadYuan(FieldLimit) ?? 0);
 
-    private static CreditEntryKind ClassifyViolation(string text) =>
-        new[] { "串通", "围标", "串标", "行贿" }.Any(word => text.Contains(word, StringComparison.Ordinal)) ? CreditEntryKind.Collusion
-        : new[] { "弄虚作假", "他人名义", "虚假", "骗取中标", "挂靠" }.Any(word => text.Contains(word, StringComparison.Ordinal)) ? CreditEntryKind.Fraud
-        : new[] { "合同", "履约" }.Any(word => text.Contains(word, StringComparison.Ordinal)) ? CreditEntryKind.Breach
-        : CreditEntryKind.Other;
+    private static CreditEntryKind ClassifyViolation(string text)
+    {
+        if (new[] { "串通", "围标", "串标", "行贿" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        {
+            return CreditEntryKind.Collusion;
+        }
+
+        if (new[] { "弄虚作假", "他人名义", "虚假", "骗取中标", "挂靠" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        {
+            return CreditEntryKind.Fraud;
+        }
+
+        if (new[] { "合同", "履约" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        {
+            return CreditEntryKind.Breach;
+        }
+
+        return CreditEntryKind.Other;
+    }
 
     private static string ToSingleLine(string text)
     {

@@ -38,11 +38,25 @@ public sealed record LoadCreditList(string List, DateOnly Taken, Digest File, Di
     /// <summary>
     /// Checks a list's id and date before parsing. A corrected list may replace one with the same date.
     /// </summary>
-    public static Refusal? Check(CreditBook book, string list, DateOnly taken, DateOnly today) =>
-        CreditRulePack.Current.FindList(list) is null ? CreditRefusal.CreditListUnknown.With("list", list)
-        : taken > today ? CreditRefusal.CreditListAhead.With("today", FormatDate(today))
-        : book.Lists.GetValueOrDefault(list) is { } last && taken < last.Taken ? CreditRefusal.CreditListOlder.With("last", FormatDate(last.Taken))
-        : null;
+    public static Refusal? Check(CreditBook book, string list, DateOnly taken, DateOnly today)
+    {
+        if (CreditRulePack.Current.FindList(list) is null)
+        {
+            return CreditRefusal.CreditListUnknown.With("list", list);
+        }
+
+        if (taken > today)
+        {
+            return CreditRefusal.CreditListAhead.With("today", FormatDate(today));
+        }
+
+        if (book.Lists.GetValueOrDefault(list) is { } last && taken < last.Taken)
+        {
+            return CreditRefusal.CreditListOlder.With("last", FormatDate(last.Taken));
+        }
+
+        return null;
+    }
 
     private static string FormatDate(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

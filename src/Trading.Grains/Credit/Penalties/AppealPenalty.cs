@@ -9,12 +9,30 @@ namespace Trading.Grains.Credit;
 [By(Role.Bidder, Role.Tenderee, Role.Agency)]
 public sealed record AppealPenalty(int Number, string Reason) : CreditCommand
 {
-    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act) =>
-        book.Find(Number) is not { } penalty || !penalty.IsShownOn(BeijingDay.Of(act.ReceivedAt)) ? CreditRefusal.PenaltyUnknown.With("number", Number)
-        : penalty.Given.Company != act.Actor.Party ? CreditRefusal.PenaltyOfOther
-        : penalty.Appeal is not null ? CreditRefusal.PenaltyAppealed
-        : !CreditRegisterRules.IsLine(Reason, 500) ? CreditRefusal.PenaltyReasonMissing
-        : new PenaltyAppealed(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act)
+    {
+        if (book.Find(Number) is not { } penalty || !penalty.IsShownOn(BeijingDay.Of(act.ReceivedAt)))
+        {
+            return CreditRefusal.PenaltyUnknown.With("number", Number);
+        }
+
+        if (penalty.Given.Company != act.Actor.Party)
+        {
+            return CreditRefusal.PenaltyOfOther;
+        }
+
+        if (penalty.Appeal is not null)
+        {
+            return CreditRefusal.PenaltyAppealed;
+        }
+
+        if (!CreditRegisterRules.IsLine(Reason, 500))
+        {
+            return CreditRefusal.PenaltyReasonMissing;
+        }
+
+        return new PenaltyAppealed(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("对处罚决定提出申诉", "Penalty appealed")]

@@ -10,12 +10,30 @@ namespace Trading.Grains.Credit;
 [By(Role.Supervisor)]
 public sealed record DecidePenaltyAppeal(int Number, bool Stands, string Reason) : CreditCommand
 {
-    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act) =>
-        book.Find(Number) is not { RepairedAt: null } penalty ? CreditRefusal.PenaltyUnknown.With("number", Number)
-        : penalty is not { Appeal: not null, Stands: null } ? CreditRefusal.PenaltyNotAppealed
-        : act.Actor.Is(penalty.By.Certificate) ? CreditRefusal.PenaltyDecidedBySame
-        : !CreditRegisterRules.IsLine(Reason, 500) ? CreditRefusal.PenaltyReasonMissing
-        : new PenaltyAppealDecided(Number, Stands, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act)
+    {
+        if (book.Find(Number) is not { RepairedAt: null } penalty)
+        {
+            return CreditRefusal.PenaltyUnknown.With("number", Number);
+        }
+
+        if (penalty is not { Appeal: not null, Stands: null })
+        {
+            return CreditRefusal.PenaltyNotAppealed;
+        }
+
+        if (act.Actor.Is(penalty.By.Certificate))
+        {
+            return CreditRefusal.PenaltyDecidedBySame;
+        }
+
+        if (!CreditRegisterRules.IsLine(Reason, 500))
+        {
+            return CreditRefusal.PenaltyReasonMissing;
+        }
+
+        return new PenaltyAppealDecided(Number, Stands, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>An appeal against a penalty was decided.</summary>

@@ -16,25 +16,76 @@ public sealed record GivePenalty(PenaltyDecision Penalty) : CreditCommand
     internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act)
     {
         var today = BeijingDay.Of(act.ReceivedAt);
-        var refusal = FindInvalidField(Penalty, today) is { } field ? CreditRefusal.PenaltyMalformed.With("field", field)
-            : CreditUseRegulation.Bans.FirstOrDefault(ban => ban.Kind == Penalty.Kind) is { } ban && !ban.Allows(Penalty.From, Penalty.Until)
-                ? (CreditRefusal.PenaltyTooLong with { Article = ban.Source }).With("months", $"{ban.LeastMonths}–{ban.MostMonths}")
-            : book.Running(today).Any(one => one.Given.Decision == Penalty.Decision && one.Given.Company == Penalty.Company) ? CreditRefusal.PenaltyTwice
-            : null;
-        return refusal is not null ? refusal : new PenaltyGiven(book.Penalties.Length + 1, Penalty) { At = act.ReceivedAt, By = act.Actor };
+        if (FindInvalidField(Penalty, today) is { } field)
+        {
+            return CreditRefusal.PenaltyMalformed.With("field", field);
+        }
+
+        if (CreditUseRegulation.Bans.FirstOrDefault(ban => ban.Kind == Penalty.Kind) is { } ban
+            && !ban.Allows(Penalty.From, Penalty.Until))
+        {
+            return (CreditRefusal.PenaltyTooLong with { Article = ban.Source })
+                .With("months", $"{ban.LeastMonths}–{ban.MostMonths}");
+        }
+
+        if (book.Running(today)
+            .Any(one => one.Given.Decision == Penalty.Decision && one.Given.Company == Penalty.Company))
+        {
+            return CreditRefusal.PenaltyTwice;
+        }
+
+        return new PenaltyGiven(book.Penalties.Length + 1, Penalty) { At = act.ReceivedAt, By = act.Actor };
     }
 
-    private static string? FindInvalidField(PenaltyDecision? one, DateOnly today) =>
-        one is null ? "penalty"
-        : !CreditCode.IsValid(one.Company.Value) || CitizenIdNumber.Matches(one.Company.Value) ? "company"
-        : one.Kind != CreditEntryKind.Notice && CreditUseRegulation.Bans.All(ban => ban.Kind != one.Kind) ? "kind"
-        : !IsLine(one.Decision) ? "decision"
-        : !IsLine(one.Authority) ? "authority"
-        : !IsLine(one.Article) ? "article"
-        : !IsLine(one.Scope) ? "scope"
-        : one.Until <= one.From || one.Until <= today ? "until"
-        : one.Document == default ? "document"
-        : null;
+    private static string? FindInvalidField(PenaltyDecision? one, DateOnly today)
+    {
+        if (one is null)
+        {
+            return "penalty";
+        }
+
+        if (!CreditCode.IsValid(one.Company.Value) || CitizenIdNumber.Matches(one.Company.Value))
+        {
+            return "company";
+        }
+
+        if (one.Kind != CreditEntryKind.Notice && CreditUseRegulation.Bans.All(ban => ban.Kind != one.Kind))
+        {
+            return "kind";
+        }
+
+        if (!IsLine(one.Decision))
+        {
+            return "decision";
+        }
+
+        if (!IsLine(one.Authority))
+        {
+            return "authority";
+        }
+
+        if (!IsLine(one.Article))
+        {
+            return "article";
+        }
+
+        if (!IsLine(one.Scope))
+        {
+            return "scope";
+        }
+
+        if (one.Until <= one.From || one.Until <= today)
+        {
+            return "until";
+        }
+
+        if (one.Document == default)
+        {
+            return "document";
+        }
+
+        return null;
+    }
 
     private static bool IsLine(string? text) => CreditRegisterRules.IsLine(text, PenaltyDecision.TextLimit);
 }

@@ -11,11 +11,25 @@ namespace Trading.Grains.Credit;
 [By(Role.Supervisor)]
 public sealed record RepairPenalty(int Number, string Reason) : CreditCommand
 {
-    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act) =>
-        book.Find(Number) is not { } penalty || !penalty.IsShownOn(BeijingDay.Of(act.ReceivedAt)) ? CreditRefusal.PenaltyUnknown.With("number", Number)
-        : !CreditRegisterRules.IsLine(Reason, 500) ? CreditRefusal.PenaltyReasonMissing
-        : !penalty.MayBeRepairedAt(act.ReceivedAt) ? CreditRefusal.PenaltyStillRuns
-        : new PenaltyRepaired(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CreditEvent> Decide(CreditBook book, CommandEnvelope<CreditCommand> act)
+    {
+        if (book.Find(Number) is not { } penalty || !penalty.IsShownOn(BeijingDay.Of(act.ReceivedAt)))
+        {
+            return CreditRefusal.PenaltyUnknown.With("number", Number);
+        }
+
+        if (!CreditRegisterRules.IsLine(Reason, 500))
+        {
+            return CreditRefusal.PenaltyReasonMissing;
+        }
+
+        if (!penalty.MayBeRepairedAt(act.ReceivedAt))
+        {
+            return CreditRefusal.PenaltyStillRuns;
+        }
+
+        return new PenaltyRepaired(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("登记信用修复", "Credit repaired")]

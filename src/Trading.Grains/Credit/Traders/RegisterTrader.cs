@@ -27,14 +27,19 @@ public sealed record RegisterTrader(string Name, string Identity, ImmutableArray
     {
         var (now, today) = (act.ReceivedAt, BeijingDay.Of(act.ReceivedAt));
         var number = UserInputParser.IsLine(Identity, TextLimit) ? UserInputParser.NormalizeCreditCode(Identity) : "";
-        var refusal =
-            !UserInputParser.IsLine(Name, TextLimit) || Scopes.IsDefaultOrEmpty || !Scopes.All(Enum.IsDefined) ? TraderRefusal.TraderInvalid
-            : !IsIdentity(number) ? TraderRefusal.TraderIdentityInvalid
-            : Until < today || Until > today.AddYears(LongestYears) ? TraderRefusal.TraderExpiryInvalid
-            : null;
-        if (refusal is not null)
+        if (!UserInputParser.IsLine(Name, TextLimit) || Scopes.IsDefaultOrEmpty || !Scopes.All(Enum.IsDefined))
         {
-            return refusal;
+            return TraderRefusal.TraderInvalid;
+        }
+
+        if (!IsIdentity(number))
+        {
+            return TraderRefusal.TraderIdentityInvalid;
+        }
+
+        if (Until < today || Until > today.AddYears(LongestYears))
+        {
+            return TraderRefusal.TraderExpiryInvalid;
         }
 
         var person = new TraderPersonalData(Name.Trim(), TraderPersonalData.IdentityOf(number), number[^4..]);

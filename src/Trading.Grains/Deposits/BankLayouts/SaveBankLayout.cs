@@ -14,11 +14,25 @@ public sealed record SaveBankLayout(StatementMapping Mapping) : BankLayoutComman
 {
     public const int Limit = 50;
 
-    internal override Decision<BankLayoutEvent> Decide(SavedBankLayouts saved, CommandEnvelope<BankLayoutCommand> act) =>
-        Mapping?.IsValid() != true ? LedgerRefusal.BankLayoutInvalid
-        : Others(saved, Mapping).Any(other => other.Name == Mapping.Name) ? LedgerRefusal.BankLayoutNameTaken
-        : Others(saved, Mapping).Length >= Limit ? LedgerRefusal.BankLayoutsFull
-        : new BankLayoutSaved(Mapping) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<BankLayoutEvent> Decide(SavedBankLayouts saved, CommandEnvelope<BankLayoutCommand> act)
+    {
+        if (Mapping?.IsValid() != true)
+        {
+            return LedgerRefusal.BankLayoutInvalid;
+        }
+
+        if (Others(saved, Mapping).Any(other => other.Name == Mapping.Name))
+        {
+            return LedgerRefusal.BankLayoutNameTaken;
+        }
+
+        if (Others(saved, Mapping).Length >= Limit)
+        {
+            return LedgerRefusal.BankLayoutsFull;
+        }
+
+        return new BankLayoutSaved(Mapping) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     internal static ImmutableArray<StatementMapping> Others(SavedBankLayouts saved, StatementMapping mapping) =>
         saved.Mappings.RemoveAll(other => other.Matches(mapping.Columns.Select(column => column.Heading)));

@@ -41,14 +41,40 @@ public sealed record ClaimGuarantee(
             return LedgerRefusal.GuaranteeUnknown;
         }
 
-        return act.ReceivedAt >= letter.Until ? LedgerRefusal.GuaranteeOver.With("until", UtcText.Of(letter.Until!.Value))
-            : ledger.Claims.Any(claim => claim.File == letter.File && claim.Answer is not { Paid.Fen: 0 }) ? LedgerRefusal.GuaranteeClaimedAlready
-            : !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-            : Amount <= Money.Zero || Amount > letter.Amount ? LedgerRefusal.ClaimTooHigh.With("most", letter.Amount)
-            : !PayTo.IsWhole ? LedgerRefusal.AccountMalformed
-            : !LedgerPaper.AreValid(Papers) ? LedgerRefusal.LedgerPapersMissing
-            : new GuaranteeClaimed(ledger.Claims.Length + 1, Party, letter.File, letter.Number!, Amount, PayTo, Ground, Facts!.Of(Ground)!.Article, Reason.Trim(), Papers)
-                { IsUnproven = Facts.IsUnproven(Ground), At = act.ReceivedAt, By = act.Actor };
+        if (act.ReceivedAt >= letter.Until)
+        {
+            return LedgerRefusal.GuaranteeOver.With("until", UtcText.Of(letter.Until!.Value));
+        }
+
+        if (ledger.Claims.Any(claim => claim.File == letter.File && claim.Answer is not { Paid.Fen: 0 }))
+        {
+            return LedgerRefusal.GuaranteeClaimedAlready;
+        }
+
+        if (!LedgerRules.IsReason(Reason))
+        {
+            return LedgerRefusal.LedgerReasonMissing;
+        }
+
+        if (Amount <= Money.Zero || Amount > letter.Amount)
+        {
+            return LedgerRefusal.ClaimTooHigh.With("most", letter.Amount);
+        }
+
+        if (!PayTo.IsWhole)
+        {
+            return LedgerRefusal.AccountMalformed;
+        }
+
+        if (!LedgerPaper.AreValid(Papers))
+        {
+            return LedgerRefusal.LedgerPapersMissing;
+        }
+
+        return new GuaranteeClaimed(
+            ledger.Claims.Length + 1, Party, letter.File, letter.Number!, Amount, PayTo, Ground,
+            Facts!.Of(Ground)!.Article, Reason.Trim(), Papers)
+            { IsUnproven = Facts.IsUnproven(Ground), At = act.ReceivedAt, By = act.Actor };
     }
 }
 
@@ -94,13 +120,35 @@ public sealed record AnswerClaim(int Number, Money Paid, DateOnly Day, string Re
 {
     internal override bool NeedsAccount => false;
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        ledger.Claims.FirstOrDefault(claim => claim.Number == Number && claim.Answer is null) is not { } open ? LedgerRefusal.ClaimUnknown
-        : Paid < Money.Zero || Paid > open.Amount ? LedgerRefusal.ClaimTooHigh.With("most", open.Amount)
-        : Day < BeijingDay.Of(open.At) || Day > BeijingDay.Of(act.ReceivedAt) ? LedgerRefusal.AnswerDayImpossible
-        : !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-        : !LedgerPaper.AreValid(Papers) ? LedgerRefusal.LedgerPapersMissing
-        : new ClaimAnswered(Number, Paid, Day, Reason.Trim(), Papers) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (ledger.Claims.FirstOrDefault(claim => claim.Number == Number && claim.Answer is null) is not { } open)
+        {
+            return LedgerRefusal.ClaimUnknown;
+        }
+
+        if (Paid < Money.Zero || Paid > open.Amount)
+        {
+            return LedgerRefusal.ClaimTooHigh.With("most", open.Amount);
+        }
+
+        if (Day < BeijingDay.Of(open.At) || Day > BeijingDay.Of(act.ReceivedAt))
+        {
+            return LedgerRefusal.AnswerDayImpossible;
+        }
+
+        if (!LedgerRules.IsReason(Reason))
+        {
+            return LedgerRefusal.LedgerReasonMissing;
+        }
+
+        if (!LedgerPaper.AreValid(Papers))
+        {
+            return LedgerRefusal.LedgerPapersMissing;
+        }
+
+        return new ClaimAnswered(Number, Paid, Day, Reason.Trim(), Papers) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>The guarantor's answer to a claim was recorded (出函机构的答复).</summary>

@@ -143,10 +143,28 @@ public static class DepositValidityRules
     /// to the second. The result is <c>Undecided</c> if the bank's time is too imprecise to tell, for example a date
     /// alone.
     /// </summary>
-    private static DepositState ClassifyPayment(Payment payment, DateTimeOffset? deadline) =>
-        payment.At.From >= deadline ? DepositState.Late
-        : payment.Payer == PayerStanding.Other ? DepositState.PayerOther
-        : payment.Payer == PayerStanding.NotBasic ? DepositState.NotBasicAccount
-        : payment.At.Until > deadline ? DepositState.Undecided
-        : DepositState.Valid;
+    private static DepositState ClassifyPayment(Payment payment, DateTimeOffset? deadline)
+    {
+        if (payment.At.From >= deadline)
+        {
+            return DepositState.Late;
+        }
+
+        if (payment.Payer == PayerStanding.Other)
+        {
+            return DepositState.PayerOther;
+        }
+
+        if (payment.Payer == PayerStanding.NotBasic)
+        {
+            return DepositState.NotBasicAccount;
+        }
+
+        if (payment.At.Until > deadline)
+        {
+            return DepositState.Undecided;
+        }
+
+        return DepositState.Valid;
+    }
 }

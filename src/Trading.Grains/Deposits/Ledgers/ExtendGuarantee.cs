@@ -18,11 +18,29 @@ public sealed record ExtendGuarantee(Digest File, FoundGuarantee? Letter = null)
 {
     internal override bool NeedsAccount => false;
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        ledger.GuaranteeOf(act.Actor.Party) is not { Fault: null } last || Letter is null ? LedgerRefusal.GuaranteeUnknown
-        : Letter.Fault is { } fault ? LedgerRefusal.GuaranteeNotTaken.With("fault", fault)
-        : !(Letter.Until > last.Until) ? LedgerRefusal.GuaranteeNotTaken.With("until", UtcText.Of(last.Until!.Value))
-        : new GuaranteeExtended(Letter with { Bidder = act.Actor.Party, File = File }) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (ledger.GuaranteeOf(act.Actor.Party) is not { Fault: null } last || Letter is null)
+        {
+            return LedgerRefusal.GuaranteeUnknown;
+        }
+
+        if (Letter.Fault is { } fault)
+        {
+            return LedgerRefusal.GuaranteeNotTaken.With("fault", fault);
+        }
+
+        if (!(Letter.Until > last.Until))
+        {
+            return LedgerRefusal.GuaranteeNotTaken.With("until", UtcText.Of(last.Until!.Value));
+        }
+
+        return new GuaranteeExtended(Letter with
+        {
+            Bidder = act.Actor.Party,
+            File = File
+        }) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A bidder's guarantee was extended (保函展期).</summary>

@@ -41,14 +41,31 @@ public sealed record KeepDeposit(PartyId Party, string Ground, string Reason) : 
         }
 
         var held = ledger.HeldFor(Party).ToList();
-        return held.Count == 0 || ledger.Terms is not { } terms ? LedgerRefusal.NothingToKeep
-            : ledger.Claims.Any(claim => claim.Party == Party && claim.Answer is not { Paid.Fen: 0 }) ? LedgerRefusal.GuaranteeClaimedAlready
-            : !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-            : papers is not null && !LedgerPaper.AreValid(papers) ? LedgerRefusal.LedgerPapersMissing
-            : new DepositKept(Party, Ground, Facts!.Of(Ground)!.Article, Reason.Trim(), KeptPart.Of(held, terms.Needed))
-            {
-                At = act.ReceivedAt, By = act.Actor, Papers = papers, IsUnproven = Facts.IsUnproven(Ground),
-            };
+        if (held.Count == 0 || ledger.Terms is not { } terms)
+        {
+            return LedgerRefusal.NothingToKeep;
+        }
+
+        if (ledger.Claims.Any(claim => claim.Party == Party && claim.Answer is not { Paid.Fen: 0 }))
+        {
+            return LedgerRefusal.GuaranteeClaimedAlready;
+        }
+
+        if (!LedgerRules.IsReason(Reason))
+        {
+            return LedgerRefusal.LedgerReasonMissing;
+        }
+
+        if (papers is not null && !LedgerPaper.AreValid(papers))
+        {
+            return LedgerRefusal.LedgerPapersMissing;
+        }
+
+        return new DepositKept(
+            Party, Ground, Facts!.Of(Ground)!.Article, Reason.Trim(), KeptPart.Of(held, terms.Needed))
+        {
+            At = act.ReceivedAt, By = act.Actor, Papers = papers, IsUnproven = Facts.IsUnproven(Ground),
+        };
     }
 }
 

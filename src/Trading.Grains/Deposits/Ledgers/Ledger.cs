@@ -308,7 +308,28 @@ public sealed record Payment(string Id, Money Amount, BankTime At, BankAccount F
 
     /// <summary>The ledger account that holds the money until it is paid out.</summary>
     [JsonIgnore]
-    public BookAccount Place => Forfeited is not null ? BookAccount.Forfeited : Used is not null ? BookAccount.Used : Party is null ? BookAccount.Unmatched : BookAccount.Held;
+    public BookAccount Place
+    {
+        get
+        {
+            if (Forfeited is not null)
+            {
+                return BookAccount.Forfeited;
+            }
+
+            if (Used is not null)
+            {
+                return BookAccount.Used;
+            }
+
+            if (Party is null)
+            {
+                return BookAccount.Unmatched;
+            }
+
+            return BookAccount.Held;
+        }
+    }
 }
 
 /// <summary>A statement line other than a payment, such as a debit or interest.</summary>

@@ -12,11 +12,25 @@ public sealed class LedgerRules : IDecider<Ledger, LedgerCommand, LedgerEvent>
 
     public static Ledger Evolve(Ledger state, LedgerEvent @event) => @event.Evolve(state);
 
-    public static Decision<LedgerEvent> Decide(Ledger state, CommandEnvelope<LedgerCommand> act) =>
-        !CommandDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role) ? LedgerRefusal.LedgerRoleOther.With("role", act.Actor.Role)
-        : state.Account is null && act.Command.NeedsAccount ? LedgerRefusal.LedgerNotOpen
-        : state.Account is not null && CentreRefusal.Check(state.Centre, act.Actor) is { } elsewhere ? elsewhere
-        : act.Command.Decide(state, act);
+    public static Decision<LedgerEvent> Decide(Ledger state, CommandEnvelope<LedgerCommand> act)
+    {
+        if (!CommandDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role))
+        {
+            return LedgerRefusal.LedgerRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (state.Account is null && act.Command.NeedsAccount)
+        {
+            return LedgerRefusal.LedgerNotOpen;
+        }
+
+        if (state.Account is not null && CentreRefusal.Check(state.Centre, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        return act.Command.Decide(state, act);
+    }
 
     /// <summary>
     /// Runs a command's own rule on a payment, after checking that the payment is still held and was neither forfeited

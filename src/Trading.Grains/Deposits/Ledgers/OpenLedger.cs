@@ -32,14 +32,41 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
     /// </summary>
     public bool? HasSharedStatement { get; init; }
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        CentreRefusal.Check(Centre, act.Actor) is { } elsewhere ? elsewhere
-        : act.Actor.Role == Role.Platform && ledger.Account is not null ? LedgerRefusal.LedgerInUse
-        : Needed == Money.Zero ? LedgerRefusal.LotAsksNoDeposit
-        : HasSharedStatement == true && ledger.Account?.Number != Account.Number ? LedgerRefusal.LedgerInUse
-        : !Account.IsWhole ? LedgerRefusal.AccountMalformed
-        : ledger.Terms is not null ? LedgerRefusal.LedgerInUse
-        : new LedgerOpened(Tender, Lot, Auction, Account, ledger.Codes ?? Codes, Centre) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (CentreRefusal.Check(Centre, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        if (act.Actor.Role == Role.Platform && ledger.Account is not null)
+        {
+            return LedgerRefusal.LedgerInUse;
+        }
+
+        if (Needed == Money.Zero)
+        {
+            return LedgerRefusal.LotAsksNoDeposit;
+        }
+
+        if (HasSharedStatement == true && ledger.Account?.Number != Account.Number)
+        {
+            return LedgerRefusal.LedgerInUse;
+        }
+
+        if (!Account.IsWhole)
+        {
+            return LedgerRefusal.AccountMalformed;
+        }
+
+        if (ledger.Terms is not null)
+        {
+            return LedgerRefusal.LedgerInUse;
+        }
+
+        return new LedgerOpened(
+            Tender, Lot, Auction, Account, ledger.Codes ?? Codes, Centre) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>

@@ -23,15 +23,36 @@ public sealed record ReleaseRefunds(int Number) : LedgerCommand
     /// </summary>
     public ImmutableArray<BidderDuty>? Bidders { get; init; }
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        ledger.Batches.FirstOrDefault(batch => batch.Number == Number && batch.Stage == BatchStage.Prepared) is not { } batch ? LedgerRefusal.BatchUnknown
-        : ContestedPayment.Check(Contested, batch.Refunds.Select(refund => refund.Payment)) is { } contested ? contested
-        : batch.Refunds.FirstOrDefault(refund => IsNeeded(ledger.Payments[refund.Payment])) is { } needed
-            ? LedgerRefusal.DepositIsNeeded.With("payment", needed.Payment)
-        : batch.Refunds.FirstOrDefault(refund => RefundedManually?.Contains(refund.Payment) == true) is { } repeated
-            ? LedgerRefusal.PaymentRefundedManually.With("payment", repeated.Payment)
-        : act.Actor.Is(batch.By.Certificate) || batch.By.Is(act.Actor.Certificate) ? LedgerRefusal.BatchOfOwn
-        : new RefundsReleased(Number) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (ledger.Batches.FirstOrDefault(batch => batch.Number == Number && batch.Stage == BatchStage.Prepared)
+            is not { } batch)
+        {
+            return LedgerRefusal.BatchUnknown;
+        }
+
+        if (ContestedPayment.Check(Contested, batch.Refunds.Select(refund => refund.Payment)) is { } contested)
+        {
+            return contested;
+        }
+
+        if (batch.Refunds.FirstOrDefault(refund => IsNeeded(ledger.Payments[refund.Payment])) is { } needed)
+        {
+            return LedgerRefusal.DepositIsNeeded.With("payment", needed.Payment);
+        }
+
+        if (batch.Refunds.FirstOrDefault(refund => RefundedManually?.Contains(refund.Payment) == true) is { } repeated)
+        {
+            return LedgerRefusal.PaymentRefundedManually.With("payment", repeated.Payment);
+        }
+
+        if (act.Actor.Is(batch.By.Certificate) || batch.By.Is(act.Actor.Certificate))
+        {
+            return LedgerRefusal.BatchOfOwn;
+        }
+
+        return new RefundsReleased(Number) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     private bool IsNeeded(Payment payment) =>
         payment is { IsSpent: false, IsInterest: false } && Bidders?.Any(duty => duty.IsNeeded && duty.Covers(payment)) == true;

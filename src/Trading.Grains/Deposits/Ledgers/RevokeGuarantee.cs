@@ -18,11 +18,25 @@ public sealed record RevokeGuarantee(PartyId Party, string Reason, ImmutableArra
 {
     internal override bool NeedsAccount => false;
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        ledger.GuaranteeOf(Party) is not { Fault: null } letter ? LedgerRefusal.GuaranteeUnknown
-        : !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-        : !LedgerPaper.AreValid(Papers) ? LedgerRefusal.LedgerPapersMissing
-        : new GuaranteeRevoked(Party, letter.File, Reason.Trim(), Papers) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (ledger.GuaranteeOf(Party) is not { Fault: null } letter)
+        {
+            return LedgerRefusal.GuaranteeUnknown;
+        }
+
+        if (!LedgerRules.IsReason(Reason))
+        {
+            return LedgerRefusal.LedgerReasonMissing;
+        }
+
+        if (!LedgerPaper.AreValid(Papers))
+        {
+            return LedgerRefusal.LedgerPapersMissing;
+        }
+
+        return new GuaranteeRevoked(Party, letter.File, Reason.Trim(), Papers) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>The guarantor revoked a guarantee or denied issuing it (保函撤销).</summary>

@@ -14,11 +14,25 @@ public sealed record WaiveForfeiture(PartyId Party, string Reason) : LedgerComma
     /// </summary>
     public ForfeitureFacts? Facts { get; init; }
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
-        Facts is null ? LedgerRefusal.BiddersStillSecret
-        : !Facts.IsAwaited || ledger.Decisions.Any(one => one.Party == Party) ? LedgerRefusal.NoForfeiturePending
-        : !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-        : new ForfeitureWaived(Party, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act)
+    {
+        if (Facts is null)
+        {
+            return LedgerRefusal.BiddersStillSecret;
+        }
+
+        if (!Facts.IsAwaited || ledger.Decisions.Any(one => one.Party == Party))
+        {
+            return LedgerRefusal.NoForfeiturePending;
+        }
+
+        if (!LedgerRules.IsReason(Reason))
+        {
+            return LedgerRefusal.LedgerReasonMissing;
+        }
+
+        return new ForfeitureWaived(Party, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>

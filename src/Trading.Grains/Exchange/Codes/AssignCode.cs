@@ -45,10 +45,23 @@ public sealed record AssignCode(DealSubject Subject, string Class, PartyId Opera
         // Deals are numbered separately for each trading system operator. Equal numbers do not clash, because the deal
         // code also contains the operator's unified social credit code.
         var number = book.Codes.Values.Count(code => code.Operator == Operator) + 1;
-        return !Subject.IsWhole || TransactionClass.Find(Class) is not { } @class || !CreditCode.IsValid(Operator.Value) ? DealCodeRefusal.CodeMalformed
-            : book.Codes.ContainsKey(Subject.Key) ? DealCodeRefusal.CodedAlready.With("code", book.Codes[Subject.Key])
-            : number > DealCode.LastNumber ? DealCodeRefusal.NumbersUsedUp
-            : new CodeAssigned(Subject, DealCode.Of(@class, Operator, book.Day, number)) { At = act.ReceivedAt, By = act.Actor };
+        if (!Subject.IsWhole || TransactionClass.Find(Class) is not { } @class || !CreditCode.IsValid(Operator.Value))
+        {
+            return DealCodeRefusal.CodeMalformed;
+        }
+
+        if (book.Codes.ContainsKey(Subject.Key))
+        {
+            return DealCodeRefusal.CodedAlready.With("code", book.Codes[Subject.Key]);
+        }
+
+        if (number > DealCode.LastNumber)
+        {
+            return DealCodeRefusal.NumbersUsedUp;
+        }
+
+        return new CodeAssigned(
+            Subject, DealCode.Of(@class, Operator, book.Day, number)) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

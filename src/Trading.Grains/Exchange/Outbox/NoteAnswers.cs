@@ -45,11 +45,28 @@ public sealed record NoteAnswers(ImmutableArray<SentMessage> Messages, int Seen,
     /// <summary>Maximum messages per command.</summary>
     public const int Limit = 200;
 
-    internal override Decision<OutboxEvent> Decide(OutboxState state, CommandEnvelope<OutboxCommand> act) =>
-        Messages.IsDefault || Messages.Length > Limit || !Messages.All(message => message is { IsValid: true }) || Seen < 0 ? OutboxRefusal.AnswerMalformed
-        : Messages.IsEmpty && Seen <= state.Seen ? OutboxRefusal.NothingNew
-        : IsPrivate ? new PrivatelyAnswered(Messages, Seen) { At = act.ReceivedAt, By = act.Actor }
-        : new MessagesAnswered(Messages, Seen) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<OutboxEvent> Decide(OutboxState state, CommandEnvelope<OutboxCommand> act)
+    {
+        if (Messages.IsDefault
+            || Messages.Length > Limit
+            || !Messages.All(message => message is { IsValid: true })
+            || Seen < 0)
+        {
+            return OutboxRefusal.AnswerMalformed;
+        }
+
+        if (Messages.IsEmpty && Seen <= state.Seen)
+        {
+            return OutboxRefusal.NothingNew;
+        }
+
+        if (IsPrivate)
+        {
+            return new PrivatelyAnswered(Messages, Seen) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new MessagesAnswered(Messages, Seen) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>The receiver accepted or rejected the sent messages (报送结果).</summary>

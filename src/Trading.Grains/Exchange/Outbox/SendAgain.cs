@@ -11,13 +11,27 @@ namespace Trading.Grains.Outbox;
 [By(Role.Reception, Role.Organisation)]
 public sealed record SendAgain(string Key) : OutboxCommand
 {
-    internal override Decision<OutboxEvent> Decide(OutboxState state, CommandEnvelope<OutboxCommand> act) =>
-        !state.Messages.ContainsKey(Key ?? "") ? OutboxRefusal.MessageUnknown
-        : state.Again.Contains(Key!) ? OutboxRefusal.GoesAgainAlready
+    internal override Decision<OutboxEvent> Decide(OutboxState state, CommandEnvelope<OutboxCommand> act)
+    {
+        if (!state.Messages.ContainsKey(Key ?? ""))
+        {
+            return OutboxRefusal.MessageUnknown;
+        }
+
+        if (state.Again.Contains(Key!))
+        {
+            return OutboxRefusal.GoesAgainAlready;
+        }
+
         // The recipients of a private outbox are confidential, so answer as if the message did not exist. The system
         // retries such messages automatically.
-        : state.IsPrivate ? OutboxRefusal.MessageUnknown
-        : new AskedAgain(Key!) { At = act.ReceivedAt, By = act.Actor };
+        if (state.IsPrivate)
+        {
+            return OutboxRefusal.MessageUnknown;
+        }
+
+        return new AskedAgain(Key!) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>Staff requested that a message be resent (重新报送).</summary>

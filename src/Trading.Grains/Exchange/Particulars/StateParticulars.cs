@@ -36,11 +36,25 @@ public abstract record ParticularsEvent : IActEvent
 [By(Role.Reception, Role.Organisation)]
 public sealed record StateParticulars(ProjectParticulars Particulars) : ParticularsCommand
 {
-    internal override Decision<ParticularsEvent> Decide(ProjectParticularsState book, CommandEnvelope<ParticularsCommand> act) =>
-        AuctionParticularsKey.Of(book.Key) is not null ? ParticularsRefusal.ParticularsMalformed.With("field", "particulars")
-        : Particulars.FindInvalidField() is { } fault ? ParticularsRefusal.ParticularsMalformed.With("field", fault.Field).With("limit", fault.Limit)
-        : Particulars == book.Stated ? ParticularsRefusal.ParticularsSame
-        : new ParticularsStated(Particulars) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ParticularsEvent> Decide(ProjectParticularsState book, CommandEnvelope<ParticularsCommand> act)
+    {
+        if (AuctionParticularsKey.Of(book.Key) is not null)
+        {
+            return ParticularsRefusal.ParticularsMalformed.With("field", "particulars");
+        }
+
+        if (Particulars.FindInvalidField() is { } fault)
+        {
+            return ParticularsRefusal.ParticularsMalformed.With("field", fault.Field).With("limit", fault.Limit);
+        }
+
+        if (Particulars == book.Stated)
+        {
+            return ParticularsRefusal.ParticularsSame;
+        }
+
+        return new ParticularsStated(Particulars) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>Staff entered or corrected a project's reporting details (填报项目信息).</summary>

@@ -40,13 +40,28 @@ public sealed record BindExpert(Digest Code, string Name) : ExpertCommand
             return ImmutableArray<ExpertEvent>.Empty;
         }
 
-        return !(act.ReceivedAt < member.InvitedUntil) ? ExpertRefusal.InvitationOver
-            : !NameMatches(Name, member.Expert.Name) ? ExpertRefusal.InvitationOfOther.With("expert", member.Expert.Name)
-            : pool.Members.Values.Any(one => one.Expert.Number != number && (one.Expert.Party == person || one.Expert.Certificate == certificate))
-                ? ExpertRefusal.ExpertTwice.With("expert", number)
-            : pool.Former.GetValueOrDefault(person) is { } former && !former.MayReturn(act.ReceivedAt)
-                ? ExpertRefusal.ExpertBarred.With("expert", number).With("until", former.Until?.ToString("u") ?? "")
-            : new ExpertBound(number, person, certificate) { At = act.ReceivedAt, By = act.Actor };
+        if (!(act.ReceivedAt < member.InvitedUntil))
+        {
+            return ExpertRefusal.InvitationOver;
+        }
+
+        if (!NameMatches(Name, member.Expert.Name))
+        {
+            return ExpertRefusal.InvitationOfOther.With("expert", member.Expert.Name);
+        }
+
+        if (pool.Members.Values.Any(one =>
+            one.Expert.Number != number && (one.Expert.Party == person || one.Expert.Certificate == certificate)))
+        {
+            return ExpertRefusal.ExpertTwice.With("expert", number);
+        }
+
+        if (pool.Former.GetValueOrDefault(person) is { } former && !former.MayReturn(act.ReceivedAt))
+        {
+            return ExpertRefusal.ExpertBarred.With("expert", number).With("until", former.Until?.ToString("u") ?? "");
+        }
+
+        return new ExpertBound(number, person, certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>

@@ -29,12 +29,24 @@ internal static class DirectAppointmentRules
         }
 
         var terms = DirectAppointmentTerms.Of(state.Id, asked).ToDigest();
-        return c.Terms != terms ? DrawRefusal.DrawTermsOther
-            : c.Signed is null ? SignatureRefusal.SignatureMissing
-            : c.Signed.Check(act.Actor, act.ReceivedAt, RecordSubject.Draw, state.Id.Value, terms) is { } wrong ? wrong
-            : ImmutableArray.Create<DrawEvent>(
-                new AppointmentAgreed(c.Signed) { At = act.ReceivedAt, By = act.Actor },
-                new DrawEnded(DrawRules.ExpertsAppointed, Reason: asked.Reason) { At = act.ReceivedAt, By = act.Actor });
+        if (c.Terms != terms)
+        {
+            return DrawRefusal.DrawTermsOther;
+        }
+
+        if (c.Signed is null)
+        {
+            return SignatureRefusal.SignatureMissing;
+        }
+
+        if (c.Signed.Check(act.Actor, act.ReceivedAt, RecordSubject.Draw, state.Id.Value, terms) is { } wrong)
+        {
+            return wrong;
+        }
+
+        return ImmutableArray.Create<DrawEvent>(
+            new AppointmentAgreed(c.Signed) { At = act.ReceivedAt, By = act.Actor },
+            new DrawEnded(DrawRules.ExpertsAppointed, Reason: asked.Reason) { At = act.ReceivedAt, By = act.Actor });
     }
 
     public static Decision<DrawEvent> Refuse(Draw state, CommandEnvelope<DrawCommand> act, string? reason) =>

@@ -131,14 +131,43 @@ public sealed record Draw(DrawId Id)
     /// <summary>The draw's terms; null until the draw is opened.</summary>
     public DrawTerms? Terms => Opened?.Terms;
 
-    public DrawStage Stage =>
-        Ended is not null ? DrawStage.Void
-        : Countersigned is null ? DrawStage.Countersigning
-        : Pool is null ? DrawStage.Freezing
-        : Places is null ? DrawStage.Rounds
-        : Sealed is null ? DrawStage.Sealing
-        : Unsealed is null ? DrawStage.Sealed
-        : DrawStage.Unsealed;
+    public DrawStage Stage
+    {
+        get
+        {
+            if (Ended is not null)
+            {
+                return DrawStage.Void;
+            }
+
+            if (Countersigned is null)
+            {
+                return DrawStage.Countersigning;
+            }
+
+            if (Pool is null)
+            {
+                return DrawStage.Freezing;
+            }
+
+            if (Places is null)
+            {
+                return DrawStage.Rounds;
+            }
+
+            if (Sealed is null)
+            {
+                return DrawStage.Sealing;
+            }
+
+            if (Unsealed is null)
+            {
+                return DrawStage.Sealed;
+            }
+
+            return DrawStage.Unsealed;
+        }
+    }
 
     /// <summary>
     /// The pool positions of the experts drawn as committee members and as reserves. Read this only after the positions

@@ -114,30 +114,86 @@ public sealed record DrawCandidates(ImmutableArray<ExpertEntry> Eligible, Immuta
     private static string SpecialtyOf(Expert expert, DrawTerms terms) =>
         expert.Specialties.Contains(terms.Specialty) ? terms.Specialty : expert.Specialties.First(terms.Fits);
 
-    private static string? FindStatusExclusion(PoolMember member, DrawTerms terms, DateTimeOffset now) =>
-        !member.IsApproved(now) ? NotApproved
-        : member.IsBarredUnbound(now) ? Unbound
-        : member.Expert.CertifiedUntil < BeijingDay.Of(terms.Meeting) ? CertificateExpired
-        : member.Expert.TrainedUntil < BeijingDay.Of(terms.Meeting) ? TrainingExpired
-        : member.IsSuspended(now) ? Suspended
-        : member.PointsLost(now) >= ExpertRules.YearlyPoints ? PointsLost
-        : null;
+    private static string? FindStatusExclusion(PoolMember member, DrawTerms terms, DateTimeOffset now)
+    {
+        if (!member.IsApproved(now))
+        {
+            return NotApproved;
+        }
+
+        if (member.IsBarredUnbound(now))
+        {
+            return Unbound;
+        }
+
+        if (member.Expert.CertifiedUntil < BeijingDay.Of(terms.Meeting))
+        {
+            return CertificateExpired;
+        }
+
+        if (member.Expert.TrainedUntil < BeijingDay.Of(terms.Meeting))
+        {
+            return TrainingExpired;
+        }
+
+        if (member.IsSuspended(now))
+        {
+            return Suspended;
+        }
+
+        if (member.PointsLost(now) >= ExpertRules.YearlyPoints)
+        {
+            return PointsLost;
+        }
+
+        return null;
+    }
 
     private static string? FindConflictExclusion(
         PoolMember member, DrawTerms terms, HashSet<PartyId> recused, PreviouslyDrawnExperts drawn, ImmutableHashSet<PartyId> drawnEmployers)
     {
         bool WorksForOneOf(IReadOnlySet<PartyId> employers) => member.Expert.Employer is { } employer && employers.Contains(employer);
-        return recused.Contains(member.Expert.Party) || WorksForOneOf(recused) ? Recused
-            : drawn.Has(member.Expert.Party, member.LentBy ?? terms.Pool, member.Expert.Number) || member.FormerParty is { } former && drawn.Persons.Contains(former) ? Drawn
-            : WorksForOneOf(drawnEmployers) ? EmployerDrawn
-            : null;
+        if (recused.Contains(member.Expert.Party) || WorksForOneOf(recused))
+        {
+            return Recused;
+        }
+
+        if (drawn.Has(member.Expert.Party, member.LentBy ?? terms.Pool, member.Expert.Number)
+            || member.FormerParty is { } former && drawn.Persons.Contains(former))
+        {
+            return Drawn;
+        }
+
+        if (WorksForOneOf(drawnEmployers))
+        {
+            return EmployerDrawn;
+        }
+
+        return null;
     }
 
-    private static string? FindFrequencyExclusion(PoolMember member, MeetingLimit? limit, HeldMeeting? last, DateTimeOffset now) =>
-        limit is null ? null
-        : limit is { Count: { } count, Days: { } days } && member.Meetings.Count(one => one.At > now.AddDays(-days)) >= count ? MetOften
-        : limit.Tenderee is not null && last is not null && member.Meetings.Any(one => one.IsOf(last.Tender, last.Lot)) ? MetLast
-        : null;
+    private static string? FindFrequencyExclusion(PoolMember member, MeetingLimit? limit, HeldMeeting? last, DateTimeOffset now)
+    {
+        if (limit is null)
+        {
+            return null;
+        }
+
+        if (limit is { Count: { } count, Days: { } days }
+            && member.Meetings.Count(one => one.At > now.AddDays(-days)) >= count)
+        {
+            return MetOften;
+        }
+
+        if (limit.Tenderee is not null
+            && last is not null
+            && member.Meetings.Any(one => one.IsOf(last.Tender, last.Lot)))
+        {
+            return MetLast;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Keeps one entry per person, preferring the local pool. A person excluded in one pool is excluded in all.

@@ -19,13 +19,30 @@ public static class DrawPreconditionRules
         ?? (facts.RegionNotLending is { } region ? DrawRefusal.DrawPoolNotLent.With("pool", region) : null)
         ?? CheckSupplement(terms, facts.Supplemented) ?? (terms.Fault() is null ? CheckCandidates(terms, facts) : null);
 
-    private static Refusal? CheckEvaluation(DrawTerms terms, DrawFacts facts) =>
-        facts.Stage is not { } stage ? TenderRefusal.LotUnknown
-        : stage is LotStage.Registered or > LotStage.Evaluating || facts.Opening is not { } opening
-            ? DrawRefusal.NothingToEvaluate.With("stage", stage)
-        : facts.StopNotice is { } notice ? TenderRefusal.Stopped.With("notice", notice)
-        : terms.Meeting < opening ? DrawRefusal.MeetingBeforeOpening.With("opening", UtcText.Of(opening))
-        : null;
+    private static Refusal? CheckEvaluation(DrawTerms terms, DrawFacts facts)
+    {
+        if (facts.Stage is not { } stage)
+        {
+            return TenderRefusal.LotUnknown;
+        }
+
+        if (stage is LotStage.Registered or > LotStage.Evaluating || facts.Opening is not { } opening)
+        {
+            return DrawRefusal.NothingToEvaluate.With("stage", stage);
+        }
+
+        if (facts.StopNotice is { } notice)
+        {
+            return TenderRefusal.Stopped.With("notice", notice);
+        }
+
+        if (terms.Meeting < opening)
+        {
+            return DrawRefusal.MeetingBeforeOpening.With("opening", UtcText.Of(opening));
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Checks the meeting place: experts may be given the centre's address, but no room (公共资源交易中心招标投标现场管理暂行办法 第十一条).

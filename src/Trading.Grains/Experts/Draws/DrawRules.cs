@@ -208,14 +208,43 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
     private static Refusal? CheckActor(Draw state, CommandEnvelope<DrawCommand> act)
     {
         var (stages, roles) = GetAllowedStagesAndRoles(act.Command);
-        return act.Command is OpenDraw && state.Opened is not null ? DrawRefusal.DrawOpenedAlready
-            : act.Command is not OpenDraw && state.Opened is null ? DrawRefusal.DrawUnknown
-            : !roles.Contains(act.Actor.Role) ? DrawRefusal.DrawRoleOther.With("role", act.Actor.Role)
-            : !BelongsToDrawParty(state, act.Actor) ? DrawRefusal.DrawPartyOther
-            : CentreRefusal.Check(act.Command is OpenDraw open ? open.Centre : state.Opened!.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : act.Command is not OpenDraw && !stages.Contains(state.Stage) ? DrawRefusal.DrawStageOther.With("stage", state.Stage)
-            : !state.Holds.IsEmpty && !IsAllowedWhileSuspended(act.Command) ? TenderRefusal.Stopped.With("notice", state.Holds.Values.First().Notice)
-            : null;
+        if (act.Command is OpenDraw && state.Opened is not null)
+        {
+            return DrawRefusal.DrawOpenedAlready;
+        }
+
+        if (act.Command is not OpenDraw && state.Opened is null)
+        {
+            return DrawRefusal.DrawUnknown;
+        }
+
+        if (!roles.Contains(act.Actor.Role))
+        {
+            return DrawRefusal.DrawRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (!BelongsToDrawParty(state, act.Actor))
+        {
+            return DrawRefusal.DrawPartyOther;
+        }
+
+        if (CentreRefusal.Check(act.Command is OpenDraw open ? open.Centre : state.Opened!.Centre, act.Actor)
+            is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (act.Command is not OpenDraw && !stages.Contains(state.Stage))
+        {
+            return DrawRefusal.DrawStageOther.With("stage", state.Stage);
+        }
+
+        if (!state.Holds.IsEmpty && !IsAllowedWhileSuspended(act.Command))
+        {
+            return TenderRefusal.Stopped.With("notice", state.Holds.Values.First().Notice);
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -247,37 +276,85 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         }
 
         var from = EvaluationRulePack.For(terms.Kind).EarliestDrawTime(terms.Meeting, (act.Law ?? LawInForce.OfRelease).Calendar);
-        return terms.Fault() is { } field ? DrawRefusal.DrawTermsMalformed.With("field", field)
-            : terms.Recused.Any(one => !CreditCode.IsValid(one.Value)) ? DrawRefusal.RecusedIsPerson
-            : act.ReceivedAt >= terms.Meeting ? DrawRefusal.DrawTooLate
-            : act.ReceivedAt < from && terms.IsForTalks != true ? DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from))
-            : new DrawOpened(terms, c.Centre) { At = act.ReceivedAt, By = act.Actor, Facts = c.Facts };
+        if (terms.Fault() is { } field)
+        {
+            return DrawRefusal.DrawTermsMalformed.With("field", field);
+        }
+
+        if (terms.Recused.Any(one => !CreditCode.IsValid(one.Value)))
+        {
+            return DrawRefusal.RecusedIsPerson;
+        }
+
+        if (act.ReceivedAt >= terms.Meeting)
+        {
+            return DrawRefusal.DrawTooLate;
+        }
+
+        if (act.ReceivedAt < from && terms.IsForTalks != true)
+        {
+            return DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from));
+        }
+
+        return new DrawOpened(terms, c.Centre) { At = act.ReceivedAt, By = act.Actor, Facts = c.Facts };
     }
 
     /// <summary>
     /// Reschedules the evaluation meeting. The limit on how far ahead the meeting may be is the same as for a new draw,
     /// so that experts are not selected long before they meet.
     /// </summary>
-    private static Decision<DrawEvent> Move(Draw state, CommandEnvelope<DrawCommand> act, DateTimeOffset meeting) =>
-        !state.NeedsMeeting ? DrawRefusal.MeetingStands
-        : act.ReceivedAt >= meeting ? DrawRefusal.DrawTooLate
-        : EvaluationRulePack.For(state.Terms!.Kind).EarliestDrawTime(meeting, (act.Law ?? LawInForce.OfRelease).Calendar) is var from && act.ReceivedAt < from
-            && state.Terms.IsForTalks != true
-            ? DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from))
-        : new MeetingMoved(meeting) { At = act.ReceivedAt, By = act.Actor };
+    private static Decision<DrawEvent> Move(Draw state, CommandEnvelope<DrawCommand> act, DateTimeOffset meeting)
+    {
+        if (!state.NeedsMeeting)
+        {
+            return DrawRefusal.MeetingStands;
+        }
+
+        if (act.ReceivedAt >= meeting)
+        {
+            return DrawRefusal.DrawTooLate;
+        }
+
+        var from = EvaluationRulePack.For(state.Terms!.Kind)
+            .EarliestDrawTime(meeting, (act.Law ?? LawInForce.OfRelease).Calendar);
+        if (act.ReceivedAt < from
+            && state.Terms.IsForTalks != true)
+        {
+            return DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from));
+        }
+
+        return new MeetingMoved(meeting) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     private static DrawEvent Freeze(Draw state, CommandEnvelope<DrawCommand> act, FreezePool c)
     {
         var terms = state.Terms!;
-        return terms.Widening is not null && c.Own >= terms.LeastPool()
-                ? new DrawEnded(WideningNeedless, c.Own) { At = act.ReceivedAt, By = act.Actor }
-            : terms.Parts is { } parts && CountsOf(parts, c.Parts) is var counts
-                ? parts.Select((part, i) => (Needed: terms.Of(part).LeastPool(), Count: counts[i])).FirstOrDefault(one => one.Count < one.Needed) is { Needed: > 0, Count: var few }
-                    ? new DrawEnded(PoolTooSmall, few, Parts: counts) { At = act.ReceivedAt, By = act.Actor }
-                    : new PoolFrozen(c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown, Parts: c.Parts) { At = act.ReceivedAt, By = act.Actor }
-            : c.Size < terms.LeastPool()
-                ? new DrawEnded(PoolTooSmall, c.Size) { At = act.ReceivedAt, By = act.Actor }
-            : new PoolFrozen(c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown, c.Own) { At = act.ReceivedAt, By = act.Actor };
+        if (terms.Widening is not null && c.Own >= terms.LeastPool())
+        {
+            return new DrawEnded(WideningNeedless, c.Own) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (terms.Parts is { } parts && CountsOf(parts, c.Parts) is var counts)
+        {
+            if (parts.Select((part, i) => (Needed: terms.Of(part).LeastPool(), Count: counts[i]))
+                .FirstOrDefault(one => one.Count < one.Needed)
+                is { Needed: > 0, Count: var few })
+            {
+                return new DrawEnded(PoolTooSmall, few, Parts: counts) { At = act.ReceivedAt, By = act.Actor };
+            }
+
+            return new PoolFrozen(
+                c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown,
+                Parts: c.Parts) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (c.Size < terms.LeastPool())
+        {
+            return new DrawEnded(PoolTooSmall, c.Size) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new PoolFrozen(
+            c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown, c.Own) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>Counts the candidates in each part (specialty) of the draw.</summary>
@@ -346,15 +423,32 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
     private static Decision<DrawEvent> Print(Draw state, CommandEnvelope<DrawCommand> act, string? reason)
     {
         var holder = HolderOf(act.Actor);
-        return state.Sheet is not { Number: var printed }
-                ? act.Actor.Role == Role.Organisation
-                    ? new SheetPrinted(1) { At = act.ReceivedAt, By = act.Actor }
-                    : DrawRefusal.DrawRoleOther.With("role", act.Actor.Role)
-            : state.Reprint is { } asked
-                ? asked.Keeper == holder
-                    ? DrawRefusal.ReprintNeedsOther
-                    : new SheetPrinted(printed + 1, asked.Reason) { At = act.ReceivedAt, By = act.Actor }
-            : IsReason(reason) ? new ReprintAsked(holder, reason) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawReasonNeeded;
+        if (state.Sheet is not { Number: var printed })
+        {
+            if (act.Actor.Role == Role.Organisation)
+            {
+                return new SheetPrinted(1) { At = act.ReceivedAt, By = act.Actor };
+            }
+
+            return DrawRefusal.DrawRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (state.Reprint is { } asked)
+        {
+            if (asked.Keeper == holder)
+            {
+                return DrawRefusal.ReprintNeedsOther;
+            }
+
+            return new SheetPrinted(printed + 1, asked.Reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (IsReason(reason))
+        {
+            return new ReprintAsked(holder, reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return DrawRefusal.DrawReasonNeeded;
     }
 
     /// <summary>
@@ -364,10 +458,22 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
     private static Decision<DrawEvent> Cancel(Draw state, CommandEnvelope<DrawCommand> act, CancelMeeting c)
     {
         var holder = HolderOf(act.Actor);
-        return state.Cancellation is { } asked
-            ? asked.Keeper == holder ? DrawRefusal.CancellationNeedsOther
-                : new DrawEnded(MeetingCancelled, Reason: asked.Reason) { At = act.ReceivedAt, By = act.Actor }
-            : IsReason(c.Reason) ? new CancellationAsked(holder, c.Reason) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawReasonNeeded;
+        if (state.Cancellation is { } asked)
+        {
+            if (asked.Keeper == holder)
+            {
+                return DrawRefusal.CancellationNeedsOther;
+            }
+
+            return new DrawEnded(MeetingCancelled, Reason: asked.Reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (IsReason(c.Reason))
+        {
+            return new CancellationAsked(holder, c.Reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return DrawRefusal.DrawReasonNeeded;
     }
 
     /// <summary>Whether a reason is a single line of 1 to 500 characters.</summary>
@@ -379,11 +485,23 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
     private static Decision<DrawEvent> Release(Draw state, CommandEnvelope<DrawCommand> act, ReleaseHalf c)
     {
         var holder = HolderOf(act.Actor);
-        return act.ReceivedAt < state.Terms!.Meeting - UnsealingTime
-                ? DrawRefusal.UnsealTooEarly.With("from", UtcText.Of(state.Terms.Meeting - UnsealingTime))
-            : state.Halves.ContainsKey(holder) ? DrawRefusal.HalfReleasedAlready
-            : !StrictBase64.TryDecode(c.Half ?? "", out var keyShare) || !DrawKeyShareHolders.IsValidKeyShare(state, holder, keyShare) ? DrawRefusal.NamesHalfWrong
-            : new HalfReleased(holder, c.Half) { At = act.ReceivedAt, By = act.Actor };
+        if (act.ReceivedAt < state.Terms!.Meeting - UnsealingTime)
+        {
+            return DrawRefusal.UnsealTooEarly.With("from", UtcText.Of(state.Terms.Meeting - UnsealingTime));
+        }
+
+        if (state.Halves.ContainsKey(holder))
+        {
+            return DrawRefusal.HalfReleasedAlready;
+        }
+
+        if (!StrictBase64.TryDecode(c.Half ?? "", out var keyShare)
+            || !DrawKeyShareHolders.IsValidKeyShare(state, holder, keyShare))
+        {
+            return DrawRefusal.NamesHalfWrong;
+        }
+
+        return new HalfReleased(holder, c.Half) { At = act.ReceivedAt, By = act.Actor };
     }
 
     private static Decision<DrawEvent> Unseal(Draw state, CommandEnvelope<DrawCommand> act, DrawnNames names) =>

@@ -134,21 +134,75 @@ public sealed record DrawTerms(
     public Digest ToDigest() => Digest.Of(CanonicalJson.Write(JsonSerializer.SerializeToElement(this, GrainJson.Options)));
 
     /// <summary>Returns the first invalid field, or null.</summary>
-    public string? Fault() =>
-        Take is < 1 or > TakeLimit ? "take"
-        : Reserve is < 0 or > ReserveLimit ? "reserve"
-        : !Expert.IsSpecialty(Specialty) ? "specialty"
-        : Pool is not { Length: > 0 and <= 64 } ? "pool"
-        : Place is not { Length: > 0 and <= 200 } || Place.Any(char.IsControl) ? "place"
-        : Recused.IsDefault || Recused.Length > ListLimit ? "recused"
-        : After.IsDefault || After.Length > ListLimit ? "after"
-        : Meetings is { IsWellFormed: false } ? "meetings"
-        : Lent is { } lent && (lent.IsDefault || lent.Length is 0 or > LentLimit || lent.Distinct(StringComparer.Ordinal).Count() != lent.Length
-            || lent.Any(region => region is not { Length: > 0 and <= 64 } || region == Pool)) || LentAlone == true && Lent is null ? "lent"
-        : Widening is not null && (!DrawRules.IsReason(Widening) || Expert.ParentOf(Specialty) is null) ? "widening"
-        : Supplements is { } first && !After.Contains(first) ? "supplements"
-        : Parts is { } parts && !AreValidParts(parts) ? "parts"
-        : null;
+    public string? Fault()
+    {
+        if (Take is < 1 or > TakeLimit)
+        {
+            return "take";
+        }
+
+        if (Reserve is < 0 or > ReserveLimit)
+        {
+            return "reserve";
+        }
+
+        if (!Expert.IsSpecialty(Specialty))
+        {
+            return "specialty";
+        }
+
+        if (Pool is not { Length: > 0 and <= 64 })
+        {
+            return "pool";
+        }
+
+        if (Place is not { Length: > 0 and <= 200 } || Place.Any(char.IsControl))
+        {
+            return "place";
+        }
+
+        if (Recused.IsDefault || Recused.Length > ListLimit)
+        {
+            return "recused";
+        }
+
+        if (After.IsDefault || After.Length > ListLimit)
+        {
+            return "after";
+        }
+
+        if (Meetings is { IsWellFormed: false })
+        {
+            return "meetings";
+        }
+
+        if (Lent is { } lent
+            && (lent.IsDefault
+                || lent.Length is 0 or > LentLimit
+                || lent.Distinct(StringComparer.Ordinal).Count() != lent.Length
+                || lent.Any(region => region is not { Length: > 0 and <= 64 } || region == Pool))
+            || LentAlone == true && Lent is null)
+        {
+            return "lent";
+        }
+
+        if (Widening is not null && (!DrawRules.IsReason(Widening) || Expert.ParentOf(Specialty) is null))
+        {
+            return "widening";
+        }
+
+        if (Supplements is { } first && !After.Contains(first))
+        {
+            return "supplements";
+        }
+
+        if (Parts is { } parts && !AreValidParts(parts))
+        {
+            return "parts";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Validates the parts of a draw that covers several specialties. There must be at least two valid parts, and no

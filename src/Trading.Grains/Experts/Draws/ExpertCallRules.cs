@@ -21,13 +21,33 @@ internal static class ExpertCallRules
     {
         var isSystem = act.Actor.Role == Role.Platform;
         var isTimeout = isSystem && c.Answer == SeatAnswer.Silent;
-        return !isTimeout && (c.Answer is SeatAnswer.Recused or SeatAnswer.DrawnBefore) != isSystem ? DrawRefusal.DrawRoleOther.With("role", act.Actor.Role)
-            : !state.Called.Contains(c.Place) ? DrawRefusal.SeatNotCalled
-            : state.Answers.GetValueOrDefault(c.Place) is { } before && (isTimeout || before.Answer != SeatAnswer.Accepts || c.Answer == SeatAnswer.Accepts)
-                ? DrawRefusal.SeatAnsweredAlready
-            : isTimeout && !state.Awaited.Any(one => one.Place == c.Place && one.Until <= act.ReceivedAt) ? DrawRefusal.AnswerTimeRuns
-            : (c.Answer == SeatAnswer.Declines) != DrawRules.IsReason(c.Reason) ? DrawRefusal.DrawReasonNeeded
-            : new SeatAnswered(c.Place, c.Answer, c.Reason) { At = act.ReceivedAt, By = act.Actor };
+        if (!isTimeout && (c.Answer is SeatAnswer.Recused or SeatAnswer.DrawnBefore) != isSystem)
+        {
+            return DrawRefusal.DrawRoleOther.With("role", act.Actor.Role);
+        }
+
+        if (!state.Called.Contains(c.Place))
+        {
+            return DrawRefusal.SeatNotCalled;
+        }
+
+        if (state.Answers.GetValueOrDefault(c.Place) is { } before
+            && (isTimeout || before.Answer != SeatAnswer.Accepts || c.Answer == SeatAnswer.Accepts))
+        {
+            return DrawRefusal.SeatAnsweredAlready;
+        }
+
+        if (isTimeout && !state.Awaited.Any(one => one.Place == c.Place && one.Until <= act.ReceivedAt))
+        {
+            return DrawRefusal.AnswerTimeRuns;
+        }
+
+        if ((c.Answer == SeatAnswer.Declines) != DrawRules.IsReason(c.Reason))
+        {
+            return DrawRefusal.DrawReasonNeeded;
+        }
+
+        return new SeatAnswered(c.Place, c.Answer, c.Reason) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>

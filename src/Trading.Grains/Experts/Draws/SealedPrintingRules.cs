@@ -61,11 +61,26 @@ internal static class SealedPrintingRules
         : certificate.Usage.HasFlag(CertificateUsage.Encrypt) ? null
         : SignatureRefusal.CertificateUsage.With("expected", CertificateUsage.Encrypt);
 
-    public static Refusal? CheckApproval(LetterCopy? copy, int holder, string printer, string? reason) =>
-        !MayApprove(copy, holder) ? DrawRefusal.LetterSentAlready
-        : copy is { IsOver: false } && SignedStatementVerifier.IdOf(copy.Printer) != SignedStatementVerifier.IdOf(printer) ? DrawRefusal.LetterPrinterOther
-        : copy is { IsOver: true } && !DrawRules.IsReason(reason) ? DrawRefusal.DrawReasonNeeded
-        : null;
+    public static Refusal? CheckApproval(LetterCopy? copy, int holder, string printer, string? reason)
+    {
+        if (!MayApprove(copy, holder))
+        {
+            return DrawRefusal.LetterSentAlready;
+        }
+
+        if (copy is { IsOver: false }
+            && SignedStatementVerifier.IdOf(copy.Printer) != SignedStatementVerifier.IdOf(printer))
+        {
+            return DrawRefusal.LetterPrinterOther;
+        }
+
+        if (copy is { IsOver: true } && !DrawRules.IsReason(reason))
+        {
+            return DrawRefusal.DrawReasonNeeded;
+        }
+
+        return null;
+    }
 
     public static Refusal? CheckStep(LetterCopy? copy, int number, LetterStep step, string? text) =>
         copy?.Number != number || !CanMoveTo(copy, step) ? DrawRefusal.LetterStepOther

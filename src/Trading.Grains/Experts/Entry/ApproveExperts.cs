@@ -18,11 +18,26 @@ public sealed record ApproveExperts(ImmutableArray<ExpertNumber> Numbers, DateTi
 {
     internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act)
     {
-        var refusal = Numbers.IsDefault || Numbers.Length is 0 or > ExpertRules.EntryLimit ? ExpertRefusal.TooManyExperts
-            : Numbers.FirstOrDefault(number => !pool.Members.ContainsKey(number)) is { Value: not null } unknown
-                ? ExpertRefusal.ExpertUnknown.With("expert", unknown)
-            : Numbers.Any(number => act.Actor.Is(pool.Members[number].EnteredBy)) ? ExpertRefusal.EnteredBySame
-            : ExpertRules.CheckTime(act, Until);
-        return refusal is not null ? refusal : new ExpertsApproved(Numbers, Until, Credit) { At = act.ReceivedAt, By = act.Actor };
+        if (Numbers.IsDefault || Numbers.Length is 0 or > ExpertRules.EntryLimit)
+        {
+            return ExpertRefusal.TooManyExperts;
+        }
+
+        if (Numbers.FirstOrDefault(number => !pool.Members.ContainsKey(number)) is { Value: not null } unknown)
+        {
+            return ExpertRefusal.ExpertUnknown.With("expert", unknown);
+        }
+
+        if (Numbers.Any(number => act.Actor.Is(pool.Members[number].EnteredBy)))
+        {
+            return ExpertRefusal.EnteredBySame;
+        }
+
+        if (ExpertRules.CheckTime(act, Until) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new ExpertsApproved(Numbers, Until, Credit) { At = act.ReceivedAt, By = act.Actor };
     }
 }

@@ -26,14 +26,29 @@ public sealed record ApproveList(PoolList List, string? Words, int Count, Digest
     internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act)
     {
         var listed = ExpertPoolFilter.Of(pool, List, Words, act.ReceivedAt);
-        var refusal = listed.IsEmpty || listed.Length != Count || ExpertPoolFilter.DigestOf(listed) != Seen
-                ? ExpertRefusal.ExpertListChanged.With("count", listed.Length)
-            : listed.Any(member => act.Actor.Is(member.EnteredBy)) ? ExpertRefusal.EnteredBySame
-            : act.ReceivedAt >= pool.BindsFrom && listed.Count(member => member.BoundAt is null) is > 0 and var unbound
-                ? ExpertRefusal.ExpertUnbound.With("count", unbound)
-            : ExpertRules.CheckTime(act, Until);
-        return refusal is not null ? refusal : ImmutableArray.CreateRange<ExpertEvent>(
+        if (listed.IsEmpty || listed.Length != Count || ExpertPoolFilter.DigestOf(listed) != Seen)
+        {
+            return ExpertRefusal.ExpertListChanged.With("count", listed.Length);
+        }
+
+        if (listed.Any(member => act.Actor.Is(member.EnteredBy)))
+        {
+            return ExpertRefusal.EnteredBySame;
+        }
+
+        if (act.ReceivedAt >= pool.BindsFrom && listed.Count(member => member.BoundAt is null) is > 0 and var unbound)
+        {
+            return ExpertRefusal.ExpertUnbound.With("count", unbound);
+        }
+
+        if (ExpertRules.CheckTime(act, Until) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return ImmutableArray.CreateRange<ExpertEvent>(
             listed.Select(member => member.Expert.Number).Chunk(ExpertRules.EntryLimit)
-                .Select(numbers => new ExpertsApproved([.. numbers], Until, Credit) { At = act.ReceivedAt, By = act.Actor }));
+                .Select(numbers =>
+                    new ExpertsApproved([.. numbers], Until, Credit) { At = act.ReceivedAt, By = act.Actor }));
     }
 }

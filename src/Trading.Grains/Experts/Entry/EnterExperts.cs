@@ -26,13 +26,28 @@ public sealed record EnterExperts(ImmutableArray<Expert> Experts) : ExpertComman
         }
 
         var experts = ExpertIdentityBindingRules.WithKnownIdentities(pool, Experts);
-        return FindDuplicate(pool, experts) is { } duplicate ? ExpertRefusal.ExpertTwice.With("expert", duplicate.Number)
-            : experts.FirstOrDefault(expert =>
-                pool.Members.GetValueOrDefault(expert.Number) is { Expert.HasCertificate: true } known && known.Expert.Party != expert.Party)
-                is { } other ? ExpertRefusal.NumberOfOther.With("expert", other.Number)
-            : experts.FirstOrDefault(expert => pool.Former.GetValueOrDefault(expert.Party)?.MayReturn(act.ReceivedAt) == false)
-                is { } barred ? ExpertRefusal.ExpertBarred.With("expert", barred.Number).With("until", pool.Former[barred.Party].Until?.ToString("u") ?? "")
-            : new ExpertsEntered(experts.Length, experts) { At = act.ReceivedAt, By = act.Actor };
+        if (FindDuplicate(pool, experts) is { } duplicate)
+        {
+            return ExpertRefusal.ExpertTwice.With("expert", duplicate.Number);
+        }
+
+        if (experts.FirstOrDefault(expert =>
+            pool.Members.GetValueOrDefault(expert.Number) is { Expert.HasCertificate: true } known
+            && known.Expert.Party != expert.Party)
+            is { } other)
+        {
+            return ExpertRefusal.NumberOfOther.With("expert", other.Number);
+        }
+
+        if (experts.FirstOrDefault(expert =>
+            pool.Former.GetValueOrDefault(expert.Party)?.MayReturn(act.ReceivedAt) == false)
+            is { } barred)
+        {
+            return ExpertRefusal.ExpertBarred.With("expert", barred.Number)
+                .With("until", pool.Former[barred.Party].Until?.ToString("u") ?? "");
+        }
+
+        return new ExpertsEntered(experts.Length, experts) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>

@@ -12,11 +12,25 @@ namespace Trading.Grains.Experts;
 [By(Role.Expert)]
 public sealed record AppealAssessment(ExpertNumber Number, int Assessment, string Text) : ExpertCommand
 {
-    internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act) =>
-        ExpertRules.Check(pool, Number, Text) is { } refusal ? refusal
-        : pool.Members[Number].Expert.Party != act.Actor.Party ? ExpertRules.WrongRoleRefusal(act)
-        : ExpertRules.Find(pool, Number, Assessment) is not { Appeal: null } ? ExpertRefusal.NothingToAppeal
-        : new AssessmentAppealed(Number, Assessment, Text) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act)
+    {
+        if (ExpertRules.Check(pool, Number, Text) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (pool.Members[Number].Expert.Party != act.Actor.Party)
+        {
+            return ExpertRules.WrongRoleRefusal(act);
+        }
+
+        if (ExpertRules.Find(pool, Number, Assessment) is not { Appeal: null })
+        {
+            return ExpertRefusal.NothingToAppeal;
+        }
+
+        return new AssessmentAppealed(Number, Assessment, Text) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>An expert appealed against a deduction of points (申诉).</summary>

@@ -12,11 +12,25 @@ namespace Trading.Grains.Experts;
 [By(Role.Supervisor)]
 public sealed record DecideAppeal(ExpertNumber Number, int Assessment, bool Stands, string Reason) : ExpertCommand
 {
-    internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act) =>
-        ExpertRules.Check(pool, Number, Reason) is { } refusal ? refusal
-        : ExpertRules.Find(pool, Number, Assessment) is not { Appeal: not null, Stands: null } appealed ? ExpertRefusal.NothingToAppeal
-        : act.Actor.Is(appealed.By) ? ExpertRefusal.DecidedBySame
-        : new AppealDecided(Number, Assessment, Stands, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act)
+    {
+        if (ExpertRules.Check(pool, Number, Reason) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (ExpertRules.Find(pool, Number, Assessment) is not { Appeal: not null, Stands: null } appealed)
+        {
+            return ExpertRefusal.NothingToAppeal;
+        }
+
+        if (act.Actor.Is(appealed.By))
+        {
+            return ExpertRefusal.DecidedBySame;
+        }
+
+        return new AppealDecided(Number, Assessment, Stands, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A supervisor decided an expert's appeal against a deduction (处理考评申诉).</summary>

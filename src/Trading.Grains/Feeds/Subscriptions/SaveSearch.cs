@@ -18,10 +18,22 @@ public sealed record SaveSearch(string Query, bool ByMail = false, bool InCalend
     {
         var own = subscriptions.SearchesOf(act.Actor);
         var before = own.FirstOrDefault(one => one.Query == Query);
-        return Query.Length is 0 or > FeedLimits.SearchCharacters ? FeedRefusal.SearchWrong
-            : before is null && own.Length >= FeedLimits.MostSearches ? FeedRefusal.TooManySearches
-            : before?.ByMail == ByMail && before.InCalendar == InCalendar ? Nothing
-            : new SearchSaved(Query, ByMail, InCalendar) { At = act.ReceivedAt, By = act.Actor };
+        if (Query.Length is 0 or > FeedLimits.SearchCharacters)
+        {
+            return FeedRefusal.SearchWrong;
+        }
+
+        if (before is null && own.Length >= FeedLimits.MostSearches)
+        {
+            return FeedRefusal.TooManySearches;
+        }
+
+        if (before?.ByMail == ByMail && before.InCalendar == InCalendar)
+        {
+            return Nothing;
+        }
+
+        return new SearchSaved(Query, ByMail, InCalendar) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

@@ -10,9 +10,27 @@ namespace Trading.Grains.Frameworks;
 [By(Role.Platform)]
 public sealed record CloseSecondRound(int Number) : FrameworkCommand
 {
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        framework.Open.GetValueOrDefault(Number) is not { Round: { } round, Award: null } callOff ? FrameworkRefusal.CallOffUnknown
-        : act.ReceivedAt < round.Until ? FrameworkRefusal.RoundRuns
-        : round.Leading(framework, callOff.Item) is not { } best ? new CallOffEnded(Number, null) { At = act.ReceivedAt, By = act.Actor }
-        : new CallOffAwarded(Number, best.Supplier, framework.LineOf(best.Supplier, callOff.Item)!.Product, best.Price) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (framework.Open.GetValueOrDefault(Number) is not { Round: { } round, Award: null } callOff)
+        {
+            return FrameworkRefusal.CallOffUnknown;
+        }
+
+        if (act.ReceivedAt < round.Until)
+        {
+            return FrameworkRefusal.RoundRuns;
+        }
+
+        if (round.Leading(framework, callOff.Item) is not { } best)
+        {
+            return new CallOffEnded(Number, null) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new CallOffAwarded(
+            Number,
+            best.Supplier,
+            framework.LineOf(best.Supplier, callOff.Item)!.Product,
+            best.Price) { At = act.ReceivedAt, By = act.Actor };
+    }
 }

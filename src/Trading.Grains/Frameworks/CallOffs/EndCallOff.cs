@@ -12,11 +12,25 @@ namespace Trading.Grains.Frameworks;
 [By(Role.Tenderee, Role.Bidder)]
 public sealed record EndCallOff(int Number, string Reason) : FrameworkCommand
 {
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-        : framework.Open.GetValueOrDefault(Number) is not { } callOff ? FrameworkRefusal.CallOffUnknown
-        : !SignCallOff.IsSide(callOff, act.Actor) ? FrameworkRefusal.FrameworkPartyOther
-        : new CallOffEnded(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (framework.Open.GetValueOrDefault(Number) is not { } callOff)
+        {
+            return FrameworkRefusal.CallOffUnknown;
+        }
+
+        if (!SignCallOff.IsSide(callOff, act.Actor))
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        return new CallOffEnded(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A call-off ended without a contract (未成交).</summary>

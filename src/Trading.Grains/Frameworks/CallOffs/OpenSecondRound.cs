@@ -57,13 +57,38 @@ public sealed record OpenSecondRound(Demand Demand, Money Step, DateTimeOffset U
 
         var round = new SecondRound(
             [.. framework.EntrantsOf(Demand.Item).Where(one => one != act.Actor.Party).Select(one => new Invitee(one, framework.LineOf(one, Demand.Item)!.Price))], Step, Until);
-        var refusal = round.Invited.IsEmpty ? FrameworkRefusal.EntrantUnknown
-            : round.Ladder.Fault(isReverse: true) is not null ? FrameworkRefusal.Malformed("step")
-            : Until > framework.Ends || Until > act.ReceivedAt.AddDays(FrameworkLimits.RoundDays) ? FrameworkRefusal.Malformed("until")
-            : framework.Pack.Response(act.ReceivedAt, FrameworkRules.Calendar(act)).NotBefore is not { } earliest ? TimeLimitRefusal.BeyondCalendar
-            : Until < earliest ? FrameworkRefusal.RoundTooShort.With("not_before", UtcText.Of(earliest))
-            : Demand.CheckSize(framework, round.Ladder.Start);
-        return refusal is not null ? refusal : new SecondRoundOpened(framework.CallOffs + 1, Demand, round.Invited, Step, Until) { At = act.ReceivedAt, By = act.Actor };
+        if (round.Invited.IsEmpty)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        if (round.Ladder.Fault(isReverse: true) is not null)
+        {
+            return FrameworkRefusal.Malformed("step");
+        }
+
+        if (Until > framework.Ends || Until > act.ReceivedAt.AddDays(FrameworkLimits.RoundDays))
+        {
+            return FrameworkRefusal.Malformed("until");
+        }
+
+        if (framework.Pack.Response(act.ReceivedAt, FrameworkRules.Calendar(act)).NotBefore is not { } earliest)
+        {
+            return TimeLimitRefusal.BeyondCalendar;
+        }
+
+        if (Until < earliest)
+        {
+            return FrameworkRefusal.RoundTooShort.With("not_before", UtcText.Of(earliest));
+        }
+
+        if (Demand.CheckSize(framework, round.Ladder.Start) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new SecondRoundOpened(
+            framework.CallOffs + 1, Demand, round.Invited, Step, Until) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

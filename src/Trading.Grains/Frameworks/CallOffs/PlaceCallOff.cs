@@ -11,14 +11,40 @@ namespace Trading.Grains.Frameworks;
 public sealed record Demand(LotId Item, int Quantity, string Need, string Contact)
 {
     /// <summary>Validates the requirements and the purchaser. Returns a refusal or null.</summary>
-    internal Refusal? Check(Framework framework, Actor actor) =>
-        framework.Terms.Item(Item) is null ? FrameworkRefusal.Malformed("item")
-        : Quantity is < 1 or > FrameworkLimits.Quantity ? FrameworkRefusal.Malformed("quantity")
-        : !FrameworkRules.IsLine(Need) ? FrameworkRefusal.Malformed("need")
-        : !FrameworkRules.IsLine(Contact) ? FrameworkRefusal.Malformed("contact")
-        : framework.Events >= FrameworkLimits.Events ? FrameworkRefusal.FrameworkFull
-        : !framework.IsPurchaser(actor) ? FrameworkRefusal.PurchaserNotCovered
-        : null;
+    internal Refusal? Check(Framework framework, Actor actor)
+    {
+        if (framework.Terms.Item(Item) is null)
+        {
+            return FrameworkRefusal.Malformed("item");
+        }
+
+        if (Quantity is < 1 or > FrameworkLimits.Quantity)
+        {
+            return FrameworkRefusal.Malformed("quantity");
+        }
+
+        if (!FrameworkRules.IsLine(Need))
+        {
+            return FrameworkRefusal.Malformed("need");
+        }
+
+        if (!FrameworkRules.IsLine(Contact))
+        {
+            return FrameworkRefusal.Malformed("contact");
+        }
+
+        if (framework.Events >= FrameworkLimits.Events)
+        {
+            return FrameworkRefusal.FrameworkFull;
+        }
+
+        if (!framework.IsPurchaser(actor))
+        {
+            return FrameworkRefusal.PurchaserNotCovered;
+        }
+
+        return null;
+    }
 
     /// <summary>Returns a refusal if the total at this unit price exceeds the call-off limit.</summary>
     internal Refusal? CheckSize(Framework framework, Money price) =>
@@ -57,12 +83,32 @@ public sealed record PlaceCallOff(Demand Demand, PartyId? Supplier = null, Money
         // When suppliers take turns, the price may not be below the agreed price, because a lower price could force a
         // supplier to decline and lose its turn.
         var (price, number) = (Price ?? line.Price, framework.CallOffs + 1);
-        var refusal = price <= Money.Zero || (turn is not null && price < line.Price) ? FrameworkRefusal.Malformed("price")
-            : supplier == act.Actor.Party ? FrameworkRefusal.FrameworkPartyOther
-            : turn is not null && supplier != turn ? FrameworkRefusal.CallOffOutOfTurn.With("next", turn)
-            : price > line.Price ? FrameworkRefusal.AboveAgreedPrice.With("agreed", line.Price)
-            : Demand.CheckSize(framework, price);
-        return refusal is not null ? refusal : ImmutableArray.Create<FrameworkEvent>(
+        if (price <= Money.Zero || (turn is not null && price < line.Price))
+        {
+            return FrameworkRefusal.Malformed("price");
+        }
+
+        if (supplier == act.Actor.Party)
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (turn is not null && supplier != turn)
+        {
+            return FrameworkRefusal.CallOffOutOfTurn.With("next", turn);
+        }
+
+        if (price > line.Price)
+        {
+            return FrameworkRefusal.AboveAgreedPrice.With("agreed", line.Price);
+        }
+
+        if (Demand.CheckSize(framework, price) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return ImmutableArray.Create<FrameworkEvent>(
             new CallOffPlaced(number, Demand, Supplier, Price) { At = act.ReceivedAt, By = act.Actor },
             new CallOffAwarded(number, supplier, line.Product, price) { At = act.ReceivedAt, By = act.Actor });
     }

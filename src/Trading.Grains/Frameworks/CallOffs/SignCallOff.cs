@@ -28,11 +28,25 @@ public sealed record SignCallOff(int Number, SignedTerms Signed) : FrameworkComm
     /// Returns a refusal if the caller cannot sign the contract for this call-off (a purchase under the framework
     /// agreement). The call-off must already be awarded.
     /// </summary>
-    internal static Refusal? Check(Framework framework, CallOff callOff, Actor actor) =>
-        !IsSide(callOff, actor) ? FrameworkRefusal.FrameworkPartyOther
-        : framework.Suppliers.GetValueOrDefault(callOff.Award!.Supplier)?.Gone?.Ground is not null ? FrameworkRefusal.EntrantUnknown
-        : callOff.Signers.Contains(actor.Role) ? FrameworkRefusal.CallOffSignedAlready
-        : null;
+    internal static Refusal? Check(Framework framework, CallOff callOff, Actor actor)
+    {
+        if (!IsSide(callOff, actor))
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (framework.Suppliers.GetValueOrDefault(callOff.Award!.Supplier)?.Gone?.Ground is not null)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        if (callOff.Signers.Contains(actor.Role))
+        {
+            return FrameworkRefusal.CallOffSignedAlready;
+        }
+
+        return null;
+    }
 }
 
 /// <summary>The purchaser or supplier signed a call-off's contract (签署采购合同).</summary>

@@ -20,13 +20,36 @@ public sealed record FrameworkStop(FrameworkStopped Ordered, FrameworkResumed? L
 [By(Role.Supervisor), During(FrameworkStage.Entering, FrameworkStage.InForce, FrameworkStage.Expired)]
 public sealed record StopFramework(string Notice, string Reason, DateOnly? Until = null) : FrameworkCommand
 {
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        !FrameworkRules.IsLine(Notice) ? FrameworkRefusal.Malformed("notice")
-        : !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-        : framework.Stops.Length >= FrameworkLimits.Stops ? FrameworkRefusal.FrameworkFull
-        : framework.Pack.Due(FrameworkRuleIds.Stop, act.ReceivedAt, FrameworkRules.Calendar(act)).LastDay is not { } last ? TimeLimitRefusal.BeyondCalendar
-        : Until < BeijingDay.Of(act.ReceivedAt) || Until > last ? FrameworkRefusal.FrameworkStopTooLong.With("latest", FrameworkRules.FormatDate(last))
-        : new FrameworkStopped(Notice, Reason, Until ?? last) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (!FrameworkRules.IsLine(Notice))
+        {
+            return FrameworkRefusal.Malformed("notice");
+        }
+
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (framework.Stops.Length >= FrameworkLimits.Stops)
+        {
+            return FrameworkRefusal.FrameworkFull;
+        }
+
+        if (framework.Pack.Due(FrameworkRuleIds.Stop, act.ReceivedAt, FrameworkRules.Calendar(act)).LastDay
+            is not { } last)
+        {
+            return TimeLimitRefusal.BeyondCalendar;
+        }
+
+        if (Until < BeijingDay.Of(act.ReceivedAt) || Until > last)
+        {
+            return FrameworkRefusal.FrameworkStopTooLong.With("latest", FrameworkRules.FormatDate(last));
+        }
+
+        return new FrameworkStopped(Notice, Reason, Until ?? last) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>The authority suspended the framework agreement (暂停).</summary>

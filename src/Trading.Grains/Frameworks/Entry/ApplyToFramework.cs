@@ -27,15 +27,49 @@ public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, D
     internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
     {
         var entrant = framework.Suppliers.GetValueOrDefault(act.Actor.Party);
-        var refusal = act.Actor.Party == framework.Begun!.Organiser || Agreement.Supplier != act.Actor.Party ? FrameworkRefusal.FrameworkPartyOther
-            : FindInvalidField(framework) is { } field ? FrameworkRefusal.Malformed(field)
-            : (entrant is null ? framework.Suppliers.Count >= FrameworkLimits.Suppliers : entrant.Applications >= FrameworkLimits.Applications) ? FrameworkRefusal.FrameworkFull
-            : IsBarred(framework, entrant) ? FrameworkRefusal.EntrantNoReturn
-            : !framework.IsOpen && entrant is null ? FrameworkRefusal.EntrantUnknown
-            : entrant?.Applied is not null ? FrameworkRefusal.EntrantWaits
-            : !Fits(framework, entrant, Agreement) ? FrameworkRefusal.AgreementDiffers
-            : FrameworkRules.CheckSigned(framework, act, Signed, Agreement.ToDigest());
-        return refusal is not null ? refusal : new FrameworkApplied(Agreement, Signed, Papers) { At = act.ReceivedAt, By = act.Actor };
+        if (act.Actor.Party == framework.Begun!.Organiser || Agreement.Supplier != act.Actor.Party)
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (FindInvalidField(framework) is { } field)
+        {
+            return FrameworkRefusal.Malformed(field);
+        }
+
+        if (entrant is null
+            ? framework.Suppliers.Count >= FrameworkLimits.Suppliers
+            : entrant.Applications >= FrameworkLimits.Applications)
+        {
+            return FrameworkRefusal.FrameworkFull;
+        }
+
+        if (IsBarred(framework, entrant))
+        {
+            return FrameworkRefusal.EntrantNoReturn;
+        }
+
+        if (!framework.IsOpen && entrant is null)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        if (entrant?.Applied is not null)
+        {
+            return FrameworkRefusal.EntrantWaits;
+        }
+
+        if (!Fits(framework, entrant, Agreement))
+        {
+            return FrameworkRefusal.AgreementDiffers;
+        }
+
+        if (FrameworkRules.CheckSigned(framework, act, Signed, Agreement.ToDigest()) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new FrameworkApplied(Agreement, Signed, Papers) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>
@@ -53,13 +87,31 @@ public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, D
         ? agreement.Lines.All(line => framework.Terms.Item(line.Item)?.Ceiling == line.Price)
         : entrant is not null && agreement.Lines.Select(line => (line.Item, line.Price)).ToHashSet().SetEquals(entrant.Places.Select(place => (place.Item, place.Price))));
 
-    private string? FindInvalidField(Framework framework) =>
-        !FrameworkRules.IsLine(Agreement.Contact) ? "contact"
-        : Agreement.Lines is not { IsDefaultOrEmpty: false, Length: <= FrameworkLimits.Items } lines || !lines.All(line => FrameworkRules.IsLine(line?.Product))
-            || lines.DistinctBy(line => line.Item).Count() < lines.Length ? "lines"
-        : Agreement.Agents is { } agents
-            && (!framework.Terms.IsOfGoods || agents.IsDefaultOrEmpty || agents.Length > FrameworkLimits.Agents || !agents.All(one => CreditCode.IsValid(one.Value))) ? "agents"
-        : null;
+    private string? FindInvalidField(Framework framework)
+    {
+        if (!FrameworkRules.IsLine(Agreement.Contact))
+        {
+            return "contact";
+        }
+
+        if (Agreement.Lines is not { IsDefaultOrEmpty: false, Length: <= FrameworkLimits.Items } lines
+            || !lines.All(line => FrameworkRules.IsLine(line?.Product))
+            || lines.DistinctBy(line => line.Item).Count() < lines.Length)
+        {
+            return "lines";
+        }
+
+        if (Agreement.Agents is { } agents
+            && (!framework.Terms.IsOfGoods
+                || agents.IsDefaultOrEmpty
+                || agents.Length > FrameworkLimits.Agents
+                || !agents.All(one => CreditCode.IsValid(one.Value))))
+        {
+            return "agents";
+        }
+
+        return null;
+    }
 }
 
 /// <summary>A supplier applied to join the agreement (申请加入). Rejected applicants are never made public.</summary>

@@ -59,12 +59,34 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
         }
 
         var begun = new FrameworkBegun(Admission?.Organiser ?? act.Actor.Party, Terms, Pack, Admission, Centre) { At = act.ReceivedAt, By = act.Actor };
-        var refusal = !(framework with { Begun = begun }).IsOrganiser(act.Actor) ? FrameworkRefusal.FrameworkPartyOther
-            : Admission is { Lots.IsDefaultOrEmpty: true } ? FrameworkRefusal.FrameworkNotShortlisted
-            : !IsValidId(framework.Id) ? FrameworkRefusal.Malformed("number")
-            : FrameworkPack.Find(Pack) is not { } pack ? FrameworkRefusal.Malformed("pack")
-            : Terms.Check(pack, isOpen: Admission is null, BeijingDay.Of(act.ReceivedAt)) ?? CheckItems() ?? CheckChoice(act);
-        return refusal is not null ? refusal : begun;
+        if (!(framework with { Begun = begun }).IsOrganiser(act.Actor))
+        {
+            return FrameworkRefusal.FrameworkPartyOther;
+        }
+
+        if (Admission is { Lots.IsDefaultOrEmpty: true })
+        {
+            return FrameworkRefusal.FrameworkNotShortlisted;
+        }
+
+        if (!IsValidId(framework.Id))
+        {
+            return FrameworkRefusal.Malformed("number");
+        }
+
+        if (FrameworkPack.Find(Pack) is not { } pack)
+        {
+            return FrameworkRefusal.Malformed("pack");
+        }
+
+        if ((Terms.Check(pack, isOpen: Admission is null, BeijingDay.Of(act.ReceivedAt))
+            ?? CheckItems()
+            ?? CheckChoice(act)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return begun;
     }
 
     /// <summary>Returns a refusal if a shortlisted price exceeds the item's ceiling.</summary>

@@ -12,11 +12,25 @@ public sealed record AnswerExit(PartyId Supplier, bool IsAgreed, string Reason) 
 {
     internal override bool IsOfOrganiser => true;
 
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-        : framework.Suppliers.GetValueOrDefault(Supplier)?.Leaving is null ? FrameworkRefusal.EntrantAsksNothing
-        : IsAgreed ? new EntrantGone(Supplier, null, Reason) { At = act.ReceivedAt, By = act.Actor }
-        : new ExitRefused(Supplier, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (framework.Suppliers.GetValueOrDefault(Supplier)?.Leaving is null)
+        {
+            return FrameworkRefusal.EntrantAsksNothing;
+        }
+
+        if (IsAgreed)
+        {
+            return new EntrantGone(Supplier, null, Reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new ExitRefused(Supplier, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>The organiser refused a supplier's request to leave (不同意退出).</summary>

@@ -13,12 +13,30 @@ public sealed record LeaveFramework(string Reason) : FrameworkCommand
 {
     internal override bool IsHeld => false;
 
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-        : framework.Suppliers.GetValueOrDefault(act.Actor.Party) is not { IsIn: true } entrant ? FrameworkRefusal.EntrantUnknown
-        : entrant.Leaving is not null ? FrameworkRefusal.EntrantWaits
-        : framework.IsOpen ? new EntrantGone(act.Actor.Party, null, Reason) { At = act.ReceivedAt, By = act.Actor }
-        : new ExitAsked(Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (framework.Suppliers.GetValueOrDefault(act.Actor.Party) is not { IsIn: true } entrant)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        if (entrant.Leaving is not null)
+        {
+            return FrameworkRefusal.EntrantWaits;
+        }
+
+        if (framework.IsOpen)
+        {
+            return new EntrantGone(act.Actor.Party, null, Reason) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new ExitAsked(Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>

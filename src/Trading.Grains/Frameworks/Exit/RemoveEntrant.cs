@@ -41,11 +41,25 @@ public sealed record RemoveEntrant(PartyId Supplier, RemovalGround Ground, strin
     /// </summary>
     internal override bool IsHeld => false;
 
-    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act) =>
-        !Enum.IsDefined(Ground) ? FrameworkRefusal.Malformed("ground")
-        : !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-        : !Removable(framework).Contains(Supplier) ? FrameworkRefusal.EntrantUnknown
-        : new EntrantGone(Supplier, Ground, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
+    {
+        if (!Enum.IsDefined(Ground))
+        {
+            return FrameworkRefusal.Malformed("ground");
+        }
+
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (!Removable(framework).Contains(Supplier))
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        return new EntrantGone(Supplier, Ground, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     /// <summary>Returns the suppliers that can be removed, unordered.</summary>
     public static IEnumerable<PartyId> Removable(Framework framework) =>

@@ -40,9 +40,22 @@ internal static class ResultNoticeContent
     public static ImmutableArray<PartyId> NamedBidders(Tender tender, LotEvent cause)
     {
         var lot = tender.Lots[cause.Lot];
-        return cause is LotAwarded award ? [award.Winner]
-            : ShortlistRules.Due(tender, lot) is { } entrants ? [.. entrants.Select(one => one.Party)]
-            : TieRules.NeedsDraw(tender, lot) ? TieRules.TiedFirst(lot) : [TieRules.Places(lot)[0]];
+        if (cause is LotAwarded award)
+        {
+            return [award.Winner];
+        }
+
+        if (ShortlistRules.Due(tender, lot) is { } entrants)
+        {
+            return [.. entrants.Select(one => one.Party)];
+        }
+
+        if (TieRules.NeedsDraw(tender, lot))
+        {
+            return TieRules.TiedFirst(lot);
+        }
+
+        return [TieRules.Places(lot)[0]];
     }
 
     /// <summary>Builds the result notice (中标结果公告).</summary>

@@ -13,12 +13,30 @@ namespace Trading.Grains.Notifications;
 [By(IsForItself = true)]
 public sealed record ConfirmAddress(MessageChannel Channel, int Number, bool IsRight) : ContactCommand
 {
-    internal override Decision<ContactEvent> Decide(UserContactSettings contacts, CommandEnvelope<ContactCommand> act) =>
-        contacts.Of(Channel) is not { } address || address.Number != Number ? ContactRefusal.AddressCodeEnded
-        : address.IsConfirmed ? Nothing
-        : !address.IsCodeValidAt(act.ReceivedAt) ? ContactRefusal.AddressCodeEnded
-        : IsRight ? new AddressConfirmed(Channel) { At = act.ReceivedAt, By = act.Actor }
-        : new AddressCodeMissed(Channel) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ContactEvent> Decide(UserContactSettings contacts, CommandEnvelope<ContactCommand> act)
+    {
+        if (contacts.Of(Channel) is not { } address || address.Number != Number)
+        {
+            return ContactRefusal.AddressCodeEnded;
+        }
+
+        if (address.IsConfirmed)
+        {
+            return Nothing;
+        }
+
+        if (!address.IsCodeValidAt(act.ReceivedAt))
+        {
+            return ContactRefusal.AddressCodeEnded;
+        }
+
+        if (IsRight)
+        {
+            return new AddressConfirmed(Channel) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new AddressCodeMissed(Channel) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("验证接收地址", "Address confirmed")]

@@ -13,11 +13,27 @@ public sealed record EnterAddress(MessageChannel Channel, string Address, string
     /// <summary>Re-entering an address within this time counts as a double click and sends no new code.</summary>
     private static readonly TimeSpan DoubleClickWindow = TimeSpan.FromMinutes(1);
 
-    internal override Decision<ContactEvent> Decide(UserContactSettings contacts, CommandEnvelope<ContactCommand> act) =>
-        ContactAddressParser.Read(Channel, Address) != Address ? ContactRefusal.WrongFor(Channel)
-        : contacts.Of(Channel) is { } known && known.Address == Address && (known.IsConfirmed || act.ReceivedAt < known.Since + DoubleClickWindow) ? Nothing
-        : contacts.LastEntries.Count(at => at.AddDays(1) > act.ReceivedAt) >= MessageLimits.CodesOfPerson ? ContactRefusal.TooManyAddresses
-        : new AddressEntered(Channel, contacts.Entered + 1, Address) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<ContactEvent> Decide(UserContactSettings contacts, CommandEnvelope<ContactCommand> act)
+    {
+        if (ContactAddressParser.Read(Channel, Address) != Address)
+        {
+            return ContactRefusal.WrongFor(Channel);
+        }
+
+        if (contacts.Of(Channel) is { } known
+            && known.Address == Address
+            && (known.IsConfirmed || act.ReceivedAt < known.Since + DoubleClickWindow))
+        {
+            return Nothing;
+        }
+
+        if (contacts.LastEntries.Count(at => at.AddDays(1) > act.ReceivedAt) >= MessageLimits.CodesOfPerson)
+        {
+            return ContactRefusal.TooManyAddresses;
+        }
+
+        return new AddressEntered(Channel, contacts.Entered + 1, Address) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A user entered a new contact address for a channel.</summary>

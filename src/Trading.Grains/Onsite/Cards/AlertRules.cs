@@ -68,8 +68,25 @@ public sealed class AlertRules : IDecider<Card, CardCommand, CardEvent>
     internal static CardPushed? Push(Card card) => card.Matter.IsKeptHere || card.Row.IsHostMessage
         ? null : new CardPushed(card.Pushes.Length + 1, card.Matter.Receiver);
 
-    internal static Refusal? CheckClue(Card card, CardAct act) =>
-        !card.IsWitness(act.By) ? AlertRefusal.CardRoleOther : card.Decided is not null ? AlertRefusal.CardEnded : card.Row.Kind != CardKind.Clue ? AlertRefusal.CardIsNoClue : null;
+    internal static Refusal? CheckClue(Card card, CardAct act)
+    {
+        if (!card.IsWitness(act.By))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
+
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (card.Row.Kind != CardKind.Clue)
+        {
+            return AlertRefusal.CardIsNoClue;
+        }
+
+        return null;
+    }
 
     private static Refusal? CheckAllowed(Card card, CardCommand command, CardAct act) =>
         CommandDefinition.Of(command.GetType()).By.Roles.Contains(act.By.Role) ? command.Hinders(card, act) : AlertRefusal.CardRoleOther;

@@ -34,11 +34,25 @@ public static class AlertTimeLimits
     /// Returns the deadline for the alert's next step: reporting it, reviewing a contested conclusion, or a committee
     /// member's answer. Null if no deadline applies.
     /// </summary>
-    public static DateTimeOffset? Due(Card card, WorkingCalendar calendar) =>
-        card.IsChecked ? ReportDeadline(card, calendar).Before
-        : card.Stage == CardStage.Contested ? Pack.Due(OnsiteTimeLimitIds.Review, card.Contested!.At, calendar).Before
-        : card is { Decided: null, Answers.IsEmpty: true } ? AnswerDue(card, calendar)
-        : null;
+    public static DateTimeOffset? Due(Card card, WorkingCalendar calendar)
+    {
+        if (card.IsChecked)
+        {
+            return ReportDeadline(card, calendar).Before;
+        }
+
+        if (card.Stage == CardStage.Contested)
+        {
+            return Pack.Due(OnsiteTimeLimitIds.Review, card.Contested!.At, calendar).Before;
+        }
+
+        if (card is { Decided: null, Answers.IsEmpty: true })
+        {
+            return AnswerDue(card, calendar);
+        }
+
+        return null;
+    }
 
     /// <summary>Whether the authority's system failed to acknowledge a message within an hour.</summary>
     public static bool IsPushLate(Card card, DateTimeOffset now) =>

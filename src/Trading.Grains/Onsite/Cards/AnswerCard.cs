@@ -23,14 +23,45 @@ public enum CardReply
 [By(Role.Organisation, Role.Tenderee, Role.Agency, Role.Expert)]
 public sealed record AnswerCard(CardReply Reply, string Text) : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsFor(act.By) ? AlertRefusal.CardRoleOther : card.Decided is not null ? AlertRefusal.CardEnded : card.Answers.Length >= Card.MostAnswers ? AlertRefusal.CardAnswersTooMany : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsFor(act.By))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
 
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
-        !Enum.IsDefined(Reply) ? AlertRefusal.CardChoiceWrong
-        : !IsText(Text) ? AlertRefusal.CardTextWrong
-        : card.Answers is [.., var last] && (last.Reply, last.Text) == (Reply, Text) ? Nothing
-        : act.Does(new CardAnswered(Reply, Text), AlertRules.Push(card));
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (card.Answers.Length >= Card.MostAnswers)
+        {
+            return AlertRefusal.CardAnswersTooMany;
+        }
+
+        return null;
+    }
+
+    internal override Decision<CardEvent> Decide(Card card, CardAct act)
+    {
+        if (!Enum.IsDefined(Reply))
+        {
+            return AlertRefusal.CardChoiceWrong;
+        }
+
+        if (!IsText(Text))
+        {
+            return AlertRefusal.CardTextWrong;
+        }
+
+        if (card.Answers is [.., var last] && (last.Reply, last.Text) == (Reply, Text))
+        {
+            return Nothing;
+        }
+
+        return act.Does(new CardAnswered(Reply, Text), AlertRules.Push(card));
+    }
 }
 
 [Title("答复提醒", "Reminder answered")]
@@ -111,20 +142,64 @@ public sealed record AuthorityWord(CardResponse Response, string? Text = null);
 [By(Role.Supervisor)]
 public sealed record RespondToCard(AuthorityWord Word, bool IsOrdered = false) : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsAuthority(act.By) ? AlertRefusal.CardRoleOther
-        : card.Decided is not null ? AlertRefusal.CardEnded
-        : card.Pushes.IsEmpty ? AlertRefusal.CardNotGoneOut
-        : card.Responses.Length >= Card.MostAnswers ? AlertRefusal.CardAnswersTooMany
-        : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsAuthority(act.By))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
 
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
-        !Enum.IsDefined(Word.Response) ? AlertRefusal.CardChoiceWrong
-        : Word.Response == CardResponse.Refused && card.Row.Kind != CardKind.Clue ? AlertRefusal.CardIsNoClue
-        : Word.Response == CardResponse.Stop && !IsOrdered ? AlertRefusal.CardStopNotOrdered
-        : (Word.Text is not null || Word.Response == CardResponse.Refused) && !IsText(Word.Text) ? AlertRefusal.CardTextWrong
-        : card.Responses is [.., var last] && (last.Response, last.Text) == (Word.Response, Word.Text) && !(last.At < card.Proposal?.At) ? Nothing
-        : act.Does(new AuthorityResponded(Word.Response, Word.Text), Word.Response == CardResponse.Refused ? new CardDecided(CardOutcome.Refused, Word.Text!) : null);
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (card.Pushes.IsEmpty)
+        {
+            return AlertRefusal.CardNotGoneOut;
+        }
+
+        if (card.Responses.Length >= Card.MostAnswers)
+        {
+            return AlertRefusal.CardAnswersTooMany;
+        }
+
+        return null;
+    }
+
+    internal override Decision<CardEvent> Decide(Card card, CardAct act)
+    {
+        if (!Enum.IsDefined(Word.Response))
+        {
+            return AlertRefusal.CardChoiceWrong;
+        }
+
+        if (Word.Response == CardResponse.Refused && card.Row.Kind != CardKind.Clue)
+        {
+            return AlertRefusal.CardIsNoClue;
+        }
+
+        if (Word.Response == CardResponse.Stop && !IsOrdered)
+        {
+            return AlertRefusal.CardStopNotOrdered;
+        }
+
+        if ((Word.Text is not null || Word.Response == CardResponse.Refused) && !IsText(Word.Text))
+        {
+            return AlertRefusal.CardTextWrong;
+        }
+
+        if (card.Responses is [.., var last]
+            && (last.Response, last.Text) == (Word.Response, Word.Text)
+            && !(last.At < card.Proposal?.At))
+        {
+            return Nothing;
+        }
+
+        return act.Does(
+            new AuthorityResponded(Word.Response, Word.Text),
+            Word.Response == CardResponse.Refused ? new CardDecided(CardOutcome.Refused, Word.Text!) : null);
+    }
 }
 
 [Title("监督部门反馈", "Alert answered by the authority")]

@@ -103,13 +103,38 @@ public sealed record Card(CardId Id) : IAlert
     public bool IsChecked => Row.Kind == CardKind.Clue && !IsSealed && Reported is null && Decided is null;
 
     [JsonIgnore]
-    public CardStage Stage =>
-        Contested is not null && Reviewed is null ? CardStage.Contested
-        : Decided is not null ? CardStage.Ended
-        : IsProposed || IsChecked || IsSealed ? CardStage.Checking
-        : Reported is not null ? CardStage.Reported
-        : Corrected is not null || !Answers.IsEmpty ? CardStage.Answered
-        : CardStage.Open;
+    public CardStage Stage
+    {
+        get
+        {
+            if (Contested is not null && Reviewed is null)
+            {
+                return CardStage.Contested;
+            }
+
+            if (Decided is not null)
+            {
+                return CardStage.Ended;
+            }
+
+            if (IsProposed || IsChecked || IsSealed)
+            {
+                return CardStage.Checking;
+            }
+
+            if (Reported is not null)
+            {
+                return CardStage.Reported;
+            }
+
+            if (Corrected is not null || !Answers.IsEmpty)
+            {
+                return CardStage.Answered;
+            }
+
+            return CardStage.Open;
+        }
+    }
 
     [JsonIgnore]
     public AlertKind Kind => Row switch

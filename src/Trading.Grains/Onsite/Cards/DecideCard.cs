@@ -14,18 +14,48 @@ namespace Trading.Grains.Cards;
 [By(Role.Attestation, Role.Supervisor)]
 public sealed record DecideCard(CardOutcome Outcome, string Reason) : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsAuthority(act.By) && !(card.IsWitness(act.By) && card.Row is { Kind: not CardKind.Clue, IsHostMessage: false })
-            ? AlertRefusal.CardRoleOther
-        : card.Decided is not null ? AlertRefusal.CardEnded
-        : card.Stage == CardStage.Checking ? AlertRefusal.CardNotGoneOut
-        : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsAuthority(act.By)
+            && !(card.IsWitness(act.By) && card.Row is { Kind: not CardKind.Clue, IsHostMessage: false }))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
 
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
-        !AlertRules.Conclusions.Contains(Outcome) ? AlertRefusal.CardChoiceWrong
-        : !IsText(Reason) ? AlertRefusal.CardTextWrong
-        : Outcome == CardOutcome.Upheld && card.Answers.IsEmpty && act.At < AlertTimeLimits.AnswerDue(card, act.Calendar) ? AlertRefusal.CardAnswerAwaited
-        : act.Does(new CardDecided(Outcome, Reason));
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (card.Stage == CardStage.Checking)
+        {
+            return AlertRefusal.CardNotGoneOut;
+        }
+
+        return null;
+    }
+
+    internal override Decision<CardEvent> Decide(Card card, CardAct act)
+    {
+        if (!AlertRules.Conclusions.Contains(Outcome))
+        {
+            return AlertRefusal.CardChoiceWrong;
+        }
+
+        if (!IsText(Reason))
+        {
+            return AlertRefusal.CardTextWrong;
+        }
+
+        if (Outcome == CardOutcome.Upheld
+            && card.Answers.IsEmpty
+            && act.At < AlertTimeLimits.AnswerDue(card, act.Calendar))
+        {
+            return AlertRefusal.CardAnswerAwaited;
+        }
+
+        return act.Does(new CardDecided(Outcome, Reason));
+    }
 }
 
 [Title("办结", "Alert closed")]
@@ -63,11 +93,25 @@ public sealed record CardContested(string Reason) : CardEvent
 [By(Role.Attestation, Role.Supervisor)]
 public sealed record ReviewCard(CardOutcome Outcome, string Reason) : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsAuthority(act.By) && !(card.IsWitness(act.By) && card.Decided?.By.Role != Role.Supervisor) ? AlertRefusal.CardRoleOther
-        : card.Stage != CardStage.Contested ? AlertRefusal.CardNotContested
-        : act.By.Is(card.Decided!.By.Certificate) ? AlertRefusal.CardNeedsAnother
-        : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsAuthority(act.By) && !(card.IsWitness(act.By) && card.Decided?.By.Role != Role.Supervisor))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
+
+        if (card.Stage != CardStage.Contested)
+        {
+            return AlertRefusal.CardNotContested;
+        }
+
+        if (act.By.Is(card.Decided!.By.Certificate))
+        {
+            return AlertRefusal.CardNeedsAnother;
+        }
+
+        return null;
+    }
 
     internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
         !AlertRules.Conclusions.Contains(Outcome) ? AlertRefusal.CardChoiceWrong : !IsText(Reason) ? AlertRefusal.CardTextWrong : act.Does(new CardReviewed(Outcome, Reason));

@@ -69,12 +69,31 @@ public sealed record StopProposed(string? Reason) : CardEvent
 [By(Role.Attestation)]
 public sealed record DismissCard(string Reason) : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsWitness(act.By) ? AlertRefusal.CardRoleOther
-        : card.Decided is not null ? AlertRefusal.CardEnded
-        : card.Stage != CardStage.Checking || (card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar)) ? AlertRefusal.CardGoneOut
-        : card.Doubted is { } first && act.By.Is(first.By.Certificate) ? AlertRefusal.CardNeedsAnother
-        : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsWitness(act.By))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
+
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (card.Stage != CardStage.Checking
+            || (card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar)))
+        {
+            return AlertRefusal.CardGoneOut;
+        }
+
+        if (card.Doubted is { } first && act.By.Is(first.By.Certificate))
+        {
+            return AlertRefusal.CardNeedsAnother;
+        }
+
+        return null;
+    }
 
     internal override Decision<CardEvent> Decide(Card card, CardAct act) => !IsText(Reason) ? AlertRefusal.CardTextWrong
         : act.Does(card is { Row.Kind: CardKind.Clue, Doubted: null } ? new ClueDoubted(Reason) : new CardDecided(CardOutcome.Unfounded, Reason));

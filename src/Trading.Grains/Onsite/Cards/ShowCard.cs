@@ -9,8 +9,25 @@ namespace Trading.Grains.Cards;
 [By(Role.Attestation)]
 public sealed record ConfirmCard : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) =>
-        !card.IsWitness(act.By) ? AlertRefusal.CardRoleOther : card.Decided is not null ? AlertRefusal.CardEnded : !card.IsProposed ? AlertRefusal.CardGoneOut : null;
+    internal override Refusal? Hinders(Card card, CardAct act)
+    {
+        if (!card.IsWitness(act.By))
+        {
+            return AlertRefusal.CardRoleOther;
+        }
+
+        if (card.Decided is not null)
+        {
+            return AlertRefusal.CardEnded;
+        }
+
+        if (!card.IsProposed)
+        {
+            return AlertRefusal.CardGoneOut;
+        }
+
+        return null;
+    }
 
     internal override Decision<CardEvent> Decide(Card card, CardAct act) => act.Does([new CardConfirmed(), .. AlertRules.EventsOnRelease(card with { IsProposed = false })]);
 }

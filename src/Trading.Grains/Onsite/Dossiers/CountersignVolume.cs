@@ -16,11 +16,30 @@ public sealed record CountersignVolume(LotId Lot, int Number, SignedText Stateme
 {
     internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act)
     {
-        var refusal = lot?.Volume(Number) is not { } volume ? DossierRefusal.VolumeUnknown
-            : volume.Countersigned is not null ? DossierRefusal.VolumeSignedAlready
-            : act.Actor.Certificate == volume.Content.Signature.Certificate ? DossierRefusal.CountersignerIsCentre
-            : SignedStatementVerifier.Read(act, Statement, Certificate, DossierRecord.Parse).Refusal ?? SignedStatementVerifier.CheckFieldsMatch(("file", Statement.Sm3() == volume.Content.Sm3));
-        return refusal is not null ? refusal : new VolumeCountersigned(Lot, Number, Statement.Signatures[0], Certificate) { At = act.ReceivedAt, By = act.Actor };
+        if (lot?.Volume(Number) is not { } volume)
+        {
+            return DossierRefusal.VolumeUnknown;
+        }
+
+        if (volume.Countersigned is not null)
+        {
+            return DossierRefusal.VolumeSignedAlready;
+        }
+
+        if (act.Actor.Certificate == volume.Content.Signature.Certificate)
+        {
+            return DossierRefusal.CountersignerIsCentre;
+        }
+
+        if ((SignedStatementVerifier.Read(act, Statement, Certificate, DossierRecord.Parse).Refusal
+            ?? SignedStatementVerifier.CheckFieldsMatch(("file", Statement.Sm3() == volume.Content.Sm3)))
+                is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new VolumeCountersigned(
+            Lot, Number, Statement.Signatures[0], Certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

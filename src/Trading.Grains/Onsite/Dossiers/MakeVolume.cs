@@ -18,12 +18,30 @@ namespace Trading.Grains.Dossiers;
 [By(Role.Attestation, Role.Platform)]
 public sealed record MakeVolume(LotId Lot, int Number, DossierStock Stock, VolumeContent? Content = null, Digest? Key = null) : DossierCommand(Lot)
 {
-    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act) =>
-        lot is null ? DossierRefusal.LotStillRuns
-        : Content is not null && Number == lot.Volumes.Length + 1 ? new VolumeMade(Lot, Number, Stock, Content, Key) { At = act.ReceivedAt, By = act.Actor }
-        : act.Actor.Role == Role.Platform && !lot.Volumes.IsEmpty ? new DossierReviewed(Lot, Stock) { At = act.ReceivedAt, By = act.Actor }
-        : lot.Volumes.Length >= DossierRecord.MostParts ? DossierRefusal.TooManySupplements
-        : DossierRefusal.NothingToFile;
+    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act)
+    {
+        if (lot is null)
+        {
+            return DossierRefusal.LotStillRuns;
+        }
+
+        if (Content is not null && Number == lot.Volumes.Length + 1)
+        {
+            return new VolumeMade(Lot, Number, Stock, Content, Key) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (act.Actor.Role == Role.Platform && !lot.Volumes.IsEmpty)
+        {
+            return new DossierReviewed(Lot, Stock) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (lot.Volumes.Length >= DossierRecord.MostParts)
+        {
+            return DossierRefusal.TooManySupplements;
+        }
+
+        return DossierRefusal.NothingToFile;
+    }
 }
 
 [Title("形成卷宗", "Dossier volume created")]

@@ -28,10 +28,22 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
                 : !AlertDetectionRulePack.Current.IsInForceAt(opened) ? FindingRefusal.ComparisonBeforeOrder
                 : !Enum.IsDefined(Comparison.Subject) || !new[] { Comparison.Registry, Comparison.Stated, Comparison.Published }.All(IsValidLine) ? FindingRefusal.ComparisonMalformed
                 : null);
-        return refusal is not null ? refusal
-            : book.Comparisons.Any(kept => kept.Comparison == Comparison) ? ImmutableArray<FindingEvent>.Empty
-            : book.Comparisons.Length >= FindingRegister.MostComparisons ? FindingRefusal.TooManyComparisons
-            : (Decision<FindingEvent>)new ComparisonKept(Comparison) { At = act.ReceivedAt, By = act.Actor };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (book.Comparisons.Any(kept => kept.Comparison == Comparison))
+        {
+            return ImmutableArray<FindingEvent>.Empty;
+        }
+
+        if (book.Comparisons.Length >= FindingRegister.MostComparisons)
+        {
+            return FindingRefusal.TooManyComparisons;
+        }
+
+        return (Decision<FindingEvent>)new ComparisonKept(Comparison) { At = act.ReceivedAt, By = act.Actor };
     }
 
     private static bool IsValidLine(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= RegistryComparison.LineCharacters && !text.Any(char.IsControl);

@@ -84,11 +84,25 @@ public sealed record OfferSeats(ImmutableArray<string> Seats, long FeeFen) : Gue
 
     public const long MostFen = 1_000_000;
 
-    internal override Decision<RemoteBookingIndexEvent> Decide(RemoteBookingIndex index, CommandEnvelope<GuestIndexCommand> act) =>
-        CentreRefusal.Check(null, act.Actor) is { } elsewhere ? elsewhere
-        : Seats.IsDefault || Seats.Length > MostSeats || !Seats.All(Workstation.IsCode) || FeeFen is < 0 or > MostFen ? RemoteBookingRefusal.GuestOfferWrong
-        : index.FeeFen == FeeFen && index.Seats.SequenceEqual(Seats) ? ImmutableArray<RemoteBookingIndexEvent>.Empty
-        : new SeatsOffered(Seats, FeeFen) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<RemoteBookingIndexEvent> Decide(RemoteBookingIndex index, CommandEnvelope<GuestIndexCommand> act)
+    {
+        if (CentreRefusal.Check(null, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        if (Seats.IsDefault || Seats.Length > MostSeats || !Seats.All(Workstation.IsCode) || FeeFen is < 0 or > MostFen)
+        {
+            return RemoteBookingRefusal.GuestOfferWrong;
+        }
+
+        if (index.FeeFen == FeeFen && index.Seats.SequenceEqual(Seats))
+        {
+            return ImmutableArray<RemoteBookingIndexEvent>.Empty;
+        }
+
+        return new SeatsOffered(Seats, FeeFen) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("共享工位", "Seats offered to other centres")]

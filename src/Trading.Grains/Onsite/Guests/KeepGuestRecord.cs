@@ -45,12 +45,30 @@ public sealed record KeepGuestRecord(SignedText Signed, bool IsOurs, RemoteBooki
             : new GuestRecordKept(Signed, IsOurs, existing is null ? Purpose : null) { At = act.ReceivedAt, By = act.Actor };
     }
 
-    private Refusal? CheckNewBooking(RemoteBookingDay day, GuestRecord record, DateTimeOffset now) =>
-        record is not BookingRecord { IsCancelled: false } booking || IsOurs != (Purpose is not null) ? RemoteBookingRefusal.GuestBookingUnknown
-        : booking.From >= booking.Until || booking.Until <= now || booking.From < BeijingDay.StartOf(day.Day) || booking.Until > BeijingDay.EndOf(day.Day)
-            || booking.From > now.AddDays(VenueState.MaxDaysAhead) ? VenueRefusal.BookingTimeWrong
-        : day.Stays.Count(one => (one.Id.Host, one.Id.Guest) == (record.Stay.Host, record.Stay.Guest)) >= RemoteBookingDay.MostStays ? RemoteBookingRefusal.TooManyGuestRecords
-        : null;
+    private Refusal? CheckNewBooking(RemoteBookingDay day, GuestRecord record, DateTimeOffset now)
+    {
+        if (record is not BookingRecord { IsCancelled: false } booking || IsOurs != (Purpose is not null))
+        {
+            return RemoteBookingRefusal.GuestBookingUnknown;
+        }
+
+        if (booking.From >= booking.Until
+            || booking.Until <= now
+            || booking.From < BeijingDay.StartOf(day.Day)
+            || booking.Until > BeijingDay.EndOf(day.Day)
+            || booking.From > now.AddDays(VenueState.MaxDaysAhead))
+        {
+            return VenueRefusal.BookingTimeWrong;
+        }
+
+        if (day.Stays.Count(one =>
+            (one.Id.Host, one.Id.Guest) == (record.Stay.Host, record.Stay.Guest)) >= RemoteBookingDay.MostStays)
+        {
+            return RemoteBookingRefusal.TooManyGuestRecords;
+        }
+
+        return null;
+    }
 
     private Refusal? Check(RemoteBooking existing, GuestRecord record) => existing.IsHost() != (record is BookingRecord == IsOurs) ? RemoteBookingRefusal.GuestRecordDiffers : record switch
     {

@@ -25,26 +25,85 @@ public sealed record KeepPaper(PaperEntry Paper, string? Project, string Extensi
     internal override Decision<DocumentFilingEvent> Decide(PaperFolder folder, CommandEnvelope<KeptPaperCommand> act)
     {
         var (centre, project) = (Lots is null && folder.Project is not null ? folder.Centre : Centre, Project ?? folder.Project);
-        var refusal = !DocumentFilingRules.MayAccess(act.Actor.Role, Paper.Kind) ? DocumentFilingRefusal.KeptPaperRoleOther
-            : CentreRefusal.Check(centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : FindInvalidField(project) is { } field ? DocumentFilingRefusal.KeptPaperTextWrong.With("field", field)
-            : Paper.Dated > BeijingDay.Of(act.ReceivedAt) ? DocumentFilingRefusal.KeptPaperDayAhead
-            : Extension == "bin" ? DocumentFilingRefusal.KeptPaperFileUnknown
-            : Paper.Lot is { } lot && Lots?.All(one => one.Id != lot) == true ? DocumentFilingRefusal.KeptPaperLotUnknown.With("lot", lot)
-            : RevealsBiddersEarly(folder) ? DocumentFilingRefusal.KeptPaperBeforeOpening
-            : folder.Papers.FirstOrDefault(one => one.Withdrawn is null && (one.Paper.File, one.Paper.Lot) == (Paper.File, Paper.Lot)) is { } same
-                ? DocumentFilingRefusal.KeptPaperTwice.With("number", same.Number)
-            : folder.Papers.Length >= PaperFolder.MostPapers ? DocumentFilingRefusal.TooManyKeptPapers
-            : null;
-        return refusal is not null ? refusal : new PaperKept(folder.Papers.Length + 1, Paper, Extension, project!, centre) { At = act.ReceivedAt, By = act.Actor };
+        if (!DocumentFilingRules.MayAccess(act.Actor.Role, Paper.Kind))
+        {
+            return DocumentFilingRefusal.KeptPaperRoleOther;
+        }
+
+        if (CentreRefusal.Check(centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (FindInvalidField(project) is { } field)
+        {
+            return DocumentFilingRefusal.KeptPaperTextWrong.With("field", field);
+        }
+
+        if (Paper.Dated > BeijingDay.Of(act.ReceivedAt))
+        {
+            return DocumentFilingRefusal.KeptPaperDayAhead;
+        }
+
+        if (Extension == "bin")
+        {
+            return DocumentFilingRefusal.KeptPaperFileUnknown;
+        }
+
+        if (Paper.Lot is { } lot && Lots?.All(one => one.Id != lot) == true)
+        {
+            return DocumentFilingRefusal.KeptPaperLotUnknown.With("lot", lot);
+        }
+
+        if (RevealsBiddersEarly(folder))
+        {
+            return DocumentFilingRefusal.KeptPaperBeforeOpening;
+        }
+
+        if (folder.Papers.FirstOrDefault(one =>
+            one.Withdrawn is null && (one.Paper.File, one.Paper.Lot) == (Paper.File, Paper.Lot)) is { } same)
+        {
+            return DocumentFilingRefusal.KeptPaperTwice.With("number", same.Number);
+        }
+
+        if (folder.Papers.Length >= PaperFolder.MostPapers)
+        {
+            return DocumentFilingRefusal.TooManyKeptPapers;
+        }
+
+        return new PaperKept(
+            folder.Papers.Length + 1, Paper, Extension, project!, centre) { At = act.ReceivedAt, By = act.Actor };
     }
 
-    private string? FindInvalidField(string? project) => !PaperFolder.IsLine(project) ? "project"
-        : !PaperFolder.IsLine(Paper.Title) ? "title"
-        : Paper.Original is not { } original ? null
-        : !PaperFolder.IsLine(original.ComparedBy) ? "compared_by"
-        : !PaperFolder.IsLine(original.Place) ? "place"
-        : null;
+    private string? FindInvalidField(string? project)
+    {
+        if (!PaperFolder.IsLine(project))
+        {
+            return "project";
+        }
+
+        if (!PaperFolder.IsLine(Paper.Title))
+        {
+            return "title";
+        }
+
+        if (Paper.Original is not { } original)
+        {
+            return null;
+        }
+
+        if (!PaperFolder.IsLine(original.ComparedBy))
+        {
+            return "compared_by";
+        }
+
+        if (!PaperFolder.IsLine(original.Place))
+        {
+            return "place";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether filing this document would reveal bidders before the bid opening. If the tender was run outside the

@@ -9,12 +9,28 @@ namespace Trading.Grains.KeptPapers;
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record StrikePaper(int Number, string Reason) : KeptPaperCommand
 {
-    internal override Decision<DocumentFilingEvent> Decide(PaperFolder folder, CommandEnvelope<KeptPaperCommand> act) =>
-        !folder.Papers.IsEmpty && CentreRefusal.Check(folder.Centre, act.Actor) is { } elsewhere ? elsewhere
-        : !PaperFolder.IsLine(Reason) ? DocumentFilingRefusal.KeptPaperTextWrong.With("field", "reason")
-        : !folder.Papers.Any(one => one.Number == Number && one.Withdrawn is null && DocumentFilingRules.MayAccess(act.Actor.Role, one.Paper.Kind))
-            ? DocumentFilingRefusal.KeptPaperUnknown.With("number", Number)
-        : new PaperStruck(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DocumentFilingEvent> Decide(PaperFolder folder, CommandEnvelope<KeptPaperCommand> act)
+    {
+        if (!folder.Papers.IsEmpty && CentreRefusal.Check(folder.Centre, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        if (!PaperFolder.IsLine(Reason))
+        {
+            return DocumentFilingRefusal.KeptPaperTextWrong.With("field", "reason");
+        }
+
+        if (!folder.Papers.Any(one =>
+            one.Number == Number
+            && one.Withdrawn is null
+            && DocumentFilingRules.MayAccess(act.Actor.Role, one.Paper.Kind)))
+        {
+            return DocumentFilingRefusal.KeptPaperUnknown.With("number", Number);
+        }
+
+        return new PaperStruck(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("标记误存的资料", "Tender material marked as stored by mistake")]

@@ -10,12 +10,26 @@ namespace Trading.Grains.OfficeScores;
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record ContestDeduction(string Key, string Reason) : OfficeScoreCommand
 {
-    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act) =>
-        register.Find(Key) is not { Applies: true, Contested: null } found || found.Deduction.Office != act.Actor.Role
-            ? OfficeScoreRefusal.DeductionUnknown
-        : !register.CanContest(found, act.ReceivedAt) ? OfficeScoreRefusal.ScoreObjectionLate
-        : !UserInputParser.IsLine(Reason, OfficeScoreRegister.ReasonLimit) ? OfficeScoreRefusal.ScoreReasonMissing
-        : new DeductionContested(Key, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
+    {
+        if (register.Find(Key) is not { Applies: true, Contested: null } found
+            || found.Deduction.Office != act.Actor.Role)
+        {
+            return OfficeScoreRefusal.DeductionUnknown;
+        }
+
+        if (!register.CanContest(found, act.ReceivedAt))
+        {
+            return OfficeScoreRefusal.ScoreObjectionLate;
+        }
+
+        if (!UserInputParser.IsLine(Reason, OfficeScoreRegister.ReasonLimit))
+        {
+            return OfficeScoreRefusal.ScoreReasonMissing;
+        }
+
+        return new DeductionContested(Key, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("对考核扣分提出异议", "Deduction contested")]

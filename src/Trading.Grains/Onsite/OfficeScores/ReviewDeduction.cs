@@ -13,11 +13,25 @@ namespace Trading.Grains.OfficeScores;
 [By(Role.Supervisor)]
 public sealed record ReviewDeduction(string Key, bool IsAccepted, string Reason) : OfficeScoreCommand
 {
-    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act) =>
-        register.Find(Key) is not { AwaitsAnswer: true } found ? OfficeScoreRefusal.DeductionUnknown
-        : found.Deduction.DecidedBy.Any(act.Actor.Is) ? OfficeScoreRefusal.ScoreNeedsAnother
-        : !UserInputParser.IsLine(Reason, OfficeScoreRegister.ReasonLimit) ? OfficeScoreRefusal.ScoreReasonMissing
-        : new DeductionReviewed(Key, IsAccepted, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
+    {
+        if (register.Find(Key) is not { AwaitsAnswer: true } found)
+        {
+            return OfficeScoreRefusal.DeductionUnknown;
+        }
+
+        if (found.Deduction.DecidedBy.Any(act.Actor.Is))
+        {
+            return OfficeScoreRefusal.ScoreNeedsAnother;
+        }
+
+        if (!UserInputParser.IsLine(Reason, OfficeScoreRegister.ReasonLimit))
+        {
+            return OfficeScoreRefusal.ScoreReasonMissing;
+        }
+
+        return new DeductionReviewed(Key, IsAccepted, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("答复考核异议", "Objection to a deduction answered")]

@@ -47,10 +47,24 @@ internal static class OriginDisclosureRules
     {
         var events = command.Events.Select(EventCodec<TenderEvent>.Instance.Decode).ToList();
         var lot = command.Events.Select(OpeningDisclosure.LotOf).OfType<string>().Select(LotId? (one) => new LotId(one)).FirstOrDefault();
-        return CreateRow(command, lot) is not { } row ? null
-            : (row.Role == Role.Bidder || command.Events.Any(one => one.Visibility != Visibility.Public)) && !AreBiddersKnown(tender, lot) ? null
-            : row.Role == Role.Expert || (row.Role == Role.Tenderee && events[0] is CommitteeEvent or CreditLookedUp { Member: not null }) ? HideMemberUntilLotEnds(tender, row)
-            : row with { Files = [.. events.SelectMany(FilesOf)] };
+        if (CreateRow(command, lot) is not { } row)
+        {
+            return null;
+        }
+
+        if ((row.Role == Role.Bidder || command.Events.Any(one => one.Visibility != Visibility.Public))
+            && !AreBiddersKnown(tender, lot))
+        {
+            return null;
+        }
+
+        if (row.Role == Role.Expert
+            || (row.Role == Role.Tenderee && events[0] is CommitteeEvent or CreditLookedUp { Member: not null }))
+        {
+            return HideMemberUntilLotEnds(tender, row);
+        }
+
+        return row with { Files = [.. events.SelectMany(FilesOf)] };
     }
 
     /// <summary>

@@ -53,11 +53,25 @@ public abstract record RecordingKeeperCommand : RecordingCommand
     /// <summary>The centre's current key-share holders; set by the server.</summary>
     public required RecordingKeyShareHolders Keepers { get; init; }
 
-    internal sealed override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act) =>
-        state.Takes.IsEmpty ? RecordingRefusal.NothingRecorded
-        : CentreRefusal.Check(state.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-        : Keepers.Centre == state.Centre && Keepers.NumberOf(act.Actor) is > 0 and var holder ? Decide(state, act, holder)
-        : RecordingRefusal.NotRecordingKeeper;
+    internal sealed override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act)
+    {
+        if (state.Takes.IsEmpty)
+        {
+            return RecordingRefusal.NothingRecorded;
+        }
+
+        if (CentreRefusal.Check(state.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (Keepers.Centre == state.Centre && Keepers.NumberOf(act.Actor) is > 0 and var holder)
+        {
+            return Decide(state, act, holder);
+        }
+
+        return RecordingRefusal.NotRecordingKeeper;
+    }
 
     private protected abstract Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper);
 }

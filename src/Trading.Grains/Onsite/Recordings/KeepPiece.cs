@@ -23,16 +23,41 @@ public sealed record KeepPiece(CentreId? Centre, RecordingSource Source, int Boo
         var pieces = state.Tracks.FirstOrDefault(track => track.Source == Source && track.Booking == Booking)?.Pieces ?? [];
         var isNewTake = !state.Takes.ContainsKey(piece.Take);
         var recorded = new PieceKept(Source, Booking, Kept) { At = act.ReceivedAt, By = act.Actor };
-        return !state.Takes.IsEmpty && Centre != state.Centre ? CentreRefusal.CentreElsewhere
-            : pieces.Any(one => one.Piece.Sm3 == piece.Sm3) ? Nothing
-            : SegmentTimeRules.Check(piece.From, piece.Until, act.ReceivedAt) is { } refusal ? refusal
+        if (!state.Takes.IsEmpty && Centre != state.Centre)
+        {
+            return CentreRefusal.CentreElsewhere;
+        }
 
-            // Refuse overlapping recording segments only if they come from a room camera. A member's seat can produce
-            // overlaps when its browser page is open twice, and it cannot resend those segments.
-            : Source.Seat is null && state.FindOverlapping(Source, piece.From, piece.Until).Any() ? RecordingRefusal.CamerasShareName
-            : pieces.Count >= TenderRecordings.MostPieces || (isNewTake && state.Takes.Count >= TenderRecordings.MostTakes) ? RecordingRefusal.TooManyPieces
-            : isNewTake ? ImmutableArray.Create<RecordingEvent>(new TakeBegun(Centre, Key) { At = act.ReceivedAt, By = act.Actor }, recorded)
-            : recorded;
+        if (pieces.Any(one => one.Piece.Sm3 == piece.Sm3))
+        {
+            return Nothing;
+        }
+
+        if (SegmentTimeRules.Check(piece.From, piece.Until, act.ReceivedAt) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // Refuse overlapping recording segments only if they come from a room camera. A member's seat can produce
+        // overlaps when its browser page is open twice, and it cannot resend those segments.
+        if (Source.Seat is null && state.FindOverlapping(Source, piece.From, piece.Until).Any())
+        {
+            return RecordingRefusal.CamerasShareName;
+        }
+
+        if (pieces.Count >= TenderRecordings.MostPieces
+            || (isNewTake && state.Takes.Count >= TenderRecordings.MostTakes))
+        {
+            return RecordingRefusal.TooManyPieces;
+        }
+
+        if (isNewTake)
+        {
+            return ImmutableArray.Create<RecordingEvent>(
+                new TakeBegun(Centre, Key) { At = act.ReceivedAt, By = act.Actor }, recorded);
+        }
+
+        return recorded;
     }
 }
 

@@ -16,10 +16,26 @@ public sealed record RequestPlayback(string Reason) : RecordingKeeperCommand
     private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
     {
         var (person, now) = (Keepers.People[keeper - 1], act.ReceivedAt);
-        return string.IsNullOrWhiteSpace(Reason) || Reason.Length > Playback.ReasonCharacters || Reason.Any(char.IsControl) ? RecordingRefusal.PlaybackUnexplained
-            : state.Playbacks.Any(one => one.Keeper == keeper && one.AllowedBy is null && one.IsActive(Keepers, now)) ? Nothing
-            : state.Playbacks.Length >= TenderRecordings.MostPlaybacks ? RecordingRefusal.TooManyPlaybacks
-            : new PlaybackRequested(state.Playbacks.Length + 1, keeper, person.Name, person.Key, Reason, now.AddHours(Playback.Hours)) { At = now, By = act.Actor };
+        if (string.IsNullOrWhiteSpace(Reason)
+            || Reason.Length > Playback.ReasonCharacters
+            || Reason.Any(char.IsControl))
+        {
+            return RecordingRefusal.PlaybackUnexplained;
+        }
+
+        if (state.Playbacks.Any(one => one.Keeper == keeper && one.AllowedBy is null && one.IsActive(Keepers, now)))
+        {
+            return Nothing;
+        }
+
+        if (state.Playbacks.Length >= TenderRecordings.MostPlaybacks)
+        {
+            return RecordingRefusal.TooManyPlaybacks;
+        }
+
+        return new PlaybackRequested(
+            state.Playbacks.Length + 1, keeper, person.Name, person.Key, Reason,
+            now.AddHours(Playback.Hours)) { At = now, By = act.Actor };
     }
 }
 
@@ -44,13 +60,36 @@ public sealed record PlaybackRequested(int Number, int Keeper, string Name, Dige
 [By(Role.Attestation, Role.Supervisor, Role.Reception)]
 public sealed record AllowPlayback(int Number, string Shares) : RecordingKeeperCommand
 {
-    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper) =>
-        state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback ? RecordingRefusal.PlaybackUnknown
-        : !playback.IsActive(Keepers, act.ReceivedAt) ? RecordingRefusal.PlaybackOver
-        : playback.Keeper == keeper ? RecordingRefusal.SecondKeeperNeeded
-        : playback.AllowedBy is not null ? Nothing
-        : !RecordingKeyShares.IsEnvelopeFor(Shares, Keepers.People[playback.Keeper - 1]) ? RecordingRefusal.KeeperEnvelopeWrong
-        : new PlaybackAllowed(Number, Keepers.People[keeper - 1].Name, Shares) { At = act.ReceivedAt, By = act.Actor };
+    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
+    {
+        if (state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback)
+        {
+            return RecordingRefusal.PlaybackUnknown;
+        }
+
+        if (!playback.IsActive(Keepers, act.ReceivedAt))
+        {
+            return RecordingRefusal.PlaybackOver;
+        }
+
+        if (playback.Keeper == keeper)
+        {
+            return RecordingRefusal.SecondKeeperNeeded;
+        }
+
+        if (playback.AllowedBy is not null)
+        {
+            return Nothing;
+        }
+
+        if (!RecordingKeyShares.IsEnvelopeFor(Shares, Keepers.People[playback.Keeper - 1]))
+        {
+            return RecordingRefusal.KeeperEnvelopeWrong;
+        }
+
+        return new PlaybackAllowed(
+            Number, Keepers.People[keeper - 1].Name, Shares) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("会同调阅录音录像", "Playback of recordings allowed")]
@@ -69,12 +108,31 @@ public sealed record PlaybackAllowed(int Number, string Name, string Shares) : R
 [By(Role.Attestation, Role.Supervisor, Role.Reception)]
 public sealed record PlayPiece(int Number, Digest Piece) : RecordingKeeperCommand
 {
-    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper) =>
-        state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback || playback.Keeper != keeper ? RecordingRefusal.PlaybackUnknown
-        : !playback.IsActive(Keepers, act.ReceivedAt) ? RecordingRefusal.PlaybackOver
-        : playback.AllowedBy is null ? RecordingRefusal.SecondKeeperNeeded
-        : state.Find(Piece) is null ? RecordingRefusal.PieceUnknown
-        : new PiecePlayed(Number, Piece) { At = act.ReceivedAt, By = act.Actor };
+    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
+    {
+        if (state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback
+            || playback.Keeper != keeper)
+        {
+            return RecordingRefusal.PlaybackUnknown;
+        }
+
+        if (!playback.IsActive(Keepers, act.ReceivedAt))
+        {
+            return RecordingRefusal.PlaybackOver;
+        }
+
+        if (playback.AllowedBy is null)
+        {
+            return RecordingRefusal.SecondKeeperNeeded;
+        }
+
+        if (state.Find(Piece) is null)
+        {
+            return RecordingRefusal.PieceUnknown;
+        }
+
+        return new PiecePlayed(Number, Piece) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("查看录音录像片段", "Recording segment played")]

@@ -80,11 +80,25 @@ public sealed record PersonAdmitted(
 [By(Role.Attestation)]
 public sealed record LockDevice(int Number, string Locker) : DoorCommand
 {
-    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act) =>
-        door.Find(Number) is not { } found ? EntryControlRefusal.AdmissionUnknown
-        : found is not { KeepsDevice: true, HandedInAt: null, LeftAt: null } ? Nothing
-        : CheckLocker(door, Locker) is { } refusal ? refusal
-        : new DeviceLocked(Number, Locker) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act)
+    {
+        if (door.Find(Number) is not { } found)
+        {
+            return EntryControlRefusal.AdmissionUnknown;
+        }
+
+        if (found is not { KeepsDevice: true, HandedInAt: null, LeftAt: null })
+        {
+            return Nothing;
+        }
+
+        if (CheckLocker(door, Locker) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new DeviceLocked(Number, Locker) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("寄存通讯设备", "Phone deposited")]

@@ -23,13 +23,39 @@ public sealed record AreaEntry(int Booking, CheckInKind Kind, string Note, Party
 [By(Role.Attestation)]
 public sealed record NoteEntry(AreaEntry Entry, SeatBooking? Booking, PartyId? Agency) : DoorCommand
 {
-    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act) =>
-        BeijingDay.Of(act.ReceivedAt) != door.Day ? EntryControlRefusal.DoorDayOther
-        : Booking is null ? EntryControlRefusal.SeatsNotBooked
-        : !IsLine(Entry.Note, DoorDay.NoteCharacters) ? EntryControlRefusal.DoorNoteWrong
-        : door.Entries.Any(one => one.Entry == Entry && act.ReceivedAt < one.At.AddMinutes(1)) ? Nothing
-        : door.Entries.Length >= DoorDay.MostEntries ? EntryControlRefusal.TooManyAtDoor
-        : new EntryNoted(Entry, Booking.Tender, Booking.Lot, Agency is not null && Entry.Party == Agency) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act)
+    {
+        if (BeijingDay.Of(act.ReceivedAt) != door.Day)
+        {
+            return EntryControlRefusal.DoorDayOther;
+        }
+
+        if (Booking is null)
+        {
+            return EntryControlRefusal.SeatsNotBooked;
+        }
+
+        if (!IsLine(Entry.Note, DoorDay.NoteCharacters))
+        {
+            return EntryControlRefusal.DoorNoteWrong;
+        }
+
+        if (door.Entries.Any(one => one.Entry == Entry && act.ReceivedAt < one.At.AddMinutes(1)))
+        {
+            return Nothing;
+        }
+
+        if (door.Entries.Length >= DoorDay.MostEntries)
+        {
+            return EntryControlRefusal.TooManyAtDoor;
+        }
+
+        return new EntryNoted(
+            Entry,
+            Booking.Tender,
+            Booking.Lot,
+            Agency is not null && Entry.Party == Agency) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 /// <summary>A visitor without a seat entered the evaluation area.</summary>

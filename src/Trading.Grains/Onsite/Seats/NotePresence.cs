@@ -22,17 +22,45 @@ public sealed record NotePresence(int Number, SeatSign Sign, DateTimeOffset Sinc
     /// Returns the time from which the reported absence from the seat, or return to it, should be recorded; null if
     /// there is nothing to record.
     /// </summary>
-    public DateTimeOffset? DueFor(SeatCheckIn found) =>
-        found.LeftAt is not null || !found.Seat.HasCamera ? null
-        : found.Losses is [.., { BackAt: null }] ? Sign == SeatSign.Present ? Since : null
-        : Sign == SeatSign.Present || found.Losses.Length >= DoorDay.MostLosses ? null
-        : AbsenceStart(found).AddMinutes(LossMinutes);
+    public DateTimeOffset? DueFor(SeatCheckIn found)
+    {
+        if (found.LeftAt is not null || !found.Seat.HasCamera)
+        {
+            return null;
+        }
 
-    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act) =>
-        door.Find(Number) is not { } checkIn ? EntryControlRefusal.AdmissionUnknown
-        : !(DueFor(checkIn) <= act.ReceivedAt) ? Nothing
-        : Sign == SeatSign.Present ? new PresenceRegained(Number) { At = act.ReceivedAt, By = act.Actor }
-        : new PresenceLost(Number, AbsenceStart(checkIn), Sign) { At = act.ReceivedAt, By = act.Actor };
+        if (found.Losses is [.., { BackAt: null }])
+        {
+            return Sign == SeatSign.Present ? Since : null;
+        }
+
+        if (Sign == SeatSign.Present || found.Losses.Length >= DoorDay.MostLosses)
+        {
+            return null;
+        }
+
+        return AbsenceStart(found).AddMinutes(LossMinutes);
+    }
+
+    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act)
+    {
+        if (door.Find(Number) is not { } checkIn)
+        {
+            return EntryControlRefusal.AdmissionUnknown;
+        }
+
+        if (!(DueFor(checkIn) <= act.ReceivedAt))
+        {
+            return Nothing;
+        }
+
+        if (Sign == SeatSign.Present)
+        {
+            return new PresenceRegained(Number) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new PresenceLost(Number, AbsenceStart(checkIn), Sign) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     private DateTimeOffset AbsenceStart(SeatCheckIn checkIn) => Since > checkIn.At ? Since : checkIn.At;
 }
@@ -62,11 +90,25 @@ public sealed record PresenceRegained(int Number) : DoorEvent
 [By(Role.Attestation)]
 public sealed record InspectSeat(int Number, SeatFinding Finding, string? Note = null) : DoorCommand
 {
-    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act) =>
-        door.Find(Number) is not { } checkIn ? EntryControlRefusal.AdmissionUnknown
-        : (Note is null ? Finding == SeatFinding.Left : !IsLine(Note, DoorDay.NoteCharacters)) ? EntryControlRefusal.DoorNoteWrong
-        : checkIn.Losses.All(loss => loss.Look is not null) ? Nothing
-        : new SeatInspected(Number, Finding, Note) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act)
+    {
+        if (door.Find(Number) is not { } checkIn)
+        {
+            return EntryControlRefusal.AdmissionUnknown;
+        }
+
+        if (Note is null ? Finding == SeatFinding.Left : !IsLine(Note, DoorDay.NoteCharacters))
+        {
+            return EntryControlRefusal.DoorNoteWrong;
+        }
+
+        if (checkIn.Losses.All(loss => loss.Look is not null))
+        {
+            return Nothing;
+        }
+
+        return new SeatInspected(Number, Finding, Note) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("查看工位", "Seat viewed")]

@@ -16,12 +16,31 @@ public sealed record ReviseDuties(
     public const int ItemLimit = 50;
     public const int TextLimit = 300;
 
-    internal override Decision<DutyNoticeEvent> Decide(DutyNoticeState lists, CommandEnvelope<DutyCommand> act) =>
-        CentreRefusal.Check(Centre, act.Actor) is { } elsewhere ? elsewhere
-        : lists.RevisionsOf(Centre, Audience).Any(revision => revision.Version > BasedOn) ? DutyNoticeRefusal.DutyListChanged
-        : !lists.Has(BasedOn) || !IsValid() ? DutyNoticeRefusal.DutyListInvalid
-        : Items.SequenceEqual(lists.Items(Centre, Audience, lists.Version)) ? DutyNoticeRefusal.DutyListUnchanged
-        : new DutiesRevised(lists.Version + 1, Audience, Items, Reason, Centre) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DutyNoticeEvent> Decide(DutyNoticeState lists, CommandEnvelope<DutyCommand> act)
+    {
+        if (CentreRefusal.Check(Centre, act.Actor) is { } elsewhere)
+        {
+            return elsewhere;
+        }
+
+        if (lists.RevisionsOf(Centre, Audience).Any(revision => revision.Version > BasedOn))
+        {
+            return DutyNoticeRefusal.DutyListChanged;
+        }
+
+        if (!lists.Has(BasedOn) || !IsValid())
+        {
+            return DutyNoticeRefusal.DutyListInvalid;
+        }
+
+        if (Items.SequenceEqual(lists.Items(Centre, Audience, lists.Version)))
+        {
+            return DutyNoticeRefusal.DutyListUnchanged;
+        }
+
+        return new DutiesRevised(
+            lists.Version + 1, Audience, Items, Reason, Centre) { At = act.ReceivedAt, By = act.Actor };
+    }
 
     private bool IsValid() =>
         Enum.IsDefined(Audience) && UserInputParser.IsLine(Reason, TextLimit) && Items is { IsDefaultOrEmpty: false, Length: <= ItemLimit }

@@ -24,14 +24,26 @@ public sealed record AskReplacement(Role Office, string Reason, Digest? Former =
     internal override Decision<PartyEvent> Decide(Party party, CommandEnvelope<PartyCommand> act)
     {
         var view = PartyView.Of(party)!;
-        return AdministratorReplacementRules.Check(view, act, Office, Former, Successor) is { } refusal ? refusal
-            : Reason is not { Length: > 0 and <= PartyRules.ReasonLimit } ? PartyRefusal.ReasonTooLong.With("limit", PartyRules.ReasonLimit)
-            : view.Waiting(act.ReceivedAt).FirstOrDefault(one => one.AskedBy == act.Actor.Certificate) is { } open
-                ? PartyRefusal.ReplacementWaits.With("number", open.Number)
-            : new ReplacementAsked(party.LastReplacement + 1, Office, Reason, act.ReceivedAt + Replacement.Stay, Former, Successor)
-            {
-                At = act.ReceivedAt, By = act.Actor,
-            };
+        if (AdministratorReplacementRules.Check(view, act, Office, Former, Successor) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Reason is not { Length: > 0 and <= PartyRules.ReasonLimit })
+        {
+            return PartyRefusal.ReasonTooLong.With("limit", PartyRules.ReasonLimit);
+        }
+
+        if (view.Waiting(act.ReceivedAt).FirstOrDefault(one => one.AskedBy == act.Actor.Certificate) is { } open)
+        {
+            return PartyRefusal.ReplacementWaits.With("number", open.Number);
+        }
+
+        return new ReplacementAsked(
+            party.LastReplacement + 1, Office, Reason, act.ReceivedAt + Replacement.Stay, Former, Successor)
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        };
     }
 }
 

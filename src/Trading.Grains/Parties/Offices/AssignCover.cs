@@ -26,14 +26,36 @@ public sealed record AssignCover(Digest Certificate, Digest Absent) : PartyComma
     /// <summary>
     /// Returns a refusal if the system administrator cannot cover for the absent officer; otherwise null.
     /// </summary>
-    public Refusal? Check(PartyView party, DateTimeOffset at) =>
-        party.Live(Certificate) is not { } deputy ? PartyRefusal.CertificateUnknown.With("certificate", Certificate)
-        : party.Live(Absent) is not { } absent ? PartyRefusal.CertificateUnknown.With("certificate", Absent)
-        : deputy.Cover is not null || absent.Cover is not null || party.IsAbsent(absent) ? PartyRefusal.CoverInForce
-        : deputy.Roles is not [Role.SystemAdministrator] || !deputy.IsGoodAt(at) || !absent.IsGoodAt(at)
-            || AbsenceCoverRules.RolesFrom(party, absent).IsEmpty ? PartyRefusal.CoverUnfit
-        : Until <= at || Until > at + AbsenceCoverRules.MaxDuration ? PartyRefusal.CoverPeriodInvalid.With("days", AbsenceCoverRules.MaxDuration.Days)
-        : null;
+    public Refusal? Check(PartyView party, DateTimeOffset at)
+    {
+        if (party.Live(Certificate) is not { } deputy)
+        {
+            return PartyRefusal.CertificateUnknown.With("certificate", Certificate);
+        }
+
+        if (party.Live(Absent) is not { } absent)
+        {
+            return PartyRefusal.CertificateUnknown.With("certificate", Absent);
+        }
+
+        if (deputy.Cover is not null || absent.Cover is not null || party.IsAbsent(absent))
+        {
+            return PartyRefusal.CoverInForce;
+        }
+
+        if (deputy.Roles is not [Role.SystemAdministrator] || !deputy.IsGoodAt(at) || !absent.IsGoodAt(at)
+            || AbsenceCoverRules.RolesFrom(party, absent).IsEmpty)
+        {
+            return PartyRefusal.CoverUnfit;
+        }
+
+        if (Until <= at || Until > at + AbsenceCoverRules.MaxDuration)
+        {
+            return PartyRefusal.CoverPeriodInvalid.With("days", AbsenceCoverRules.MaxDuration.Days);
+        }
+
+        return null;
+    }
 
     internal override bool IsOpenTo(Party party, Actor actor) => actor.Party == party.Id;
 

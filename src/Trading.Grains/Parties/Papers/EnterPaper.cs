@@ -13,21 +13,71 @@ namespace Trading.Grains.Papers;
 [By(Role.Bidder)]
 public sealed record EnterPaper(PaperKind Kind, Digest File, PaperWords Words, DateOnly? Until = null, long Size = 0) : PaperCommand
 {
-    internal override Decision<CredentialEvent> Decide(CompanyCredentials papers, CommandEnvelope<PaperCommand> act) =>
-        FindInvalidField() is { } field ? CredentialRefusal.PaperMalformed.With("field", field)
-        : BeijingDay.Of(act.ReceivedAt) > Until ? CredentialRefusal.PaperOver
-        : papers.Papers.Values.Any(paper => paper.File == File && paper.Returned is null) ? CredentialRefusal.PaperTwice
-        : papers.Papers.Count >= CompanyCredentials.Limit ? CredentialRefusal.TooManyCompanyPapers
-        : new PaperEntered(papers.Last + 1, Kind, File, Size, Until) { Words = Words, At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CredentialEvent> Decide(CompanyCredentials papers, CommandEnvelope<PaperCommand> act)
+    {
+        if (FindInvalidField() is { } field)
+        {
+            return CredentialRefusal.PaperMalformed.With("field", field);
+        }
 
-    private string? FindInvalidField() =>
-        !Enum.IsDefined(Kind) ? "kind"
-        : File == default ? "file"
-        : Words is null || !CredentialRules.IsLine(Words.Title) ? "title"
-        : Words.Certificate is { } certificate && !CredentialRules.IsLine(certificate) ? "certificate"
-        : Kind == PaperKind.Person != Words.Person is not null || (Words.Person is { } person && !CredentialRules.IsLine(person)) ? "person"
-        : Kind == PaperKind.BasicAccount != Words.Account is not null || Words.Account is { IsWhole: false } ? "account"
-        : null;
+        if (BeijingDay.Of(act.ReceivedAt) > Until)
+        {
+            return CredentialRefusal.PaperOver;
+        }
+
+        if (papers.Papers.Values.Any(paper => paper.File == File && paper.Returned is null))
+        {
+            return CredentialRefusal.PaperTwice;
+        }
+
+        if (papers.Papers.Count >= CompanyCredentials.Limit)
+        {
+            return CredentialRefusal.TooManyCompanyPapers;
+        }
+
+        return new PaperEntered(papers.Last + 1, Kind, File, Size, Until)
+        {
+            Words = Words,
+            At = act.ReceivedAt,
+            By = act.Actor
+        };
+    }
+
+    private string? FindInvalidField()
+    {
+        if (!Enum.IsDefined(Kind))
+        {
+            return "kind";
+        }
+
+        if (File == default)
+        {
+            return "file";
+        }
+
+        if (Words is null || !CredentialRules.IsLine(Words.Title))
+        {
+            return "title";
+        }
+
+        if (Words.Certificate is { } certificate && !CredentialRules.IsLine(certificate))
+        {
+            return "certificate";
+        }
+
+        if (Kind == PaperKind.Person != Words.Person is not null
+            || (Words.Person is { } person && !CredentialRules.IsLine(person)))
+        {
+            return "person";
+        }
+
+        if (Kind == PaperKind.BasicAccount != Words.Account is not null || Words.Account is { IsWhole: false })
+        {
+            return "account";
+        }
+
+        return null;
+    }
 }
 
 /// <summary>A credential was added. Its details may name a person and are erasable.</summary>

@@ -10,11 +10,26 @@ namespace Trading.Grains.Papers;
 [By(Role.Reception)]
 public sealed record ReviewPaper(int Number, bool IsConfirmed, string? Reason = null) : PaperCommand
 {
-    internal override Decision<CredentialEvent> Decide(CompanyCredentials papers, CommandEnvelope<PaperCommand> act) =>
-        !papers.Papers.TryGetValue(Number, out var credential) ? CredentialRefusal.PaperUnknown.With("number", Number)
-        : !credential.IsWaiting ? CredentialRefusal.PaperReviewed
-        : !IsConfirmed && !CredentialRules.IsLine(Reason, 500) ? CredentialRefusal.PaperReasonMissing
-        : new PaperReviewed(Number, IsConfirmed, IsConfirmed ? null : Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CredentialEvent> Decide(CompanyCredentials papers, CommandEnvelope<PaperCommand> act)
+    {
+        if (!papers.Papers.TryGetValue(Number, out var credential))
+        {
+            return CredentialRefusal.PaperUnknown.With("number", Number);
+        }
+
+        if (!credential.IsWaiting)
+        {
+            return CredentialRefusal.PaperReviewed;
+        }
+
+        if (!IsConfirmed && !CredentialRules.IsLine(Reason, 500))
+        {
+            return CredentialRefusal.PaperReasonMissing;
+        }
+
+        return new PaperReviewed(
+            Number, IsConfirmed, IsConfirmed ? null : Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("核验企业资料", "Company credential reviewed")]

@@ -48,10 +48,22 @@ public sealed record BindCertificate(string Certificate, string Basis, Trust Tru
         }
 
         var (taken, refusal) = TrustedIssuers.Of(Trust).Validate(Certificate, CertificateUsage.None, code: null, act.ReceivedAt);
-        return taken is null ? refusal!
-            : party.Certificates.ContainsKey(taken.Id) ? PartyRefusal.CertificateKnown.With("certificate", taken.Id)
-            : party.BoundAt(act.ReceivedAt).Length >= Party.CertificateLimit ? PartyRefusal.TooManyCertificates.With("limit", Party.CertificateLimit)
-            : new CertificateBound(taken.Id, basis) { At = act.ReceivedAt, By = act.Actor };
+        if (taken is null)
+        {
+            return refusal!;
+        }
+
+        if (party.Certificates.ContainsKey(taken.Id))
+        {
+            return PartyRefusal.CertificateKnown.With("certificate", taken.Id);
+        }
+
+        if (party.BoundAt(act.ReceivedAt).Length >= Party.CertificateLimit)
+        {
+            return PartyRefusal.TooManyCertificates.With("limit", Party.CertificateLimit);
+        }
+
+        return new CertificateBound(taken.Id, basis) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

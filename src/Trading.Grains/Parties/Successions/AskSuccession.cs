@@ -34,17 +34,33 @@ public sealed record AskSuccession(SignedText Statement, string Certificate, Tru
         }
 
         var waiting = party.Successions.Where(one => act.ReceivedAt < one.Until).ToArray();
-        return party.Certificates.GetValueOrDefault(parsed.Former) is not { Taken: var former } || !former.Usage.HasFlag(CertificateUsage.Sign)
-                ? PartyRefusal.CertificateUnknown.With("certificate", parsed.Former)
-            : KeySuccessionRules.HasSuccessor(party, parsed.Former) ? PartyRefusal.CertificateUnknown.With("certificate", parsed.Former)
-            : waiting.FirstOrDefault(one => one.Certificate.Id == taken.Id) is { } same ? PartyRefusal.SuccessionWaits.With("number", same.Number)
-            : waiting.Length >= KeySuccessionRules.MaxPendingRequests ? PartyRefusal.SuccessionWaits.With("number", waiting[^1].Number)
-            : new SuccessionAsked(
-                party.LastSuccession + 1, parsed.Former, TakenCertificate.Of(taken), Statement,
-                TrustedIssuers.Of(Trust).Fingerprints, act.ReceivedAt + AskedSuccession.Stay, IsSitting)
-            {
-                At = act.ReceivedAt, By = act.Actor,
-            };
+        if (party.Certificates.GetValueOrDefault(parsed.Former) is not { Taken: var former }
+            || !former.Usage.HasFlag(CertificateUsage.Sign))
+        {
+            return PartyRefusal.CertificateUnknown.With("certificate", parsed.Former);
+        }
+
+        if (KeySuccessionRules.HasSuccessor(party, parsed.Former))
+        {
+            return PartyRefusal.CertificateUnknown.With("certificate", parsed.Former);
+        }
+
+        if (waiting.FirstOrDefault(one => one.Certificate.Id == taken.Id) is { } same)
+        {
+            return PartyRefusal.SuccessionWaits.With("number", same.Number);
+        }
+
+        if (waiting.Length >= KeySuccessionRules.MaxPendingRequests)
+        {
+            return PartyRefusal.SuccessionWaits.With("number", waiting[^1].Number);
+        }
+
+        return new SuccessionAsked(
+            party.LastSuccession + 1, parsed.Former, TakenCertificate.Of(taken), Statement,
+            TrustedIssuers.Of(Trust).Fingerprints, act.ReceivedAt + AskedSuccession.Stay, IsSitting)
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        };
     }
 }
 

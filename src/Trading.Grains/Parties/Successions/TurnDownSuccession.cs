@@ -8,9 +8,23 @@ namespace Trading.Grains.Parties;
 [By(Role.Reception, Role.Supervisor, Role.SystemAdministrator, Role.SecurityAdministrator, Role.AuditAdministrator)]
 public sealed record TurnDownSuccession(int Number, string Reason) : PartyCommand
 {
-    internal override Decision<PartyEvent> Decide(Party party, CommandEnvelope<PartyCommand> act) =>
-        KeySuccessionRules.Find(party, act, Number, out var asked) is { } refusal ? refusal
-        : !KeySuccessionRules.OfficesFor(party.Kind, asked!.IsSitting).Contains(act.Actor.Role) ? PartyRefusal.SecondOfficerNeeded
-        : Reason is not { Length: > 0 and <= PartyRules.ReasonLimit } ? PartyRefusal.ReasonTooLong.With("limit", PartyRules.ReasonLimit)
-        : new SuccessionEnded(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<PartyEvent> Decide(Party party, CommandEnvelope<PartyCommand> act)
+    {
+        if (KeySuccessionRules.Find(party, act, Number, out var asked) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!KeySuccessionRules.OfficesFor(party.Kind, asked!.IsSitting).Contains(act.Actor.Role))
+        {
+            return PartyRefusal.SecondOfficerNeeded;
+        }
+
+        if (Reason is not { Length: > 0 and <= PartyRules.ReasonLimit })
+        {
+            return PartyRefusal.ReasonTooLong.With("limit", PartyRules.ReasonLimit);
+        }
+
+        return new SuccessionEnded(Number, Reason) { At = act.ReceivedAt, By = act.Actor };
+    }
 }

@@ -93,10 +93,23 @@ public sealed class CalendarRules : IDecider<CentreCalendars, CalendarCommand, C
             }).With("holiday", wrong.Holiday.Zh);
         }
 
-        return calendar.Holidays.FirstOrDefault(one => one.To.DayNumber - one.From.DayNumber >= HolidayNotice.DayLimit) is { } tooLong ? HolidayTurned.With("holiday", tooLong.Zh)
-            : StatutoryHolidays.Current.MissingIn(calendar) is { } day ? StatutoryDayMissing.With("day", day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))
-            : before is not null && Days(before).SequenceEqual(Days(calendar)) ? HolidaysSame
-            : null;
+        if (calendar.Holidays.FirstOrDefault(one => one.To.DayNumber - one.From.DayNumber >= HolidayNotice.DayLimit)
+            is { } tooLong)
+        {
+            return HolidayTurned.With("holiday", tooLong.Zh);
+        }
+
+        if (StatutoryHolidays.Current.MissingIn(calendar) is { } day)
+        {
+            return StatutoryDayMissing.With("day", day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+        }
+
+        if (before is not null && Days(before).SequenceEqual(Days(calendar)))
+        {
+            return HolidaysSame;
+        }
+
+        return null;
     }
 
     private static IEnumerable<(DateOnly, DayKind?)> Days(CalendarYear calendar) =>

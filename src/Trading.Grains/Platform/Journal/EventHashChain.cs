@@ -97,23 +97,54 @@ public static class EventHashChain
     /// null if it is valid. A change to a stream's newest event can be detected only through the public log or a later
     /// event.
     /// </summary>
-    public static string? Check(StreamHead previous, RecordedEvent e) =>
-        CheckLink(previous, e) is { } fault ? fault
-        : e.RecordedAt.Offset != TimeSpan.Zero || e.RecordedAt.Ticks % TimeSpan.TicksPerMillisecond != 0
-            ? $"{e.Stream} {e.Version}: its time is not UTC in whole milliseconds."
-        : CanonicalJson.Check(Encoding.UTF8.GetBytes(e.Body)) is { } form ? $"{e.Stream} {e.Version}: its body is not canonical JSON ({form})."
-        : e.Private is not null && !EventPrivatePart.IsCanonicalAndSalted(e.Private) ? $"{e.Stream} {e.Version}: its private part has no salt of its own."
-        : null;
+    public static string? Check(StreamHead previous, RecordedEvent e)
+    {
+        if (CheckLink(previous, e) is { } fault)
+        {
+            return fault;
+        }
+
+        if (e.RecordedAt.Offset != TimeSpan.Zero || e.RecordedAt.Ticks % TimeSpan.TicksPerMillisecond != 0)
+        {
+            return $"{e.Stream} {e.Version}: its time is not UTC in whole milliseconds.";
+        }
+
+        if (CanonicalJson.Check(Encoding.UTF8.GetBytes(e.Body)) is { } form)
+        {
+            return $"{e.Stream} {e.Version}: its body is not canonical JSON ({form}).";
+        }
+
+        if (e.Private is not null && !EventPrivatePart.IsCanonicalAndSalted(e.Private))
+        {
+            return $"{e.Stream} {e.Version}: its private part has no salt of its own.";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// The part of <see cref="Check"/> that detects changes since the event was written. It is much faster, and
     /// sufficient when a centre reads its own journal, whose format has already been validated.
     /// </summary>
-    public static string? CheckLink(StreamHead previous, RecordedEvent e) =>
-        e.Version != previous.Version + 1 ? $"{e.Stream}: after version {previous.Version} comes {previous.Version + 1}, not {e.Version}."
-        : e.Previous != previous.Digest ? $"{e.Stream} {e.Version}: it follows {e.Previous}, but the event before is {previous.Digest}."
-        : e.Private is not null && e.PrivateSm3 != EventPrivatePart.Sm3(e.Private) ? $"{e.Stream} {e.Version}: its private part is not the one that was recorded."
-        : null;
+    public static string? CheckLink(StreamHead previous, RecordedEvent e)
+    {
+        if (e.Version != previous.Version + 1)
+        {
+            return $"{e.Stream}: after version {previous.Version} comes {previous.Version + 1}, not {e.Version}.";
+        }
+
+        if (e.Previous != previous.Digest)
+        {
+            return $"{e.Stream} {e.Version}: it follows {e.Previous}, but the event before is {previous.Digest}.";
+        }
+
+        if (e.Private is not null && e.PrivateSm3 != EventPrivatePart.Sm3(e.Private))
+        {
+            return $"{e.Stream} {e.Version}: its private part is not the one that was recorded.";
+        }
+
+        return null;
+    }
 
     private static byte[] LineBytes(RecordedEvent e, Digest bodySm3) => JsonSerializer.SerializeToUtf8Bytes(
         new EventLine(bodySm3, e.Previous, e.PrivateSm3, e.RecordedAt, e.Stream.Value, e.Type, e.Version), CanonicalJson.Options);

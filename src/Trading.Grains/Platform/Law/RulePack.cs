@@ -87,10 +87,25 @@ public sealed record RulePack(
     /// Returns the legal article that forbids choosing among candidates by a random draw, or null if none is in force
     /// on the given day. The ban applies whatever the tender documents say.
     /// </summary>
-    public string? ForbidsDraws(DateOnly day) => DrawsTies ? null
-        : Limits.FirstOrDefault(limit => limit.Id == RuleIds.TieDraws) is not { } limit ? RuleIds.NoDraws
-        : limit.IsInForceOn(day) && !limit.Allows(1) ? limit.Source
-        : null;
+    public string? ForbidsDraws(DateOnly day)
+    {
+        if (DrawsTies)
+        {
+            return null;
+        }
+
+        if (Limits.FirstOrDefault(limit => limit.Id == RuleIds.TieDraws) is not { } limit)
+        {
+            return RuleIds.NoDraws;
+        }
+
+        if (limit.IsInForceOn(day) && !limit.Allows(1))
+        {
+            return limit.Source;
+        }
+
+        return null;
+    }
 
     /// <summary>Whether an objection in writing pauses the procedure until it is answered (实施条例 第二十二条、第五十四条).</summary>
     public bool PausesForObjections => Kind == TransactionKind.Works;

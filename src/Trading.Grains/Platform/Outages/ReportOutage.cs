@@ -44,11 +44,25 @@ public sealed record OutageReported(int Report, ServiceOutage Outage) : OutageEv
 [By(Role.Supervisor)]
 public sealed record DecideOutage(int Report, bool IsConfirmed) : OutageCommand
 {
-    internal override Decision<OutageEvent> Decide(OutageRegister register, CommandEnvelope<OutageCommand> act) =>
-        register.Report is not { } report || report.Report != Report ? OutageRefusal.OutageReportUnknown
-        : act.Actor.Is(report.By.Certificate) ? SettingsRefusal.NotThisActor
-        : IsConfirmed ? new OutageRecorded(register.NextNumber, report.Outage) { At = act.ReceivedAt, By = act.Actor }
-        : new OutageRejected(Report) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<OutageEvent> Decide(OutageRegister register, CommandEnvelope<OutageCommand> act)
+    {
+        if (register.Report is not { } report || report.Report != Report)
+        {
+            return OutageRefusal.OutageReportUnknown;
+        }
+
+        if (act.Actor.Is(report.By.Certificate))
+        {
+            return SettingsRefusal.NotThisActor;
+        }
+
+        if (IsConfirmed)
+        {
+            return new OutageRecorded(register.NextNumber, report.Outage) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        return new OutageRejected(Report) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("中断报告未获确认", "Outage report rejected")]

@@ -105,10 +105,22 @@ internal static class DrawRoundRules
                 ? SignedStatementVerifier.CheckSignature(statement, SignedStatementVerifier.ReadCertificate(commit.Certificate)!)
                 : statement.Signatures is [var only] && only.Certificate == context.Actor.Certificate ? null : SignatureRefusal.SignatureMissing)
             ?? SignedStatementVerifier.CheckFieldsMatch(("envelope-sm3", statement.Sm3() == DrawCommitRecord.Parse(commit.Statement.Text).EnvelopeSm3));
-        return refusal is not null ? refusal
-            : DrawEnvelopeVerifier.IsWellFormed(rounds, context.Draw, number, statement.Text) ? new EnvelopeHandedIn(number, statement) { At = context.At, By = context.Actor }
-            : new RuleSwitches(context.Rules).RefusesMisaddressedEnvelope && !rounds.Readdressed.Contains(number) ? DrawRoundRefusal.DrawEnvelopeMisaddressed
-            : CreateVoidEvent(context, number, EnvelopeMalformed, statement);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (DrawEnvelopeVerifier.IsWellFormed(rounds, context.Draw, number, statement.Text))
+        {
+            return new EnvelopeHandedIn(number, statement) { At = context.At, By = context.Actor };
+        }
+
+        if (new RuleSwitches(context.Rules).RefusesMisaddressedEnvelope && !rounds.Readdressed.Contains(number))
+        {
+            return DrawRoundRefusal.DrawEnvelopeMisaddressed;
+        }
+
+        return CreateVoidEvent(context, number, EnvelopeMalformed, statement);
     }
 
     /// <summary>

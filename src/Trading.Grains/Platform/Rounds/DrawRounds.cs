@@ -92,11 +92,37 @@ public sealed record DrawRounds
     public string? NextOf(int party, DateTimeOffset now)
     {
         var hasTimedOut = now >= LastStep + DrawRoundRules.Patience;
-        return Record is null ? Commits.ContainsKey(party) ? null : "commit_draw"
-            : !IsRevealing ? !Envelopes.ContainsKey(party) ? "hand_in_draw_envelope" : hasTimedOut ? "recover_draw_reveal" : null
-            : !Reveals.ContainsKey(party) ? "reveal_draw"
-            : Commits.Keys.Any(other => !Reveals.ContainsKey(other) && !HasShare(other, party)) || hasTimedOut
-                ? "recover_draw_reveal" : null;
+        if (Record is null)
+        {
+            return Commits.ContainsKey(party) ? null : "commit_draw";
+        }
+
+        if (!IsRevealing)
+        {
+            if (!Envelopes.ContainsKey(party))
+            {
+                return "hand_in_draw_envelope";
+            }
+
+            if (hasTimedOut)
+            {
+                return "recover_draw_reveal";
+            }
+
+            return null;
+        }
+
+        if (!Reveals.ContainsKey(party))
+        {
+            return "reveal_draw";
+        }
+
+        if (Commits.Keys.Any(other => !Reveals.ContainsKey(other) && !HasShare(other, party)) || hasTimedOut)
+        {
+            return "recover_draw_reveal";
+        }
+
+        return null;
     }
 
     /// <summary>Whether the command would act for another party that still has time to act itself.</summary>

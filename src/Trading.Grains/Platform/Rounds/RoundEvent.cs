@@ -78,9 +78,23 @@ public sealed record SecretRevealed(int Party, Digest Reveal, bool Recovered) : 
 [ReplayCheck("reveals")]
 public sealed record RoundsVoided(int Party, string Cause, SignedText? Envelope = null, Digest? Reveal = null) : RoundEvent
 {
-    internal override DrawCommand? ToCommand() =>
-        Envelope is { } envelope ? new HandInEnvelope(envelope)
-        : Reveal is { } reveal ? new RevealSecret(reveal)
-        : Cause == DrawRoundRules.Withheld ? new RecoverSecret(Party, DrawRoundRules.NoShare)
-        : null;
+    internal override DrawCommand? ToCommand()
+    {
+        if (Envelope is { } envelope)
+        {
+            return new HandInEnvelope(envelope);
+        }
+
+        if (Reveal is { } reveal)
+        {
+            return new RevealSecret(reveal);
+        }
+
+        if (Cause == DrawRoundRules.Withheld)
+        {
+            return new RecoverSecret(Party, DrawRoundRules.NoShare);
+        }
+
+        return null;
+    }
 }

@@ -25,29 +25,62 @@ public sealed class SettingsRules : IDecider<CentreSettings, SettingsCommand, Se
         _ => throw new ArgumentOutOfRangeException(nameof(act), act.Command, "An unknown command on the settings."),
     };
 
-    private static Decision<SettingsEvent> PublishNotice(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, PutUpNotice c) =>
-        !IsLine(c.Chinese, SystemNotice.TextLimit) || c.English is not null && !IsLine(c.English, SystemNotice.TextLimit)
-            ? NoticeMalformed.With("limit", SystemNotice.TextLimit)
-        : c.Until <= c.From || c.Until - c.From > SystemNotice.LongestStay ? PeriodMalformed
-        : c.Until <= envelope.ReceivedAt ? PeriodOver
-        : state.UnexpiredNotices(envelope.ReceivedAt).Count() >= CentreSettings.NoticeLimit ? TooManyNotices.With("limit", CentreSettings.NoticeLimit)
-        : new NoticePutUp(state.LastNumber + 1, c.Chinese, c.English, c.From.ToUniversalTime(), c.Until.ToUniversalTime())
+    private static Decision<SettingsEvent> PublishNotice(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, PutUpNotice c)
+    {
+        if (!IsLine(c.Chinese, SystemNotice.TextLimit)
+            || c.English is not null && !IsLine(c.English, SystemNotice.TextLimit))
+        {
+            return NoticeMalformed.With("limit", SystemNotice.TextLimit);
+        }
+
+        if (c.Until <= c.From || c.Until - c.From > SystemNotice.LongestStay)
+        {
+            return PeriodMalformed;
+        }
+
+        if (c.Until <= envelope.ReceivedAt)
+        {
+            return PeriodOver;
+        }
+
+        if (state.UnexpiredNotices(envelope.ReceivedAt).Count() >= CentreSettings.NoticeLimit)
+        {
+            return TooManyNotices.With("limit", CentreSettings.NoticeLimit);
+        }
+
+        return new NoticePutUp(
+            state.LastNumber + 1, c.Chinese, c.English, c.From.ToUniversalTime(), c.Until.ToUniversalTime())
         {
             At = envelope.ReceivedAt, By = envelope.Actor,
         };
+    }
 
     private static Decision<SettingsEvent> WithdrawNotice(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, TakeDownNotice c) =>
         state.UnexpiredNotices(envelope.ReceivedAt).All(notice => notice.Number != c.Number)
             ? NoticeUnknown.With("number", c.Number)
             : new NoticeTakenDown(c.Number) { At = envelope.ReceivedAt, By = envelope.Actor };
 
-    private static Decision<SettingsEvent> Change(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, ChangeContact c) =>
-        c.Revision != state.ContactRevision ? ContactMoved.With("revision", state.ContactRevision)
-        : !IsField(c.Contact.Phone) || !IsField(c.Contact.Hours)
-            || new[] { c.Contact.HoursEnglish, c.Contact.Mail, c.Contact.Address }.Any(field => field is not null && !IsField(field))
-            ? ContactMalformed.With("limit", CentreContact.FieldLimit)
-        : c.Contact == state.Contact ? ContactSame
-        : new ContactChanged(c.Contact) { At = envelope.ReceivedAt, By = envelope.Actor };
+    private static Decision<SettingsEvent> Change(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, ChangeContact c)
+    {
+        if (c.Revision != state.ContactRevision)
+        {
+            return ContactMoved.With("revision", state.ContactRevision);
+        }
+
+        if (!IsField(c.Contact.Phone) || !IsField(c.Contact.Hours)
+            || new[] { c.Contact.HoursEnglish, c.Contact.Mail, c.Contact.Address }
+                .Any(field => field is not null && !IsField(field)))
+        {
+            return ContactMalformed.With("limit", CentreContact.FieldLimit);
+        }
+
+        if (c.Contact == state.Contact)
+        {
+            return ContactSame;
+        }
+
+        return new ContactChanged(c.Contact) { At = envelope.ReceivedAt, By = envelope.Actor };
+    }
 
     private static bool IsField(string text) => IsLine(text, CentreContact.FieldLimit);
 

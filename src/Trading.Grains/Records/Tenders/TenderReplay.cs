@@ -135,25 +135,48 @@ internal sealed class TenderReplay(TenderArchive record)
     /// Handles an event whose content the public archive omits, by checking that its type is possible at the tender's
     /// current stage. For example, a committee event requires a lot that is under evaluation.
     /// </summary>
-    protected override Step HandleWithheld(Tender state, ArchivedEventHeader line) =>
-        line.Type == QuestionType ? ReplayWithheldQuestion(state, line)
-        : line.Type == RulingType || (PreparationTypes.Contains(line.Type) && state.Notice is not null) ? new Step(state, 1, null)
+    protected override Step HandleWithheld(Tender state, ArchivedEventHeader line)
+    {
+        if (line.Type == QuestionType)
+        {
+            return ReplayWithheldQuestion(state, line);
+        }
+
+        if (line.Type == RulingType || (PreparationTypes.Contains(line.Type) && state.Notice is not null))
+        {
+            return new Step(state, 1, null);
+        }
+
         // The archive omits the body of an event that becomes public at the bid opening, so assume that its lot was
         // never opened. This cannot hide a bid of an opened lot, because the replay would then disagree with that lot's
         // recorded list of bids.
-        : Record.VisibilityOf(line.Type) == Visibility.AtOpening && Record.MayWithhold(line.Type) ? new Step(state, 1, null)
-        : record.HidesOffers && ResponseConfidentialityRules.IsWithheld(line.Type) && state.Notice is not null ? new Step(state, 1, null)
-        : (EvaluationTypes.Contains(line.Type) && state.Lots.Values.Any(lot => lot.Stage == LotStage.Evaluating))
+        if (Record.VisibilityOf(line.Type) == Visibility.AtOpening && Record.MayWithhold(line.Type))
+        {
+            return new Step(state, 1, null);
+        }
+
+        if (record.HidesOffers && ResponseConfidentialityRules.IsWithheld(line.Type) && state.Notice is not null)
+        {
+            return new Step(state, 1, null);
+        }
+
+        if ((EvaluationTypes.Contains(line.Type) && state.Lots.Values.Any(lot => lot.Stage == LotStage.Evaluating))
             || (PanelTypes.Contains(line.Type) && state.Lots.Values.Any(AwardPanelRules.IsAwaited))
             || (HearingTypes.Contains(line.Type) && state.OpeningBegan)
-            || (line.Type == GrainJson.NameOf(typeof(DecisionReportSigned)) && state.Lots.Values.Any(lot => lot.Award.Decided is not null))
+            || (line.Type == GrainJson.NameOf(typeof(DecisionReportSigned))
+                && state.Lots.Values.Any(lot => lot.Award.Decided is not null))
             || (line.Type == GrainJson.NameOf(typeof(SiteAttendanceNoted))
                 && state.Lots.Values.Any(lot => lot.SiteVisits?.Any(visit => visit.HasBegun(line.RecordedAt)) == true))
             || (CommandsOutsideEvaluation.TryGetValue(line.Type, out var command)
                 && state.Lots.Values.Any(lot => TenderCommandDefinition.Of(command).Stages.Contains(lot.Stage)))
-            || (line.Type == BidCheckType && state.Lots.Values.Any(lot => lot.Stage is LotStage.Opened or LotStage.Evaluating))
-                ? new Step(state, 1, null)
-        : new Step(state, 1, ArchiveAssert.StandsWhereItCannot);
+            || (line.Type == BidCheckType
+                && state.Lots.Values.Any(lot => lot.Stage is LotStage.Opened or LotStage.Evaluating)))
+        {
+            return new Step(state, 1, null);
+        }
+
+        return new Step(state, 1, ArchiveAssert.StandsWhereItCannot);
+    }
 
     /// <summary>
     /// Replays a question whose text the archive withholds. Placeholder text is used, so that the question is still

@@ -49,17 +49,29 @@ public sealed record RecordClearing(
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var refusal = Coefficient != BidCheckInputs.CoefficientOf(act.Lot) || Mapping != BillColumnMappingRules.NumberOf(act.Lot)
-            || Bids.IsDefault || !Bids.Select(bid => bid.Bidder).SequenceEqual(BidCheckInputs.OpenedBids(act.Lot).Select(bid => bid.Bidder))
-                ? TenderRefusal.ClearingOfOtherBids
-            : act.Lot.Cleared?.Facts is { } frozen && Facts != frozen ? TenderRefusal.ClearingOfOtherFacts
-            : !BidCheckRules.IsDue(act.Lot) ? TenderRefusal.ClearedAlready
-            : null;
-        return refusal is not null ? refusal
-            : new BidsCleared(act.Id, Pack, Coefficient, Report, Spreads, Bids, Findings, Facts, Contradictory)
-            {
-                At = act.At, By = act.Actor, Failures = Failures, Mapping = Mapping, Gaps = Gaps, UncheckedBills = UncheckedBills,
-            };
+        if (Coefficient != BidCheckInputs.CoefficientOf(act.Lot) || Mapping != BillColumnMappingRules.NumberOf(act.Lot)
+            || Bids.IsDefault
+            || !Bids.Select(bid => bid.Bidder)
+                .SequenceEqual(BidCheckInputs.OpenedBids(act.Lot).Select(bid => bid.Bidder)))
+        {
+            return TenderRefusal.ClearingOfOtherBids;
+        }
+
+        if (act.Lot.Cleared?.Facts is { } frozen && Facts != frozen)
+        {
+            return TenderRefusal.ClearingOfOtherFacts;
+        }
+
+        if (!BidCheckRules.IsDue(act.Lot))
+        {
+            return TenderRefusal.ClearedAlready;
+        }
+
+        return new BidsCleared(act.Id, Pack, Coefficient, Report, Spreads, Bids, Findings, Facts, Contradictory)
+        {
+            At = act.At, By = act.Actor, Failures = Failures, Mapping = Mapping, Gaps = Gaps,
+            UncheckedBills = UncheckedBills,
+        };
     }
 }
 

@@ -23,12 +23,30 @@ internal static class CopiedDraftBuilder
     /// </summary>
     private static readonly string[] ProjectSpecificFields = ["ceiling", "bond", "method_approval", "price_base", ItemListFieldMapper.Field];
 
-    public static Refusal? CheckSource(DraftCommand.StartDraft command, DraftTemplate template, CopiedTender copied) =>
-        command.Follows is not null ? DraftRefusal.FieldMalformed.With("field", "copies")
-        : command.Former is not { } former ? TenderRefusal.NotPublished.With("tender", copied.Tender)
-        : copied.IsWhole && former.Registered.Tenderee != command.Tenderee ? DraftRefusal.NotThisActor.With("tender", copied.Tender)
-        : KindAndMethodOf(template.RulePack) != KindAndMethodOf(former.Registered.RulePack) ? DraftRefusal.TemplateUnknown.With("template", template.Id)
-        : null;
+    public static Refusal? CheckSource(DraftCommand.StartDraft command, DraftTemplate template, CopiedTender copied)
+    {
+        if (command.Follows is not null)
+        {
+            return DraftRefusal.FieldMalformed.With("field", "copies");
+        }
+
+        if (command.Former is not { } former)
+        {
+            return TenderRefusal.NotPublished.With("tender", copied.Tender);
+        }
+
+        if (copied.IsWhole && former.Registered.Tenderee != command.Tenderee)
+        {
+            return DraftRefusal.NotThisActor.With("tender", copied.Tender);
+        }
+
+        if (KindAndMethodOf(template.RulePack) != KindAndMethodOf(former.Registered.RulePack))
+        {
+            return DraftRefusal.TemplateUnknown.With("template", template.Id);
+        }
+
+        return null;
+    }
 
     public static ImmutableSortedDictionary<string, string> InitialFields(DraftTemplate template, DraftBasis former, CopiedTender copied) =>
         copied.IsWhole ? CopyWholeTender(template, former) : CopyLotTerms(template, former.Documents.Lots[0]);

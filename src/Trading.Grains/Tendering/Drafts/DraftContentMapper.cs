@@ -170,10 +170,24 @@ public static class DraftContentMapper
     private static TenderAuthority? AuthorityOf(DraftFieldReader reader)
     {
         var (name, contact, code) = (reader.Raw("authority").Trim(), reader.Raw("authority_contact").Trim(), UserInputParser.NormalizeCreditCode(reader.Raw("authority_code")));
-        return name.Length == 0 ? contact.Length + code.Length == 0 ? null : reader.AddMissingError<TenderAuthority?>("authority", null)
-            : code.Length > 0 && !CreditCode.IsValid(code) ? reader.AddError<TenderAuthority?>(
-                "authority_code", "统一社会信用代码不正确。", "This is not a valid credit code.", null)
-            : new TenderAuthority(name, contact.Length == 0 ? null : contact, code.Length == 0 ? null : new PartyId(code));
+        if (name.Length == 0)
+        {
+            if (contact.Length + code.Length == 0)
+            {
+                return null;
+            }
+
+            return reader.AddMissingError<TenderAuthority?>("authority", null);
+        }
+
+        if (code.Length > 0 && !CreditCode.IsValid(code))
+        {
+            return reader.AddError<TenderAuthority?>(
+                "authority_code", "统一社会信用代码不正确。", "This is not a valid credit code.", null);
+        }
+
+        return new TenderAuthority(
+            name, contact.Length == 0 ? null : contact, code.Length == 0 ? null : new PartyId(code));
     }
 
     private static ImmutableArray<LotId> LotsOf(DraftFieldReader reader)

@@ -101,13 +101,33 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
         _ => false,
     };
 
-    private static int? ExceededLimit(Draft draft, DraftCommand command) =>
-        draft.History.Count >= MaximumHistory ? MaximumHistory
-        : command is PutFile or DropFile && draft.Versions.Length >= MaximumVersions ? MaximumVersions
-        : command is PutFile put && draft.Last(put.Name) is null && draft.Files.Length >= NoticeTermsValidator.MaximumFiles ? NoticeTermsValidator.MaximumFiles
-        : command is ChangeFields change && (change.Changes.IsDefault || change.Changes.Length > DraftFields.MaximumChanges)
-            ? DraftFields.MaximumChanges
-        : null;
+    private static int? ExceededLimit(Draft draft, DraftCommand command)
+    {
+        if (draft.History.Count >= MaximumHistory)
+        {
+            return MaximumHistory;
+        }
+
+        if (command is PutFile or DropFile && draft.Versions.Length >= MaximumVersions)
+        {
+            return MaximumVersions;
+        }
+
+        if (command is PutFile put
+            && draft.Last(put.Name) is null
+            && draft.Files.Length >= NoticeTermsValidator.MaximumFiles)
+        {
+            return NoticeTermsValidator.MaximumFiles;
+        }
+
+        if (command is ChangeFields change
+            && (change.Changes.IsDefault || change.Changes.Length > DraftFields.MaximumChanges))
+        {
+            return DraftFields.MaximumChanges;
+        }
+
+        return null;
+    }
 
     private static Decision<DraftEvent> Start(CommandEnvelope<DraftCommand> envelope, StartDraft c)
     {
@@ -116,11 +136,27 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
             return TendereeInvalid;
         }
 
-        return CentreRefusal.Check(c.Centre, envelope.Actor) is { } wrongCentre ? wrongCentre
-            : DraftTemplates.Find(c.Template) is not { } template ? TemplateUnknown.With("template", c.Template)
-            : c.Follows is { } lot && RetenderDraftBuilder.CheckSource(c, template, lot) is { } refusal ? refusal
-            : c.Copies is { } copied && CopiedDraftBuilder.CheckSource(c, template, copied) is { } copyRefusal ? copyRefusal
-            : Begin(envelope, c, template);
+        if (CentreRefusal.Check(c.Centre, envelope.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (DraftTemplates.Find(c.Template) is not { } template)
+        {
+            return TemplateUnknown.With("template", c.Template);
+        }
+
+        if (c.Follows is { } lot && RetenderDraftBuilder.CheckSource(c, template, lot) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (c.Copies is { } copied && CopiedDraftBuilder.CheckSource(c, template, copied) is { } copyRefusal)
+        {
+            return copyRefusal;
+        }
+
+        return Begin(envelope, c, template);
     }
 
     /// <summary>

@@ -44,12 +44,26 @@ internal static class OpeningListFieldMapper
         }
 
         var schema = new OpeningListSchema(list.ToImmutable());
-        return OpeningListReader.ErrorOf(schema, isPriced) is null ? schema
-            : list.Count(one => one.Kind == OpeningListFieldKind.Price) == (isPriced ? 1 : 0) ? reader.AddError(
+        if (OpeningListReader.ErrorOf(schema, isPriced) is null)
+        {
+            return schema;
+        }
+
+        if (list.Count(one => one.Kind == OpeningListFieldKind.Price) == (isPriced ? 1 : 0))
+        {
+            return reader.AddError(
                 field, $"开标一览表最多 {OpeningListReader.MaximumFields} 栏；各栏不得重复，名称不超过 64 字。",
-                $"The opening list has at most {OpeningListReader.MaximumFields} unique rows, with labels of up to 64 characters and codes of a-z, 0-9 and _.", schema)
-            : isPriced ? reader.AddError(field, "开标一览表须有且只有一项报价。", "The opening list must have exactly one price.", schema)
-            : reader.AddError(field, "资格预审和两阶段招标的第一阶段不得要求报价。", "Applications and proposals must not include a price.", schema);
+                $"The opening list has at most {OpeningListReader.MaximumFields} unique rows, with labels of up to 64 characters and codes of a-z, 0-9 and _.",
+                schema);
+        }
+
+        if (isPriced)
+        {
+            return reader.AddError(field, "开标一览表须有且只有一项报价。", "The opening list must have exactly one price.", schema);
+        }
+
+        return reader.AddError(
+            field, "资格预审和两阶段招标的第一阶段不得要求报价。", "Applications and proposals must not include a price.", schema);
     }
 
     /// <summary>
@@ -80,11 +94,25 @@ internal static class OpeningListFieldMapper
     private static string CodeOf(string label, OpeningListFieldKind kind) =>
         kind == OpeningListFieldKind.Price ? "price" : label == Brand.Label ? Brand.Name : $"field_{Digest.OfUtf8(label).ToString()[..8]}";
 
-    private static long? MaximumOf(OpeningListFieldKind kind, string text) =>
-        kind == OpeningListFieldKind.Price
-            ? UserInputParser.TryParseAmount(text, out var amount) && amount > Money.Zero ? amount.Fen : null
-            : long.TryParse(text.Replace(",", "", StringComparison.Ordinal), NumberStyles.None, CultureInfo.InvariantCulture, out var limit) && limit > 0
-                ? limit : null;
+    private static long? MaximumOf(OpeningListFieldKind kind, string text)
+    {
+        if (kind == OpeningListFieldKind.Price)
+        {
+            return UserInputParser.TryParseAmount(text, out var amount) && amount > Money.Zero ? amount.Fen : null;
+        }
+
+        if (long.TryParse(
+            text.Replace(",", "", StringComparison.Ordinal),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var limit)
+            && limit > 0)
+        {
+            return limit;
+        }
+
+        return null;
+    }
 
     private static string Write(OpeningListField field) =>
         $"{field.Name}|{field.Label}|{Kinds.First(one => one.Kind == field.Kind).Word}|"

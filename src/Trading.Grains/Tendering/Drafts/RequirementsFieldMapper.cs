@@ -30,11 +30,26 @@ internal static class RequirementsFieldMapper
             grounds = grounds.Add(GroundOf(kind.Kind, clause, text));
         }
 
-        return grounds.IsEmpty ? null
-            : grounds.CountBy(one => one.Id).Any(one => one.Value > 1) ? reader.AddError(field, "同一项要求写了两遍。", "A requirement is listed twice.", existingGrounds)
-            : PreliminaryReviewRules.FindInvalidGround(grounds) is not null ? reader.AddError(
-                field, $"最多 {PreliminaryReviewRules.MaximumGrounds} 项要求，每项不能过长。", $"List at most {PreliminaryReviewRules.MaximumGrounds} requirements, and shorten any very long one.", existingGrounds)
-            : grounds;
+        if (grounds.IsEmpty)
+        {
+            return null;
+        }
+
+        if (grounds.CountBy(one => one.Id).Any(one => one.Value > 1))
+        {
+            return reader.AddError(field, "同一项要求写了两遍。", "A requirement is listed twice.", existingGrounds);
+        }
+
+        if (PreliminaryReviewRules.FindInvalidGround(grounds) is not null)
+        {
+            return reader.AddError(
+                field,
+                $"最多 {PreliminaryReviewRules.MaximumGrounds} 项要求，每项不能过长。",
+                $"List at most {PreliminaryReviewRules.MaximumGrounds} requirements, and shorten any very long one.",
+                existingGrounds);
+        }
+
+        return grounds;
     }
 
     public static IEnumerable<(string Field, string Value)> Write(ImmutableArray<ReviewGround>? grounds) =>

@@ -45,15 +45,37 @@ internal static partial class ScoringFieldMapper
         }
 
         var method = ScoringTableSerializer.Read(reader, field, basis);
-        return ReferenceEquals(method, basis) ? basis
-            : ScoreTableValidator.FirstError(method) is { } row
-                ? reader.AddError(field, $"评分表{(row.Label.Length == 0 ? "" : $"的“{row.Label}”")}：{row.Zh}。", $"Scoring table {row.Label}: {row.En}.", basis)
-            : method.Faults() is [var fault, ..]
-                ? reader.AddError(fieldName(fault.Parameter), "请填写 0 到 100，上限不低于下限。", "Enter 0 to 100, with the upper limit not below the lower.", method)
-            : isLowestPrice && method.Items.Any(item => item.Group == ScoreGroup.Business) ? reader.AddError(
+        if (ReferenceEquals(method, basis))
+        {
+            return basis;
+        }
+
+        if (ScoreTableValidator.FirstError(method) is { } row)
+        {
+            return reader.AddError(
+                field,
+                $"评分表{(row.Label.Length == 0 ? "" : $"的“{row.Label}”")}：{row.Zh}。",
+                $"Scoring table {row.Label}: {row.En}.",
+                basis);
+        }
+
+        if (method.Faults() is [var fault, ..])
+        {
+            return reader.AddError(
+                fieldName(fault.Parameter),
+                "请填写 0 到 100，上限不低于下限。",
+                "Enter 0 to 100, with the upper limit not below the lower.",
+                method);
+        }
+
+        if (isLowestPrice && method.Items.Any(item => item.Group == ScoreGroup.Business))
+        {
+            return reader.AddError(
                 field, "最低投标价法只作技术符合性评审，不设商务分。",
-                "The lowest-price method assesses only technical compliance, so it has no commercial scores.", method)
-            : WithReasonRows(reader, fieldName("reason_rows"), method);
+                "The lowest-price method assesses only technical compliance, so it has no commercial scores.", method);
+        }
+
+        return WithReasonRows(reader, fieldName("reason_rows"), method);
     }
 
     /// <summary>

@@ -101,8 +101,22 @@ internal static class BidPartZipParser
         try
         {
             using var zip = new ZipArchive(stream, ZipArchiveMode.Read, leaveOpen: true);
-            return zip.GetEntry("xl/workbook.xml") is not null ? "xlsx" : zip.GetEntry("word/document.xml") is not null ? "docx"
-                : zip.GetEntry("OFD.xml") is not null ? "ofd" : "zip";
+            if (zip.GetEntry("xl/workbook.xml") is not null)
+            {
+                return "xlsx";
+            }
+
+            if (zip.GetEntry("word/document.xml") is not null)
+            {
+                return "docx";
+            }
+
+            if (zip.GetEntry("OFD.xml") is not null)
+            {
+                return "ofd";
+            }
+
+            return "zip";
         }
         catch (InvalidDataException)
         {

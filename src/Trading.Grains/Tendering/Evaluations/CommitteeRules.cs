@@ -36,14 +36,30 @@ internal static class CommitteeRules
         var pack = TenderTimeLimitCalculator.FindRulePack(tender);
         var size = pack.Check(RuleIds.CommitteeMembers, members.Length);
         var share = pack.CheckCommittee(members.Length, members.Count(member => member.Kind == MemberKind.Expert));
-        return !size.IsKept ? WrongSize(size)
-            : CheckLargeCommittee(tender, lot, members.Length) is { } large ? WrongSize(large)
-            : !share.IsKept ? TenderRefusal.CommitteeExperts with { Article = share.Article }
-            // If requirements may change in negotiation, the panel needs a representative of the purchaser, because
-            // nobody else can confirm a change.
-            : lot.Terms?.Talks is { Changeable.IsEmpty: false } && members.All(member => member.Kind == MemberKind.Expert)
-                ? NegotiationRules.Cite(tender, EvaluationRefusal.RepresentativeMissing)
-            : null;
+        if (!size.IsKept)
+        {
+            return WrongSize(size);
+        }
+
+        if (CheckLargeCommittee(tender, lot, members.Length) is { } large)
+        {
+            return WrongSize(large);
+        }
+
+        if (!share.IsKept)
+        {
+            return TenderRefusal.CommitteeExperts with { Article = share.Article };
+        }
+
+        // If requirements may change in negotiation, the panel needs a representative of the purchaser, because
+        // nobody else can confirm a change.
+        if (lot.Terms?.Talks is { Changeable.IsEmpty: false }
+            && members.All(member => member.Kind == MemberKind.Expert))
+        {
+            return NegotiationRules.Cite(tender, EvaluationRefusal.RepresentativeMissing);
+        }
+
+        return null;
     }
 
     private static Refusal WrongSize(LimitCheck broken) => TenderRefusal.CommitteeSize with

@@ -35,13 +35,25 @@ internal static class CreditCheckRules
         }
 
         var faults = record.Faults.Where(fault => fault.Ground == Ground).Select(fault => new PartyId(fault.Bidder)).ToHashSet();
-        return OpenedBidders(lot).FirstOrDefault(bidder => AnswerOf(lot, bidder, ofCommittee: false) is null) is { Value: not null } uncheckedBidder
-                ? EvaluationRefusal.CreditNotLookedUp.With("bidder", uncheckedBidder)
-            : faults.FirstOrDefault(bidder => !IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } notBarred
-                ? EvaluationRefusal.CreditUnfounded.With("bidder", notBarred)
-            : record.Qualified.Select(one => new PartyId(one)).FirstOrDefault(bidder => IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } barred
-                ? EvaluationRefusal.CreditNotApplied.With("bidder", barred)
-            : null;
+        if (OpenedBidders(lot).FirstOrDefault(bidder => AnswerOf(lot, bidder, ofCommittee: false) is null)
+            is { Value: not null } uncheckedBidder)
+        {
+            return EvaluationRefusal.CreditNotLookedUp.With("bidder", uncheckedBidder);
+        }
+
+        if (faults.FirstOrDefault(bidder =>
+            !IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } notBarred)
+        {
+            return EvaluationRefusal.CreditUnfounded.With("bidder", notBarred);
+        }
+
+        if (record.Qualified.Select(one => new PartyId(one)).FirstOrDefault(bidder =>
+            IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } barred)
+        {
+            return EvaluationRefusal.CreditNotApplied.With("bidder", barred);
+        }
+
+        return null;
     }
 
     /// <summary>Refuses to close the review if a credit check is missing or a barred bidder is not rejected.</summary>
@@ -63,14 +75,34 @@ internal static class CreditCheckRules
     /// Checks credit before an award (第九条, 第二十七条). The winner and all its consortium members must have had a credit
     /// check on the day of the award. The award is also refused if any of them is barred.
     /// </summary>
-    public static Refusal? CheckAward(Tender tender, Lot lot, PartyId winner, CreditAnswer? answer, DateTimeOffset at) =>
-        EnforcedProvision(tender, at) is not { } law ? null
-        : answer is not { Missing: null } || answer.Bidder != winner || BeijingDay.Of(answer.At) != BeijingDay.Of(at) || answer.At > at
-            ? EvaluationRefusal.WinnerNotLookedUp.With("bidder", winner)
-        : (AnswerOf(lot, winner, ofCommittee: true)?.Partners ?? []).Except(answer.Partners ?? []).FirstOrDefault() is { Value: not null } partner
-            ? EvaluationRefusal.WinnerNotLookedUp.With("bidder", partner)
-        : law.BarsAward && answer.BarredAt(law.Transaction, at) is { } entry ? EvaluationRefusal.WinnerBarred.With("bidder", winner).With("entry", entry.Reference)
-        : null;
+    public static Refusal? CheckAward(Tender tender, Lot lot, PartyId winner, CreditAnswer? answer, DateTimeOffset at)
+    {
+        if (EnforcedProvision(tender, at) is not { } law)
+        {
+            return null;
+        }
+
+        if (answer is not { Missing: null }
+            || answer.Bidder != winner
+            || BeijingDay.Of(answer.At) != BeijingDay.Of(at)
+            || answer.At > at)
+        {
+            return EvaluationRefusal.WinnerNotLookedUp.With("bidder", winner);
+        }
+
+        if ((AnswerOf(lot, winner, ofCommittee: true)?.Partners ?? []).Except(answer.Partners ?? []).FirstOrDefault()
+            is { Value: not null } partner)
+        {
+            return EvaluationRefusal.WinnerNotLookedUp.With("bidder", partner);
+        }
+
+        if (law.BarsAward && answer.BarredAt(law.Transaction, at) is { } entry)
+        {
+            return EvaluationRefusal.WinnerBarred.With("bidder", winner).With("entry", entry.Reference);
+        }
+
+        return null;
+    }
 
     /// <summary>Returns the bidders whose credit records the committee has not checked yet.</summary>
     public static ImmutableArray<PartyId> UncheckedBidders(Tender tender, Lot lot) =>

@@ -185,17 +185,62 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// <summary>Whether there is anything to rank: compliant bids with sufficient competition.</summary>
     public bool IsScored => Review is not ({ Conforming: 0 } or { Competition.IsSufficient: false }) && Talks is not { AreTooFew: true };
 
-    public EvaluationStage Stage =>
-        IsCompleted ? EvaluationStage.Completed
-        : Seats.Any(seat => seat.Declared is not { HasInterest: false }) ? EvaluationStage.Recusal
-        : First is { ArePricesOpen: false } ? EvaluationStage.PriceOpening
-        : Review is null && !MarksBlind ? EvaluationStage.Review
-        : IsScored && Talks is { IsClosed: false } ? Talks.Called is null ? EvaluationStage.Talks : EvaluationStage.LastOffers
-        : MarksBlind || IsScored && IsMarked && (HasNamedItems || !HasFinalBlindSheet) && Seats.Any(seat => seat.Sheet is null) ? EvaluationStage.Scoring
-        : Review is null ? EvaluationStage.Review
-        : IsScored && Talks is { Opened: null } ? EvaluationStage.OfferRelease
-        : Report is null ? EvaluationStage.Summary
-        : EvaluationStage.Signing;
+    public EvaluationStage Stage
+    {
+        get
+        {
+            if (IsCompleted)
+            {
+                return EvaluationStage.Completed;
+            }
+
+            if (Seats.Any(seat => seat.Declared is not { HasInterest: false }))
+            {
+                return EvaluationStage.Recusal;
+            }
+
+            if (First is { ArePricesOpen: false })
+            {
+                return EvaluationStage.PriceOpening;
+            }
+
+            if (Review is null && !MarksBlind)
+            {
+                return EvaluationStage.Review;
+            }
+
+            if (IsScored && Talks is { IsClosed: false })
+            {
+                return Talks.Called is null ? EvaluationStage.Talks : EvaluationStage.LastOffers;
+            }
+
+            if (MarksBlind
+                || IsScored
+                    && IsMarked
+                    && (HasNamedItems || !HasFinalBlindSheet)
+                    && Seats.Any(seat => seat.Sheet is null))
+            {
+                return EvaluationStage.Scoring;
+            }
+
+            if (Review is null)
+            {
+                return EvaluationStage.Review;
+            }
+
+            if (IsScored && Talks is { Opened: null })
+            {
+                return EvaluationStage.OfferRelease;
+            }
+
+            if (Report is null)
+            {
+                return EvaluationStage.Summary;
+            }
+
+            return EvaluationStage.Signing;
+        }
+    }
 
     /// <summary>The total time for which the signing period was suspended.</summary>
     public TimeSpan SigningPaused { get; init; }

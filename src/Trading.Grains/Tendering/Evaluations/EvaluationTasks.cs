@@ -135,12 +135,24 @@ internal static class EvaluationTasks
     {
         var isLeader = lot.Evaluation!.Leader == seat.Number;
         var open = EvaluationFindings.Unanswered(tender, lot);
-        return open.Any(finding => finding.Member is { } member ? member == seat.Number : isLeader)
-                ? [new(lot.Id, "answer_finding", null, null, open[0].Article)]
-            : MajorityScoreRules.Undecided(tender, lot) is not null ? [new(lot.Id, "amend_sheet", null, null, MajorityScoreRules.Article(tender))]
-            : isLeader && open.IsEmpty && FigureRules.CheckComplete(tender, lot) is null
-                && AbnormallyLowPriceRules.CheckFinalOffers(tender, lot, now) is null && (!BidCheckRules.IsAwaited(lot) || BidCheckRules.MayBeSkipped(lot, now)) ? [new(lot.Id, "file_report", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十二条", "五十八"))]
-            : [];
+        if (open.Any(finding => finding.Member is { } member ? member == seat.Number : isLeader))
+        {
+            return [new(lot.Id, "answer_finding", null, null, open[0].Article)];
+        }
+
+        if (MajorityScoreRules.Undecided(tender, lot) is not null)
+        {
+            return [new(lot.Id, "amend_sheet", null, null, MajorityScoreRules.Article(tender))];
+        }
+
+        if (isLeader && open.IsEmpty && FigureRules.CheckComplete(tender, lot) is null
+            && AbnormallyLowPriceRules.CheckFinalOffers(tender, lot, now) is null
+            && (!BidCheckRules.IsAwaited(lot) || BidCheckRules.MayBeSkipped(lot, now)))
+        {
+            return [new(lot.Id, "file_report", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十二条", "五十八"))];
+        }
+
+        return [];
     }
 
     /// <summary>

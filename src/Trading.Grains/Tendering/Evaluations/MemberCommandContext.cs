@@ -119,6 +119,21 @@ internal static class MemberCommandContext
             ReportRecord one => (one.Tender, one.Lot, one.Member),
             _ => throw new ArgumentOutOfRangeException(nameof(record), record.GetType().Name, "No record of a member."),
         };
-        return ofTender != tender ? "tender" : ofLot != lot ? "lot" : member != actor.Certificate ? "member" : null;
+        if (ofTender != tender)
+        {
+            return "tender";
+        }
+
+        if (ofLot != lot)
+        {
+            return "lot";
+        }
+
+        if (member != actor.Certificate)
+        {
+            return "member";
+        }
+
+        return null;
     }
 }

@@ -73,17 +73,30 @@ internal static class ReevaluationRules
     /// evaluation. A full one keeps only the bid-checking findings, bidders' answers and final offers, plus the
     /// demonstrations if the committee is unchanged.
     /// </summary>
-    public static Evaluation Inherit(Evaluation evaluation, Lot lot) =>
-        lot.Former is not [.., { Evaluation: { } before, Order: var order }] ? evaluation
-        : order is { ReplacedAtLimit: not null, Scope.Bidders: { } entrants }
-            ? before.Reconvene(evaluation.Formed, order.Scope).Refill(before.Review!.Rejections, entrants)
-        : order.Scope is { } scope ? before.Reconvene(evaluation.Formed, scope)
-        : evaluation with
+    public static Evaluation Inherit(Evaluation evaluation, Lot lot)
+    {
+        if (lot.Former is not [.., { Evaluation: { } before, Order: var order }])
+        {
+            return evaluation;
+        }
+
+        if (order is { ReplacedAtLimit: not null, Scope.Bidders: { } entrants })
+        {
+            return before.Reconvene(evaluation.Formed, order.Scope).Refill(before.Review!.Rejections, entrants);
+        }
+
+        if (order.Scope is { } scope)
+        {
+            return before.Reconvene(evaluation.Formed, scope);
+        }
+
+        return evaluation with
         {
             Recorded = before.Recorded, Clarifications = before.Clarifications, Talks = before.Talks,
             ClosedAlerts = [.. before.ClosedAlerts.Select(one => one with { Answer = null })],
             Demonstrations = order.IsNew ? [] : before.Demonstrations,
         };
+    }
 
     public static FormerCommittee? CommitteeOf(Lot? lot) => lot is not { Evaluation: null, Former: [.., { Evaluation: { } before, Order.IsNew: var isNew }] } ? null
         : new([.. (isNew ? lot.Former.Select(one => one.Evaluation).OfType<Evaluation>() : [before]).SelectMany(one => one.Seats).Select(seat => seat.Member)], isNew);
@@ -100,9 +113,22 @@ internal static class ReevaluationRules
         }
 
         var named = members.Select(member => member.Certificate).ToHashSet();
-        return order.IsNew
-            ? members.FirstOrDefault(member => ServedBefore(lot, member)) is { } known ? EvaluationRefusal.CommitteeNotNew.With("member", members.IndexOf(known) + 1) : null
-            : named.SetEquals(before.Seats.Select(seat => seat.Member.Certificate)) ? null : EvaluationRefusal.CommitteeNotSame;
+        if (order.IsNew)
+        {
+            if (members.FirstOrDefault(member => ServedBefore(lot, member)) is { } known)
+            {
+                return EvaluationRefusal.CommitteeNotNew.With("member", members.IndexOf(known) + 1);
+            }
+
+            return null;
+        }
+
+        if (named.SetEquals(before.Seats.Select(seat => seat.Member.Certificate)))
+        {
+            return null;
+        }
+
+        return EvaluationRefusal.CommitteeNotSame;
     }
 
     /// <summary>

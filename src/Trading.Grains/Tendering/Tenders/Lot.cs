@@ -270,11 +270,25 @@ public sealed record Lot
     /// Applies a draw event to the draw in progress: the invitee draw before the notice, the tie-break draw once
     /// candidates are published, and otherwise the draw held at the bid opening.
     /// </summary>
-    internal Lot InDraw(LotEvent step) =>
-        Stage == LotStage.Registered ? this with { Invitation = Invitation with { Draw = InviteeDraw.Evolve(Invitation.Draw, step) } }
-        : Stage == LotStage.CandidatesPublished ? this with { Award = Award with { Draw = TieDraw.Evolve(Award.Draw, step) } }
-        : BlindBidOrdering.HasOwnDraw(this) ? InOpening(step, opening => opening with { OrderDraw = OrderDraw.Evolve(opening.OrderDraw, step) })
-        : InOpening(step, opening => opening with { Draw = CoefficientDraw.Evolve(opening.Draw, step) });
+    internal Lot InDraw(LotEvent step)
+    {
+        if (Stage == LotStage.Registered)
+        {
+            return this with { Invitation = Invitation with { Draw = InviteeDraw.Evolve(Invitation.Draw, step) } };
+        }
+
+        if (Stage == LotStage.CandidatesPublished)
+        {
+            return this with { Award = Award with { Draw = TieDraw.Evolve(Award.Draw, step) } };
+        }
+
+        if (BlindBidOrdering.HasOwnDraw(this))
+        {
+            return InOpening(step, opening => opening with { OrderDraw = OrderDraw.Evolve(opening.OrderDraw, step) });
+        }
+
+        return InOpening(step, opening => opening with { Draw = CoefficientDraw.Evolve(opening.Draw, step) });
+    }
 
     /// <summary>
     /// Resumes the lot after a suspension that was ordered without a pause. Each period regains its remaining time.

@@ -21,21 +21,74 @@ internal static class TenderPreconditions
         var definition = TenderCommandDefinition.Of(act.Command.GetType());
         var lot = act.Command is LotCommand command ? tender.Lots.GetValueOrDefault(command.Lot) : null;
         var isRegistration = act.Command is RegisterTender;
-        return tender.Registration is null && !isRegistration ? TenderRefusal.NotRegistered
-            : tender.Registration is not null && isRegistration ? TenderRefusal.AlreadyRegistered
-            : act.Command is LotCommand && lot is null ? TenderRefusal.LotUnknown
-            : !definition.By.Roles.Contains(act.Actor.Role) ? TenderRefusal.RoleNotAllowed.With("role", act.Actor.Role)
-            : !IsParty(tender, act.Actor) ? TenderRefusal.PartyNotAllowed
-            : Mandate.IsMissing(tender, act.Actor, definition) ? TenderRefusal.MandateMissing
-            : tender.Registration is { } registration && CentreRefusal.Check(registration.Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : ActsForTwoDepartments(tender, act.Actor) ? TenderRefusal.ActedInOtherDepartment
-            : !IsResponsibleDepartment(tender, lot, act.Actor, definition) ? TenderRefusal.DeskElsewhere.With("desk", tender.Desk)
-            : ShortlistRules.ExcludesCommand(tender, definition.Command) ? TenderRefusal.NotOfThisMethod
-            : lot is not null && definition.IsUntilDeadline ? CheckBidding(tender, lot, act)
-            : lot is not null && !definition.Stages.Contains(lot.Stage)
-                ? TenderRefusal.WrongStage.With("stage", TenderViews.PublicStage(ResponseConfidentialityRules.PublicOf(tender).Lots[lot.Id].Stage))
-            : SuspensionRules.FindActive(tender, lot, definition) is { } stop ? SuspensionRules.Refuse(stop)
-            : null;
+        if (tender.Registration is null && !isRegistration)
+        {
+            return TenderRefusal.NotRegistered;
+        }
+
+        if (tender.Registration is not null && isRegistration)
+        {
+            return TenderRefusal.AlreadyRegistered;
+        }
+
+        if (act.Command is LotCommand && lot is null)
+        {
+            return TenderRefusal.LotUnknown;
+        }
+
+        if (!definition.By.Roles.Contains(act.Actor.Role))
+        {
+            return TenderRefusal.RoleNotAllowed.With("role", act.Actor.Role);
+        }
+
+        if (!IsParty(tender, act.Actor))
+        {
+            return TenderRefusal.PartyNotAllowed;
+        }
+
+        if (Mandate.IsMissing(tender, act.Actor, definition))
+        {
+            return TenderRefusal.MandateMissing;
+        }
+
+        if (tender.Registration is { } registration
+            && CentreRefusal.Check(registration.Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (ActsForTwoDepartments(tender, act.Actor))
+        {
+            return TenderRefusal.ActedInOtherDepartment;
+        }
+
+        if (!IsResponsibleDepartment(tender, lot, act.Actor, definition))
+        {
+            return TenderRefusal.DeskElsewhere.With("desk", tender.Desk);
+        }
+
+        if (ShortlistRules.ExcludesCommand(tender, definition.Command))
+        {
+            return TenderRefusal.NotOfThisMethod;
+        }
+
+        if (lot is not null && definition.IsUntilDeadline)
+        {
+            return CheckBidding(tender, lot, act);
+        }
+
+        if (lot is not null && !definition.Stages.Contains(lot.Stage))
+        {
+            return TenderRefusal.WrongStage.With(
+                "stage", TenderViews.PublicStage(ResponseConfidentialityRules.PublicOf(tender).Lots[lot.Id].Stage));
+        }
+
+        if (SuspensionRules.FindActive(tender, lot, definition) is { } stop)
+        {
+            return SuspensionRules.Refuse(stop);
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -43,19 +96,47 @@ internal static class TenderPreconditions
     /// the refusal reveals nothing about the lot. A command received in time is also refused as late if the lot has
     /// closed meanwhile, because the list of bids is frozen.
     /// </summary>
-    private static Refusal? CheckBidding(Tender tender, Lot lot, CommandEnvelope<TenderCommand> act) =>
-        tender.Notice is not { } notice ? TenderRefusal.NotPublished
-        : act.ReceivedAt < notice.Schedule.SaleFrom ? TenderRefusal.SaleNotBegun
+    private static Refusal? CheckBidding(Tender tender, Lot lot, CommandEnvelope<TenderCommand> act)
+    {
+        if (tender.Notice is not { } notice)
+        {
+            return TenderRefusal.NotPublished;
+        }
+
+        if (act.ReceivedAt < notice.Schedule.SaleFrom)
+        {
+            return TenderRefusal.SaleNotBegun;
+        }
+
         // If the lot was terminated (终止) before the deadline, the refusal may say so, because that fact is public and
         // reveals nothing about bids.
-        : lot.Failed?.At < notice.Schedule.Deadline && act.ReceivedAt < notice.Schedule.Deadline ? TenderRefusal.WrongStage.With("stage", LotStage.Failed)
+        if (lot.Failed?.At < notice.Schedule.Deadline && act.ReceivedAt < notice.Schedule.Deadline)
+        {
+            return TenderRefusal.WrongStage.With("stage", LotStage.Failed);
+        }
+
         // A restored act was received earlier, so its receipt is checked against the deadline instead.
-        : act.Command is IRestorable { Receipt: not null } && lot.Stage == LotStage.Bidding && !tender.LostPeriods.IsEmpty ? null
-        : (act.ReceivedAt >= notice.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender)) || lot.Stage > LotStage.Bidding
-                ? TenderOutages.LateBid(tender)
-            .With("deadline", UtcText.Of(notice.Schedule.Deadline)).With("received_at", UtcText.Of(act.ReceivedAt))
-        : SuspensionRules.FindActive(tender, lot, TenderCommandDefinition.Of(act.Command.GetType())) is { } stop ? SuspensionRules.Refuse(stop)
-        : null;
+        if (act.Command is IRestorable { Receipt: not null }
+            && lot.Stage == LotStage.Bidding
+            && !tender.LostPeriods.IsEmpty)
+        {
+            return null;
+        }
+
+        if ((act.ReceivedAt >= notice.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender))
+            || lot.Stage > LotStage.Bidding)
+        {
+            return TenderOutages.LateBid(tender)
+                .With("deadline", UtcText.Of(notice.Schedule.Deadline)).With("received_at", UtcText.Of(act.ReceivedAt));
+        }
+
+        if (SuspensionRules.FindActive(tender, lot, TenderCommandDefinition.Of(act.Command.GetType())) is { } stop)
+        {
+            return SuspensionRules.Refuse(stop);
+        }
+
+        return null;
+    }
 
     /// <summary>Whether the user may act on this tender at all. If not, the user is offered no actions.</summary>
     internal static bool IsOpenTo(Tender tender, Actor actor) =>

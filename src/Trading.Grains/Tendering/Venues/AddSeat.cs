@@ -15,14 +15,42 @@ public sealed record AddSeat(string Code, string Venue, string Zone, bool? HasCa
     internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
     {
         var seat = new Workstation(Code, Venue, Zone, HasCamera != false);
-        return !book.Venues.Contains(Venue) ? VenueRefusal.VenueUnknown
-            : !Workstation.IsCode(Code) ? VenueRefusal.SeatCodeWrong
-            : !IsLine(Zone, VenueState.MaxNameLength) ? VenueRefusal.ZoneNameWrong
-            : book.Seats.Contains(seat) ? Nothing
-            : book.Seats.Any(one => one.Code == Code) ? VenueRefusal.SeatCodeTaken
-            : book.Seats.FirstOrDefault(one => one.Venue == Venue && one.Zone != Zone) is { } other ? VenueRefusal.VenueInOtherZone.With("zone", other.Zone)
-            : book.Seats.Length >= VenueState.MaxSeats ? VenueRefusal.TooManySeats
-            : new SeatAdded(seat) { At = act.ReceivedAt, By = act.Actor };
+        if (!book.Venues.Contains(Venue))
+        {
+            return VenueRefusal.VenueUnknown;
+        }
+
+        if (!Workstation.IsCode(Code))
+        {
+            return VenueRefusal.SeatCodeWrong;
+        }
+
+        if (!IsLine(Zone, VenueState.MaxNameLength))
+        {
+            return VenueRefusal.ZoneNameWrong;
+        }
+
+        if (book.Seats.Contains(seat))
+        {
+            return Nothing;
+        }
+
+        if (book.Seats.Any(one => one.Code == Code))
+        {
+            return VenueRefusal.SeatCodeTaken;
+        }
+
+        if (book.Seats.FirstOrDefault(one => one.Venue == Venue && one.Zone != Zone) is { } other)
+        {
+            return VenueRefusal.VenueInOtherZone.With("zone", other.Zone);
+        }
+
+        if (book.Seats.Length >= VenueState.MaxSeats)
+        {
+            return VenueRefusal.TooManySeats;
+        }
+
+        return new SeatAdded(seat) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

@@ -9,11 +9,25 @@ namespace Trading.Grains.Venues;
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record AddVenue(string Venue) : VenueCommand
 {
-    internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act) =>
-        !IsLine(Venue, VenueState.MaxNameLength) ? VenueRefusal.VenueNameWrong
-        : book.Venues.Contains(Venue) ? Nothing
-        : book.Venues.Length >= VenueState.MaxVenues ? VenueRefusal.TooManyVenues
-        : new VenueAdded(Venue) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
+    {
+        if (!IsLine(Venue, VenueState.MaxNameLength))
+        {
+            return VenueRefusal.VenueNameWrong;
+        }
+
+        if (book.Venues.Contains(Venue))
+        {
+            return Nothing;
+        }
+
+        if (book.Venues.Length >= VenueState.MaxVenues)
+        {
+            return VenueRefusal.TooManyVenues;
+        }
+
+        return new VenueAdded(Venue) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("添加场地", "Room added")]
@@ -28,11 +42,25 @@ public sealed record VenueAdded(string Venue) : VenueEvent
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record RemoveVenue(string Venue) : VenueCommand
 {
-    internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act) =>
-        !book.Venues.Contains(Venue) ? Nothing
-        : book.Days.Values.Any(day => day.Any(one => one.Venue == Venue && one.Until > act.ReceivedAt)) ? VenueRefusal.VenueStillBooked
-        : book.Seats.Any(seat => seat.Venue == Venue) ? VenueRefusal.VenueHasSeats
-        : new VenueRemoved(Venue) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
+    {
+        if (!book.Venues.Contains(Venue))
+        {
+            return Nothing;
+        }
+
+        if (book.Days.Values.Any(day => day.Any(one => one.Venue == Venue && one.Until > act.ReceivedAt)))
+        {
+            return VenueRefusal.VenueStillBooked;
+        }
+
+        if (book.Seats.Any(seat => seat.Venue == Venue))
+        {
+            return VenueRefusal.VenueHasSeats;
+        }
+
+        return new VenueRemoved(Venue) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("停用场地", "Room taken out of use")]

@@ -69,25 +69,55 @@ public sealed record BookSeats(
 
     private Decision<VenueEvent> DecideSeats(VenueState book, CommandEnvelope<VenueCommand> act)
     {
-        var refusal = !IsTimeToBook(From, Until, act.ReceivedAt) ? VenueRefusal.BookingTimeWrong
-            : (Tender is null) != (Lot is null) || (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)) ? VenueRefusal.BookingUnexplained
-            : Seats.IsDefaultOrEmpty || Seats.Length > SeatBooking.MostSeats || Seats.Distinct().Count() != Seats.Length ? VenueRefusal.SeatsNotChosen
-            : Seats.Any(code => book.Seats.All(seat => seat.Code != code)) ? VenueRefusal.WorkstationUnknown
-            : null;
-        if (refusal is not null)
+        if (!IsTimeToBook(From, Until, act.ReceivedAt))
         {
-            return refusal;
+            return VenueRefusal.BookingTimeWrong;
+        }
+
+        if ((Tender is null) != (Lot is null)
+            || (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)))
+        {
+            return VenueRefusal.BookingUnexplained;
+        }
+
+        if (Seats.IsDefaultOrEmpty || Seats.Length > SeatBooking.MostSeats || Seats.Distinct().Count() != Seats.Length)
+        {
+            return VenueRefusal.SeatsNotChosen;
+        }
+
+        if (Seats.Any(code => book.Seats.All(seat => seat.Code != code)))
+        {
+            return VenueRefusal.WorkstationUnknown;
         }
 
         var day = book.DayOf(BeijingDay.Of(From));
         var seats = book.Seats.RemoveAll(seat => !Seats.Contains(seat.Code));
         var same = day.Bookings.FirstOrDefault(
             one => one.Stands(act.ReceivedAt) && one.Until <= Until && (one.From, one.Tender, one.Lot, one.Note) == (From, Tender, Lot, Note) && one.Seats.SequenceEqual(seats));
-        return same?.Until == Until ? Nothing
-            : seats.Except(day.Free(same?.Until ?? From, Until, Tender)).FirstOrDefault() is { } taken ? VenueRefusal.SeatBookedAlready.With("seat", taken.Code)
-            : same is not null ? new SeatsExtended(day.Day, same.Number, Until.ToUniversalTime()) { At = act.ReceivedAt, By = act.Actor }
-            : day.Bookings.Length >= VenueState.MaxBookingsPerDay ? VenueRefusal.TooManyBookings
-            : new SeatsBooked(new SeatBooking(book.Made + 1, seats, From.ToUniversalTime(), Until.ToUniversalTime(), Tender, Lot, Note)) { At = act.ReceivedAt, By = act.Actor };
+        if (same?.Until == Until)
+        {
+            return Nothing;
+        }
+
+        if (seats.Except(day.Free(same?.Until ?? From, Until, Tender)).FirstOrDefault() is { } taken)
+        {
+            return VenueRefusal.SeatBookedAlready.With("seat", taken.Code);
+        }
+
+        if (same is not null)
+        {
+            return new SeatsExtended(
+                day.Day, same.Number, Until.ToUniversalTime()) { At = act.ReceivedAt, By = act.Actor };
+        }
+
+        if (day.Bookings.Length >= VenueState.MaxBookingsPerDay)
+        {
+            return VenueRefusal.TooManyBookings;
+        }
+
+        return new SeatsBooked(new SeatBooking(
+            book.Made + 1, seats, From.ToUniversalTime(), Until.ToUniversalTime(), Tender, Lot,
+            Note)) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

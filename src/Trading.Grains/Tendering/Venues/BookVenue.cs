@@ -21,12 +21,32 @@ public sealed record BookVenue(string Venue, DateTimeOffset From, DateTimeOffset
     {
         var booking = new VenueBooking(book.Made + 1, Venue, From.ToUniversalTime(), Until.ToUniversalTime(), Use, Tender, Note);
         var day = BeijingDay.Of(From);
-        return !book.Venues.Contains(Venue) ? VenueRefusal.VenueUnknown
-            : !IsTimeToBook(From, Until, act.ReceivedAt) ? VenueRefusal.BookingTimeWrong
-            : (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)) ? VenueRefusal.BookingUnexplained
-            : book.BookingsOn(day).Any(one => one == booking with { Number = one.Number, SeatBooking = one.SeatBooking }) ? Nothing
-            : book.BookingsOn(day).Length >= VenueState.MaxBookingsPerDay ? VenueRefusal.TooManyBookings
-            : new VenueBooked(booking) { At = act.ReceivedAt, By = act.Actor };
+        if (!book.Venues.Contains(Venue))
+        {
+            return VenueRefusal.VenueUnknown;
+        }
+
+        if (!IsTimeToBook(From, Until, act.ReceivedAt))
+        {
+            return VenueRefusal.BookingTimeWrong;
+        }
+
+        if (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength))
+        {
+            return VenueRefusal.BookingUnexplained;
+        }
+
+        if (book.BookingsOn(day).Any(one => one == booking with { Number = one.Number, SeatBooking = one.SeatBooking }))
+        {
+            return Nothing;
+        }
+
+        if (book.BookingsOn(day).Length >= VenueState.MaxBookingsPerDay)
+        {
+            return VenueRefusal.TooManyBookings;
+        }
+
+        return new VenueBooked(booking) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

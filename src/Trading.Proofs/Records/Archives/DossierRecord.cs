@@ -73,8 +73,23 @@ public sealed record DossierRecord(
         .Each(Files, (w, f) => w.Line("file", f.Size.ToString(CultureInfo.InvariantCulture), f.Sm3.ToBase64(), f.Path));
 
     /// <inheritdoc/>
-    protected override string? Contradiction() =>
-        (Number == 1) != (Follows is null) ? "a supplement names the part before it, and the volume none"
-        : Files.FirstOrDefault(f => !IsPlainPath(f.Path)) is { } file ? $"the path {file.Path} is not plain and relative"
-        : AreAscending(Files.Select(f => f.Path)) ? null : "the files are sorted by the bytes of their paths, each once";
+    protected override string? Contradiction()
+    {
+        if ((Number == 1) != (Follows is null))
+        {
+            return "a supplement names the part before it, and the volume none";
+        }
+
+        if (Files.FirstOrDefault(f => !IsPlainPath(f.Path)) is { } file)
+        {
+            return $"the path {file.Path} is not plain and relative";
+        }
+
+        if (AreAscending(Files.Select(f => f.Path)))
+        {
+            return null;
+        }
+
+        return "the files are sorted by the bytes of their paths, each once";
+    }
 }

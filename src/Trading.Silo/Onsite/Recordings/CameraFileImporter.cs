@@ -99,10 +99,22 @@ internal sealed class CameraFileImporter(RecordingOptions options, RecordingSegm
     {
         try
         {
-            return seen.File.Length == 0 ? RecordingRefusal.PieceEmpty
-                : seen.File.Length > PieceTerms.CameraBytes ? RecordingRefusal.CameraFileTooLarge
-                : camera is null ? RecordingRefusal.CameraFileMisnamed
-                : await Import(seen, camera, scan, cancellation);
+            if (seen.File.Length == 0)
+            {
+                return RecordingRefusal.PieceEmpty;
+            }
+
+            if (seen.File.Length > PieceTerms.CameraBytes)
+            {
+                return RecordingRefusal.CameraFileTooLarge;
+            }
+
+            if (camera is null)
+            {
+                return RecordingRefusal.CameraFileMisnamed;
+            }
+
+            return await Import(seen, camera, scan, cancellation);
         }
         catch (Exception e) when (RecordingStore.IsDiskError(e))
         {

@@ -41,11 +41,30 @@ public sealed record RecordingOptions
     public int PieceSeconds { get; init; } = 60;
 
     /// <exception cref="InvalidDataException">A setting is out of range.</exception>
-    internal RecordingOptions Validate() =>
-        PieceSeconds is < 1 or > 120 ? throw new InvalidDataException("Recordings:PieceSeconds must be from 1 to 120.")
-        : UnbookedDays is < 0 or > 366 ? throw new InvalidDataException("Recordings:UnbookedDays must be from 0 to 366.")
-        : Capacity < 0 || Reserve < 0 ? throw new InvalidDataException("Recordings:Capacity and Recordings:Reserve are sizes in bytes and must not be negative.")
-        : Interval <= TimeSpan.Zero || Interval > TimeSpan.FromDays(1) || Settled < TimeSpan.Zero
-            ? throw new InvalidDataException("Recordings:Interval must be positive and at most one day, and Recordings:Settled must not be negative.")
-        : this;
+    internal RecordingOptions Validate()
+    {
+        if (PieceSeconds is < 1 or > 120)
+        {
+            throw new InvalidDataException("Recordings:PieceSeconds must be from 1 to 120.");
+        }
+
+        if (UnbookedDays is < 0 or > 366)
+        {
+            throw new InvalidDataException("Recordings:UnbookedDays must be from 0 to 366.");
+        }
+
+        if (Capacity < 0 || Reserve < 0)
+        {
+            throw new InvalidDataException(
+                "Recordings:Capacity and Recordings:Reserve are sizes in bytes and must not be negative.");
+        }
+
+        if (Interval <= TimeSpan.Zero || Interval > TimeSpan.FromDays(1) || Settled < TimeSpan.Zero)
+        {
+            throw new InvalidDataException(
+                "Recordings:Interval must be positive and at most one day, and Recordings:Settled must not be negative.");
+        }
+
+        return this;
+    }
 }

@@ -39,10 +39,30 @@ public sealed record AssistOptions
 
     private static bool IsName(string text) => text.Trim().Length is > 0 and <= NameCharacters && !text.Any(char.IsControl);
 
-    private string? Validate() =>
-        !Uri.TryCreate(Url, UriKind.Absolute, out var url) || url is not ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true }) || $"{url.UserInfo}{url.Query}{url.Fragment}".Length > 0
-            ? "Assist:Url must start with https:// (or http:// for loopback) and contain no password or query."
-        : !IsName(Model) || !IsName(Version) ? "Assist:Url requires Assist:Model and Assist:Version, each a single line of at most 100 characters."
-        : !Token.All(one => one is > ' ' and < '\x7f') ? "Assist:Token must contain only visible ASCII characters."
-        : Patience <= TimeSpan.Zero || Patience > TimeSpan.FromMinutes(10) ? "Assist:Patience must be greater than zero and at most 00:10:00." : null;
+    private string? Validate()
+    {
+        if (!Uri.TryCreate(Url, UriKind.Absolute, out var url)
+            || url is not ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
+            || $"{url.UserInfo}{url.Query}{url.Fragment}".Length > 0)
+        {
+            return "Assist:Url must start with https:// (or http:// for loopback) and contain no password or query.";
+        }
+
+        if (!IsName(Model) || !IsName(Version))
+        {
+            return "Assist:Url requires Assist:Model and Assist:Version, each a single line of at most 100 characters.";
+        }
+
+        if (!Token.All(one => one is > ' ' and < '\x7f'))
+        {
+            return "Assist:Token must contain only visible ASCII characters.";
+        }
+
+        if (Patience <= TimeSpan.Zero || Patience > TimeSpan.FromMinutes(10))
+        {
+            return "Assist:Patience must be greater than zero and at most 00:10:00.";
+        }
+
+        return null;
+    }
 }

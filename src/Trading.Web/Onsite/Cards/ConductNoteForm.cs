@@ -43,12 +43,25 @@ public sealed class ConductNoteForm
     {
         var isTime = DateTime.TryParseExact(Seen, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var seen) && seen.Year > 1;
         var bidders = (Bidders ?? "").ToUpperInvariant().Split([' ', ',', ';', '，', '；', '、'], StringSplitOptions.RemoveEmptyEntries).Distinct().Select(AlertModel.Read<PartyId>).ToImmutableArray();
-        return Tender is not { } tender ? (null, AlertRefusal.CardTenderUnknown)
-            : bidders.Contains(null) ? (null, AlertRefusal.CardConcernsWrong)
-            : !isTime && !string.IsNullOrEmpty(Seen) ? (null, AlertRefusal.CardTimeWrong)
-            : (new ConductNote(
-                tender, Row ?? "", AlertModel.Clean(Text), Lot, [.. bidders.OfType<PartyId>()], Seat, isTime ? new DateTimeOffset(seen, BeijingDay.Offset) : null,
-                string.IsNullOrWhiteSpace(Recording) ? null : Recording.Trim(), Grave), null);
+        if (Tender is not { } tender)
+        {
+            return (null, AlertRefusal.CardTenderUnknown);
+        }
+
+        if (bidders.Contains(null))
+        {
+            return (null, AlertRefusal.CardConcernsWrong);
+        }
+
+        if (!isTime && !string.IsNullOrEmpty(Seen))
+        {
+            return (null, AlertRefusal.CardTimeWrong);
+        }
+
+        return (new ConductNote(
+            tender, Row ?? "", AlertModel.Clean(Text), Lot, [.. bidders.OfType<PartyId>()], Seat,
+            isTime ? new DateTimeOffset(seen, BeijingDay.Offset) : null,
+            string.IsNullOrWhiteSpace(Recording) ? null : Recording.Trim(), Grave), null);
     }
 
     /// <summary>

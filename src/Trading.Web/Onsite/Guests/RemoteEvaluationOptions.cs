@@ -27,11 +27,25 @@ public sealed record RemoteEvaluationOptions
     {
         ImmutableArray<PartnerCentre> all = [.. Partners.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(ReadOne)];
         var own = OriginOf(origin);
-        return all.IsEmpty ? new PartnerCentreRegistry("", [])
-            : own is null ? throw new InvalidDataException("Guests:Partners requires a valid Centre:Origin, the URL that partner centres use for this centre.")
-            : all.Length > Grains.Guests.PartnerCentreRegistry.MaxPartners || all.Select(one => one.Address).Append(own).Distinct().Count() <= all.Length
-                ? throw new InvalidDataException("Guests:Partners must list at most 100 centres, without duplicates and without this centre.")
-            : new PartnerCentreRegistry(own, all);
+        if (all.IsEmpty)
+        {
+            return new PartnerCentreRegistry("", []);
+        }
+
+        if (own is null)
+        {
+            throw new InvalidDataException(
+                "Guests:Partners requires a valid Centre:Origin, the URL that partner centres use for this centre.");
+        }
+
+        if (all.Length > Grains.Guests.PartnerCentreRegistry.MaxPartners
+            || all.Select(one => one.Address).Append(own).Distinct().Count() <= all.Length)
+        {
+            throw new InvalidDataException(
+                "Guests:Partners must list at most 100 centres, without duplicates and without this centre.");
+        }
+
+        return new PartnerCentreRegistry(own, all);
     }
 
     private static PartnerCentre ReadOne(string entry)

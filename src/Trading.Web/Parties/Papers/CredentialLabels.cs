@@ -17,12 +17,30 @@ internal static class CredentialLabels
         _ => "其他材料",
     };
 
-    public static (string Word, string Look) State(CompanyPaper credential, DateOnly today) =>
-        credential.Returned is not null ? ("已退回", "bad")
-        : !credential.IsInForce(today) ? ("已过期", "bad")
-        : credential.ConfirmedAt is null ? ("待核验", "wait")
-        : credential.EndsSoon(today) ? ("将到期", "wait")
-        : ("已核验", "good");
+    public static (string Word, string Look) State(CompanyPaper credential, DateOnly today)
+    {
+        if (credential.Returned is not null)
+        {
+            return ("已退回", "bad");
+        }
+
+        if (!credential.IsInForce(today))
+        {
+            return ("已过期", "bad");
+        }
+
+        if (credential.ConfirmedAt is null)
+        {
+            return ("待核验", "wait");
+        }
+
+        if (credential.EndsSoon(today))
+        {
+            return ("将到期", "wait");
+        }
+
+        return ("已核验", "good");
+    }
 
     /// <summary>Returns a descriptive download name. Its extension is always .pdf, whatever the content.</summary>
     public static string FileName(CompanyPaper credential) =>

@@ -69,10 +69,22 @@ internal sealed partial class EffectiveSettings(IConfiguration configuration)
     {
         var providers = configuration is IConfigurationRoot root ? root.Providers.Reverse() : [];
         var provider = providers.FirstOrDefault(one => one.TryGet(name, out _));
-        return provider is null ? SettingSource.Built
-            : provider.GetType().Name.StartsWith("CommandLine", StringComparison.Ordinal) ? SettingSource.CommandLine
-            : provider.GetType().Name.StartsWith("Environment", StringComparison.Ordinal) ? SettingSource.Environment
-            : SettingSource.File;
+        if (provider is null)
+        {
+            return SettingSource.Built;
+        }
+
+        if (provider.GetType().Name.StartsWith("CommandLine", StringComparison.Ordinal))
+        {
+            return SettingSource.CommandLine;
+        }
+
+        if (provider.GetType().Name.StartsWith("Environment", StringComparison.Ordinal))
+        {
+            return SettingSource.Environment;
+        }
+
+        return SettingSource.File;
     }
 }
 

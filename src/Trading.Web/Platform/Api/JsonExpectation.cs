@@ -103,18 +103,61 @@ internal sealed partial record JsonExpectation(string? Missing, string Expected)
         _ => Describe(info.Type),
     };
 
-    private static string Describe(Type type) =>
-        type.IsEnum ? $"one of {string.Join(", ", Enum.GetValues(type).Cast<object>().Select(value => JsonSerializer.SerializeToElement(value, GrainJson.Options)))}"
-        : type == typeof(bool) ? "true or false"
-        : type == typeof(int) ? "a whole number of 32 bits"
-        : type.IsPrimitive ? "a whole number"
-        : type == typeof(Money) ? "an amount in fen, as a whole number"
-        : type == typeof(decimal) ? "a decimal as a string such as \"0.95\""
-        : type == typeof(DateTimeOffset) ? "a time such as 2026-11-20T01:02:03.456Z"
-        : type == typeof(DateOnly) ? "a day such as 2026-11-20"
-        : type == typeof(byte[]) ? "a string of Base64"
-        : type == typeof(JsonElement) ? "an object"
-        : "a string";
+    private static string Describe(Type type)
+    {
+        if (type.IsEnum)
+        {
+            return
+                $"one of {string.Join(", ", Enum.GetValues(type).Cast<object>().Select(value => JsonSerializer.SerializeToElement(value, GrainJson.Options)))}";
+        }
+
+        if (type == typeof(bool))
+        {
+            return "true or false";
+        }
+
+        if (type == typeof(int))
+        {
+            return "a whole number of 32 bits";
+        }
+
+        if (type.IsPrimitive)
+        {
+            return "a whole number";
+        }
+
+        if (type == typeof(Money))
+        {
+            return "an amount in fen, as a whole number";
+        }
+
+        if (type == typeof(decimal))
+        {
+            return "a decimal as a string such as \"0.95\"";
+        }
+
+        if (type == typeof(DateTimeOffset))
+        {
+            return "a time such as 2026-11-20T01:02:03.456Z";
+        }
+
+        if (type == typeof(DateOnly))
+        {
+            return "a day such as 2026-11-20";
+        }
+
+        if (type == typeof(byte[]))
+        {
+            return "a string of Base64";
+        }
+
+        if (type == typeof(JsonElement))
+        {
+            return "an object";
+        }
+
+        return "a string";
+    }
 
     private static bool IsDeserialized(JsonPropertyInfo member) => member.Set is not null || member.AssociatedParameter is not null;
 

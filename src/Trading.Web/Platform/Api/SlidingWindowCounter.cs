@@ -17,10 +17,20 @@ internal sealed class SlidingWindowCounter
 
     /// <summary>Returns the seconds until another request is allowed; 0 if it is allowed now.</summary>
     /// <param name="second">The current second on a monotonic clock.</param>
-    public int SecondsToWait(string key, int limit, long second) =>
-        !_windows.TryGetValue(key, out var window) ? limit > 0 ? 0 : Seconds
-        : window.CountAt(second) < limit ? 0
-        : (int)(window.Oldest + Seconds - second);
+    public int SecondsToWait(string key, int limit, long second)
+    {
+        if (!_windows.TryGetValue(key, out var window))
+        {
+            return limit > 0 ? 0 : Seconds;
+        }
+
+        if (window.CountAt(second) < limit)
+        {
+            return 0;
+        }
+
+        return (int)(window.Oldest + Seconds - second);
+    }
 
     public void Add(string key, long second)
     {

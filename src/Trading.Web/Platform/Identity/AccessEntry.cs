@@ -47,7 +47,23 @@ internal sealed record AccessEntry(DateTimeOffset At, string Type, string? Addre
     public string Title(bool english) => english ? AuditTrailTitles.Of(Type).English : AuditTrailTitles.Of(Type).Chinese;
 
     /// <summary>Returns the refusal's message; null if the request was not refused.</summary>
-    public string? RefusalMessage(bool english) => Refusal is null ? null
-        : !Refusals.TryGetValue(Refusal, out var known) ? Refusal
-        : english ? known.English : known.Chinese;
+    public string? RefusalMessage(bool english)
+    {
+        if (Refusal is null)
+        {
+            return null;
+        }
+
+        if (!Refusals.TryGetValue(Refusal, out var known))
+        {
+            return Refusal;
+        }
+
+        if (english)
+        {
+            return known.English;
+        }
+
+        return known.Chinese;
+    }
 }

@@ -98,10 +98,20 @@ internal sealed class SessionManager(
     /// Explains why <see cref="Find"/> rejected a session ticket: a newer login displaced the session, or an
     /// administrator login is required. Returns null for any other cause.
     /// </summary>
-    public async ValueTask<Refusal?> CauseOfEnd(SessionTicket ticket, CancellationToken cancellation) =>
-        (await GetCache(ticket.Person.Party, cancellation)).Ended.TryGetValue(ticket.Id, out var end)
-            ? end.IsDisplaced ? LoginRefusal.SessionDisplaced : null
-            : await administrators.IsUnchecked(ticket, cancellation) ? LoginRefusal.AdministratorLoginNeeded : null;
+    public async ValueTask<Refusal?> CauseOfEnd(SessionTicket ticket, CancellationToken cancellation)
+    {
+        if ((await GetCache(ticket.Person.Party, cancellation)).Ended.TryGetValue(ticket.Id, out var end))
+        {
+            return end.IsDisplaced ? LoginRefusal.SessionDisplaced : null;
+        }
+
+        if (await administrators.IsUnchecked(ticket, cancellation))
+        {
+            return LoginRefusal.AdministratorLoginNeeded;
+        }
+
+        return null;
+    }
 
     /// <summary>Checks whether a session is active, without extending it.</summary>
     public async ValueTask<bool> IsOpen(SessionTicket ticket, CancellationToken cancellation) =>

@@ -76,10 +76,20 @@ internal sealed class ProjectModel(
     }
 
     /// <summary>Returns the address of a task's form, which may be on this page.</summary>
-    public string AddressOf(InboxItem item) =>
-        Staff?.Tasks.Any(task => task.Key == item.Key) == true ? $"#{item.Key}"
-        : item.Address == Address && Owner is not null ? item.Part is null ? "#tender" : $"#lot-{item.Part}"
-        : item.Address;
+    public string AddressOf(InboxItem item)
+    {
+        if (Staff?.Tasks.Any(task => task.Key == item.Key) == true)
+        {
+            return $"#{item.Key}";
+        }
+
+        if (item.Address == Address && Owner is not null)
+        {
+            return item.Part is null ? "#tender" : $"#lot-{item.Part}";
+        }
+
+        return item.Address;
+    }
 
     private async Task LoadSections(CancellationToken cancellation)
     {

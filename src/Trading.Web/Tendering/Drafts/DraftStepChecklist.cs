@@ -90,10 +90,30 @@ internal sealed class DraftStepChecklist
     /// <summary>
     /// Returns a step's status label and CSS class. A step that nobody has edited is never shown as done.
     /// </summary>
-    public (string Word, string Class) StatusOf(DraftStep step, string? lot) => StatusOf(ProblemsOf(step, lot)) is { Class: not "good" } open ? open
-        : step == DraftStep.Check ? ("可以办理", "live")
-        : _draft.Kind == DraftKind.Amendment ? IsEdited(step, lot) ? ("已修改", "good") : ("未修改", "")
-        : IsEdited(step, lot) ? ("已填写", "good") : ("沿用预设", "");
+    public (string Word, string Class) StatusOf(DraftStep step, string? lot)
+    {
+        if (StatusOf(ProblemsOf(step, lot)) is { Class: not "good" } open)
+        {
+            return open;
+        }
+
+        if (step == DraftStep.Check)
+        {
+            return ("可以办理", "live");
+        }
+
+        if (_draft.Kind == DraftKind.Amendment)
+        {
+            return IsEdited(step, lot) ? ("已修改", "good") : ("未修改", "");
+        }
+
+        if (IsEdited(step, lot))
+        {
+            return ("已填写", "good");
+        }
+
+        return ("沿用预设", "");
+    }
 
     public static (string Word, string Class) StatusOf(IEnumerable<DraftProblem> problems) => problems.MaxBy(one => one.IsWrong) switch
     {

@@ -64,15 +64,26 @@ internal static class OpeningWaitMessages
     {
         var late = opening.Rows.Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad).ToArray();
         var names = WaitingStatusMessage.Join(late.Take(NamesShown).Select(row => nameOf(row.Bidder)), texts) + (late.Length > NamesShown ? "…" : "");
-        return late.Length == 0 && now >= opening.WindowEnds
-            ? new(texts["等待主持人截止解密"], null, texts["解密时限已过，请主持人点击“截止解密”；主持人不在的，由交易中心组织科办理。"])
-            : late.Length == 0 ? new(texts["等待主持人截止解密"], opening.WindowEnds, texts["主持人不在的，到时由系统截止。"])
-            : now >= opening.WindowEnds && !late.Any(row => now < row.OwnWindowEnds) ? new(
+        if (late.Length == 0 && now >= opening.WindowEnds)
+        {
+            return new(texts["等待主持人截止解密"], null, texts["解密时限已过，请主持人点击“截止解密”；主持人不在的，由交易中心组织科办理。"]);
+        }
+
+        if (late.Length == 0)
+        {
+            return new(texts["等待主持人截止解密"], opening.WindowEnds, texts["主持人不在的，到时由系统截止。"]);
+        }
+
+        if (now >= opening.WindowEnds && !late.Any(row => now < row.OwnWindowEnds))
+        {
+            return new(
                 texts["解密时限已过，等待交易中心组织科与监督人员认定未解密的责任：{0}", names], null,
-                texts["两方在各自的待办中认定，一致之后开标继续。主持人可以电话提醒。"])
-            : new(
-                texts["等待 {0} 家投标人解密：{1}", late.Length, names], late.Max(row => row.OwnWindowEnds ?? opening.WindowEnds),
-                texts["到时仍未解密的，由交易中心组织科与监督人员依法认定责任，其余投标文件照常开启。"]);
+                texts["两方在各自的待办中认定，一致之后开标继续。主持人可以电话提醒。"]);
+        }
+
+        return new(
+            texts["等待 {0} 家投标人解密：{1}", late.Length, names], late.Max(row => row.OwnWindowEnds ?? opening.WindowEnds),
+            texts["到时仍未解密的，由交易中心组织科与监督人员依法认定责任，其余投标文件照常开启。"]);
     }
 
     private static WaitingStatusMessage ForCustodians(OpeningView opening, Func<CustodianLock, bool> isDone, PageLocalizer texts)

@@ -32,9 +32,28 @@ internal sealed class AwardDecisionModel(IGrainFactory grains, IPartyNames names
 
     public bool MustForm => Panel is { } panel && (panel.Seats.IsEmpty || panel.Seats.Any(seat => seat.HasInterest == true));
 
-    public ImmutableArray<string> Commands => MaySign ? ["sign_decision_report"]
-        : !IsTenderee || Panel is not { Wait: null, Candidates.IsEmpty: false } ? []
-        : Panel.Next is { } next ? [next, "form_award_panel"] : ["form_award_panel"];
+    public ImmutableArray<string> Commands
+    {
+        get
+        {
+            if (MaySign)
+            {
+                return ["sign_decision_report"];
+            }
+
+            if (!IsTenderee || Panel is not { Wait: null, Candidates.IsEmpty: false })
+            {
+                return [];
+            }
+
+            if (Panel.Next is { } next)
+            {
+                return [next, "form_award_panel"];
+            }
+
+            return ["form_award_panel"];
+        }
+    }
 
     public ImmutableArray<PanelMember> Staff => [.. FormAwardPanelHandler.StaffOf(Visitor!.Party, Now).ExceptBy(Panel!.Barred, one => one.Certificate)];
 

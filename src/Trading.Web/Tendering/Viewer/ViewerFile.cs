@@ -53,8 +53,21 @@ internal sealed record ViewerFile(string Id, string Name, string? Format, [prope
             "workbook" => workbookBytes,
             _ => MaximumWholeBytes,
         };
-        return Refusal is not null ? this
-            : Format is null ? this with { Refusal = texts["这种格式不能在线查阅。"] }
-            : Length > limit ? this with { Refusal = texts["这种文件超过 {0} 不能在线查阅。", FileSizeFormatter.Of(limit)] } : this;
+        if (Refusal is not null)
+        {
+            return this;
+        }
+
+        if (Format is null)
+        {
+            return this with { Refusal = texts["这种格式不能在线查阅。"] };
+        }
+
+        if (Length > limit)
+        {
+            return this with { Refusal = texts["这种文件超过 {0} 不能在线查阅。", FileSizeFormatter.Of(limit)] };
+        }
+
+        return this;
     }
 }

@@ -9,11 +9,25 @@ namespace Trading.Grains.Dossiers;
 [By(Role.Attestation)]
 public sealed record CloseCase : CaseCommand
 {
-    internal override Decision<CaseEvent> Decide(AuthorityCase state, CommandEnvelope<CaseCommand> act) =>
-        act.Actor.Role != Role.Attestation ? DossierRefusal.DossierRoleOther
-        : !state.IsLookedAtBy(act.Actor) ? DossierRefusal.CaseUnknown
-        : !state.IsOpenAt(act.ReceivedAt) ? Nothing
-        : new CaseClosed { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CaseEvent> Decide(AuthorityCase state, CommandEnvelope<CaseCommand> act)
+    {
+        if (act.Actor.Role != Role.Attestation)
+        {
+            return DossierRefusal.DossierRoleOther;
+        }
+
+        if (!state.IsLookedAtBy(act.Actor))
+        {
+            return DossierRefusal.CaseUnknown;
+        }
+
+        if (!state.IsOpenAt(act.ReceivedAt))
+        {
+            return Nothing;
+        }
+
+        return new CaseClosed { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("结束调阅", "Authority's access case closed")]

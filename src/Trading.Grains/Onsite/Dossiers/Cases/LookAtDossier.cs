@@ -17,12 +17,30 @@ namespace Trading.Grains.Dossiers;
 [By(Role.Platform)]
 public sealed record LookAtDossier(LotId Lot, int Volume, string? Path, Digest Sm3) : CaseCommand
 {
-    internal override Decision<CaseEvent> Decide(AuthorityCase state, CommandEnvelope<CaseCommand> act) =>
-        !state.IsLookedAtBy(act.Actor) ? DossierRefusal.CaseUnknown
-        : !state.IsOpenAt(act.ReceivedAt) ? DossierRefusal.CaseEnded
-        : !state.Opened!.Terms.Covers(Path) ? DossierRefusal.OutsideOfCase
-        : state.Looks.Count >= DossierCopyRecord.MostLooks ? DossierRefusal.TooManyLooks
-        : new DossierLookedAt(Lot, Volume, Path, Sm3) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<CaseEvent> Decide(AuthorityCase state, CommandEnvelope<CaseCommand> act)
+    {
+        if (!state.IsLookedAtBy(act.Actor))
+        {
+            return DossierRefusal.CaseUnknown;
+        }
+
+        if (!state.IsOpenAt(act.ReceivedAt))
+        {
+            return DossierRefusal.CaseEnded;
+        }
+
+        if (!state.Opened!.Terms.Covers(Path))
+        {
+            return DossierRefusal.OutsideOfCase;
+        }
+
+        if (state.Looks.Count >= DossierCopyRecord.MostLooks)
+        {
+            return DossierRefusal.TooManyLooks;
+        }
+
+        return new DossierLookedAt(Lot, Volume, Path, Sm3) { At = act.ReceivedAt, By = act.Actor };
+    }
 }
 
 [Title("查阅、复制卷宗", "Dossier viewed or copied")]

@@ -144,10 +144,22 @@ public static class DossierVerifier
             }
         }
 
-        return summaries.Count > 0 ? string.Join(", ", summaries)
-            : dossier.Manifest.Missing.Any(gap => gap.Code == DossierGaps.Record.Code) ? throw new CheckDeferredException("the tender's archive was not yet closed; it will be in a supplement")
-            : dossier.Manifest.Number > 1 ? throw new CheckNotApplicableException("the archives are in an earlier part")
-            : throw new CheckFailedException("the volume neither contains the tender's archive nor lists it as missing");
+        if (summaries.Count > 0)
+        {
+            return string.Join(", ", summaries);
+        }
+
+        if (dossier.Manifest.Missing.Any(gap => gap.Code == DossierGaps.Record.Code))
+        {
+            throw new CheckDeferredException("the tender's archive was not yet closed; it will be in a supplement");
+        }
+
+        if (dossier.Manifest.Number > 1)
+        {
+            throw new CheckNotApplicableException("the archives are in an earlier part");
+        }
+
+        throw new CheckFailedException("the volume neither contains the tender's archive nor lists it as missing");
     }
 
     private static async Task<int> VerifyArchive(DossierZipReader dossier, string path, CancellationToken cancellation)

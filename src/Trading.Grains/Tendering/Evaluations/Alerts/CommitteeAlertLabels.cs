@@ -17,12 +17,30 @@ public static class CommitteeAlertLabels
     };
 
     /// <summary>Returns a remark that an alert is closed or lacks an expected answer; null otherwise.</summary>
-    public static string? Remark(this ReportFinding alert) =>
-        alert is { IsClosed: true, Kind: AlertKind.Correction } ? "已失效：重新清标或者核算之后，不再按此修正。"
-        : alert.IsClosed ? "已关闭：线索已排除，或者重新检查后不再出现。"
-        : alert.IsOmitted() ? "评标委员会没有答复。"
-        : alert is { Kind: AlertKind.Unchecked, Answer: null } ? "没有人工核查的记录；既不表示通过，也不表示不通过。"
-        : null;
+    public static string? Remark(this ReportFinding alert)
+    {
+        if (alert is { IsClosed: true, Kind: AlertKind.Correction })
+        {
+            return "已失效：重新清标或者核算之后，不再按此修正。";
+        }
+
+        if (alert.IsClosed)
+        {
+            return "已关闭：线索已排除，或者重新检查后不再出现。";
+        }
+
+        if (alert.IsOmitted())
+        {
+            return "评标委员会没有答复。";
+        }
+
+        if (alert is { Kind: AlertKind.Unchecked, Answer: null })
+        {
+            return "没有人工核查的记录；既不表示通过，也不表示不通过。";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the text shown as an alert's outcome: its status remark followed by the committee's answer; null if

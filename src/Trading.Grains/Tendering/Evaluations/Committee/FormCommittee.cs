@@ -70,11 +70,28 @@ public sealed record FormCommittee(
 
         var others = c.Members.Where(member => member.Kind == MemberKind.Expert).Select(member => member.Certificate).ToHashSet();
         var hasAll = drawn.All(others.Remove);
-        return c.Draws is { IsEmpty: false } draws
-            ? draws.Any(one => one.State == CommitteeDrawState.Sealed) ? TenderRefusal.CommitteeStillSealed
-                : hasAll && others.Count <= draws.Where(one => one.State == CommitteeDrawState.Appointed).Sum(one => one.Seats) ? null
-                : TenderRefusal.CommitteeNotDrawn
-            : hasAll && others.Count == 0 || EnquiryRules.IsValidText(c.Appointed) ? null : TenderRefusal.CommitteeNotDrawn;
+        if (c.Draws is { IsEmpty: false } draws)
+        {
+            if (draws.Any(one => one.State == CommitteeDrawState.Sealed))
+            {
+                return TenderRefusal.CommitteeStillSealed;
+            }
+
+            if (hasAll
+                && others.Count <= draws.Where(one => one.State == CommitteeDrawState.Appointed).Sum(one => one.Seats))
+            {
+                return null;
+            }
+
+            return TenderRefusal.CommitteeNotDrawn;
+        }
+
+        if (hasAll && others.Count == 0 || EnquiryRules.IsValidText(c.Appointed))
+        {
+            return null;
+        }
+
+        return TenderRefusal.CommitteeNotDrawn;
     }
 }
 

@@ -19,11 +19,22 @@ public sealed record RecordDemonstration(LotId Lot, PartyId Bidder, Demonstratio
 
         var invited = DemonstrationRules.Of(act.Lot.Evaluation, Bidder);
         var isScored = act.Lot.Evaluation!.Seats.Any(seat => seat.Committed is not null || seat.Kept is not null);
-        var refusal = invited is null || invited.Outcome is not null && isScored ? EvaluationRefusal.DemonstrationNotAwaited
-            : !IsComplete(invited, act.At) ? EvaluationRefusal.DemonstrationRecordMalformed
-            : Outcome.IsAbsent && act.At < invited.End() ? EvaluationRefusal.DemonstrationRunning
-            : null;
-        return refusal is not null ? refusal : new DemonstrationRecorded(act.Id, Bidder, Outcome) { At = act.At, By = act.Actor };
+        if (invited is null || invited.Outcome is not null && isScored)
+        {
+            return EvaluationRefusal.DemonstrationNotAwaited;
+        }
+
+        if (!IsComplete(invited, act.At))
+        {
+            return EvaluationRefusal.DemonstrationRecordMalformed;
+        }
+
+        if (Outcome.IsAbsent && act.At < invited.End())
+        {
+            return EvaluationRefusal.DemonstrationRunning;
+        }
+
+        return new DemonstrationRecorded(act.Id, Bidder, Outcome) { At = act.At, By = act.Actor };
     }
 
     /// <summary>

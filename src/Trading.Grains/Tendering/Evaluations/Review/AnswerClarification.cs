@@ -38,14 +38,32 @@ public sealed record AnswerClarification(LotId Lot, SignedText Statement, string
 
         var asked = act.Lot.Evaluation?.Clarifications.FirstOrDefault(
             one => one.Asked.Number == read.Record.Number && one.Asked.Bidder == act.Actor.Party && one.Answered is null);
-        return asked is null ? EvaluationRefusal.ClarificationUnknown
-            : read.Record.PriceFen is { } price && price != asked.Asked.Corrected?.Fen ? SignedStatementVerifier.CheckFieldsMatch(("price-fen", false))!
-            : act.At >= asked.Asked.Until && SuspensionRules.FindActive(act.Tender, act.Id, TenderPhase.Evaluation) is null ? EvaluationRefusal.ClarificationOver.With("until", UtcText.Of(asked.Asked.Until))
-            : AnswerFile.Check(read.Record.Files, Files) is { } unusable ? unusable
-            : new ClarificationAnswered(act.Id, asked.Asked.Number, Statement, Certificate, read.Record.Files.IsEmpty ? null : Files)
-            {
-                At = act.At, By = act.Actor,
-            };
+        if (asked is null)
+        {
+            return EvaluationRefusal.ClarificationUnknown;
+        }
+
+        if (read.Record.PriceFen is { } price && price != asked.Asked.Corrected?.Fen)
+        {
+            return SignedStatementVerifier.CheckFieldsMatch(("price-fen", false))!;
+        }
+
+        if (act.At >= asked.Asked.Until
+            && SuspensionRules.FindActive(act.Tender, act.Id, TenderPhase.Evaluation) is null)
+        {
+            return EvaluationRefusal.ClarificationOver.With("until", UtcText.Of(asked.Asked.Until));
+        }
+
+        if (AnswerFile.Check(read.Record.Files, Files) is { } unusable)
+        {
+            return unusable;
+        }
+
+        return new ClarificationAnswered(
+            act.Id, asked.Asked.Number, Statement, Certificate, read.Record.Files.IsEmpty ? null : Files)
+        {
+            At = act.At, By = act.Actor,
+        };
     }
 }
 

@@ -40,14 +40,43 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
         return refusal is not null ? refusal : new CreditLookedUp(act.Id, seat?.Number, answers) { At = act.At, By = act.Actor };
     }
 
-    private static string? FindInvalidField(Lot lot, CreditAnswer answer) =>
-        answer.At < lot.Openings.First().Begun.At ? "at"
-        : answer.Page is null != answer.Missing is not null ? "page"
-        : answer.Source is not null && !CreditAnswer.IsLine(answer.Source) ? "source"
-        : answer.Missing is not null && (!CreditAnswer.IsLine(answer.Missing) || !answer.Entries.IsDefaultOrEmpty) ? "missing"
-        : !Consortium.IsWhole(answer.Bidder, answer.Partners) || ConsortiumMembership.PartnersOf(lot, answer.Bidder).Except(answer.Partners ?? []).Any() ? "partners"
-        : answer.Entries.IsDefault || answer.Entries.Length > CreditAnswer.EntryLimit || answer.Entries.Any(entry => entry is not { IsValid: true }) ? "entries"
-        : null;
+    private static string? FindInvalidField(Lot lot, CreditAnswer answer)
+    {
+        if (answer.At < lot.Openings.First().Begun.At)
+        {
+            return "at";
+        }
+
+        if (answer.Page is null != answer.Missing is not null)
+        {
+            return "page";
+        }
+
+        if (answer.Source is not null && !CreditAnswer.IsLine(answer.Source))
+        {
+            return "source";
+        }
+
+        if (answer.Missing is not null && (!CreditAnswer.IsLine(answer.Missing) || !answer.Entries.IsDefaultOrEmpty))
+        {
+            return "missing";
+        }
+
+        if (!Consortium.IsWhole(answer.Bidder, answer.Partners)
+            || ConsortiumMembership.PartnersOf(lot, answer.Bidder).Except(answer.Partners ?? []).Any())
+        {
+            return "partners";
+        }
+
+        if (answer.Entries.IsDefault
+            || answer.Entries.Length > CreditAnswer.EntryLimit
+            || answer.Entries.Any(entry => entry is not { IsValid: true }))
+        {
+            return "entries";
+        }
+
+        return null;
+    }
 }
 
 /// <summary>

@@ -162,7 +162,17 @@ public static partial class ReviewCriteria
 
         var noun = Noun().Match(text);
         var subject = NameStart().Split(Grade().Replace(text[..noun.Index], ""))[^1];
-        return noun.Value == "资质" ? subject.Length >= 4 ? subject : null : noun.Success && subject.Length >= 2 ? subject + noun.Value : null;
+        if (noun.Value == "资质")
+        {
+            return subject.Length >= 4 ? subject : null;
+        }
+
+        if (noun.Success && subject.Length >= 2)
+        {
+            return subject + noun.Value;
+        }
+
+        return null;
     }
 
     private static ReviewRow Of(ReviewGround ground)

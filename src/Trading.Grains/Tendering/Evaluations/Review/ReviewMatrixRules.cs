@@ -81,13 +81,25 @@ internal static class ReviewMatrixRules
         var (rows, bidders) = (matrix.Rows.Select(row => row.Id).ToHashSet(), matrix.Bidders.Select(bidder => bidder.Value).ToHashSet());
         var reasoned = verdicts.Failed.Concat(verdicts.Passed).ToArray();
         var cells = reasoned.Select(cell => (cell.Bidder, cell.Row)).ToHashSet();
-        return verdicts.Rows != matrix.RowsSm3 || verdicts.Bids != matrix.BidsSm3 ? EvaluationRefusal.ReviewMatrixDiffers
-            : reasoned.FirstOrDefault(cell => !bidders.Contains(cell.Bidder)) is { } unknownBid ? EvaluationRefusal.BidUnknown.With("bidder", unknownBid.Bidder)
-            : reasoned.FirstOrDefault(cell => !rows.Contains(cell.Row)) is { } unknown ? EvaluationRefusal.GroundUnknown.With("ground", unknown.Row)
-            : (from row in matrix.Rows
-               from bidder in row.Flagged
-               where !cells.Contains((bidder.Value, row.Id))
-               select EvaluationRefusal.PassReasonMissing.With("bidder", bidder).With("row", row.Id)).FirstOrDefault();
+        if (verdicts.Rows != matrix.RowsSm3 || verdicts.Bids != matrix.BidsSm3)
+        {
+            return EvaluationRefusal.ReviewMatrixDiffers;
+        }
+
+        if (reasoned.FirstOrDefault(cell => !bidders.Contains(cell.Bidder)) is { } unknownBid)
+        {
+            return EvaluationRefusal.BidUnknown.With("bidder", unknownBid.Bidder);
+        }
+
+        if (reasoned.FirstOrDefault(cell => !rows.Contains(cell.Row)) is { } unknown)
+        {
+            return EvaluationRefusal.GroundUnknown.With("ground", unknown.Row);
+        }
+
+        return (from row in matrix.Rows
+            from bidder in row.Flagged
+            where !cells.Contains((bidder.Value, row.Id))
+            select EvaluationRefusal.PassReasonMissing.With("bidder", bidder).With("row", row.Id)).FirstOrDefault();
     }
 
     /// <summary>

@@ -62,11 +62,25 @@ internal static class NegotiationRules
             ? null : EvaluationRefusal.TalkTime;
 
     /// <summary>Refuses unless there is a negotiation, and the supplier has a live bid and has not withdrawn.</summary>
-    public static Refusal? CheckSupplier(LotCommandContext act) =>
-        act.Lot.LiveBidOf(act.Actor.Party) is null ? TenderRefusal.NoLiveBid
-        : act.Lot.Evaluation?.Talks is not { } talks ? EvaluationRefusal.TalksNotOpen
-        : talks.Out(act.Actor.Party) == TalkStanding.Left ? EvaluationRefusal.SupplierLeft
-        : null;
+    public static Refusal? CheckSupplier(LotCommandContext act)
+    {
+        if (act.Lot.LiveBidOf(act.Actor.Party) is null)
+        {
+            return TenderRefusal.NoLiveBid;
+        }
+
+        if (act.Lot.Evaluation?.Talks is not { } talks)
+        {
+            return EvaluationRefusal.TalksNotOpen;
+        }
+
+        if (talks.Out(act.Actor.Party) == TalkStanding.Left)
+        {
+            return EvaluationRefusal.SupplierLeft;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether a supplier may withdraw now: the panel has admitted it, and it has made no final offer.

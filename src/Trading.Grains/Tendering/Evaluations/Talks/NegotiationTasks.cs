@@ -8,13 +8,36 @@ namespace Trading.Grains.Evaluations;
 /// </summary>
 internal static class NegotiationTasks
 {
-    public static IEnumerable<OpenTask> OfSupplier(Tender tender, Lot lot, PartyId supplier, DateTimeOffset now) =>
-        lot is not { Stage: LotStage.Evaluating, Evaluation: { Talks: { } talks } evaluation } ? []
-        : talks.IsRunning(now) && talks.AwaitedSuppliers().Contains(supplier) ? [Task(tender, lot, "answer_round", NegotiationCitations.Changes, talks.Rounds[^1].Opened.Until)]
-        : SealLastOffer.IsAwaited(lot, supplier) && now < talks.Called!.Until ? [Task(tender, lot, "seal_last_offer", NegotiationCitations.LastOffers, talks.Called.Until)]
-        : evaluation.Stage == EvaluationStage.OfferRelease && NegotiationRules.Unreleased(tender, lot).Contains(supplier)
-            ? [Task(tender, lot, "release_last_offer", NegotiationCitations.LastOffers, NegotiationRules.ReleaseEnds(tender, lot))]
-        : [];
+    public static IEnumerable<OpenTask> OfSupplier(Tender tender, Lot lot, PartyId supplier, DateTimeOffset now)
+    {
+        if (lot is not { Stage: LotStage.Evaluating, Evaluation: { Talks: { } talks } evaluation })
+        {
+            return [];
+        }
+
+        if (talks.IsRunning(now) && talks.AwaitedSuppliers().Contains(supplier))
+        {
+            return [Task(tender, lot, "answer_round", NegotiationCitations.Changes, talks.Rounds[^1].Opened.Until)];
+        }
+
+        if (SealLastOffer.IsAwaited(lot, supplier) && now < talks.Called!.Until)
+        {
+            return [Task(tender, lot, "seal_last_offer", NegotiationCitations.LastOffers, talks.Called.Until)];
+        }
+
+        if (evaluation.Stage == EvaluationStage.OfferRelease
+            && NegotiationRules.Unreleased(tender, lot).Contains(supplier))
+        {
+            return
+            [
+                Task(
+                    tender, lot, "release_last_offer", NegotiationCitations.LastOffers,
+                    NegotiationRules.ReleaseEnds(tender, lot))
+            ];
+        }
+
+        return [];
+    }
 
     public static IEnumerable<OpenTask> OfMember(Tender tender, Lot lot, Seat seat, DateTimeOffset now) => lot.Evaluation switch
     {

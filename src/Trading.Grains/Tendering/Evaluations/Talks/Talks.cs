@@ -56,12 +56,30 @@ public sealed record Talks
     public Money? OfferOf(PartyId supplier) => Opened?.Offers.FirstOrDefault(one => one.Bidder == supplier)?.Price;
 
     /// <summary>Returns why a supplier is out of the negotiation; null if it still takes part.</summary>
-    public TalkStanding? Out(PartyId supplier) =>
-        Left.Any(one => one.Bidder == supplier) ? TalkStanding.Left
-        : Called is { } called && !called.Suppliers.Contains(supplier) ? TalkStanding.NotAsked
-        : IsClosed && Sealed.All(one => one.Bidder != supplier) ? TalkStanding.NoOffer
-        : Opened is not null && OfferOf(supplier) is null ? TalkStanding.NotReleased
-        : null;
+    public TalkStanding? Out(PartyId supplier)
+    {
+        if (Left.Any(one => one.Bidder == supplier))
+        {
+            return TalkStanding.Left;
+        }
+
+        if (Called is { } called && !called.Suppliers.Contains(supplier))
+        {
+            return TalkStanding.NotAsked;
+        }
+
+        if (IsClosed && Sealed.All(one => one.Bidder != supplier))
+        {
+            return TalkStanding.NoOffer;
+        }
+
+        if (Opened is not null && OfferOf(supplier) is null)
+        {
+            return TalkStanding.NotReleased;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether a supplier has responded to the current requirements. Its first response counts if nothing has changed.

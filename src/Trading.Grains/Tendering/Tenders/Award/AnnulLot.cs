@@ -17,14 +17,40 @@ public sealed record AnnulLot(LotId Lot, string Decision, string Reason) : LotCo
 
     private const string ProcurementArticle = "政府采购法实施条例 第七十一条";
 
-    internal override Decision<TenderEvent> Decide(LotCommandContext act) =>
-        AwardLifecycle.Check(act, AwardStep.Annul) is { } blocked ? blocked
-        : !SuspensionRules.IsValidNoticeNumber(Decision) ? TenderRefusal.NameMissing.With("field", "decision")
-        : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-        : ResultWithdrawalRules.Check(act) is { } unproven ? unproven
-        : ImmutableArray.Create<TenderEvent>(
-            new LotAnnulled(act.Id, Decision, Reason) { IsUnproven = ResultWithdrawalRules.IsProofMissing(act), At = act.At, By = act.Actor },
-            new LotFailed(act.Id, TenderTimeLimitCalculator.FindRulePack(act.Tender).Article(WorksArticle, ProcurementArticle)) { At = act.At, By = act.Actor });
+    internal override Decision<TenderEvent> Decide(LotCommandContext act)
+    {
+        if (AwardLifecycle.Check(act, AwardStep.Annul) is { } blocked)
+        {
+            return blocked;
+        }
+
+        if (!SuspensionRules.IsValidNoticeNumber(Decision))
+        {
+            return TenderRefusal.NameMissing.With("field", "decision");
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (ResultWithdrawalRules.Check(act) is { } unproven)
+        {
+            return unproven;
+        }
+
+        return ImmutableArray.Create<TenderEvent>(
+            new LotAnnulled(act.Id, Decision, Reason)
+            {
+                IsUnproven = ResultWithdrawalRules.IsProofMissing(act),
+                At = act.At,
+                By = act.Actor
+            },
+            new LotFailed(
+                act.Id,
+                TenderTimeLimitCalculator.FindRulePack(act.Tender)
+                    .Article(WorksArticle, ProcurementArticle)) { At = act.At, By = act.Actor });
+    }
 }
 
 /// <summary>The lot was annulled by a decision of the authority. A <c>LotFailed</c> event follows.</summary>

@@ -17,9 +17,25 @@ internal static class AuthorityReportRules
     /// Refuses the award notice if the authority must first review the tenderee's written report, and that review
     /// period has not ended. Otherwise returns null.
     /// </summary>
-    public static Refusal? CheckAward(Tender tender, Lot lot, DateTimeOffset at) =>
-        !PrecedesAward(tender, lot) ? null
-        : lot.Award.Report is not { } report ? TenderRefusal.ReportFirst
-        : TenderTimeLimitCalculator.ReportWaitingPeriod(tender, BeijingDay.StartOf(report.Day)) is { IsKept: true, NotBefore: { } from } && at >= from ? null
-        : TenderRefusal.ReportFirst.With("reported", report.Day);
+    public static Refusal? CheckAward(Tender tender, Lot lot, DateTimeOffset at)
+    {
+        if (!PrecedesAward(tender, lot))
+        {
+            return null;
+        }
+
+        if (lot.Award.Report is not { } report)
+        {
+            return TenderRefusal.ReportFirst;
+        }
+
+        if (TenderTimeLimitCalculator.ReportWaitingPeriod(tender, BeijingDay.StartOf(report.Day))
+            is { IsKept: true, NotBefore: { } from }
+            && at >= from)
+        {
+            return null;
+        }
+
+        return TenderRefusal.ReportFirst.With("reported", report.Day);
+    }
 }

@@ -201,12 +201,32 @@ public static class AwardLifecycle
     /// a re-evaluation was ordered. Passing over a lower-ranked candidate instead of the contested one resolves
     /// nothing, because the contested result would stay in place.
     /// </summary>
-    private static Refusal? RemedyOtherThanPassOver(Attempt attempt) =>
-        UpheldChallengeRules.DemandsNewTender(attempt.Tender, attempt.Lot) ? CheckUpheldChallenges(attempt)
-        : UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.NextCandidate) ? MayBeContested(attempt) ? null : CheckUpheldChallenges(attempt)
-        : UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.EvaluateAgain) ? CheckUpheldChallenges(attempt)
-        : !attempt.Tender.Rules.RecordsProof || MayBeContested(attempt) || attempt.Candidate == UpheldChallengeRules.SoleLeader(attempt.Tender, attempt.Lot) ? null
-        : CheckUpheldChallenges(attempt);
+    private static Refusal? RemedyOtherThanPassOver(Attempt attempt)
+    {
+        if (UpheldChallengeRules.DemandsNewTender(attempt.Tender, attempt.Lot))
+        {
+            return CheckUpheldChallenges(attempt);
+        }
+
+        if (UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.NextCandidate))
+        {
+            return MayBeContested(attempt) ? null : CheckUpheldChallenges(attempt);
+        }
+
+        if (UpheldChallengeRules.IsRemedyOrdered(attempt.Tender, attempt.Lot, RulingRemedy.EvaluateAgain))
+        {
+            return CheckUpheldChallenges(attempt);
+        }
+
+        if (!attempt.Tender.Rules.RecordsProof
+            || MayBeContested(attempt)
+            || attempt.Candidate == UpheldChallengeRules.SoleLeader(attempt.Tender, attempt.Lot))
+        {
+            return null;
+        }
+
+        return CheckUpheldChallenges(attempt);
+    }
 
     private static bool MayBeContested(Attempt attempt) => attempt.Candidate is not { } candidate || (attempt.Tender.Rules.RecordsProof
         ? UpheldChallengeRules.Against(attempt.Tender, attempt.Lot, candidate).Any()

@@ -44,13 +44,37 @@ public sealed record AwardLot(
     internal static Refusal? CheckChoice(LotCommandContext act, PartyId winner)
     {
         var (pack, isDelegated) = (TenderTimeLimitCalculator.FindRulePack(act.Tender), act.Terms.IsAwardDelegated == true);
-        return !TieRules.Order(act.Lot).Contains(winner) ? TenderRefusal.NotCandidate
-            : !(isDelegated || pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled) ? null
-            : TieRules.NeedsDraw(act.Tender, act.Lot) ? TenderRefusal.TiesNotDrawn
-            : TieRules.IsFirst(act.Lot, winner) ? null
-            : isDelegated ? TermsRefusal.NotCommitteesChoice with { Article = AwardDelegation.ArticleOf(act.Tender) }
-            : pack.AlwaysTakesFirst ? TenderRefusal.NotFirstRanked with { Article = pack.Limit(RuleIds.Candidates).Source }
-            : TenderRefusal.NotFirstRanked;
+        if (!TieRules.Order(act.Lot).Contains(winner))
+        {
+            return TenderRefusal.NotCandidate;
+        }
+
+        if (!(isDelegated || pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled))
+        {
+            return null;
+        }
+
+        if (TieRules.NeedsDraw(act.Tender, act.Lot))
+        {
+            return TenderRefusal.TiesNotDrawn;
+        }
+
+        if (TieRules.IsFirst(act.Lot, winner))
+        {
+            return null;
+        }
+
+        if (isDelegated)
+        {
+            return TermsRefusal.NotCommitteesChoice with { Article = AwardDelegation.ArticleOf(act.Tender) };
+        }
+
+        if (pack.AlwaysTakesFirst)
+        {
+            return TenderRefusal.NotFirstRanked with { Article = pack.Limit(RuleIds.Candidates).Source };
+        }
+
+        return TenderRefusal.NotFirstRanked;
     }
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)

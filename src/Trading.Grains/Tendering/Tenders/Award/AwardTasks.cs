@@ -64,14 +64,28 @@ internal static class AwardTasks
     /// Returns the name of the command that remedies an upheld objection or complaint. A suspension delays the remedy
     /// without changing which one is due.
     /// </summary>
-    private static string? RemedyCommand(Tender tender, Lot lot, DateTimeOffset now) =>
-        AwardLifecycle.Allows(tender with { Stops = [] }, lot, AwardStep.PassOver, now) is var mayPassOver
-        && AwardLifecycle.Allows(tender, lot, AwardStep.Reevaluate, now) && !lot.Terms!.Evaluation.HasTwoOpenings
-        && !(mayPassOver && IsAgainstBidder(tender, lot)) ? "order_reevaluation"
-        : mayPassOver ? RemovalCommand(tender, lot, now)
-        : AwardLifecycle.Allows(tender, lot, AwardStep.Terminate, now) && UpheldChallengeRules.Outstanding(tender, lot).All(one => one.Decision is null)
-            ? "terminate_lot"
-        : "annul_lot";
+    private static string? RemedyCommand(Tender tender, Lot lot, DateTimeOffset now)
+    {
+        var mayPassOver = AwardLifecycle.Allows(tender with { Stops = [] }, lot, AwardStep.PassOver, now);
+        if (AwardLifecycle.Allows(tender, lot, AwardStep.Reevaluate, now) && !lot.Terms!.Evaluation.HasTwoOpenings
+            && !(mayPassOver && IsAgainstBidder(tender, lot)))
+        {
+            return "order_reevaluation";
+        }
+
+        if (mayPassOver)
+        {
+            return RemovalCommand(tender, lot, now);
+        }
+
+        if (AwardLifecycle.Allows(tender, lot, AwardStep.Terminate, now)
+            && UpheldChallengeRules.Outstanding(tender, lot).All(one => one.Decision is null))
+        {
+            return "terminate_lot";
+        }
+
+        return "annul_lot";
+    }
 
     /// <summary>
     /// Whether the tenderee has chosen to remove a bidder in response to an upheld objection or complaint. The tenderee

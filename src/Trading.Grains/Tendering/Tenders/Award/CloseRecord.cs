@@ -37,11 +37,33 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     /// <summary>Whether archiving the awarded lot requires a reason for its missing contract.</summary>
     private static bool IsReasonRequired(LotCommandContext act) => act.Lot.Stage == LotStage.Awarded && ContractSigningRules.IsContractRequired(act.Tender) && !ContractSigningRules.IsOnFile(act.Lot);
 
-    private Refusal? CheckContract(LotCommandContext act) =>
-        IsReasonRequired(act) ? NoContract is null ? TenderRefusal.ContractMissing : EnquiryRules.IsValidText(NoContract) ? null : TenderRefusal.ReasonMissing
-        : act.Lot.Stage == LotStage.Awarded && ContractSigningRules.IsContractRequired(act.Tender) && ContractSigningRules.RequiresPublication(act.Tender) && act.Lot.Award.Signing!.Published is null
-            ? TenderRefusal.ContractUnpublished
-        : null;
+    private Refusal? CheckContract(LotCommandContext act)
+    {
+        if (IsReasonRequired(act))
+        {
+            if (NoContract is null)
+            {
+                return TenderRefusal.ContractMissing;
+            }
+
+            if (EnquiryRules.IsValidText(NoContract))
+            {
+                return null;
+            }
+
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (act.Lot.Stage == LotStage.Awarded
+            && ContractSigningRules.IsContractRequired(act.Tender)
+            && ContractSigningRules.RequiresPublication(act.Tender)
+            && act.Lot.Award.Signing!.Published is null)
+        {
+            return TenderRefusal.ContractUnpublished;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Refuses to archive the lot while the objection period is running or its end cannot be computed. The exception is
@@ -84,11 +106,25 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     /// Refuses while suppliers in a government procurement can still object to the lot's failure or to a
     /// prequalification result (政府采购法 第五十二条).
     /// </summary>
-    private static Refusal? CheckFailureObjectionPeriod(LotCommandContext act, DateTimeOffset failed) =>
-        !TenderTimeLimitCalculator.AllowsProcessObjections(act.Tender) ? null
-        : TenderTimeLimitCalculator.FailureObjectionsEnd(act.Tender, failed) is not { } end ? TenderRefusal.BeyondCalendar.With("clock", EnquiryTimeLimitIds.FailureObjection)
-        : act.At < (end.TakenUntil ?? end.At) ? TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(end.TakenUntil ?? end.At))
-        : null;
+    private static Refusal? CheckFailureObjectionPeriod(LotCommandContext act, DateTimeOffset failed)
+    {
+        if (!TenderTimeLimitCalculator.AllowsProcessObjections(act.Tender))
+        {
+            return null;
+        }
+
+        if (TenderTimeLimitCalculator.FailureObjectionsEnd(act.Tender, failed) is not { } end)
+        {
+            return TenderRefusal.BeyondCalendar.With("clock", EnquiryTimeLimitIds.FailureObjection);
+        }
+
+        if (act.At < (end.TakenUntil ?? end.At))
+        {
+            return TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(end.TakenUntil ?? end.At));
+        }
+
+        return null;
+    }
 }
 
 /// <summary>The lot was archived. This is its last event.</summary>

@@ -14,11 +14,22 @@ public sealed record NoteWrittenReport(LotId Lot, DateOnly Day) : LotCommand(Lot
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var award = act.Lot.Award;
-        var refusal = !TenderTimeLimitCalculator.FindRulePack(act.Tender).HasClock(RuleIds.SupervisorReport) ? TenderRefusal.ReportNotAsked
-            : award.Report is not null ? TenderRefusal.NotedAlready
-            : Day < BeijingDay.Of(award.Published!.Until) || Day > BeijingDay.Of(act.At) ? TenderRefusal.DayImpossible
-            : null;
-        return refusal is not null ? refusal : new WrittenReportNoted(act.Id, Day) { At = act.At, By = act.Actor };
+        if (!TenderTimeLimitCalculator.FindRulePack(act.Tender).HasClock(RuleIds.SupervisorReport))
+        {
+            return TenderRefusal.ReportNotAsked;
+        }
+
+        if (award.Report is not null)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (Day < BeijingDay.Of(award.Published!.Until) || Day > BeijingDay.Of(act.At))
+        {
+            return TenderRefusal.DayImpossible;
+        }
+
+        return new WrittenReportNoted(act.Id, Day) { At = act.At, By = act.Actor };
     }
 }
 

@@ -111,12 +111,30 @@ public static class ConsortiumRules
     internal static bool IsConsistent(Lot lot, BidVerdict verdict) => verdict.Agreement is not { } found
         || (verdict.IsOpened && lot.FirstOpening is null && found.File is not null && (found.File.Length == 0 || ConsortiumAgreement.TryRead(found.File, out _)));
 
-    private static InvalidBid? CheckAgreement(LotCommandContext act, PartyId bidder, OpenedConsortium? consortium) =>
-        !AreAllowed(act.Terms) ? Invalid(act, bidder, ConsortiumFault.NotAllowed)
-        : consortium is null ? Invalid(act, bidder, ConsortiumFault.NoAgreement)
-        : consortium.Members.FirstOrDefault(one => !one.HasSigned) is { } unsigned ? Invalid(act, bidder, ConsortiumFault.NotSigned, unsigned.Party)
-        : consortium.Members.Skip(1).FirstOrDefault(one => IsBarred(act, one.Party)) is { } barred ? Invalid(act, bidder, ConsortiumFault.MemberBarred, barred.Party)
-        : null;
+    private static InvalidBid? CheckAgreement(LotCommandContext act, PartyId bidder, OpenedConsortium? consortium)
+    {
+        if (!AreAllowed(act.Terms))
+        {
+            return Invalid(act, bidder, ConsortiumFault.NotAllowed);
+        }
+
+        if (consortium is null)
+        {
+            return Invalid(act, bidder, ConsortiumFault.NoAgreement);
+        }
+
+        if (consortium.Members.FirstOrDefault(one => !one.HasSigned) is { } unsigned)
+        {
+            return Invalid(act, bidder, ConsortiumFault.NotSigned, unsigned.Party);
+        }
+
+        if (consortium.Members.Skip(1).FirstOrDefault(one => IsBarred(act, one.Party)) is { } barred)
+        {
+            return Invalid(act, bidder, ConsortiumFault.MemberBarred, barred.Party);
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether the company would be barred from this lot if it bid alone. Such a company may not bid as a consortium

@@ -27,14 +27,43 @@ public sealed record ContractTerms(
     /// Returns the first missing or malformed field, or null. The rules check separately that the required items are
     /// present.
     /// </summary>
-    internal string? FindInvalidField() =>
-        Price <= Money.Zero ? "price"
-        : Items.IsDefaultOrEmpty || Items.Length > ItemLimit || Items.Any(one => one is null) || Items.DistinctBy(one => one.Name).Count() != Items.Length ? "items"
-        : Items.FirstOrDefault(one => !EnquiryRules.IsValidText(one.Text) || one.Name is not { Length: > 0 and <= 32 }) is { } item ? item.Name ?? "items"
-        : !AreValidFiles(Files) ? "files"
-        : Differences is { } declared && (declared.IsDefaultOrEmpty || declared.Length > ItemLimit + 1 || declared.Any(one => one is null || !EnquiryRules.IsValidText(one.Reason))
-            || declared.DistinctBy(one => one.Item).Count() != declared.Length) ? "differences"
-        : null;
+    internal string? FindInvalidField()
+    {
+        if (Price <= Money.Zero)
+        {
+            return "price";
+        }
+
+        if (Items.IsDefaultOrEmpty
+            || Items.Length > ItemLimit
+            || Items.Any(one => one is null)
+            || Items.DistinctBy(one => one.Name).Count() != Items.Length)
+        {
+            return "items";
+        }
+
+        if (Items.FirstOrDefault(one =>
+            !EnquiryRules.IsValidText(one.Text) || one.Name is not { Length: > 0 and <= 32 }) is { } item)
+        {
+            return item.Name ?? "items";
+        }
+
+        if (!AreValidFiles(Files))
+        {
+            return "files";
+        }
+
+        if (Differences is { } declared
+            && (declared.IsDefaultOrEmpty
+                || declared.Length > ItemLimit + 1
+                || declared.Any(one => one is null || !EnquiryRules.IsValidText(one.Reason))
+                || declared.DistinctBy(one => one.Item).Count() != declared.Length))
+        {
+            return "differences";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the contract files that an event adds to an archive: the published files and, in a restricted archive,

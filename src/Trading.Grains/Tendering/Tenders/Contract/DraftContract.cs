@@ -19,15 +19,32 @@ public sealed record DraftContract(LotId Lot, ContractTerms Terms) : LotCommand(
     {
         var signing = act.Lot.Award.Signing;
         var number = (signing?.Draft.Number ?? 0) + 1;
-        var refusal = Terms?.FindInvalidField() is { } field ? TenderRefusal.ContractMalformed.With("field", field)
-            : signing?.IsSigned == true ? TenderRefusal.NotedAlready
-            : number > RecordLimits.ContractDrafts ? TenderRefusal.TooManyDrafts
-            : AwardLifecycle.Check(act, AwardStep.Draft) ?? Compare(act.Lot, TenderTimeLimitCalculator.FindRulePack(act.Tender))
+        if (Terms?.FindInvalidField() is { } field)
+        {
+            return TenderRefusal.ContractMalformed.With("field", field);
+        }
+
+        if (signing?.IsSigned == true)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (number > RecordLimits.ContractDrafts)
+        {
+            return TenderRefusal.TooManyDrafts;
+        }
+
+        if ((AwardLifecycle.Check(act, AwardStep.Draft)
+            ?? Compare(act.Lot, TenderTimeLimitCalculator.FindRulePack(act.Tender))
 
                 // Only the contract price is checked against the budget, because it caps all payments, whatever
                 // quantities are later ordered at the agreed rates.
-                ?? BudgetRules.CheckContract(act, Terms!.Price);
-        return refusal is not null ? refusal : new ContractDrafted(act.Id, number, Terms!) { At = act.At, By = act.Actor };
+                ?? BudgetRules.CheckContract(act, Terms!.Price)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new ContractDrafted(act.Id, number, Terms!) { At = act.At, By = act.Actor };
     }
 
     /// <summary>
@@ -38,17 +55,38 @@ public sealed record DraftContract(LotId Lot, ContractTerms Terms) : LotCommand(
     {
         var rows = ContractRow.Of(lot, lot.Award.Awarded!, Terms);
         var names = rows.Select(row => row.Name).ToHashSet(StringComparer.Ordinal);
-        return rows.FirstOrDefault(row => row.Contract is null) is { } missing ? TenderRefusal.ContractMalformed.With("field", missing.Name)
-            : Terms.Items.FirstOrDefault(item => item.Name == StandardContractTerms.Price || !names.Contains(item.Name)) is { } unknown
-                ? TenderRefusal.ContractMalformed.With("field", unknown.Name)
-            : (Terms.Differences ?? []).FirstOrDefault(one => !names.Contains(one.Item)) is { } unmatched ? TenderRefusal.ContractMalformed.With("field", unmatched.Item)
-            // The contract must name the same consortium members as the winning bid. Unlike other terms, this one
-            // cannot differ even if a reason is given.
-            : rows.Any(row => row is { Name: ConsortiumMembership.ContractRow, Differs: true })
-                ? (TenderRefusal.ContractMalformed with { Article = pack.Article("招标投标法 第三十一条", "政府采购法 第二十四条") }).With("field", ConsortiumMembership.ContractRow)
-            : rows.FirstOrDefault(row => row is { Differs: true, Reason: null }) is { } differs
-                ? TenderRefusal.DifferenceUnexplained.With("field", differs.Name).With("bid", differs.Bid).With("contract", differs.Contract)
-            : null;
+        if (rows.FirstOrDefault(row => row.Contract is null) is { } missing)
+        {
+            return TenderRefusal.ContractMalformed.With("field", missing.Name);
+        }
+
+        if (Terms.Items.FirstOrDefault(item => item.Name == StandardContractTerms.Price || !names.Contains(item.Name))
+            is { } unknown)
+        {
+            return TenderRefusal.ContractMalformed.With("field", unknown.Name);
+        }
+
+        if ((Terms.Differences ?? []).FirstOrDefault(one => !names.Contains(one.Item)) is { } unmatched)
+        {
+            return TenderRefusal.ContractMalformed.With("field", unmatched.Item);
+        }
+
+        // The contract must name the same consortium members as the winning bid. Unlike other terms, this one
+        // cannot differ even if a reason is given.
+        if (rows.Any(row => row is { Name: ConsortiumMembership.ContractRow, Differs: true }))
+        {
+            return (TenderRefusal.ContractMalformed with { Article = pack.Article("招标投标法 第三十一条", "政府采购法 第二十四条") })
+                .With("field", ConsortiumMembership.ContractRow);
+        }
+
+        if (rows.FirstOrDefault(row => row is { Differs: true, Reason: null }) is { } differs)
+        {
+            return TenderRefusal.DifferenceUnexplained.With("field", differs.Name)
+                .With("bid", differs.Bid)
+                .With("contract", differs.Contract);
+        }
+
+        return null;
     }
 }
 

@@ -14,12 +14,27 @@ public sealed record NoteContractFiling(LotId Lot, DateOnly Day) : LotCommand(Lo
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var award = act.Lot.Award;
-        var refusal = !ContractPack.For(TenderTimeLimitCalculator.FindRulePack(act.Tender).Kind).HasClock(ContractRuleIds.Filing) ? TenderRefusal.FilingNotAsked
-            : award.Contract is not { } signed ? TenderRefusal.ContractNotSigned
-            : award.Filing is not null ? TenderRefusal.NotedAlready
-            : Day < signed.Day || Day > BeijingDay.Of(act.At) ? TenderRefusal.DayImpossible
-            : null;
-        return refusal is not null ? refusal : new ContractFilingNoted(act.Id, Day) { At = act.At, By = act.Actor };
+        if (!ContractPack.For(TenderTimeLimitCalculator.FindRulePack(act.Tender).Kind).HasClock(ContractRuleIds.Filing))
+        {
+            return TenderRefusal.FilingNotAsked;
+        }
+
+        if (award.Contract is not { } signed)
+        {
+            return TenderRefusal.ContractNotSigned;
+        }
+
+        if (award.Filing is not null)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (Day < signed.Day || Day > BeijingDay.Of(act.At))
+        {
+            return TenderRefusal.DayImpossible;
+        }
+
+        return new ContractFilingNoted(act.Id, Day) { At = act.At, By = act.Actor };
     }
 }
 

@@ -17,12 +17,27 @@ public sealed record PublishContract(LotId Lot, ImmutableArray<PublishedFile> Fi
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var refusal = !ContractTerms.AreValidFiles(Files) ? TenderRefusal.ContractMalformed.With("field", "files")
-            : Withheld is not null && !EnquiryRules.IsValidText(Withheld) ? TenderRefusal.ContractMalformed.With("field", "withheld")
-            : !ContractSigningRules.IsOnFile(act.Lot) ? TenderRefusal.ContractNotSigned
-            : act.Lot.Award.Signing!.Published is not null ? TenderRefusal.NotedAlready
-            : null;
-        return refusal is not null ? refusal : new ContractPublished(act.Id, Files, Withheld) { At = act.At, By = act.Actor };
+        if (!ContractTerms.AreValidFiles(Files))
+        {
+            return TenderRefusal.ContractMalformed.With("field", "files");
+        }
+
+        if (Withheld is not null && !EnquiryRules.IsValidText(Withheld))
+        {
+            return TenderRefusal.ContractMalformed.With("field", "withheld");
+        }
+
+        if (!ContractSigningRules.IsOnFile(act.Lot))
+        {
+            return TenderRefusal.ContractNotSigned;
+        }
+
+        if (act.Lot.Award.Signing!.Published is not null)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        return new ContractPublished(act.Id, Files, Withheld) { At = act.At, By = act.Actor };
     }
 }
 

@@ -26,10 +26,25 @@ public sealed record DrawVoided(LotId Lot, int Party, string Cause, SignedText? 
 {
     internal override Lot Evolve(Lot lot) => lot.InDraw(this);
 
-    internal override TenderCommand? ToCommand(IReplayContext replay) => Envelope is { } envelope ? new HandInDrawEnvelope(Lot, envelope)
-        : Reveal is { } reveal ? new RevealDraw(Lot, reveal)
-        : Cause == DrawRoundRules.Withheld ? new RecoverDrawReveal(Lot, Party, DrawRoundRules.NoShare)
-        : null;
+    internal override TenderCommand? ToCommand(IReplayContext replay)
+    {
+        if (Envelope is { } envelope)
+        {
+            return new HandInDrawEnvelope(Lot, envelope);
+        }
+
+        if (Reveal is { } reveal)
+        {
+            return new RevealDraw(Lot, reveal);
+        }
+
+        if (Cause == DrawRoundRules.Withheld)
+        {
+            return new RecoverDrawReveal(Lot, Party, DrawRoundRules.NoShare);
+        }
+
+        return null;
+    }
 }
 
 /// <summary>The price coefficient was drawn.</summary>

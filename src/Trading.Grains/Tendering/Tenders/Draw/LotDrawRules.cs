@@ -16,11 +16,25 @@ internal static class LotDrawRules
     public const int MaximumVoids = 2;
 
     /// <summary>Returns the lot's pending draw, or null.</summary>
-    public static LotDraw? Of(Tender tender, Lot lot) =>
-        lot.Stage == LotStage.Opened && OpeningConfirmationRules.NeedsDraw(lot) ? OpeningConfirmationRules.DrawOf(lot)
-        : TieRules.NeedsDraw(tender, lot) ? lot.Award.Draw
-        : lot.Invitation.AwaitsDraw() ? lot.Invitation.Draw
-        : null;
+    public static LotDraw? Of(Tender tender, Lot lot)
+    {
+        if (lot.Stage == LotStage.Opened && OpeningConfirmationRules.NeedsDraw(lot))
+        {
+            return OpeningConfirmationRules.DrawOf(lot);
+        }
+
+        if (TieRules.NeedsDraw(tender, lot))
+        {
+            return lot.Award.Draw;
+        }
+
+        if (lot.Invitation.AwaitsDraw())
+        {
+            return lot.Invitation.Draw;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the public list of entries to draw from: the published coefficients, the tied bidders or the positions
@@ -54,13 +68,32 @@ internal static class LotDrawRules
         var seed = DrawCore.Seed(record, rounds.Secrets);
         var indices = DrawCore.Draw(record, rounds.Secrets).Indices;
         var pool = PoolOf(act.Lot, draw).Entries;
-        return draw is InviteeDraw
-            ? new InviteesDrawn(act.Id, seed, [.. indices.Select(index => int.Parse(pool[index].Entry, CultureInfo.InvariantCulture))]) { At = act.At, By = act.Actor }
-            : draw is OrderDraw ? new BlindSeedDrawn(act.Id, seed) { At = act.At, By = act.Actor }
-            : draw is TieDraw ? new TiesDrawn(act.Id, seed, [.. indices.Select(index => new PartyId(pool[index].Entry))]) { At = act.At, By = act.Actor }
-            : new CoefficientDrawn(act.Id, seed, indices[0], Rational.Parse(pool[indices[0]].Entry))
-            {
-                At = act.At, By = act.Actor, Values = BenchmarkDrawInputs.ValuesOf(act.Lot, seed),
-            };
+        if (draw is InviteeDraw)
+        {
+            return new InviteesDrawn(
+                act.Id,
+                seed,
+                [
+                    .. indices.Select(index => int.Parse(pool[index].Entry, CultureInfo.InvariantCulture))
+                ]) { At = act.At, By = act.Actor };
+        }
+
+        if (draw is OrderDraw)
+        {
+            return new BlindSeedDrawn(act.Id, seed) { At = act.At, By = act.Actor };
+        }
+
+        if (draw is TieDraw)
+        {
+            return new TiesDrawn(
+                act.Id,
+                seed,
+                [.. indices.Select(index => new PartyId(pool[index].Entry))]) { At = act.At, By = act.Actor };
+        }
+
+        return new CoefficientDrawn(act.Id, seed, indices[0], Rational.Parse(pool[indices[0]].Entry))
+        {
+            At = act.At, By = act.Actor, Values = BenchmarkDrawInputs.ValuesOf(act.Lot, seed),
+        };
     }
 }

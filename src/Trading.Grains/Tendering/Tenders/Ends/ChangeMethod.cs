@@ -47,16 +47,48 @@ public sealed record ChangeMethod(LotId Lot, ProcurementMethod Method, string Ap
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var refusal = act.Lot.Method is not null ? TenderRefusal.NotedAlready
-            : !Method.MayFollowFailedTender() ? TenderRefusal.NameMissing.With("field", "method")
-            : !IsAllowed(act.Tender, act.Lot) ? TenderRefusal.TenderedOnce
-            : !SuspensionRules.IsValidNoticeNumber(Approval) ? TenderRefusal.NameMissing.With("field", "approval")
-            : AwardRules.CheckDay(act, Day) is { } impossible ? impossible
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : Opinion?.IsValid != true ? TenderRefusal.OpinionMissing.With("experts", MethodOpinion.FewestExperts)
-            : string.IsNullOrWhiteSpace(Notice) || Notice.Length > MaximumNotice || Notice.Any(char.IsControl) ? TenderRefusal.NameMissing.With("field", "notice")
-            : null;
-        return refusal is not null ? refusal : new MethodChanged(act.Id, Method, Approval, Day, Reason, Opinion!, Notice) { At = act.At, By = act.Actor };
+        if (act.Lot.Method is not null)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (!Method.MayFollowFailedTender())
+        {
+            return TenderRefusal.NameMissing.With("field", "method");
+        }
+
+        if (!IsAllowed(act.Tender, act.Lot))
+        {
+            return TenderRefusal.TenderedOnce;
+        }
+
+        if (!SuspensionRules.IsValidNoticeNumber(Approval))
+        {
+            return TenderRefusal.NameMissing.With("field", "approval");
+        }
+
+        if (AwardRules.CheckDay(act, Day) is { } impossible)
+        {
+            return impossible;
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (Opinion?.IsValid != true)
+        {
+            return TenderRefusal.OpinionMissing.With("experts", MethodOpinion.FewestExperts);
+        }
+
+        if (string.IsNullOrWhiteSpace(Notice) || Notice.Length > MaximumNotice || Notice.Any(char.IsControl))
+        {
+            return TenderRefusal.NameMissing.With("field", "notice");
+        }
+
+        return new MethodChanged(
+            act.Id, Method, Approval, Day, Reason, Opinion!, Notice) { At = act.At, By = act.Actor };
     }
 }
 

@@ -25,11 +25,28 @@ public sealed record TerminateLot(LotId Lot, string Ground, string Reason, int? 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var pack = LotTerminationRulePack.For(TenderTimeLimitCalculator.FindRulePack(act.Tender).Kind);
-        var refusal = pack.FindGround(Ground) is not { } ground ? TenderRefusal.EndingUnknown.With("ground", Ground).With("known", string.Join(' ', pack.Grounds.Select(one => one.Id)))
-            : !IsMet(act, ground) ? (TenderRefusal.EndingNotMet with { Article = ground.Source }).With("ground", Ground)
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : AwardLifecycle.Check(act, AwardStep.Terminate);
-        return refusal is not null ? refusal : ImmutableArray.Create<TenderEvent>(
+        if (pack.FindGround(Ground) is not { } ground)
+        {
+            return TenderRefusal.EndingUnknown.With("ground", Ground)
+                .With("known", string.Join(' ', pack.Grounds.Select(one => one.Id)));
+        }
+
+        if (!IsMet(act, ground))
+        {
+            return (TenderRefusal.EndingNotMet with { Article = ground.Source }).With("ground", Ground);
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (AwardLifecycle.Check(act, AwardStep.Terminate) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return ImmutableArray.Create<TenderEvent>(
             new LotTerminated(act.Id, Ground, Reason, Objection) { At = act.At, By = act.Actor },
             new LotFailed(act.Id, pack.FindGround(Ground)!.Source) { At = act.At, By = act.Actor });
     }

@@ -30,12 +30,26 @@ public sealed record AskQuestion(string Text) : TenderCommand
     /// <summary>
     /// In procurement, questions on any subject are accepted until the tender is archived (政府采购法 第五十一条).
     /// </summary>
-    private static Refusal? CheckQuestion(Tender tender, CommandEnvelope<TenderCommand> act) =>
-        tender.Notice is null ? TenderRefusal.NotPublished
-        : TenderTimeLimitCalculator.QuestionTimeLimit(tender, act.ReceivedAt) is { } clock
-            ? EnquiryRules.CheckNotice(tender, act) ?? TenderTimeLimitCalculator.Refuse(clock, TenderRefusal.QuestionTooLate)
-        : EnquiryRules.IsClosed(tender) ? TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed)
-        : null;
+    private static Refusal? CheckQuestion(Tender tender, CommandEnvelope<TenderCommand> act)
+    {
+        if (tender.Notice is null)
+        {
+            return TenderRefusal.NotPublished;
+        }
+
+        if (TenderTimeLimitCalculator.QuestionTimeLimit(tender, act.ReceivedAt) is { } clock)
+        {
+            return EnquiryRules.CheckNotice(tender, act)
+                ?? TenderTimeLimitCalculator.Refuse(clock, TenderRefusal.QuestionTooLate);
+        }
+
+        if (EnquiryRules.IsClosed(tender))
+        {
+            return TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed);
+        }
+
+        return null;
+    }
 }
 
 /// <summary>

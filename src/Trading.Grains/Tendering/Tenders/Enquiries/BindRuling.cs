@@ -36,13 +36,34 @@ public sealed record BindRuling(string Decision, LotId? Lot, ImmutableArray<Ruli
 
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
-        var refusal = tender.Notice is null ? TenderRefusal.NotPublished
-            : EnquiryRules.IsClosed(tender) ? TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed)
-            : Lot is { } lot && !tender.Lots.ContainsKey(lot) ? TenderRefusal.LotUnknown
-            : !SuspensionRules.IsValidNoticeNumber(Decision) || Remedies.IsDefaultOrEmpty || !Remedies.All(Enum.IsDefined) ? TenderRefusal.NameMissing.With("field", "decision")
-            : tender.Rulings.Any(one => one.Decision == Decision && one.Lot == Lot) ? TenderRefusal.NotedAlready
-            : null;
-        return refusal is not null ? refusal : new RulingBound(Decision, Lot, Remedies) { Bidder = Bidder, At = act.ReceivedAt, By = act.Actor };
+        if (tender.Notice is null)
+        {
+            return TenderRefusal.NotPublished;
+        }
+
+        if (EnquiryRules.IsClosed(tender))
+        {
+            return TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed);
+        }
+
+        if (Lot is { } lot && !tender.Lots.ContainsKey(lot))
+        {
+            return TenderRefusal.LotUnknown;
+        }
+
+        if (!SuspensionRules.IsValidNoticeNumber(Decision)
+            || Remedies.IsDefaultOrEmpty
+            || !Remedies.All(Enum.IsDefined))
+        {
+            return TenderRefusal.NameMissing.With("field", "decision");
+        }
+
+        if (tender.Rulings.Any(one => one.Decision == Decision && one.Lot == Lot))
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        return new RulingBound(Decision, Lot, Remedies) { Bidder = Bidder, At = act.ReceivedAt, By = act.Actor };
     }
 }
 

@@ -23,27 +23,71 @@ internal static class NonTenderTermsValidator
                 (one.Price.Object, one.Ranking.TieBreaks.Remove(TieBreak.Lottery) is [TieBreak.PriceAscending, TieBreak.TechnicalDescending]),
             _ => ((ProcurementObject?)null, false),
         };
-        return bought is null ? ("other_method", definition.Cite(NegotiationCitations.Ranking))
-            : !isOrdered ? ("other_method.tie_breaks", definition.Cite(NegotiationCitations.Ranking))
-            : PriceWeight(pack, terms.OtherMethod) is { IsKept: false } weight ? ("other_method.price.points", weight.Article)
-            // The procurement documents must state a rule for breaking ties. A public draw cannot be used, because it
-            // would reveal the unsuccessful suppliers.
-            : terms.TieRule is null && !definition.HasSingleSource ? ("tie_rule", "docs/talks.md")
-            // In single-source procurement, the price ceiling must not exceed the budget. The use of a single source
-            // was justified and approved for that budget, and the limit on additional purchases was based on it too.
-            : definition.HasSingleSource && terms.Ceiling > lot.Estimate ? ("ceiling", definition.Cite(NegotiationCitations.Ending))
-            : terms.FewOpened != FewOpened.Retender ? ("few_opened", definition.Cite(NegotiationCitations.Ending))
-            // A member who negotiates with a supplier cannot score it blind.
-            : terms.IsBlind == true ? ("is_blind", definition.Cite(NegotiationCitations.Rounds))
-            : terms.Talks?.IsValid() == false ? ("talks.changeable", definition.Cite(NegotiationCitations.Changeable))
-            : terms.Talks?.TwoSuffice is not { } ground ? null
-            : !Enum.IsDefined(ground) || !pack.HasLimit(RuleIds.Of(ground)) ? ("talks.two_suffice", definition.Cite(NegotiationCitations.Ending))
-            // Proceeding with only two suppliers after a failed tender requires an approval. Check for it only after
-            // registration, when the server has filled in the failed lot's details. A draft only names that lot.
-            : ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services
-                || ground == TwoSuffice.AfterTender && (bought == ProcurementObject.Works || lot.Follows is null or { Failures: not null, Approval: null })
-                ? ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source)
-            : null;
+        if (bought is null)
+        {
+            return ("other_method", definition.Cite(NegotiationCitations.Ranking));
+        }
+
+        if (!isOrdered)
+        {
+            return ("other_method.tie_breaks", definition.Cite(NegotiationCitations.Ranking));
+        }
+
+        if (PriceWeight(pack, terms.OtherMethod) is { IsKept: false } weight)
+        {
+            return ("other_method.price.points", weight.Article);
+        }
+
+        // The procurement documents must state a rule for breaking ties. A public draw cannot be used, because it
+        // would reveal the unsuccessful suppliers.
+        if (terms.TieRule is null && !definition.HasSingleSource)
+        {
+            return ("tie_rule", "docs/talks.md");
+        }
+
+        // In single-source procurement, the price ceiling must not exceed the budget. The use of a single source
+        // was justified and approved for that budget, and the limit on additional purchases was based on it too.
+        if (definition.HasSingleSource && terms.Ceiling > lot.Estimate)
+        {
+            return ("ceiling", definition.Cite(NegotiationCitations.Ending));
+        }
+
+        if (terms.FewOpened != FewOpened.Retender)
+        {
+            return ("few_opened", definition.Cite(NegotiationCitations.Ending));
+        }
+
+        // A member who negotiates with a supplier cannot score it blind.
+        if (terms.IsBlind == true)
+        {
+            return ("is_blind", definition.Cite(NegotiationCitations.Rounds));
+        }
+
+        if (terms.Talks?.IsValid() == false)
+        {
+            return ("talks.changeable", definition.Cite(NegotiationCitations.Changeable));
+        }
+
+        if (terms.Talks?.TwoSuffice is not { } ground)
+        {
+            return null;
+        }
+
+        if (!Enum.IsDefined(ground) || !pack.HasLimit(RuleIds.Of(ground)))
+        {
+            return ("talks.two_suffice", definition.Cite(NegotiationCitations.Ending));
+        }
+
+        // Proceeding with only two suppliers after a failed tender requires an approval. Check for it only after
+        // registration, when the server has filled in the failed lot's details. A draft only names that lot.
+        if (ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services
+            || ground == TwoSuffice.AfterTender
+                && (bought == ProcurementObject.Works || lot.Follows is null or { Failures: not null, Approval: null }))
+        {
+            return ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source);
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -55,14 +99,35 @@ internal static class NonTenderTermsValidator
         && (one.Price.Object == ProcurementObject.Goods ? RuleIds.PriceWeightGoods : RuleIds.PriceWeightServices) is var id && pack.HasLimit(id)
             ? pack.Check(id, one.PriceWeight()) : null;
 
-    private static (string Field, string Article)? CheckQuotation(ProcurementMethodDefinition definition, LotTerms terms) =>
-        terms.OtherMethod is LowestEvaluatedPrice { Price.Policy.Object: var bought } method
-            ? definition.IsForGoodsAlone && bought != ProcurementObject.Goods ? ("object", $"{definition.Measures} 第三条")
-                : method.TieBreaks is not [TieBreak.Lottery] ? ("other_method.tie_breaks", $"{definition.Measures} 第四十八条")
-                // The procurement documents must say how to choose between equal prices. The law does not say, and a
-                // public draw would reveal the unsuccessful suppliers.
-                : terms.TieRule is null ? ("tie_rule", "docs/specification.md 询价")
-                : terms.FewOpened != FewOpened.Retender ? ("few_opened", $"{definition.Measures} 第五十条")
-                : null
-            : ("other_method", $"{definition.Measures} 第四十八条");
+    private static (string Field, string Article)? CheckQuotation(ProcurementMethodDefinition definition, LotTerms terms)
+    {
+        if (terms.OtherMethod is LowestEvaluatedPrice { Price.Policy.Object: var bought } method)
+        {
+            if (definition.IsForGoodsAlone && bought != ProcurementObject.Goods)
+            {
+                return ("object", $"{definition.Measures} 第三条");
+            }
+
+            if (method.TieBreaks is not [TieBreak.Lottery])
+            {
+                return ("other_method.tie_breaks", $"{definition.Measures} 第四十八条");
+            }
+
+            // The procurement documents must say how to choose between equal prices. The law does not say, and a
+            // public draw would reveal the unsuccessful suppliers.
+            if (terms.TieRule is null)
+            {
+                return ("tie_rule", "docs/specification.md 询价");
+            }
+
+            if (terms.FewOpened != FewOpened.Retender)
+            {
+                return ("few_opened", $"{definition.Measures} 第五十条");
+            }
+
+            return null;
+        }
+
+        return ("other_method", $"{definition.Measures} 第四十八条");
+    }
 }

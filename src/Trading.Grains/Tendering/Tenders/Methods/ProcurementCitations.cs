@@ -24,9 +24,23 @@ internal static class ProcurementCitations
             ? TenderTimeLimitCalculator.FindRulePack(tender).Article(TenderRefusal.PublicityOver.Article!, TenderRefusal.ObjectionsRunning.Article!)
             : For(tender, refusal.Article);
 
-    private static string? Replacement(string? article) =>
-        article == TenderRefusal.Stopped.Article ? "政府采购法 第五十七条"
-        : article == TenderRefusal.ContractMalformed.Article ? "政府采购法 第四十六条；政府采购法实施条例 第三十三条"
-        : article == TenderRefusal.MandateMissing.Article ? "政府采购法 第二十条"
-        : null;
+    private static string? Replacement(string? article)
+    {
+        if (article == TenderRefusal.Stopped.Article)
+        {
+            return "政府采购法 第五十七条";
+        }
+
+        if (article == TenderRefusal.ContractMalformed.Article)
+        {
+            return "政府采购法 第四十六条；政府采购法实施条例 第三十三条";
+        }
+
+        if (article == TenderRefusal.MandateMissing.Article)
+        {
+            return "政府采购法 第二十条";
+        }
+
+        return null;
+    }
 }

@@ -23,10 +23,29 @@ internal static class ProcurementMethodApproval
     /// Refuses a notice that uses a non-tender method without approval for goods or services at or above the open
     /// tendering threshold. Single-source procurement is not checked here, because its approval is recorded separately.
     /// </summary>
-    public static Refusal? CheckNotice(Tender tender, LotTerms terms) =>
-        terms.MethodApproval is { } number ? SuspensionRules.IsValidNoticeNumber(number) ? null : TenderRefusal.TermsMalformed.With("lot", terms.Lot).With("field", "method_approval")
-        : tender.Rules.ChecksMethodApproval && tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } }
-            && TenderTimeLimitCalculator.FindRulePack(tender) is { IsProcurement: true } pack && pack.Method.MayFollowFailedTender() && !ProcurementMethodDefinition.Of(pack).HasSingleSource
-            && terms.OtherMethod is not (LowestEvaluatedPrice { Price.Policy.Object: ProcurementObject.Works } or ProcurementComposite { Price.Object: ProcurementObject.Works })
-            ? TenderRefusal.MethodNotApproved.With("lot", terms.Lot) : null;
+    public static Refusal? CheckNotice(Tender tender, LotTerms terms)
+    {
+        if (terms.MethodApproval is { } number)
+        {
+            if (SuspensionRules.IsValidNoticeNumber(number))
+            {
+                return null;
+            }
+
+            return TenderRefusal.TermsMalformed.With("lot", terms.Lot).With("field", "method_approval");
+        }
+
+        if (tender.Rules.ChecksMethodApproval
+            && tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } }
+            && TenderTimeLimitCalculator.FindRulePack(tender) is { IsProcurement: true } pack
+            && pack.Method.MayFollowFailedTender()
+            && !ProcurementMethodDefinition.Of(pack).HasSingleSource
+            && terms.OtherMethod is not (LowestEvaluatedPrice { Price.Policy.Object: ProcurementObject.Works }
+                or ProcurementComposite { Price.Object: ProcurementObject.Works }))
+        {
+            return TenderRefusal.MethodNotApproved.With("lot", terms.Lot);
+        }
+
+        return null;
+    }
 }

@@ -48,16 +48,47 @@ internal static class AmendmentImpact
             ? notice.Documents.Lots.Join(amended.Lots, one => one.Lot, one => one.Lot, (before, after) =>
                 (before, after)) : [];
 
-    private static string? BreakingField(LotTerms before, LotTerms after) =>
-        (before.Reservation?.Firms, before.Reservation?.SharePercent) != (after.Reservation?.Firms,
-            after.Reservation?.SharePercent) ? "reserved"
-        : before.Pricing?.Form != after.Pricing?.Form ? "price_form"
-        : before.Pricing?.Base != after.Pricing?.Base || after.Pricing?.Decimals < before.Pricing?.Decimals ? "price_base"
-        : !Items(before).Select(one => (one.Name, one.Quantity))
-            .SequenceEqual(Items(after).Select(one => (one.Name, one.Quantity))) ? "price_items"
-        : after.Pricing?.Form == PriceForm.Fixed && before.Ceiling != after.Ceiling ? "ceiling"
-        : ConsortiumRules.AreAllowed(before) && !ConsortiumRules.AreAllowed(after) ? "consortia"
-        : AcceptsAll(after.OpeningList, before.OpeningList) ? null : "list";
+    private static string? BreakingField(LotTerms before, LotTerms after)
+    {
+        if ((before.Reservation?.Firms, before.Reservation?.SharePercent) != (after.Reservation?.Firms,
+            after.Reservation?.SharePercent))
+        {
+            return "reserved";
+        }
+
+        if (before.Pricing?.Form != after.Pricing?.Form)
+        {
+            return "price_form";
+        }
+
+        if (before.Pricing?.Base != after.Pricing?.Base || after.Pricing?.Decimals < before.Pricing?.Decimals)
+        {
+            return "price_base";
+        }
+
+        if (!Items(before).Select(one => (one.Name, one.Quantity))
+            .SequenceEqual(Items(after).Select(one => (one.Name, one.Quantity))))
+        {
+            return "price_items";
+        }
+
+        if (after.Pricing?.Form == PriceForm.Fixed && before.Ceiling != after.Ceiling)
+        {
+            return "ceiling";
+        }
+
+        if (ConsortiumRules.AreAllowed(before) && !ConsortiumRules.AreAllowed(after))
+        {
+            return "consortia";
+        }
+
+        if (AcceptsAll(after.OpeningList, before.OpeningList))
+        {
+            return null;
+        }
+
+        return "list";
+    }
 
     private static bool AcceptsAll(OpeningListSchema after, OpeningListSchema before) =>
         after.Fields.Length == before.Fields.Length

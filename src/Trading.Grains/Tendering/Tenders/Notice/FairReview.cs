@@ -38,14 +38,41 @@ public sealed record FairReview(FairResult Result, string? By = null, string? Ru
     /// Returns a refusal if the fair competition review is malformed, or if the documents have changed since it was
     /// made. Otherwise returns null.
     /// </summary>
-    internal static Refusal? Check(TenderDocuments documents, DateTimeOffset at) =>
+    internal static Refusal? Check(TenderDocuments documents, DateTimeOffset at)
+    {
         // Drafts require a review, but older clients can still publish without one.
-        documents.FairReview is not { } review ? null
-            : !Enum.IsDefined(review.Result) ? TenderRefusal.TermsMalformed.With("field", "fair_review")
-            : review.Result == FairResult.NotBound ? review == new FairReview(FairResult.NotBound) ? null : TenderRefusal.TermsMalformed.With("field", "fair_review")
-            : !IsText(review.By) || !IsText(review.Rules) || review.Day is not { } day || day > BeijingDay.Of(at) ? TenderRefusal.TermsMalformed.With("field", "fair_review")
-            : review.Documents != DigestOf(documents) ? TenderRefusal.FairReviewStale.With("documents", DigestOf(documents))
-            : null;
+        if (documents.FairReview is not { } review)
+        {
+            return null;
+        }
+
+        if (!Enum.IsDefined(review.Result))
+        {
+            return TenderRefusal.TermsMalformed.With("field", "fair_review");
+        }
+
+        if (review.Result == FairResult.NotBound)
+        {
+            if (review == new FairReview(FairResult.NotBound))
+            {
+                return null;
+            }
+
+            return TenderRefusal.TermsMalformed.With("field", "fair_review");
+        }
+
+        if (!IsText(review.By) || !IsText(review.Rules) || review.Day is not { } day || day > BeijingDay.Of(at))
+        {
+            return TenderRefusal.TermsMalformed.With("field", "fair_review");
+        }
+
+        if (review.Documents != DigestOf(documents))
+        {
+            return TenderRefusal.FairReviewStale.With("documents", DigestOf(documents));
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether an amendment keeps the published review, which still covers it because it changes no term.

@@ -24,14 +24,33 @@ public static partial class InvestmentProjectCode
     private const string Corps = "66";
 
     /// <summary>Returns a one-sentence error if the code is invalid on the given day; otherwise null.</summary>
-    public static (string Zh, string En)? ErrorOf(string code, DateOnly day) =>
-        ValidPattern().Match(code) is not { Success: true } parts
-            ? ($"项目代码“{code}”不是 24 位的五段数字，如 2701-440305-04-01-123456。", $"The project code “{code}” is not five groups of digits in 24 characters, such as 2701-440305-04-01-123456.")
-        : !IsValidDatePrefix(int.Parse(parts.Groups[1].ValueSpan, CultureInfo.InvariantCulture), day)
-            ? ($"项目代码“{code}”的前四位不是已经到来的年份或者年月。", $"The project code “{code}” does not begin with a year, or a year and month, that has come.")
-        : parts.Groups[2].Value is not Central and var region && Regions.ProvinceOf(region) is null && !region.StartsWith(Corps, StringComparison.Ordinal)
-            ? ($"项目代码“{code}”中的 {region} 不是任何省份的行政区划代码。", $"In the project code “{code}”, {region} is a division of no province.")
-        : null;
+    public static (string Zh, string En)? ErrorOf(string code, DateOnly day)
+    {
+        if (ValidPattern().Match(code) is not { Success: true } parts)
+        {
+            return (
+                $"项目代码“{code}”不是 24 位的五段数字，如 2701-440305-04-01-123456。",
+                $"The project code “{code}” is not five groups of digits in 24 characters, such as 2701-440305-04-01-123456.");
+        }
+
+        if (!IsValidDatePrefix(int.Parse(parts.Groups[1].ValueSpan, CultureInfo.InvariantCulture), day))
+        {
+            return (
+                $"项目代码“{code}”的前四位不是已经到来的年份或者年月。",
+                $"The project code “{code}” does not begin with a year, or a year and month, that has come.");
+        }
+
+        if (parts.Groups[2].Value is not Central and var region
+            && Regions.ProvinceOf(region) is null
+            && !region.StartsWith(Corps, StringComparison.Ordinal))
+        {
+            return (
+                $"项目代码“{code}”中的 {region} 不是任何省份的行政区划代码。",
+                $"In the project code “{code}”, {region} is a division of no province.");
+        }
+
+        return null;
+    }
 
     /// <summary>Finds strings that resemble project codes in a text, such as an approval reference.</summary>
     public static IEnumerable<string> FindAll(string text) => CandidatePattern().Matches(text).Select(match => match.Value);

@@ -43,21 +43,75 @@ public sealed record NoticeParticulars(
     /// Returns the JSON name of the first field that is blank, too long or contains control characters; null if all
     /// fields are valid.
     /// </summary>
-    internal string? FindInvalidField() =>
-        !IsText(Scope) ? "scope"
-        : !IsLine(Size) ? "size"
-        : !IsLine(Funding) ? "funding"
-        : !IsLine(Site) ? "site"
-        : !IsText(Qualifications) ? "qualifications"
-        : !IsContact(Tenderee) ? "tenderee"
-        : !IsContact(Agency) ? "agency"
-        : !IsLine(Period) ? "period"
-        : !IsLine(ProjectCode) ? "project_code"
-        : !IsLine(AgencyLeader) ? "agency_leader"
-        : !IsLine(DepositPayment) ? "deposit_payment"
-        : !IsLine(PerformanceBond) ? "performance_bond"
-        : !IsLine(AgencyFee) ? "agency_fee"
-        : null;
+    internal string? FindInvalidField()
+    {
+        if (!IsText(Scope))
+        {
+            return "scope";
+        }
+
+        if (!IsLine(Size))
+        {
+            return "size";
+        }
+
+        if (!IsLine(Funding))
+        {
+            return "funding";
+        }
+
+        if (!IsLine(Site))
+        {
+            return "site";
+        }
+
+        if (!IsText(Qualifications))
+        {
+            return "qualifications";
+        }
+
+        if (!IsContact(Tenderee))
+        {
+            return "tenderee";
+        }
+
+        if (!IsContact(Agency))
+        {
+            return "agency";
+        }
+
+        if (!IsLine(Period))
+        {
+            return "period";
+        }
+
+        if (!IsLine(ProjectCode))
+        {
+            return "project_code";
+        }
+
+        if (!IsLine(AgencyLeader))
+        {
+            return "agency_leader";
+        }
+
+        if (!IsLine(DepositPayment))
+        {
+            return "deposit_payment";
+        }
+
+        if (!IsLine(PerformanceBond))
+        {
+            return "performance_bond";
+        }
+
+        if (!IsLine(AgencyFee))
+        {
+            return "agency_fee";
+        }
+
+        return null;
+    }
 
     internal static bool IsLine(string? text) => text is null || (IsText(text) && text.Length <= MaximumLine && !text.Contains('\n', StringComparison.Ordinal));
 

@@ -67,19 +67,32 @@ internal static class NoticeRules
     /// Refuses an amendment that switches off a published safeguard, such as mandatory hearings or the review matrix.
     /// An amendment may only add safeguards.
     /// </summary>
-    private static Refusal? CheckSafeguards(TenderDocuments published, TenderDocuments amended) =>
-        published.RequiresCompleteNotices == true && amended.RequiresCompleteNotices != true
-            ? TenderRefusal.TermsMalformed.With("field", "requires_complete_notices")
-            : published.RequiresHearing == true && amended.RequiresHearing != true
-            ? TenderRefusal.TermsMalformed.With("field", "requires_hearing")
-            : published.RequiresWinnerConfirmation == true && amended.RequiresWinnerConfirmation != true
-            ? TenderRefusal.TermsMalformed.With("field", "requires_winner_confirmation")
-            : (from before in published.Lots
-               join after in amended.Lots on before.Lot equals after.Lot
-               let removed = before.RequiresReviewMatrix == true && after.RequiresReviewMatrix != true ? "requires_review_matrix"
-                   : before.RequiresAlertAnswers == true && after.RequiresAlertAnswers != true ? "requires_alert_answers" : null
-               where removed is not null
-               select TenderRefusal.TermsMalformed.With("lot", after.Lot).With("field", removed)).FirstOrDefault();
+    private static Refusal? CheckSafeguards(TenderDocuments published, TenderDocuments amended)
+    {
+        if (published.RequiresCompleteNotices == true && amended.RequiresCompleteNotices != true)
+        {
+            return TenderRefusal.TermsMalformed.With("field", "requires_complete_notices");
+        }
+
+        if (published.RequiresHearing == true && amended.RequiresHearing != true)
+        {
+            return TenderRefusal.TermsMalformed.With("field", "requires_hearing");
+        }
+
+        if (published.RequiresWinnerConfirmation == true && amended.RequiresWinnerConfirmation != true)
+        {
+            return TenderRefusal.TermsMalformed.With("field", "requires_winner_confirmation");
+        }
+
+        return (from before in published.Lots
+            join after in amended.Lots on before.Lot equals after.Lot
+            let removed = before.RequiresReviewMatrix == true && after.RequiresReviewMatrix != true
+                ? "requires_review_matrix"
+                : before.RequiresAlertAnswers == true && after.RequiresAlertAnswers != true ? "requires_alert_answers"
+                : null
+            where removed is not null
+            select TenderRefusal.TermsMalformed.With("lot", after.Lot).With("field", removed)).FirstOrDefault();
+    }
 
     /// <summary>
     /// Checks an amendment's statutory time limits. An amendment must normally be published a minimum time before the

@@ -21,10 +21,25 @@ internal static class NoticeTermsValidator
     /// opening list and the full bid; blind scoring adds a technical part. A tender with two openings needs the two
     /// envelopes; blind scoring adds a part for the content that identifies the bidder.
     /// </summary>
-    public static ImmutableArray<string> PartsOf(TenderDocuments documents) =>
-        documents.Lots.Any(terms => terms.Evaluation.HasTwoOpenings)
-            ? documents.Lots.Any(terms => terms.IsBlind == true) ? [BidEnvelopeParts.Business, .. BidEnvelopeParts.All] : BidEnvelopeParts.All
-        : documents.Lots.Any(terms => terms.IsBlind == true) ? ["summary", BlindCodeAssigner.Part, "all"] : ["summary", "all"];
+    public static ImmutableArray<string> PartsOf(TenderDocuments documents)
+    {
+        if (documents.Lots.Any(terms => terms.Evaluation.HasTwoOpenings))
+        {
+            if (documents.Lots.Any(terms => terms.IsBlind == true))
+            {
+                return [BidEnvelopeParts.Business, .. BidEnvelopeParts.All];
+            }
+
+            return BidEnvelopeParts.All;
+        }
+
+        if (documents.Lots.Any(terms => terms.IsBlind == true))
+        {
+            return ["summary", BlindCodeAssigner.Part, "all"];
+        }
+
+        return ["summary", "all"];
+    }
 
     public static Refusal? CheckTerms(Tender tender, TenderDocuments documents, DateTimeOffset at)
     {
@@ -123,11 +138,25 @@ internal static class NoticeTermsValidator
         PartsOf(documents).Order(StringComparer.Ordinal).SequenceEqual(policy.Parts.Order(StringComparer.Ordinal));
 
     /// <summary>Checks a schedule's times against each other and against the publication time.</summary>
-    public static Refusal? CheckSchedule(ScheduleRecord schedule, DateTimeOffset at) =>
-        schedule.Issued > at ? TenderRefusal.ScheduleMalformed.With("field", "issued")
-        : schedule.SaleFrom >= schedule.SaleTo ? TenderRefusal.ScheduleMalformed.With("field", "sale_to")
-        : schedule.SaleTo > schedule.Deadline ? TenderRefusal.ScheduleMalformed.With("field", "deadline")
-        : null;
+    public static Refusal? CheckSchedule(ScheduleRecord schedule, DateTimeOffset at)
+    {
+        if (schedule.Issued > at)
+        {
+            return TenderRefusal.ScheduleMalformed.With("field", "issued");
+        }
+
+        if (schedule.SaleFrom >= schedule.SaleTo)
+        {
+            return TenderRefusal.ScheduleMalformed.With("field", "sale_to");
+        }
+
+        if (schedule.SaleTo > schedule.Deadline)
+        {
+            return TenderRefusal.ScheduleMalformed.With("field", "deadline");
+        }
+
+        return null;
+    }
 
     public static Refusal? CheckOpening(Tender tender, ScheduleRecord schedule) =>
         TenderTimeLimitCalculator.FindRulePack(tender).CheckOpening(schedule.Deadline, schedule.Opening) is { IsKept: false } broken
@@ -168,46 +197,161 @@ internal static class NoticeTermsValidator
     public static Refusal? CheckObjections(Tender tender, ScheduleRecord schedule, DateTimeOffset at) =>
         TenderTimeLimitCalculator.ObjectionsEnd(tender, schedule, at) is { } end ? TenderTimeLimitCalculator.Refuse(end, TenderRefusal.BeyondCalendar) : null;
 
-    private static string? FindInvalidField(LotTerms terms) =>
-        OpeningListReader.ErrorOf(terms.OpeningList, terms.OtherMethod is not PassOrFail) is { } field ? $"opening_list.{field}"
-        : FindInvalidMethodField(terms) is { } parameter ? parameter
-        : ObjectiveScoreCalculator.ErrorOf(terms) is { } item ? $"objective.{item}"
-        : ScoreClaims.FindUnusable(terms) is { } claimed ? $"marks.{claimed.Id}.claim"
-        : terms.IsBlind == true && ScoreSheetSchema.BlindItems(terms).IsEmpty ? "is_blind"
-        : DemonstrationRules.FindBlindCriterion(terms) is { } shown ? $"marks.{shown.Id}.demonstration"
-        : PreliminaryReviewRules.FindInvalidGround(terms.Review ?? []) is { } ground ? $"review.{ground}"
-        : terms.BidDocuments is { } listed && !BidChecklist.IsValid(listed) ? "bid_documents"
-        : terms.BidValidityDays is < 1 or > 366 ? "bid_validity_days"
-        : !Enum.IsDefined(terms.UnconfirmedBid) ? "unconfirmed_bid"
-        : !Enum.IsDefined(terms.FewOpened) ? "few_opened"
-        : terms.Clearing?.Faults() is [_, ..] ? "clearing"
-        : terms.Bond < Money.Zero ? "bond"
-        : terms.Brand is { } brand && !terms.OpeningList.Fields.Any(field => field.Name == brand && field.Kind == OpeningListFieldKind.Text) ? "brand"
-        : terms.TieRule is { } rule && (!EnquiryRules.IsValidText(rule) || rule.Length > TieRules.MaxRuleLength) ? "tie_rule"
-        : null;
+    private static string? FindInvalidField(LotTerms terms)
+    {
+        if (OpeningListReader.ErrorOf(terms.OpeningList, terms.OtherMethod is not PassOrFail) is { } field)
+        {
+            return $"opening_list.{field}";
+        }
+
+        if (FindInvalidMethodField(terms) is { } parameter)
+        {
+            return parameter;
+        }
+
+        if (ObjectiveScoreCalculator.ErrorOf(terms) is { } item)
+        {
+            return $"objective.{item}";
+        }
+
+        if (ScoreClaims.FindUnusable(terms) is { } claimed)
+        {
+            return $"marks.{claimed.Id}.claim";
+        }
+
+        if (terms.IsBlind == true && ScoreSheetSchema.BlindItems(terms).IsEmpty)
+        {
+            return "is_blind";
+        }
+
+        if (DemonstrationRules.FindBlindCriterion(terms) is { } shown)
+        {
+            return $"marks.{shown.Id}.demonstration";
+        }
+
+        if (PreliminaryReviewRules.FindInvalidGround(terms.Review ?? []) is { } ground)
+        {
+            return $"review.{ground}";
+        }
+
+        if (terms.BidDocuments is { } listed && !BidChecklist.IsValid(listed))
+        {
+            return "bid_documents";
+        }
+
+        if (terms.BidValidityDays is < 1 or > 366)
+        {
+            return "bid_validity_days";
+        }
+
+        if (!Enum.IsDefined(terms.UnconfirmedBid))
+        {
+            return "unconfirmed_bid";
+        }
+
+        if (!Enum.IsDefined(terms.FewOpened))
+        {
+            return "few_opened";
+        }
+
+        if (terms.Clearing?.Faults() is [_, ..])
+        {
+            return "clearing";
+        }
+
+        if (terms.Bond < Money.Zero)
+        {
+            return "bond";
+        }
+
+        if (terms.Brand is { } brand
+            && !terms.OpeningList.Fields.Any(field => field.Name == brand && field.Kind == OpeningListFieldKind.Text))
+        {
+            return "brand";
+        }
+
+        if (terms.TieRule is { } rule && (!EnquiryRules.IsValidText(rule) || rule.Length > TieRules.MaxRuleLength))
+        {
+            return "tie_rule";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Validates the lot's evaluation method and its inputs, and returns the name of the first invalid field or null.
     /// The method is given either as <c>OtherMethod</c> or as <c>Method</c>, <c>Marks</c> and <c>Ranking</c>.
     /// </summary>
-    private static string? FindInvalidMethodField(LotTerms terms) => terms.OtherMethod is { } other
-        ? terms is not { Method: null, Marks: null, Ranking: null } ? "other_method"
-            : other.Faults() is [var fault, ..] ? $"other_method.{fault.Parameter}"
-            : other.Marking?.Items.All(item => IsValidItemId(item.Id)) == false ? "other_method.marks"
+    private static string? FindInvalidMethodField(LotTerms terms)
+    {
+        if (terms.OtherMethod is { } other)
+        {
+            if (terms is not { Method: null, Marks: null, Ranking: null })
+            {
+                return "other_method";
+            }
+
+            if (other.Faults() is [var fault, ..])
+            {
+                return $"other_method.{fault.Parameter}";
+            }
+
+            if (other.Marking?.Items.All(item => IsValidItemId(item.Id)) == false)
+            {
+                return "other_method.marks";
+            }
+
             // A two-envelope method cannot have automatically scored (objective) criteria. Their inputs come from the
             // bid summary form (opening list), which is still encrypted while the first envelope is scored.
-            : other.HasTwoOpenings && terms.Objective is { IsEmpty: false } ? "objective"
+            if (other.HasTwoOpenings && terms.Objective is { IsEmpty: false })
+            {
+                return "objective";
+            }
+
             // A threshold for the below-cost review can apply only to the total price, because bids state a single
             // price without a breakdown.
-            : other.CostReview?.Limits.All(limit => limit.Part == CostLimit.Total) == false ? "other_method.cost_review"
-            : LateRejections.FindUnknownGround(terms) is { } ground ? $"other_method.steps.{ground}"
-            : other.Marking is null && terms.IsBlind == true ? "is_blind"
-            : BidderDeclaredValues.FindMissingField(terms) is { } field ? $"opening_list.{field}"
-            : null
-        : terms.Method is null || terms.Method.Faults() is not [] ? "method"
-        : terms.Marks is null || terms.Marks.Faults() is not [] || !terms.Marks.Items.All(item => IsValidItemId(item.Id)) ? "marks"
-        : terms.Ranking is null || terms.Evaluation.Faults() is not [] ? "ranking"
-        : null;
+            if (other.CostReview?.Limits.All(limit => limit.Part == CostLimit.Total) == false)
+            {
+                return "other_method.cost_review";
+            }
+
+            if (LateRejections.FindUnknownGround(terms) is { } ground)
+            {
+                return $"other_method.steps.{ground}";
+            }
+
+            if (other.Marking is null && terms.IsBlind == true)
+            {
+                return "is_blind";
+            }
+
+            if (BidderDeclaredValues.FindMissingField(terms) is { } field)
+            {
+                return $"opening_list.{field}";
+            }
+
+            return null;
+        }
+
+        if (terms.Method is null || terms.Method.Faults() is not [])
+        {
+            return "method";
+        }
+
+        if (terms.Marks is null
+            || terms.Marks.Faults() is not []
+            || !terms.Marks.Items.All(item => IsValidItemId(item.Id)))
+        {
+            return "marks";
+        }
+
+        if (terms.Ranking is null || terms.Evaluation.Faults() is not [])
+        {
+            return "ranking";
+        }
+
+        return null;
+    }
 
     private static bool IsLine(string text) => !string.IsNullOrWhiteSpace(text) && text.Length <= 300 && !text.Any(char.IsControl);
 

@@ -29,13 +29,31 @@ public sealed record ProjectCorrection(string Name, string Approval, bool StateC
         return isSame && lots.SequenceEqual(current.Lots) ? null : new(wanted.Name, wanted.Approval, wanted.StateControlled, lots);
     }
 
-    internal Refusal? Check(TenderRegistered registered) =>
-        !RegisterTender.IsValidText(Name) || !RegisterTender.IsValidText(Approval) ? TenderRefusal.NameMissing
-        : Lots.IsDefault || Lots.Any(plan => !RegisterTender.IsValidText(plan?.Name)) ? TenderRefusal.LotsMalformed
-        : Lots.Any(plan => plan.Estimate.Fen <= 0) ? TenderRefusal.EstimateMissing
-        : Lots.Length != registered.Lots.Length || Lots.Zip(registered.Lots).Any(pair =>
-            CanonicalJson.DigestOf(pair.First) != CanonicalJson.DigestOf(WithFixedFacts(pair.First, pair.Second))) ? TenderRefusal.LotsFixed
-        : null;
+    internal Refusal? Check(TenderRegistered registered)
+    {
+        if (!RegisterTender.IsValidText(Name) || !RegisterTender.IsValidText(Approval))
+        {
+            return TenderRefusal.NameMissing;
+        }
+
+        if (Lots.IsDefault || Lots.Any(plan => !RegisterTender.IsValidText(plan?.Name)))
+        {
+            return TenderRefusal.LotsMalformed;
+        }
+
+        if (Lots.Any(plan => plan.Estimate.Fen <= 0))
+        {
+            return TenderRefusal.EstimateMissing;
+        }
+
+        if (Lots.Length != registered.Lots.Length || Lots.Zip(registered.Lots).Any(pair =>
+            CanonicalJson.DigestOf(pair.First) != CanonicalJson.DigestOf(WithFixedFacts(pair.First, pair.Second))))
+        {
+            return TenderRefusal.LotsFixed;
+        }
+
+        return null;
+    }
 
     private static LotPlan WithFixedFacts(LotPlan wanted, LotPlan registered) =>
         wanted with { Id = registered.Id, Category = registered.Category, Class = registered.Class, Follows = registered.Follows };

@@ -37,21 +37,55 @@ public sealed record RegisterTender(
 
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
-        var refusal = CentreRefusal.Check(Centre, act.Actor) is { } wrongCentre ? wrongCentre
-            : !IsValidText(Name) || !IsValidText(Approval) || !CreditCode.IsValid(Tenderee.Value)
-                || Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == Tenderee)
-                ? TenderRefusal.NameMissing
-            : TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules) is null
-                ? TenderRefusal.PackUnknown.With("pack", RulePack).With("known", RulePacks.Names)
-            : AgencyCredit?.Entries.FirstOrDefault(entry => CreditUseRegulation.Current.BarsAgency.Contains(entry.Kind) && entry.RunsOn(BeijingDay.Of(act.ReceivedAt))) is { } ban
-                ? TenderRefusal.AgencyNotToBeEngaged.With("entry", ban.Reference)
-            : Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots
-                || Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length || !Lots.All(plan => IsValidText(plan.Name) && (plan.Category is not { } category || Enum.IsDefined(category)) && (plan.Class is null || TransactionClass.Find(plan.Class) is not null) && plan.Follows is not { Failures: < 1 })
-                ? TenderRefusal.LotsMalformed
-            : Lots.Any(plan => plan.Estimate.Fen <= 0) ? TenderRefusal.EstimateMissing
-            : InvitationRules.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots) ?? ProcurementMethodApproval.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots);
-        return refusal is not null ? refusal : new TenderRegistered(
-            tender.Id, Name, Tenderee, Agency, TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules)!.Name, StateControlled, Approval, Lots, Centre, AgencyCredit)
+        if (CentreRefusal.Check(Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (!IsValidText(Name) || !IsValidText(Approval) || !CreditCode.IsValid(Tenderee.Value)
+            || Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == Tenderee))
+        {
+            return TenderRefusal.NameMissing;
+        }
+
+        if (TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules) is null)
+        {
+            return TenderRefusal.PackUnknown.With("pack", RulePack).With("known", RulePacks.Names);
+        }
+
+        if (AgencyCredit?.Entries.FirstOrDefault(entry =>
+            CreditUseRegulation.Current.BarsAgency.Contains(entry.Kind) && entry.RunsOn(BeijingDay.Of(act.ReceivedAt)))
+                is { } ban)
+        {
+            return TenderRefusal.AgencyNotToBeEngaged.With("entry", ban.Reference);
+        }
+
+        if (Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots
+            || Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length
+            || !Lots.All(plan =>
+                IsValidText(plan.Name)
+                && (plan.Category is not { } category || Enum.IsDefined(category))
+                && (plan.Class is null || TransactionClass.Find(plan.Class) is not null)
+                && plan.Follows is not { Failures: < 1 }))
+        {
+            return TenderRefusal.LotsMalformed;
+        }
+
+        if (Lots.Any(plan => plan.Estimate.Fen <= 0))
+        {
+            return TenderRefusal.EstimateMissing;
+        }
+
+        if ((InvitationRules.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots)
+            ?? ProcurementMethodApproval.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new TenderRegistered(
+            tender.Id, Name, Tenderee, Agency,
+            TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules)!.Name, StateControlled,
+            Approval, Lots, Centre, AgencyCredit)
         {
             At = act.ReceivedAt,
             By = act.Actor,

@@ -22,14 +22,24 @@ public sealed record DecideCustody(LotId Lot, CustodyWay Way, string Reason) : L
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var wait = AbsentCustodianRules.Of(act.Tender, act.Lot);
-        var refusal = wait is null ? TenderRefusal.CustodiansThere
-            : act.At < wait.Until ? TenderRefusal.CustodiansAwaited.With("until", UtcText.Of(wait.Until)).With("source", wait.Source)
-            : !Enum.IsDefined(Way) || !DecryptionWindowRules.IsValidReason(Reason) ? TenderRefusal.ReasonMissing
-            : Way == CustodyWay.Successor && act.Lot.Gap.Decided.Any(one => one.Way == Way) ? TenderRefusal.AlreadyDecided
-            : null;
-        if (refusal is not null)
+        if (wait is null)
         {
-            return refusal;
+            return TenderRefusal.CustodiansThere;
+        }
+
+        if (act.At < wait.Until)
+        {
+            return TenderRefusal.CustodiansAwaited.With("until", UtcText.Of(wait.Until)).With("source", wait.Source);
+        }
+
+        if (!Enum.IsDefined(Way) || !DecryptionWindowRules.IsValidReason(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (Way == CustodyWay.Successor && act.Lot.Gap.Decided.Any(one => one.Way == Way))
+        {
+            return TenderRefusal.AlreadyDecided;
         }
 
         var proposed = new CustodyProposed(act.Id, Way, Reason) { At = act.At, By = act.Actor };

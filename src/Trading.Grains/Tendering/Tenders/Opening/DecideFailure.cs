@@ -21,18 +21,39 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     {
         var release = act.Opening.ReleaseOf(Bidder);
         var wasInterrupted = release.WasInterrupted || LostHistory.RulesOutBlame(act.Tender, act.Lot, Bidder);
-        var refusal = act.Lot.BidInOpening(Bidder) is null ? TenderRefusal.NoLiveBid
-            : !act.Opening.IsWindowOver(Bidder, act.At) ? TenderRefusal.WindowRunning
-            : release.IsReleased ? TenderRefusal.AlreadyReleased
-            : !DecryptionWindowRules.IsValidReason(Reason) || !Enum.IsDefined(Attribution) ? TenderRefusal.ReasonMissing
-            : release.Decided is not null || (Attribution == Attribution.Reset && release.WindowEnds is not null)
-                ? TenderRefusal.AlreadyDecided
-            : Attribution == Attribution.Bidder && wasInterrupted ? TenderRefusal.BidderWasInterrupted
-            : Attribution == Attribution.Bidder && AmendmentImpact.IsOutdated(act.Tender, act.Lot, Bidder) ? TenderRefusal.BidWasOutdated
-            : null;
-        if (refusal is not null)
+        if (act.Lot.BidInOpening(Bidder) is null)
         {
-            return refusal;
+            return TenderRefusal.NoLiveBid;
+        }
+
+        if (!act.Opening.IsWindowOver(Bidder, act.At))
+        {
+            return TenderRefusal.WindowRunning;
+        }
+
+        if (release.IsReleased)
+        {
+            return TenderRefusal.AlreadyReleased;
+        }
+
+        if (!DecryptionWindowRules.IsValidReason(Reason) || !Enum.IsDefined(Attribution))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (release.Decided is not null || (Attribution == Attribution.Reset && release.WindowEnds is not null))
+        {
+            return TenderRefusal.AlreadyDecided;
+        }
+
+        if (Attribution == Attribution.Bidder && wasInterrupted)
+        {
+            return TenderRefusal.BidderWasInterrupted;
+        }
+
+        if (Attribution == Attribution.Bidder && AmendmentImpact.IsOutdated(act.Tender, act.Lot, Bidder))
+        {
+            return TenderRefusal.BidWasOutdated;
         }
 
         var proposed = new FailureProposed(act.Id, Bidder, Attribution, Reason) { At = act.At, By = act.Actor };

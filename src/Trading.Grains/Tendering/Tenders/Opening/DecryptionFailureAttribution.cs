@@ -96,12 +96,23 @@ public static class DecryptionFailureAttribution
 
         var isCopy = lot.Opening!.ReleaseOf(bid.Bidder).Copy is not null;
         var isDamaged = !isCopy && parts.Zip(bid.Parts).Any(pair => pair.First.StoredSm3 != pair.Second.File);
-        return isDamaged ? verdict is { Cause: DamagedInStorage, Attribution: Attribution.Platform }
-            : FixedCause(tender, lot, bid) is { } fixedCause
-                ? verdict.Cause == fixedCause.Cause && verdict.Attribution == fixedCause.Attribution
-            : verdict.Cause is { } cause
-                ? cause is DamagedInStorage or FileMalformed or OpeningListMalformed && verdict.Attribution == AttributionOf(cause)
-            : verdict.Attribution is null && IsOpened(lot, bid, verdict, parts);
+        if (isDamaged)
+        {
+            return verdict is { Cause: DamagedInStorage, Attribution: Attribution.Platform };
+        }
+
+        if (FixedCause(tender, lot, bid) is { } fixedCause)
+        {
+            return verdict.Cause == fixedCause.Cause && verdict.Attribution == fixedCause.Attribution;
+        }
+
+        if (verdict.Cause is { } cause)
+        {
+            return cause is DamagedInStorage or FileMalformed or OpeningListMalformed
+                && verdict.Attribution == AttributionOf(cause);
+        }
+
+        return verdict.Attribution is null && IsOpened(lot, bid, verdict, parts);
     }
 
     private static bool IsOpened(Lot lot, Bid bid, BidVerdict verdict, ImmutableArray<PartVerdict> parts) =>

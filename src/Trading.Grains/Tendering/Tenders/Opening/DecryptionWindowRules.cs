@@ -31,12 +31,26 @@ internal static class DecryptionWindowRules
     /// Checks that the bidder has an active bid, is still within its decryption window and has not yet released the bid
     /// for decryption.
     /// </summary>
-    public static Refusal? CheckBidder(LotCommandContext act) =>
-        act.Lot.BidInOpening(act.Actor.Party) is null ? TenderRefusal.NoLiveBid
-        : act.Opening.IsWindowOver(act.Actor.Party, act.At) ? TenderRefusal.WindowOver
-            .With("window_ended", UtcText.Of(act.Opening.WindowEndsFor(act.Actor.Party)))
-        : act.Opening.ReleaseOf(act.Actor.Party).IsReleased ? TenderRefusal.AlreadyReleased
-        : null;
+    public static Refusal? CheckBidder(LotCommandContext act)
+    {
+        if (act.Lot.BidInOpening(act.Actor.Party) is null)
+        {
+            return TenderRefusal.NoLiveBid;
+        }
+
+        if (act.Opening.IsWindowOver(act.Actor.Party, act.At))
+        {
+            return TenderRefusal.WindowOver
+                .With("window_ended", UtcText.Of(act.Opening.WindowEndsFor(act.Actor.Party)));
+        }
+
+        if (act.Opening.ReleaseOf(act.Actor.Party).IsReleased)
+        {
+            return TenderRefusal.AlreadyReleased;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Validates the key for a lot's bid opening session. The centre must have signed an announcement that names the

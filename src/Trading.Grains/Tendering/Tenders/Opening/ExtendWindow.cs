@@ -22,13 +22,28 @@ public sealed record ExtendWindow(LotId Lot, int Minutes, string Reason) : LotCo
             return OutageRefusal.ClockPaused;
         }
 
-        var refusal = act.At >= act.Opening.WindowEnds ? TenderRefusal.WindowOver
-            : !act.Notice.Policy.Remedies.Contains(Remedy.ExtendOnce) || Minutes is < 1 or > DecryptionWindowRules.MaxExtensionMinutes
-                ? TenderRefusal.RemedyNotAllowed.With("maximum_minutes", DecryptionWindowRules.MaxExtensionMinutes)
-            : act.Opening.IsExtended ? TenderRefusal.AlreadyExtended
-            : !DecryptionWindowRules.IsValidReason(Reason) ? TenderRefusal.ReasonMissing
-            : null;
-        return refusal is not null ? refusal : new WindowExtended(
+        if (act.At >= act.Opening.WindowEnds)
+        {
+            return TenderRefusal.WindowOver;
+        }
+
+        if (!act.Notice.Policy.Remedies.Contains(Remedy.ExtendOnce)
+            || Minutes is < 1 or > DecryptionWindowRules.MaxExtensionMinutes)
+        {
+            return TenderRefusal.RemedyNotAllowed.With("maximum_minutes", DecryptionWindowRules.MaxExtensionMinutes);
+        }
+
+        if (act.Opening.IsExtended)
+        {
+            return TenderRefusal.AlreadyExtended;
+        }
+
+        if (!DecryptionWindowRules.IsValidReason(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        return new WindowExtended(
             act.Id, act.Opening.WindowEnds.AddMinutes(Minutes), Reason) { At = act.At, By = act.Actor };
     }
 }

@@ -29,14 +29,24 @@ public sealed record HandInCopy(LotId Lot, ImmutableArray<HandedInCopy> Copies, 
         }
 
         var parts = act.Parts;
-        var refusal = Copies.IsDefault || !Copies.Select(copy => copy.Part).SequenceEqual(parts) ? TenderRefusal.PartialRelease
-            : !act.Notice.Policy.Remedies.Contains(Remedy.PlaintextCopy) ? TenderRefusal.RemedyNotAllowed
-            : Checks.IsDefault || !Checks.Select(check => check.Part).SequenceEqual(parts) ? TenderRefusal.ChecksMissing
-            : null;
-        return refusal is not null ? refusal
-            : Checks.All(check => check.Cause is null)
-                ? new CopyHandedIn(act.Id, act.Actor.Party, Copies) { At = act.At, By = act.Actor }
-                : new ReleaseFailed(act.Id, act.Actor.Party, Checks) { At = act.At, By = act.Actor };
+        if (Copies.IsDefault || !Copies.Select(copy => copy.Part).SequenceEqual(parts))
+        {
+            return TenderRefusal.PartialRelease;
+        }
+
+        if (!act.Notice.Policy.Remedies.Contains(Remedy.PlaintextCopy))
+        {
+            return TenderRefusal.RemedyNotAllowed;
+        }
+
+        if (Checks.IsDefault || !Checks.Select(check => check.Part).SequenceEqual(parts))
+        {
+            return TenderRefusal.ChecksMissing;
+        }
+
+        return Checks.All(check => check.Cause is null)
+            ? new CopyHandedIn(act.Id, act.Actor.Party, Copies) { At = act.At, By = act.Actor }
+            : new ReleaseFailed(act.Id, act.Actor.Party, Checks) { At = act.At, By = act.Actor };
     }
 }
 

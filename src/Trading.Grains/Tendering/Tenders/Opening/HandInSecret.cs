@@ -25,13 +25,19 @@ public sealed record HandInSecret(
             return TenderRefusal.NoLiveBid;
         }
 
-        var stateRefusal = act.Opening.SharesClosed is { } closed ? TenderRefusal.WindowOver.With("window_ended", UtcText.Of(closed.At))
-            : act.Opening.ReleaseOf(bid.Bidder).Secret is not null ? TenderRefusal.AlreadyReleased
-            : !CustodySecretRemedyRules.HaveSharesFailed(act.Tender, act.Lot, bid) ? TenderRefusal.SharesNotFailed
-            : null;
-        if (stateRefusal is not null)
+        if (act.Opening.SharesClosed is { } closed)
         {
-            return stateRefusal;
+            return TenderRefusal.WindowOver.With("window_ended", UtcText.Of(closed.At));
+        }
+
+        if (act.Opening.ReleaseOf(bid.Bidder).Secret is not null)
+        {
+            return TenderRefusal.AlreadyReleased;
+        }
+
+        if (!CustodySecretRemedyRules.HaveSharesFailed(act.Tender, act.Lot, bid))
+        {
+            return TenderRefusal.SharesNotFailed;
         }
 
         var read = SignedStatementVerifier.Read(act.Act, Statement, Certificate, SecretRecord.Parse);

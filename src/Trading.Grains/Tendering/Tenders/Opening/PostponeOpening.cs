@@ -14,11 +14,22 @@ public sealed record PostponeOpening(LotId Lot, DateTimeOffset Opening, string R
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var before = act.Lot.Called?.Opening ?? act.Notice.Schedule.Opening;
-        var refusal = SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot) ? TenderRefusal.OpeningNotCalled
-            : Opening <= act.At || Opening <= before || Opening > act.At.AddDays(DecryptionWindowRules.MaxNoticeDays) ? TenderRefusal.OpeningNotLater.With("opening", UtcText.Of(before))
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : null;
-        return refusal is not null ? refusal : new OpeningPostponed(act.Id, Opening, Reason) { At = act.At, By = act.Actor };
+        if (SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot))
+        {
+            return TenderRefusal.OpeningNotCalled;
+        }
+
+        if (Opening <= act.At || Opening <= before || Opening > act.At.AddDays(DecryptionWindowRules.MaxNoticeDays))
+        {
+            return TenderRefusal.OpeningNotLater.With("opening", UtcText.Of(before));
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        return new OpeningPostponed(act.Id, Opening, Reason) { At = act.At, By = act.Actor };
     }
 }
 

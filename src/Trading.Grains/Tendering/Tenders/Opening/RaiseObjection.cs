@@ -24,19 +24,34 @@ public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = 
             return TenderRefusal.ReceiptInvalid;
         }
 
-        var refusal = act.Lot.LiveBidOf(act.Actor.Party) is null && Receipt is null ? TenderRefusal.NoLiveBid
-            : !OpeningConfirmationRules.IsValidText(Text) ? TenderRefusal.ReasonMissing
-            : act.Opening.Objections.Count(objection => objection.Raised.Bidder == act.Actor.Party) >= OpeningConfirmationRules.MaximumObjections
-                ? TenderRefusal.TooManyObjections
-            : Frame is { } frame && !act.Opening.HasShown(frame) ? TenderRefusal.FrameUnknown
-            : null;
-        return refusal is not null ? refusal : new ObjectionRaised(
-            act.Id, act.Opening.Objections.Length + 1, act.Actor.Party, Text, Frame)
-            {
-                At = act.At,
-                By = act.Actor,
-                Receipt = Receipt,
-            };
+        if (act.Lot.LiveBidOf(act.Actor.Party) is null && Receipt is null)
+        {
+            return TenderRefusal.NoLiveBid;
+        }
+
+        if (!OpeningConfirmationRules.IsValidText(Text))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (act.Opening.Objections.Count(objection => objection.Raised.Bidder == act.Actor.Party)
+            >= OpeningConfirmationRules.MaximumObjections)
+        {
+            return TenderRefusal.TooManyObjections;
+        }
+
+        if (Frame is { } frame && !act.Opening.HasShown(frame))
+        {
+            return TenderRefusal.FrameUnknown;
+        }
+
+        return new ObjectionRaised(
+        act.Id, act.Opening.Objections.Length + 1, act.Actor.Party, Text, Frame)
+        {
+            At = act.At,
+            By = act.Actor,
+            Receipt = Receipt,
+        };
     }
 }
 

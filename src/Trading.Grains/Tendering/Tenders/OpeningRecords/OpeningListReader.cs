@@ -22,12 +22,30 @@ public static class OpeningListReader
     /// Whether the schema must have a price field. False for prequalification applications and technical proposals,
     /// which must have none.
     /// </param>
-    public static string? ErrorOf(OpeningListSchema? schema, bool isPriced = true) =>
-        schema is null || schema.Fields.IsDefaultOrEmpty || schema.Fields.Length > MaximumFields ? "fields"
-        : schema.Fields.FirstOrDefault(field => !IsValidField(field)) is { } field ? field.Name
-        : schema.Fields.DistinctBy(one => one.Name).Count() != schema.Fields.Length ? "names"
-        : schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != (isPriced ? 1 : 0) ? "price"
-        : null;
+    public static string? ErrorOf(OpeningListSchema? schema, bool isPriced = true)
+    {
+        if (schema is null || schema.Fields.IsDefaultOrEmpty || schema.Fields.Length > MaximumFields)
+        {
+            return "fields";
+        }
+
+        if (schema.Fields.FirstOrDefault(field => !IsValidField(field)) is { } field)
+        {
+            return field.Name;
+        }
+
+        if (schema.Fields.DistinctBy(one => one.Name).Count() != schema.Fields.Length)
+        {
+            return "names";
+        }
+
+        if (schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != (isPriced ? 1 : 0))
+        {
+            return "price";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the name of the first field that is missing, unknown, of the wrong type or over its limit; null if the

@@ -96,13 +96,35 @@ internal static class OpeningViews
         };
     }
 
-    private static RowState StateOf(Lot lot, BidRelease release, BidVerdict? verdict) =>
-        verdict is not null ? verdict.IsOpened ? RowState.Opened : RowState.NotOpened
-        : release.IsReleased ? RowState.Released
-        : lot.Stage is not LotStage.BidderRelease || release.Decided is not null ? RowState.NotReleased
-        : release.LastFailure is not null ? RowState.ReleaseBad
-        : release.IsFetched ? RowState.Fetched
-        : RowState.Waiting;
+    private static RowState StateOf(Lot lot, BidRelease release, BidVerdict? verdict)
+    {
+        if (verdict is not null)
+        {
+            return verdict.IsOpened ? RowState.Opened : RowState.NotOpened;
+        }
+
+        if (release.IsReleased)
+        {
+            return RowState.Released;
+        }
+
+        if (lot.Stage is not LotStage.BidderRelease || release.Decided is not null)
+        {
+            return RowState.NotReleased;
+        }
+
+        if (release.LastFailure is not null)
+        {
+            return RowState.ReleaseBad;
+        }
+
+        if (release.IsFetched)
+        {
+            return RowState.Fetched;
+        }
+
+        return RowState.Waiting;
+    }
 
     private static ImmutableArray<CustodianLock> CustodianStatesOf(Tender tender, Lot lot) =>
     [

@@ -247,18 +247,38 @@ public static class OptionalTermsValidator
         _ => null,
     };
 
-    private static Refusal? CheckDelegation(LotTerms terms, ProcurementMethodDefinition plan, bool drawsTies) =>
-        terms.IsAwardDelegated != true ? null
-        : plan.Shortlists is not null || plan.HasSingleSource ? FieldError(
-            "award_by", "该方式不在竞争者中确定中标人，不必授权。",
-            "This option does not apply, because this procurement method does not choose a winner among "
-            + "competitors.")
-        : terms.Decision is not null ? FieldError(
-            "award_by", "评定分离由定标委员会定标，不能同时授权评标委员会。", "With an award panel, the committee cannot also determine the winner.")
-        : TieRules.DeciderOf(terms, drawsTies) == TieDecider.Tenderee ? FieldError(
-            "tie_decider", "授权评标委员会确定中标人的，并列的先后不能再由招标人确定：请选择评标委员会投票表决。",
-            "If the committee determines the winner, the tenderee cannot order tied bids. Choose the committee's vote.")
-        : null;
+    private static Refusal? CheckDelegation(LotTerms terms, ProcurementMethodDefinition plan, bool drawsTies)
+    {
+        if (terms.IsAwardDelegated != true)
+        {
+            return null;
+        }
+
+        if (plan.Shortlists is not null || plan.HasSingleSource)
+        {
+            return FieldError(
+                "award_by", "该方式不在竞争者中确定中标人，不必授权。",
+                "This option does not apply, because this procurement method does not choose a winner among "
+                + "competitors.");
+        }
+
+        if (terms.Decision is not null)
+        {
+            return FieldError(
+                "award_by",
+                "评定分离由定标委员会定标，不能同时授权评标委员会。",
+                "With an award panel, the committee cannot also determine the winner.");
+        }
+
+        if (TieRules.DeciderOf(terms, drawsTies) == TieDecider.Tenderee)
+        {
+            return FieldError(
+                "tie_decider", "授权评标委员会确定中标人的，并列的先后不能再由招标人确定：请选择评标委员会投票表决。",
+                "If the committee determines the winner, the tenderee cannot order tied bids. Choose the committee's vote.");
+        }
+
+        return null;
+    }
 
     private static Refusal? CheckLotLimit(TenderDocuments documents, ProcurementMethodDefinition plan) => documents.LotLimit switch
     {

@@ -111,10 +111,25 @@ public sealed record Pricing(PriceForm Form)
     /// Checks that an opened bid quotes its price in the required way: as a rate, item by item, or at the fixed price.
     /// Returns the error in Chinese, or null if there is none.
     /// </summary>
-    internal string? FaultOf(JsonElement list, Money price, Money ceiling) =>
-        IsRate() ? FindRateError(list.GetProperty(RateField).GetString(), price)
-        : Form != PriceForm.Fixed ? FindItemError(list, price)
-        : price == ceiling ? null : $"报价 {price} 元不是招标文件规定的固定价 {ceiling} 元";
+    internal string? FaultOf(JsonElement list, Money price, Money ceiling)
+    {
+        if (IsRate())
+        {
+            return FindRateError(list.GetProperty(RateField).GetString(), price);
+        }
+
+        if (Form != PriceForm.Fixed)
+        {
+            return FindItemError(list, price);
+        }
+
+        if (price == ceiling)
+        {
+            return null;
+        }
+
+        return $"报价 {price} 元不是招标文件规定的固定价 {ceiling} 元";
+    }
 
     private string? FindRateError(string? text, Money price) =>
         !Rational.TryParse(text, out var rate) || text.Contains('/', StringComparison.Ordinal)

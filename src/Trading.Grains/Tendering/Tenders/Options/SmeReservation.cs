@@ -62,9 +62,23 @@ public sealed record SmeReservation(ReservedFor Firms, int? SharePercent = null)
     /// Checks a bid's declared company size and contract share against the lot's reservation for smaller enterprises.
     /// Returns the reason for disqualifying the bid, in Chinese, or null if it qualifies.
     /// </summary>
-    internal string? FaultOf(JsonElement list) =>
-        Sizes().Contains(list.GetProperty(SizeField).GetString()!.Trim()) ? null
-        : SharePercent is null ? $"本标段专门面向{Name}，投标人没有声明属于{Name}"
-        : list.GetProperty(ShareField).GetInt64() < SharePercent ? $"{Name}承担的合同份额不足 {SharePercent}%"
-        : null;
+    internal string? FaultOf(JsonElement list)
+    {
+        if (Sizes().Contains(list.GetProperty(SizeField).GetString()!.Trim()))
+        {
+            return null;
+        }
+
+        if (SharePercent is null)
+        {
+            return $"本标段专门面向{Name}，投标人没有声明属于{Name}";
+        }
+
+        if (list.GetProperty(ShareField).GetInt64() < SharePercent)
+        {
+            return $"{Name}承担的合同份额不足 {SharePercent}%";
+        }
+
+        return null;
+    }
 }

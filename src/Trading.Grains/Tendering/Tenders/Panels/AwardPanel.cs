@@ -43,12 +43,30 @@ public sealed record AwardPanel(
     /// Returns the name of the command that the panel member must send next, or null if the member must wait. Each
     /// voting step begins only after all members have finished the previous step.
     /// </summary>
-    internal string? NextOf(PanelSeat seat) =>
-        seat.HasInterest is null ? Declare
-        : Seats.Any(one => one.HasInterest != false) ? null
-        : seat.Sealed is null ? Seal
-        : seat.Ballot is null && Seats.All(one => one.Sealed is not null) ? Release
-        : null;
+    internal string? NextOf(PanelSeat seat)
+    {
+        if (seat.HasInterest is null)
+        {
+            return Declare;
+        }
+
+        if (Seats.Any(one => one.HasInterest != false))
+        {
+            return null;
+        }
+
+        if (seat.Sealed is null)
+        {
+            return Seal;
+        }
+
+        if (seat.Ballot is null && Seats.All(one => one.Sealed is not null))
+        {
+            return Release;
+        }
+
+        return null;
+    }
 }
 
 /// <summary>

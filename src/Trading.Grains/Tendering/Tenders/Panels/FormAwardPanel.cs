@@ -39,16 +39,36 @@ public sealed record FormAwardPanel(LotId Lot, ImmutableArray<PanelMember> Membe
 
         var currentPanel = act.Lot.Award.Panel;
         var candidates = currentPanel is { Rounds.IsEmpty: false } ? currentPanel.Candidates : AwardPanelRules.Eligible(act.Tender, act.Lot, act.At);
-        var refusal = currentPanel is not null && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : Members.IsDefault || Members.Length != act.Terms.Decision!.Members || !Members.All(one => ResultNotice.IsValidLine(one?.Name))
-                || Members.DistinctBy(one => one.Certificate).Count() != Members.Length ? TermsRefusal.PanelMalformed
-            : Members.IntersectBy(AwardPanelRules.Barred(act.Lot), one => one.Certificate).FirstOrDefault() is { } barred
-                ? TermsRefusal.PanelConflict.With("member", Members.IndexOf(barred) + 1)
-            : act.Lot.Panels.Votes >= Limit ? TermsRefusal.PanelLimitReached
-            : candidates.IsEmpty ? TermsRefusal.NoEligibleCandidate
-            : null;
-        return refusal is not null ? refusal
-            : new AwardPanelFormed(act.Id, Members, candidates, currentPanel is null ? null : Reason) { At = act.At, By = act.Actor };
+        if (currentPanel is not null && !EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (Members.IsDefault
+            || Members.Length != act.Terms.Decision!.Members
+            || !Members.All(one => ResultNotice.IsValidLine(one?.Name))
+            || Members.DistinctBy(one => one.Certificate).Count() != Members.Length)
+        {
+            return TermsRefusal.PanelMalformed;
+        }
+
+        if (Members.IntersectBy(AwardPanelRules.Barred(act.Lot), one => one.Certificate).FirstOrDefault() is { } barred)
+        {
+            return TermsRefusal.PanelConflict.With("member", Members.IndexOf(barred) + 1);
+        }
+
+        if (act.Lot.Panels.Votes >= Limit)
+        {
+            return TermsRefusal.PanelLimitReached;
+        }
+
+        if (candidates.IsEmpty)
+        {
+            return TermsRefusal.NoEligibleCandidate;
+        }
+
+        return new AwardPanelFormed(
+            act.Id, Members, candidates, currentPanel is null ? null : Reason) { At = act.At, By = act.Actor };
     }
 }
 

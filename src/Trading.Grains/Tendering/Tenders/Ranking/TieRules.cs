@@ -25,11 +25,26 @@ internal static class TieRules
             ?? (TenderTimeLimitCalculator.FindRulePack(tender).Limit(RuleIds.Candidates).AtMost is { } limit ? (int)limit.Floor() : int.MaxValue);
         var ranking = SameBrandRules.Best(lot, LotAwardLimitRules.Remaining(tender, lot, result));
         var last = ranking.Take(maxCandidates).LastOrDefault()?.Rank;
-        return lot.Terms?.Decision is not null
-                ? Parties(ranking.Where(one => one.Rank <= last).OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal))
-            : !result.Rules.ResolvesTies ? Parties(ranking.Take(maxCandidates))
-            : choice is null ? Parties(ranking.Where(one => one.Rank <= last))
-            : [.. SameBrandRules.FirstOfEach(lot, Ordered(result, Parties(ranking), choice.Order)).Take(maxCandidates)];
+        if (lot.Terms?.Decision is not null)
+        {
+            return Parties(
+                ranking.Where(one => one.Rank <= last).OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal));
+        }
+
+        if (!result.Rules.ResolvesTies)
+        {
+            return Parties(ranking.Take(maxCandidates));
+        }
+
+        if (choice is null)
+        {
+            return Parties(ranking.Where(one => one.Rank <= last));
+        }
+
+        return
+        [
+            .. SameBrandRules.FirstOfEach(lot, Ordered(result, Parties(ranking), choice.Order)).Take(maxCandidates)
+        ];
     }
 
     /// <summary>The candidates of a result who share their rank with another, in the order of the ranking.</summary>
@@ -65,18 +80,48 @@ internal static class TieRules
     public static Refusal? Check(LotCommandContext act, TieChoice? choice)
     {
         var tied = ToOrder(act.Tender, act.Lot);
-        return tied.IsEmpty ? choice is null ? null : TenderRefusal.TiesNotAsked
-            : IsValidOrder(choice, tied) && act.Actor.Role == Role.Tenderee ? CheckEarlierOrder(act, choice!)
-            : (TenderTimeLimitCalculator.FindRulePack(act.Tender).DrawsTies ? TenderRefusal.TiesNotOrdered with { Article = DrawArticle } : TenderRefusal.TiesNotOrdered)
-                .With("tied", string.Join(' ', tied));
+        if (tied.IsEmpty)
+        {
+            return choice is null ? null : TenderRefusal.TiesNotAsked;
+        }
+
+        if (IsValidOrder(choice, tied) && act.Actor.Role == Role.Tenderee)
+        {
+            return CheckEarlierOrder(act, choice!);
+        }
+
+        return (TenderTimeLimitCalculator.FindRulePack(act.Tender).DrawsTies
+            ? TenderRefusal.TiesNotOrdered with { Article = DrawArticle }
+            : TenderRefusal.TiesNotOrdered)
+            .With("tied", string.Join(' ', tied));
     }
 
     /// <summary>
     /// Returns all candidates in the order decided so far by the ranking, a draw or a written decision on ties.
     /// </summary>
-    public static ImmutableArray<PartyId> Places(Lot lot) => lot.Award.Determined is { } determined ? determined.Candidates
-        : lot.Award.Decided is { Winner: var winner } ? [winner, .. lot.Award.Published!.Candidates.Remove(winner)] : lot.Award.Draw.Result is { } drawn
-        ? [.. SameBrandRules.FirstOfEach(lot, Ordered(lot.Award.Published!.Result, lot.Award.Published.Candidates, drawn.Order))] : lot.Award.Published!.Candidates;
+    public static ImmutableArray<PartyId> Places(Lot lot)
+    {
+        if (lot.Award.Determined is { } determined)
+        {
+            return determined.Candidates;
+        }
+
+        if (lot.Award.Decided is { Winner: var winner })
+        {
+            return [winner, .. lot.Award.Published!.Candidates.Remove(winner)];
+        }
+
+        if (lot.Award.Draw.Result is { } drawn)
+        {
+            return
+            [
+                .. SameBrandRules.FirstOfEach(
+                    lot, Ordered(lot.Award.Published!.Result, lot.Award.Published.Candidates, drawn.Order))
+            ];
+        }
+
+        return lot.Award.Published!.Candidates;
+    }
 
     /// <summary>Returns the candidates in order, without those passed over. The first is next to win.</summary>
     public static ImmutableArray<PartyId> Order(Lot lot) =>

@@ -81,16 +81,45 @@ internal static class ShortlistRules
     public static (string Field, string Article)? ErrorOf(RulePack pack, ProcurementMethodDefinition plan, LotTerms terms)
     {
         const string Page = "docs/invitations.md";
-        return plan.IsUnpriced != terms.OtherMethod is PassOrFail ? ("other_method", plan.IsUnpriced ? pack.Limit(RuleIds.Shortlisted).Source : Page)
-            : plan.Shortlists != ShortlistKind.Ranked && terms.EliminatedPercent is not null ? ("eliminated_percent", Page)
-            : plan.Shortlists is null ? null
-            : terms.FewOpened != FewOpened.Retender ? ("few_opened", pack.Limit(RuleIds.MinimumBidders).Source)
-            : plan.IsUnpriced ? null
-            // A ranked shortlist needs a tie rule in the tender documents. A random draw is held only for a tie in
-            // first place, so it would not settle a tie for the last place on the shortlist.
-            : terms.TieRule is null ? ("tie_rule", Page)
-            : EliminatedByLaw(pack, terms) is var minimum && terms.EliminatedPercent is { } percent && !minimum.Allows(new Rational(percent, 100)) ? ("eliminated_percent", minimum.Source)
-            : null;
+        if (plan.IsUnpriced != terms.OtherMethod is PassOrFail)
+        {
+            return ("other_method", plan.IsUnpriced ? pack.Limit(RuleIds.Shortlisted).Source : Page);
+        }
+
+        if (plan.Shortlists != ShortlistKind.Ranked && terms.EliminatedPercent is not null)
+        {
+            return ("eliminated_percent", Page);
+        }
+
+        if (plan.Shortlists is null)
+        {
+            return null;
+        }
+
+        if (terms.FewOpened != FewOpened.Retender)
+        {
+            return ("few_opened", pack.Limit(RuleIds.MinimumBidders).Source);
+        }
+
+        if (plan.IsUnpriced)
+        {
+            return null;
+        }
+
+        // A ranked shortlist needs a tie rule in the tender documents. A random draw is held only for a tie in
+        // first place, so it would not settle a tie for the last place on the shortlist.
+        if (terms.TieRule is null)
+        {
+            return ("tie_rule", Page);
+        }
+
+        var minimum = EliminatedByLaw(pack, terms);
+        if (terms.EliminatedPercent is { } percent && !minimum.Allows(new Rational(percent, 100)))
+        {
+            return ("eliminated_percent", minimum.Source);
+        }
+
+        return null;
     }
 
     /// <summary>

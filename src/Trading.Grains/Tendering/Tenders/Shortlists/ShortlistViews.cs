@@ -66,11 +66,26 @@ internal static class ShortlistViews
                        bid.Bidder, [.. rejections[bid.Bidder].SelectMany(one => one.Grounds).Select(ground => new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]))]),
             ],
             lot.Shortlist?.At);
-        return isOwner ? fullView with { Note = lot.Shortlist?.Note, Proposals = ProposalsOf(tender, lot, parties) }
-            : actor.Role == Role.Supervisor ? fullView with { Note = lot.Shortlist?.Note }
-            : actor.Role == Role.Bidder && lot.LiveBidOf(actor.Party) is not null
-                ? fullView with { Parties = fullView.Parties.RemoveAll(one => one.Party != actor.Party), Out = fullView.Out.RemoveAll(one => one.Party != actor.Party) }
-            : null;
+        if (isOwner)
+        {
+            return fullView with { Note = lot.Shortlist?.Note, Proposals = ProposalsOf(tender, lot, parties) };
+        }
+
+        if (actor.Role == Role.Supervisor)
+        {
+            return fullView with { Note = lot.Shortlist?.Note };
+        }
+
+        if (actor.Role == Role.Bidder && lot.LiveBidOf(actor.Party) is not null)
+        {
+            return fullView with
+            {
+                Parties = fullView.Parties.RemoveAll(one => one.Party != actor.Party),
+                Out = fullView.Out.RemoveAll(one => one.Party != actor.Party)
+            };
+        }
+
+        return null;
     }
 
     private static ImmutableArray<MarkedBid> ProposalsOf(Tender tender, Lot lot, ImmutableArray<Shortlisted> parties) =>

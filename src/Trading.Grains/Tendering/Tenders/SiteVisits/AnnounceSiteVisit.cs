@@ -32,15 +32,43 @@ public sealed record AnnounceSiteVisit(LotId Lot, DateTimeOffset Begins, string 
         var (schedule, earlier) = (act.Notice.Schedule, act.Lot.SiteVisits?.Length ?? 0);
         var followsSale = TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement && ProcurementMethodDefinition.Of(act.Tender).HasPublicOpening;
         var isRepeated = act.Lot.SiteVisits is [.., var last] && (last.Begins, last.Place, last.Text, last.File) == (Begins, Place, Text, File);
-        var refusal = isRepeated ? TenderRefusal.NotedAlready
-            : earlier >= MaximumNotices ? SiteVisitRefusal.TooManySiteVisits
-            : Begins - act.At < MinNoticePeriod || Begins >= schedule.Deadline ? SiteVisitRefusal.SiteVisitTimeWrong
-            : followsSale && Begins < schedule.SaleTo ? SiteVisitRefusal.SiteVisitDuringSale.With("from", UtcText.Of(schedule.SaleTo))
-            : !ResultNotice.IsValidLine(Place) ? TenderRefusal.NameMissing.With("field", "place")
-            : !EnquiryRules.IsValidText(Text) ? TenderRefusal.TextMalformed
-            : SiteVisitFile.Check(File);
-        return refusal is not null ? refusal
-            : new SiteVisitAnnounced(act.Id, earlier + 1, Begins.ToUniversalTime(), Place, Text, File) { At = act.At, By = act.Actor };
+        if (isRepeated)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (earlier >= MaximumNotices)
+        {
+            return SiteVisitRefusal.TooManySiteVisits;
+        }
+
+        if (Begins - act.At < MinNoticePeriod || Begins >= schedule.Deadline)
+        {
+            return SiteVisitRefusal.SiteVisitTimeWrong;
+        }
+
+        if (followsSale && Begins < schedule.SaleTo)
+        {
+            return SiteVisitRefusal.SiteVisitDuringSale.With("from", UtcText.Of(schedule.SaleTo));
+        }
+
+        if (!ResultNotice.IsValidLine(Place))
+        {
+            return TenderRefusal.NameMissing.With("field", "place");
+        }
+
+        if (!EnquiryRules.IsValidText(Text))
+        {
+            return TenderRefusal.TextMalformed;
+        }
+
+        if (SiteVisitFile.Check(File) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new SiteVisitAnnounced(
+            act.Id, earlier + 1, Begins.ToUniversalTime(), Place, Text, File) { At = act.At, By = act.Actor };
     }
 }
 

@@ -24,16 +24,33 @@ public sealed record ArgueSource(LotId Lot, bool IsUpheld, string Conclusion, Im
         }
 
         var source = act.Tender.Sources[act.Id];
-        var refusal = !EnquiryRules.IsValidText(Conclusion) ? SingleSourceRefusal.SourceMalformed.With("field", "conclusion")
-            : !SourceOpinion.AreValid(Opinions) ? SingleSourceRefusal.SourceMalformed.With("field", "opinions")
-            : Opinions is null ? SingleSourceRefusal.SourceOpinionsMissing
-            : source.StageAt(act.At) switch
-            {
-                SourceStage.Objected => null,
-                SourceStage.Publicity => SingleSourceRules.CheckPendingStep(source, act.At),
-                _ => SingleSourceRefusal.SourceNotObjected,
-            };
-        return refusal is not null ? refusal : new SourceArgued(act.Id, source.Objections.Length, IsUpheld, Conclusion, Opinions!.Value) { At = act.At, By = act.Actor };
+        if (!EnquiryRules.IsValidText(Conclusion))
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "conclusion");
+        }
+
+        if (!SourceOpinion.AreValid(Opinions))
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "opinions");
+        }
+
+        if (Opinions is null)
+        {
+            return SingleSourceRefusal.SourceOpinionsMissing;
+        }
+
+        if ((source.StageAt(act.At) switch
+        {
+            SourceStage.Objected => null,
+            SourceStage.Publicity => SingleSourceRules.CheckPendingStep(source, act.At),
+            _ => SingleSourceRefusal.SourceNotObjected,
+        }) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new SourceArgued(
+            act.Id, source.Objections.Length, IsUpheld, Conclusion, Opinions!.Value) { At = act.At, By = act.Actor };
     }
 }
 

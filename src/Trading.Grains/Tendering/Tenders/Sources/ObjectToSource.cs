@@ -31,12 +31,29 @@ public sealed record ObjectToSource(LotId Lot, string Text, string? From = null)
         }
 
         var (source, isEntered) = (act.Tender.Sources[act.Id], act.Actor.Role is Role.Tenderee or Role.Agency or Role.Supervisor);
-        var refusal = !EnquiryRules.IsValidText(Text) ? SingleSourceRefusal.SourceMalformed.With("field", "text")
-            : (isEntered ? !SingleSourceRules.IsLine(From) : From is not null) ? SingleSourceRefusal.SourceMalformed.With("field", "from")
-            : source.StageAt(act.At) != SourceStage.Publicity ? SingleSourceRefusal.SourceNotInPublicity
-            : source.Objections.Length >= Limit || (!isEntered && source.Objections.Count(one => one.From is null && one.By.Party == act.Actor.Party) >= OwnLimit) ? SingleSourceRefusal.SourceObjectionsFull
-            : null;
-        return refusal is not null ? refusal : new SourceObjected(act.Id, source.Objections.Length + 1, Text, From) { At = act.At, By = act.Actor };
+        if (!EnquiryRules.IsValidText(Text))
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "text");
+        }
+
+        if (isEntered ? !SingleSourceRules.IsLine(From) : From is not null)
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "from");
+        }
+
+        if (source.StageAt(act.At) != SourceStage.Publicity)
+        {
+            return SingleSourceRefusal.SourceNotInPublicity;
+        }
+
+        if (source.Objections.Length >= Limit
+            || (!isEntered
+                && source.Objections.Count(one => one.From is null && one.By.Party == act.Actor.Party) >= OwnLimit))
+        {
+            return SingleSourceRefusal.SourceObjectionsFull;
+        }
+
+        return new SourceObjected(act.Id, source.Objections.Length + 1, Text, From) { At = act.At, By = act.Actor };
     }
 }
 

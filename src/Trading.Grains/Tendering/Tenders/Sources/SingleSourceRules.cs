@@ -66,11 +66,25 @@ public static class SingleSourceRules
     /// Refuses unless the lot has a single-source justification that has not been abandoned. Every later single-source
     /// command checks this first.
     /// </summary>
-    internal static Refusal? CheckStated(LotCommandContext act) =>
-        !ProcurementMethodDefinition.Of(act.Tender).HasSingleSource ? SingleSourceRefusal.SourceNotAsked
-        : !act.Tender.Sources.TryGetValue(act.Id, out var source) ? SingleSourceRefusal.SourceNotStated
-        : source.StageAt(act.At) == SourceStage.Abandoned ? SingleSourceRefusal.SourceAbandoned
-        : null;
+    internal static Refusal? CheckStated(LotCommandContext act)
+    {
+        if (!ProcurementMethodDefinition.Of(act.Tender).HasSingleSource)
+        {
+            return SingleSourceRefusal.SourceNotAsked;
+        }
+
+        if (!act.Tender.Sources.TryGetValue(act.Id, out var source))
+        {
+            return SingleSourceRefusal.SourceNotStated;
+        }
+
+        if (source.StageAt(act.At) == SourceStage.Abandoned)
+        {
+            return SingleSourceRefusal.SourceAbandoned;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns a refusal that names the step the single-source justification is waiting for; null once all required

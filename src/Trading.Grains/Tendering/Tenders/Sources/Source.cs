@@ -87,12 +87,30 @@ public sealed record Source(SourceStated Stated)
     public SourceApproved? Approved { get; init; }
 
     /// <summary>Returns the stage at the given time.</summary>
-    public SourceStage StageAt(DateTimeOffset now) =>
-        Arguments.Any(one => one.IsUpheld) ? SourceStage.Abandoned
-        : now < Stated.Until ? SourceStage.Publicity
-        : Objections.Length > (Arguments.LastOrDefault()?.Objections ?? 0) ? SourceStage.Objected
-        : Stated.NeedsApproval && Approved is null ? SourceStage.AwaitsApproval
-        : SourceStage.Cleared;
+    public SourceStage StageAt(DateTimeOffset now)
+    {
+        if (Arguments.Any(one => one.IsUpheld))
+        {
+            return SourceStage.Abandoned;
+        }
+
+        if (now < Stated.Until)
+        {
+            return SourceStage.Publicity;
+        }
+
+        if (Objections.Length > (Arguments.LastOrDefault()?.Objections ?? 0))
+        {
+            return SourceStage.Objected;
+        }
+
+        if (Stated.NeedsApproval && Approved is null)
+        {
+            return SourceStage.AwaitsApproval;
+        }
+
+        return SourceStage.Cleared;
+    }
 }
 
 /// <summary>The public view of a single-source justification.</summary>

@@ -20,17 +20,47 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var (before, pack, plan, registration) = (act.Tender.Sources.GetValueOrDefault(act.Id), TenderTimeLimitCalculator.FindRulePack(act.Tender), act.Lot.Plan, act.Tender.Registration!);
-        var refusal = !ProcurementMethodDefinition.Of(act.Tender).HasSingleSource ? SingleSourceRefusal.SourceNotAsked
-            : before?.StageAt(act.At) == SourceStage.Abandoned ? SingleSourceRefusal.SourceAbandoned
-            : SingleSourceRules.HasReachedStatementLimit(before) ? SingleSourceRefusal.SourceStatedTooOften
-            : FindInvalidField(Case) is { } field ? SingleSourceRefusal.SourceMalformed.With("field", field)
-            : Case.Supplier == registration.Tenderee || Case.Supplier == registration.Agency || Case.Supplier == registration.By.Party
-                || plan.Follows?.Refused?.Contains(Case.Supplier) == true ? SingleSourceRefusal.SourceSupplierBarred
-            : SingleSourceRules.NeedsPublicity(plan, Case) && Case.Opinions is null ? SingleSourceRefusal.SourceOpinionsMissing
-            : Case.Emergency is not null && pack.Limit(RuleIds.EmergencyAdditions) is var emergency && BeijingDay.Of(act.At) < emergency.EffectiveFrom
-                ? SingleSourceRefusal.EmergencyNotInForce with { Article = emergency.Source }
-            : CheckAdditions(act, pack);
-        if (refusal is not null)
+        if (!ProcurementMethodDefinition.Of(act.Tender).HasSingleSource)
+        {
+            return SingleSourceRefusal.SourceNotAsked;
+        }
+
+        if (before?.StageAt(act.At) == SourceStage.Abandoned)
+        {
+            return SingleSourceRefusal.SourceAbandoned;
+        }
+
+        if (SingleSourceRules.HasReachedStatementLimit(before))
+        {
+            return SingleSourceRefusal.SourceStatedTooOften;
+        }
+
+        if (FindInvalidField(Case) is { } field)
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", field);
+        }
+
+        if (Case.Supplier == registration.Tenderee
+            || Case.Supplier == registration.Agency
+            || Case.Supplier == registration.By.Party
+            || plan.Follows?.Refused?.Contains(Case.Supplier) == true)
+        {
+            return SingleSourceRefusal.SourceSupplierBarred;
+        }
+
+        if (SingleSourceRules.NeedsPublicity(plan, Case) && Case.Opinions is null)
+        {
+            return SingleSourceRefusal.SourceOpinionsMissing;
+        }
+
+        if (Case.Emergency is not null
+            && pack.Limit(RuleIds.EmergencyAdditions) is var emergency
+            && BeijingDay.Of(act.At) < emergency.EffectiveFrom)
+        {
+            return SingleSourceRefusal.EmergencyNotInForce with { Article = emergency.Source };
+        }
+
+        if (CheckAdditions(act, pack) is { } refusal)
         {
             return refusal;
         }
@@ -44,17 +74,56 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             };
     }
 
-    private static string? FindInvalidField(SourceCase? justification) =>
-        justification is null || !Enum.IsDefined(justification.Ground) ? "ground"
-        : !EnquiryRules.IsValidText(justification.Reason) ? "reason"
-        : justification.Supplier.Value is null || !CreditCode.IsValid(justification.Supplier.Value) ? "supplier"
-        : !SingleSourceRules.IsLine(justification.SupplierName) ? "supplier_name"
-        : !SingleSourceRules.IsLine(justification.SupplierAddress) ? "supplier_address"
-        : !EnquiryRules.IsValidText(justification.Contact) ? "contact"
-        : !SourceOpinion.AreValid(justification.Opinions) ? "opinions"
-        : justification.First is not null != (justification.Ground == SourceGround.Addition) || (justification.First is not null && !IsValidContract(justification.First)) ? "first"
-        : justification.Emergency is not null && !EnquiryRules.IsValidText(justification.Emergency) ? "emergency"
-        : null;
+    private static string? FindInvalidField(SourceCase? justification)
+    {
+        if (justification is null || !Enum.IsDefined(justification.Ground))
+        {
+            return "ground";
+        }
+
+        if (!EnquiryRules.IsValidText(justification.Reason))
+        {
+            return "reason";
+        }
+
+        if (justification.Supplier.Value is null || !CreditCode.IsValid(justification.Supplier.Value))
+        {
+            return "supplier";
+        }
+
+        if (!SingleSourceRules.IsLine(justification.SupplierName))
+        {
+            return "supplier_name";
+        }
+
+        if (!SingleSourceRules.IsLine(justification.SupplierAddress))
+        {
+            return "supplier_address";
+        }
+
+        if (!EnquiryRules.IsValidText(justification.Contact))
+        {
+            return "contact";
+        }
+
+        if (!SourceOpinion.AreValid(justification.Opinions))
+        {
+            return "opinions";
+        }
+
+        if (justification.First is not null != (justification.Ground == SourceGround.Addition)
+            || (justification.First is not null && !IsValidContract(justification.First)))
+        {
+            return "first";
+        }
+
+        if (justification.Emergency is not null && !EnquiryRules.IsValidText(justification.Emergency))
+        {
+            return "emergency";
+        }
+
+        return null;
+    }
 
     private static bool IsValidContract(FirstContract first) => SingleSourceRules.IsLine(first.Number) && first.Amount > Money.Zero && !(first.Added < Money.Zero);
 

@@ -35,21 +35,55 @@ public sealed record OrderStop(
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
         var maxSuspension = TenderTimeLimitCalculator.MaximumSuspension(tender, act.ReceivedAt);
-        var refusal = tender.Notice is null ? TenderRefusal.NotPublished
-            : Lots?.FirstOrDefault(lot => !tender.Lots.ContainsKey(lot)) is { Value: { } unknown } ? TenderRefusal.LotUnknown.With("lot", unknown)
-            : !tender.LotsInOrder.Any(lot => lot.Stage != LotStage.RecordClosed && Lots?.Contains(lot.Id) != false)
-                ? TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed)
-            : !SuspensionRules.IsValidNoticeNumber(Notice) ? TenderRefusal.NameMissing.With("field", "notice")
-            : tender.Stops.Any(stop => stop.Ordered.Notice == Notice) ? TenderRefusal.StopKnown.With("notice", Notice)
-            : tender.Stops.Length >= SuspensionRules.MaxSuspensions ? TenderRefusal.StopKnown
-            : Phases is { } phases && (phases.IsEmpty || phases.Distinct().Count() != phases.Length || !phases.All(Enum.IsDefined)) ? TenderRefusal.NameMissing.With("field", "phases")
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : Until < BeijingDay.Of(act.ReceivedAt) ? TenderRefusal.StopEndImpossible
-            : maxSuspension is { LastDay: { } last } && Until > last ? (TenderRefusal.StopEndImpossible with { Article = maxSuspension.Article }).With("latest", last)
-            : null;
-        if (refusal is not null)
+        if (tender.Notice is null)
         {
-            return refusal;
+            return TenderRefusal.NotPublished;
+        }
+
+        if (Lots?.FirstOrDefault(lot => !tender.Lots.ContainsKey(lot)) is { Value: { } unknown })
+        {
+            return TenderRefusal.LotUnknown.With("lot", unknown);
+        }
+
+        if (!tender.LotsInOrder.Any(lot => lot.Stage != LotStage.RecordClosed && Lots?.Contains(lot.Id) != false))
+        {
+            return TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed);
+        }
+
+        if (!SuspensionRules.IsValidNoticeNumber(Notice))
+        {
+            return TenderRefusal.NameMissing.With("field", "notice");
+        }
+
+        if (tender.Stops.Any(stop => stop.Ordered.Notice == Notice))
+        {
+            return TenderRefusal.StopKnown.With("notice", Notice);
+        }
+
+        if (tender.Stops.Length >= SuspensionRules.MaxSuspensions)
+        {
+            return TenderRefusal.StopKnown;
+        }
+
+        if (Phases is { } phases
+            && (phases.IsEmpty || phases.Distinct().Count() != phases.Length || !phases.All(Enum.IsDefined)))
+        {
+            return TenderRefusal.NameMissing.With("field", "phases");
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (Until < BeijingDay.Of(act.ReceivedAt))
+        {
+            return TenderRefusal.StopEndImpossible;
+        }
+
+        if (maxSuspension is { LastDay: { } last } && Until > last)
+        {
+            return (TenderRefusal.StopEndImpossible with { Article = maxSuspension.Article }).With("latest", last);
         }
 
         var ends = TenderTimeLimitCalculator.SuspensionExpiry(tender, Until, maxSuspension)?.ToUniversalTime();
