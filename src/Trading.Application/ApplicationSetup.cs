@@ -28,7 +28,8 @@ public static class ApplicationSetup
     public static IServiceCollection AddTradingApplication(this IServiceCollection services)
     {
         services.Add(CommandHandlerRegistry.FindImplementations<ICommandHandler>().Select(type => ServiceDescriptor.Singleton(typeof(ICommandHandler), type)));
-        services.Add(CommandHandlerRegistry.FindImplementations<ICommandBehavior>().Select(type => ServiceDescriptor.Singleton(typeof(ICommandBehavior), type)));
+        services.Add(CommandHandlerRegistry.FindImplementations<ICommandBehavior>()
+            .Select(type => ServiceDescriptor.Singleton(typeof(ICommandBehavior), type)));
         return services
             .AddSingleton<CommitteePresenceTracker>()
             .AddSingleton<AuctionFirmQuery>()

@@ -33,7 +33,12 @@ public sealed partial class CentreClient
     /// </summary>
     public Task<ImmutableArray<OfferView>> Offers(AuctionId auction, long? below = null, CancellationToken cancellation = default) =>
         Send<ImmutableArray<OfferView>>(
-            HttpMethod.Get, string.Create(CultureInfo.InvariantCulture, $"api/auctions/{auction}/offers{(below is null ? "" : $"?below={below}")}"), null, cancellation);
+            HttpMethod.Get,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"api/auctions/{auction}/offers{(below is null ? "" : $"?below={below}")}"),
+            null,
+            cancellation);
 
     /// <summary>Returns the caller's status and available actions in an auction.</summary>
     public Task<AuctionActions> AuctionActions(AuctionId auction, CancellationToken cancellation = default) =>
@@ -42,7 +47,10 @@ public sealed partial class CentreClient
     /// <summary>Signs the auction's current terms. Called by the centre's staff or the seller.</summary>
     /// <exception cref="CentreRefusedException">The server refused the command.</exception>
     public async Task<ActAnswer> SignTerms(AuctionId auction, CancellationToken cancellation = default) => await Execute(
-        auction, new SignTerms(SignConsent(RecordSubject.Auction, auction.Value, (await Auction(auction, cancellation)).Terms.ToDigest())), cancellation: cancellation);
+        auction,
+        new SignTerms(
+            SignConsent(RecordSubject.Auction, auction.Value, (await Auction(auction, cancellation)).Terms.ToDigest())),
+        cancellation: cancellation);
 
     /// <summary>
     /// Countersigns, as a bidder, the server's statement of how the auction ended, after bidding time has run out.
@@ -116,7 +124,13 @@ public sealed partial class CentreClient
     /// </summary>
     /// <param name="own">The caller's encryption certificate, for the sealed file's header.</param>
     /// <exception cref="CentreRefusedException">The server refused the command.</exception>
-    public async Task<ActAnswer> SealFinalOffer(AuctionId auction, int number, Money price, long seen, Certificate own, CancellationToken cancellation = default) =>
+    public async Task<ActAnswer> SealFinalOffer(
+        AuctionId auction,
+        int number,
+        Money price,
+        long seen,
+        Certificate own,
+        CancellationToken cancellation = default) =>
         await PostCommand($"api/auctions/{auction}/acts/seal_final_offer", new SealPriceRequest(
             await SealPrice(auction, SealPart.Price, new OfferRecord(auction.Value, number, price.Fen, seen, Now), own, cancellation)), null, cancellation);
 
@@ -129,8 +143,9 @@ public sealed partial class CentreClient
     {
         var role = Role ?? throw new InvalidOperationException("Set Role to the role in which you hold key shares of the sealed prices.");
         var holderNumber = AuctionKeyShareHolders.Roles.IndexOf(role) + 1;
-        var shares = ((await AuctionActions(auction, cancellation)).Headers ?? []).Select(header => KeyShareSealedFile.DecryptKeyShare(header, holderNumber, key)
-            ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of a sealed price.")).Select(Convert.ToBase64String);
+        var shares = ((await AuctionActions(auction, cancellation)).Headers ?? [])
+            .Select(header => KeyShareSealedFile.DecryptKeyShare(header, holderNumber, key)
+                ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of a sealed price.")).Select(Convert.ToBase64String);
         return await Execute(auction, new ReleasePrices([.. shares]), cancellation: cancellation);
     }
 
@@ -140,7 +155,8 @@ public sealed partial class CentreClient
         using var plain = new MemoryStream(Encoding.UTF8.GetBytes(Identity.Sign(record).ToFile()));
         using var encrypted = new MemoryStream();
         await Sealer.SealAsync(
-            AuctionKeyShareHolders.RequestOf(auction, terms, part, Identity.Party, own), SealSecrets.Draw(_entropy), plain, encrypted, cancellation: cancellation);
+            AuctionKeyShareHolders.RequestOf(auction, terms, part, Identity.Party, own), SealSecrets.Draw(_entropy),
+            plain, encrypted, cancellation: cancellation);
         return Convert.ToBase64String(encrypted.ToArray());
     }
 

@@ -23,10 +23,23 @@ public sealed partial class CentreClient
     /// <summary>Signs a complaint and files it with the authority.</summary>
     /// <param name="letter">The complaint's content. This method overwrites its id, complainant and time.</param>
     /// <exception cref="CentreRefusedException">The server refused the command.</exception>
-    public Task<ActAnswer> Complain(ComplaintId complaint, ComplaintRecord letter, CommandId? id = null, CancellationToken cancellation = default) => PostCommand(
-        $"api/complaints/{complaint}/acts/lodge_complaint",
-        new CasePaperRequest(
-            Identity.Sign(letter with { Complaint = complaint.Value, Complainant = Identity.Party.Value, Time = Now }), Identity.Certificate.ToPem()), id, cancellation);
+    public Task<ActAnswer> Complain(
+        ComplaintId complaint,
+        ComplaintRecord letter,
+        CommandId? id = null,
+        CancellationToken cancellation = default) =>
+        PostCommand(
+            $"api/complaints/{complaint}/acts/lodge_complaint",
+            new CasePaperRequest(
+                Identity.Sign(letter with
+                {
+                    Complaint = complaint.Value,
+                    Complainant = Identity.Party.Value,
+                    Time = Now
+                }),
+                Identity.Certificate.ToPem()),
+            id,
+            cancellation);
 
     /// <summary>
     /// Registers a complaint that arrived on paper. Called by reception staff or the supervisory authority, once for

@@ -39,7 +39,10 @@ public sealed partial class CentreClient
     {
         var signed = Identity.Sign(DossierRecord.Parse((await VolumeFiles(tender, lot, number, cancellation)).Text!));
         return await PostCommand(
-            $"api/dossiers/{tender}/acts/countersign_volume", new CountersignatureRequest(lot, number, signed.Signatures[0], Identity.Certificate.ToPem()), null, cancellation);
+            $"api/dossiers/{tender}/acts/countersign_volume",
+            new CountersignatureRequest(lot, number, signed.Signatures[0], Identity.Certificate.ToPem()),
+            null,
+            cancellation);
     }
 
     /// <summary>Supervisor or auditor: downloads a volume or supplement as a zip file.</summary>
@@ -57,16 +60,19 @@ public sealed partial class CentreClient
     /// Lists the access cases that the caller may read, newest first. Each case gives an authority access to a tender's
     /// dossier.
     /// </summary>
-    public Task<ImmutableArray<CaseRow>> Cases(CancellationToken cancellation = default) => Send<ImmutableArray<CaseRow>>(HttpMethod.Get, "api/cases", null, cancellation);
+    public Task<ImmutableArray<CaseRow>> Cases(CancellationToken cancellation = default) =>
+        Send<ImmutableArray<CaseRow>>(HttpMethod.Get, "api/cases", null, cancellation);
 
     /// <summary>Returns one case of an authority's access to a dossier, with its access history.</summary>
-    public Task<CaseView> Case(CaseId number, CancellationToken cancellation = default) => Send<CaseView>(HttpMethod.Get, $"api/cases/{number}", null, cancellation);
+    public Task<CaseView> Case(CaseId number, CancellationToken cancellation = default) =>
+        Send<CaseView>(HttpMethod.Get, $"api/cases/{number}", null, cancellation);
 
     /// <summary>
     /// Downloads a copy of a dossier volume or supplement. The download is logged in the access history of the given
     /// case.
     /// </summary>
-    public Task<Stream> Copy(CaseId of, LotId lot, int number, CancellationToken cancellation = default) => Download($"api/cases/{of}/{VolumePath(lot, number)}", cancellation);
+    public Task<Stream> Copy(CaseId of, LotId lot, int number, CancellationToken cancellation = default) =>
+        Download($"api/cases/{of}/{VolumePath(lot, number)}", cancellation);
 
     /// <summary>
     /// Returns the centre's signed receipt for a downloaded dossier copy. <c>look</c> is the download's number in the

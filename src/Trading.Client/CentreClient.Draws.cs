@@ -179,12 +179,22 @@ public sealed partial class CentreClient
     /// copy.
     /// </param>
     /// <exception cref="CentreNotTrustedException">The key cannot decrypt the share; nothing was sent.</exception>
-    public async Task<ActAnswer> SendToPrinter(DrawId draw, ISm2PrivateKey key, Certificate printer, string? reason = null, CancellationToken cancellation = default)
+    public async Task<ActAnswer> SendToPrinter(
+        DrawId draw,
+        ISm2PrivateKey key,
+        Certificate printer,
+        string? reason = null,
+        CancellationToken cancellation = default)
     {
         var actions = await DrawActions(draw, cancellation);
         var share = actions is { Letter: { } letter, Keeper: { } holderNumber } ? KeyShareSealedFile.DecryptKeyShare(letter, holderNumber, key) : null;
         return await Execute(draw, new SendToPrinter(
-            printer.ToPem(), Convert.ToBase64String(SessionEnvelope.Seal(share ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of the letter."), printer, _entropy)), reason),
+            printer.ToPem(),
+            Convert.ToBase64String(SessionEnvelope.Seal(
+                share ?? throw new CentreNotTrustedException("This key cannot decrypt a key share of the letter."),
+                printer,
+                _entropy)),
+            reason),
             cancellation: cancellation);
     }
 

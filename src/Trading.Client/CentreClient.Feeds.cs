@@ -16,10 +16,17 @@ public sealed partial class CentreClient
     /// Thrown with <c>CursorUnknown</c> if the server does not recognise the cursor. Read the feed again from the
     /// beginning, and skip the items already processed.
     /// </exception>
-    public Task<FeedPage> Feed(string? after = null, int limit = FeedLimits.UsualItems, int waitSeconds = 0, CancellationToken cancellation = default) => Send<FeedPage>(
-        HttpMethod.Get,
-        string.Create(CultureInfo.InvariantCulture, $"api/feed?limit={limit}&wait={waitSeconds}{(after is null ? "" : "&after=" + Uri.EscapeDataString(after))}"),
-        null, cancellation);
+    public Task<FeedPage> Feed(
+        string? after = null,
+        int limit = FeedLimits.UsualItems,
+        int waitSeconds = 0,
+        CancellationToken cancellation = default) =>
+        Send<FeedPage>(
+            HttpMethod.Get,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"api/feed?limit={limit}&wait={waitSeconds}{(after is null ? "" : "&after=" + Uri.EscapeDataString(after))}"),
+            null, cancellation);
 
     /// <summary>Lists the tenders that the caller's party follows, most recent first.</summary>
     public Task<ImmutableArray<FollowedTender>> Follows(CancellationToken cancellation = default) =>
@@ -38,7 +45,10 @@ public sealed partial class CentreClient
 
     /// <summary>Registers a webhook. Repeating the command id returns the same webhook.</summary>
     public Task<Webhook> AddWebhook(string url, CommandId? id = null, CancellationToken cancellation = default) => Send<Webhook>(
-        HttpMethod.Post, "api/webhooks/acts/add_webhook", Json(new ActRequest<AddWebhookRequest>(id ?? NewCommandId(), new AddWebhookRequest(url))), cancellation);
+        HttpMethod.Post,
+        "api/webhooks/acts/add_webhook",
+        Json(new ActRequest<AddWebhookRequest>(id ?? NewCommandId(), new AddWebhookRequest(url))),
+        cancellation);
 
     public Task<ActAnswer> RemoveWebhook(WebhookId webhook, CommandId? id = null, CancellationToken cancellation = default) =>
         PostCommand("api/webhooks/acts/remove_webhook", new RemoveWebhook(webhook), id, cancellation);

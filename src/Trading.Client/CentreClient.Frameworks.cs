@@ -50,15 +50,28 @@ public sealed partial class CentreClient
 
     /// <summary>Applies to join a framework agreement by signing and submitting the supplier's agreement.</summary>
     public Task<ActAnswer> Apply(FrameworkId framework, Agreement agreement, Digest? papers = null, CancellationToken cancellation = default) =>
-        Execute(framework, new ApplyToFramework(agreement, SignConsent(RecordSubject.Framework, framework.Value, agreement.ToDigest()), papers), cancellation: cancellation);
+        Execute(
+            framework,
+            new ApplyToFramework(
+                agreement, SignConsent(RecordSubject.Framework, framework.Value, agreement.ToDigest()), papers),
+            cancellation: cancellation);
 
     /// <summary>Organiser: admits a supplier by countersigning its agreement.</summary>
     public Task<ActAnswer> Admit(FrameworkId framework, Agreement agreement, CancellationToken cancellation = default) =>
-        Execute(framework, new AdmitEntrant(agreement.Supplier, SignConsent(RecordSubject.Framework, framework.Value, agreement.ToDigest())), cancellation: cancellation);
+        Execute(
+            framework,
+            new AdmitEntrant(
+                agreement.Supplier, SignConsent(RecordSubject.Framework, framework.Value, agreement.ToDigest())),
+            cancellation: cancellation);
 
     /// <summary>Admitted supplier: offers a unit price in second-round bidding.</summary>
     public Task<ActAnswer> Offer(FrameworkId framework, int number, Money price, CancellationToken cancellation = default) =>
-        Execute(framework, new OfferInRound(new RoundOffer(number, price), SignConsent(RecordSubject.Framework, framework.Value, new RoundOffer(number, price).ToDigest())), cancellation: cancellation);
+        Execute(
+            framework,
+            new OfferInRound(
+                new RoundOffer(number, price),
+                SignConsent(RecordSubject.Framework, framework.Value, new RoundOffer(number, price).ToDigest())),
+            cancellation: cancellation);
 
     /// <summary>Purchaser or supplier: signs a call-off's contract, built from its published result.</summary>
     /// <exception cref="CentreNotTrustedException">The call-off has no result.</exception>
@@ -68,7 +81,10 @@ public sealed partial class CentreClient
         var order = callOff is { Award: { } award, Demand: var demand }
             ? new CallOffOrder(terms, number, callOff.Purchaser, award.Supplier, demand.Item, award.Product, demand.Need, demand.Quantity, award.Price)
             : throw new CentreNotTrustedException($"Call-off {number} of {framework} has no result to sign for.");
-        return await Execute(framework, new SignCallOff(number, SignConsent(RecordSubject.Framework, framework.Value, order.ToDigest())), cancellation: cancellation);
+        return await Execute(
+            framework,
+            new SignCallOff(number, SignConsent(RecordSubject.Framework, framework.Value, order.ToDigest())),
+            cancellation: cancellation);
     }
 
     /// <summary>

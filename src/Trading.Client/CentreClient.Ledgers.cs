@@ -43,7 +43,10 @@ public sealed partial class CentreClient
 
     /// <summary>Finance: uploads and imports a bank statement after the lot's deadline.</summary>
     public async Task<ActAnswer> ImportStatement(string ledger, Stream file, CancellationToken cancellation = default) => await PostCommand(
-        $"{CommandsPath(ledger)}import_statement", new ImportStatementRequest(await Upload(file, DocumentClass.Restricted, cancellation: cancellation)), null, cancellation);
+        $"{CommandsPath(ledger)}import_statement",
+        new ImportStatementRequest(await Upload(file, DocumentClass.Restricted, cancellation: cancellation)),
+        null,
+        cancellation);
 
     /// <summary>
     /// Submits an encrypted bank statement, and returns the digest that identifies it. Called by the bank's connector.

@@ -81,7 +81,11 @@ public sealed partial class CentreClient
     public Task<ActAnswer> AskSuccession(ClientIdentity next, Digest former, CommandId? id = null, CancellationToken cancellation = default) =>
         PostCommand(
             $"api/parties/{next.Party}/acts/ask_succession",
-            new SucceedKeyRequest(next.Sign(new SucceedRecord(next.Party.Value, former, next.Certificate.Id, Now)), next.Certificate.ToPem()), id, cancellation);
+            new SucceedKeyRequest(
+                next.Sign(new SucceedRecord(next.Party.Value, former, next.Certificate.Id, Now)),
+                next.Certificate.ToPem()),
+            id,
+            cancellation);
 
     /// <summary>Lists the key replacements that await confirmation by one of the caller's roles.</summary>
     public Task<ImmutableArray<WaitingSuccession>> Successions(CancellationToken cancellation = default) =>
@@ -96,9 +100,11 @@ public sealed partial class CentreClient
         Send<ImmutableArray<CustodianKeyToConfirm>>(HttpMethod.Get, $"api/tenders/{tender}/custodian-keys", null, cancellation);
 
     /// <summary>Confirms a custodian's new key. The caller must be the tenderee or another custodian.</summary>
-    public Task<ActAnswer> ConfirmCustodianKey(TenderId tender, CustodianKeyToConfirm key, CommandId? id = null, CancellationToken cancellation = default) => PostCommand(
-        $"api/tenders/{tender}/acts/confirm_custodian_key",
-        new ConfirmCustodianKeyRequest(key.Custodian, Identity.Sign(key.Statement).Signatures[0], Identity.Certificate.ToPem()), id, cancellation);
+    public Task<ActAnswer> ConfirmCustodianKey(
+        TenderId tender, CustodianKeyToConfirm key, CommandId? id = null, CancellationToken cancellation = default) =>
+        PostCommand(
+            $"api/tenders/{tender}/acts/confirm_custodian_key",
+            new ConfirmCustodianKeyRequest(key.Custodian, Identity.Sign(key.Statement).Signatures[0], Identity.Certificate.ToPem()), id, cancellation);
 
     /// <summary>Grants a role without naming a centre.</summary>
     public Task<ActAnswer> GrantRole(PartyId party, Digest certificate, Role role, CommandId? id, CancellationToken cancellation) =>

@@ -30,7 +30,8 @@ public sealed partial class CentreClient
     /// Encrypts and uploads one video segment as a recording session of its own. The caller must be checked in at the
     /// given evaluation seat.
     /// </summary>
-    public async Task<RecordedPiece> SendRecording(string seat, DateTimeOffset from, DateTimeOffset until, byte[] video, CancellationToken cancellation = default)
+    public async Task<RecordedPiece> SendRecording(
+        string seat, DateTimeOffset from, DateTimeOffset until, byte[] video, CancellationToken cancellation = default)
     {
         var terms = await Send<PieceTerms>(HttpMethod.Get, $"api/recordings/terms?seat={Uri.EscapeDataString(seat)}", null, cancellation);
         using var plain = new MemoryStream(video);
@@ -39,7 +40,13 @@ public sealed partial class CentreClient
         var path = $"api/recordings/pieces?seat={Uri.EscapeDataString(seat)}&from={UtcTime.Format(from)}&until={UtcTime.Format(until)}"
             + (terms.Centre is { } centre ? $"&centre={centre}" : "");
         return await Send<RecordedPiece>(
-            HttpMethod.Post, path, () => new ByteArrayContent(file.ToArray()) { Headers = { ContentType = new MediaTypeHeaderValue("application/vnd.bidseal") } }, cancellation);
+            HttpMethod.Post,
+            path,
+            () => new ByteArrayContent(file.ToArray())
+            {
+                Headers = { ContentType = new MediaTypeHeaderValue("application/vnd.bidseal") }
+            },
+            cancellation);
     }
 
     /// <summary>Staff: lists the recorded segments and the gaps between them.</summary>
@@ -90,18 +97,25 @@ public sealed partial class CentreClient
         var playRequest = new ActRequest<PlaybackPiece>(NewCommandId(), new PlaybackPiece(number, piece));
         var segment = await Send<KeptPiece>(HttpMethod.Post, $"api/tenders/{tender}/recordings/acts/play_piece", Json(playRequest), cancellation);
         var kit = await RecordingKit(tender, cancellation);
-        var secret = kit.Takes.FirstOrDefault(one => one.Take == segment.Piece.Take) is { } take && kit.Playbacks.FirstOrDefault(one => one.Number == number)?.Shares is { } shares
+        var secret = kit.Takes.FirstOrDefault(one => one.Take == segment.Piece.Take) is { } take
+            && kit.Playbacks.FirstOrDefault(one => one.Number == number)?.Shares is { } shares
             ? RecordingKeyShares.RecoverSecret(take, kit.Keeper, key, RecordingKeyShares.Receive(shares, key)) : null;
         if (secret is null)
         {
-            throw new CentreNotTrustedException("A key share of this recording segment is missing: the segment arrived after the second key-share holder joined, or its key shares have not been re-encrypted yet.");
+            throw new CentreNotTrustedException(
+                "A key share of this recording segment is missing: the segment arrived after the second key-share holder joined, or its key shares have not been re-encrypted yet.");
         }
 
         using var response = await Send(HttpMethod.Get, $"api/tenders/{tender}/recordings/pieces/{piece}", null, cancellation);
         using var file = new MemoryStream();
         using var video = new MemoryStream();
         await response.Content.CopyToAsync(file, cancellation);
-        var request = new OpeningRequest { Receipt = new FileReceipt(piece, segment.Piece.Size), BidderRelease = Convert.FromBase64String(segment.Release), CustodianSecret = secret };
+        var request = new OpeningRequest
+        {
+            Receipt = new FileReceipt(piece, segment.Piece.Size),
+            BidderRelease = Convert.FromBase64String(segment.Release),
+            CustodianSecret = secret
+        };
         var verdict = await Opener.OpenAsync(request, file, video, cancellation: cancellation);
         return verdict.IsOpen ? video.ToArray() : throw new CentreNotTrustedException($"The piece does not open: {verdict.Evidence}.");
     }

@@ -17,12 +17,18 @@ public sealed partial class CentreClient
     /// Returns the evaluation seats and their bookings for the centre and day that <c>door</c> identifies.
     /// </summary>
     public Task<SeatDayView> Seats(DoorId door, CancellationToken cancellation = default) =>
-        Send<SeatDayView>(HttpMethod.Get, FormattableString.Invariant($"api/venues/seats?day={door.Day:O}&centre={InstalledCentre.IdentifierOf(door.Centre)}"), null, cancellation);
+        Send<SeatDayView>(
+            HttpMethod.Get,
+            FormattableString.Invariant(
+                $"api/venues/seats?day={door.Day:O}&centre={InstalledCentre.IdentifierOf(door.Centre)}"),
+            null,
+            cancellation);
 
     /// <summary>
     /// Returns who may enter a centre's evaluation area on one day, and who has checked in. The access is logged.
     /// </summary>
-    public Task<DoorList> DoorList(DoorId door, CancellationToken cancellation = default) => Send<DoorList>(HttpMethod.Get, $"api/doors/{door}", null, cancellation);
+    public Task<DoorList> DoorList(DoorId door, CancellationToken cancellation = default) =>
+        Send<DoorList>(HttpMethod.Get, $"api/doors/{door}", null, cancellation);
 
     /// <summary>
     /// Checks a person in to the evaluation area. The caller confirms the command with a fresh (step-up) signature.

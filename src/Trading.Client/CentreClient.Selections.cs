@@ -45,7 +45,10 @@ public sealed partial class CentreClient
     {
         var terms = (await Selection(selection, cancellation)).Terms.ToDigest();
         return await Execute(
-            selection, new SelectionCommand.ApproveSelection(terms, encryption?.ToPem(), SignConsent(RecordSubject.Selection, selection.Value, terms)), cancellation: cancellation);
+            selection,
+            new SelectionCommand.ApproveSelection(
+                terms, encryption?.ToPem(), SignConsent(RecordSubject.Selection, selection.Value, terms)),
+            cancellation: cancellation);
     }
 
     /// <summary>
@@ -95,7 +98,8 @@ public sealed partial class CentreClient
         using var plain = new MemoryStream(Encoding.UTF8.GetBytes(quote.ToFile()));
         using var encrypted = new MemoryStream();
         await Sealer.SealAsync(
-            SelectionKeyShareHolders.RequestOf(view, Identity.Party, own, Now.ToUnixTimeSeconds()), SealSecrets.Draw(_entropy), plain, encrypted, cancellation: cancellation);
+            SelectionKeyShareHolders.RequestOf(view, Identity.Party, own, Now.ToUnixTimeSeconds()),
+            SealSecrets.Draw(_entropy), plain, encrypted, cancellation: cancellation);
         return await EnterSelection(
             selection, new EnterSelectionRequest(Identity.Certificate.ToPem(), Convert.ToBase64String(encrypted.ToArray())), cancellation);
     }

@@ -16,7 +16,12 @@ public sealed partial class CentreClient
     /// </param>
     /// <param name="files">Attachments already uploaded as restricted documents, or null.</param>
     public Task<ActAnswer> AnswerRound(
-        TenderId tender, LotId lot, Talk talk, ImmutableArray<string> paragraphs, ImmutableArray<AttachedFile>? files = null, CancellationToken cancellation = default)
+        TenderId tender,
+        LotId lot,
+        Talk talk,
+        ImmutableArray<string> paragraphs,
+        ImmutableArray<AttachedFile>? files = null,
+        CancellationToken cancellation = default)
     {
         var record = new ResponseRecord(tender.Value, lot.Value, Identity.Party.Value, talk.Round, talk.Changes, paragraphs, Now) { Files = files ?? [] };
         return Execute(tender, new AnswerRound(lot, Identity.Sign(record), Identity.Certificate.ToPem()), cancellation: cancellation);
@@ -40,7 +45,9 @@ public sealed partial class CentreClient
         var random = new byte[Digest.Size];
         _entropy(random);
         var (salt, supplier) = (new Digest(random), Identity.Party.Value);
-        var record = new LastOfferRecord(tender.Value, lot.Value, supplier, changes, LastOfferRecord.Commit(salt, tender.Value, lot.Value, supplier, price.Fen), Now);
+        var record = new LastOfferRecord(
+            tender.Value, lot.Value, supplier, changes,
+            LastOfferRecord.Commit(salt, tender.Value, lot.Value, supplier, price.Fen), Now);
         return (new SealLastOffer(lot, Identity.Sign(record), Identity.Certificate.ToPem()), new ReleaseLastOffer(lot, price, salt));
     }
 }

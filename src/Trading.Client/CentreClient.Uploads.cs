@@ -82,7 +82,12 @@ public sealed partial class CentreClient
         try
         {
             return await Retry(
-                () => Send<DocumentState>(HttpMethod.Post, $"api/uploads/{digest}/whole?class={kind.ToString().ToLowerInvariant()}", content, cancellation), cancellation);
+                () => Send<DocumentState>(
+                    HttpMethod.Post,
+                    $"api/uploads/{digest}/whole?class={kind.ToString().ToLowerInvariant()}",
+                    content,
+                    cancellation),
+                cancellation);
         }
         catch (Exception e) when (IsEndpointMissing(e))
         {
@@ -91,7 +96,8 @@ public sealed partial class CentreClient
     }
 
     private static bool IsEndpointMissing(Exception e) =>
-        e is HttpRequestException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed } or CentreRefusedException { Problem.Status: 404 or 405 };
+        e is HttpRequestException { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed }
+            or CentreRefusedException { Problem.Status: 404 or 405 };
 
     private async Task<DocumentState> SendChunks(Stream file, Digest digest, DocumentClass kind, IProgress<long>? progress, CancellationToken cancellation)
     {

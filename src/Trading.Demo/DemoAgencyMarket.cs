@@ -31,7 +31,10 @@ internal sealed class DemoAgencyMarket(DemoTenderContext tender)
         foreach (var (id, way, word) in new[] { (Quoted, "竞价", "quotes"), (Drawn, "抽取", "draw") })
         {
             var (passed, _) = await DemoVerification.VerifyArchive(
-                tender.Story, () => Cast.LateBidder.Client.SelectionRecord(id), printChecks: false, record => record is SelectionArchive { Selection.Selected: not null });
+                tender.Story,
+                () => Cast.LateBidder.Client.SelectionRecord(id),
+                printChecks: false,
+                record => record is SelectionArchive { Selection.Selected: not null });
             await tender.Story.Step(
                 $"{way}选取的档案已公布，离线核验：{passed} 项成立。", $"The archive of the selection by {word} is published and verified offline: {passed} checks passed.");
         }

@@ -122,7 +122,8 @@ internal static class DemoAwardSteps
         await Publish(tender, schedule.PublicityEnds);
         var result = (await tender.View()).Result!;
         await narrator.Step(
-            $"公示中标候选人：{string.Join("、", result.Candidates)}", $"The candidates are published for {(schedule.PublicityEnds - schedule.Publicity).Days} whole days.");
+            $"公示中标候选人：{string.Join("、", result.Candidates)}",
+            $"The candidates are published for {(schedule.PublicityEnds - schedule.Publicity).Days} whole days.");
         var winner = result.Candidates[0];
         var price = PriceOf(result);
         var early = await DemoTenderContext.ExpectRefusal("PublicityRunning", () => tender.Send(cast.Tenderee, SignAward(tender, winner, price.Fen)));
@@ -134,7 +135,9 @@ internal static class DemoAwardSteps
         {
             await DemoCreditCheck.ImportLists(tender, await HighestPricedBidder(tender));
             await DemoCreditCheck.LookUp(cast.Tenderee.Client, tender.Id, DemoTenderContext.Lot);
-            await narrator.Step("定标当日，名单重新载入，招标人再查一次各投标人。", "On the day of the award, the credit lists are reloaded and the tenderee checks all bidders again.");
+            await narrator.Step(
+                "定标当日，名单重新载入，招标人再查一次各投标人。",
+                "On the day of the award, the credit lists are reloaded and the tenderee checks all bidders again.");
         }
 
         await tender.Send(cast.Tenderee, SignAward(tender, winner, price.Fen));
@@ -151,9 +154,12 @@ internal static class DemoAwardSteps
     {
         var cast = tender.Cast;
         await cast.Organisation.Client.FormCommittee(
-            tender.Id, tender.CurrentLot, DemoCommittee.ChooseMembers([.. group.Select(member => member.Identity)], cast.Tenderee.Party), cast.Attestation.Encryption,
+            tender.Id, tender.CurrentLot,
+            DemoCommittee.ChooseMembers([.. group.Select(member => member.Identity)], cast.Tenderee.Party),
+            cast.Attestation.Encryption,
             cast.Supervisor.Encryption, appointed);
-        await new DemoCommittee(tender.Id, tender.CurrentLot, [.. group.Select(member => member.Client)]).Finish(() => cast.Organisation.CanDo(tender, "publish_candidates"));
+        await new DemoCommittee(tender.Id, tender.CurrentLot, [.. group.Select(member => member.Client)])
+            .Finish(() => cast.Organisation.CanDo(tender, "publish_candidates"));
     }
 
     /// <summary>Publishes the result with its statutory content.</summary>

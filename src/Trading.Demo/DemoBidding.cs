@@ -68,7 +68,9 @@ internal sealed class DemoBidding(DemoTenderContext tender, DemoSchedule schedul
     private async Task Submit(int bidder, long version, decimal percent)
     {
         var person = tender.Cast.Bidders[bidder];
-        var bid = await DemoBid.Seal(person, await tender.Policy(), percent, version, tender.Entropy, person.EncryptionCertificates, item => DemoBillErrors.Of(bidder, item),
+        var bid = await DemoBid.Seal(
+            person, await tender.Policy(), percent, version, tender.Entropy, person.EncryptionCertificates,
+            item => DemoBillErrors.Of(bidder, item),
             await deposits.GuaranteeOf(bidder));
         Receipts[bidder] = await person.Client.Submit(
             tender.Id, DemoTenderContext.Lot, bid.Files, person.EncryptionCertificates, replaces: version > 1);
@@ -107,7 +109,9 @@ internal sealed class DemoBidding(DemoTenderContext tender, DemoSchedule schedul
         {
             Receipt? complete = null;
             var client = tender.Cast.Bidders[bidder].Client;
-            await DemoTenderContext.WaitUntil(async () => (complete = await client.Complete(receipt)) is not null, "the public log to include a receipt's leaf");
+            await DemoTenderContext.WaitUntil(
+                async () => (complete = await client.Complete(receipt)) is not null,
+                "the public log to include a receipt's leaf");
             Receipts[bidder] = complete!;
         }
 

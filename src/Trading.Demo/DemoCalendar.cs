@@ -55,7 +55,11 @@ internal static class DemoCalendar
 
         var pause = new ClockPause(BeijingDay.Of(stopped), BeijingDay.Of(lifted), StoodStill: true);
         var moved = ends.AddDays(pause.To.DayNumber - pause.After.DayNumber + 1);
-        return ClockCheck.Due(Works.Clock(RuleIds.Publicity), published, Days, Works.Version, null, pause).NotBefore is { } earliest && earliest > moved ? earliest : moved;
+        return ClockCheck.Due(Works.Clock(RuleIds.Publicity), published, Days, Works.Version, null, pause).NotBefore
+            is { } earliest
+            && earliest > moved
+            ? earliest
+            : moved;
     }
 
     public static DateTimeOffset At(DateOnly day, TimeSpan hour) => (BeijingDay.StartOf(day) + hour).ToUniversalTime();

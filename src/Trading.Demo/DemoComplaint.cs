@@ -24,7 +24,8 @@ internal static class DemoComplaint
         var number = (await complainant.Client.Mine(tender.Id)).OwnEnquiries.Last(one => one.Enquiry == Enquiry.Objection).Number;
         await cast.Tenderee.Client.Answer(tender.Id, [new AnswerItem(Enquiry.Objection, number, ["项目经理业绩是否属实。"], ["经核实，业绩证明材料齐全。"])]);
         await narrator.Step(
-            $"{complainant.Name} 对评标结果提出异议；招标人答复之前不能定标。", $"{complainant.Name} objects to the result. The lot cannot be awarded until the objection is answered.");
+            $"{complainant.Name} 对评标结果提出异议；招标人答复之前不能定标。",
+            $"{complainant.Name} objects to the result. The lot cannot be awarded until the objection is answered.");
 
         tender.Clock.JumpTo(schedule.Complaint);
         await complainant.Client.Complain(Id, new ComplaintRecord(
@@ -39,7 +40,9 @@ internal static class DemoComplaint
         await cast.Supervisor.Client.Execute(Id, new SendCopies([cast.Tenderee.Party]));
         var refused = await DemoTenderContext.ExpectRefusal("Stopped", () => tender.Send(
             cast.Tenderee, DemoAwardSteps.SignAward(tender, result.Candidates[0], DemoAwardSteps.PriceOf(result).Fen)));
-        await narrator.Step($"监督部门受理并书面暂停本项目，定标被拒绝：{refused}", "The authority accepts the complaint and suspends the tender in writing. An attempt to award is refused.");
+        await narrator.Step(
+            $"监督部门受理并书面暂停本项目，定标被拒绝：{refused}",
+            "The authority accepts the complaint and suspends the tender in writing. An attempt to award is refused.");
 
         await cast.Tenderee.Client.State(Id, CaseStatement.Reply, ["业绩合同与竣工验收证明随投标文件提交，评标委员会已经核对。"]);
         tender.Clock.JumpTo(schedule.Ruling);

@@ -45,7 +45,11 @@ internal static class DemoContract
 
         PaperSigner[] members = [.. new[] { cast.Tenderee, winner }.Select(one => new PaperSigner(one.Party, one.Certificate.Id, one.Name))];
         await cast.Tenderee.Client.Execute(id, new DraftPaper(new AcceptancePaper(
-            "首批进场材料验收", [], [new AcceptedItem("路缘石", "强度等级 C30", "C30", IsConforming: true), new AcceptedItem("沥青", "70 号 A 级", "70 号 A 级", IsConforming: true)],
+            "首批进场材料验收", [],
+            [
+                new AcceptedItem("路缘石", "强度等级 C30", "C30", IsConforming: true),
+                new AcceptedItem("沥青", "70 号 A 级", "70 号 A 级", IsConforming: true)
+            ],
             [.. members], IsPassed: true)));
         await cast.Tenderee.Client.SignPaper(id, 1);
         await winner.Client.SignPaper(id, 1);

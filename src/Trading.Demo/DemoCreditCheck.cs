@@ -48,7 +48,10 @@ internal static class DemoCreditCheck
             using var page = new MemoryStream("测试页面：没有限制投标的信息\n"u8.ToArray());
             var digest = await person.Upload(page, DocumentClass.Restricted);
             await person.LookUpCredit(tender, new LookUpCreditRequest(
-                lot, [.. work.Bidders.Select(one => new SeenCredit(one.Bidder, digest))], null, [.. work.Bidders.Select(one => new Grains.Evaluations.Consortium(one.Bidder, one.Agreed))]));
+                lot,
+                [.. work.Bidders.Select(one => new SeenCredit(one.Bidder, digest))],
+                null,
+                [.. work.Bidders.Select(one => new Grains.Evaluations.Consortium(one.Bidder, one.Agreed))]));
         }
     }
 }

@@ -17,7 +17,9 @@ internal static class DemoDataReporting
             "测试路一号", "测试招标人", "财政资金", "道路二公里", "测试监督部门", "具有市政公用工程施工总承包资质", "测试联系人", "000-00000000", TakesConsortia: false));
         SentPage sent = null!;
         await DemoTenderContext.WaitUntil(
-            async () => (sent = await reception.SentMessages()).Rows.Any(row => row.Message is { Delivery: Delivery.Taken, Title: var title } && title.StartsWith("中标结果公示", StringComparison.Ordinal)),
+            async () => (sent = await reception.SentMessages()).Rows.Any(row =>
+                row.Message is { Delivery: Delivery.Taken, Title: var title }
+                && title.StartsWith("中标结果公示", StringComparison.Ordinal)),
             "the hub to accept the result");
         if (sent.Refused > 0)
         {
@@ -25,6 +27,7 @@ internal static class DemoDataReporting
         }
 
         await story.Step(
-            $"按国家数据规范报送 {sent.Total} 条数据，练习接收端逐项核对后全部接收。", $"The practice hub validated and accepted all {sent.Total} rows reported under the national data standard.");
+            $"按国家数据规范报送 {sent.Total} 条数据，练习接收端逐项核对后全部接收。",
+            $"The practice hub validated and accepted all {sent.Total} rows reported under the national data standard.");
     }
 }

@@ -30,7 +30,9 @@ internal sealed class DemoDeposits(DemoTenderContext tender)
     public async Task Open()
     {
         await Finance.OpenLedger(tender.Id, DemoTenderContext.Lot, _bank.Account);
-        await tender.Story.Step("财务为标段设立收款账户；每家投标人在自己的页面看到只属于它的缴款码。", "Finance sets the lot's deposit account. Each bidder sees its own payment code on its page.");
+        await tender.Story.Step(
+            "财务为标段设立收款账户；每家投标人在自己的页面看到只属于它的缴款码。",
+            "Finance sets the lot's deposit account. Each bidder sees its own payment code on its page.");
     }
 
     /// <summary>
@@ -65,7 +67,9 @@ internal sealed class DemoDeposits(DemoTenderContext tender)
         }
 
         var why = await DemoTenderContext.ExpectRefusal("BankFileTooEarly", () => Finance.ImportStatement(LedgerKey, new MemoryStream(_bank.Statement())));
-        await tender.Story.Step($"六家缴纳保证金，一家把电子保函封在投标文件里。财务提前导入银行流水被拒绝：{why}", "Six bidders pay deposits, and one seals a guarantee inside its bid. Finance is refused early access to the bank statement.");
+        await tender.Story.Step(
+            $"六家缴纳保证金，一家把电子保函封在投标文件里。财务提前导入银行流水被拒绝：{why}",
+            "Six bidders pay deposits, and one seals a guarantee inside its bid. Finance is refused early access to the bank statement.");
     }
 
     /// <summary>Imports the bank statement after the deadline and assigns the unmatched payment manually.</summary>
@@ -91,9 +95,14 @@ internal sealed class DemoDeposits(DemoTenderContext tender)
     {
         await DemoTenderContext.WaitUntil(
             async () => (await Finance.Ledger(tender.Id, DemoTenderContext.Lot)).Standings.Length > 0
-                && (await tender.Cast.Tenderee.Client.DepositReport(tender.Id, DemoTenderContext.Lot)).Standings is var all && all.All(one => one.State == DepositState.Valid) && all.Any(one => one.Guarantee is not null),
+                && (await tender.Cast.Tenderee.Client.DepositReport(tender.Id, DemoTenderContext.Lot)).Standings
+                    is var all
+                && all.All(one => one.State == DepositState.Valid)
+                && all.Any(one => one.Guarantee is not null),
             "the guarantee to be verified");
-        await tender.Story.Step("开标后自动核验电子保函：签名、受益人、金额和有效期都符合。保费多少，中心不问。", "The guarantee's signature, beneficiary, amount and period are verified at the opening. The bidder need not disclose its fee.");
+        await tender.Story.Step(
+            "开标后自动核验电子保函：签名、受益人、金额和有效期都符合。保费多少，中心不问。",
+            "The guarantee's signature, beneficiary, amount and period are verified at the opening. The bidder need not disclose its fee.");
     }
 
     /// <summary>Refunds all deposits with interest after the contract is signed. One refund bounces and is sent again.</summary>
@@ -119,7 +128,9 @@ internal sealed class DemoDeposits(DemoTenderContext tender)
             throw new DemoFailedException("the tender has not recorded the deposit refunds");
         }
 
-        await narrator.Step("一笔因账户销户被银行退回，重新在管，改付新账户后到账；全部退清后，项目自动登记退还。", "The bank returns one refund because the account is closed, so it is held and then paid to a new account. After the last payment, the tender records the refund automatically.");
+        await narrator.Step(
+            "一笔因账户销户被银行退回，重新在管，改付新账户后到账；全部退清后，项目自动登记退还。",
+            "The bank returns one refund because the account is closed, so it is held and then paid to a new account. After the last payment, the tender records the refund automatically.");
     }
 
     /// <summary>

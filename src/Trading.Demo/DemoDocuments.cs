@@ -85,7 +85,9 @@ internal static class DemoDocuments
         }.WithSafeguards();
         return documents with
         {
-            FairReview = new FairReview(FairResult.Passed, "测试招标人法规科", FairCompetitionRulePack.Current.Review, BeijingDay.Of(now), FairReview.DigestOf(documents)),
+            FairReview = new FairReview(
+                FairResult.Passed, "测试招标人法规科", FairCompetitionRulePack.Current.Review, BeijingDay.Of(now),
+                FairReview.DigestOf(documents)),
         };
     }
 

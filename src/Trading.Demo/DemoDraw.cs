@@ -21,7 +21,9 @@ internal sealed class DemoDraw(DemoTenderContext tender, string draw)
         var person = PersonOf(tender.Cast, number);
         var secret = _secrets[number] = DrawSecret.Make(draw, number, OtherCertificates(tender.Cast, number), tender.Entropy);
         return tender.Send(person, new CommitDraw(
-            DemoTenderContext.Lot, person.Identity.Sign(secret.Commit(DrawParties.DrawRoleOf(person.Client.Role!.Value), tender.Now)), person.Certificate.ToPem(),
+            DemoTenderContext.Lot,
+            person.Identity.Sign(secret.Commit(DrawParties.DrawRoleOf(person.Client.Role!.Value), tender.Now)),
+            person.Certificate.ToPem(),
             person.Encryption.ToPem()));
     }
 
@@ -34,7 +36,9 @@ internal sealed class DemoDraw(DemoTenderContext tender, string draw)
     public static async Task RunAllRounds(DemoTenderContext tender, string draw, Func<DemoPerson, DrawCommand, Task> send)
     {
         var people = Enumerable.Range(1, Parties).ToDictionary(number => number, number => PersonOf(tender.Cast, number));
-        var secrets = people.Keys.ToDictionary(number => number, number => DrawSecret.Make(draw, number, OtherCertificates(tender.Cast, number), tender.Entropy));
+        var secrets = people.Keys.ToDictionary(
+            number => number,
+            number => DrawSecret.Make(draw, number, OtherCertificates(tender.Cast, number), tender.Entropy));
         foreach (var (number, person) in people)
         {
             await send(person, new CommitSecret(

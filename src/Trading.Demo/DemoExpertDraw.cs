@@ -49,7 +49,8 @@ internal sealed class DemoExpertDraw(DemoTenderContext tender, DemoSchedule sche
         await DemoDraw.RunAllRounds(tender, Id.Value, (person, step) => person.Client.Execute(Id, step));
         await DemoTenderContext.WaitUntil(async () => (await GetDraw()).Stage == DrawStage.Sealed, "the list to be sealed");
         var room = await GetDraw();
-        if (DrawCore.Draw(DrawRecord.Parse(room.Record!), [.. room.Parties.Select(party => party.Reveal!.Value)]) != new DrawOutcome(room.Indices, room.Reserves))
+        if (DrawCore.Draw(DrawRecord.Parse(room.Record!), [.. room.Parties.Select(party => party.Reveal!.Value)])
+            != new DrawOutcome(room.Indices, room.Reserves))
         {
             throw new DemoFailedException("the drawn positions cannot be reproduced from the draw record");
         }
@@ -92,7 +93,10 @@ internal sealed class DemoExpertDraw(DemoTenderContext tender, DemoSchedule sche
     {
         var narrator = tender.Story;
         var (passed, waiting) = await DemoVerification.VerifyArchive(
-            narrator, () => tender.Cast.Auditor.Client.DrawRecord(Id, "核验抽取（测试）"), printChecks: true, record => record is ExpertDrawArchive { IsUnsealed: true });
+            narrator,
+            () => tender.Cast.Auditor.Client.DrawRecord(Id, "核验抽取（测试）"),
+            printChecks: true,
+            record => record is ExpertDrawArchive { IsUnsealed: true });
         if (waiting > 0)
         {
             throw new DemoFailedException($"{waiting} checks of the draw are still pending");

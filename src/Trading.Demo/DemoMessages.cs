@@ -46,7 +46,10 @@ internal static partial class DemoMessages
         // only message that an unconfirmed address receives.
         while (!messages.Exists(message => message.Template is "awarded" or "code"))
         {
-            await Task.Delay(Stopwatch.GetElapsedTime(began) < MessageTimeout ? 250 : throw new DemoFailedException($"{bidder.Name} was not notified of the award."));
+            await Task.Delay(
+                Stopwatch.GetElapsedTime(began) < MessageTimeout
+                    ? 250
+                    : throw new DemoFailedException($"{bidder.Name} was not notified of the award."));
             messages = await Read(browser);
         }
 
@@ -56,7 +59,12 @@ internal static partial class DemoMessages
     }
 
     private static async Task<List<(string Template, string Subject)>> Read(HttpClient browser) =>
-        [.. Message().Matches(await browser.GetStringAsync(Page)).Reverse().Select(found => (found.Groups[1].Value, WebUtility.HtmlDecode(found.Groups[2].Value)))];
+        [
+            .. Message()
+                .Matches(await browser.GetStringAsync(Page))
+                .Reverse()
+                .Select(found => (found.Groups[1].Value, WebUtility.HtmlDecode(found.Groups[2].Value)))
+        ];
 
     private static async Task<HttpClient> Open(DemoTenderContext tender, DemoPerson person)
     {

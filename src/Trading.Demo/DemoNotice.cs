@@ -52,7 +52,9 @@ internal static class DemoNotice
     {
         var (centre, tenderee) = (tender.Cast.Organisation, tender.Cast.Tenderee);
         await tender.Send(centre, new PublishTender(
-            documents, DemoTenderContext.SignedBy(Policy(tender, documents.Lots[0].IsBlind == true, documents), centre, tenderee), DemoTenderContext.SignedBy(Schedule(tender, documents, times, 1, null), centre, tenderee),
+            documents,
+            DemoTenderContext.SignedBy(Policy(tender, documents.Lots[0].IsBlind == true, documents), centre, tenderee),
+            DemoTenderContext.SignedBy(Schedule(tender, documents, times, 1, null), centre, tenderee),
             DemoTenderContext.Pem(centre.Certificate, tenderee.Certificate, await centre.Client.Centre())));
         await tenderee.Client.SealDocuments(tender.Id);
     }
@@ -102,7 +104,8 @@ internal static class DemoNotice
             number, role, custodians[number - 1].Party.Value, custodians[number - 1].Name,
             [.. custodians[number - 1].Encryption.Der], [.. custodians[number - 1].Certificate.Der]);
         return new PolicyRecord(
-            tender.Id.Value, [.. documents?.Lots.Select(terms => terms.Lot.Value) ?? [DemoTenderContext.Lot.Value]], isBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
+            tender.Id.Value, [.. documents?.Lots.Select(terms => terms.Lot.Value) ?? [DemoTenderContext.Lot.Value]],
+            isBlind ? ["summary", "technical", "all"] : ["summary", "all"], new Threshold(2, 3),
             [Of(1, CustodianRole.Tenderee), Of(2, CustodianRole.Centre), Of(3, CustodianRole.Notary)], Escrow: false,
             [Remedy.SecondKey, Remedy.SealRecord, Remedy.PlaintextCopy, Remedy.ExtendOnce], "任何人可以在线观看开标。");
     }

@@ -61,7 +61,10 @@ internal static class DemoOpening
     {
         var cast = tender.Cast;
         DemoPerson[] custodians = [cast.Custodians[0], cast.Custodians[2]];
-        await DemoTenderContext.WaitUntil(async () => await cast.Custodians[0].Client.FindTask(tender.Id, tender.CurrentLot, "sign_live_set") is not null, "the platform to close the bidding");
+        await DemoTenderContext.WaitUntil(
+            async () =>
+                await cast.Custodians[0].Client.FindTask(tender.Id, tender.CurrentLot, "sign_live_set") is not null,
+            "the platform to close the bidding");
         await Each(custodians, c => c.Client.SignLiveSet(tender.Id, tender.CurrentLot));
         await cast.Organisation.Client.BeginOpening(tender.Id, tender.CurrentLot, cast.Attestation.Encryption, cast.Supervisor.Encryption);
         await Each(suppliers, one => one.Client.Release(tender.Id, tender.CurrentLot, one.Locks[0].Key));

@@ -46,7 +46,9 @@ internal static class DemoScenario
         await DemoOfficialDocuments.Save(tender, Path.Combine(data, "issued"));
         var records = Path.GetFullPath(Path.Combine(data, "records"));
         narrator.PrintLine(Path.Combine(records, $"{tender.Id}.zip"));
-        foreach (var other in new[] { "draws", "auctions", "selections" }.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(records, folder)).Order(StringComparer.Ordinal)))
+        foreach (var other in new[] { "draws", "auctions", "selections" }
+            .SelectMany(folder =>
+                Directory.EnumerateFiles(Path.Combine(records, folder)).Order(StringComparer.Ordinal)))
         {
             narrator.PrintLine(other);
         }

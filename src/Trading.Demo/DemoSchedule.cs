@@ -54,14 +54,17 @@ internal sealed record DemoSchedule(
 
         if (!DemoCalendar.Days.Covers(day) || !DemoCalendar.Days.Covers(day.AddDays(MaxDemoDays)))
         {
-            throw new InvalidOperationException($"The demo cannot start on {day:yyyy-MM-dd}: the working calendar covers only the years up to {WorkingCalendar.LastYear}.");
+            throw new InvalidOperationException(
+                $"The demo cannot start on {day:yyyy-MM-dd}: the working calendar covers only the years up to {WorkingCalendar.LastYear}.");
         }
 
         var start = DemoCalendar.At(day, Morning);
         var registration = NextWorkingTime(start, Morning);
         var saleFrom = registration.AddHours(1);
         var saleTo = DemoCalendar.First(
-            saleFrom.AddDays(SaleDays), TimeSpan.FromHours(17), at => DemoCalendar.IsWorkingDay(at) && DemoCalendar.MeetsTimeLimit(RuleIds.DocumentSale, saleFrom, at));
+            saleFrom.AddDays(SaleDays),
+            TimeSpan.FromHours(17),
+            at => DemoCalendar.IsWorkingDay(at) && DemoCalendar.MeetsTimeLimit(RuleIds.DocumentSale, saleFrom, at));
         var firstBid = saleFrom.AddDays(2).AddHours(4);
         var amendment = NextWorkingTime(firstBid, TimeSpan.FromHours(10));
         var deadline = DemoCalendar.First(saleTo, new TimeSpan(9, 30, 0), at =>
@@ -82,7 +85,11 @@ internal sealed record DemoSchedule(
             Evaluation: deadline.AddHours(4.5),
             publicity, publicityEnds, complaint, ruling, award, listingFrom,
             ListingTo: DemoCalendar.First(
-                listingFrom, TimeSpan.FromHours(16), at => DemoCalendar.IsWorkingDay(at) && Auctions.CheckTimeLimits(award, listingFrom, at, DemoCalendar.Days) is null));
+                listingFrom,
+                TimeSpan.FromHours(16),
+                at =>
+                    DemoCalendar.IsWorkingDay(at)
+                    && Auctions.CheckTimeLimits(award, listingFrom, at, DemoCalendar.Days) is null));
     }
 
     private static DateTimeOffset NextWorkingTime(DateTimeOffset from, TimeSpan hour) => DemoCalendar.First(from, hour, DemoCalendar.IsWorkingDay);

@@ -103,7 +103,9 @@ internal static class ApiEndpointCatalog
         SettingsEndpoint<SettingsCommand.PutUpNotice>("发布系统公告", "Publishes a notice on every page for a given period."),
         SettingsEndpoint<SettingsCommand.TakeDownNotice>("撤下系统公告", "Removes a system notice early."),
         SettingsEndpoint<SettingsCommand.ChangeContact>("更改联系方式", "Changes telephone, business hours and address on every page."),
-        Get("calendars", "/api/calendars", RoleAccessRule.Anybody, "放假安排与工作日历", "Every year whose notice of holidays is known, and notices that wait to be confirmed.",
+        Get(
+            "calendars", "/api/calendars", RoleAccessRule.Anybody, "放假安排与工作日历",
+            "Every year whose notice of holidays is known, and notices that wait to be confirmed.",
             Use<CalendarsApi>(api => api.View)) with { Answer = typeof(CalendarsView) },
         Get("law", "/api/law", RoleAccessRule.Anybody, "时限与限额",
             "Lists all revisions of the rule packs of statutory time limits and thresholds, with the centre's settings applied.",
@@ -113,7 +115,8 @@ internal static class ApiEndpointCatalog
             Use<RulePackApi>(api => api.CalculateTimeLimit))
             with { Answer = typeof(ClockAnswer), Query = RulePackApi.QueryParameters },
         CalendarEndpoint<CalendarCommand.EnterHolidays>(CalendarRules.EnteringRole, "录入放假安排", "Enters a notice of holidays with its original."),
-        CalendarEndpoint<CalendarCommand.ConfirmHolidays>(CalendarRules.ConfirmingRole, "复核放假安排", "Confirms a notice of holidays: it is in force from then on."),
+        CalendarEndpoint<CalendarCommand.ConfirmHolidays>(
+            CalendarRules.ConfirmingRole, "复核放假安排", "Confirms a notice of holidays: it is in force from then on."),
         CalendarEndpoint<CalendarCommand.ReturnHolidays>(CalendarRules.ConfirmingRole, "退回放假安排",
             "Returns a holiday notice for correction because it differs from the original."),
         Get("house", "/api/house", RoleAccessRule.Of(Role.SystemAdministrator), "运行状态详情",
@@ -285,7 +288,9 @@ internal static class ApiEndpointCatalog
             "Returns the supervision dashboard: openings, warnings and running tenders, from public data.",
             Use<SupervisionApi>(api => api.GetDashboard)) with { Answer = typeof(SupervisionView) },
 
-        Get("stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", SuspensionNoticeApi.Readers, "暂停通知书", "Returns a written suspension notice to its addressees.",
+        Get(
+            "stop_notice", "/api/tenders/{tender}/stops/{stop}/notice", SuspensionNoticeApi.Readers, "暂停通知书",
+            "Returns a written suspension notice to its addressees.",
             Use<SuspensionNoticeApi>(api => api.Notice)) with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },
 
         .. TenderEndpoints.All,
@@ -315,11 +320,15 @@ internal static class ApiEndpointCatalog
         // ---- Public log
         Get("log_key", "/api/log/key", RoleAccessRule.Anybody, "日志公钥", "The log's public key.",
             Use<TransparencyLogApi>(api => api.Key)) with { IsTimeCritical = true, MediaType = "text/plain" },
-        Get("log_keys", "/api/log/keys", RoleAccessRule.Anybody, "日志历任公钥", "Lists all log keys, current first; verify each checkpoint with the key of its time.",
+        Get(
+            "log_keys", "/api/log/keys", RoleAccessRule.Anybody, "日志历任公钥",
+            "Lists all log keys, current first; verify each checkpoint with the key of its time.",
             Use<TransparencyLogApi>(api => api.Keys)) with { IsTimeCritical = true, MediaType = "text/plain" },
         Get("log_stamps", "/api/log/stamps", RoleAccessRule.Anybody, "日志时间戳", "Lists timestamped checkpoints and whether a timestamp authority is responding.",
             Use<TransparencyLogApi>(api => api.Timestamps)) with { Answer = typeof(StampBook) },
-        Get("revocations", "/api/revocations", RoleAccessRule.Anybody, "证书吊销列表", "Lists every certificate revocation list used here, and the URLs that are failing.",
+        Get(
+            "revocations", "/api/revocations", RoleAccessRule.Anybody, "证书吊销列表",
+            "Lists every certificate revocation list used here, and the URLs that are failing.",
             Use<TransparencyLogApi>(api => api.Revocations)) with { Answer = typeof(RevocationBook) },
         Get("checkpoint", "/api/log/checkpoint", RoleAccessRule.Anybody, "日志检查点", "The newest signed checkpoint.",
             Use<TransparencyLogApi>(api => api.Checkpoint))
@@ -346,7 +355,9 @@ internal static class ApiEndpointCatalog
             "The restricted archive, for supervisor and auditor.", Use<ArchiveApi>(api => api.Restricted)) with { MediaType = "application/zip" },
 
         // ---- Operations and health
-        Get("health", "/api/health", RoleAccessRule.Anybody, "运行状态", "Returns the health of the disk, stores, log, clock and read models; 503 if the centre is unavailable.",
+        Get(
+            "health", "/api/health", RoleAccessRule.Anybody, "运行状态",
+            "Returns the health of the disk, stores, log, clock and read models; 503 if the centre is unavailable.",
             Use<HealthApi>(api => api.Health))
             with { Answer = typeof(Health), AnswersUnavailable = true },
     ];

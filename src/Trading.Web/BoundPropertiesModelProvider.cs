@@ -24,7 +24,8 @@ internal sealed class BoundPropertiesModelProvider(IPageApplicationModelPartsPro
     }
 
     public PagePropertyModel CreatePropertyModel(PropertyInfo propertyInfo) =>
-        propertyInfo.GetCustomAttributes(inherit: true) is var attributes && attributes.Any(attribute => attribute is IBindingSourceMetadata or IModelNameProvider)
+        propertyInfo.GetCustomAttributes(inherit: true) is var attributes
+        && attributes.Any(attribute => attribute is IBindingSourceMetadata or IModelNameProvider)
             ? framework.CreatePropertyModel(propertyInfo)
             : new PagePropertyModel(propertyInfo, attributes);
 

@@ -185,7 +185,11 @@ public static class CentreHostBuilder
         configuration.GetSection(CentreOptions.Section).Get<CentreOptions>() ?? new CentreOptions();
 
     private static WebApplication Build(
-        string[] args, Func<CentreOptions, TimeProvider> clock, Action<WebApplicationBuilder>? adjust = null, bool? isJoined = null, Action<WebApplication>? made = null)
+        string[] args,
+        Func<CentreOptions, TimeProvider> clock,
+        Action<WebApplicationBuilder>? adjust = null,
+        bool? isJoined = null,
+        Action<WebApplication>? made = null)
     {
         var builder = CreateBuilder(args);
         builder.Services.AddSingleton<Entropy>(_ => BufferedRandomBytes.Fill);
@@ -285,17 +289,23 @@ public static class CentreHostBuilder
         Law = configuration.GetSection("Law").Get<LawOptions>() ?? new LawOptions(),
     };
 
-    private static WebhookOptions WebhooksOf(IConfiguration configuration) => configuration.GetSection(WebhookOptions.Section).Get<WebhookOptions>() ?? new WebhookOptions();
+    private static WebhookOptions WebhooksOf(IConfiguration configuration) =>
+        configuration.GetSection(WebhookOptions.Section).Get<WebhookOptions>() ?? new WebhookOptions();
 
-    private static DossierOptions DossiersOf(IConfiguration configuration) => configuration.GetSection(DossierOptions.Section).Get<DossierOptions>() ?? new DossierOptions();
+    private static DossierOptions DossiersOf(IConfiguration configuration) =>
+        configuration.GetSection(DossierOptions.Section).Get<DossierOptions>() ?? new DossierOptions();
 
-    private static AlertOptions AlertsOf(IConfiguration configuration) => configuration.GetSection(AlertOptions.Section).Get<AlertOptions>() ?? new AlertOptions();
+    private static AlertOptions AlertsOf(IConfiguration configuration) =>
+        configuration.GetSection(AlertOptions.Section).Get<AlertOptions>() ?? new AlertOptions();
 
-    private static RecordingOptions RecordingsOf(IConfiguration configuration) => configuration.GetSection(RecordingOptions.Section).Get<RecordingOptions>() ?? new RecordingOptions();
+    private static RecordingOptions RecordingsOf(IConfiguration configuration) =>
+        configuration.GetSection(RecordingOptions.Section).Get<RecordingOptions>() ?? new RecordingOptions();
 
-    private static MessageOptions MessagesOf(IConfiguration configuration) => configuration.GetSection(MessageOptions.Section).Get<MessageOptions>() ?? new MessageOptions();
+    private static MessageOptions MessagesOf(IConfiguration configuration) =>
+        configuration.GetSection(MessageOptions.Section).Get<MessageOptions>() ?? new MessageOptions();
 
-    private static ExchangeOptions ExchangeOf(IConfiguration configuration) => configuration.GetSection(ExchangeOptions.Section).Get<ExchangeOptions>() ?? new ExchangeOptions();
+    private static ExchangeOptions ExchangeOf(IConfiguration configuration) =>
+        configuration.GetSection(ExchangeOptions.Section).Get<ExchangeOptions>() ?? new ExchangeOptions();
 
     /// <summary>
     /// Builds the details that identify the centre when it reports data to other platforms. If the administrative
@@ -321,7 +331,8 @@ public static class CentreHostBuilder
         silo = silo with { Keys = CentreKeys.FingerprintOf(options) };
         builder.Services.AddTradingSilo(silo);
         builder.AddTradingTelemetry(TelemetryOf(configuration));
-        builder.Services.AddSingleton(node => CollectEffectiveSettings(configuration, options, sessions, limits, silo).With(CreditSection, node.GetRequiredService<CreditConnectorOptions>(), new CreditConnectorOptions()));
+        builder.Services.AddSingleton(node => CollectEffectiveSettings(configuration, options, sessions, limits, silo)
+            .With(CreditSection, node.GetRequiredService<CreditConnectorOptions>(), new CreditConnectorOptions()));
         builder.Services.AddKeyedSingleton<ISm2PrivateKey>(SiloSetup.LogKey, keys.LogKey);
         builder.AddOrleansGrains(hasSharedDatabase: silo.Database is not null);
         builder.Services.AddArchives(node => new ArchiveOptions(
@@ -332,7 +343,12 @@ public static class CentreHostBuilder
         });
         builder.Services.AddRevocations(_ => keys.TestCa is { } ca && !silo.Revocations.HasSources()
             ? new TestRevocationSources(ca, options.KeyFolder, keys.Issuers, time) : new ConfiguredRevocationSources(silo.Revocations, keys.Issuers));
-        builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill) { Successors = keys.Successors, Issuers = keys.Issuers, AllowTestOnly = keys.AllowTestOnly });
+        builder.Services.AddOpenings(new OpeningOptions(keys.Signer, RandomNumberGenerator.Fill)
+        {
+            Successors = keys.Successors,
+            Issuers = keys.Issuers,
+            AllowTestOnly = keys.AllowTestOnly
+        });
         builder.Services.AddOutages(keys.Signer);
         if (options.ProbeOrigin)
         {
@@ -388,7 +404,8 @@ public static class CentreHostBuilder
             .AddSingleton<EntryAlertWorkflow>()
             .AddSingleton<IEntryAlertService>(provider => provider.GetRequiredService<EntryAlertWorkflow>());
         builder.Services.AddMonitor<ExpertAbsenceMonitor>();
-        builder.Services.AddDeposits().AddSingleton(provider => new GuaranteeLetterVerifier(keys.Issuers, keys.AllowTestOnly, provider.GetRequiredService<ICertificateRevocations>()));
+        builder.Services.AddDeposits().AddSingleton(provider => new GuaranteeLetterVerifier(
+            keys.Issuers, keys.AllowTestOnly, provider.GetRequiredService<ICertificateRevocations>()));
         builder.Services.AddRemoteEvaluation().AddGuestOutbox(RemoteEvaluationOptions.Of(configuration).ReadPartners(options.Origin), keys.Signer);
         builder.Services.AddTradingRooms();
         builder.Services.AddGrainPreloading();
@@ -396,7 +413,12 @@ public static class CentreHostBuilder
 
     /// <summary>Collects the effective settings for the system administrator's page.</summary>
     private static EffectiveSettings CollectEffectiveSettings(
-        IConfiguration configuration, CentreOptions centre, SessionLimits sessions, ApiLimits limits, SiloOptions silo) => AdditionalCentreOptions.Entries(configuration).Aggregate(
+        IConfiguration configuration,
+        CentreOptions centre,
+        SessionLimits sessions,
+        ApiLimits limits,
+        SiloOptions silo) =>
+        AdditionalCentreOptions.Entries(configuration).Aggregate(
         new EffectiveSettings(configuration)
             .With(CentreOptions.Section, centre, new CentreOptions())
             .With(CentreOptions.Section, configuration.GetSection(PagesOptions.Section).Get<PagesOptions>() ?? new(), new PagesOptions())
@@ -423,7 +445,10 @@ public static class CentreHostBuilder
             .With(RecordingOptions.Section, RecordingsOf(configuration), new RecordingOptions())
             .With(WebhookOptions.Section, WebhooksOf(configuration), new WebhookOptions())
             .With(MessageOptions.Section, MessagesOf(configuration), new MessageOptions())
-            .With(Trading.Web.Onsite.Seats.SeatVideoRelayOptions.Section, Trading.Web.Onsite.Seats.SeatVideoRelayOptions.Of(configuration), new Trading.Web.Onsite.Seats.SeatVideoRelayOptions())
+            .With(
+                Trading.Web.Onsite.Seats.SeatVideoRelayOptions.Section,
+                Trading.Web.Onsite.Seats.SeatVideoRelayOptions.Of(configuration),
+                new Trading.Web.Onsite.Seats.SeatVideoRelayOptions())
         .With(TelemetryOptions.Section, TelemetryOf(configuration), new TelemetryOptions()),
         (settings, one) => settings.With($"{AdditionalCentreOptions.Section}:{one.Code}", one.Centre, new AdditionalCentreOptions()));
 

@@ -50,14 +50,23 @@ internal static class FirstStartCommand
     /// </summary>
     private static IEnumerable<(string What, string? Fault)> CheckPrerequisites(CentreOptions options, DateTimeOffset now)
     {
-        yield return ("The test CA is off.", options.TestCa ? "Set Centre:TestCa to false; otherwise test certificates are trusted alongside real ones." : null);
+        yield return (
+            "The test CA is off.",
+            options.TestCa
+                ? "Set Centre:TestCa to false; otherwise test certificates are trusted alongside real ones."
+                : null);
         yield return ("The centre's name and address are set.",
             options.Name == new CentreOptions().Name ? "Set Centre:Name. It is stored permanently in the centre's registration."
-            : options.Origin?.StartsWith("https://", StringComparison.Ordinal) != true ? "Set Centre:Origin to the https address at which people log in." : null);
+            : options.Origin?.StartsWith("https://", StringComparison.Ordinal) != true
+                ? "Set Centre:Origin to the https address at which people log in."
+                : null);
 
         var issuers = Try(() => CentreKeys.ReadIssuers(options.Issuers).ToArray(), out var issuersError) ?? [];
         yield return ("The trusted CAs are configured.",
-            issuersError ?? (issuers.Length == 0 ? "Put their certificates, up to the root, in one folder as .crt files, and set Centre:Issuers to that folder." : null));
+            issuersError
+                ?? (issuers.Length == 0
+                    ? "Put their certificates, up to the root, in one folder as .crt files, and set Centre:Issuers to that folder."
+                    : null));
 
         using var rules = Try(() => new OperatorCreditCodeRules(options), out var rulesError);
         if (rules?.Rules.IsEmpty != true)

@@ -38,10 +38,13 @@ internal static class KeyRotationCommand
             {
                 case DataKeyFlag:
                     DataKeyRotation.Run(stores);
-                    output.WriteLine($"Rotated data.key in {stores.Data}. Copy it to the other nodes and the key backup. Keep the old key too: earlier backups need it.");
+                    output.WriteLine(
+                        $"Rotated data.key in {stores.Data}. Copy it to the other nodes and the key backup. Keep the old key too: earlier backups need it.");
                     break;
                 case LogKeyFlag:
-                    CentreKeys.Rotate(centre, CentreKeys.Log, from, RandomNumberGenerator.Fill, time.GetUtcNow(), (former, next) => LogKeyRotation.Run(stores, former, next));
+                    CentreKeys.Rotate(
+                        centre, CentreKeys.Log, from, RandomNumberGenerator.Fill, time.GetUtcNow(),
+                        (former, next) => LogKeyRotation.Run(stores, former, next));
                     output.WriteLine("Rotated the public log's key. Announce the new key from /api/log/key; /api/log/keys lists the earlier ones.");
                     break;
                 default:

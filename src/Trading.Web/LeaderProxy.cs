@@ -49,7 +49,9 @@ internal sealed class LeaderProxy(IHttpForwarder forwarder, ITransformBuilder tr
         }
 
         var error = await forwarder.SendAsync(http, leader.ToString(), _client, ForwarderConfig, _transformer, leaderChanged);
-        if (error != ForwarderError.None && !http.Response.HasStarted && (leaderChanged.IsCancellationRequested || http.Response.StatusCode >= StatusCodes.Status502BadGateway))
+        if (error != ForwarderError.None
+            && !http.Response.HasStarted
+            && (leaderChanged.IsCancellationRequested || http.Response.StatusCode >= StatusCodes.Status502BadGateway))
         {
             throw new RetryCommandException($"The leader node did not respond at {leader}.", http.GetForwarderErrorFeature()?.Exception);
         }

@@ -20,12 +20,17 @@ internal sealed class PageAccess : IPageAccess
     /// <summary>Public pages, including login and registration.</summary>
     private static readonly string[] PublicPages =
     [
-        "/", "/agencies", "/agencies/{pool}/{party}", "/auctions", "/auctions/{auction}", "/auctions/{auction}/letter", "/calendars", "/outages", "/cards/totals", "/check", "/complaints",
-        "/connector", "/contracts", "/contracts/arrears", "/contracts/{contract}", "/credit", "/demo", "/draws", "/draws/{draw}", "/draws/{draw}/sheet", "/figures", "/help", "/invitation", "/law", "/login", "/logout", "/missing", "/offline", "/onsite",
+        "/", "/agencies", "/agencies/{pool}/{party}", "/auctions", "/auctions/{auction}", "/auctions/{auction}/letter",
+        "/calendars", "/outages", "/cards/totals", "/check", "/complaints",
+        "/connector", "/contracts", "/contracts/arrears", "/contracts/{contract}", "/credit", "/demo", "/draws",
+        "/draws/{draw}", "/draws/{draw}/sheet", "/figures", "/help", "/invitation", "/law", "/login", "/logout",
+        "/missing", "/offline", "/onsite",
         "/self-test",
         "/search", "/start/{door}", "/frameworks", "/frameworks/{framework}", "/frameworks/{framework}/call-offs/{number}",
-        "/demo/auction", "/duties", "/office-scores", "/parties", "/parties/{party}", "/records", "/register", "/register/certificates", "/register/successor", "/results", "/selections",
-        "/selections/{selection}", "/specialties", "/tenders/{tender}", "/tenders/{tender}/documents", "/tenders/{tender}/lots/{lot}/contract", "/tenders/{tender}/lots/{lot}/method",
+        "/demo/auction", "/duties", "/office-scores", "/parties", "/parties/{party}", "/records", "/register",
+        "/register/certificates", "/register/successor", "/results", "/selections",
+        "/selections/{selection}", "/specialties", "/tenders/{tender}", "/tenders/{tender}/documents",
+        "/tenders/{tender}/lots/{lot}/contract", "/tenders/{tender}/lots/{lot}/method",
         "/tenders/{tender}/lots/{lot}/invitation", "/tenders/{tender}/lots/{lot}/shortlist", "/tenders/{tender}/lots/{lot}/consortium",
         "/tenders/{tender}/lots/{lot}/decision", "/plans", "/tenders/{tender}/lots/{lot}/source", "/single-sources", "/tender-papers", "/experts/disqualified",
         "/tenders/{tender}/lots/{lot}/notices", "/tenders/{tender}/lots/{lot}/opening-record", "/tenders/{tender}/lots/{lot}/results",
@@ -91,7 +96,9 @@ internal sealed class PageAccess : IPageAccess
         ["/tenders/{tender}/lots/{lot}/ledger"] = ("/Deposits/Ledger", RoleAccessRule.Of(Role.Finance, Role.Supervisor, Role.Auditor)),
         ["/tenders/{tender}/lots/{lot}/deposit"] = ("/Deposits/Own", RoleAccessRule.Of(Role.Bidder)),
         ["/tenders/{tender}/lots/{lot}/deposits"] = ("/Deposits/Report", DepositReportPolicy.Readers),
-        ["/tenders/{tender}/lots/{lot}/evaluation"] = ("/Evaluations/Index", RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Organisation, Role.Attestation, Role.Supervisor)),
+        ["/tenders/{tender}/lots/{lot}/evaluation"] = (
+            "/Evaluations/Index",
+            RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Organisation, Role.Attestation, Role.Supervisor)),
         ["/tenders/{tender}/lots/{lot}/credit"] = ("/Credit/Index", RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Agency)),
         ["/tenders/{tender}/lots/{lot}/clearing"] = ("/Clearings/Index", RoleAccessRule.Of(Role.Supervisor, Role.Auditor, Role.Expert, Role.Tenderee)),
         ["/tenders/{tender}/lots/{lot}/prices"] = ("/Clearings/Prices", RoleAccessRule.Of(Role.Supervisor, Role.Auditor, Role.Expert, Role.Tenderee)),
@@ -119,7 +126,10 @@ internal sealed class PageAccess : IPageAccess
         ["/tenders/{tender}/sources"] = ("/Origins/Index", Trading.Web.Onsite.Origins.ProvenanceApi.Readers),
         ["/tenders/{tender}/findings"] = ("/Findings/Index", Trading.Web.Onsite.Findings.FindingApi.Staff),
         ["/tenders/{tender}/downloads"] = (
-            "/Tenders/Downloads", RoleAccessRule.Of(Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor, Role.Auditor)),
+            "/Tenders/Downloads",
+            RoleAccessRule.Of(
+                Role.Tenderee, Role.Agency, Role.Reception, Role.Organisation, Role.Attestation, Role.Supervisor,
+                Role.Auditor)),
         ["/tenders/{tender}/stops"] = ("/Stops", RoleAccessRule.Of(Role.Supervisor)),
         ["/tenders/{tender}/lots/{lot}/trouble"] = ("/Trouble", RoleAccessRule.Of(Role.Tenderee, Role.Agency, Role.Bidder, Role.Organisation, Role.Supervisor)),
         ["/complaints/{complaint}"] = ("/Complaints/Case", RoleAccessRule.LoggedIn),

@@ -58,7 +58,8 @@ internal sealed class StandbyNode(string[] args, TimeProvider? time = null, Acti
         var leader = await StandbyCheck.Run(stores);
         if (leader is { Address: null } && options.Join is null)
         {
-            throw new InvalidDataException($"The lease of the leader node {leader.Machine} has no address. Start the leader with Lease:Address, or this node with --join.");
+            throw new InvalidDataException(
+                $"The lease of the leader node {leader.Machine} has no address. Start the leader with Lease:Address, or this node with --join.");
         }
 
         IsLeader = leader is null;

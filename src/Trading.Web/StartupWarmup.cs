@@ -36,5 +36,6 @@ internal static class StartupWarmup
         _ = JsonSerializer.SerializeToElement(new CommandOutcome(null, []), GrainJson.Options);
     });
 
-    private static void RunInBackground(Action work) => _ = Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    private static void RunInBackground(Action work) =>
+        _ = Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }

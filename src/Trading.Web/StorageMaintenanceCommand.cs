@@ -96,7 +96,8 @@ internal static class StorageMaintenanceCommand
             return 1;
         }
 
-        output.WriteLine($"Moved the centre to PostgreSQL. Start it with --database from now on. The old SQLite files in {options.Data} now have the suffix {SqliteToPostgresMigration.Moved}.");
+        output.WriteLine(
+            $"Moved the centre to PostgreSQL. Start it with --database from now on. The old SQLite files in {options.Data} now have the suffix {SqliteToPostgresMigration.Moved}.");
         return 0;
     }
 

@@ -16,12 +16,16 @@ internal sealed class AgencyMarketInbox(SelectionTasksQuery selections, OpenAppe
     [
         .. (await selections.Of(visitor)).Select(ItemOf),
         .. from one in await selections.CountPendingApplications(visitor)
-           select new InboxItem("review_agency", Role.Reception, InboxSubject.OfPool(one.Pool), SelectionTaskLabels.Tasks.Title("review_agency"), $"/agencies?pool={Uri.EscapeDataString(one.Pool)}")
+           select new InboxItem(
+               "review_agency", Role.Reception, InboxSubject.OfPool(one.Pool),
+               SelectionTaskLabels.Tasks.Title("review_agency"), $"/agencies?pool={Uri.EscapeDataString(one.Pool)}")
            {
                Count = one.Count, Sentence = SelectionTaskLabels.Tasks.Sentence("review_agency"), Button = "去审核",
            },
         .. from card in await appeals.Of(visitor)
-           select new InboxItem(card.Party is null ? "decide_appeal" : "decide_agency_appeal", Role.Supervisor, InboxSubject.OfPool(card.Pool), card.Title, card.Address)
+           select new InboxItem(
+               card.Party is null ? "decide_appeal" : "decide_agency_appeal", Role.Supervisor,
+               InboxSubject.OfPool(card.Pool), card.Title, card.Address)
            {
                Part = card.Party?.Value, Detail = card.Party is null ? null : card.Whose, Count = card.Count, Sentence = "由监督部门处理，扣分的人不参与。", Button = "去处理",
            },
@@ -31,7 +35,9 @@ internal sealed class AgencyMarketInbox(SelectionTasksQuery selections, OpenAppe
     {
         var (room, address) = (card.Room, $"/selections/{card.Room.Id}");
         return new InboxItem(
-            card.Command, card.Role, new InboxSubject(InboxSubjectKind.Selection, room.Id.Value, room.Terms.Name, address), SelectionTaskLabels.Tasks.Title(card.Label), address)
+            card.Command, card.Role,
+            new InboxSubject(InboxSubjectKind.Selection, room.Id.Value, room.Terms.Name, address),
+            SelectionTaskLabels.Tasks.Title(card.Label), address)
         {
             Or = card.Command switch
             {

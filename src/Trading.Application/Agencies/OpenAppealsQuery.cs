@@ -38,7 +38,9 @@ internal sealed class OpenAppealsQuery(IGrainFactory grains, IExpertDrawIndex dr
                 from member in (await grains.GetGrain<IAgencyPoolGrain>(pool).View()).Members.Values
                 let count = member.Assessments.Count(one => one.IsAppealOpen)
                 where count > 0
-                select new OpenAppealSummary("机构信用申诉", member.Agency?.Name ?? member.Party.Value, count, $"/agencies/{Uri.EscapeDataString(pool)}/{member.Party}#decide_agency_appeal", pool, member.Party));
+                select new OpenAppealSummary(
+                    "机构信用申诉", member.Agency?.Name ?? member.Party.Value, count,
+                    $"/agencies/{Uri.EscapeDataString(pool)}/{member.Party}#decide_agency_appeal", pool, member.Party));
         }
 
         return found.ToImmutable();

@@ -12,7 +12,12 @@ using Trading.Grains.Tenders;
 namespace Trading.Application.Auctions;
 
 /// <summary>Inbox items of auctions, for applicants, the seller and the centre's staff. The tasks are done in the auction room.</summary>
-internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions, TimeProvider clock, BuyerPaymentDueQuery duties, AuctionDepositService register)
+internal sealed class AuctionInbox(
+    IGrainFactory grains,
+    IAuctionIndex auctions,
+    TimeProvider clock,
+    BuyerPaymentDueQuery duties,
+    AuctionDepositService register)
     : IInboxSource
 {
     /// <summary>
@@ -30,7 +35,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
     private static readonly TimeSpan ForfeitureShownFor = TimeSpan.FromDays(30);
 
     private static readonly InboxBlockReason ListingNotStarted = new("挂牌还没有开始。", "The listing has not begun.");
-    private static readonly InboxBlockReason ConfirmationNotOpen = new("挂牌截止时询问；届时不确认的，不再参加。", "You must confirm when the listing ends, or you can no longer take part.");
+    private static readonly InboxBlockReason ConfirmationNotOpen = new(
+        "挂牌截止时询问；届时不确认的，不再参加。", "You must confirm when the listing ends, or you can no longer take part.");
 
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
@@ -40,7 +46,10 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
             foreach (var id in auctions.Recent.Where(room => actor.Serves(room.Centre) && MayConcern(room, actor, now)).Select(room => room.Id))
             {
                 var grain = grains.GetGrain<IAuctionGrain>(id.Value);
-                if (await grain.Dossier() is not { } auction || (actor.Role == Role.Bidder && auction.BidderOf(actor.Party) is null && !auction.InvitationsOf(actor.Party, now).Any()))
+                if (await grain.Dossier() is not { } auction
+                    || (actor.Role == Role.Bidder
+                        && auction.BidderOf(actor.Party) is null
+                        && !auction.InvitationsOf(actor.Party, now).Any()))
                 {
                     continue;
                 }
@@ -273,7 +282,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
             select item with { Part = number, Address = item.Address + number, Detail = hearing.Reason };
 
         public InboxItem Item(string command, string title) => new(
-            command, Actor.Role, InboxSubject.OfAuction(Room.Id.Value, Room.Terms.Asset.Name), title, $"/auctions/{Room.Id}#{$"{command}-{Actor.Role}".ToLowerInvariant()}")
+            command, Actor.Role, InboxSubject.OfAuction(Room.Id.Value, Room.Terms.Asset.Name), title,
+            $"/auctions/{Room.Id}#{$"{command}-{Actor.Role}".ToLowerInvariant()}")
         {
             Button = "进入大厅",
         };
@@ -326,7 +336,8 @@ internal sealed class AuctionInbox(IGrainFactory grains, IAuctionIndex auctions,
             return item with
             {
                 Part = number, TitleWord = number, Address = item.Address + number, Or = ["turn_away_bidder"], Due = Room.Moments.Quiet,
-                Wait = bidder.AwaitsPartners ? InboxBlockReason.Of(AuctionRefusal.JointBidUnconfirmed) : HasPaid(bidder) ? null : InboxBlockReason.Of(AuctionRefusal.DepositMissing),
+                Wait = bidder.AwaitsPartners ? InboxBlockReason.Of(AuctionRefusal.JointBidUnconfirmed)
+                    : HasPaid(bidder) ? null : InboxBlockReason.Of(AuctionRefusal.DepositMissing),
             };
         }
 

@@ -41,5 +41,9 @@ public sealed class OfferRefusalTracker
 
     /// <summary>Returns an auction's refusal patterns, most frequent first.</summary>
     public ImmutableArray<OfferRefusalSummary> Of(AuctionId auction) =>
-        [.. _auctions.TryGetValue(auction, out var patterns) ? patterns.Values.OrderByDescending(one => one.Count).ThenBy(one => one.First) : Enumerable.Empty<OfferRefusalSummary>()];
+        [
+            .. _auctions.TryGetValue(auction, out var patterns)
+                ? patterns.Values.OrderByDescending(one => one.Count).ThenBy(one => one.First)
+                : Enumerable.Empty<OfferRefusalSummary>()
+        ];
 }

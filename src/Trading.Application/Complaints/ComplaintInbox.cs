@@ -10,7 +10,10 @@ internal sealed class ComplaintInbox(UserComplaintsQuery complaints) : IInboxSou
 {
     /// <summary>Commands in priority order. The first available one is the case's next step.</summary>
     private static readonly string[] Steps =
-        ["accept_complaint", "join_complaint", "correct_complaint", "carry_out_ruling", "reply_to_complaint", "end_examination", "issue_ruling", "serve_ruling", "publish_ruling"];
+        [
+            "accept_complaint", "join_complaint", "correct_complaint", "carry_out_ruling", "reply_to_complaint",
+            "end_examination", "issue_ruling", "serve_ruling", "publish_ruling"
+        ];
 
     /// <summary>Picks the next step from the available commands, of which there must be at least one.</summary>
     public static string NextStep(ImmutableArray<string> available, bool needsCopies) =>

@@ -17,6 +17,8 @@ internal sealed class UserComplaintsQuery(IComplaintIndex complaints) : IPageQue
     [
         .. visitor.Roles.SelectMany(role => complaints.ActiveFor(visitor.As(role)).Select(row => (Role: role, Row: row)))
             .OrderByDescending(one => one.Row.IsWaiting).ThenByDescending(one => one.Row.Acts.Length).DistinctBy(one => one.Row.Id)
-            .OrderByDescending(one => one.Row.IsWaiting).ThenBy(one => one.Row.Next?.Due.At ?? DateTimeOffset.MaxValue).ThenByDescending(one => one.Row.ChangedAt),
+            .OrderByDescending(one => one.Row.IsWaiting)
+            .ThenBy(one => one.Row.Next?.Due.At ?? DateTimeOffset.MaxValue)
+            .ThenByDescending(one => one.Row.ChangedAt),
     ];
 }

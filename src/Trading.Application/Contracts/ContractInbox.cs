@@ -38,7 +38,8 @@ internal sealed class ContractInbox(UserContractsQuery contracts) : IInboxSource
     /// </summary>
     private static IEnumerable<InboxItem> RemindersOf(UserContract own) => (own.Role, own.Contract) switch
     {
-        (Role.Bidder, { Basis.WinnerPays: true, Ended: null, Holds.IsEmpty: true } sale) when sale.SignedOn is null || sale.Payables.Any(one => one.Open.Fen > 0) =>
+        (Role.Bidder, { Basis.WinnerPays: true, Ended: null, Holds.IsEmpty: true } sale)
+            when sale.SignedOn is null || sale.Payables.Any(one => one.Open.Fen > 0) =>
         [
             ItemOf(own, new ContractTask("pay_price", null, null, sale.Payables.Where(one => one.Open.Fen > 0).Min(one => (DateOnly?)one.Since), null)) with
             {
@@ -55,7 +56,9 @@ internal sealed class ContractInbox(UserContractsQuery contracts) : IInboxSource
     {
         var address = $"/contracts/{own.Contract.Id}";
         return new InboxItem(
-            task.Command, own.Role, new InboxSubject(InboxSubjectKind.Contract, own.Contract.Id.Value, own.Contract.Basis.Name, address), TitleOf(task.Command), address)
+            task.Command, own.Role,
+            new InboxSubject(InboxSubjectKind.Contract, own.Contract.Id.Value, own.Contract.Basis.Name, address),
+            TitleOf(task.Command), address)
         {
             Part = task.Number?.ToString(CultureInfo.InvariantCulture),
             Or = task.Command == "sign_paper" ? ["withdraw_paper"] : [],

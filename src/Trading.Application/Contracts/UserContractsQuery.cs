@@ -17,7 +17,8 @@ internal sealed class UserContractsQuery(IContractIndex contracts, IGrainFactory
     public async Task<ImmutableArray<UserContract>> Of(CurrentUser visitor)
     {
         var found = ImmutableArray.CreateBuilder<UserContract>();
-        foreach (var role in visitor.Roles.Where(role => role is Role.Tenderee or Role.Agency or Role.Bidder or Role.Expert or Role.Attestation or Role.Supervisor))
+        foreach (var role in visitor.Roles.Where(role =>
+            role is Role.Tenderee or Role.Agency or Role.Bidder or Role.Expert or Role.Attestation or Role.Supervisor))
         {
             foreach (var contract in contracts.ActiveAt(clock.GetUtcNow()).Where(one => MayConcern(one, visitor, role)))
             {

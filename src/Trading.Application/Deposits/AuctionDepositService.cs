@@ -25,13 +25,16 @@ public sealed class AuctionDepositService(IGrainFactory grains, CommandSender se
             ? contract.Creditable(needed) : Money.Zero;
 
     public async Task<DepositReconciliation> Compare(string auction) => new(
-        await GetDepositGrain(auction).All(), await GetDepositGrain(auction).ManualRefunds(), await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(auction)).View());
+        await GetDepositGrain(auction).All(),
+        await GetDepositGrain(auction).ManualRefunds(),
+        await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(auction)).View());
 
     /// <summary>
     /// Returns the ids of an auction ledger's payments that were settled by hand. The result is always empty for the
     /// ledger of a tender lot.
     /// </summary>
-    public async Task<ImmutableArray<string>> ManuallySettledPayments(LedgerView ledger) => ledger.Auction is { } auction ? (await Compare(auction)).Settled : [];
+    public async Task<ImmutableArray<string>> ManuallySettledPayments(LedgerView ledger) =>
+        ledger.Auction is { } auction ? (await Compare(auction)).Settled : [];
 
     /// <summary>
     /// Sends the commands that bring the auction's deposit register up to date. Received payments and refunds are

@@ -101,10 +101,13 @@ internal sealed class DepositInbox(
             foreach (var lot in tender.LotsInOrder.Where(lot => lot is { Terms.Bond.Fen: > 0, Validity.Requests.IsEmpty: false }))
             {
                 if (await deposits.OwnBond(tender.Id, lot.Id, bidder) is { } bond
-                    && (await deposits.Ledger(tender.Id, lot.Id).Of(bidder)).Standing?.Guarantee is { } guarantee && LotDeposits.NeedsExtension(bond, guarantee))
+                    && (await deposits.Ledger(tender.Id, lot.Id).Of(bidder)).Standing?.Guarantee is { } guarantee
+                    && LotDeposits.NeedsExtension(bond, guarantee))
                 {
                     found.Add(new InboxItem(
-                        "extend_guarantee", Role.Bidder, InboxSubject.OfTender(tender.Id.Value, tender.Registration!.Name), "保函展期", $"/tenders/{tender.Id}/lots/{lot.Id}/deposit")
+                        "extend_guarantee", Role.Bidder,
+                        InboxSubject.OfTender(tender.Id.Value, tender.Registration!.Name), "保函展期",
+                        $"/tenders/{tender.Id}/lots/{lot.Id}/deposit")
                     {
                         Part = lot.Id.Value, Due = guarantee.Until, Button = "提交展期保函",
                     });

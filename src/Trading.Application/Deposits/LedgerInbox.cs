@@ -77,7 +77,13 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
                 Due = lot.Bonds.Deadline, Sentence = "在“保证金”页面启用中心保证金账户之后，新发布的标段不必再办。",
             },
         ],
-        LedgerPendingStep.Deadline => [WithCommand(item, "import_statement", LedgerPendingStep.Statement) with { Wait = InboxBlockReason.Of(LedgerRefusal.BankFileTooEarly, lot.Bonds.Deadline) }],
+        LedgerPendingStep.Deadline =>
+        [
+            WithCommand(item, "import_statement", LedgerPendingStep.Statement) with
+            {
+                Wait = InboxBlockReason.Of(LedgerRefusal.BankFileTooEarly, lot.Bonds.Deadline)
+            }
+        ],
         LedgerPendingStep.Statement => [WithCommand(item, "import_statement", LedgerPendingStep.Statement)],
         LedgerPendingStep.Refunds when lot.MayDeferRefunds =>
         [
@@ -102,7 +108,9 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
             yield return WithCommand(item, "release_refunds", LedgerPendingStep.Release) with
             {
                 Or = ["drop_refunds"],
-                Wait = prepared.All(batch => actor.Is(batch.By.Certificate) || batch.By.Is(actor.Certificate)) ? InboxBlockReason.Of(LedgerRefusal.BatchOfOwn) : null,
+                Wait = prepared.All(batch => actor.Is(batch.By.Certificate) || batch.By.Is(actor.Certificate))
+                    ? InboxBlockReason.Of(LedgerRefusal.BatchOfOwn)
+                    : null,
             };
         }
 

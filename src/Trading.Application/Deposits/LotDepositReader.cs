@@ -40,5 +40,6 @@ public sealed class LotDepositReader(IGrainFactory grains, ICentreKeys keys)
     }
 
     /// <summary>Returns a company's confirmed basic account (基本账户) on a date, or null.</summary>
-    public async Task<BankAccount?> BasicAccountOf(PartyId party, DateOnly day) => CompanyCredentials.BasicAccountOn(await grains.GetGrain<IPapersGrain>(party.Value).View(), day);
+    public async Task<BankAccount?> BasicAccountOf(PartyId party, DateOnly day) =>
+        CompanyCredentials.BasicAccountOn(await grains.GetGrain<IPapersGrain>(party.Value).View(), day);
 }

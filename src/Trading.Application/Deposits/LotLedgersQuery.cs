@@ -21,7 +21,15 @@ internal enum LedgerPendingStep
 
 /// <summary>A lot with its deposit ledger, shown as one row of the finance department's list of lots.</summary>
 /// <param name="Due">The last day for pending refunds; null if no refund period is running.</param>
-internal sealed record LotLedger(TenderId Tender, string TenderName, LotId Lot, string LotName, LotBonds Bonds, LedgerView Ledger, LedgerPendingStep Waits, DateOnly? Due)
+internal sealed record LotLedger(
+    TenderId Tender,
+    string TenderName,
+    LotId Lot,
+    string LotName,
+    LotBonds Bonds,
+    LedgerView Ledger,
+    LedgerPendingStep Waits,
+    DateOnly? Due)
 {
     /// <summary>
     /// The trading centre that holds the deposits; null for the installation's first (default) centre.

@@ -20,13 +20,20 @@ internal sealed class ExchangeInbox(ReportingCentre centre, IExchangeOutbox outb
         foreach (var actor in visitor.Roles.Where(role => role is Role.Reception or Role.Organisation).Select(visitor.As))
         {
             var view = ExchangeView.Of(centre, outbox, outbox.HasReceiver);
-            foreach (var held in view.Destinations.Where(one => view.Missing.IsEmpty && one.Name == ExchangeView.National).SelectMany(one => one.Waiting).Where(one => one.Fault is not null))
+            foreach (var held in view.Destinations.Where(one =>
+                view.Missing.IsEmpty && one.Name == ExchangeView.National)
+                .SelectMany(one => one.Waiting)
+                .Where(one => one.Fault is not null))
             {
-                if (held.Subject.KeyOf(TenderGrain.Kind) is { } id && await grains.GetGrain<ITenderGrain>(id).View() is { } tender && actor.Serves(tender.Centre))
+                if (held.Subject.KeyOf(TenderGrain.Kind) is { } id
+                    && await grains.GetGrain<ITenderGrain>(id).View() is { } tender
+                    && actor.Serves(tender.Centre))
                 {
                     found.Add(Item("state_particulars", actor.Role, InboxSubject.OfTender(id, tender.Name), $"/exchange/tenders/{id}"));
                 }
-                else if (held.Subject.KeyOf(AuctionGrain.Kind) is { } key && await grains.GetGrain<IAuctionGrain>(key).View() is { } room && actor.Serves(room.Centre))
+                else if (held.Subject.KeyOf(AuctionGrain.Kind) is { } key
+                    && await grains.GetGrain<IAuctionGrain>(key).View() is { } room
+                    && actor.Serves(room.Centre))
                 {
                     found.Add(Item("state_fields", actor.Role, InboxSubject.OfAuction(key, room.Terms.Asset.Name), $"/exchange/auctions/{key}"));
                 }

@@ -27,7 +27,8 @@ internal sealed class ExpertInbox(IGrainFactory grains, IExpertDrawIndex draws, 
                     from notice in actor.Role == Role.Attestation ? await grain.Disqualified(withUnits: true) : []
                     where notice.Told is null
                     select new InboxItem(
-                        "note_unit_told", actor.Role, InboxSubject.OfPool(pool), "通报推荐单位", FormattableString.Invariant($"/experts/disqualified?pool={pool}&notice={notice.Number}"))
+                        "note_unit_told", actor.Role, InboxSubject.OfPool(pool), "通报推荐单位",
+                        FormattableString.Invariant($"/experts/disqualified?pool={pool}&notice={notice.Number}"))
                     {
                         Part = FormattableString.Invariant($"{notice.Number}"), Detail = notice.Name, Button = "去通报",
                     });
@@ -36,7 +37,8 @@ internal sealed class ExpertInbox(IGrainFactory grains, IExpertDrawIndex draws, 
                     where share.AgreedAt is null && !share.IsOver(now) && !actor.Is(share.OfferedBy)
                     select new InboxItem("agree_to_share", actor.Role, InboxSubject.OfPool(pool), "同意专家共享", address)
                     {
-                        Part = FormattableString.Invariant($"{share.Number}"), Or = ["end_share"], Detail = $"{pool} → {share.To}", Sentence = "由提出的人以外的一人同意之后生效。", Button = "去同意",
+                        Part = FormattableString.Invariant($"{share.Number}"), Or = ["end_share"],
+                        Detail = $"{pool} → {share.To}", Sentence = "由提出的人以外的一人同意之后生效。", Button = "去同意",
                     });
             }
         }

@@ -21,8 +21,11 @@ public sealed class SeatedExpertResolver(IGrainFactory grains, UserDirectory use
         {
             var identity = await grains.GetGrain<IExpertPoolGrain>(entry.LentBy ?? draw!.Terms!.Pool).IdentityOf(entry.Number, entry.Party);
             var known = identity is null ? entry : entry with { Party = identity.Party, Certificate = identity.Certificate };
-            found.Add(await users.View(known.Party, default) is { } view && !HasLogin(view, known.Certificate) && GetLoginCertificates(view, Role.Expert).FirstOrDefault() is var other
-                && other != default ? known with { Certificate = other } : known);
+            found.Add(
+                await users.View(known.Party, default) is { } view
+                    && !HasLogin(view, known.Certificate)
+                    && GetLoginCertificates(view, Role.Expert).FirstOrDefault() is var other
+                    && other != default ? known with { Certificate = other } : known);
         }
 
         return found.ToImmutable();

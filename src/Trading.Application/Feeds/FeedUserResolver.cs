@@ -13,7 +13,9 @@ internal sealed class FeedUserResolver(UserDirectory users, TimeProvider clock) 
 {
     public async Task<FeedUser?> Find(PartyId party, Digest key, CancellationToken cancellation) =>
         await users.View(party, cancellation) is { } view
-        && view.Certificates.FirstOrDefault(one => view.IsPerson(one.Id) && one.IsGoodAt(clock.GetUtcNow()) && view.ActorOf(one.Id, Role.Public).Is(key)) is { } held
+        && view.Certificates.FirstOrDefault(one =>
+            view.IsPerson(one.Id) && one.IsGoodAt(clock.GetUtcNow()) && view.ActorOf(one.Id, Role.Public).Is(key))
+                is { } held
             ? new FeedUser(view.ActorOf(held.Id, Role.Public), [.. held.Roles.Select(role => view.ActorOf(held.Id, role))])
             : null;
 }

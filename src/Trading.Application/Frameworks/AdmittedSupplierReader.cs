@@ -19,7 +19,12 @@ public static class AdmittedSupplierReader
     {
         var lots = tender.Lots.Where(lot => (only is null || lot.Id == only) && lot.Failure is null).ToArray();
         return new Admission(tender.Id, tender.Tenderee, tender.Agency, lots.Any(lot => lot.Shortlist?.Parties is null || !lot.Upheld.IsEmpty) ? []
-            : [.. lots.Select(lot => new ShortlistedLot(lot.Id, lot.Shortlist!.At, [.. lot.Shortlist.Parties!.Value.Select(one => new ShortlistPlace(one.Party, one.Price))]))]);
+            : [
+                .. lots.Select(lot => new ShortlistedLot(
+                    lot.Id,
+                    lot.Shortlist!.At,
+                    [.. lot.Shortlist.Parties!.Value.Select(one => new ShortlistPlace(one.Party, one.Price))]))
+            ]);
     }
 
     /// <summary>
@@ -27,7 +32,13 @@ public static class AdmittedSupplierReader
     /// </summary>
     public static FrameworkTerms WithItemsOf(TenderView tender, FrameworkTerms terms) => terms.Items.IsDefault ? terms : terms with
     {
-        Items = [.. terms.Items.Select(item => tender.Lots.FirstOrDefault(lot => lot.Id == item?.Id) is { } lot ? item with { Name = lot.Name, Ceiling = CeilingOf(tender, lot.Id) } : item)],
+        Items =
+        [
+            .. terms.Items.Select(item =>
+                tender.Lots.FirstOrDefault(lot => lot.Id == item?.Id) is { } lot
+                    ? item with { Name = lot.Name, Ceiling = CeilingOf(tender, lot.Id) }
+                    : item)
+        ],
     };
 
     /// <summary>Returns the unit price ceiling (最高限制单价) from the tender documents.</summary>

@@ -17,7 +17,9 @@ internal sealed class FrameworkInbox(UserFrameworksQuery frameworks) : IInboxSou
                let matter = new InboxSubject(InboxSubjectKind.Framework, id.Value, own.Framework.Terms.Name, $"/frameworks/{id}")
                from duty in own.Duties
                let task = duty.Task
-               select new InboxItem(task.Command, duty.Role, matter, FrameworkLabels.TitleOf(own.Framework, duty, visitor.Id), FrameworkLabels.AddressOf(id, task))
+               select new InboxItem(
+                   task.Command, duty.Role, matter, FrameworkLabels.TitleOf(own.Framework, duty, visitor.Id),
+                   FrameworkLabels.AddressOf(id, task))
                {
                    Part = FormattableString.Invariant($"{task.Supplier}{task.Number ?? 0}"),
                    Detail = task.Number is { } number ? id.ContractOf(number) : task.Supplier?.Value,

@@ -50,7 +50,10 @@ internal static class FrameworkLabels
     /// <summary>Returns a task's title for its form and the dashboard.</summary>
     public static string TitleOf(Framework framework, UserFrameworkTask own, PartyId person) => own.Task.Command switch
     {
-        "apply_to_framework" => own.Task.IsDuty ? "签署框架协议" : framework.Suppliers.GetValueOrDefault(person) is { Admitted: not null, Gone: null } ? "更新产品或者联系方式" : "申请加入",
+        "apply_to_framework" =>
+            own.Task.IsDuty ? "签署框架协议"
+                : framework.Suppliers.GetValueOrDefault(person) is { Admitted: not null, Gone: null } ? "更新产品或者联系方式"
+                : "申请加入",
         "admit_entrant" => "审核并签订协议",
         "refuse_entrant" => "退回申请",
         "note_agreements_filed" => "登记协议备案",

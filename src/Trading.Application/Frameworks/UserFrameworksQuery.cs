@@ -48,14 +48,19 @@ internal sealed class UserFrameworksQuery(IFrameworkIndex frameworks, IGrainFact
     public async Task<FrameworkTaskSummary> Of(CurrentUser visitor)
     {
         var own = from framework in frameworks.Active
-                  let duties = TasksOf(visitor, framework).Where(one => one.Task.IsDuty).OrderBy(one => one.Task.Due ?? DateTimeOffset.MaxValue).ToImmutableArray()
+                  let duties = TasksOf(visitor, framework)
+                      .Where(one => one.Task.IsDuty)
+                      .OrderBy(one => one.Task.Due ?? DateTimeOffset.MaxValue)
+                      .ToImmutableArray()
                   where !duties.IsEmpty || (framework.Summary is null && IsInvolved(visitor, framework))
                   orderby duties.IsEmpty
                   select new UserFrameworkAgreement(framework, duties);
         var ended = ImmutableArray.CreateBuilder<TenderView>();
         foreach (var tender in visitor.Is(Role.Tenderee) || visitor.Is(Role.Agency) ? frameworks.Shortlisted : [])
         {
-            if (await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view && IsOrganiser(visitor, view.Tenderee, view.Agency) && !AdmittedSupplierReader.Of(view).Lots.IsEmpty)
+            if (await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view
+                && IsOrganiser(visitor, view.Tenderee, view.Agency)
+                && !AdmittedSupplierReader.Of(view).Lots.IsEmpty)
             {
                 ended.Add(view);
             }

@@ -9,7 +9,12 @@ using Trading.Proofs.Records;
 namespace Trading.Application.Parties;
 
 /// <summary>Inbox items for administrators: users without a role, absence cover, administrator replacements and overdue CRLs.</summary>
-internal sealed class AdministratorInbox(IRecentPartyChanges newPeople, UserDirectory people, ICentreKeys keys, ICertificateRevocations revocations, TimeProvider clock) : IInboxSource
+internal sealed class AdministratorInbox(
+    IRecentPartyChanges newPeople,
+    UserDirectory people,
+    ICentreKeys keys,
+    ICertificateRevocations revocations,
+    TimeProvider clock) : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
@@ -48,7 +53,8 @@ internal sealed class AdministratorInbox(IRecentPartyChanges newPeople, UserDire
             .. from missed in (await revocations.GetOverdueSources()).Index()
                select new InboxItem("mend_revocations", role, InboxSubject.General, "取不到证书吊销列表", "/desk")
                {
-                   Part = FormattableString.Invariant($"{missed.Index}"), Detail = $"{missed.Item.Address} {missed.Item.Cause}", Due = missed.Item.At, Button = null,
+                   Part = FormattableString.Invariant($"{missed.Index}"),
+                   Detail = $"{missed.Item.Address} {missed.Item.Cause}", Due = missed.Item.At, Button = null,
                    Sentence = "颁发机构的吊销列表一直没有更新，平台继续使用上一份列表，所有人照常办理。请与颁发机构核对地址，由运维人员修改 Revocations:Lists。",
                },
         ];

@@ -17,7 +17,10 @@ public sealed class CertificateRenewalService(IGrainFactory grains, CommandSende
         // A user may be logged in for a predecessor company while their key is registered with its legal successor. So
         // if the logged-in company does not have the key, use the company named in the certificate.
         var pem = presented.ToPem();
-        var party = presented.CreditCode is { } code && await FindRegisteredKey(person.Party, presented, cancellation) is null ? PartyId.Create(code) : person.Party;
+        var party = presented.CreditCode is { } code
+            && await FindRegisteredKey(person.Party, presented, cancellation) is null
+            ? PartyId.Create(code)
+            : person.Party;
         if (await FindRegisteredKey(party, presented, cancellation) is not var (view, known) || known.Pems.Contains(pem))
         {
             return;

@@ -18,7 +18,9 @@ internal sealed record CurrentUser(AuthenticatedUser Person, PartyView Party, Im
     public bool Is(Role role) => Roles.Contains(role);
 
     /// <summary>Whether the user's dashboards include a centre's items. Staff see their own centres; other users see all.</summary>
-    public bool Serves(CentreId? centre) => Roles.Where(CentreId.Roles.Contains).ToArray() is not { Length: > 0 } staff || staff.Any(role => As(role).Serves(centre));
+    public bool Serves(CentreId? centre) =>
+        Roles.Where(CentreId.Roles.Contains).ToArray() is not { Length: > 0 } staff
+        || staff.Any(role => As(role).Serves(centre));
 
     public Actor As(Role role) => Party.ActorOf(Person.Certificate, role);
 

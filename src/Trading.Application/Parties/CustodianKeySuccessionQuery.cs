@@ -33,7 +33,8 @@ public static class CustodianKeySuccessionQuery
                 // key.
                 var last = chain.FindLastIndex(one => one.Succession.Offices is not null);
                 found.Add(new CustodianKeySuccession(
-                    custodian.Number, custodian.Name, chain[last].Succession, chain[last].Certificate, last == 0 ? null : [.. chain.Take(last)], party.Successors));
+                    custodian.Number, custodian.Name, chain[last].Succession, chain[last].Certificate,
+                    last == 0 ? null : [.. chain.Take(last)], party.Successors));
             }
         }
 
@@ -66,4 +67,10 @@ public static class CustodianKeySuccessionQuery
 /// The intermediate keys between the key recorded in the tender and the new key. Null if there are none.
 /// </param>
 /// <param name="Successors">The codes of the company's legal successors, or null.</param>
-public sealed record CustodianKeySuccession(int Number, string Name, Succession Succession, string Certificate, ImmutableArray<SucceededKey>? Earlier, ImmutableArray<PartyId>? Successors);
+public sealed record CustodianKeySuccession(
+    int Number,
+    string Name,
+    Succession Succession,
+    string Certificate,
+    ImmutableArray<SucceededKey>? Earlier,
+    ImmutableArray<PartyId>? Successors);

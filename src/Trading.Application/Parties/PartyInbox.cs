@@ -14,7 +14,8 @@ namespace Trading.Application.Parties;
 /// credentials and loading today's public credit lists.
 /// </summary>
 internal sealed class PartyInbox(
-    ICentreKeys keys, IPendingKeySuccessionIndex successions, UserDirectory people, IPendingCredentialIndex credentials, ICreditLists credit, IRunningTenders running, IGrainFactory grains,
+    ICentreKeys keys, IPendingKeySuccessionIndex successions, UserDirectory people, IPendingCredentialIndex credentials,
+    ICreditLists credit, IRunningTenders running, IGrainFactory grains,
     TimeProvider clock) : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
@@ -73,9 +74,13 @@ internal sealed class PartyInbox(
                 && CreditRulePack.Current.RequiredLists(view.Rules.Kind).Any(list => loaded.GetValueOrDefault(list.Id) != today));
         }
 
-        return !isOld && !isNeeded ? null : new InboxItem("load_credit_list", CreditRegisterRules.ListLoaderRole, InboxSubject.General, "载入信用名单", "/credit#load_credit_list")
-        {
-            IsOptional = !(isOld && isNeeded), Sentence = "名单不是今天的，不能据此认定；当天有资格审查、评标或者定标的，请载入今天的。", Button = "去载入",
-        };
+        return !isOld && !isNeeded
+            ? null
+            : new InboxItem(
+                "load_credit_list", CreditRegisterRules.ListLoaderRole, InboxSubject.General, "载入信用名单",
+                "/credit#load_credit_list")
+            {
+                IsOptional = !(isOld && isNeeded), Sentence = "名单不是今天的，不能据此认定；当天有资格审查、评标或者定标的，请载入今天的。", Button = "去载入",
+            };
     }
 }

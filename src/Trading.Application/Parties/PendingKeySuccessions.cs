@@ -23,7 +23,8 @@ internal static class PendingKeySuccessions
                 from one in asked
                 where now < one.Until && roles.Any(role => KeySuccessionRules.Awaits(view.Kind, one, role))
                 select new WaitingSuccession(
-                    party, view.Name, one.Number, view.Certificates.FirstOrDefault(c => c.Id == one.Former)?.Name ?? "", one.Certificate.Name, one.Statement.Text,
+                    party, view.Name, one.Number, view.Certificates.FirstOrDefault(c => c.Id == one.Former)?.Name ?? "",
+                    one.Certificate.Name, one.Statement.Text,
                     one.AskedAt, one.Until, [.. one.Confirmed.Keys], [.. roles.Where(role => KeySuccessionRules.Awaits(view.Kind, one, role))]));
         }
 

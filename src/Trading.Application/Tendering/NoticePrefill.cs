@@ -21,7 +21,9 @@ internal sealed record NoticePrefill(TenderView Tender, ProposedWinner? Winner)
         var listed = items.IsEmpty ? [new ProcuredItem(lot, 1, "项")] : items;
         var price = listed is [var only] && winner.Price.InYuan / only.Quantity is var each && each == each.HalfUp(2) ? each.ToFixed(2) : "";
         return string.Join('\n', winner.Goods.IsEmpty
-            ? listed.OrderBy(item => item.IsCore != true).Take(ResultNotice.GoodsLimit).Select(item => Row(item.Name, $"{item.Quantity} {item.Unit}", price, item))
+            ? listed.OrderBy(item => item.IsCore != true)
+                .Take(ResultNotice.GoodsLimit)
+                .Select(item => Row(item.Name, $"{item.Quantity} {item.Unit}", price, item))
             : from priced in winner.Goods
               let item = items.FirstOrDefault(one => one.Name == priced.Name && $"{one.Quantity}" == priced.Quantity)
               select Row(priced.Name, $"{priced.Quantity} {item?.Unit}".Trim(), priced.UnitPrice.InYuan.ToFixed(2), item));
@@ -41,12 +43,13 @@ internal sealed record NoticePrefill(TenderView Tender, ProposedWinner? Winner)
     /// Formats one row of the result notice's table of purchased items. For a service, the last column is prefilled
     /// with its requirements. For goods it stays empty, because the product model depends on the winner.
     /// </summary>
-    private static string Row(string name, string quantity, string price, ProcuredItem? item) => $"{name.Replace('|', ' ')} | | {quantity} | {price} |" + item switch
-    {
-        { AllowsImports: null, Specification: { } text } =>
-            text.Length <= ResultNotice.FieldLimit ? text.Replace('\n', ' ').Replace('|', ' ') : "详见采购清单",
-        _ => "",
-    };
+    private static string Row(string name, string quantity, string price, ProcuredItem? item) =>
+        $"{name.Replace('|', ' ')} | | {quantity} | {price} |" + item switch
+        {
+            { AllowsImports: null, Specification: { } text } =>
+                text.Length <= ResultNotice.FieldLimit ? text.Replace('\n', ' ').Replace('|', ' ') : "详见采购清单",
+            _ => "",
+        };
 
     private static string PersonOf(NoticeContact? contact) => $"{contact?.Person} {contact?.Phone}".Trim();
 }

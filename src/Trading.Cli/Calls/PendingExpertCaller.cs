@@ -74,7 +74,11 @@ internal sealed class PendingExpertCaller(CentreClient client, DrawId draw, ISm2
         if (await notifier.PlaceOrPollCall(call with { Sms = SmsTemplates.ExpertReminder }, cancellation) is { } answer)
         {
             await client.Execute(
-                draw, answer.Answer == SeatAnswer.Declines ? new NoteAnswer(place, answer.Answer, answer.Reason) : new NoteReminded(place), cancellation: cancellation);
+                draw,
+                answer.Answer == SeatAnswer.Declines
+                    ? new NoteAnswer(place, answer.Answer, answer.Reason)
+                    : new NoteReminded(place),
+                cancellation: cancellation);
             notifier.DeleteCall(id);
         }
     }
@@ -103,7 +107,10 @@ internal sealed class PendingExpertCaller(CentreClient client, DrawId draw, ISm2
         CallAnswer? answer = null;
         foreach (var id in ids)
         {
-            answer = await notifier.PlaceOrPollCall(new ExpertCall(id, phone, calls.Meeting, calls.Place, DrawCalls.InvitationWords(calls.Meeting, calls.Place)), cancellation);
+            answer = await notifier.PlaceOrPollCall(
+                new ExpertCall(
+                    id, phone, calls.Meeting, calls.Place, DrawCalls.InvitationWords(calls.Meeting, calls.Place)),
+                cancellation);
             if (answer is not { Answer: SeatAnswer.Silent })
             {
                 break;

@@ -72,7 +72,14 @@ internal sealed record BidCheckInputFiles(OrderedDictionary<string, string> Bids
             bids.Add(new LotBid(bidder, () => InputFileReader.Open(path))
             {
                 OpeningPrice = Prices.TryGetValue(bidder, out var price) ? ParsePrice(bidder, price) : null,
-                Documents = document is null ? [] : [ComparedDocument.Of(Path.GetFileName(document), await LocalDocumentReader.DigestOf(document, cancellation), text)],
+                Documents = document is null
+                    ? []
+                    : [
+                        ComparedDocument.Of(
+                            Path.GetFileName(document),
+                            await LocalDocumentReader.DigestOf(document, cancellation),
+                            text)
+                    ],
                 Facts =
                 [
                     .. authoringFacts.GetValueOrDefault(bidder, []), .. text?.Content?.Facts ?? [],

@@ -58,7 +58,9 @@ internal static class ArchiveCheckRunner
 
     /// <summary>Formats one check's result.</summary>
     public static string FormatResult(ArchiveCheckResult result) =>
-        string.Create(CultureInfo.InvariantCulture, $"{result.Number,3}  {FormatOutcome(result.Outcome)}  {result.Chinese} {result.English}: {BidCheckReportPrinter.Printable(result.Detail)}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{result.Number,3}  {FormatOutcome(result.Outcome)}  {result.Chinese} {result.English}: {BidCheckReportPrinter.Printable(result.Detail)}");
 
     /// <summary>Creates a temporary file, deleted on close, for a sealed file too large for memory.</summary>
     public static FileStream CreateTempFile() => new(

@@ -25,7 +25,8 @@ internal sealed class CheckBidsCommand : CliCommand
         "the tender documents and templates: PDF, Word or plain text");
     private readonly Option<string?> _ceiling = CommonOptions.Text("--ceiling", "FILE", "the priced bill of the ceiling");
     private readonly Option<string?> _method = CommonOptions.Text("--method", "FILE", "the bid checking options set by the tender documents, as JSON");
-    private readonly Option<string?> _coefficient = CommonOptions.Text("--coefficient", "K", "the values drawn for the benchmark in --method: 0.03, or K1=0.97,Q=0.7");
+    private readonly Option<string?> _coefficient = CommonOptions.Text(
+        "--coefficient", "K", "the values drawn for the benchmark in --method: 0.03, or K1=0.97,Q=0.7");
     private readonly Option<string?> _facts = CommonOptions.Text("--facts", "FILE",
         "metadata on how the bid packages were created, as JSON");
     private readonly Option<string?> _past = CommonOptions.Text("--past", "FILE", "the bidders of past tenders, as JSON");

@@ -41,7 +41,10 @@ internal sealed class ComplaintCommand : Command
     /// <summary>A text file's paragraphs, without its empty lines.</summary>
     private static async Task<ImmutableArray<string>> ReadParagraphsAsync(string path, CancellationToken cancellation)
     {
-        var lines = (await InputFileReader.ReadTextAsync(path, cancellation)).Normalize().ReplaceLineEndings("\n").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var lines = (await InputFileReader.ReadTextAsync(path, cancellation))
+            .Normalize()
+            .ReplaceLineEndings("\n")
+            .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         return lines.Length > 0 ? [.. lines] : throw new CliException($"{path} is empty; write the text to submit into it.");
     }
 
@@ -60,7 +63,9 @@ internal sealed class ComplaintCommand : Command
             foreach (var path in paths)
             {
                 await using var file = InputFileReader.Open(path);
-                files.Add(new AttachedFile(await client.Upload(file, DocumentClass.Restricted, cancellation: cancellation), Path.GetFileName(path).Normalize()));
+                files.Add(new AttachedFile(
+                    await client.Upload(file, DocumentClass.Restricted, cancellation: cancellation),
+                    Path.GetFileName(path).Normalize()));
             }
 
             return files.ToImmutable();
@@ -90,7 +95,9 @@ internal sealed class ComplaintCommand : Command
             var (complaint, tender) = (Complaint(arguments), TenderId.Create(arguments.GetRequiredValue(_tender)));
             var subject = ParseEnum<ComplaintSubject>("--subject", arguments.GetRequiredValue(_subject));
             var lot = arguments.GetValue(_lot) is { } named ? LotId.Create(named).Value : null;
-            var (matters, requests) = (await ReadParagraphsAsync(arguments.GetRequiredValue(_matter), cancellation), await ReadParagraphsAsync(arguments.GetRequiredValue(_request), cancellation));
+            var (matters, requests) = (
+                await ReadParagraphsAsync(arguments.GetRequiredValue(_matter), cancellation),
+                await ReadParagraphsAsync(arguments.GetRequiredValue(_request), cancellation));
             var accused = arguments.GetValue(_accused)!;
             if (accused.Length == 0)
             {
@@ -100,7 +107,8 @@ internal sealed class ComplaintCommand : Command
             var identity = await Connection.IdentityAsync(arguments, cancellation);
             using var client = await Connection.OpenAsync(arguments, identity, Role.Bidder, cancellation);
             var letter = new ComplaintRecord(
-                complaint.Value, tender.Value, subject, lot, (int?)arguments.GetValue(_objection), identity.Party.Value, [.. accused], matters, requests, Host.Time.GetUtcNow())
+                complaint.Value, tender.Value, subject, lot, (int?)arguments.GetValue(_objection), identity.Party.Value,
+                [.. accused], matters, requests, Host.Time.GetUtcNow())
             {
                 Files = await UploadAsync(client, arguments.GetValue(_files)!, cancellation),
             };
@@ -118,13 +126,19 @@ internal sealed class ComplaintCommand : Command
         protected Option<string?> As { get; } = CommonOptions.Text("--as", "ROLE", "bidder, tenderee, agency or supervisor (default: bidder)");
 
         protected Role RoleOf(ParseResult arguments) => arguments.GetValue(As) is not { } word ? Role.Bidder
-            : ParseEnum<Role>("--as", word) is var role && Roles.Contains(role) ? role : throw UsageError("--as must be one of bidder, tenderee, agency, supervisor.");
+            : ParseEnum<Role>("--as", word) is var role && Roles.Contains(role) ? role
+            : throw UsageError("--as must be one of bidder, tenderee, agency, supervisor.");
     }
 
     private sealed class ShowSubcommand : PartyCommand
     {
         public ShowSubcommand(CliEnvironment host)
-            : base(host, "show", "Shows a complaint's stage, time limits, documents and available actions, as far as your role permits.", " --complaint TS-2026-1") => AddCaseOptions(As);
+            : base(
+                host,
+                "show",
+                "Shows a complaint's stage, time limits, documents and available actions, as far as your role permits.",
+                " --complaint TS-2026-1") =>
+            AddCaseOptions(As);
 
         protected override async Task Execute(ParseResult arguments, CancellationToken cancellation)
         {
@@ -160,7 +174,8 @@ internal sealed class ComplaintCommand : Command
 
             if (view.Ruling is { } ruling)
             {
-                Host.Out.WriteLine($"decision {ruling.Number}: {FormatEnum(ruling.Outcome)}{string.Concat((ruling.Orders ?? []).Select(order => $", {FormatEnum(order)}"))}\n  {ruling.Text}");
+                Host.Out.WriteLine(
+                    $"decision {ruling.Number}: {FormatEnum(ruling.Outcome)}{string.Concat((ruling.Orders ?? []).Select(order => $", {FormatEnum(order)}"))}\n  {ruling.Text}");
             }
 
             Host.Out.WriteLine(
@@ -190,7 +205,10 @@ internal sealed class ComplaintCommand : Command
             var text = await ReadParagraphsAsync(arguments.GetRequiredValue(_text), cancellation);
             var identity = await Connection.IdentityAsync(arguments, cancellation);
             using var client = await Connection.OpenAsync(arguments, identity, role, cancellation);
-            PrintResponse(await client.State(complaint, kind, text, await UploadAsync(client, arguments.GetValue(_files)!, cancellation), cancellation: cancellation));
+            PrintResponse(
+                await client.State(
+                    complaint, kind, text, await UploadAsync(client, arguments.GetValue(_files)!, cancellation),
+                    cancellation: cancellation));
         }
     }
 
@@ -214,7 +232,12 @@ internal sealed class ComplaintCommand : Command
             "the public version of the decision, without confidential information");
 
         public PublishDecisionSubcommand(CliEnvironment host)
-            : base(host, "publish", "Publishes a complaint decision, which makes the complainant's identity public (supervisory authority only).", " --complaint TS-2026-1 --text public.txt") => AddCaseOptions(_text);
+            : base(
+                host,
+                "publish",
+                "Publishes a complaint decision, which makes the complainant's identity public (supervisory authority only).",
+                " --complaint TS-2026-1 --text public.txt") =>
+            AddCaseOptions(_text);
 
         protected override async Task Execute(ParseResult arguments, CancellationToken cancellation)
         {
@@ -230,7 +253,8 @@ internal sealed class ComplaintCommand : Command
         private readonly Option<string> _number = CommonOptions.Required("--number", "TEXT", "the number of the written decision");
         private readonly Option<string> _outcome = CommonOptions.Required("--outcome", "O", "rejected, upheld, partly-upheld or ended");
         private readonly Option<string> _text = CommonOptions.Required("--text", "FILE", "a text file with the decision");
-        private readonly Option<string[]> _orders = CommonOptions.Many("--order", "O", "the remedy ordered: amend-documents, evaluate-again, next-candidate or tender-again");
+        private readonly Option<string[]> _orders = CommonOptions.Many(
+            "--order", "O", "the remedy ordered: amend-documents, evaluate-again, next-candidate or tender-again");
         private readonly Option<string?> _bidder = CommonOptions.Text("--bidder", "CODE", "the credit code of the bidder that next-candidate removes");
         private readonly Option<string?> _file = CommonOptions.Text("--file", "FILE",
             "the decision document bearing the official seal");
@@ -250,7 +274,10 @@ internal sealed class ComplaintCommand : Command
             using var client = await Connection.OpenAsync(arguments, identity, Role.Supervisor, cancellation);
             var files = await UploadAsync(client, arguments.GetValue(_file) is { } file ? [file] : [], cancellation);
             PrintResponse(await client.Rule(
-                complaint, new IssueRulingRequest(arguments.GetRequiredValue(_number), outcome, text, orders.IsEmpty ? null : orders, files.IsEmpty ? null : files[0].Sm3)
+                complaint,
+                new IssueRulingRequest(
+                    arguments.GetRequiredValue(_number), outcome, text, orders.IsEmpty ? null : orders,
+                    files.IsEmpty ? null : files[0].Sm3)
                 {
                     Bidder = arguments.GetValue(_bidder) is { } bidder ? new PartyId(bidder) : null,
                 },

@@ -17,14 +17,16 @@ namespace Trading.Cli.Commands;
 internal sealed class ConsortiumCommand : CliCommand
 {
     private readonly Argument<string> _file = CommonOptions.File("FILE.consortium", "the agreement file, which each member signs in turn");
-    private readonly Option<string[]> _members = CommonOptions.Many("--member", "CODE:PERCENT:NAME:WORK", "writes a new agreement of these members, the leader first");
+    private readonly Option<string[]> _members = CommonOptions.Many(
+        "--member", "CODE:PERCENT:NAME:WORK", "writes a new agreement of these members, the leader first");
     private readonly Option<string?> _tender = CommonOptions.Text("--tender", "T", "with --member: the tender's number");
     private readonly Option<string?> _lot = CommonOptions.Text("--lot", "L", "with --member: the lot's number");
     private readonly Option<string?> _key = CommonOptions.Text("--key", "sign.key", "signs it with this private key (PEM)");
     private readonly Option<string?> _certificate = CommonOptions.Text("--cert", "sign.crt", "the certificate of that key");
     private readonly Option<string?> _list = CommonOptions.Text("--list", "list.json",
         "the opening list to add the agreement to, once all members have signed");
-    private readonly Option<string?> _output = CommonOptions.Text("--output", "OUT.json", "with --list: the list with the agreement, to be sealed as part summary", "-o");
+    private readonly Option<string?> _output = CommonOptions.Text(
+        "--output", "OUT.json", "with --list: the list with the agreement, to be sealed as part summary", "-o");
     private readonly Option<string[]> _passphrases = CommonOptions.Passphrases();
     private readonly Option<bool> _force = CommonOptions.Force();
 
@@ -42,8 +44,15 @@ internal sealed class ConsortiumCommand : CliCommand
     protected override async Task RunAsync(ParseResult arguments, CancellationToken cancellation)
     {
         var (path, isNew, force) = (arguments.GetRequiredValue(_file), arguments.GetValue(_members)!.Length > 0, arguments.GetValue(_force));
-        var (key, certificate, list, output) = (arguments.GetValue(_key), arguments.GetValue(_certificate), arguments.GetValue(_list), arguments.GetValue(_output));
-        if (key is null != certificate is null || list is null != output is null || isNew != arguments.GetValue(_tender) is not null || isNew != arguments.GetValue(_lot) is not null)
+        var (key, certificate, list, output) = (
+            arguments.GetValue(_key),
+            arguments.GetValue(_certificate),
+            arguments.GetValue(_list),
+            arguments.GetValue(_output));
+        if (key is null != certificate is null
+            || list is null != output is null
+            || isNew != arguments.GetValue(_tender) is not null
+            || isNew != arguments.GetValue(_lot) is not null)
         {
             throw UsageError(
                 "These options must be used together: --member with --tender and --lot; --key with --cert; "
@@ -87,7 +96,10 @@ internal sealed class ConsortiumCommand : CliCommand
         try
         {
             return ConsortiumAgreement.Of(new ConsortiumRecord(
-                arguments.GetValue(_tender)!, arguments.GetValue(_lot)!, [.. arguments.GetValue(_members)!.Select(ParseMember)], now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMillisecond))));
+                arguments.GetValue(_tender)!,
+                arguments.GetValue(_lot)!,
+                [.. arguments.GetValue(_members)!.Select(ParseMember)],
+                now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMillisecond))));
         }
         catch (RecordException e)
         {
@@ -101,7 +113,12 @@ internal sealed class ConsortiumCommand : CliCommand
             ? new AgreedMember(code, name, share, work)
             : throw UsageError($"--member must have the form CODE:PERCENT:NAME:WORK, with a whole percentage, not '{text}'.");
 
-    private async Task<ConsortiumAgreement> SignAsync(ConsortiumAgreement agreement, string keyPath, string certificatePath, ParseResult arguments, CancellationToken cancellation)
+    private async Task<ConsortiumAgreement> SignAsync(
+        ConsortiumAgreement agreement,
+        string keyPath,
+        string certificatePath,
+        ParseResult arguments,
+        CancellationToken cancellation)
     {
         var certificate = await KeyFileReader.ReadCertificateAsync(Host, certificatePath, cancellation);
         if (agreement.Record.Members.All(member => member.Code != certificate.CreditCode))
@@ -110,7 +127,11 @@ internal sealed class ConsortiumCommand : CliCommand
                 $"{certificatePath} does not belong to any member of the consortium; nothing was signed.");
         }
 
-        var key = await KeyFileReader.ReadKeyAsync(Host, keyPath, await Passphrases.ReadAsync(Host, arguments.GetValue(_passphrases)!, cancellation), cancellation);
+        var key = await KeyFileReader.ReadKeyAsync(
+            Host,
+            keyPath,
+            await Passphrases.ReadAsync(Host, arguments.GetValue(_passphrases)!, cancellation),
+            cancellation);
         var signed = agreement.With(key, certificate);
         return signed.SignerOf(certificate.CreditCode!) is not null ? signed
             : throw new CliException($"{certificatePath} is not a signing certificate for the private key {keyPath}; nothing was signed.");
@@ -127,7 +148,9 @@ internal sealed class ConsortiumCommand : CliCommand
         {
             var signer = agreement.SignerOf(member.Code);
             unsignedCount += signer is null ? 1 : 0;
-            Host.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{member.Code} {member.Share,3} %  {(signer is null ? "not signed" : "signed"),-10}  {member.Name}: {member.Work}"));
+            Host.Out.WriteLine(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{member.Code} {member.Share,3} %  {(signer is null ? "not signed" : "signed"),-10}  {member.Name}: {member.Work}"));
             if (signer?.NotAfter < Host.Time.GetUtcNow())
             {
                 Host.Warn($"the certificate of {member.Code} has expired; it must be valid when the bid is received.");

@@ -67,7 +67,10 @@ internal sealed class DocumentVerifyCommand : CliCommand
             failures.AddRange(failure is null ? [] : [$"{path}: {failure}"]);
         }
 
-        Print(trust is null ? "The signers' identities were not checked: specify trusted CA certificates with --ca." : "Certificate revocation was checked only against the revocation lists (CRLs) embedded in each document.");
+        Print(
+            trust is null
+                ? "The signers' identities were not checked: specify trusted CA certificates with --ca."
+                : "Certificate revocation was checked only against the revocation lists (CRLs) embedded in each document.");
         if (failures.Count > 0)
         {
             throw new CliException(failures.Count == 1 ? $"{failures[0]}." : $"{failures.Count} files failed verification.");

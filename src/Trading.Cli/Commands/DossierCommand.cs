@@ -22,7 +22,8 @@ internal sealed class DossierVerifyCommand : CliCommand
     private readonly Argument<string> _part = CommonOptions.File("FILE", "a volume or a supplement, as the centre gave it");
     private readonly Option<string?> _before = CommonOptions.Text("--after", "FILE", "the preceding part, which the supplement must directly follow");
     private readonly Option<string?> _receipt = CommonOptions.Text("--receipt", "FILE", "the centre's receipt for the copy; must match this part");
-    private readonly Option<string?> _centre = CommonOptions.Text("--centre", "CENTRE.crt", "the certificate that signed the receipt, if the centre has since changed its key");
+    private readonly Option<string?> _centre = CommonOptions.Text(
+        "--centre", "CENTRE.crt", "the certificate that signed the receipt, if the centre has since changed its key");
     private readonly Option<string[]> _roots = CommonOptions.Many("--ca", "CA.crt",
         "a trusted root CA certificate; only certificates that chain to it are accepted");
 
@@ -72,7 +73,9 @@ internal sealed class DossierVerifyCommand : CliCommand
         {
             var (signed, copy) = await InputFileReader.ReadAsync(
                 receipt, "a receipt for a dossier copy", ReadReceipt, cancellation);
-            var centre = arguments.GetValue(_centre) is { } other ? await InputFileReader.ReadAsync(other, "a certificate", Certificate.FromPem, cancellation) : dossier.CentreCertificate();
+            var centre = arguments.GetValue(_centre) is { } other
+                ? await InputFileReader.ReadAsync(other, "a certificate", Certificate.FromPem, cancellation)
+                : dossier.CentreCertificate();
             Host.Out.WriteLine(
                 copy.Dossier != dossier.Signed.Sm3()
                     ? throw new CliException(

@@ -11,9 +11,13 @@ internal sealed class GrantRoleCommand : ServerCommand
     private static readonly string[] Roles = [.. Enum.GetNames<Role>().Select(name => name.ToLowerInvariant())];
 
     private readonly Option<string> _party = CommonOptions.Required("--of", "CODE", "the party to which the person belongs");
-    private readonly Option<string> _person = CommonOptions.Required("--person", "SM3", "the person's signing certificate: the SM3 of its key, as pages show it");
+    private readonly Option<string> _person = CommonOptions.Required(
+        "--person", "SM3", "the person's signing certificate: the SM3 of its key, as pages show it");
     private readonly Option<string> _role = CommonOptions.Required("--role", "ROLE", "such as reception, organisation, attestation, finance, supervisor");
-    private readonly Option<string?> _centre = CommonOptions.Text("--centre", "DIVISION", "the division code of the centre for which the role is granted, or all (default: the first centre)");
+    private readonly Option<string?> _centre = CommonOptions.Text(
+        "--centre",
+        "DIVISION",
+        "the division code of the centre for which the role is granted, or all (default: the first centre)");
 
     public GrantRoleCommand(CliEnvironment host)
         : base(

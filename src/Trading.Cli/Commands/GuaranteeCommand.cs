@@ -59,16 +59,27 @@ internal sealed class GuaranteeCommand : CliCommand
         Line("for", $"tender {guarantee.Tender}, lot {guarantee.Lot}");
         Line("applicant", guarantee.Applicant);
         Line("beneficiary", guarantee.Beneficiary);
-        Line("amount", $"{new Money(guarantee.AmountFen)} yuan, {(guarantee.Payable == GuaranteePayable.OnDemand ? "payable on demand" : "payable on a condition")}");
-        Line("in force", string.Create(CultureInfo.InvariantCulture, $"{guarantee.From.UtcDateTime:yyyy-MM-dd'T'HH:mm'Z'} to {guarantee.Until.UtcDateTime:yyyy-MM-dd'T'HH:mm'Z'}"));
+        Line(
+            "amount",
+            $"{new Money(guarantee.AmountFen)} yuan, {(guarantee.Payable == GuaranteePayable.OnDemand ? "payable on demand" : "payable on a condition")}");
+        Line(
+            "in force",
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{guarantee.From.UtcDateTime:yyyy-MM-dd'T'HH:mm'Z'} to {guarantee.Until.UtcDateTime:yyyy-MM-dd'T'HH:mm'Z'}"));
 
         // Any expected term that was not given on the command line defaults to the value in the guarantee letter
         // itself.
         var terms = new GuaranteeTerms(
-            new TenderId(arguments.GetValue(_tender) ?? guarantee.Tender), new LotId(arguments.GetValue(_lot) ?? guarantee.Lot), [new PartyId(arguments.GetValue(_beneficiary) ?? guarantee.Beneficiary)],
-            AmountOf(arguments) ?? new Money(guarantee.AmountFen), guarantee.Time > guarantee.From ? guarantee.Time : guarantee.From, DayOf(arguments) ?? BeijingDay.Of(guarantee.Until.AddMilliseconds(-1)));
+            new TenderId(arguments.GetValue(_tender) ?? guarantee.Tender),
+            new LotId(arguments.GetValue(_lot) ?? guarantee.Lot),
+            [new PartyId(arguments.GetValue(_beneficiary) ?? guarantee.Beneficiary)],
+            AmountOf(arguments) ?? new Money(guarantee.AmountFen),
+            guarantee.Time > guarantee.From ? guarantee.Time : guarantee.From,
+            DayOf(arguments) ?? BeijingDay.Of(guarantee.Until.AddMilliseconds(-1)));
         var found = GuaranteeCheck.Check(
-            new PartyId(arguments.GetValue(_applicant) ?? guarantee.Applicant), Digest.OfUtf8(text), text, terms, issuers, letter.Issuer.IsTestOnly, (_, _) => false);
+            new PartyId(arguments.GetValue(_applicant) ?? guarantee.Applicant), Digest.OfUtf8(text), text, terms,
+            issuers, letter.Issuer.IsTestOnly, (_, _) => false);
         if (found.Fault is { } fault)
         {
             throw new CliException($"{path} is not a valid guarantee for the deposit: {Describe(fault)}.");

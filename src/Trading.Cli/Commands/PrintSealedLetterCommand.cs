@@ -17,7 +17,8 @@ namespace Trading.Cli.Commands;
 /// </summary>
 internal sealed class PrintSealedLetterCommand : ServerCommand
 {
-    private readonly Option<string?> _draw = CommonOptions.Text("--draw", "D", "the draw's number (default: print every letter pending for your key until interrupted)");
+    private readonly Option<string?> _draw = CommonOptions.Text(
+        "--draw", "D", "the draw's number (default: print every letter pending for your key until interrupted)");
     private readonly Option<string?> _selection = CommonOptions.Text("--selection", "S", "instead of --draw: an agency selection's number");
     private readonly Option<string> _key = CommonOptions.Required("--encrypt-key", "encrypt.key", "the private key that decrypts the two key shares");
     private readonly Option<string?> _printer = CommonOptions.Text("--printer", "URL", "the printer, such as ipp://192.168.1.20/ipp/print");
@@ -47,7 +48,11 @@ internal sealed class PrintSealedLetterCommand : ServerCommand
         var printer = CreatePrinter(arguments, http);
         var fonts = ChineseFontLocator.Find(arguments.GetValue(_font));
         var identity = await Connection.IdentityAsync(arguments, cancellation);
-        var key = await KeyFileReader.ReadKeyAsync(Host, arguments.GetRequiredValue(_key), await Connection.PassphrasesAsync(arguments, cancellation), cancellation);
+        var key = await KeyFileReader.ReadKeyAsync(
+            Host,
+            arguments.GetRequiredValue(_key),
+            await Connection.PassphrasesAsync(arguments, cancellation),
+            cancellation);
         using var client = await Connection.OpenAsync(arguments, identity, Role.Printer, cancellation);
 
         // Let the server choose the role, because a computer set up before version 1.5 has the attestation role.
@@ -112,7 +117,9 @@ internal sealed class PrintSealedLetterCommand : ServerCommand
         switch (arguments.GetValue(_printer), arguments.GetValue(_folder))
         {
             case ({ } url, null):
-                return Uri.TryCreate(url, UriKind.Absolute, out var printer) && printer.Scheme is "ipp" or "ipps" or "http" or "https" && printer.UserInfo.Length == 0
+                return Uri.TryCreate(url, UriKind.Absolute, out var printer)
+                    && printer.Scheme is "ipp" or "ipps" or "http" or "https"
+                    && printer.UserInfo.Length == 0
                     ? new IppPrinter(Host, http, printer)
                     : throw UsageError(
                         $"{url} is not a valid printer URL; use one such as ipp://192.168.1.20/ipp/print.");

@@ -39,10 +39,13 @@ internal sealed record SavedReceiptsFile(string Path, ImmutableArray<IReceipt> R
 
         var relevant = Receipts.Where(receipt => ArchiveReceiptMatcher.IsSameProcedure(archive, receipt)).ToList();
         var faults = relevant.ConvertAll(receipt => CheckAndPrint(output, archive, receipt, string.Create(
-            CultureInfo.InvariantCulture, $"{Path}, {Receipts.IndexOf(receipt) + 1} of {Receipts.Length} ({receipt.Received.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss'Z'})")));
+            CultureInfo.InvariantCulture,
+            $"{Path}, {Receipts.IndexOf(receipt) + 1} of {Receipts.Length} ({receipt.Received.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss'Z'})")));
         if (relevant.Count < Receipts.Length)
         {
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"left out  {Path}: {Receipts.Length - relevant.Count} receipts for other procedures"));
+            output.WriteLine(string.Create(
+                CultureInfo.InvariantCulture,
+                $"left out  {Path}: {Receipts.Length - relevant.Count} receipts for other procedures"));
         }
 
         return relevant.Count == 0 ? "none of its receipts is for this archive" : faults.Find(fault => fault is not null);

@@ -58,7 +58,10 @@ internal sealed class SealCommand : CliCommand
     private readonly Option<string?> _credit = CommonOptions.Text(
         "--credit", "FILE", "public credit lists saved from the centre's /api/credit/entries; warns if they list the bidder");
 
-    private readonly Option<bool> _isPriceMeant = new("--price-is-meant") { Description = "accept the price even if it is far from the ceiling or the bill total" };
+    private readonly Option<bool> _isPriceMeant = new("--price-is-meant")
+    {
+        Description = "accept the price even if it is far from the ceiling or the bill total"
+    };
     private readonly Option<string> _output = CommonOptions.Required("--output", "OUT.bidseal", "the sealed file", "-o");
     private readonly Option<string?> _record = CommonOptions.Text(
         "--record", "OUT.seal.json", "the seal record: keep it, never upload it (default: beside the output)");

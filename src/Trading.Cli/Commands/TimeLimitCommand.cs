@@ -12,10 +12,17 @@ internal sealed class TimeLimitCommand : CliCommand
 {
     private readonly Argument<string?> _timeLimit = new("CLOCK")
     {
-        Description = "a time limit, such as consultation/preparation; give only a method to list its time limits, or omit to list methods", HelpName = "CLOCK", Arity = ArgumentArity.ZeroOrOne,
+        Description =
+            "a time limit, such as consultation/preparation; give only a method to list its time limits, or omit to list methods",
+        HelpName = "CLOCK", Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Argument<string?> _start = new("DAY") { Description = "the start date, such as 2027-02-03", HelpName = "DAY", Arity = ArgumentArity.ZeroOrOne };
+    private readonly Argument<string?> _start = new("DAY")
+    {
+        Description = "the start date, such as 2027-02-03",
+        HelpName = "DAY",
+        Arity = ArgumentArity.ZeroOrOne
+    };
 
     private readonly Option<string?> _end = CommonOptions.Text("--end", "DAY", "the intended end date; prints the latest possible start date");
 
@@ -71,7 +78,9 @@ internal sealed class TimeLimitCommand : CliCommand
 
         var today = BeijingDay.Of(Host.Time.GetUtcNow());
         var catalog = RulePackCatalog.Of(null);
-        var packs = RulePackCatalog.Subjects.FirstOrDefault(subject => subject.Id == name) is { } method ? catalog.Of(method, today) : catalog.Find(name, today) is { } found ? [found] : [];
+        var packs = RulePackCatalog.Subjects.FirstOrDefault(subject => subject.Id == name) is { } method
+            ? catalog.Of(method, today)
+            : catalog.Find(name, today) is { } found ? [found] : [];
         if (packs.IsEmpty)
         {
             throw UsageError(
@@ -97,7 +106,8 @@ internal sealed class TimeLimitCommand : CliCommand
         foreach (var (day, to) in CountedDay.GroupConsecutive(answer.Days))
         {
             Host.Out.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"{day.Day:yyyy-MM-dd}{(to == day.Day ? "" : $" – {to:yyyy-MM-dd}")}  {day.Zh}  {day.En}{(day.IsProvisional ? ClockCheck.Provisional : "")}"));
+                CultureInfo.InvariantCulture,
+                $"{day.Day:yyyy-MM-dd}{(to == day.Day ? "" : $" – {to:yyyy-MM-dd}")}  {day.Zh}  {day.En}{(day.IsProvisional ? ClockCheck.Provisional : "")}"));
         }
     }
 }

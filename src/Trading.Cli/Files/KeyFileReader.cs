@@ -51,7 +51,9 @@ internal static class KeyFileReader
     /// path is given.
     /// </summary>
     public static async Task<CreditCodeRules> ReadCodeRulesAsync(string? path, CancellationToken cancellation) =>
-        string.IsNullOrEmpty(path) ? CreditCodeRules.None : await InputFileReader.ReadAsync(path, "a file of credit code rules", CreditCodeRules.Parse, cancellation);
+        string.IsNullOrEmpty(path)
+            ? CreditCodeRules.None
+            : await InputFileReader.ReadAsync(path, "a file of credit code rules", CreditCodeRules.Parse, cancellation);
 
     public static async Task<ImmutableArray<Certificate>> ReadCertificatesAsync(
         CliEnvironment host, IEnumerable<string> paths, CancellationToken cancellation)

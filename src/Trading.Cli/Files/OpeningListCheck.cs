@@ -81,7 +81,8 @@ internal sealed class OpeningListCheck(string terms, string? bill)
     {
         try
         {
-            var documents = JsonNode.Parse(await InputFileReader.ReadTextAsync(terms, cancellation))?["documents"]?.Deserialize<TenderDocuments>(GrainJson.Options);
+            var documents = JsonNode.Parse(await InputFileReader.ReadTextAsync(terms, cancellation))?["documents"]
+                ?.Deserialize<TenderDocuments>(GrainJson.Options);
             return documents?.Lots.FirstOrDefault(one => one.Lot.Value == lot)
                 ?? throw new CliException(
                     $"{terms} has no lot {lot}; check --lot, or download the --terms file again from the tender's "

@@ -10,7 +10,8 @@ internal static class IppMessage
 
     public const short PrintJob = 0x0002, CancelJob = 0x0008, JobAttributes = 0x0009, PrinterAttributes = 0x000B;
 
-    private const byte OperationGroup = 1, JobGroup = 2, End = 3, Integer = 0x21, Enumeration = 0x23, Resolution = 0x32, Keyword = 0x44, Name = 0x42, Address = 0x45, Charset = 0x47, Language = 0x48, Media = 0x49;
+    private const byte OperationGroup = 1, JobGroup = 2, End = 3, Integer = 0x21, Enumeration =
+        0x23, Resolution = 0x32, Keyword = 0x44, Name = 0x42, Address = 0x45, Charset = 0x47, Language = 0x48, Media = 0x49;
 
     /// <param name="printer">The printer's URI: ipp://….</param>
     /// <param name="job">The job id, if the operation concerns a job.</param>
@@ -89,7 +90,8 @@ internal static class IppMessage
         return taken;
     }
 
-    private static void WriteAttribute(Stream message, byte tag, string name, string value) => WriteAttribute(message, tag, name, Encoding.UTF8.GetBytes(value));
+    private static void WriteAttribute(Stream message, byte tag, string name, string value) =>
+        WriteAttribute(message, tag, name, Encoding.UTF8.GetBytes(value));
 
     private static void WriteAttribute(Stream message, byte tag, string name, int value)
     {

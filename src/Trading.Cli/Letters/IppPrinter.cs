@@ -33,7 +33,12 @@ internal sealed class IppPrinter(CliEnvironment host, HttpClient http, Uri print
     public async Task<string?> Print(PendingLetter letter, byte[] document, CancellationToken cancellation)
     {
         var sent = await SendRequest(IppMessage.PrintJob, null, document, cancellation);
-        if (sent.Status is < 0 or >= 0x100 || !int.TryParse(sent.Attributes["job-id"].FirstOrDefault(), NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+        if (sent.Status is < 0 or >= 0x100
+            || !int.TryParse(
+                sent.Attributes["job-id"].FirstOrDefault(),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var number))
         {
             return $"the printer rejected the print job (status {sent.Status:x4}{Explain(sent.Status)})";
         }
@@ -50,8 +55,18 @@ internal sealed class IppPrinter(CliEnvironment host, HttpClient http, Uri print
             await Task.Delay(PollInterval, cancellation);
             var jobAttributes = (await SendRequest(IppMessage.JobAttributes, number, null, cancellation)).Attributes;
             state = StateOf(jobAttributes);
-            var reasons = state != Stopped ? "" : string.Join(", ", jobAttributes["job-state-reasons"].Concat((await SendRequest(IppMessage.PrinterAttributes, null, null, cancellation)).Attributes["printer-state-reasons"])
-                .Where(reason => reason != "none").Distinct());
+            var reasons = state != Stopped
+                ? ""
+                : string.Join(
+                    ", ",
+                    jobAttributes["job-state-reasons"]
+                        .Concat(
+                            (await SendRequest(
+                                IppMessage.PrinterAttributes,
+                                null,
+                                null,
+                                cancellation)).Attributes["printer-state-reasons"])
+                        .Where(reason => reason != "none").Distinct());
             if (reasons != lastReasons && reasons.Length > 0)
             {
                 host.Warn($"the printer needs attention ({reasons}); printing resumes once this is fixed.");
@@ -76,11 +91,19 @@ internal sealed class IppPrinter(CliEnvironment host, HttpClient http, Uri print
     private static int StateOf(ILookup<string, string> attributes) =>
         int.TryParse(attributes["job-state"].FirstOrDefault(), NumberStyles.None, CultureInfo.InvariantCulture, out var state) ? state : 0;
 
-    private async Task<(int Status, ILookup<string, string> Attributes)> SendRequest(short operation, int? job, byte[]? document, CancellationToken cancellation)
+    private async Task<(int Status, ILookup<string, string> Attributes)> SendRequest(
+        short operation, int? job, byte[]? document, CancellationToken cancellation)
     {
         // IPP is HTTP, on port 631 by default.
-        var address = new UriBuilder(printer) { Scheme = printer.Scheme is "ipps" or "https" ? "https" : "http", Port = printer.IsDefaultPort || printer.Port < 0 ? 631 : printer.Port }.Uri;
-        using var request = new HttpRequestMessage(HttpMethod.Post, address) { Content = new ByteArrayContent(IppMessage.Write(operation, printer.ToString(), job, document)) };
+        var address = new UriBuilder(printer)
+        {
+            Scheme = printer.Scheme is "ipps" or "https" ? "https" : "http",
+            Port = printer.IsDefaultPort || printer.Port < 0 ? 631 : printer.Port
+        }.Uri;
+        using var request = new HttpRequestMessage(HttpMethod.Post, address)
+        {
+            Content = new ByteArrayContent(IppMessage.Write(operation, printer.ToString(), job, document))
+        };
         request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/ipp");
         try
         {

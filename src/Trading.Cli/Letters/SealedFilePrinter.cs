@@ -33,8 +33,10 @@ internal sealed class SealedFilePrinter(CliEnvironment host, string folder) : IL
         await Sealer.SealAsync(
             new SealRequest
             {
-                Tender = meta.Tender, Lot = meta.Lot, Part = SealPart.Names, Bidder = meta.Bidder, Version = job.Number, Opening = meta.Opening, Release = SealRelease.Escrow,
-                Threshold = job.Keepers.Length, BidderCertificates = [Certificate.FromPem(job.Printer)], CustodianCertificates = [.. job.Keepers.Select(Certificate.FromPem)],
+                Tender = meta.Tender, Lot = meta.Lot, Part = SealPart.Names, Bidder = meta.Bidder, Version = job.Number,
+                Opening = meta.Opening, Release = SealRelease.Escrow,
+                Threshold = job.Keepers.Length, BidderCertificates = [Certificate.FromPem(job.Printer)],
+                CustodianCertificates = [.. job.Keepers.Select(Certificate.FromPem)],
             },
             SealSecrets.Draw(host.Entropy), plain, file.Stream, cancellation: cancellation);
         await file.CommitAsync(cancellation);

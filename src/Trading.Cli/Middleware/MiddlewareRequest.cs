@@ -16,7 +16,8 @@ internal sealed record MiddlewareRequest(string Id, string Method, JsonObject Pa
         {
             // Reject duplicate properties, which parsers interpret differently.
             var options = new JsonDocumentOptions { AllowDuplicateProperties = false, MaxDepth = 8 };
-            if (JsonNode.Parse(message, documentOptions: options) is not JsonObject request || TextOf(request, "id") is not { Length: > 0 and <= IdCharacters } id)
+            if (JsonNode.Parse(message, documentOptions: options) is not JsonObject request
+                || TextOf(request, "id") is not { Length: > 0 and <= IdCharacters } id)
             {
                 return (null, null);
             }

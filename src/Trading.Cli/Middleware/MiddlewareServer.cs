@@ -46,7 +46,9 @@ internal sealed class MiddlewareServer(IPEndPoint listen, MiddlewareKeyRing keys
             {
                 context = await listener.GetContextAsync();
             }
-            catch (Exception e) when (e is HttpListenerException or ObjectDisposedException or InvalidOperationException && cancellation.IsCancellationRequested)
+            catch (Exception e)
+                when (e is HttpListenerException or ObjectDisposedException or InvalidOperationException
+                    && cancellation.IsCancellationRequested)
             {
                 break;
             }

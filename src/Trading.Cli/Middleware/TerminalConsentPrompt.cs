@@ -27,7 +27,8 @@ internal sealed class TerminalConsentPrompt(CliEnvironment host, IReadOnlyList<s
         await promptLock.WaitAsync(cancellation);
         try
         {
-            host.Out.WriteLine($"\n{EscapeControlCharacters(origin)} asks for a signature by {EscapeControlCharacters(signer.CommonName)} ({signer.Id.ToString()[..8]}):\n");
+            host.Out.WriteLine(
+                $"\n{EscapeControlCharacters(origin)} asks for a signature by {EscapeControlCharacters(signer.CommonName)} ({signer.Id.ToString()[..8]}):\n");
             host.Out.WriteLine(EscapeControlCharacters(text.Length > MaxDisplayLength ? text[..MaxDisplayLength] : text));
             if (text.Length > MaxDisplayLength)
             {

@@ -20,7 +20,9 @@ internal sealed class ServerConnector(CliEnvironment host)
         "--key", "sign.key", "your private signing key (PEM, .pfx, .sm2, or skf:sign for a USB key); it never leaves this machine");
     private readonly Option<string> _cert = CommonOptions.Required("--cert", "sign.crt", "the certificate of your signing key, or skf:sign");
     private readonly Option<string?> _party = CommonOptions.Text(
-        "--party", "NUMBER", "your credit code or the number the centre gave you, where your certificate carries no 统一社会信用代码; or the former code of your company, to go on with what runs under it");
+        "--party",
+        "NUMBER",
+        "your credit code or the number the centre gave you, where your certificate carries no 统一社会信用代码; or the former code of your company, to go on with what runs under it");
 
     private readonly Option<string?> _ca = CommonOptions.Text(
         "--ca", "FILE", "PEM of the CA that issued the server's https certificate, where the system does not know it");

@@ -28,7 +28,16 @@ public sealed record PaperToKeep(PaperEntry Paper, string? Project = null, Centr
 /// </param>
 /// <param name="Mistake">The reason why the document was marked as filed by mistake; null if it was not.</param>
 public sealed record KeptPaperView(
-    int Number, KeptKind Kind, string Title, Digest File, DateOnly Dated, LotId? Lot, DateTimeOffset KeptAt, bool IsPublic, PaperOriginal? Original, string? Mistake)
+    int Number,
+    KeptKind Kind,
+    string Title,
+    Digest File,
+    DateOnly Dated,
+    LotId? Lot,
+    DateTimeOffset KeptAt,
+    bool IsPublic,
+    PaperOriginal? Original,
+    string? Mistake)
 {
     public static ImmutableArray<KeptPaperView> AllOf(PaperFolder folder, IReadOnlyCollection<Actor> actors) =>
     [

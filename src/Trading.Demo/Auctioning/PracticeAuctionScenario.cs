@@ -68,9 +68,16 @@ internal sealed class PracticeAuctionScenario(AuctionId id, DemoParticipants cas
     {
         var from = DateTimeOffset.FromUnixTimeSeconds(clock.GetUtcNow().ToUnixTimeSeconds() + 60);
         var to = DemoCalendar.First(
-            from, TimeSpan.FromHours(10), at => DemoCalendar.IsWorkingDay(at) && AuctionRulePack.Find(Pack)!.CheckTimeLimits(from, from, at, DemoCalendar.Days) is null);
+            from,
+            TimeSpan.FromHours(10),
+            at =>
+                DemoCalendar.IsWorkingDay(at)
+                && AuctionRulePack.Find(Pack)!.CheckTimeLimits(from, from, at, DemoCalendar.Days) is null);
         var asset = new AuctionAsset("练习标的：村集体仓库一处", ["建筑面积 860 平方米，按现状转让。本标的供练习，不具法律效力。", "保证金不用真的付款：在“练习竞价”页用测试银行转账。"], []);
-        await cast.Organisation.Client.Execute(id, new AnnounceAuction(new AuctionTerms(Pack, asset, cast.Tenderee.Party, Ladder, Deposit, from, to, Times, [])));
+        await cast.Organisation.Client.Execute(
+            id,
+            new AnnounceAuction(new AuctionTerms(
+                Pack, asset, cast.Tenderee.Party, Ladder, Deposit, from, to, Times, [])));
         await cast.Organisation.Client.SignTerms(id);
         await cast.Tenderee.Client.SignTerms(id);
         await cast.Finance.Client.OpenLedger(id.Value, _bank.Account);
@@ -126,7 +133,9 @@ internal sealed class PracticeAuctionScenario(AuctionId id, DemoParticipants cas
                 await Outbid(auction, stage);
                 return true;
             case AuctionStage.Asking:
-                foreach (var robot in Robots.Where(robot => auction.BidderOf(robot.Party) is { IsAdmitted: true } bidder && !auction.GoingOn.Contains(bidder.Number)))
+                foreach (var robot in Robots.Where(robot =>
+                    auction.BidderOf(robot.Party) is { IsAdmitted: true } bidder
+                    && !auction.GoingOn.Contains(bidder.Number)))
                 {
                     await robot.Client.Execute(id, new GoOn());
                 }
@@ -136,7 +145,9 @@ internal sealed class PracticeAuctionScenario(AuctionId id, DemoParticipants cas
                 await Outbid(auction, stage);
                 return true;
             case AuctionStage.Sold:
-                foreach (var signer in Robots.Where(robot => robot.Party.Value == auction.Deal!.Buyer).Append(cast.Tenderee).Where(one => !auction.Letter.ContainsKey(one.Party)))
+                foreach (var signer in Robots.Where(robot => robot.Party.Value == auction.Deal!.Buyer)
+                    .Append(cast.Tenderee)
+                    .Where(one => !auction.Letter.ContainsKey(one.Party)))
                 {
                     await signer.Client.SignLetter(id);
                 }

@@ -36,7 +36,11 @@ internal sealed class TestBank(BankAccount account, TimeProvider clock)
         _balance += amount;
         var serial = string.Create(CultureInfo.InvariantCulture, $"S{_lines.Count + 1:0000}");
         var time = at ?? clock.GetUtcNow().ToOffset(Beijing).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
-        _lines.Add([time, amount < Money.Zero ? -amount : null, amount > Money.Zero ? amount : null, _balance, other.Name, other.Number, other.Bank, purpose, serial]);
+        _lines.Add(
+            [
+                time, amount < Money.Zero ? -amount : null, amount > Money.Zero ? amount : null, _balance, other.Name,
+                other.Number, other.Bank, purpose, serial
+            ]);
         return serial;
     }
 

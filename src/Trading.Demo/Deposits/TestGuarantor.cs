@@ -19,12 +19,20 @@ internal sealed class TestGuarantor(string name, ISm2PrivateKey key, Certificate
     /// Modifies the guarantee letter before it is signed, so that a caller can create an invalid letter.
     /// </param>
     /// <returns>The file that goes into the bid.</returns>
-    public byte[] Issue(TenderId tender, LotId lot, PartyId beneficiary, PartyId applicant, Money amount, DateOnly lastDay, Func<GuaranteeRecord, GuaranteeRecord>? change = null)
+    public byte[] Issue(
+        TenderId tender,
+        LotId lot,
+        PartyId beneficiary,
+        PartyId applicant,
+        Money amount,
+        DateOnly lastDay,
+        Func<GuaranteeRecord, GuaranteeRecord>? change = null)
     {
         var now = clock.GetUtcNow();
         now = now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMillisecond));
         var letter = new GuaranteeRecord(
-            $"BH-{++_issued:0000}", tender.Value, lot.Value, beneficiary.Value, applicant.Value, certificate.CreditCode ?? "", name, GuarantorKind.Bank, amount.Fen,
+            $"BH-{++_issued:0000}", tender.Value, lot.Value, beneficiary.Value, applicant.Value,
+            certificate.CreditCode ?? "", name, GuarantorKind.Bank, amount.Fen,
             GuaranteePayable.OnDemand, now, Trading.Grains.Law.BeijingDay.EndOf(lastDay).ToUniversalTime(), null, now);
         letter = change?.Invoke(letter) ?? letter;
         return Encoding.UTF8.GetBytes(new GuaranteeLetter(letter, letter.SignWith(key), certificate).ToFile());

@@ -36,7 +36,12 @@ internal sealed class DemoConsortia(DemoTenderContext tender)
         {
             var list = DemoProcurementSteps.OpeningListOf(yuan);
             await _purchase.Respond(
-                Cast.Bidders[bidder], partner is { } other ? SealedConsortiumAgreement.AddTo(JsonSerializer.Deserialize<JsonElement>(list), Agreement(Cast.Bidders[bidder], Cast.Bidders[other])) : list);
+                Cast.Bidders[bidder],
+                partner is { } other
+                    ? SealedConsortiumAgreement.AddTo(
+                        JsonSerializer.Deserialize<JsonElement>(list),
+                        Agreement(Cast.Bidders[bidder], Cast.Bidders[other]))
+                    : list);
         }
 
         await Narrator.Step(
@@ -58,7 +63,10 @@ internal sealed class DemoConsortia(DemoTenderContext tender)
     /// <summary>Creates a consortium agreement that each member signs with its own certificate.</summary>
     private string Agreement(DemoPerson leader, DemoPerson member) => ConsortiumAgreement
         .Of(new ConsortiumRecord(
-            tender.Id.Value, DemoTenderContext.Lot.Value, [new(leader.Party.Value, leader.Name, 60, "服务器与存储"), new(member.Party.Value, member.Name, 40, "供电与空调")], tender.Now))
+            tender.Id.Value,
+            DemoTenderContext.Lot.Value,
+            [new(leader.Party.Value, leader.Name, 60, "服务器与存储"), new(member.Party.Value, member.Name, 40, "供电与空调")],
+            tender.Now))
         .With(leader.Identity.Key, leader.Certificate).With(member.Identity.Key, member.Certificate).ToFile();
 
     private async Task Open()
@@ -70,7 +78,9 @@ internal sealed class DemoConsortia(DemoTenderContext tender)
             throw new DemoFailedException("the invalid bids are not exactly the two that share a consortium member");
         }
 
-        await Narrator.Step($"开标时公布各联合体的成员。报价最低的两份都无效：{invalid[0].Chinese}（{invalid[0].Article}）", "The opening names all members. The two lowest bids are invalid: one company is in both.");
+        await Narrator.Step(
+            $"开标时公布各联合体的成员。报价最低的两份都无效：{invalid[0].Chinese}（{invalid[0].Article}）",
+            "The opening names all members. The two lowest bids are invalid: one company is in both.");
         Narrator.PrintLine(new Uri(tender.Centre, $"tenders/{tender.Id}/lots/{DemoTenderContext.Lot}/opening-record").ToString());
     }
 
@@ -84,6 +94,8 @@ internal sealed class DemoConsortia(DemoTenderContext tender)
 
         await purchaser.Client.Qualify(tender.Id, DemoTenderContext.Lot);
         await _purchase.Examine(5);
-        await Narrator.Step("其余三份通过资格审查和评审；信用查询和评委回避都及于每个成员。", "The other three bids qualify and are evaluated. Credit and conflicts of interest are checked for every consortium member.");
+        await Narrator.Step(
+            "其余三份通过资格审查和评审；信用查询和评委回避都及于每个成员。",
+            "The other three bids qualify and are evaluated. Credit and conflicts of interest are checked for every consortium member.");
     }
 }

@@ -37,7 +37,14 @@ internal sealed class DemoConsultation(DemoTenderContext tender)
         OtherMethod = new ProcurementComposite
         {
             Transaction = ScoredKind.GovernmentProcurement, Price = ProcurementPrice.Customary(ProcurementObject.Services, 20),
-            Marks = new MarkMethod { Items = [new("plan", ScoreGroup.Technical, 60) { Name = "服务方案" }, new("team", ScoreGroup.Business, 20) { Name = "服务团队" }] },
+            Marks = new MarkMethod
+            {
+                Items =
+                [
+                    new("plan", ScoreGroup.Technical, 60) { Name = "服务方案" },
+                    new("team", ScoreGroup.Business, 20) { Name = "服务团队" }
+                ]
+            },
             Ranking = new RankingMethod { TieBreaks = [TieBreak.PriceAscending, TieBreak.TechnicalDescending, TieBreak.Lottery] },
         },
         TieRule = "得分、最后报价和技术得分都相同的，由采购人集体研究确定。",
@@ -71,7 +78,9 @@ internal sealed class DemoConsultation(DemoTenderContext tender)
 
         await negotiation.Open();
         await negotiation.Report();
-        await Narrator.Step("小组先评分，供应商才解密最后报价；价格分由系统计算。", "The panel scores the responses before suppliers release their final offers. Price scores are then calculated.");
+        await Narrator.Step(
+            "小组先评分，供应商才解密最后报价；价格分由系统计算。",
+            "The panel scores the responses before suppliers release their final offers. Price scores are then calculated.");
 
         var (winner, price) = await _purchase.Award();
         if (winner != suppliers[0].Party || price != Money.FromYuan(FinalOffers[0]))

@@ -40,7 +40,9 @@ internal sealed class DemoFrameworkAdmission(DemoTenderContext tender)
             throw new DemoFailedException("the admitted suppliers are not the four cheapest");
         }
 
-        await tender.Story.Step("五家密封报出单价，公开开标；淘汰百分之二十，其余四家入围。", "Five suppliers seal unit prices, which are opened in public. One is eliminated and four are admitted.");
+        await tender.Story.Step(
+            "五家密封报出单价，公开开标；淘汰百分之二十，其余四家入围。",
+            "Five suppliers seal unit prices, which are opened in public. One is eliminated and four are admitted.");
         await purchase.Close();
         return entrants;
     }

@@ -24,7 +24,8 @@ internal sealed class DemoFrameworkSteps(DemoTenderContext context, FrameworkId 
 
     /// <summary>Uploads the agreement's text and returns terms that start today.</summary>
     public async Task<FrameworkTerms> Terms(string name, string ground, CallOffWay way, params ImmutableArray<FrameworkItem> items) => new(
-        name, IsOfGoods: true, ground, "测试财采备〔2027〕1号", BeijingDay.Of(context.Now), BeijingDay.Of(context.Now).AddDays(TermDays), way, MayBuyOutside: false, Money.FromYuan(500_000),
+        name, IsOfGoods: true, ground, "测试财采备〔2027〕1号", BeijingDay.Of(context.Now),
+        BeijingDay.Of(context.Now).AddDays(TermDays), way, MayBuyOutside: false, Money.FromYuan(500_000),
         "测试市本级预算单位", "测试市测试路 1 号，000-00000000", await Upload(Cast.Tenderee, $"{name} 框架协议与采购合同文本", DocumentClass.Public), items);
 
     public async Task Begin(FrameworkTerms terms, TenderId? tender = null)
@@ -41,7 +42,11 @@ internal sealed class DemoFrameworkSteps(DemoTenderContext context, FrameworkId 
         var view = await View();
         var prices = view.Entrants.FirstOrDefault(one => one.Party == supplier.Party && !one.Places.IsEmpty)?.Places.Select(place => (place.Item, place.Price))
             ?? view.Terms.Items.Select(item => (item.Id, item.Ceiling));
-        var agreement = new Agreement(view.TermsSm3, supplier.Party, $"{supplier.Name}，000-00000000", [.. prices.Select(one => new AgreedLine(one.Item1, product, one.Item2))]);
+        var agreement = new Agreement(
+            view.TermsSm3,
+            supplier.Party,
+            $"{supplier.Name}，000-00000000",
+            [.. prices.Select(one => new AgreedLine(one.Item1, product, one.Item2))]);
         await supplier.Client.Apply(id, agreement);
         return agreement;
     }
@@ -71,13 +76,19 @@ internal sealed class DemoFrameworkSteps(DemoTenderContext context, FrameworkId 
             throw new DemoFailedException("the summary's totals do not match the call-offs");
         }
 
-        await context.Story.Step($"有效期满，征集人发布汇总公告：{contracts} 份合同，{sum} 元。", $"The term is over, and the summary is published. Contracts: {contracts}, for {sum} yuan.");
+        await context.Story.Step(
+            $"有效期满，征集人发布汇总公告：{contracts} 份合同，{sum} 元。",
+            $"The term is over, and the summary is published. Contracts: {contracts}, for {sum} yuan.");
         foreach (var (client, isRestricted) in new[] { (Cast.LateBidder.Client, false), (Cast.Auditor.Client, true) })
         {
             var (passed, _) = await DemoVerification.VerifyArchive(
-                context.Story, () => client.Record(id, isRestricted), printChecks: !isRestricted, record => ((FrameworkArchive)record).Acts[^1].Event is FrameworkSummarised);
+                context.Story,
+                () => client.Record(id, isRestricted),
+                printChecks: !isRestricted,
+                record => ((FrameworkArchive)record).Acts[^1].Event is FrameworkSummarised);
             await context.Story.Step(
-                $"框架协议的{(isRestricted ? "受限" : "公开")}档案：{passed} 项核验成立。", $"The agreement's {(isRestricted ? "restricted" : "public")} archive: {passed} checks passed, none failed.");
+                $"框架协议的{(isRestricted ? "受限" : "公开")}档案：{passed} 项核验成立。",
+                $"The agreement's {(isRestricted ? "restricted" : "public")} archive: {passed} checks passed, none failed.");
         }
     }
 

@@ -31,10 +31,14 @@ internal sealed class DemoNegotiation(DemoTenderContext tender)
         Narrator.Chapter("竞争性谈判", "Competitive negotiation");
         var suppliers = tender.Cast.Bidders[..InitialOffers.Length];
         await DemoNotice.Register(tender, "测试检验设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTenderContext.Lot, "检验设备", Budget));
-        await _purchase.Publish(await _purchase.Documents("谈判文件", DemoProcurementSteps.LowestPrice(Budget) with { Talks = new TalkTerms([NegotiableSubject]) }));
+        await _purchase.Publish(
+            await _purchase.Documents(
+                "谈判文件", DemoProcurementSteps.LowestPrice(Budget) with { Talks = new TalkTerms([NegotiableSubject]) }));
         var draw = new DemoPanelDraw(tender);
         await draw.Draw();
-        await Narrator.Step("谈判文件发布；三方抽取两名专家，名单密封到评审开始。", "The documents are published. Three parties draw two experts, whose names stay sealed until the panel meets.");
+        await Narrator.Step(
+            "谈判文件发布；三方抽取两名专家，名单密封到评审开始。",
+            "The documents are published. Three parties draw two experts, whose names stay sealed until the panel meets.");
         foreach (var (supplier, yuan) in suppliers.Zip(InitialOffers))
         {
             await _purchase.Respond(supplier, DemoProcurementSteps.OpeningListOf(yuan));
@@ -47,14 +51,18 @@ internal sealed class DemoNegotiation(DemoTenderContext tender)
 
         await negotiation.RunRound("请说明安装调试和保修的安排（测试）。", "到货后五日内完成安装，保修两年（测试）。", suppliers);
         await negotiation.Change(NegotiableSubject, "保修期由两年改为三年（测试）。");
-        await Narrator.Step("第一轮之后，小组变动保修期；采购人代表确认，同时告知四家。", "After the first round, the panel changes the warranty. The purchaser's representative confirms the change, and all four suppliers are notified.");
+        await Narrator.Step(
+            "第一轮之后，小组变动保修期；采购人代表确认，同时告知四家。",
+            "After the first round, the panel changes the warranty. The purchaser's representative confirms the change, and all four suppliers are notified.");
 
         await negotiation.RunRound("请按变动后的服务要求重新响应（测试）。", "接受三年保修（测试）。", suppliers[..FinalOffers.Length]);
         await suppliers[^1].Client.LeaveTalks(tender.Id, DemoTenderContext.Lot, "不能提供三年保修（测试）");
         await Narrator.Step("三家签名重新响应，一家退出。", "Three suppliers sign a new response, and one withdraws.");
 
         await negotiation.Seal(suppliers.Zip(FinalOffers));
-        await Narrator.Step("三家密封提交最后报价：中心只有签名的摘要，谁也读不到。", "Three suppliers seal their final offers. The centre holds signed digests and cannot read the prices.");
+        await Narrator.Step(
+            "三家密封提交最后报价：中心只有签名的摘要，谁也读不到。",
+            "Three suppliers seal their final offers. The centre holds signed digests and cannot read the prices.");
         await negotiation.Open();
         await negotiation.Report();
 
@@ -64,7 +72,9 @@ internal sealed class DemoNegotiation(DemoTenderContext tender)
             throw new DemoFailedException("the lowest final offer did not win");
         }
 
-        await Narrator.Step($"截止后各家解密，一并开启；最后报价最低的成交：{winner}，{price} 元。", "After the deadline, suppliers release their final offers, which are opened together. The lowest wins.");
+        await Narrator.Step(
+            $"截止后各家解密，一并开启；最后报价最低的成交：{winner}，{price} 元。",
+            "After the deadline, suppliers release their final offers, which are opened together. The lowest wins.");
         await _purchase.Close();
     }
 }

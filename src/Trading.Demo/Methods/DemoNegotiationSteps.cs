@@ -28,7 +28,9 @@ internal sealed class DemoNegotiationSteps(DemoTenderContext tender, ImmutableAr
     {
         var cast = tender.Cast;
         await cast.Organisation.Client.FormCommittee(
-            tender.Id, DemoTenderContext.Lot, DemoCommittee.ChooseMembers([.. panel.Select(member => member.Identity)], cast.Tenderee.Party), cast.Attestation.Encryption,
+            tender.Id, DemoTenderContext.Lot,
+            DemoCommittee.ChooseMembers([.. panel.Select(member => member.Identity)], cast.Tenderee.Party),
+            cast.Attestation.Encryption,
             cast.Supervisor.Encryption, isDrawn ? null : "测试：不经抽取，直接确定（仅供测试）。");
         await RunUntilStage(EvaluationStage.Talks);
     }
@@ -39,7 +41,12 @@ internal sealed class DemoNegotiationSteps(DemoTenderContext tender, ImmutableAr
     /// <summary>Sends the same text to every remaining supplier, and has the given suppliers respond.</summary>
     public async Task RunRound(string text, string response, IEnumerable<DemoPerson> responding)
     {
-        await tender.Send(Chair, new OpenRound(DemoTenderContext.Lot, [.. (await GetEvaluation()).Bids.Select(bid => new TalkLetter(bid.Bidder, text))], tender.Now + ResponsePeriod));
+        await tender.Send(
+            Chair,
+            new OpenRound(
+                DemoTenderContext.Lot,
+                [.. (await GetEvaluation()).Bids.Select(bid => new TalkLetter(bid.Bidder, text))],
+                tender.Now + ResponsePeriod));
         foreach (var supplier in responding)
         {
             await supplier.Client.AnswerRound(tender.Id, DemoTenderContext.Lot, (await GetSupplierView(supplier)).Own.Talks[^1], [response]);
@@ -63,7 +70,11 @@ internal sealed class DemoNegotiationSteps(DemoTenderContext tender, ImmutableAr
         await tender.Send(Chair, new CallLastOffers(DemoTenderContext.Lot, deadline));
         foreach (var (supplier, yuan) in offers)
         {
-            var (seal, release) = supplier.Client.LastOffer(tender.Id, DemoTenderContext.Lot, (await GetSupplierView(supplier)).Changes.Length, Money.FromYuan(yuan));
+            var (seal, release) = supplier.Client.LastOffer(
+                tender.Id,
+                DemoTenderContext.Lot,
+                (await GetSupplierView(supplier)).Changes.Length,
+                Money.FromYuan(yuan));
             _pendingReleases.Add((supplier, release));
             await tender.Send(supplier, seal);
         }

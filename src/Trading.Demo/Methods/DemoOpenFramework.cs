@@ -30,10 +30,15 @@ internal sealed class DemoOpenFramework(DemoTenderContext context)
 
         await narrator.Step("三家申请，两家经审核签订协议并公告；被退回的一家不公开。", "Three suppliers apply. Two are admitted and published; the rejected applicant is not named.");
 
-        await DemoTenderContext.ExpectRefusal("AboveAgreedPrice", () => organiser.Execute(_id, new PlaceCallOff(DemoFrameworkSteps.Demand(Item.Id, 200), first.Party, Money.FromYuan(46))));
+        await DemoTenderContext.ExpectRefusal(
+            "AboveAgreedPrice",
+            () => organiser.Execute(
+                _id, new PlaceCallOff(DemoFrameworkSteps.Demand(Item.Id, 200), first.Party, Money.FromYuan(46))));
         await organiser.Execute(_id, new PlaceCallOff(DemoFrameworkSteps.Demand(Item.Id, 200), first.Party));
         await steps.Sign(1, first);
-        await narrator.Step("采购人直接选定：高于付费标准的被拒绝。结果随即公告，双方签署合同。", "The purchaser chooses directly; a higher price is refused. The result is public at once, and both sign.");
+        await narrator.Step(
+            "采购人直接选定：高于付费标准的被拒绝。结果随即公告，双方签署合同。",
+            "The purchaser chooses directly; a higher price is refused. The result is public at once, and both sign.");
 
         await first.Client.Execute(_id, new LeaveFramework("测试：人手不足。"));
         await organiser.Execute(_id, new PlaceCallOff(DemoFrameworkSteps.Demand(Item.Id, 100), second.Party));

@@ -27,7 +27,10 @@ internal sealed class DemoPanelDraw(DemoTenderContext tender)
     {
         await FillPool();
         var meeting = (await Cast.Tenderee.Client.Tender(tender.Id)).Schedule!.Opening;
-        await Cast.Organisation.Client.OpenDraw(_id, new OpenDrawRequest(tender.Id, DemoTenderContext.Lot, Pool, Specialty, Take: 2, Reserve: 2, [], meeting, "测试市测试路 1 号"));
+        await Cast.Organisation.Client.OpenDraw(
+            _id,
+            new OpenDrawRequest(
+                tender.Id, DemoTenderContext.Lot, Pool, Specialty, Take: 2, Reserve: 2, [], meeting, "测试市测试路 1 号"));
         await Cast.Supervisor.Client.CountersignDraw(_id);
         await WaitForStage(DrawStage.Rounds);
         await DemoDraw.RunAllRounds(tender, _id.Value, (person, step) => person.Client.Execute(_id, step));
@@ -62,5 +65,7 @@ internal sealed class DemoPanelDraw(DemoTenderContext tender)
         await Cast.Attestation.Client.Execute(Pool, new ApproveExperts([.. experts.Select(expert => expert.Number)], tender.Now.AddYears(1)));
     }
 
-    private Task WaitForStage(DrawStage stage) => DemoTenderContext.WaitUntil(async () => (await Cast.Tenderee.Client.Draw(_id)).Stage == stage, $"the draw to become {stage}");
+    private Task WaitForStage(DrawStage stage) =>
+        DemoTenderContext.WaitUntil(
+            async () => (await Cast.Tenderee.Client.Draw(_id)).Stage == stage, $"the draw to become {stage}");
 }

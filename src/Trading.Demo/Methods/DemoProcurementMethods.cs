@@ -36,7 +36,8 @@ internal static class DemoProcurementMethods
     public static ImmutableArray<ProcurementMethodScenario> SelectByName(string? names) => names is null ? Scenarios :
     [
         .. names.Split(',').Distinct().Select(name => Scenarios.FirstOrDefault(scenario => scenario.Name == name)
-            ?? throw new InvalidOperationException($"--way accepts one or more of {string.Join(',', Scenarios.Select(scenario => scenario.Name))}, but got \"{name}\".")),
+            ?? throw new InvalidOperationException(
+                $"--way accepts one or more of {string.Join(',', Scenarios.Select(scenario => scenario.Name))}, but got \"{name}\".")),
     ];
 
     public static async Task Run(DemoTenderContext context, ImmutableArray<ProcurementMethodScenario> scenarios)

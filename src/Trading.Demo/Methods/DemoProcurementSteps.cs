@@ -28,7 +28,8 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
         new OpeningListSchema(
         [
             new("price", "报价", OpeningListFieldKind.Price, Money.MaxFen), new("delivery_days", "交货期（日历天）", OpeningListFieldKind.Integer, 3_650),
-            new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2), new("domestic", "本国产品声明（1 是，0 否）", OpeningListFieldKind.Integer, 1),
+            new("supplier", "企业声明（0 其他，1 小微企业，2 分给小微企业三成以上）", OpeningListFieldKind.Integer, 2),
+            new("domestic", "本国产品声明（1 是，0 否）", OpeningListFieldKind.Integer, 1),
         ]),
         null, null, null, 90, UnconfirmedBid.Counts, FewOpened.Retender)
     {
@@ -47,7 +48,15 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
     public async Task<TenderDocuments> Documents(string name, LotTerms terms)
     {
         using var text = new MemoryStream(Encoding.UTF8.GetBytes($"{tender.Id} {name}（仅供测试）\n"));
-        return new TenderDocuments([new PublishedFile($"{name}.txt", await Cast.Organisation.Client.Upload(text, DocumentClass.Public), text.Length, "text/plain")], [terms])
+        return new TenderDocuments(
+            [
+                new PublishedFile(
+                    $"{name}.txt",
+                    await Cast.Organisation.Client.Upload(text, DocumentClass.Public),
+                    text.Length,
+                    "text/plain")
+            ],
+            [terms])
         {
             Authority = DemoDocuments.AuthorityOf(tender),
             Particulars = new NoticeParticulars(
@@ -174,7 +183,8 @@ internal sealed class DemoProcurementSteps(DemoTenderContext tender, RulePack pa
         }
     }
 
-    private bool MeetsTimeLimit(string ruleId, DateTimeOffset from, DateTimeOffset to) => !pack.HasClock(ruleId) || pack.Check(ruleId, from, to, DemoCalendar.Days).IsKept;
+    private bool MeetsTimeLimit(string ruleId, DateTimeOffset from, DateTimeOffset to) =>
+        !pack.HasClock(ruleId) || pack.Check(ruleId, from, to, DemoCalendar.Days).IsKept;
 
     /// <summary>The fields of the opening list as the documents' schema names them.</summary>
     private sealed record GoodsOpeningList(Money Price, int DeliveryDays, int Supplier, int Domestic);

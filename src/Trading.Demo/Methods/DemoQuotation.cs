@@ -35,7 +35,9 @@ internal sealed class DemoQuotation(DemoTenderContext tender)
         await Narrator.Step("四家供应商各自密封报价并递交。", "Four suppliers seal and submit their quotations.");
         await Decrypt();
         await _purchase.Examine(3);
-        await Narrator.Step("两名专家和一名采购人代表审查资格与响应，按报价由低到高推荐。", "Two experts and the purchaser's representative review all quotations and rank the lowest first.");
+        await Narrator.Step(
+            "两名专家和一名采购人代表审查资格与响应，按报价由低到高推荐。",
+            "Two experts and the purchaser's representative review all quotations and rank the lowest first.");
         var (winner, price) = await _purchase.Award();
         if (winner != Cast.Bidders[1].Party || price != Money.FromYuan(Quotations.Min()))
         {
@@ -50,7 +52,10 @@ internal sealed class DemoQuotation(DemoTenderContext tender)
     {
         await _purchase.Decrypt([.. Cast.Bidders.Take(Quotations.Length)]);
         var (publicView, host) = (await tender.View(), (await Cast.Organisation.Client.Mine(tender.Id)).Openings.Single().Opening);
-        if (publicView.Opening is not null || publicView.Stage != LotStage.Bidding || host.Rows.Length != Quotations.Length || host.Rows.Any(row => row.Price is not null))
+        if (publicView.Opening is not null
+            || publicView.Stage != LotStage.Bidding
+            || host.Rows.Length != Quotations.Length
+            || host.Rows.Any(row => row.Price is not null))
         {
             throw new DemoFailedException("the responses are visible outside the panel");
         }

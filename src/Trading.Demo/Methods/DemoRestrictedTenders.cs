@@ -26,7 +26,9 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
     /// The lot terms for prequalification applications and first-stage proposals. Bidders state no price in either.
     /// </summary>
     public static LotTerms Unpriced { get; } = new(
-        DemoTenderContext.Lot, Budget, Money.Zero, new OpeningListSchema([new("manager", "项目负责人", OpeningListFieldKind.Text, 64)]), null, null, null, 90, UnconfirmedBid.Counts,
+        DemoTenderContext.Lot, Budget, Money.Zero,
+        new OpeningListSchema([new("manager", "项目负责人", OpeningListFieldKind.Text, 64)]), null, null, null, 90,
+        UnconfirmedBid.Counts,
         FewOpened.Retender)
     {
         OtherMethod = new PassOrFail { Transaction = ScoredKind.Works },
@@ -39,15 +41,26 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
         var purchase = await Register(tender, "procurement-invited/2026", "测试专用设备采购");
         ImmutableArray<Invitee> six = [.. Cast.Bidders.Take(6).Select(one => new Invitee(one.Party, "生产过同类设备（测试理由）"))];
         var list = new ListInvitees(DemoTenderContext.Lot, InviteeSource.Recommended, six, 3, ["测试工作人员甲", "测试工作人员乙"]);
-        var why = await DemoTenderContext.ExpectRefusal(nameof(TenderRefusal.InviteePoolTooSmall), () => tender.Send(Cast.Tenderee, list with { Parties = six[..5] }));
-        await Narrator.Step($"从推荐的五家中抽三家被拒绝：{why}", "Drawing three of five recommended suppliers is refused: the list must have at least twice as many as are drawn.");
+        var why = await DemoTenderContext.ExpectRefusal(
+            nameof(TenderRefusal.InviteePoolTooSmall),
+            () => tender.Send(Cast.Tenderee, list with { Parties = six[..5] }));
+        await Narrator.Step(
+            $"从推荐的五家中抽三家被拒绝：{why}",
+            "Drawing three of five recommended suppliers is refused: the list must have at least twice as many as are drawn.");
         await tender.Send(Cast.Tenderee, list);
         await Draw();
-        var invited = (await Cast.Tenderee.Client.Mine(tender.Id)).Invitations.Single().Lines.Where(line => line.IsInvited).Select(line => line.Party).ToHashSet();
+        var invited = (await Cast.Tenderee.Client.Mine(tender.Id)).Invitations
+            .Single().Lines
+            .Where(line => line.IsInvited)
+            .Select(line => line.Party)
+            .ToHashSet();
         await Narrator.Step(
             "采购人推荐六家；中心、采购人、监督三方公开抽出一百个序号的先后，名单中最前的三家受邀。外人看不出有几家。",
             "The purchaser recommends six suppliers. The centre, purchaser and supervisor shuffle a hundred positions, which hides the list's length. The first three suppliers drawn are invited.");
-        await RunRestrictedTender(tender, purchase, DemoProcurementSteps.LowestPrice(Budget), [.. Cast.Bidders.Where(one => invited.Contains(one.Party))], Cast.Bidders.First(one => !invited.Contains(one.Party)));
+        await RunRestrictedTender(
+            tender, purchase, DemoProcurementSteps.LowestPrice(Budget),
+            [.. Cast.Bidders.Where(one => invited.Contains(one.Party))],
+            Cast.Bidders.First(one => !invited.Contains(one.Party)));
     }
 
     /// <summary>Runs a prequalification (资格预审) for works: three of four applicants pass, and only they may bid.</summary>
@@ -58,7 +71,9 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
         var purchase = await Apply("works-prequalification/2026", "测试隧道工程资格预审", "资格预审文件", applicants);
         await Narrator.Step("四家申请人密封递交不含报价的申请文件，只解密给资格审查委员会。", "Four applicants seal unpriced applications, which are decrypted only for the committee.");
         await Examine(applicants[^1]);
-        await Narrator.Step($"{applicants[^1].Name} 资质不符，书面澄清后未通过。", $"{applicants[^1].Name} lacks the licence and fails after a written request for clarification.");
+        await Narrator.Step(
+            $"{applicants[^1].Name} 资质不符，书面澄清后未通过。",
+            $"{applicants[^1].Name} lacks the licence and fails after a written request for clarification.");
         await RunSecondStage(purchase, "测试隧道工程", applicants[..^1], applicants[^1]);
     }
 
@@ -73,7 +88,9 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
             throw new DemoFailedException("the tenderee cannot read the proposals");
         }
 
-        await Narrator.Step("三家递交不带报价的技术建议，只解密给招标人，供它编制招标文件。", "Three bidders submit unpriced proposals. Only the tenderee reads them, to prepare its tender documents.");
+        await Narrator.Step(
+            "三家递交不带报价的技术建议，只解密给招标人，供它编制招标文件。",
+            "Three bidders submit unpriced proposals. Only the tenderee reads them, to prepare its tender documents.");
         await RunSecondStage(purchase, "测试污水处理工程", proposers, Cast.Bidders[3]);
     }
 
@@ -142,7 +159,9 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
             throw new DemoFailedException("the list is visible to someone other than the tenderee");
         }
 
-        await Narrator.Step("招标人确定名单；每家只看到自己的结果，外人只知道通知已经发出。", "The tenderee determines the shortlist. Each applicant sees its own result; others see only that results were sent.");
+        await Narrator.Step(
+            "招标人确定名单；每家只看到自己的结果，外人只知道通知已经发出。",
+            "The tenderee determines the shortlist. Each applicant sees its own result; others see only that results were sent.");
         await first.Close();
         var second = tender with { Id = TenderId.Create($"{tender.Id}-2") };
         var purchase = await Register(second, DemoNotice.RulePack, name, new FollowedLot(tender.Id, DemoTenderContext.Lot));
@@ -152,10 +171,17 @@ internal sealed class DemoRestrictedTenders(DemoTenderContext tender)
     }
 
     /// <summary>Runs an ordinary tender from the notice on, limited to the invitees.</summary>
-    private async Task RunRestrictedTender(DemoTenderContext context, DemoProcurementSteps purchase, LotTerms terms, ImmutableArray<DemoPerson> invited, DemoPerson other)
+    private async Task RunRestrictedTender(
+        DemoTenderContext context,
+        DemoProcurementSteps purchase,
+        LotTerms terms,
+        ImmutableArray<DemoPerson> invited,
+        DemoPerson other)
     {
         await purchase.Publish(await purchase.Documents("招标文件", terms));
-        var why = await DemoTenderContext.ExpectRefusal(nameof(TenderRefusal.NotInvited), () => purchase.Respond(other, DemoProcurementSteps.OpeningListOf(4_500_000)));
+        var why = await DemoTenderContext.ExpectRefusal(
+            nameof(TenderRefusal.NotInvited),
+            () => purchase.Respond(other, DemoProcurementSteps.OpeningListOf(4_500_000)));
         await Narrator.Step($"没有受邀的单位投标被拒绝：{why}", "A bid from an uninvited company is refused.");
         foreach (var (place, bidder) in invited.Index())
         {

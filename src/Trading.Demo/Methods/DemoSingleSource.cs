@@ -30,7 +30,9 @@ internal sealed class DemoSingleSource(DemoTenderContext tender)
     public async Task Run()
     {
         Narrator.Chapter("单一来源", "Single source");
-        await DemoNotice.Register(tender, "测试专用检测设备采购", Pack.Name, "测试采购计划（仅供测试）", new LotPlan(DemoTenderContext.Lot, "检测设备", Budget) { ReachesThreshold = true });
+        await DemoNotice.Register(
+            tender, "测试专用检测设备采购", Pack.Name, "测试采购计划（仅供测试）",
+            new LotPlan(DemoTenderContext.Lot, "检测设备", Budget) { ReachesThreshold = true });
         var documents = await _purchase.Documents("单一来源采购文件", DemoProcurementSteps.LowestPrice(Budget) with { TieRule = null, TakesConsortia = false });
         await RunPublicNotice();
 
@@ -39,7 +41,9 @@ internal sealed class DemoSingleSource(DemoTenderContext tender)
         await _purchase.Publish(documents);
         await Narrator.Step($"批准之前发出采购文件被拒绝：{early}登记批准之后发出。", "Publishing the documents is refused until the approval is recorded.");
 
-        await DemoTenderContext.ExpectRefusal(nameof(TenderRefusal.NotInvited), () => _purchase.Respond(Cast.Bidders[1], DemoProcurementSteps.OpeningListOf(AgreedPrice)));
+        await DemoTenderContext.ExpectRefusal(
+            nameof(TenderRefusal.NotInvited),
+            () => _purchase.Respond(Cast.Bidders[1], DemoProcurementSteps.OpeningListOf(AgreedPrice)));
         await _purchase.Respond(Supplier, DemoProcurementSteps.OpeningListOf(InitialPrice));
         await _purchase.Decrypt([Supplier]);
         await Narrator.Step("只有拟定的供应商能够响应；它的首次报价高于预算。", "Only the named supplier can respond. Its initial price is above the budget.");
@@ -50,7 +54,9 @@ internal sealed class DemoSingleSource(DemoTenderContext tender)
         await negotiation.Seal([(Supplier, AgreedPrice)]);
         await negotiation.Open();
         await negotiation.Report();
-        await Narrator.Step("协商小组与它商定价格；供应商签署最后报价，全体成员签署协商记录。", "The panel negotiates a price. The supplier signs its final offer, and all members sign the negotiation record.");
+        await Narrator.Step(
+            "协商小组与它商定价格；供应商签署最后报价，全体成员签署协商记录。",
+            "The panel negotiates a price. The supplier signs its final offer, and all members sign the negotiation record.");
 
         var (winner, price) = await _purchase.Award();
         if (winner != Supplier.Party || price != Money.FromYuan(AgreedPrice))
@@ -77,6 +83,8 @@ internal sealed class DemoSingleSource(DemoTenderContext tender)
         tender.Clock.JumpTo(DemoCalendar.First(until, new TimeSpan(10, 0, 0), DemoCalendar.IsWorkingDay));
         await tender.Send(Cast.Tenderee, new ArgueSource(
             DemoTenderContext.Lot, IsUpheld: false, "异议人的设备达不到所需的检出限。", [new SourceOpinion("测试论证专家二", "测试大学", "教授", "两种设备不能互相替代。")]));
-        await Narrator.Step("另一家供应商提出异议；公示期满后补充论证，异议不能成立。", "Another supplier objects. After the public notice period, a supplementary justification finds the objection unfounded.");
+        await Narrator.Step(
+            "另一家供应商提出异议；公示期满后补充论证，异议不能成立。",
+            "Another supplier objects. After the public notice period, a supplementary justification finds the objection unfounded.");
     }
 }

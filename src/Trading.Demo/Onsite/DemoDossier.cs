@@ -11,7 +11,9 @@ internal static class DemoDossier
         var (cast, narrator, officer) = (tender.Cast, tender.Story, tender.Cast.Attestation.Client);
         narrator.Chapter("卷宗", "The dossier");
         var (passed, _) = await DemoVerification.VerifyArchive(narrator, () => cast.LateBidder.Client.Record(tender.Id, false), printChecks: false);
-        await narrator.Step($"项目归档，公开档案 {passed} 项核验成立，其中有暗标的逐项排序。", $"The tender is archived. Its public archive passes {passed} checks, including the check of the blind ordering.");
+        await narrator.Step(
+            $"项目归档，公开档案 {passed} 项核验成立，其中有暗标的逐项排序。",
+            $"The tender is archived. Its public archive passes {passed} checks, including the check of the blind ordering.");
         await DemoTenderContext.WaitUntil(async () => !(await officer.Dossier(tender.Id)).Lots.IsEmpty, "the dossier to be started");
         await officer.MakeVolume(tender.Id, DemoTenderContext.Lot);
         await officer.CountersignVolume(tender.Id, DemoTenderContext.Lot, 1);
@@ -45,7 +47,9 @@ internal static class DemoDossier
             throw new DemoFailedException($"check {other.Number} {other.Id} of the dossier: {other.Detail}");
         }
 
-        await narrator.Step($"审计人员取走一份，离线核验：{checks.Length} 项全部成立。", $"The auditor downloads a copy and verifies it offline: all {checks.Length} checks passed.");
+        await narrator.Step(
+            $"审计人员取走一份，离线核验：{checks.Length} 项全部成立。",
+            $"The auditor downloads a copy and verifies it offline: all {checks.Length} checks passed.");
         foreach (var check in checks)
         {
             narrator.PrintLine($"{check.Number,2} ✓ {check.Chinese}  {check.English}");

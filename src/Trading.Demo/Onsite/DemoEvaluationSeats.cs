@@ -60,7 +60,11 @@ internal sealed class DemoEvaluationSeats(DemoTenderContext tender, DoorId door,
         var seatedAt = tender.Now;
         foreach (var (at, member) in tender.Cast.Committee.Index())
         {
-            await officer.Admit(door, new Arrival(booking, member.Certificate.Id, CheckInKind.Seen, Seats[at], at == MemberWithPhone ? null : LockerOf(at), at == MemberWithPhone ? true : null));
+            await officer.Admit(
+                door,
+                new Arrival(
+                    booking, member.Certificate.Id, CheckInKind.Seen, Seats[at],
+                    at == MemberWithPhone ? null : LockerOf(at), at == MemberWithPhone ? true : null));
         }
 
         await tender.Story.Step("见证员逐一核对本人和身份证，五名评委签到入座。", "The attestation officer checks each person's identity card, and five members take their seats.");
@@ -99,8 +103,12 @@ internal sealed class DemoEvaluationSeats(DemoTenderContext tender, DoorId door,
         var (officer, key) = (Cast.Attestation.Client, Cast.Attestation.Locks[0].Key);
         var piece = (await officer.Recordings(tender.Id)).Tracks.First(track => track.Source.Seat == Seats[ReviewedMember]).Pieces[0];
         var request = await officer.AskToLook(tender.Id, "有人反映评委传递纸条（测试）");
-        var refused = await DemoTenderContext.ExpectRefusal(nameof(RecordingRefusal.SecondKeeperNeeded), () => officer.OpenRecording(tender.Id, request, piece.Sm3, key));
-        await tender.Story.Step($"有人反映评委传递纸条。见证员独自调阅录像被拒绝：{refused}", "A member is alleged to have passed a note. The attestation officer cannot decrypt the recording alone.");
+        var refused = await DemoTenderContext.ExpectRefusal(
+            nameof(RecordingRefusal.SecondKeeperNeeded),
+            () => officer.OpenRecording(tender.Id, request, piece.Sm3, key));
+        await tender.Story.Step(
+            $"有人反映评委传递纸条。见证员独自调阅录像被拒绝：{refused}",
+            "A member is alleged to have passed a note. The attestation officer cannot decrypt the recording alone.");
         await Cast.Supervisor.Client.AgreeToLook(tender.Id, request, Cast.Supervisor.Locks[0].Key);
         if (!(await officer.OpenRecording(tender.Id, request, piece.Sm3, key)).SequenceEqual(Tone(ReviewedMember)))
         {

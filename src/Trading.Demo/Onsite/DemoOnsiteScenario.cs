@@ -27,13 +27,17 @@ internal static class DemoOnsiteScenario
     /// Each bid's price level, deliberate errors (<see cref="DemoBillErrors"/>) and construction method. The last two
     /// bids contain identical errors.
     /// </summary>
-    private static readonly ImmutableArray<(decimal Percent, int Slips, string Way)> Bids = [(92.5m, 0, "分三段流水作业"), (94.0m, 3, "半幅封闭、半幅通行"), (96.8m, 4, "夜间施工、日间恢复交通")];
+    private static readonly ImmutableArray<(decimal Percent, int Slips, string Way)> Bids =
+        [(92.5m, 0, "分三段流水作业"), (94.0m, 3, "半幅封闭、半幅通行"), (96.8m, 4, "夜间施工、日间恢复交通")];
 
     /// <summary>Returns a schedule from the requested date; by default from today or the regulation's first working day, whichever is later.</summary>
     /// <exception cref="InvalidOperationException">The demo cannot start on that date; the message gives the reason.</exception>
     public static DemoSchedule BuildSchedule(DateOnly? requested, DateOnly today) =>
-        DemoSchedule.From(requested ?? (today > FirstDayInForce ? today : FirstDayInForce)) is var schedule && OnsiteRulePack.National.IsInForceAt(schedule.Start) ? schedule
-            : throw new InvalidOperationException($"The on-site demo cannot start on {requested:yyyy-MM-dd}: its rules are not yet in force. Start on {FirstDayInForce:yyyy-MM-dd} or later.");
+        DemoSchedule.From(requested ?? (today > FirstDayInForce ? today : FirstDayInForce)) is var schedule
+        && OnsiteRulePack.National.IsInForceAt(schedule.Start)
+            ? schedule
+            : throw new InvalidOperationException(
+                $"The on-site demo cannot start on {requested:yyyy-MM-dd}: its rules are not yet in force. Start on {FirstDayInForce:yyyy-MM-dd} or later.");
 
     public static async Task Run(DemoTenderContext tender, DemoSchedule schedule, DemoPerson security, string data)
     {
@@ -66,7 +70,14 @@ internal static class DemoOnsiteScenario
         tender.Story.Chapter("公告与提醒", "A notice and a reminder");
         tender.Clock.AdvanceTo(schedule.Registration);
         await DemoNotice.Register(tender, "测试道路改造工程", DemoNotice.RulePack, "测试核准文号（仅供测试）", new LotPlan(DemoTenderContext.Lot, "施工一标段", DemoDocuments.Estimate));
-        var terms = DemoDocuments.Terms() with { Bond = Money.Zero, Marks = new MarkMethod { Items = Items }, Objective = null, IsBlind = true, IsBlindByItem = true };
+        var terms = DemoDocuments.Terms() with
+        {
+            Bond = Money.Zero,
+            Marks = new MarkMethod { Items = Items },
+            Objective = null,
+            IsBlind = true,
+            IsBlindByItem = true
+        };
         await DemoNotice.Publish(tender, await DemoDocuments.Publish(tender, Text, terms), DemoNotice.TimesOf(schedule));
         await tender.Story.Step("公告发布：技术标暗评，每个评分项重新排序编号。", "The notice is published. Technical bids will be scored blind and renumbered for each criterion.");
         await DemoNotice.AcceptCustody(tender);

@@ -19,11 +19,15 @@ internal static class DemoSupervisionAlerts
         var (cast, narrator) = (tender.Cast, tender.Story);
         var alert = await WaitForAlert(tender, cast.Tenderee, "notice_gaps");
         await WaitForAlert(tender, cast.Supervisor, "notice_gaps");
-        await narrator.Step($"中心提醒招标人，同时推送监督部门：{alert.Fact.Chinese}", $"The centre sends the tenderee a reminder, with an immediate copy to the authority: {alert.Fact.English}");
+        await narrator.Step(
+            $"中心提醒招标人，同时推送监督部门：{alert.Fact.Chinese}",
+            $"The centre sends the tenderee a reminder, with an immediate copy to the authority: {alert.Fact.English}");
         PrintLink(tender, alert.Line.Id);
         await cast.Tenderee.Client.Execute(alert.Line.Id, new AnswerCard(CardReply.Explained, "实施时间以开工令为准，工期见开标一览表（测试说明）。"));
         await cast.Attestation.Client.Execute(alert.Line.Id, new DecideCard(CardOutcome.Explained, "招标人已说明情况（测试结论）。"));
-        await narrator.Step("招标人答复，见证员记录结论。提醒不是审批：项目照常进行。", "The tenderee replies, and the attestation officer closes the reminder. A reminder is not an approval step, so the tender continues.");
+        await narrator.Step(
+            "招标人答复，见证员记录结论。提醒不是审批：项目照常进行。",
+            "The tenderee replies, and the attestation officer closes the reminder. A reminder is not an approval step, so the tender continues.");
     }
 
     /// <summary>
@@ -49,7 +53,9 @@ internal static class DemoSupervisionAlerts
             var fact = (await officer.Card(line.Id)).Fact;
             await officer.Execute(line.Id, new ReportClue("已核对，与系统所见一致（测试核查）。"));
             await authority.Execute(line.Id, new RespondToCard(new AuthorityWord(CardResponse.Received)));
-            await tender.Story.Step($"系统发现的线索，见证员核查后报告，监督部门收悉：{fact.Chinese}", $"The attestation officer reports an automatically detected suspected violation to the authority: {fact.English}");
+            await tender.Story.Step(
+                $"系统发现的线索，见证员核查后报告，监督部门收悉：{fact.Chinese}",
+                $"The attestation officer reports an automatically detected suspected violation to the authority: {fact.English}");
         }
     }
 
@@ -75,8 +81,12 @@ internal static class DemoSupervisionAlerts
         PrintLink(tender, clue);
         await tender.Send(cast.Supervisor, new OrderStop(Order, "对评标过程进行调查。"));
         await cast.Supervisor.Client.Execute(clue, new RespondToCard(new AuthorityWord(CardResponse.Stop, Order)));
-        var refused = await DemoTenderContext.ExpectRefusal(nameof(TenderRefusal.Stopped), () => tender.Send(cast.Organisation, new PublishCandidates(DemoTenderContext.Lot, schedule.PublicityEnds)));
-        await narrator.Step($"监督部门以{Order}责令暂停，公示候选人被拒绝：{refused}", "The authority orders a suspension in writing. An attempt to publish the candidates is refused.");
+        var refused = await DemoTenderContext.ExpectRefusal(
+            nameof(TenderRefusal.Stopped),
+            () => tender.Send(cast.Organisation, new PublishCandidates(DemoTenderContext.Lot, schedule.PublicityEnds)));
+        await narrator.Step(
+            $"监督部门以{Order}责令暂停，公示候选人被拒绝：{refused}",
+            "The authority orders a suspension in writing. An attempt to publish the candidates is refused.");
 
         tender.Clock.JumpTo(schedule.Publicity);
         await cast.Supervisor.Client.Execute(clue, new DecideCard(CardOutcome.Explained, "纸条是向工作人员索要饮用水，与评标无关（测试结论）。"));

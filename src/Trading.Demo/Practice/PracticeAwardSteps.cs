@@ -131,7 +131,13 @@ internal sealed class PracticeAwardSteps(DemoTenderContext tender)
 
         return await Cast.Attestation.CanDo(tender, "close_record")
             ? Step("见证科归档，公开档案随即生成。", "The attestation department archives the tender.",
-                () => tender.Send(Cast.Attestation, new CloseRecord(DemoTenderContext.Lot, lot.Result?.Winner is null || lot.Result.Contract is { Day: not null } ? null : "练习项目：中标人没有签订合同。")))
+                () => tender.Send(
+                    Cast.Attestation,
+                    new CloseRecord(
+                        DemoTenderContext.Lot,
+                        lot.Result?.Winner is null || lot.Result.Contract is { Day: not null }
+                            ? null
+                            : "练习项目：中标人没有签订合同。")))
             : null;
     }
 
@@ -155,11 +161,16 @@ internal sealed class PracticeAwardSteps(DemoTenderContext tender)
         {
             return DemoContract.Winner(tender, result) is { } winner && (visitorRole is null || winner != Cast.Of(visitorRole.Value))
                 ? Step("中标人签订合同。", "The winner signs the contract.", () => winner.Client.SignContract(tender.Id, DemoTenderContext.Lot))
-                : _skipsContract ? null : new("您中标了：在待办里签订合同。不签，也可以继续归档", "You have won: sign the contract from your dashboard, or continue without signing", PracticeGate.Contract, () =>
-                {
-                    _skipsContract = true;
-                    return Task.CompletedTask;
-                });
+                : _skipsContract ? null
+                : new(
+                    "您中标了：在待办里签订合同。不签，也可以继续归档",
+                    "You have won: sign the contract from your dashboard, or continue without signing",
+                    PracticeGate.Contract,
+                    () =>
+                    {
+                        _skipsContract = true;
+                        return Task.CompletedTask;
+                    });
         }
 
         return await Cast.Tenderee.CanDo(tender, "note_refund")

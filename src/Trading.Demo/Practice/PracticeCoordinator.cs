@@ -93,7 +93,10 @@ internal sealed class PracticeCoordinator(DemoNarrator narrator)
     /// <param name="skip">True to run the first step even if it is waiting for the visitor to act.</param>
     public Task Advance(bool single, Predicate<PracticeGate>? shouldPass = null, bool skip = false) => Run(async () =>
     {
-        for (var isFirst = true; await _runner!.Next() is { } step && (step.Gate is not { } gate || (isFirst && shouldPass?.Invoke(gate) != false)); isFirst = false)
+        for (var isFirst = true;
+            await _runner!.Next() is { } step
+                && (step.Gate is not { } gate || (isFirst && shouldPass?.Invoke(gate) != false));
+            isFirst = false)
         {
             if (step.WaitsForVisitor && !(isFirst && skip))
             {

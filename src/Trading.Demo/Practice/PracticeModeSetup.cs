@@ -11,7 +11,13 @@ internal static class PracticeModeSetup
     private const int FirstNumber = 2;
 
     public static async Task Open(
-        PracticeCoordinator coordinator, DemoParticipants cast, DemoUserFactory users, DemoClock clock, DemoNarrator narrator, Uri centre, CancellationToken stopping)
+        PracticeCoordinator coordinator,
+        DemoParticipants cast,
+        DemoUserFactory users,
+        DemoClock clock,
+        DemoNarrator narrator,
+        Uri centre,
+        CancellationToken stopping)
     {
         ImmutableArray<DemoPerson> administrators =
         [

@@ -52,7 +52,9 @@ internal static class BillColumnLabels
         where T : struct, Enum
     {
         var heading = CellText.Heading(text);
-        return words.Where(word => heading.Contains(word.Word, StringComparison.Ordinal) || (heading.Length > 1 && word.Word.Contains(heading, StringComparison.Ordinal)))
+        return words.Where(word =>
+            heading.Contains(word.Word, StringComparison.Ordinal)
+            || (heading.Length > 1 && word.Word.Contains(heading, StringComparison.Ordinal)))
             .Take(2).ToArray() is [var (_, value)] ? value : null;
     }
 

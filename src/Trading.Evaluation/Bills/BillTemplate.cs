@@ -50,7 +50,10 @@ public static class BillTemplate
             {
                 if (BillColumnLabels.Of(form.Kind, column.Heading) is { IsEmpty: false } words)
                 {
-                    template.Worksheet(form.Sheet).Range(FirstRow, i + 1, LastRow, i + 1).CreateDataValidation().List($"\"{string.Join(',', words)}\"", inCellDropdown: true);
+                    template.Worksheet(form.Sheet)
+                        .Range(FirstRow, i + 1, LastRow, i + 1)
+                        .CreateDataValidation()
+                        .List($"\"{string.Join(',', words)}\"", inCellDropdown: true);
                 }
             }
         }

@@ -91,7 +91,11 @@ internal static class HeadingSynonyms
     {
         var key = Key(text);
         var found = KnownTitles
-            .Where(title => key == title.Key || (title.Key.Length >= MinSuffixLength && key.EndsWith(title.Key, StringComparison.Ordinal))).OrderByDescending(title => title.Key.Length).FirstOrDefault();
+            .Where(title =>
+                key == title.Key
+                || (title.Key.Length >= MinSuffixLength && key.EndsWith(title.Key, StringComparison.Ordinal)))
+            .OrderByDescending(title => title.Key.Length)
+            .FirstOrDefault();
         return found.Form is null ? null : (found.Form, found.Items);
     }
 

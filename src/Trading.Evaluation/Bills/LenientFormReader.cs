@@ -160,7 +160,9 @@ internal sealed class LenientFormReader : FormReader
 
     private void MapColumns() => _columns =
     [
-        .. Layout!.Columns.Where(column => _columnByHeading.ContainsKey(column.Heading)).Select(column => (_columnByHeading[column.Heading], column)).OrderBy(one => one.Item1),
+        .. Layout!.Columns.Where(column => _columnByHeading.ContainsKey(column.Heading))
+            .Select(column => (_columnByHeading[column.Heading], column))
+            .OrderBy(one => one.Item1),
     ];
 
     private bool IsNumericColumn(int column) => _columns.Any(one => one.Column == column && one.What.Kind != ColumnKind.Text);
@@ -209,7 +211,8 @@ internal sealed class LenientFormReader : FormReader
     /// bill's items, where data rows are recognised by their unit, quantity or code.
     /// </summary>
     private bool IsNamed(bool hasFigure) => Layout!.Kind != BillFormKind.Items
-        && Layout.Columns.Where(column => column.IsKey && column.Kind == ColumnKind.Text).All(column => hasFigure || !IsBlank(_columnByHeading[column.Heading]));
+        && Layout.Columns.Where(column => column.IsKey && column.Kind == ColumnKind.Text)
+            .All(column => hasFigure || !IsBlank(_columnByHeading[column.Heading]));
 
     /// <summary>Whether a column is filled in data rows but not in sums: a quantity, unit price or rate.</summary>
     private bool IsDataOnlyColumn(FormColumn column) => column.Kind is ColumnKind.Quantity or ColumnKind.Percent

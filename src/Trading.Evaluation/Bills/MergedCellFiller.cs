@@ -5,7 +5,10 @@ namespace Trading.Evaluation.Bills;
 /// <summary>Repeats the value of a merged range in each of its rows. A spreadsheet stores it only in the first cell.</summary>
 internal sealed class MergedCellFiller(IEnumerable<MergedCells> ranges)
 {
-    private readonly ImmutableArray<MergedCells> _ranges = [.. ranges.Where(range => range.Left is > 0 and <= WorksheetRowReader.MaxColumns).OrderBy(range => range.Top)];
+    private readonly ImmutableArray<MergedCells> _ranges =
+    [
+        .. ranges.Where(range => range.Left is > 0 and <= WorksheetRowReader.MaxColumns).OrderBy(range => range.Top)
+    ];
     private readonly List<(MergedCells Range, SheetCell Cell)> _open = [];
     private readonly MergedCells?[] _merged = new MergedCells?[WorksheetRowReader.MaxColumns + 1];
     private int _next;

@@ -21,7 +21,13 @@ internal sealed class StrictFormReader : FormReader
     {
     }
 
-    private StrictFormReader(WorksheetRowReader rows, Dictionary<string, int> columns, short number, string sheet, CellFormatKinds formats, BillErrorList faults)
+    private StrictFormReader(
+        WorksheetRowReader rows,
+        Dictionary<string, int> columns,
+        short number,
+        string sheet,
+        CellFormatKinds formats,
+        BillErrorList faults)
         : base(rows, new FormValueReader(ReaderEdition.First, number, sheet, rows, formats, faults, columns))
     {
         _columns = columns;

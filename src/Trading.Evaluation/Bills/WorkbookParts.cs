@@ -206,7 +206,10 @@ internal sealed class WorkbookParts
             {
                 EnsureWithinLimit(targets.Count < BillLimits.Parts, "relationships");
                 var kind = reader.GetAttribute("Type") ?? "";
-                targets[id] = (kind[(kind.LastIndexOf('/') + 1)..], target.StartsWith('/') ? target[1..] : _isStrict ? folder + target : NormalizePath(folder + target));
+                targets[id] = (
+                    kind[(kind.LastIndexOf('/') + 1)..],
+                    target.StartsWith('/') ? target[1..]
+                        : _isStrict ? folder + target : NormalizePath(folder + target));
             }
         }
 

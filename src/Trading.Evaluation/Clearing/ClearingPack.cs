@@ -157,7 +157,8 @@ public sealed record ClearingPack(
     public static ClearingPack? Find(string version) => _earlierRevisions.Prepend(Works2026).FirstOrDefault(pack => pack.Version == version);
 
     private static ClearingPack ApplyRevision(ClearingPack pack, int revision) =>
-        EvaluationJson.Read<BidCheckPackRevision>(EvaluationJson.ReadResource(string.Create(CultureInfo.InvariantCulture, $"clearing/works-2026-{revision}.json"))).ApplyTo(pack);
+        EvaluationJson.Read<BidCheckPackRevision>(EvaluationJson.ReadResource(
+            string.Create(CultureInfo.InvariantCulture, $"clearing/works-2026-{revision}.json"))).ApplyTo(pack);
 
     private static ImmutableArray<ClearingPack> EarlyRevisions(ClearingPack sixth)
     {
@@ -208,7 +209,8 @@ internal sealed record BidCheckPackRevision(int From, int Revision, ImmutableArr
     public ImmutableArray<ClearingRule> Added { get; init; } = [];
 
     /// <summary>Additional metadata values that collusion detection ignores, by kind of metadata.</summary>
-    public ImmutableSortedDictionary<FactKind, ImmutableArray<string>> Ignored { get; init; } = ImmutableSortedDictionary<FactKind, ImmutableArray<string>>.Empty;
+    public ImmutableSortedDictionary<FactKind, ImmutableArray<string>> Ignored { get; init; } =
+        ImmutableSortedDictionary<FactKind, ImmutableArray<string>>.Empty;
 
     /// <inheritdoc cref="ClearingPack.Remedies"/>
     public ImmutableSortedDictionary<BillFaultKind, BillMessage>? Remedies { get; init; }

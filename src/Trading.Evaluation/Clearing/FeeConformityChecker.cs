@@ -85,7 +85,11 @@ internal sealed class FeeConformityChecker(UnitWorks tender, UnitWorks bid, BidC
         found.Base.IsBlank && baseAmount is { } sum && wanted.Rate.Value is { } rate
             ? ExactArithmetic.Percent(sum, rate) - (notes.TestsReading && found.Amount.Value % 1 == 0 ? 0.5m : 0) : null;
 
-    private bool IsBelow(decimal? minimum, BillNumber found) => minimum is { } bound && !found.IsUncertain && !(found.Value >= bound) && !(notes.IsExported && bound <= 0 && found.IsBlank);
+    private bool IsBelow(decimal? minimum, BillNumber found) =>
+        minimum is { } bound
+        && !found.IsUncertain
+        && !(found.Value >= bound)
+        && !(notes.IsExported && bound <= 0 && found.IsBlank);
 
     private static string StandardName(string part) => part switch
     {

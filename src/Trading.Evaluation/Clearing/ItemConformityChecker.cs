@@ -100,7 +100,9 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
     {
         if (item.UnitPrice is { IsUncertain: true, At.IsNowhere: true } && _missing.Add("price"))
         {
-            collector.Add("R1", "column", item.Code.At, default, tender.Code.Text, ItemFormLabels.UnitPrice, found: NullIfEmpty(string.Join("、", unknownHeadings)));
+            collector.Add(
+                "R1", "column", item.Code.At, default, tender.Code.Text, ItemFormLabels.UnitPrice,
+                found: NullIfEmpty(string.Join("、", unknownHeadings)));
         }
 
         // A bidder may not change a provisional sum. Check that here too, because highway bills and project owners' own
@@ -124,7 +126,9 @@ internal sealed class ItemConformityChecker(UnitWorks tender, UnitWorks bid, Imm
             // Report a missing column once, not for every row.
             if (found.At.IsNowhere && _missing.Add(@case))
             {
-                collector.Add("R1", "column", item.Code.At, wanted.At, tender.Code.Text, Headings[@case], found: NullIfEmpty(string.Join("、", unknownHeadings)));
+                collector.Add(
+                    "R1", "column", item.Code.At, wanted.At, tender.Code.Text, Headings[@case],
+                    found: NullIfEmpty(string.Join("、", unknownHeadings)));
             }
         }
         else if (!isSame && !found.IsUncertain && !wanted.IsUncertain && !(collector.IsExported && wanted.IsBlank))

@@ -58,7 +58,8 @@ public static class LotClearing
 
         // Leave a bill out of the price comparison if it uses a different pricing standard from the tender's.
         var prices = PriceTable.Of(
-            [.. bids.Select(bid => BillEquality.SameStandard(lot.Tender, bid.Bill, pack.Reader) ? bid.Bill : null)], reference?.Align(lot.Ceiling) ?? lot.Ceiling);
+            [.. bids.Select(bid => BillEquality.SameStandard(lot.Tender, bid.Bill, pack.Reader) ? bid.Bill : null)],
+            reference?.Align(lot.Ceiling) ?? lot.Ceiling);
         var totals = lot.Bids.Select((bid, i) => bid.OpeningPrice ?? bids[i].Report.Total).ToImmutableArray();
         var findings = reference is not null && lot.Method.Unbalanced is { } unbalanced
             ? PriceReview.Check(reference.Bill, prices, totals, unbalanced, pack)

@@ -32,7 +32,9 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
         // Report the recomputed sum only if all amounts were readable and the sum conflicts with a stated price. A
         // conflict with the bill's own total always counts. A conflict with the price announced at the opening counts
         // unless the correction rules give that price priority.
-        var isSummed = !_isUncertain && !(bid.IsPartial && (bid.IsExported || sum < total.Fen / 100m)) && (Differs(sum, total) || (!rules.Contains(CorrectionRule.OpeningListFirst) && Differs(sum, price)));
+        var isSummed = !_isUncertain
+            && !(bid.IsPartial && (bid.IsExported || sum < total.Fen / 100m))
+            && (Differs(sum, total) || (!rules.Contains(CorrectionRule.OpeningListFirst) && Differs(sum, price)));
         var otherPrices = new StatedPrice
         {
             Words = BillWording.TryReadAmount(bid.Cover.TotalInWords.Text, pack.Reader, out var words) && words.Fen > 0
@@ -143,7 +145,13 @@ internal sealed class OpeningPriceComparer(ProjectBill bid, ImmutableArray<Corre
     {
         TrackUncertainty(tax.Amount, default);
         var amount = tax.Amount.Value ?? 0;
-        return TrackCorrection(tax.Amount, tax.Rate.Value is { } rate && ExactArithmetic.Percent(net, rate) is var exact && Math.Abs(amount - exact) > _tolerance ? exact : amount);
+        return TrackCorrection(
+            tax.Amount,
+            tax.Rate.Value is { } rate
+                && ExactArithmetic.Percent(net, rate) is var exact
+                && Math.Abs(amount - exact) > _tolerance
+                ? exact
+                : amount);
     }
 }
 

@@ -38,7 +38,9 @@ internal sealed class PriceAnalysisChecker(ProjectBill bid, BidCheckFindingColle
             }
 
             var analysed = unit.Analyses.Select(analysis => BillEquality.Key(analysis.Code)).ToHashSet(StringComparer.Ordinal);
-            foreach (var item in unit.Items.Where(item => !analysed.Contains(BillEquality.Key(item.Code)) && !(bid.IsExported && item.UnitPrice.Value is null or 0)))
+            foreach (var item in unit.Items.Where(item =>
+                !analysed.Contains(BillEquality.Key(item.Code))
+                && !(bid.IsExported && item.UnitPrice.Value is null or 0)))
             {
                 collector.Add("C6", "missing", item.UnitPrice.At, unit: unit.Code.Text, subject: item.Code.Text);
             }

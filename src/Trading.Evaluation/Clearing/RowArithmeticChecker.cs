@@ -95,7 +95,9 @@ internal sealed class RowArithmeticChecker(ClearingPack pack, bool isExported)
         price = item.Factor is { IsApplied: true, Figure.Value: { } factor } ? price * factor : price;
         var exact = ExactArithmetic.Product(quantity, item.TaxRate == 0 ? price : price * (1 + (item.TaxRate / 100)));
         var isRounded = item.MayRoundToYuan && amount == decimal.Round(exact, MidpointRounding.AwayFromZero);
-        return amount == exact || isRounded || Math.Abs(amount - exact) <= Tolerance(quantity, exact) ? null : new RowAmountError(exact, FindDecimalShift(quantity, price, amount));
+        return amount == exact || isRounded || Math.Abs(amount - exact) <= Tolerance(quantity, exact)
+            ? null
+            : new RowAmountError(exact, FindDecimalShift(quantity, price, amount));
     }
 
     /// <summary>

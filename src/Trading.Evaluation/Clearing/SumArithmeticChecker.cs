@@ -32,7 +32,8 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
         }
 
         var totals = bid.Sums.Select(sum => sum.Amount.At).ToHashSet();
-        foreach (var part in bid.Subtotals.Where(part => part.Form != BillFormKind.Resources && !totals.Contains(part.Amount.At) && !IsValidSubtotal(part.Amount)))
+        foreach (var part in bid.Subtotals.Where(part =>
+            part.Form != BillFormKind.Resources && !totals.Contains(part.Amount.At) && !IsValidSubtotal(part.Amount)))
         {
             collector.Add("C2", "part", part.Amount.At, unit: part.Unit.Text, found: part.Amount.ToString());
         }
@@ -144,7 +145,9 @@ internal sealed class SumArithmeticChecker(ProjectBill bid, BidCheckFindingColle
         CheckPart(stated.Others, rows.Others);
         CheckPart(stated.Fees, rows.Fees);
         CheckPart(stated.Tax, Charges(unit, ChargeKind.Tax));
-        ReportIfDifferent("C2", "unit_total", stated.HasFurtherParts ? default : stated.Total, Sum(stated.Items, stated.Measures, stated.Others, stated.Fees, stated.Tax), code);
+        ReportIfDifferent(
+            "C2", "unit_total", stated.HasFurtherParts ? default : stated.Total,
+            Sum(stated.Items, stated.Measures, stated.Others, stated.Fees, stated.Tax), code);
         foreach (var tax in unit.Charges.Where(charge => charge.Kind == ChargeKind.Tax && !bid.IsPartial && !bid.IsExported))
         {
             ReportIfDifferent("C9", "base", tax.Base, Sum(rows.Items, rows.Measures, rows.Others, rows.Fees), code);

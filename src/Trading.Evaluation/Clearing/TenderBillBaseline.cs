@@ -23,7 +23,14 @@ internal sealed class TenderBillBaseline
         var isPriced = ProjectBill.ArePriced(tender.Units);
         Bill = keyed.WithUnits(unit => unit with
         {
-            Items = isPriced ? [.. unit.Items.Select(item => item.Name.Text.Contains("暂列金", StringComparison.Ordinal) ? item : item with { Amount = default })] : unit.Items,
+            Items = isPriced
+                ? [
+                    .. unit.Items.Select(item =>
+                        item.Name.Text.Contains("暂列金", StringComparison.Ordinal)
+                            ? item
+                            : item with { Amount = default })
+                ]
+                : unit.Items,
             Charges = [.. unit.Charges.Select(Required)],
             Details = [.. unit.Details.Select(Required)],
             SummaryRows = [.. unit.SummaryRows.Select(Required)],

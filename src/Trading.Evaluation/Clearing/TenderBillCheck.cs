@@ -13,7 +13,10 @@ public static class TenderBillCheck
     private static readonly ImmutableArray<string> UnsupportedExtensions = [".xlsm", ".xlsb", ".et"];
 
     /// <summary>Whether a file may be a bill, judging by its name.</summary>
-    public static bool Concerns(string name) => IsReadable(name) || (IsNamed(name) && UnsupportedExtensions.Any(kind => name.EndsWith(kind, StringComparison.OrdinalIgnoreCase)));
+    public static bool Concerns(string name) =>
+        IsReadable(name)
+        || (IsNamed(name)
+            && UnsupportedExtensions.Any(kind => name.EndsWith(kind, StringComparison.OrdinalIgnoreCase)));
 
     /// <summary>
     /// Returns the first few errors in a bill, with their cells. The result is empty for a valid bill, and also if

@@ -51,6 +51,7 @@ internal sealed partial record DocumentHeading(PaperPage Page, string Line, Foun
         }
     }
 
-    [GeneratedRegex(@"^(?:(?<chapter>第.{1,3}?(?:章|篇|部分))|(?<section>第.{1,3}?节|[一二三四五六七八九十]{1,3}[、．.])|[（(].{1,2}[）)]|\d{1,2}(?:\.\d{1,2})+|(?<section>\d{1,2}(?!\d)))[、．. ]?")]
+    [GeneratedRegex(
+        @"^(?:(?<chapter>第.{1,3}?(?:章|篇|部分))|(?<section>第.{1,3}?节|[一二三四五六七八九十]{1,3}[、．.])|[（(].{1,2}[）)]|\d{1,2}(?:\.\d{1,2})+|(?<section>\d{1,2}(?!\d)))[、．. ]?")]
     private static partial Regex Number();
 }

@@ -111,7 +111,9 @@ public static partial class PageSearch
     /// Returns the index of a phrase in a text, or -1. Case is ignored only if the phrase has Latin letters, because a
     /// case-insensitive search is many times slower.
     /// </summary>
-    private static int IndexOf(string text, string words) => text.IndexOf(words, words.Any(char.IsAsciiLetter) ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal);
+    private static int IndexOf(string text, string words) =>
+        text.IndexOf(
+            words, words.Any(char.IsAsciiLetter) ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal);
 
     private static ImmutableArray<FoundPlace> Take(IEnumerable<FoundPlace> places) => [.. places.Take(MostPlaces)];
 

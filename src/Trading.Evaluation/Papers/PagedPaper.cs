@@ -109,7 +109,14 @@ public sealed partial record PaperPage(int Number, string Text, ImmutableArray<s
         string[] lines = [.. text.Split('\n').Select(SearchedText.Tidy).Where(line => line.Length > 0)];
         var listed = lines.Count(line => ContentsEntry().IsMatch(line));
         return new PaperPage(
-            number, SearchedText.Tidy(text), [.. lines.Where(line => line.Length <= HeadingCharacters && !ContentsEntry().IsMatch(line) && !SentencePunctuation().IsMatch(line))],
+            number,
+            SearchedText.Tidy(text),
+            [
+                .. lines.Where(line =>
+                    line.Length <= HeadingCharacters
+                    && !ContentsEntry().IsMatch(line)
+                    && !SentencePunctuation().IsMatch(line))
+            ],
             listed >= 2 && listed * 2 >= lines.Length);
     }
 

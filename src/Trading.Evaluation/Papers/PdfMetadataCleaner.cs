@@ -89,7 +89,9 @@ internal static class PdfMetadataCleaner
             var bytes = dictionary.TryGet(NameToken.Type, out NameToken type) && type.Data == "Metadata" ? []
                 : IsJpeg(dictionary) && PictureMetadataCleaner.Clean(one.Data.Span) is { Length: > 0 } cleaned ? cleaned
                 : null;
-            return bytes is null ? new StreamToken(dictionary, one.Data) : new StreamToken(dictionary.With(NameToken.Length, new NumericToken(bytes.Length)), bytes);
+            return bytes is null
+                ? new StreamToken(dictionary, one.Data)
+                : new StreamToken(dictionary.With(NameToken.Length, new NumericToken(bytes.Length)), bytes);
         }
 
         /// <summary>Whether a stream is a JPEG file with no other filter applied.</summary>

@@ -28,8 +28,10 @@ internal static class BenchmarkDescription
         foreach (var band in method.Trimming)
         {
             yield return new(
-                Text($"不少于{band.From}个时，去掉最高{Part(band.HighCount, band.HighShare, "个")}、最低{Part(band.LowCount, band.LowShare, "个")}{(band.LowestKept is { } kept ? Text($"，其余只取最低的{kept}个") : "")}。"),
-                Text($"From {band.From} on, {Part(band.HighCount, band.HighShare, "")} of the highest and {Part(band.LowCount, band.LowShare, "")} of the lowest are dropped{(band.LowestKept is { } rest ? Text($"; of the rest the lowest {rest} count") : "")}."));
+                Text(
+                    $"不少于{band.From}个时，去掉最高{Part(band.HighCount, band.HighShare, "个")}、最低{Part(band.LowCount, band.LowShare, "个")}{(band.LowestKept is { } kept ? Text($"，其余只取最低的{kept}个") : "")}。"),
+                Text(
+                    $"From {band.From} on, {Part(band.HighCount, band.HighShare, "")} of the highest and {Part(band.LowCount, band.LowShare, "")} of the lowest are dropped{(band.LowestKept is { } rest ? Text($"; of the rest the lowest {rest} count") : "")}."));
         }
 
         foreach (var band in method.Sample.IsDefault ? [] : method.Sample)
@@ -42,7 +44,9 @@ internal static class BenchmarkDescription
         foreach (var (from, rounding) in method.Trimming.Where(band => (band.HighShare + band.LowShare).Sign > 0).Select(band => (band.From, band.Rounding))
             .Concat((method.Sample.IsDefault ? [] : method.Sample).Select(band => (band.From, band.Rounding))).Distinct())
         {
-            yield return new(Text($"不少于{from}个时，按比例算出的个数{DescribeRounding(rounding).Zh}。"), Text($"From {from} on, a share of the bids is {DescribeRounding(rounding).En}."));
+            yield return new(
+                Text($"不少于{from}个时，按比例算出的个数{DescribeRounding(rounding).Zh}。"),
+                Text($"From {from} on, a share of the bids is {DescribeRounding(rounding).En}."));
         }
 
         var formula = CompiledFormula.TryCompile(method.Formula, out _);
@@ -136,7 +140,10 @@ internal static class BenchmarkDescription
     }
 
     private static MethodSentence Precision(int? decimals, Rounding rounding = Rounding.HalfUp) => decimals is { } places
-        ? new(Text($"保留{places}位小数，{DescribeRounding(rounding).Zh}"), Text($"{DescribeRounding(rounding).En} to {places} decimals")) : new("不作舍入", "not rounded");
+        ? new(
+            Text($"保留{places}位小数，{DescribeRounding(rounding).Zh}"),
+            Text($"{DescribeRounding(rounding).En} to {places} decimals"))
+        : new("不作舍入", "not rounded");
 
     private static MethodSentence DescribeRounding(Rounding rounding) => rounding switch
     {

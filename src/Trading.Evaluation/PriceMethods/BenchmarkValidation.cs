@@ -13,7 +13,10 @@ internal static class BenchmarkValidation
             method.Outliers is not { } outliers
                 || (outliers.Beyond.Sign > 0 && outliers.Beyond < 1 && outliers.Fewest is >= 1 and <= BenchmarkMethod.MaxBids),
             "outliers", "drops beyond a share between 0 and 1, and leaves at least 1"),
-        .. MethodFault.Check(method.BestBids is null or { Count: >= 1 and <= BenchmarkMethod.MaxBids }, "best_bids", $"count must be from 1 to {BenchmarkMethod.MaxBids}"),
+        .. MethodFault.Check(
+            method.BestBids is null or { Count: >= 1 and <= BenchmarkMethod.MaxBids },
+            "best_bids",
+            $"count must be from 1 to {BenchmarkMethod.MaxBids}"),
         .. ScoredPart.Validate(method.Parts, method.FullScore, "parts"),
         .. MethodFault.Check(
             method.Parts is null || method is { Floor.Sign: 0, Cap: null, Population: Population.ConformingWithinCeiling },

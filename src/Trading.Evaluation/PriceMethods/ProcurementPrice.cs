@@ -163,7 +163,11 @@ public sealed record ProcurementPrice
         ImmutableArray<string> lowestBidders = [.. adjusted.Where(one => one.Value == lowest).Select(one => one.Key)];
         return new MethodResult(
             [
-                ScoreStep.Of("lowest_bidders", lowestBidders, $"评审价最低：{string.Join("、", lowestBidders)}", $"Lowest after deductions: {string.Join(", ", lowestBidders)}"),
+                ScoreStep.Of(
+                    "lowest_bidders",
+                    lowestBidders,
+                    $"评审价最低：{string.Join("、", lowestBidders)}",
+                    $"Lowest after deductions: {string.Join(", ", lowestBidders)}"),
                 new ScoreStep(
                     "lowest", null, [], lowest, [], $"评标基准价（最低评审价）：{ScoreStep.Yuan(lowest)}元",
                     $"The lowest price after deductions: {ScoreStep.Yuan(lowest)} yuan"),

@@ -45,7 +45,11 @@ public sealed class PdfFile
     public byte[] Finish(IReadOnlyList<byte[]> pages, string resources)
     {
         var tree = Reference(_objects.Count + (2 * pages.Count) + 1);
-        string[] kids = [.. pages.Select(page => Add($"<< /Type /Page /Parent {tree} /MediaBox [0 0 {Width} {Height}] /Resources << {resources} >> /Contents {Add(page)} >>"))];
+        string[] kids =
+        [
+            .. pages.Select(page => Add(
+                $"<< /Type /Page /Parent {tree} /MediaBox [0 0 {Width} {Height}] /Resources << {resources} >> /Contents {Add(page)} >>"))
+        ];
         Add($"<< /Type /Pages /Kids [{string.Join(' ', kids)}] /Count {kids.Length} >>");
         var root = Add($"<< /Type /Catalog /Pages {tree} >>");
 

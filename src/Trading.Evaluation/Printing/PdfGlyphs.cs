@@ -27,7 +27,10 @@ public sealed class PdfGlyphs(FontFamily family)
                 var width = Rune.IsWhiteSpace(letter) ? (letter.IsAscii ? Em / 3 : Em) : TextMeasurer.MeasureAdvance(letter.ToString(), options).Width;
                 new PdfOutline(paths).Render(letter.ToString(), options);
                 _cache[letter] = glyph = (width, PdfFile.Stream(
-                    $"{PdfFile.Number(width)} 0 d0\n" + (paths.Length == 0 ? "" : $"1 0 0 -1 0 {PdfFile.Number(Ascent)} cm\n{Upright(letter, options)}{paths}f\n")));
+                    $"{PdfFile.Number(width)} 0 d0\n"
+                        + (paths.Length == 0
+                            ? ""
+                            : $"1 0 0 -1 0 {PdfFile.Number(Ascent)} cm\n{Upright(letter, options)}{paths}f\n")));
             }
 
             return glyph;
@@ -46,7 +49,10 @@ public sealed class PdfGlyphs(FontFamily family)
             return $"1 0 0 1 {PdfFile.Number(Em - ink.Left - ink.Right)} 0 cm\n";
         }
 
-        if (letter.IsAscii || Rune.GetUnicodeCategory(letter) is not (UnicodeCategory.OpenPunctuation or UnicodeCategory.ClosePunctuation) || ink.Width <= ink.Height)
+        if (letter.IsAscii
+            || Rune.GetUnicodeCategory(letter)
+                is not (UnicodeCategory.OpenPunctuation or UnicodeCategory.ClosePunctuation)
+            || ink.Width <= ink.Height)
         {
             return "";
         }

@@ -40,7 +40,9 @@ public sealed class PdfOutline(StringBuilder content) : IGlyphRenderer
 
     public void CubicBezierTo(Vector2 secondControlPoint, Vector2 thirdControlPoint, Vector2 point)
     {
-        content.Append(CultureInfo.InvariantCulture, $"{PdfFile.Number(secondControlPoint.X)} {PdfFile.Number(secondControlPoint.Y)} {PdfFile.Number(thirdControlPoint.X)} {PdfFile.Number(thirdControlPoint.Y)} ");
+        content.Append(
+            CultureInfo.InvariantCulture,
+            $"{PdfFile.Number(secondControlPoint.X)} {PdfFile.Number(secondControlPoint.Y)} {PdfFile.Number(thirdControlPoint.X)} {PdfFile.Number(thirdControlPoint.Y)} ");
         To(point, "c");
     }
 

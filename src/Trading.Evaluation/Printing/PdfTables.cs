@@ -179,7 +179,9 @@ public sealed class PdfTables
     {
         if (text.Length > 0)
         {
-            _page.Append(CultureInfo.InvariantCulture, $"BT {PdfFile.Number(x)} {PdfFile.Number(PdfFile.Height - _y - size)} Td {_textWriter.Show(text, size)} ET\n");
+            _page.Append(
+                CultureInfo.InvariantCulture,
+                $"BT {PdfFile.Number(x)} {PdfFile.Number(PdfFile.Height - _y - size)} Td {_textWriter.Show(text, size)} ET\n");
         }
     }
 

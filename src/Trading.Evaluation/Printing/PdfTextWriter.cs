@@ -54,13 +54,16 @@ internal sealed class PdfTextWriter(PdfGlyphs? glyphs)
     /// </summary>
     public string AddTo(PdfFile pdf)
     {
-        string[] fonts = glyphs is null ? [AddFallbackFont(pdf)] : [.. _used.Keys.Chunk(GlyphsPerFont).Select(letters => AddEmbeddedFont(pdf, letters, glyphs))];
+        string[] fonts = glyphs is null
+            ? [AddFallbackFont(pdf)]
+            : [.. _used.Keys.Chunk(GlyphsPerFont).Select(letters => AddEmbeddedFont(pdf, letters, glyphs))];
         return "/Font " + pdf.Add($"<< {string.Join(' ', fonts.Select((font, number) => FormattableString.Invariant($"/F{number} {font}")))} >>");
     }
 
     private static string AddEmbeddedFont(PdfFile pdf, Rune[] letters, PdfGlyphs glyphs)
     {
-        string Each(Func<Rune, int, FormattableString> write) => string.Concat(letters.Select((letter, code) => FormattableString.Invariant(write(letter, code))));
+        string Each(Func<Rune, int, FormattableString> write) =>
+            string.Concat(letters.Select((letter, code) => FormattableString.Invariant(write(letter, code))));
         var toUnicode = pdf.Add(PdfFile.Stream(FormattableString.Invariant($"""
             /CIDInit /ProcSet findresource begin 12 dict begin begincmap
             /CMapName /Adobe-Identity-UCS def /CMapType 2 def
@@ -79,7 +82,8 @@ internal sealed class PdfTextWriter(PdfGlyphs? glyphs)
 
     private static string AddFallbackFont(PdfFile pdf)
     {
-        var descriptor = pdf.Add($"<< /Type /FontDescriptor /FontName /STSong-Light /Flags 6 /FontBBox [-25 -254 1000 880] /ItalicAngle 0 /Ascent 880 /Descent -120 /CapHeight 880 /StemV 93 >>");
+        var descriptor = pdf.Add(
+            $"<< /Type /FontDescriptor /FontName /STSong-Light /Flags 6 /FontBBox [-25 -254 1000 880] /ItalicAngle 0 /Ascent 880 /Descent -120 /CapHeight 880 /StemV 93 >>");
         var font = pdf.Add($"""
             << /Type /Font /Subtype /CIDFontType0 /BaseFont /STSong-Light /FontDescriptor {descriptor} /DW 1000 /W [1 95 500]
             /CIDSystemInfo << /Registry (Adobe) /Ordering (GB1) /Supplement 4 >> >>

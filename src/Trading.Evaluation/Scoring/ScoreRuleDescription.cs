@@ -32,7 +32,8 @@ public static class ScoreRuleDescription
         item switch
         {
             { Choices: { } choices } => new(
-                $"按档给分：{string.Join('、', choices.Select(one => $"{FormatEntry(one)} 分"))}", $"Permitted scores: {string.Join(", ", choices.Select(FormatEntry))}"),
+                $"按档给分：{string.Join('、', choices.Select(one => $"{FormatEntry(one)} 分"))}",
+                $"Permitted scores: {string.Join(", ", choices.Select(FormatEntry))}"),
             { Quantity.Rate: { } rate } => OfRate(item, rate),
             { Quantity: { RankPoints: { } points, LowestFirst: var lowestFirst } } => new(
                 $"按数量{(lowestFirst ? "由少到多" : "由多到少")}排名，依次得 {string.Join('、', points)} 分，其后均得 {points[^1]} 分；并列的占用名次，数量为 0 的不得分",

@@ -31,7 +31,9 @@ public static class ScoreTableValidator
         var seen = new HashSet<string>();
         foreach (var (index, item) in method.Items.Index())
         {
-            if ((ValidateId(item.Id, item.Section, seen, known) ?? ValidateItem(item, method) ?? ValidateRow(item.Weight, item.Name, item.Standard)) is { } fault)
+            if ((ValidateId(item.Id, item.Section, seen, known)
+                ?? ValidateItem(item, method)
+                ?? ValidateRow(item.Weight, item.Name, item.Standard)) is { } fault)
             {
                 return new(FormattableString.Invariant($"items[{index}]"), item.Label, fault.Zh, fault.En);
             }

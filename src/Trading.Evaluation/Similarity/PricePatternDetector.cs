@@ -186,9 +186,13 @@ internal sealed class PricePatternDetector(PriceTable prices, ImmutableArray<Mon
         var steps = priced.Zip(priced.Skip(1), (low, high) => (Low: (Rational)low.Total!.Value.Fen, High: (Rational)high.Total!.Value.Fen))
             .ToArray();
         var isKnown = !indicators.AllowsForChance || steps.All(step => step.High > step.Low);
-        if (isKnown && (AreNearlyEqual([.. steps.Select(step => step.High - step.Low)]) || AreNearlyEqual([.. steps.Select(step => (step.High / step.Low) - 1)])))
+        if (isKnown
+            && (AreNearlyEqual([.. steps.Select(step => step.High - step.Low)])
+                || AreNearlyEqual([.. steps.Select(step => (step.High / step.Low) - 1)])))
         {
-            var isWeak = indicators.AllowsForChance && (priced.Length < MinConclusiveBids || RoundPrices.Are([.. priced.Select(one => one.Total!.Value)], ceiling));
+            var isWeak = indicators.AllowsForChance
+                && (priced.Length < MinConclusiveBids
+                    || RoundPrices.Are([.. priced.Select(one => one.Total!.Value)], ceiling));
             indicators.Add("S10", isWeak ? "steps" : "progression", priced.Select(one => one.Bidder), Percent(indicators.Limits.ProgressionSpread),
                 evidence: priced.Select(one => one.Total.ToString()!));
         }

@@ -51,5 +51,6 @@ internal static class SharedErrorDetector
     private static bool IsRoundingError(Finding finding) => finding.Rule[0] == 'C'
         && ParseNumber(finding.Expected) is { } expected && ParseNumber(finding.Found) is { } found && Math.Abs(expected - found) < 1;
 
-    private static decimal? ParseNumber(string? text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static decimal? ParseNumber(string? text) =>
+        decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -40,21 +40,31 @@ public sealed record PaymentFile(string Id, string Zh, string En, ImmutableArray
 {
     private static readonly JsonSerializerOptions Options = new()
     {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, RespectRequiredConstructorParameters = true, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, RespectRequiredConstructorParameters = true,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false) },
     };
 
     /// <summary>All built-in formats, ordered by name.</summary>
     public static ImmutableArray<PaymentFile> All { get; } =
     [
-        .. typeof(PaymentFile).Assembly.GetManifestResourceNames().Where(name => name.StartsWith("payments/", StringComparison.Ordinal)).Order(StringComparer.Ordinal).Select(Read),
+        .. typeof(PaymentFile).Assembly
+            .GetManifestResourceNames()
+            .Where(name => name.StartsWith("payments/", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal)
+            .Select(Read),
     ];
 
     /// <summary>Returns the format with this id, or null.</summary>
     public static PaymentFile? Find(string? id) => All.FirstOrDefault(one => one.Id == id);
 
     public TableFile Write(string name, BankAccount payer, IEnumerable<PaymentOrder> orders) => new(
-        name, [.. Columns.Select(column => column.Heading)], [.. orders.Select(order => (IReadOnlyList<object?>)[.. Columns.Select(column => Value(column.Field, payer, order))])]);
+        name,
+        [.. Columns.Select(column => column.Heading)],
+        [
+            .. orders.Select(order =>
+                (IReadOnlyList<object?>)[.. Columns.Select(column => Value(column.Field, payer, order))])
+        ]);
 
     private static object? Value(PaymentField field, BankAccount payer, PaymentOrder order) => field switch
     {

@@ -24,7 +24,10 @@ public static class CsvTable
 
         var names = columns.SelectMany(column => column.Others.Prepend(column.Heading).Select(word => (Key: KnownHeading.Key(word), column.Heading)))
             .DistinctBy(one => one.Key).ToDictionary(one => one.Key, one => one.Heading, StringComparer.Ordinal);
-        var at = records.FindIndex(0, Math.Min(records.Count, MaxTitleRows), record => record.Count(cell => names.ContainsKey(KnownHeading.Key(cell))) >= Math.Min(2, columns.Length));
+        var at = records.FindIndex(
+            0,
+            Math.Min(records.Count, MaxTitleRows),
+            record => record.Count(cell => names.ContainsKey(KnownHeading.Key(cell))) >= Math.Min(2, columns.Length));
         if (at < 0)
         {
             return new ReadTable([], 0, [], [.. columns.Select(column => column.Heading)]);

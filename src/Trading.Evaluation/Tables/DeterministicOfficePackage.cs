@@ -34,7 +34,8 @@ internal static class DeterministicOfficePackage
     {
         using var from = new ZipArchive(package, ZipArchiveMode.Read);
         using var to = new ZipArchive(destination, ZipArchiveMode.Create, leaveOpen: true);
-        foreach (var entry in from.Entries.Where(entry => !entry.Name.EndsWith(".psmdcp", StringComparison.Ordinal)).OrderBy(entry => entry.FullName, StringComparer.Ordinal))
+        foreach (var entry in from.Entries.Where(entry => !entry.Name.EndsWith(".psmdcp", StringComparison.Ordinal))
+            .OrderBy(entry => entry.FullName, StringComparer.Ordinal))
         {
             var copy = to.CreateEntry(entry.FullName, CompressionLevel.Optimal);
             copy.LastWriteTime = EntryTime;

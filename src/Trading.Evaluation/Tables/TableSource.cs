@@ -75,10 +75,14 @@ public static class TableSource
         }
 
         return !CellText.TryNumberCell(text, out var value) ? new SourceCell(text.ToString(), IsNumber: true)
-            : new SourceCell(value.ToString(CultureInfo.InvariantCulture), IsNumber: true, formats[sheet[column].Style] == CellFormatKind.Date ? TimeOf(value, epoch) : null);
+            : new SourceCell(
+                value.ToString(CultureInfo.InvariantCulture),
+                IsNumber: true,
+                formats[sheet[column].Style] == CellFormatKind.Date ? TimeOf(value, epoch) : null);
     }
 
-    private static DateTime? TimeOf(decimal value, DateTime epoch) => value is >= 0 and < 2_900_000 ? epoch.AddSeconds((double)decimal.Round(value * 86_400)) : null;
+    private static DateTime? TimeOf(decimal value, DateTime epoch) =>
+        value is >= 0 and < 2_900_000 ? epoch.AddSeconds((double)decimal.Round(value * 86_400)) : null;
 
     private static IEnumerable<SourceSheet> ReadXls(byte[] file, bool fillMerged)
     {

@@ -82,7 +82,9 @@ public sealed record AgencyMember(PartyId Party)
     /// if the deducted points that caused it were later restored.
     /// </summary>
     internal int SuspensionsByRule(DateTimeOffset now) => RuledOut.Count(one => now < one.At.AddYears(1)
-        && (one.Reason != AgencyRules.CreditLow || CreditOf(Assessments.Where(points => points.At <= one.At), one.At) < AgencyMarketRulePack.Current.Credit.Least));
+        && (one.Reason != AgencyRules.CreditLow
+            || CreditOf(Assessments.Where(points => points.At <= one.At), one.At)
+                < AgencyMarketRulePack.Current.Credit.Least));
 
     /// <summary>Returns the running automatic suspension, even if a longer manual one covers it; null if there is none.</summary>
     internal AgencySuspension? AutomaticSuspension(DateTimeOffset now) =>

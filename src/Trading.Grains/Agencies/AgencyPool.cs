@@ -11,7 +11,8 @@ namespace Trading.Grains.Agencies;
 /// <param name="Region">The pool's key.</param>
 public sealed record AgencyPool(string Region)
 {
-    public ImmutableSortedDictionary<string, AgencyMember> Members { get; init; } = ImmutableSortedDictionary.Create<string, AgencyMember>(StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, AgencyMember> Members { get; init; } =
+        ImmutableSortedDictionary.Create<string, AgencyMember>(StringComparer.Ordinal);
 
     /// <summary>The deductions, suspensions and removals, oldest first.</summary>
     public ImmutableArray<AgencySanction> Sanctions { get; init; } = [];
@@ -24,7 +25,9 @@ public sealed record AgencyPool(string Region)
     /// new draw would shorten their wait.
     /// </summary>
     public IEnumerable<ImmutableArray<PartyId>> DrawsFor(string service) => Members.Values
-        .SelectMany(member => member.Orders.Where(order => order.Mode == Law.SelectionMode.Draw && order.Service == service).Select(order => (member.Party, Order: order)))
+        .SelectMany(member => member.Orders.Where(order =>
+            order.Mode == Law.SelectionMode.Draw && order.Service == service)
+            .Select(order => (member.Party, Order: order)))
         .GroupBy(given => given.Order.Selection)
         .OrderByDescending(draw => draw.Min(given => given.Order.At))
         .Select(draw => draw.Select(given => given.Party).ToImmutableArray());

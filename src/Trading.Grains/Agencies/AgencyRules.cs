@@ -38,16 +38,24 @@ public sealed class AgencyRules : IDecider<AgencyPool, AgencyCommand, AgencyEven
     /// Returns the legal article that forbids local authorities to score the providers of a service, or null if scoring
     /// is allowed.
     /// </summary>
-    internal static string? FindScoringBan(string service, CommandEnvelope<AgencyCommand> act) => AgencyMarketRulePack.Current.FindService(service)?.ScoringBanArticle(act.ReceivedAt);
+    internal static string? FindScoringBan(string service, CommandEnvelope<AgencyCommand> act) =>
+        AgencyMarketRulePack.Current.FindService(service)?.ScoringBanArticle(act.ReceivedAt);
 
-    internal static AgencyAssessed CreateAssessedEvent(AgencyPool state, CommandEnvelope<AgencyCommand> act, PartyId party, int points, string reason, Digest? evidence) =>
+    internal static AgencyAssessed CreateAssessedEvent(
+        AgencyPool state,
+        CommandEnvelope<AgencyCommand> act,
+        PartyId party,
+        int points,
+        string reason,
+        Digest? evidence) =>
         new(party, state.Find(party)!.Assessments.Length + 1, points, reason, evidence) { At = act.ReceivedAt, By = act.Actor };
 
     /// <summary>
     /// Adds an event that suspends the agency if the given events leave it with too low a credit score or too many bad
     /// ratings. After too many such suspensions, also removes the agency from the pool.
     /// </summary>
-    internal static Decision<AgencyEvent> WithSuspension(AgencyPool state, CommandEnvelope<AgencyCommand> act, PartyId party, ImmutableArray<AgencyEvent> events)
+    internal static Decision<AgencyEvent> WithSuspension(
+        AgencyPool state, CommandEnvelope<AgencyCommand> act, PartyId party, ImmutableArray<AgencyEvent> events)
     {
         var (now, rule) = (act.ReceivedAt, AgencyMarketRulePack.Current.Credit);
         var after = events.Aggregate(state, Evolve);

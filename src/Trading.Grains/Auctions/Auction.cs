@@ -195,9 +195,12 @@ public sealed record Auction(AuctionId Id)
     /// deadline for the contract. If the rule pack sets none, the deadline for signing the confirmation is used. Null
     /// if nothing was sold or the date is beyond the working-day calendar.
     /// </summary>
-    public DateTimeOffset? PriceLateFrom => Result is AssetSold sold && Terms is { } terms && AuctionRulePack.Find(terms.Pack) is { Contract: { } contract } pack
-        ? Law.Longest(NotedLaws, calendar => ClockCheck.Due(contract, Review?.At ?? sold.At, calendar, pack.Version)).Tolerated
-        : LetterUntil;
+    public DateTimeOffset? PriceLateFrom =>
+        Result is AssetSold sold
+        && Terms is { } terms
+        && AuctionRulePack.Find(terms.Pack) is { Contract: { } contract } pack
+            ? Law.Longest(NotedLaws, calendar => ClockCheck.Due(contract, Review?.At ?? sold.At, calendar, pack.Version)).Tolerated
+            : LetterUntil;
 
     /// <summary>The recent announcements to bidders in the auction room, newest last.</summary>
     public ImmutableList<RoomTold> Told { get; init; } = [];

@@ -54,7 +54,10 @@ public sealed record AuctionActions(
     {
         if (AuctionKeyShareHolders.Roles.Contains(actor.Role))
         {
-            return auction.StageAt(now) != AuctionStage.Reserve || auction.Stop is not null || auction.Sealed.Halves.ContainsKey(AuctionKeyShareHolders.Roles.IndexOf(actor.Role) + 1) ? null
+            return auction.StageAt(now) != AuctionStage.Reserve
+                || auction.Stop is not null
+                || auction.Sealed.Halves.ContainsKey(AuctionKeyShareHolders.Roles.IndexOf(actor.Role) + 1)
+                ? null
                 : new AuctionActions(
                     null, false, null, false, false, false, "release_prices", null, [.. auction.Sealed.All.Values.Select(price => price.Header)]);
         }
@@ -80,13 +83,23 @@ public sealed record AuctionActions(
             bidder is not null && auction.GoingOn.Contains(bidder.Number),
             auction.HasPriority(actor.Party),
             canSign ? "sign_letter"
-                : isSeller && terms.HasReserve && auction.Sealed.Reserve is null && auction.StageAt(now) is AuctionStage.Announced or AuctionStage.Listing ? "seal_reserve"
+                : isSeller
+                    && terms.HasReserve
+                    && auction.Sealed.Reserve is null
+                    && auction.StageAt(now) is AuctionStage.Announced or AuctionStage.Listing
+                    ? "seal_reserve"
                 : bidder is not { IsAdmitted: true } ? null : auction.StageAt(now) switch
             {
                 AuctionStage.Listing => "make_offer",
                 AuctionStage.Bidding or AuctionStage.Quantity when isContender => "make_offer",
                 AuctionStage.FinalOffer when isContender && !auction.Sealed.Offers.ContainsKey(bidder.Number) => "seal_final_offer",
-                AuctionStage.Asking when !isContender && (bidder.HasOffered || terms.AllGoOn || auction.HasPriority(actor.Party) || auction.IsAtCeiling) => "go_on",
+                AuctionStage.Asking
+                    when !isContender
+                        && (bidder.HasOffered
+                            || terms.AllGoOn
+                            || auction.HasPriority(actor.Party)
+                            || auction.IsAtCeiling) =>
+                    "go_on",
                 _ => null,
             },
             canSign ? auction.Deal!.ToText() : null,
@@ -102,7 +115,10 @@ public sealed record AuctionActions(
     internal static DrawActions? OfLottery(Auction auction, Actor actor, DateTimeOffset now)
     {
         var party = DrawParties.NumberOf(actor.Role);
-        return party == 0 || !actor.Serves(auction.Announced?.Centre) || auction.StageAt(now) != AuctionStage.Lottery || party == 2 && actor.Party != auction.Terms!.Seller
+        return party == 0
+            || !actor.Serves(auction.Announced?.Centre)
+            || auction.StageAt(now) != AuctionStage.Lottery
+            || party == 2 && actor.Party != auction.Terms!.Seller
             || (actor.Role == Role.Supervisor && !auction.IsSupervisedBy(actor)) ? null
             : DrawActions.OfRounds(auction.Lottery, party, now);
     }

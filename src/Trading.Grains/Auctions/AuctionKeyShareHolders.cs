@@ -68,5 +68,8 @@ public static class AuctionKeyShareHolders
     /// </summary>
     internal static bool AreValidHolders(ImmutableArray<string> certificates) =>
         !certificates.IsDefault && certificates.Length == Roles.Length
-        && certificates.Select(SignedStatementVerifier.ReadCertificate).Where(one => one?.Usage.HasFlag(CertificateUsage.Encrypt) == true).DistinctBy(one => one!.Id).Count() == Roles.Length;
+        && certificates.Select(SignedStatementVerifier.ReadCertificate)
+            .Where(one => one?.Usage.HasFlag(CertificateUsage.Encrypt) == true)
+            .DistinctBy(one => one!.Id)
+            .Count() == Roles.Length;
 }

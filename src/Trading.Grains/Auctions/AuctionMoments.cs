@@ -61,14 +61,19 @@ public sealed record AuctionMoments(
     internal AuctionMoments WithWholeTime(AuctionStage stage, DateTimeOffset from, AuctionTimes times)
     {
         var extension = stage == AuctionStage.Asking && from + times.Asking > Bidding ? from + times.Asking - Bidding : TimeSpan.Zero;
-        var end = stage is AuctionStage.Bidding or AuctionStage.Quantity or AuctionStage.FinalOffer && from + times.Timer > End ? from + times.Timer : End + extension;
+        var end = stage is AuctionStage.Bidding or AuctionStage.Quantity or AuctionStage.FinalOffer
+            && from + times.Timer > End
+            ? from + times.Timer
+            : End + extension;
         return this with { Bidding = Bidding + extension, End = end, Latest = Latest + extension < end ? end : Latest + extension };
     }
 
     /// <summary>Returns a copy with all pending times postponed by the length of a pause.</summary>
     internal AuctionMoments After(DateTimeOffset paused, DateTimeOffset resumed)
     {
-        return new AuctionMoments(Postpone(Listing), Postpone(Quiet), Postpone(Asking), Postpone(Bidding), Postpone(End), Latest is { } latest ? Postpone(latest) : null)
+        return new AuctionMoments(
+            Postpone(Listing), Postpone(Quiet), Postpone(Asking), Postpone(Bidding), Postpone(End),
+            Latest is { } latest ? Postpone(latest) : null)
         {
             Applications = Applications is { } applications ? Postpone(applications) : null,
             Deposits = Deposits is { } deposits ? Postpone(deposits) : null,

@@ -95,7 +95,8 @@ public static class AuctionResultCalculator
     }
 
     /// <summary>Whether there is an admitted winner whose price meets the reserve price.</summary>
-    internal static bool IsReserveMet(Auction auction) => BuyerOf(auction) is { } buyer && auction.Bidders[buyer.Number].IsAdmitted && MeetsReserve(auction, buyer.Price);
+    internal static bool IsReserveMet(Auction auction) =>
+        BuyerOf(auction) is { } buyer && auction.Bidders[buyer.Number].IsAdmitted && MeetsReserve(auction, buyer.Price);
 
     private static bool MeetsReserve(Auction auction, Money price) => !auction.Sealed.IsReserveWithheld
         && (auction.Sealed.ReservePrice is not { } reserve || (auction.Terms!.IsReverse ? price <= reserve : price >= reserve));

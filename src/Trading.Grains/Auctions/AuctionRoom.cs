@@ -102,7 +102,8 @@ public sealed record AuctionRoom(
 
         var stage = auction.StageAt(now);
         return new AuctionRoom(
-            auction.Id, terms, stage, announced.At, now, stage == AuctionStage.Paused ? auction.GoesOnAt : EndOf(stage, moments), moments, auction.Top?.Height ?? 0,
+            auction.Id, terms, stage, announced.At, now,
+            stage == AuctionStage.Paused ? auction.GoesOnAt : EndOf(stage, moments), moments, auction.Top?.Height ?? 0,
             Newest(auction.Top, OffersShown),
             stage is AuctionStage.Announced or AuctionStage.Listing or AuctionStage.Quiet or AuctionStage.Asking or AuctionStage.Bidding
                 ? terms.Ladder.Next(auction.Top?.Price, terms.IsReverse) : null,
@@ -273,7 +274,10 @@ public sealed record AuctionOutcome(
         ],
         Default = auction.Default is { } late ? new DefaultView(late.At, late.Party, late.Reason, auction.Letter.Count == 2) : null,
         PaidOn = auction.Paid?.Day,
-        LateFrom = auction.RulesAtAnnouncement.HoldsDepositUntilPaid && auction is { Letter.Count: 2, Paid: null, Default: null } ? auction.PriceLateFrom : null,
+        LateFrom = auction.RulesAtAnnouncement.HoldsDepositUntilPaid
+            && auction is { Letter.Count: 2, Paid: null, Default: null }
+            ? auction.PriceLateFrom
+            : null,
         Lots = auction.Lot is null ? null : [.. auction.Contenders],
         UnitPrice = (auction.Result as AssetSold)?.UnitPrice,
         Partners = auction.Bidders.GetValueOrDefault(result.Number ?? 0)?.Partners is { IsEmpty: false } partners ? partners : null,

@@ -41,8 +41,17 @@ public sealed record AuctionStop(AuctionStopped Ordered, DateTimeOffset? HeldFro
 /// <param name="LiftedBy">
 /// The number of the notice that lifted the suspension; null while the suspension is in force.
 /// </param>
-public sealed record AuctionStopView(int Number, PartyId Authority, string Notice, string Reason, DateTimeOffset OrderedAt, Digest? File, DateTimeOffset? LiftedAt, string? LiftedBy)
+public sealed record AuctionStopView(
+    int Number,
+    PartyId Authority,
+    string Notice,
+    string Reason,
+    DateTimeOffset OrderedAt,
+    Digest? File,
+    DateTimeOffset? LiftedAt,
+    string? LiftedBy)
 {
     internal static AuctionStopView Of(AuctionStop stop) => new(
-        stop.Ordered.Number, stop.Ordered.By.Party, stop.Ordered.Notice, stop.Ordered.Reason, stop.Ordered.At, stop.Ordered.File, stop.Lifted?.At, stop.Lifted?.Notice);
+        stop.Ordered.Number, stop.Ordered.By.Party, stop.Ordered.Notice, stop.Ordered.Reason, stop.Ordered.At,
+        stop.Ordered.File, stop.Lifted?.At, stop.Lifted?.Notice);
 }

@@ -17,7 +17,11 @@ internal static class LotteryRules
         var round = new DrawRoundCommandContext(state.Lottery, state.LotteryId, act.Actor, act.ReceivedAt) { Rules = act.Law?.Rules };
         Decision<RoundEvent>? decision = step switch
         {
-            CommitSecret c => DrawRoundRules.Commit(round, new DrawRoundCommitment(c.Statement, c.Certificate, c.EncryptionCertificate), parties => RecordOf(state, parties)),
+            CommitSecret c =>
+                DrawRoundRules.Commit(
+                    round,
+                    new DrawRoundCommitment(c.Statement, c.Certificate, c.EncryptionCertificate),
+                    parties => RecordOf(state, parties)),
             HandInEnvelope c => DrawRoundRules.SubmitEnvelope(round, c.Statement),
             RevealSecret c => DrawRoundRules.Reveal(round, c.Reveal),
             RecoverSecret c => DrawRoundRules.Recover(round, c.Party, c.Share),

@@ -113,7 +113,10 @@ internal static class OfferRules
 
         if (state.StageAt(act.ReceivedAt) == AuctionStage.Quantity)
         {
-            return offer.Quantity is not { } quantity || price != state.Top!.Price || quantity % terms.Ladder.QuantityStep != 0 || quantity <= (state.Top.Quantity ?? 0)
+            return offer.Quantity is not { } quantity
+                || price != state.Top!.Price
+                || quantity % terms.Ladder.QuantityStep != 0
+                || quantity <= (state.Top.Quantity ?? 0)
                 ? AuctionRefusal.QuantityNotBetter.With("next", (state.Top!.Quantity ?? 0) + terms.Ladder.QuantityStep)
                 : CheckSelfOutbid(state, offer);
         }

@@ -80,7 +80,10 @@ public sealed record SealedPrices
 
         // To find the offer nearest to the mean, compare |count × price − sum| instead of |price − mean|. This keeps
         // the arithmetic in exact integers.
-        return offers.OrderBy(offer => rule == CeilingRule.NearestOffer ? Int128.Abs(offers.Count * (Int128)offer.Price!.Value.Fen - sum) : -offer.Price!.Value.Fen)
+        return offers.OrderBy(offer =>
+            rule == CeilingRule.NearestOffer
+                ? Int128.Abs(offers.Count * (Int128)offer.Price!.Value.Fen - sum)
+                : -offer.Price!.Value.Fen)
             .ThenBy(offer => Offers[offer.Number].At).ThenBy(offer => offer.Number).FirstOrDefault();
     }
 }

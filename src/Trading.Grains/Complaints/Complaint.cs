@@ -134,7 +134,9 @@ public sealed record Complaint(ComplaintId Id)
     }
 
     /// <summary>Whether the user is a supervisor at the authority that decides the complaint.</summary>
-    public bool IsAuthority(Actor actor) => actor.Role == Role.Supervisor && (Matter?.Authority is { } authority ? authority == actor.Party : actor.Serves(Matter?.Centre));
+    public bool IsAuthority(Actor actor) =>
+        actor.Role == Role.Supervisor
+        && (Matter?.Authority is { } authority ? authority == actor.Party : actor.Serves(Matter?.Centre));
 
     /// <summary>
     /// Whether the given user can access the complaint. Users without access cannot even learn that it exists until the

@@ -64,7 +64,10 @@ public sealed class ComplaintRules : IDecider<Complaint, ComplaintCommand, Compl
     public static ImmutableArray<string> AvailableCommands(Complaint state, Actor actor) => !state.IsOpenTo(actor) ? [] :
     [
         .. from act in CommandDefinition.AllOf(typeof(ComplaintCommand))
-           where !act.Command.IsSubclassOf(typeof(LetterCommand)) && act.By.Roles.Contains(actor.Role) && act.IsAllowedIn(state.Stage) && IsAvailableTo(state, actor, act.Name)
+           where !act.Command.IsSubclassOf(typeof(LetterCommand))
+               && act.By.Roles.Contains(actor.Role)
+               && act.IsAllowedIn(state.Stage)
+               && IsAvailableTo(state, actor, act.Name)
            select act.Name,
     ];
 
@@ -90,19 +93,27 @@ public sealed class ComplaintRules : IDecider<Complaint, ComplaintCommand, Compl
         var read = SignedStatementVerifier.Read(act, statement, certificate, CaseStatementRecord.Parse);
         var refusal = read.Refusal
             ?? SignedStatementVerifier.CheckFieldsMatch(
-                ("complaint", read.Record.Complaint == state.Id.Value), ("kind", read.Record.Kind == kind), ("party", read.Record.Party == act.Actor.Party.Value))
+                ("complaint", read.Record.Complaint == state.Id.Value),
+                ("kind", read.Record.Kind == kind),
+                ("party", read.Record.Party == act.Actor.Party.Value))
             ?? AnswerFile.Check(read.Record.Files, files);
         return (refusal, read.Record, refusal is not null ? null! : DocumentOf(act.Actor.Party, act.ReceivedAt, read.Record, statement, files));
     }
 
-    internal static CasePaper DocumentOf(PartyId party, DateTimeOffset at, CaseStatementRecord record, SignedText statement, ImmutableArray<AnswerFile>? files) => new(
-        record.Kind switch
-        {
-            CaseStatement.Correction => CasePaperKind.Correction,
-            CaseStatement.Withdrawal => CasePaperKind.Withdrawal,
-            _ => CasePaperKind.Reply,
-        },
-        party, at, record.Paragraphs, [], MatchAttachments(record.Files, files), statement);
+    internal static CasePaper DocumentOf(
+        PartyId party,
+        DateTimeOffset at,
+        CaseStatementRecord record,
+        SignedText statement,
+        ImmutableArray<AnswerFile>? files) =>
+        new(
+            record.Kind switch
+            {
+                CaseStatement.Correction => CasePaperKind.Correction,
+                CaseStatement.Withdrawal => CasePaperKind.Withdrawal,
+                _ => CasePaperKind.Reply,
+            },
+            party, at, record.Paragraphs, [], MatchAttachments(record.Files, files), statement);
 
     internal static ImmutableArray<AnsweredFile> MatchAttachments(ImmutableArray<AttachedFile> named, ImmutableArray<AnswerFile>? found) =>
         [.. named.Zip(found ?? [], (name, file) => new AnsweredFile(name.Name, file.Sm3, file.Size, file.Kind))];

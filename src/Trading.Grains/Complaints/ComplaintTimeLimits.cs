@@ -33,17 +33,25 @@ public static class ComplaintTimeLimits
             }
 
             var last = pack.Due(ComplaintTimeLimitIds.Complaint, BeijingDay.StartOf(due), calendar);
-            return matter.AnsweredAt is { } late && BeijingDay.Of(late) > due && pack.Due(ComplaintTimeLimitIds.Complaint, late, calendar) is { Tolerated: { } tolerated }
+            return matter.AnsweredAt is { } late
+                && BeijingDay.Of(late) > due
+                && pack.Due(ComplaintTimeLimitIds.Complaint, late, calendar) is { Tolerated: { } tolerated }
                 ? last with { Tolerated = tolerated } : last;
         }
 
         var answered = matter.AnsweredAt is { } at ? BeijingDay.Of(at) : matter.AnswerDue;
         return matter.KnownAt is not { } known ? null : pack.Due(
-            ComplaintTimeLimitIds.Complaint, known, calendar, matter.ObjectedAt is { } objected && answered is { } end ? [new ClockPause(BeijingDay.Of(objected), end)] : []);
+            ComplaintTimeLimitIds.Complaint,
+            known,
+            calendar,
+            matter.ObjectedAt is { } objected && answered is { } end
+                ? [new ClockPause(BeijingDay.Of(objected), end)]
+                : []);
     }
 
     /// <summary>Returns the filing deadline for display; null if it cannot be computed.</summary>
-    public static LegalTime? FilingEndsAt(ComplaintMatter matter, WorkingCalendar calendar) => Filing(matter, calendar) is { } check ? LegalTime.Of(check) : null;
+    public static LegalTime? FilingEndsAt(ComplaintMatter matter, WorkingCalendar calendar) =>
+        Filing(matter, calendar) is { } check ? LegalTime.Of(check) : null;
 
     /// <summary>Returns the running time limits, earliest first.</summary>
     public static ImmutableArray<ComplaintClock> Running(Complaint complaint, WorkingCalendar calendar)
@@ -61,7 +69,9 @@ public static class ComplaintTimeLimits
         ClockCheck?[] timeLimits =
         [
             stage == ComplaintStage.Reviewing ? Of(ComplaintTimeLimitIds.Intake, corrected ?? received) : null,
-            stage == ComplaintStage.Investigating && complaint.Heard.IsEmpty ? Of(ComplaintTimeLimitIds.Copies, received, pack.CorrectionPauses(correction?.At, corrected)) : null,
+            stage == ComplaintStage.Investigating && complaint.Heard.IsEmpty
+                ? Of(ComplaintTimeLimitIds.Copies, received, pack.CorrectionPauses(correction?.At, corrected))
+                : null,
             stage is ComplaintStage.Investigating or ComplaintStage.Examining && complaint.Heard.Any(one => one.StatedAt is null)
                 ? Of(ComplaintTimeLimitIds.Reply, complaint.Heard.Where(one => one.StatedAt is null).Min(one => one.AskedAt)) : null,
             stage is ComplaintStage.Reviewing or ComplaintStage.Investigating ? Decision(complaint, calendar) : null,
@@ -91,7 +101,9 @@ public static class ComplaintTimeLimits
             ComplaintTimeLimitIds.Decision, received, calendar,
             [
                 .. pack.CorrectionPauses(complaint.Correction?.At, complaint.CorrectedAt),
-                .. from one in complaint.Examinations where one.EndedAt is not null select new ClockPause(BeijingDay.Of(one.Begun.At), BeijingDay.Of(one.EndedAt!.Value)),
+                .. from one in complaint.Examinations
+                    where one.EndedAt is not null
+                    select new ClockPause(BeijingDay.Of(one.Begun.At), BeijingDay.Of(one.EndedAt!.Value)),
             ]);
     }
 }

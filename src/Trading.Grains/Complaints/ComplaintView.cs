@@ -45,11 +45,18 @@ public sealed record ComplaintView(
             ComplaintTimeLimits.FilingEndsAt(complaint.Matter!, calendar),
             seesAll || isComplainant ? ComplaintDefectChecker.Of(complaint, calendar) : [],
             // A respondent sees the complaint and its corrections, but no other party's reply.
-            [.. complaint.Papers.Where(paper => seesAll || paper.By == actor.Party || (paper.Kind is CasePaperKind.Letter or CasePaperKind.Scan or CasePaperKind.Correction && actor.Role != Role.Reception))],
+            [
+                .. complaint.Papers.Where(paper =>
+                    seesAll
+                    || paper.By == actor.Party
+                    || (paper.Kind is CasePaperKind.Letter or CasePaperKind.Scan or CasePaperKind.Correction
+                        && actor.Role != Role.Reception))
+            ],
             seesAll ? complaint.Heard : [.. complaint.Heard.Where(one => one.Party == actor.Party)],
             seesAll || isComplainant ? ComplaintTimeLimits.Running(complaint, calendar)
                 : [.. ComplaintTimeLimits.Running(complaint, calendar).Where(one => one.Clock == ComplaintTimeLimitIds.Reply)],
-            seesAll || isComplainant ? complaint.Correction : null, seesAll || isComplainant ? complaint.Refused : null, seesAll || isComplainant ? complaint.PassedOn : null,
+            seesAll || isComplainant ? complaint.Correction : null, seesAll || isComplainant ? complaint.Refused : null,
+            seesAll || isComplainant ? complaint.PassedOn : null,
             complaint.Ruling, complaint.Served, complaint.Published, complaint.Reviews, ComplaintRules.AvailableCommands(complaint, actor))
             {
                 CarriedOut = complaint.CarriedOut,

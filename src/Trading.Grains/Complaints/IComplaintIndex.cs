@@ -37,7 +37,8 @@ public sealed record PublishedRuling(
 /// <param name="Next">The earliest running time limit, or null.</param>
 /// <param name="Acts">The commands available to the user.</param>
 public sealed record ComplaintRow(
-    ComplaintId Id, ComplaintMatter Matter, PartyId? Complainant, ComplaintStage Stage, DateTimeOffset ReceivedAt, DateTimeOffset ChangedAt, ComplaintClock? Next,
+    ComplaintId Id, ComplaintMatter Matter, PartyId? Complainant, ComplaintStage Stage, DateTimeOffset ReceivedAt,
+    DateTimeOffset ChangedAt, ComplaintClock? Next,
     ImmutableArray<string> Acts)
 {
     /// <summary>Whether the case is waiting for this user to act.</summary>

@@ -131,7 +131,11 @@ public sealed record Contract(ContractId Id)
     /// <summary>
     /// Whether the agreed late-payment rate is below the legal minimum for a small or medium enterprise.
     /// </summary>
-    public bool IsLateRateLow => Firm is { IsSmall: true } && Payer?.LateRate is { } agreed && SignedOn is { } signed && agreed < ContractPack.LeastLateRate(signed);
+    public bool IsLateRateLow =>
+        Firm is { IsSmall: true }
+        && Payer?.LateRate is { } agreed
+        && SignedOn is { } signed
+        && agreed < ContractPack.LeastLateRate(signed);
 
     /// <summary>
     /// Whether the buyer's deposit has been credited towards the price. This credit is the only payment that the system

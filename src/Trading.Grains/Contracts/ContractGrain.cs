@@ -49,5 +49,8 @@ public sealed class ContractGrain(GrainServices services)
     }
 
     private bool MayRead(Actor actor) => State.Entered is not null
-        && (State.IsParty(actor) || (actor.Role is Role.Supervisor or Role.Auditor or Role.Attestation && actor.Serves(State.Basis.Centre)) || State.Papers.Any(paper => paper.Signers.Any(signer => signer.Certificate is not null && signer.Is(actor))));
+        && (State.IsParty(actor)
+            || (actor.Role is Role.Supervisor or Role.Auditor or Role.Attestation && actor.Serves(State.Basis.Centre))
+            || State.Papers.Any(paper =>
+                paper.Signers.Any(signer => signer.Certificate is not null && signer.Is(actor))));
 }

@@ -103,7 +103,8 @@ public sealed class ContractRules : IDecider<Contract, ContractCommand, Contract
         && files.DistinctBy(file => file.Digest).Count() == files.Length;
 
     /// <summary>Whether a date is between the contract's signing and today.</summary>
-    internal static bool IsBetweenSigningAndToday(Contract contract, DateOnly day, DateTimeOffset now) => contract.SignedOn is { } signed && day >= signed && day <= BeijingDay.Of(now);
+    internal static bool IsBetweenSigningAndToday(Contract contract, DateOnly day, DateTimeOffset now) =>
+        contract.SignedOn is { } signed && day >= signed && day <= BeijingDay.Of(now);
 
     internal static WorkingCalendar Calendar(CommandEnvelope<ContractCommand> act) => act.Law?.Calendar ?? WorkingCalendar.OfRelease;
 }

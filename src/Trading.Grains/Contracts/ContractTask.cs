@@ -25,7 +25,10 @@ public sealed record ContractTask(string Command, int? Number, string? Text, Dat
             (!isHeld || paper.Paper is TerminationPaper) && paper.Awaited.Any(signer => signer.Is(actor))))
         {
             yield return new(
-                "sign_paper", paper.Number, new ContractPaperRecord(contract.Id.Value, paper.Paper.Kind, paper.Number, paper.Paper.ToDigest(), now).ToText(), null, null);
+                "sign_paper", paper.Number,
+                new ContractPaperRecord(contract.Id.Value, paper.Paper.Kind, paper.Number, paper.Paper.ToDigest(), now)
+                    .ToText(),
+                null, null);
         }
 
         if (actor.Role == Role.Attestation && contract is { Basis.WinnerPays: true, SignedOn: not null, Certificate: null, Ended: not { IsTerminated: true } }

@@ -38,7 +38,11 @@ public sealed record ContractView(
 
     internal static ContractView Of(Contract contract, WorkingCalendar calendar, DateTimeOffset now) => new(
         contract.Id, contract.Basis, contract.SignedOn, contract.Price, contract.Total,
-        [.. contract.Papers.Select(one => new PaperView(one.Number, one.Paper.Kind, one.Paper, one.Paper.ToDigest(), one.Signers, [.. one.Signatures.Select(signed => signed.By)], one.DraftedAt, one.SignedAt, one.IsWithdrawn))],
+        [
+            .. contract.Papers.Select(one => new PaperView(
+                one.Number, one.Paper.Kind, one.Paper, one.Paper.ToDigest(), one.Signers,
+                [.. one.Signatures.Select(signed => signed.By)], one.DraftedAt, one.SignedAt, one.IsWithdrawn))
+        ],
         contract.Securities,
         [.. contract.Payables.Select(one => one.Due(contract, calendar) is var due
             ? new PayableView(one, due?.Day, due?.Article, one.LateInterest(contract, calendar, BeijingDay.Of(now)))
@@ -58,7 +62,8 @@ public sealed record ContractView(
 /// <param name="Sm3">The SM3 digest of the document, which each signatory signs.</param>
 /// <param name="Signed">The signers so far.</param>
 public sealed record PaperView(
-    int Number, ContractPaperKind Kind, ContractPaper Paper, Digest Sm3, ImmutableArray<PaperSigner> Signers, ImmutableArray<Actor> Signed, DateTimeOffset DraftedAt,
+    int Number, ContractPaperKind Kind, ContractPaper Paper, Digest Sm3, ImmutableArray<PaperSigner> Signers,
+    ImmutableArray<Actor> Signed, DateTimeOffset DraftedAt,
     DateTimeOffset? SignedAt, bool IsWithdrawn);
 
 /// <param name="Due">The payment due date; null if neither the law nor the contract sets one.</param>
@@ -79,7 +84,14 @@ public sealed record PayableView(Payable Payable, DateOnly? Due, string? Article
 /// The public view of a contract: its status, its price and, for a public service, the acceptance results.
 /// </summary>
 public sealed record PublicContract(
-    ContractId Id, ContractBasis Basis, DateOnly? SignedOn, Money Price, ImmutableArray<PublicAcceptance> Acceptances, DateTimeOffset? Ended, bool IsTerminated, DateTimeOffset? Certificate)
+    ContractId Id,
+    ContractBasis Basis,
+    DateOnly? SignedOn,
+    Money Price,
+    ImmutableArray<PublicAcceptance> Acceptances,
+    DateTimeOffset? Ended,
+    bool IsTerminated,
+    DateTimeOffset? Certificate)
 {
     /// <summary>The published arrears owed to small and medium firms (拖欠中小企业款项).</summary>
     public ImmutableArray<PublicArrears> Arrears { get; init; } = [];
@@ -99,7 +111,10 @@ public sealed record PublicContract(
     public static PublicContract Of(Contract contract) => new(
         contract.Id, contract.Basis, contract.SignedOn, contract.Price,
         [.. contract.InForce<AcceptancePaper>().Where(one => ((AcceptancePaper)one.Paper).Users is not null)
-            .Select(one => (AcceptancePaper)one.Paper is var paper ? new PublicAcceptance(one.SignedAt!.Value, paper.IsPassed, paper.Text, paper.Users!, paper.Items) : null!)],
+            .Select(one =>
+                (AcceptancePaper)one.Paper is var paper
+                    ? new PublicAcceptance(one.SignedAt!.Value, paper.IsPassed, paper.Text, paper.Users!, paper.Items)
+                    : null!)],
         contract.Ended?.At, contract.Ended?.IsTerminated == true, contract.Certificate?.At)
         {
             Holds = contract.Holds.RemoveAll(hold => !hold.IsPublic),

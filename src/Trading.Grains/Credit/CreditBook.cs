@@ -13,7 +13,8 @@ namespace Trading.Grains.Credit;
 public sealed record CreditBook(string Key)
 {
     /// <summary>The latest version of each list, by its id in <see cref="CreditRulePack.Lists"/>.</summary>
-    public ImmutableSortedDictionary<string, LoadedCreditList> Lists { get; init; } = ImmutableSortedDictionary.Create<string, LoadedCreditList>(StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, LoadedCreditList> Lists { get; init; } =
+        ImmutableSortedDictionary.Create<string, LoadedCreditList>(StringComparer.Ordinal);
 
     /// <summary>All penalties, oldest first.</summary>
     public ImmutableArray<Penalty> Penalties { get; init; } = [];

@@ -14,7 +14,10 @@ public static class CreditDownloadSerializer
 {
     public static byte[] Write(IEnumerable<LoadedCreditList> lists, IEnumerable<CreditRow> rows) =>
     [
-        .. Encoding.UTF8.GetBytes(string.Concat(lists.Select(list => string.Create(CultureInfo.InvariantCulture, $"{list.List}\t{list.Taken:yyyy-MM-dd}\n"))) + "\n"),
+        .. Encoding.UTF8.GetBytes(
+            string.Concat(lists.Select(list =>
+                string.Create(CultureInfo.InvariantCulture, $"{list.List}\t{list.Taken:yyyy-MM-dd}\n")))
+                + "\n"),
         .. CreditRowSerializer.Write(rows.Where(row => !CitizenIdNumber.Matches(row.Company.Value))),
     ];
 

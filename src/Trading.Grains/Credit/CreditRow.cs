@@ -31,7 +31,8 @@ public static class CreditRowSerializer
 {
     private const string DateFormat = "yyyy-MM-dd";
 
-    private static readonly FrozenDictionary<string, CreditEntryKind> Kinds = Enum.GetValues<CreditEntryKind>().ToFrozenDictionary(NameOf, StringComparer.Ordinal);
+    private static readonly FrozenDictionary<string, CreditEntryKind> Kinds = Enum.GetValues<CreditEntryKind>()
+        .ToFrozenDictionary(NameOf, StringComparer.Ordinal);
 
     /// <summary>Returns a kind's JSON name.</summary>
     public static string NameOf(CreditEntryKind kind) => JsonNamingPolicy.SnakeCaseLower.ConvertName(kind.ToString());
@@ -39,7 +40,10 @@ public static class CreditRowSerializer
     public static byte[] Write(IEnumerable<CreditRow> rows)
     {
         var text = new StringBuilder();
-        foreach (var row in rows.Distinct().OrderBy(row => row.Company.Value, StringComparer.Ordinal).ThenBy(row => row.From).ThenBy(row => row.Reference, StringComparer.Ordinal)
+        foreach (var row in rows.Distinct()
+                     .OrderBy(row => row.Company.Value, StringComparer.Ordinal)
+                     .ThenBy(row => row.From)
+                     .ThenBy(row => row.Reference, StringComparer.Ordinal)
                      .ThenBy(row => row.Kind).ThenBy(row => row.Until))
         {
             text.Append(row.Company.Value).Append('\t').Append(NameOf(row.Kind)).Append('\t').Append(FormatDate(row.From)).Append('\t')
@@ -63,7 +67,8 @@ public static class CreditRowSerializer
         return rows.ToImmutable();
     }
 
-    private static CreditEntryKind ParseKind(string name) => Kinds.TryGetValue(name, out var kind) ? kind : throw new FormatException($"There is no kind {name}.");
+    private static CreditEntryKind ParseKind(string name) =>
+        Kinds.TryGetValue(name, out var kind) ? kind : throw new FormatException($"There is no kind {name}.");
 
     private static string FormatDate(DateOnly day) => day.ToString(DateFormat, CultureInfo.InvariantCulture);
 

@@ -70,7 +70,9 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
     /// that must send it.
     /// </summary>
     public IEnumerable<(PartyId Party, Role By, DepositCommand Command)> RegisterCommands(DateTimeOffset now) =>
-        ledger.Terms is not { Needed: var needed } ? [] : [.. BuildDepositCommands(needed, now), .. deposits.SelectMany(one => BuildOutflowCommands(one, needed))];
+        ledger.Terms is not { Needed: var needed }
+            ? []
+            : [.. BuildDepositCommands(needed, now), .. deposits.SelectMany(one => BuildOutflowCommands(one, needed))];
 
     private static Money Sum(IEnumerable<Payment> payments) => Money.Sum(payments.Select(payment => payment.Amount));
 
@@ -131,7 +133,9 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
 
         // A refund whose batch is only prepared can still be cancelled. Count it as refunded only if cancelling the
         // batch would put the deposit back in the deposit register.
-        var refunded = rest.FindAll(one => one.Stage != PaymentStage.Held && (one.Stage != PaymentStage.Prepared || (one.Party is not null && deposit.Taken is null)));
+        var refunded = rest.FindAll(one =>
+            one.Stage != PaymentStage.Held
+            && (one.Stage != PaymentStage.Prepared || (one.Party is not null && deposit.Taken is null)));
         var isShort = deposit.Taken is null && refunded.Exists(deposit.ReferencesPayment) && Sum(rest) - Sum(refunded) < needed;
         if (deposit.Refundable > Money.Zero && refunded.Count > 0 && (refunded.Count == rest.Count || isShort))
         {

@@ -134,7 +134,10 @@ public sealed record Deposit(PartyId Party, Money Amount, string Reference, Date
     /// Otherwise <c>Reference</c> must list the bank serial number of the payment, or of the payment it was split from.
     /// </summary>
     public bool Includes(Payment payment) => !payment.IsInterest && GuaranteeUntil is null && (payment.Party is { } payer ? payer == Party
-        : ReferencesPayment(payment) || (payment.IsSpent && payment.Id.LastIndexOf('/') is > 0 and var cut && ReferencesPayment(payment with { Id = payment.Id[..cut] })));
+        : ReferencesPayment(payment)
+            || (payment.IsSpent
+                && payment.Id.LastIndexOf('/') is > 0 and var cut
+                && ReferencesPayment(payment with { Id = payment.Id[..cut] })));
 
     /// <summary>
     /// Whether this deposit appears in the auction's ledger: one of the bank serial numbers in <c>Reference</c> matches

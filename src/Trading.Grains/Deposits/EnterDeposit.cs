@@ -70,7 +70,12 @@ public sealed record DepositEntered(PartyId Party, Money Amount, string Referenc
     public DateOnly? GuaranteeUntil { get; init; }
 
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book with { Deposits = book.Deposits.SetItem(Party, new Deposit(Party, Amount, Reference, At) { ArrivedAt = ArrivedAt, GuaranteeUntil = GuaranteeUntil }) };
+        book with
+        {
+            Deposits = book.Deposits.SetItem(
+                Party,
+                new Deposit(Party, Amount, Reference, At) { ArrivedAt = ArrivedAt, GuaranteeUntil = GuaranteeUntil })
+        };
 }
 
 /// <summary>A guarantee was renewed (保函续期). It stays frozen if it was, and keeps its time of arrival.</summary>

@@ -13,7 +13,13 @@ public sealed record ReturnDeposit(PartyId Party, string Reference) : DepositCom
     internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act) =>
         book.Deposits.GetValueOrDefault(Party) is { Refundable.Fen: > 0 } && DepositRules.IsReference(Reference)
             ? new DepositReturned(Party, Reference) { At = act.ReceivedAt, By = act.Actor }
-            : DepositRules.DecideForDeposit(book, Party, _ => DepositRules.IsReference(Reference) ? DepositRefusal.DepositIsFrozen : DepositRefusal.DepositMalformed);
+            : DepositRules.DecideForDeposit(
+                book,
+                Party,
+                _ =>
+                    DepositRules.IsReference(Reference)
+                        ? DepositRefusal.DepositIsFrozen
+                        : DepositRefusal.DepositMalformed);
 }
 
 /// <summary>A deposit was refunded (退还).</summary>

@@ -58,7 +58,11 @@ public sealed record ReadExperts(ImmutableArray<Expert> Experts, ImmutableArray<
         return IsWhole ? this : this with
         {
             Experts = [.. Experts.Select(expert => known.TryGetValue(expert.Number, out var before)
-                ? ExpertImportExport.FillMissingFields(Missing, HasWorkplaces ? expert : expert with { Workplace = before.Workplace }, before) is var kept && Workplaces.ContainsKey(expert.Number) ? kept with { Employer = kept.Employer ?? before.Employer } : kept
+                ? ExpertImportExport.FillMissingFields(
+                    Missing, HasWorkplaces ? expert : expert with { Workplace = before.Workplace }, before) is var kept
+                    && Workplaces.ContainsKey(expert.Number)
+                    ? kept with { Employer = kept.Employer ?? before.Employer }
+                    : kept
                 : expert)],
         };
     }
@@ -114,7 +118,8 @@ public static class ExpertImportExport
     [
         .. experts.Select(one => new object?[]
         {
-            one.Number, one.Name, one.HasCertificate ? one.Party : null, one.HasCertificate ? one.Certificate : null, one.Employer, string.Join(' ', one.Specialties), one.Title, one.Phone,
+            one.Number, one.Name, one.HasCertificate ? one.Party : null, one.HasCertificate ? one.Certificate : null,
+            one.Employer, string.Join(' ', one.Specialties), one.Title, one.Phone,
             TableDay.Write(one.CertifiedUntil), TableDay.Write(one.TrainedUntil), one.Workplace,
         }),
     ]);
@@ -161,7 +166,9 @@ public static class ExpertImportExport
 
         return new ReadExperts(experts.ToImmutable(), faults.ToImmutable())
         {
-            Unknown = read.Unknown, HasWorkplaces = !read.Missing.Contains(Workplace), Missing = read.Missing.RemoveRange([Workplace, .. ExpertSuppliedColumns, .. read.Missing.Contains(Workplace) ? [] : new[] { Employer }]),
+            Unknown = read.Unknown, HasWorkplaces = !read.Missing.Contains(Workplace),
+            Missing = read.Missing.RemoveRange(
+                [Workplace, .. ExpertSuppliedColumns, .. read.Missing.Contains(Workplace) ? [] : new[] { Employer }]),
             Workplaces = read.Rows.Where(row => row[Employer].Length == 0 && row[Workplace].Length > 0 && IsId<ExpertNumber>(row[Number]))
                 .DistinctBy(row => row[Number]).ToImmutableDictionary(row => ExpertNumber.Create(row[Number]), row => ToSingleLine(row[Workplace])),
         };
@@ -175,7 +182,8 @@ public static class ExpertImportExport
     };
 
     /// <summary>Reads JSON, treating a missing field as empty.</summary>
-    private static ReadTable? ReadJson(Stream table) => ExpertJsonSerializer.Read(table, JsonNames, RowLimit) is { } rows ? new ReadTable(rows, 0, [], []) : null;
+    private static ReadTable? ReadJson(Stream table) =>
+        ExpertJsonSerializer.Read(table, JsonNames, RowLimit) is { } rows ? new ReadTable(rows, 0, [], []) : null;
 
     /// <summary>
     /// Returns the heading of the row's first invalid column, or null. A row that gives a certificate must also give a
@@ -234,7 +242,10 @@ public static class ExpertImportExport
     private static string PhoneOf(string text) => UserInputParser.NormalizePhone(text) is { Length: >= 10 } phone ? phone : ToSingleLine(text);
 
     /// <summary>Joins a multi-line cell into one line.</summary>
-    private static string ToSingleLine(string text) => string.Join(' ', text.Split(['\r', '\n', '\t'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+    private static string ToSingleLine(string text) =>
+        string.Join(
+            ' ',
+            text.Split(['\r', '\n', '\t'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
 
     private static bool IsId<T>(string text) where T : struct, ITextId<T>
     {

@@ -33,7 +33,10 @@ internal static class ExpertJsonSerializer
                 [
                     // Skip objects with no values, such as the placeholder in the template file. Keep elements that are
                     // not objects, so that they are reported as invalid rows.
-                    .. root.EnumerateArray().Select((one, index) => (IsObject: one.ValueKind == JsonValueKind.Object, Row: new TableRow(index + 1, CellsOf(one, names))))
+                    .. root.EnumerateArray()
+                        .Select((one, index) => (
+                            IsObject: one.ValueKind == JsonValueKind.Object,
+                            Row: new TableRow(index + 1, CellsOf(one, names))))
                         .Where(read => !read.IsObject || !read.Row.Cells.IsEmpty).Select(read => read.Row),
                 ];
         }

@@ -43,18 +43,24 @@ public sealed class ExpertPoolGrain(GrainServices services)
     public Task<ImmutableArray<PoolShare>> Shares() => Task.FromResult(State.Shares);
 
     public Task<ImmutableArray<Expert>?> AllFor(Actor actor) => Task.FromResult<ImmutableArray<Expert>?>(
-        IsPoolStaff(actor) ? [.. State.Members.Values.Select(member => RedactFor(actor, member.Expert)).OrderBy(expert => expert.Number.Value, StringComparer.Ordinal)] : null);
+        IsPoolStaff(actor)
+            ? [
+                .. State.Members.Values.Select(member => RedactFor(actor, member.Expert))
+                    .OrderBy(expert => expert.Number.Value, StringComparer.Ordinal)
+            ]
+            : null);
 
     public Task<ExpertStandingView?> OwnFor(Actor actor) => Task.FromResult(FindOwnEntry(actor) is { } own ? new ExpertStandingView(State.Region, own) : null);
 
-    public Task<ImmutableArray<PendingExpertAppeal>> AppealsFor(Actor actor) => Task.FromResult<ImmutableArray<PendingExpertAppeal>>(actor.Role != Role.Supervisor ? [] :
-    [
-        .. from member in State.Members.Values
-           from one in member.Assessments
-           where one.IsAppealOpen
-           orderby one.At
-           select new PendingExpertAppeal(member.Expert.Number, member.Expert.Name, one),
-    ]);
+    public Task<ImmutableArray<PendingExpertAppeal>> AppealsFor(Actor actor) => Task.FromResult<ImmutableArray<PendingExpertAppeal>>(
+        actor.Role != Role.Supervisor ? [] :
+        [
+            .. from member in State.Members.Values
+               from one in member.Assessments
+               where one.IsAppealOpen
+               orderby one.At
+               select new PendingExpertAppeal(member.Expert.Number, member.Expert.Name, one),
+        ]);
 
     public Task<bool> ShowsEvidence(Actor actor, Digest document)
     {

@@ -49,8 +49,16 @@ public static class InvitationCode
             return null;
         }
 
-        var code = new string([.. text.Select(HalfWidthConverter.Of).Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant).Select(NormaliseLookalike)]);
-        return code.Length == Length && code.All(character => Alphabet.Contains(character, StringComparison.Ordinal)) ? Digest.OfUtf8($"invitation/1\n{code}\n") : null;
+        var code = new string(
+            [
+                .. text.Select(HalfWidthConverter.Of)
+                    .Where(char.IsAsciiLetterOrDigit)
+                    .Select(char.ToUpperInvariant)
+                    .Select(NormaliseLookalike)
+            ]);
+        return code.Length == Length && code.All(character => Alphabet.Contains(character, StringComparison.Ordinal))
+            ? Digest.OfUtf8($"invitation/1\n{code}\n")
+            : null;
     }
 
     private static char NormaliseLookalike(char character) => character switch

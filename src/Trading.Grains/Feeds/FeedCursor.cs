@@ -13,7 +13,9 @@ public readonly record struct FeedCursor(long Number, ulong Mark)
     /// <exception cref="FormatException">The text is not a cursor.</exception>
     public static FeedCursor Parse(string text) =>
         text.Length == 2 * HexDigitsPerPart && text.All(char.IsAsciiHexDigitLower) && text[0] < '8'
-            ? new(long.Parse(text[..HexDigitsPerPart], NumberStyles.HexNumber, CultureInfo.InvariantCulture), ulong.Parse(text[HexDigitsPerPart..], NumberStyles.HexNumber, CultureInfo.InvariantCulture))
+            ? new(
+                long.Parse(text[..HexDigitsPerPart], NumberStyles.HexNumber, CultureInfo.InvariantCulture),
+                ulong.Parse(text[HexDigitsPerPart..], NumberStyles.HexNumber, CultureInfo.InvariantCulture))
             : throw new FormatException("expected the cursor of an earlier answer, as it was given");
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Number:x16}{Mark:x16}");

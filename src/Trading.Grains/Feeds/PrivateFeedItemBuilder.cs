@@ -29,7 +29,8 @@ public sealed class PrivateFeedItemBuilder(FeedUser reader, TenderId tender, str
                 ToBidder(Item(FeedKind.Clarification) with { Number = e.Number, Text = e.Text, Due = e.Until, Command = "answer_clarification" }),
             RoundOpened e when e.Letters.FirstOrDefault(letter => letter.Bidder == party) is { } letter =>
                 ToBidder(Item(FeedKind.Talks) with { Number = e.Number, Text = letter.Text, Due = e.Until, Command = "answer_round" }),
-            LastOffersCalled e when e.Suppliers.Contains(party) && !e.AreTooFew => ToBidder(Item(FeedKind.Talks) with { Due = e.Until, Command = "seal_last_offer" }),
+            LastOffersCalled e when e.Suppliers.Contains(party) && !e.AreTooFew =>
+                ToBidder(Item(FeedKind.Talks) with { Due = e.Until, Command = "seal_last_offer" }),
             QuestionAsked e when e.Asker == party => ToBidder(Item(FeedKind.Receipt) with { Number = e.Number, Digest = EventHashChain.DigestOf(recorded) }),
             { By.Role: Role.Bidder } when @event.By.Party == party => ToBidder(Item(FeedKind.Receipt) with { Digest = EventHashChain.DigestOf(recorded) }),
             // Omit the time of day, as the tenderee's page does, because it could identify the asker.
@@ -38,7 +39,10 @@ public sealed class PrivateFeedItemBuilder(FeedUser reader, TenderId tender, str
             WrittenObjectionStated e when answers is { } role => Address(
                 Item(FeedKind.Enquiry) with
                 {
-                    Lot = e.Lot, Number = e.Number, Text = string.Join('\n', SignedStatementVerifier.TryParse(e.Statement.Text, ObjectionRecord.Parse)?.Paragraphs ?? []),
+                    Lot = e.Lot, Number = e.Number,
+                    Text = string.Join(
+                        '\n',
+                        SignedStatementVerifier.TryParse(e.Statement.Text, ObjectionRecord.Parse)?.Paragraphs ?? []),
                 },
                 role),
             _ => null,
@@ -49,7 +53,9 @@ public sealed class PrivateFeedItemBuilder(FeedUser reader, TenderId tender, str
     /// Returns a feed item for each current notification letter addressed to the bidder that reads this feed.
     /// </summary>
     public IEnumerable<AddressedFeedItem> Letters() => status.Letters.Select(letter => ToBidder(
-        new FeedItem(IdOf($"letter\n{letter.Lot}\n{letter.Kind}\n{letter.Winner}\n{UtcText.Of(letter.At)}"), FeedKind.Letter, letter.At, tender, name) { Lot = letter.Lot, Letter = letter }));
+        new FeedItem(
+            IdOf($"letter\n{letter.Lot}\n{letter.Kind}\n{letter.Winner}\n{UtcText.Of(letter.At)}"), FeedKind.Letter,
+            letter.At, tender, name) { Lot = letter.Lot, Letter = letter }));
 
     /// <summary>
     /// Returns a feed item for each change to the reader's deposit after the given ledger version. Events from one bank
@@ -70,7 +76,9 @@ public sealed class PrivateFeedItemBuilder(FeedUser reader, TenderId tender, str
             var deposit = DepositOf(ledger, isAwaited: before is not null || status.Bids.Contains(lot));
             if (recorded.Version > after && deposit is not null && deposit != before)
             {
-                yield return ToBidder(new FeedItem(IdOf($"deposit\n{EventHashChain.DigestOf(recorded)}"), FeedKind.Deposit, recorded.RecordedAt, tender, name) { Lot = lot, Deposit = deposit });
+                yield return ToBidder(new FeedItem(
+                    IdOf($"deposit\n{EventHashChain.DigestOf(recorded)}"), FeedKind.Deposit, recorded.RecordedAt,
+                    tender, name) { Lot = lot, Deposit = deposit });
             }
 
             before = deposit;
@@ -95,7 +103,13 @@ public sealed class PrivateFeedItemBuilder(FeedUser reader, TenderId tender, str
         foreach (var (key, (role, task)) in open.Where(pair => known.GetValueOrDefault(pair.Key)?.Open is null))
         {
             var round = (known.GetValueOrDefault(key)?.Round ?? 0) + 1;
-            var item = new FeedItem(IdOf($"task\n{key}\n{round}"), FeedKind.Task, now, tender, name) { Lot = task.Lot, Command = task.Command, Due = task.Due, Article = task.Article };
+            var item = new FeedItem(IdOf($"task\n{key}\n{round}"), FeedKind.Task, now, tender, name)
+            {
+                Lot = task.Lot,
+                Command = task.Command,
+                Due = task.Due,
+                Article = task.Article
+            };
             items.Add(Address(item, role));
             known[key] = new NotifiedTask(key, round, items[^1]);
         }

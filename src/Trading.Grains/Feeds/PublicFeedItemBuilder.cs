@@ -14,8 +14,10 @@ public static class PublicFeedItemBuilder
 {
     private static readonly FrozenSet<string> _announcedTypes = new[]
     {
-        typeof(TenderPublished), typeof(DocumentsAmended), typeof(AnswersPublished), typeof(StopOrdered), typeof(StopLifted), typeof(OpeningCalled), typeof(OpeningPostponed),
-        typeof(OpeningBegan), typeof(WindowExtended), typeof(LotFailed), typeof(LotTerminated), typeof(LotAnnulled), typeof(MethodChanged), typeof(CandidatesPublished), typeof(AwardDecided),
+        typeof(TenderPublished), typeof(DocumentsAmended), typeof(AnswersPublished), typeof(StopOrdered),
+        typeof(StopLifted), typeof(OpeningCalled), typeof(OpeningPostponed),
+        typeof(OpeningBegan), typeof(WindowExtended), typeof(LotFailed), typeof(LotTerminated), typeof(LotAnnulled),
+        typeof(MethodChanged), typeof(CandidatesPublished), typeof(AwardDecided),
         typeof(CandidatePassedOver), typeof(ResultWithdrawn), typeof(ShortlistNotified), typeof(LotAwarded), typeof(ContractPublished), typeof(RecordClosed),
         typeof(ValidityExtensionRequested), typeof(ContractEndNoted), typeof(DeadlineKept), typeof(TenderInterrupted),
         typeof(SiteVisitAnnounced), typeof(SiteVisitRecorded), typeof(TenderResumptionAnnounced), typeof(LostPeriodDecided),
@@ -76,7 +78,9 @@ public static class PublicFeedItemBuilder
     };
 
     internal static FeedItem ItemOf(RecordedEvent recorded, TenderEvent @event, FeedKind kind, string tenderName) =>
-        new(FeedItem.IdOf($"{kind}\n{EventHashChain.DigestOf(recorded)}"), kind, recorded.RecordedAt, new TenderId(recorded.Stream.KeyOf(TenderGrain.Kind)!), tenderName)
+        new(
+            FeedItem.IdOf($"{kind}\n{EventHashChain.DigestOf(recorded)}"), kind, recorded.RecordedAt,
+            new TenderId(recorded.Stream.KeyOf(TenderGrain.Kind)!), tenderName)
         {
             Event = recorded.Type,
             Lot = (@event as LotEvent)?.Lot,

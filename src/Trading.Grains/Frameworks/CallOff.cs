@@ -98,7 +98,16 @@ public sealed record CallOffAward(PartyId Supplier, string Product, Money Price,
 /// A call-off's purchase contract (采购合同): a fixed quantity at a fixed price, using the contract text named in the
 /// agreement's terms (第110号令 17, 36).
 /// </summary>
-public sealed record CallOffOrder(Digest Terms, int Number, PartyId Purchaser, PartyId Supplier, LotId Item, string Product, string Need, int Quantity, Money Price)
+public sealed record CallOffOrder(
+    Digest Terms,
+    int Number,
+    PartyId Purchaser,
+    PartyId Supplier,
+    LotId Item,
+    string Product,
+    string Need,
+    int Quantity,
+    Money Price)
 {
     /// <summary>Returns the digest to sign.</summary>
     public Digest ToDigest() => FrameworkRules.DigestOf(this);

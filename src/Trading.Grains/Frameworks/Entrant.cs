@@ -46,7 +46,9 @@ public sealed record Entrant(PartyId Party)
     /// The earliest time at which the supplier was shortlisted for an item that its signed agreement does not yet
     /// cover; null if there is no such item.
     /// </summary>
-    internal DateTimeOffset? Unsigned => Places.Where(place => Admitted?.Agreement.Lines.Any(line => line.Item == place.Item) != true).Min(place => (DateTimeOffset?)place.Since);
+    internal DateTimeOffset? Unsigned =>
+        Places.Where(place => Admitted?.Agreement.Lines.Any(line => line.Item == place.Item) != true)
+            .Min(place => (DateTimeOffset?)place.Since);
 }
 
 /// <summary>A supplier's place on the shortlist of an item.</summary>

@@ -120,13 +120,17 @@ public sealed record Framework(FrameworkId Id)
     /// Returns a supplier's product and price for an item; null unless it is currently admitted for it.
     /// </summary>
     public AgreedLine? LineOf(PartyId supplier, LotId item) =>
-        Suppliers.GetValueOrDefault(supplier) is { Gone: null, Admitted: { } admitted } ? admitted.Agreement.Lines.FirstOrDefault(line => line.Item == item) : null;
+        Suppliers.GetValueOrDefault(supplier) is { Gone: null, Admitted: { } admitted }
+            ? admitted.Agreement.Lines.FirstOrDefault(line => line.Item == item)
+            : null;
 
     /// <summary>
     /// Returns an item's current suppliers in shortlist order, or ordered by party id if the item has no shortlist.
     /// </summary>
     public IEnumerable<PartyId> EntrantsOf(LotId item) =>
-        (Rotas.GetValueOrDefault(item)?.Order ?? Suppliers.Keys.OrderBy(one => one.Value, StringComparer.Ordinal).AsEnumerable()).Where(one => LineOf(one, item) is not null);
+        (Rotas.GetValueOrDefault(item)?.Order
+            ?? Suppliers.Keys.OrderBy(one => one.Value, StringComparer.Ordinal).AsEnumerable())
+            .Where(one => LineOf(one, item) is not null);
 
     /// <summary>顺序轮候: returns the next supplier in the rotation, or null.</summary>
     public PartyId? TurnOf(LotId item) => Rotas.GetValueOrDefault(item)?.Coming().Where(one => LineOf(one, item) is not null).Cast<PartyId?>().FirstOrDefault();
@@ -138,11 +142,19 @@ public sealed record Framework(FrameworkId Id)
     /// Whether more suppliers may be admitted for this item, because the number remaining is too small a fraction of
     /// its original shortlist (第110号令 31).
     /// </summary>
-    public bool IsShortOf(LotId item) => Rotas.GetValueOrDefault(item) is { } rota && !Pack.Limit(FrameworkRuleIds.Remaining).Allows(new Rational(LeftOf(item), rota.First));
+    public bool IsShortOf(LotId item) =>
+        Rotas.GetValueOrDefault(item) is { } rota
+        && !Pack.Limit(FrameworkRuleIds.Remaining).Allows(new Rational(LeftOf(item), rota.First));
 
     /// <summary>Returns a statutory deadline, excluding days under suspension.</summary>
     public ClockCheck Due(string clock, DateTimeOffset start, WorkingCalendar calendar, DateTimeOffset now) => Pack.Due(
-        clock, start, calendar, [.. Stops.Select(stop => new ClockPause(BeijingDay.Of(stop.Ordered.At), BeijingDay.Of(stop.Lifted?.At ?? now), StoodStill: true))]);
+        clock,
+        start,
+        calendar,
+        [
+            .. Stops.Select(stop =>
+                new ClockPause(BeijingDay.Of(stop.Ordered.At), BeijingDay.Of(stop.Lifted?.At ?? now), StoodStill: true))
+        ]);
 
     internal Framework With(PartyId supplier, Func<Entrant, Entrant> change) =>
         this with { Suppliers = Suppliers.SetItem(supplier, change(Suppliers.GetValueOrDefault(supplier) ?? new Entrant(supplier))) };
@@ -170,7 +182,9 @@ public sealed record Framework(FrameworkId Id)
     /// </summary>
     internal Framework Counting(CallOff callOff, int times)
     {
-        return callOff is { Award: { } award, Amount: { } amount } ? this with { Sold = Add(Sold, award.Supplier), Bought = Add(Bought, callOff.Purchaser) } : this;
+        return callOff is { Award: { } award, Amount: { } amount }
+            ? this with { Sold = Add(Sold, award.Supplier), Bought = Add(Bought, callOff.Purchaser) }
+            : this;
 
         ImmutableDictionary<PartyId, Tally> Add(ImmutableDictionary<PartyId, Tally> sums, PartyId party) =>
             (sums.GetValueOrDefault(party) ?? new Tally(party, 0, Money.Zero)) is var sum && sum.Count + times == 0 ? sums.Remove(party)

@@ -15,7 +15,8 @@ public sealed class FrameworkRules : IDecider<Framework, FrameworkCommand, Frame
 {
     public static Framework Initial(string key) => new(FrameworkId.Create(key));
 
-    public static Framework Evolve(Framework state, FrameworkEvent @event) => @event.Evolve(state) with { Events = state.Events + 1, NotedLaw = @event.Law ?? state.NotedLaw };
+    public static Framework Evolve(Framework state, FrameworkEvent @event) =>
+        @event.Evolve(state) with { Events = state.Events + 1, NotedLaw = @event.Law ?? state.NotedLaw };
 
     public static Decision<FrameworkEvent> Decide(Framework state, CommandEnvelope<FrameworkCommand> act) => LawNote.On(
         Check(state, act) is { } refusal ? refusal : act.Command.Decide(state, act), state.NotedLaw, act.Law, (@event, note) => @event with { Law = note });
@@ -69,7 +70,8 @@ public sealed class FrameworkRules : IDecider<Framework, FrameworkCommand, Frame
 
     internal static Digest DigestOf<T>(T value) => Digest.Of(CanonicalJson.Write(JsonSerializer.SerializeToElement(value, GrainJson.Options)));
 
-    internal static bool IsLine(string? text) => text is { Length: <= FrameworkLimits.Line } && !string.IsNullOrWhiteSpace(text) && RecordForm.IsParagraph(text);
+    internal static bool IsLine(string? text) =>
+        text is { Length: <= FrameworkLimits.Line } && !string.IsNullOrWhiteSpace(text) && RecordForm.IsParagraph(text);
 
     internal static bool IsPrice(Money price) => price > Money.Zero && price <= FrameworkLimits.Price;
 

@@ -35,7 +35,9 @@ public sealed record FrameworkTask(string Command, bool IsDuty)
     public static IEnumerable<FrameworkTask> Of(Framework framework, Actor actor, WorkingCalendar calendar, DateTimeOffset now)
     {
         var builder = new FrameworkTaskBuilder(framework, actor, calendar, now);
-        return (actor.Serves(framework.Begun!.Centre) ? builder.OfOrganiser().Concat(builder.OfSupplier()).Concat(builder.OfCallOffs()).Concat(builder.OfOthers()) : []).OfType<FrameworkTask>();
+        return (actor.Serves(framework.Begun!.Centre)
+            ? builder.OfOrganiser().Concat(builder.OfSupplier()).Concat(builder.OfCallOffs()).Concat(builder.OfOthers())
+            : []).OfType<FrameworkTask>();
     }
 
     private sealed class FrameworkTaskBuilder(Framework framework, Actor actor, WorkingCalendar calendar, DateTimeOffset now)
@@ -50,11 +52,14 @@ public sealed record FrameworkTask(string Command, bool IsDuty)
                 yield break;
             }
 
-            foreach (var one in framework.Suppliers.Values.Where(one => one.Applied is not null || one.Leaving is not null).OrderBy(one => one.Party.Value, StringComparer.Ordinal))
+            foreach (var one in framework.Suppliers.Values.Where(one =>
+                one.Applied is not null || one.Leaving is not null)
+                .OrderBy(one => one.Party.Value, StringComparer.Ordinal))
             {
                 if (one.Applied is { } applied)
                 {
-                    var due = one.Unsigned is { } since ? Due(FrameworkRuleIds.Signature, since) : framework.IsOpen ? Due(FrameworkRuleIds.Review, applied.At) : null;
+                    var due = one.Unsigned is { } since ? Due(FrameworkRuleIds.Signature, since)
+                        : framework.IsOpen ? Due(FrameworkRuleIds.Review, applied.At) : null;
                     yield return Task<AdmitEntrant>(RequiredTask with { Supplier = one.Party, Signs = applied.Agreement.ToDigest() }, due);
                     yield return Task<RefuseEntrant>(OptionalTask with { Supplier = one.Party });
                 }
@@ -79,7 +84,10 @@ public sealed record FrameworkTask(string Command, bool IsDuty)
             }
 
             yield return own?.Applied is not null || (own is null && !framework.IsOpen) ? null
-                : Task<ApplyToFramework>(own?.Unsigned is null ? OptionalTask : RequiredTask, own?.Unsigned is { } since ? Due(FrameworkRuleIds.Signature, since) : null, blockedBySuspension: false);
+                : Task<ApplyToFramework>(
+                    own?.Unsigned is null ? OptionalTask : RequiredTask,
+                    own?.Unsigned is { } since ? Due(FrameworkRuleIds.Signature, since) : null,
+                    blockedBySuspension: false);
             yield return own is { IsIn: true, Leaving: null } ? Task<LeaveFramework>(OptionalTask, blockedBySuspension: false) : null;
         }
 
@@ -90,13 +98,18 @@ public sealed record FrameworkTask(string Command, bool IsDuty)
                 if (one is { Award: null, Round: { } round } && now < round.Until && round.Invited.Any(invited => invited.Supplier == actor.Party)
                     && framework.LineOf(actor.Party, one.Item) is not null)
                 {
-                    yield return Task<OfferInRound>((round.Leading(framework, one.Item)?.Supplier == actor.Party ? OptionalTask : RequiredTask) with { Number = one.Number, Due = round.Until });
+                    yield return Task<OfferInRound>((round.Leading(framework, one.Item)?.Supplier == actor.Party
+                        ? OptionalTask
+                        : RequiredTask) with { Number = one.Number, Due = round.Until });
                 }
 
                 if (SignCallOff.IsSide(one, actor))
                 {
                     yield return one.Award is { } award && SignCallOff.Check(framework, one, actor) is null
-                        ? Task<SignCallOff>(RequiredTask with { Number = one.Number, Signs = one.OrderOf(framework)!.ToDigest() }, Due(FrameworkRuleIds.Contract, award.At)) : null;
+                        ? Task<SignCallOff>(
+                            RequiredTask with { Number = one.Number, Signs = one.OrderOf(framework)!.ToDigest() },
+                            Due(FrameworkRuleIds.Contract, award.At))
+                        : null;
 
                     // A call-off awarded to a supplier that has since been removed can only be cancelled.
                     var isStuck = actor.Role == Role.Tenderee && one.Award is { } stuck && framework.Suppliers[stuck.Supplier].Gone?.Ground is not null;
@@ -114,13 +127,18 @@ public sealed record FrameworkTask(string Command, bool IsDuty)
                 yield return framework.Terms.MayBuyOutside ? Task<BuyOutside>(OptionalTask) : null;
             }
 
-            yield return framework.Stop?.By.Party == actor.Party ? Task<ResumeFramework>(OptionalTask, blockedBySuspension: false) : Task<StopFramework>(OptionalTask);
+            yield return framework.Stop?.By.Party == actor.Party
+                ? Task<ResumeFramework>(OptionalTask, blockedBySuspension: false)
+                : Task<StopFramework>(OptionalTask);
         }
 
         private ClockCheck Due(string timeLimitId, DateTimeOffset start) => framework.Due(timeLimitId, start, calendar, now);
 
         private FrameworkTask? Task<TCommand>(FrameworkTask task, ClockCheck? due = null, bool blockedBySuspension = true) where TCommand : FrameworkCommand =>
-            CommandDefinition.Of(typeof(TCommand)) is var act && act.By.Roles.Contains(actor.Role) && act.IsAllowedIn(framework.StageAt(now)) && !(blockedBySuspension && framework.Stop is not null)
+            CommandDefinition.Of(typeof(TCommand)) is var act
+            && act.By.Roles.Contains(actor.Role)
+            && act.IsAllowedIn(framework.StageAt(now))
+            && !(blockedBySuspension && framework.Stop is not null)
                 ? task with { Command = act.Name, Due = due?.Before ?? task.Due, Article = due?.Article } : null;
     }
 }

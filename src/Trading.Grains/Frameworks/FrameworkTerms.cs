@@ -41,7 +41,8 @@ public sealed record FrameworkItem(LotId Id, string Name, string Unit, string Ne
 /// <param name="Purchasers">The eligible purchasers; null for all.</param>
 /// <param name="LongerBecause">The justification for an unusually long term, or null.</param>
 public sealed record FrameworkTerms(
-    string Name, bool IsOfGoods, string Ground, string Plan, DateOnly From, DateOnly Until, CallOffWay Way, bool MayBuyOutside, Money Largest, string Scope, string Contact,
+    string Name, bool IsOfGoods, string Ground, string Plan, DateOnly From, DateOnly Until, CallOffWay Way,
+    bool MayBuyOutside, Money Largest, string Scope, string Contact,
     Digest Document, ImmutableArray<FrameworkItem> Items, ImmutableArray<PartyId>? Purchasers = null, string? LongerBecause = null)
 {
     public FrameworkItem? Item(LotId id) => Items.FirstOrDefault(item => item.Id == id);

@@ -16,14 +16,20 @@ namespace Trading.Grains.Frameworks;
 /// <param name="Sold">The number and value of contracts awarded to each supplier so far, largest value first.</param>
 /// <param name="Bought">Totals by purchaser.</param>
 public sealed record FrameworkView(
-    FrameworkId Id, PartyId Organiser, CentreId? Centre, FrameworkTerms Terms, Digest TermsSm3, string Pack, TenderId? Tender, FrameworkStage Stage, DateTimeOffset BegunAt,
+    FrameworkId Id, PartyId Organiser, CentreId? Centre, FrameworkTerms Terms, Digest TermsSm3, string Pack,
+    TenderId? Tender, FrameworkStage Stage, DateTimeOffset BegunAt,
     ImmutableArray<CatalogueItem> Catalogue, ImmutableArray<EntrantView> Entrants, int CallOffs, ImmutableArray<Tally> Sold, ImmutableArray<Tally> Bought,
     ImmutableArray<FrameworkStopView> Stops, ImmutableArray<SupplementView> Supplements, SummaryView? Summary)
 {
     public static FrameworkView Of(Framework framework, DateTimeOffset now) => new(
-        framework.Id, framework.Begun!.Organiser, framework.Begun.Centre, framework.Terms, framework.TermsSm3, framework.Begun.Pack, framework.Begun.Admission?.Tender,
+        framework.Id, framework.Begun!.Organiser, framework.Begun.Centre, framework.Terms, framework.TermsSm3,
+        framework.Begun.Pack, framework.Begun.Admission?.Tender,
         framework.StageAt(now), framework.Begun.At, [.. framework.Terms.Items.Select(item => CatalogueItem.Of(framework, item))],
-        [.. framework.Suppliers.Values.Where(one => one.IsIn || one.Gone is not null).OrderBy(one => one.Party.Value, StringComparer.Ordinal).Select(EntrantView.Of)],
+        [
+            .. framework.Suppliers.Values.Where(one => one.IsIn || one.Gone is not null)
+                .OrderBy(one => one.Party.Value, StringComparer.Ordinal)
+                .Select(EntrantView.Of)
+        ],
         framework.CallOffs, SummariseFramework.InOrder(framework.Sold), SummariseFramework.InOrder(framework.Bought),
         [.. framework.Stops.Select(one => new FrameworkStopView(one.Ordered.Notice, one.Ordered.Reason, one.Ordered.At, one.Ordered.Until, one.Lifted?.At))],
         [.. framework.Supplements.Select(one => new SupplementView(one.Item, one.Admission.Tender, one.Reason, one.At))],
@@ -41,7 +47,12 @@ public sealed record FrameworkView(
 public sealed record CatalogueItem(FrameworkItem Item, ImmutableArray<CatalogueLine> Lines, PartyId? Turn, bool IsShort)
 {
     internal static CatalogueItem Of(Framework framework, FrameworkItem item) => new(
-        item, [.. from supplier in framework.EntrantsOf(item.Id) let line = framework.LineOf(supplier, item.Id)! select new CatalogueLine(supplier, line.Product, line.Price)],
+        item,
+        [
+            .. from supplier in framework.EntrantsOf(item.Id)
+                let line = framework.LineOf(supplier, item.Id)!
+                select new CatalogueLine(supplier, line.Product, line.Price)
+        ],
         framework.Terms.Way == CallOffWay.Rotation ? framework.TurnOf(item.Id) : null, framework.IsShortOf(item.Id));
 }
 
@@ -54,9 +65,19 @@ public sealed record CatalogueLine(PartyId Supplier, string Product, Money Price
 /// <param name="Ground">The ground for removal, or null.</param>
 /// <param name="Reason">The reason for leaving or removal, or null.</param>
 public sealed record EntrantView(
-    PartyId Party, ImmutableArray<EntrantPlace> Places, Agreement? Agreement, DateTimeOffset? SignedAt, DateOnly? Filed, DateTimeOffset? GoneAt, RemovalGround? Ground, string? Reason)
+    PartyId Party,
+    ImmutableArray<EntrantPlace> Places,
+    Agreement? Agreement,
+    DateTimeOffset? SignedAt,
+    DateOnly? Filed,
+    DateTimeOffset? GoneAt,
+    RemovalGround? Ground,
+    string? Reason)
 {
-    internal static EntrantView Of(Entrant one) => new(one.Party, one.Places, one.Admitted?.Agreement, one.Admitted?.At, one.Filed, one.Gone?.At, one.Gone?.Ground, one.Gone?.Reason);
+    internal static EntrantView Of(Entrant one) =>
+        new(
+            one.Party, one.Places, one.Admitted?.Agreement, one.Admitted?.At, one.Filed, one.Gone?.At, one.Gone?.Ground,
+            one.Gone?.Reason);
 }
 
 public sealed record FrameworkStopView(string Notice, string Reason, DateTimeOffset At, DateOnly Until, DateTimeOffset? LiftedAt);
@@ -70,7 +91,8 @@ public sealed record SummaryView(DateTimeOffset At, ImmutableArray<Tally> Suppli
 /// <param name="EndedBy">The role that ended the call-off without a contract, or null.</param>
 /// <param name="Contract">The contract id; null until the purchaser and the supplier have both signed.</param>
 public sealed record CallOffView(
-    int Number, CallOffStage Stage, PartyId Purchaser, Demand Demand, DateTimeOffset At, RoundView? Round, CallOffAward? Award, Money? Amount, ImmutableArray<Role> Signers,
+    int Number, CallOffStage Stage, PartyId Purchaser, Demand Demand, DateTimeOffset At, RoundView? Round,
+    CallOffAward? Award, Money? Amount, ImmutableArray<Role> Signers,
     DateTimeOffset? SignedAt, string? Contract, Role? EndedBy, string? Reason, string? Outsider, bool IsLate)
 {
     /// <summary>Builds the view of a call-off.</summary>
@@ -81,12 +103,21 @@ public sealed record CallOffView(
     public static CallOffView Of(Framework framework, CallOff one, PartyId? viewer = null) => new(
         one.Number, one.Stage, one.Purchaser, new Demand(one.Item, one.Quantity, one.Need, one.Contact), one.At,
         one.Round is not { } round ? null : new RoundView(
-            round.Invited, round.Step, round.Until, one.Stage == CallOffStage.Bidding ? round.Ladder.Next(round.Leading(framework, one.Item)?.Price, isReverse: true) : null,
-            [.. round.Offers.Reverse().Select(offer => new RoundOfferView(one.Stage != CallOffStage.Bidding || offer.Supplier == viewer ? offer.Supplier : null, offer.Price, offer.At))])
+            round.Invited, round.Step, round.Until,
+            one.Stage == CallOffStage.Bidding
+                ? round.Ladder.Next(round.Leading(framework, one.Item)?.Price, isReverse: true)
+                : null,
+            [
+                .. round.Offers.Reverse().Select(offer => new RoundOfferView(
+                    one.Stage != CallOffStage.Bidding || offer.Supplier == viewer ? offer.Supplier : null,
+                    offer.Price,
+                    offer.At))
+            ])
         {
             Outages = round.Outages,
         },
-        one.Award, one.Amount, one.Signers, one.SignedAt, one.SignedAt is null ? null : framework.Id.ContractOf(one.Number), one.Ended?.By.Role, one.Ended?.Reason,
+        one.Award, one.Amount, one.Signers, one.SignedAt,
+        one.SignedAt is null ? null : framework.Id.ContractOf(one.Number), one.Ended?.By.Role, one.Ended?.Reason,
         one.Outside?.Outsider.Name, one.Outside?.IsLate == true);
 }
 

@@ -32,7 +32,11 @@ internal sealed record AuctionDocumentPlan(Auction Auction) : DocumentPlan(Strea
         {
             IsPending = !isSigned,
             IsPublic = auction.Letter.Count >= 2,
-            Confirmations = [.. SaleConfirmationContent.Signed(auction).Select(one => IssuerConfirmation.Of(SaleConfirmationContent.PlaceOf(auction, one.By), one.By, one.At))],
+            Confirmations =
+            [
+                .. SaleConfirmationContent.Signed(auction).Select(one =>
+                    IssuerConfirmation.Of(SaleConfirmationContent.PlaceOf(auction, one.By), one.By, one.At))
+            ],
             WriteAnnex = context => SaleConfirmationContent.Signatures(auction, context),
         };
         return this with { Auction = auction, Documents = [document] };

@@ -93,7 +93,12 @@ public sealed record TenderDocumentPlan(Tender Tender) : DocumentPlan(StreamId.O
         DocumentsAmended e => WithNotice(before, AmendmentImpact.Announce(e.Explanation, e.NewBids), e.At, e.Certificates),
         AnswersPublished e => WithReplies(e),
         OpeningConfirmed { By.Role: not Role.Bidder } e => WithOpening(e),
-        BidsCleared e => AddCorrection(CreateDocument(IssuedKind.CheckingReport, e.Lot, e.At, BidCheckReportContent.Write) with { Checking = e, Basis = e.Report }),
+        BidsCleared e =>
+            AddCorrection(CreateDocument(
+                IssuedKind.CheckingReport,
+                e.Lot,
+                e.At,
+                BidCheckReportContent.Write) with { Checking = e, Basis = e.Report }),
         ReportFiled e => WithoutPending(IssuedKind.EvaluationReport, e.Lot).WithReport(e),
         ReportSigned or SilenceNoted => WithSignatures((LotEvent)tenderEvent),
         CandidatesPublished e => WithResult(Rules.IsProcurement ? IssuedKind.ResultNotice : IssuedKind.Candidates, e),
@@ -180,7 +185,11 @@ public sealed record TenderDocumentPlan(Tender Tender) : DocumentPlan(StreamId.O
         var (lot, unsignedReport) = (Tender.Lots[signed.Lot], Last(IssuedKind.DecisionReport, signed.Lot)!);
         var (decided, signatures) = (lot.Award.Decided!, lot.Panels.Signatures);
         var isComplete = signatures.Length == decided.Members.Length;
-        var report = CreateDocument(IssuedKind.DecisionReport, lot.Id, decided.At, facts => AwardPanelReportContent.WithSeals(unsignedReport.Write(facts.Context), decided)) with
+        var report = CreateDocument(
+            IssuedKind.DecisionReport,
+            lot.Id,
+            decided.At,
+            facts => AwardPanelReportContent.WithSeals(unsignedReport.Write(facts.Context), decided)) with
         {
             Basis = CanonicalJson.DigestOf(decided),
             Winner = decided.Winner,
@@ -222,7 +231,8 @@ public sealed record TenderDocumentPlan(Tender Tender) : DocumentPlan(StreamId.O
             earlier[bidder].LastOrDefault()));
     }
 
-    private TenderDocumentPlan WithFailure(LotFailed failed) => Add(CreateDocument(IssuedKind.FailureNotice, failed.Lot, failed.At, FailedLotNoticeContent.Write) with
+    private TenderDocumentPlan WithFailure(LotFailed failed) => Add(CreateDocument(
+        IssuedKind.FailureNotice, failed.Lot, failed.At, FailedLotNoticeContent.Write) with
     {
         Title = FailedLotNoticeContent.TitleOf(Tender.Lots[failed.Lot], Rules), IsPublic = true,
     });

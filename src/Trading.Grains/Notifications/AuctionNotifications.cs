@@ -24,12 +24,18 @@ public static class AuctionNotifications
     /// </summary>
     public static IEnumerable<(AuctionBidder Bidder, Notification News)> Win(Auction auction, AuctionRoom? room) =>
         room is { Stage: AuctionStage.Sold, Outcome: { Number: { } number, LetterUntil: { } until } outcome }
-            ? [(auction.Bidders[number], CreatePerAuction(auction, MessageTemplates.AuctionWon, outcome.At).WithDayDeadline(until) with { Command = "sign_letter" })]
+            ? [
+                (auction.Bidders[number],
+                    CreatePerAuction(auction, MessageTemplates.AuctionWon, outcome.At)
+                        .WithDayDeadline(until) with { Command = "sign_letter" })
+            ]
             : [];
 
     /// <summary>Returns the notification to a buyer who has defaulted that the sale is void.</summary>
     public static IEnumerable<(AuctionBidder Bidder, Notification News)> BuyerDefault(Auction auction) =>
-        auction is { Result: AssetSold sold, Default.At: var at } ? [(auction.Bidders[sold.Number], CreatePerAuction(auction, MessageTemplates.SaleVoided, at))] : [];
+        auction is { Result: AssetSold sold, Default.At: var at }
+            ? [(auction.Bidders[sold.Number], CreatePerAuction(auction, MessageTemplates.SaleVoided, at))]
+            : [];
 
     /// <summary>
     /// Returns a notification for each formal demand that the buyer sign or pay. Demands whose deadline has passed are
@@ -91,7 +97,9 @@ public static class AuctionNotifications
 
         var stage = auction.StageAt(now);
         var admitted = auction.Bidders.Values.Where(bidder => bidder.IsAdmitted);
-        var asked = admitted.Where(bidder => !auction.Contends(bidder.Number) && (bidder.HasOffered || terms.AllGoOn || auction.HasPriority(bidder.By.Party) || auction.IsAtCeiling));
+        var asked = admitted.Where(bidder =>
+            !auction.Contends(bidder.Number)
+            && (bidder.HasOffered || terms.AllGoOn || auction.HasPriority(bidder.By.Party) || auction.IsAtCeiling));
         return stage switch
         {
             AuctionStage.Listing or AuctionStage.Quiet =>
@@ -118,13 +126,19 @@ public static class AuctionNotifications
         Notification News(MessageTemplate template, long key) =>
             new($"{template.Name}\n{auction.Id}\n{key}", template, "/desk", now) { Role = Role.Bidder, Matter = auction.Id.Value };
 
-        IEnumerable<(AuctionBidder Bidder, Notification News)> Notify(IEnumerable<AuctionBidder> bidders, MessageTemplate template, DateTimeOffset until, string? command = null) =>
+        IEnumerable<(AuctionBidder Bidder, Notification News)> Notify(
+            IEnumerable<AuctionBidder> bidders,
+            MessageTemplate template,
+            DateTimeOffset until,
+            string? command = null) =>
             bidders.Select(bidder => (bidder, News(template, until.ToUnixTimeSeconds()).WithDeadline(until) with { Command = command }));
 
         // Builds the messages for outbid bidders. Offers made in the same minute share one message key, so that rapid
         // bidding does not send a message per offer.
         IEnumerable<(AuctionBidder Bidder, Notification News)> NotifyOutbid(MessageTemplate template, DateTimeOffset until) =>
-            from offer in (auction.Top?.Down() ?? []).TakeWhile(offer => offer.Height > processedHeight && offer.Below is not null).DistinctBy(offer => offer.Below!.Number)
+            from offer in (auction.Top?.Down() ?? [])
+                .TakeWhile(offer => offer.Height > processedHeight && offer.Below is not null)
+                .DistinctBy(offer => offer.Below!.Number)
             let bidder = auction.Bidders[offer.Below!.Number]
             where bidder.IsAdmitted && bidder.Number != auction.Top!.Number && offer.IsOfListing == (template == MessageTemplates.OvertakenInListing)
             select (bidder, News(template, offer.At.ToUnixTimeSeconds() / 60).WithDeadline(until) with { Command = "make_offer" });

@@ -16,10 +16,18 @@ public static class BidderNotifications
     /// Returns a bidder's messages, each with its send time: those due now, and reminders to send later if the bidder
     /// has not responded.
     /// </summary>
-    public static IEnumerable<Notification> Of(TenderId tender, string name, TenderParticipantStatus status, IEnumerable<OwnClarification> questions, DateTimeOffset now)
+    public static IEnumerable<Notification> Of(
+        TenderId tender,
+        string name,
+        TenderParticipantStatus status,
+        IEnumerable<OwnClarification> questions,
+        DateTimeOffset now)
     {
         var tasks = status.Tasks.Where(one => one.Role == Role.Bidder).Select(one => one.Task).ToList();
-        var asked = questions.Where(one => one.AnsweredAt is null && tasks.Exists(task => task.Command == "answer_clarification" && task.Lot == one.Lot && task.Due == one.Until));
+        var asked = questions.Where(one =>
+            one.AnsweredAt is null
+            && tasks.Exists(task =>
+                task.Command == "answer_clarification" && task.Lot == one.Lot && task.Due == one.Until));
         return tasks.Select(OfTask).Concat(tasks.Select(OfInvitation)).Concat(tasks.Select(OfHearing))
             .Concat(asked.SelectMany(OfQuestion)).Concat(status.Letters.Select(OfLetter)).OfType<Notification>()
             .Where(news => !PausedClock.IsStopped(news.Until) && status.WereBiddersPublic(new LotId(news.Part!), news.At));
@@ -38,7 +46,9 @@ public static class BidderNotifications
             : null;
 
         Notification? OfHearing(OpenTask task) => task is { Command: "answer_hearing", Lot: { } lot, Due: { } due }
-            ? News($"{due.ToUnixTimeSeconds()}", MessageTemplates.Hearing, lot, $"/tenders/{tender}/lots/{lot}/trouble", now).WithDeadline(due) with { Command = task.Command }
+            ? News(
+                $"{due.ToUnixTimeSeconds()}", MessageTemplates.Hearing, lot, $"/tenders/{tender}/lots/{lot}/trouble",
+                now).WithDeadline(due) with { Command = task.Command }
             : null;
 
         IEnumerable<Notification?> OfQuestion(OwnClarification question)
@@ -48,7 +58,10 @@ public static class BidderNotifications
             // halfway point has passed, skip the first message.
             (MessageTemplate Template, DateTimeOffset At)[] times = [(MessageTemplates.Question, question.AskedAt), (MessageTemplates.QuestionAgain, halfway)];
             return times.Skip(now < halfway ? 0 : 1).Select(time =>
-                News($"{question.Number}\n{question.Until.ToUnixTimeSeconds()}", time.Template, question.Lot, "/desk", time.At).WithDeadline(question.Until) with { Command = "answer_clarification" });
+                News(
+                    $"{question.Number}\n{question.Until.ToUnixTimeSeconds()}", time.Template, question.Lot, "/desk",
+                    time.At)
+                    .WithDeadline(question.Until) with { Command = "answer_clarification" });
         }
 
         Notification? OfLetter(OwnLetter letter) => letter.Kind switch
@@ -75,7 +88,11 @@ public static class BidderNotifications
                 && (result.ObjectionsUntil?.At ?? result.Until) is { } until && !PausedClock.IsStopped(until))
             {
                 var (template, page) = (MessageTemplates.ObjectionPeriod, $"/tenders/{tender.Id}/lots/{lot.Id}/results");
-                yield return new Notification($"{template.Name}\n{page}\n{until.ToUnixTimeSeconds()}\n{published.ToUnixTimeSeconds()}", template, page, published)
+                yield return new Notification(
+                    $"{template.Name}\n{page}\n{until.ToUnixTimeSeconds()}\n{published.ToUnixTimeSeconds()}",
+                    template,
+                    page,
+                    published)
                 {
                     Role = Role.Bidder, Matter = tender.Id.Value, Part = lot.Id.Value, Command = "read_result",
                     Details = result.Candidates.Contains(bidder)
@@ -115,6 +132,10 @@ public static class BidderNotifications
             lines.Add(new Wording($"原因：{reason}", $"Reason: {reason}"));
         }
 
-        return lines.Count == 0 ? null : new Wording(string.Join('\n', lines.Select(line => line.Chinese)), string.Join('\n', lines.Select(line => line.English)));
+        return lines.Count == 0
+            ? null
+            : new Wording(
+                string.Join('\n', lines.Select(line => line.Chinese)),
+                string.Join('\n', lines.Select(line => line.English)));
     }
 }

@@ -80,7 +80,11 @@ public static class FollowerNotifications
 
     private static IEnumerable<Notification> OpeningReminders(TenderView tender) =>
         from opening in tender.Lots.Select(lot => OpeningOf(tender, lot)).OfType<DateTimeOffset>().Distinct()
-        select new Notification($"opening\n{tender.Id}\n{opening.ToUnixTimeSeconds()}", MessageTemplates.OpeningSoon, $"/tenders/{tender.Id}", opening - BeforeOpening)
+        select new Notification(
+            $"opening\n{tender.Id}\n{opening.ToUnixTimeSeconds()}",
+            MessageTemplates.OpeningSoon,
+            $"/tenders/{tender.Id}",
+            opening - BeforeOpening)
         {
             Matter = tender.Id.Value,
         }.With("name", tender.Name).With("tender", tender.Id.Value).WithDeadline(opening);

@@ -36,7 +36,16 @@ public interface IUserMessageQuery
 /// The message body; empty if it is hidden from the viewer. A verification code is always hidden here, so that it can
 /// be read only at the address being verified.
 /// </param>
-public sealed record MessageDelivery(string Id, MessageChannel Channel, MessageTopic Topic, string Template, bool IsEnglish, string Subject, string Text, string Link, DateTimeOffset QueuedAt)
+public sealed record MessageDelivery(
+    string Id,
+    MessageChannel Channel,
+    MessageTopic Topic,
+    string Template,
+    bool IsEnglish,
+    string Subject,
+    string Text,
+    string Link,
+    DateTimeOffset QueuedAt)
 {
     public MessageState State { get; init; }
 
@@ -93,7 +102,13 @@ public enum MessageState
 /// <param name="Deliveries">
 /// The deliveries to bidders that were named at a public opening, without the message text.
 /// </param>
-public sealed record OutboxView(TenderId Tender, string Name, CentreId? Centre, ImmutableArray<MessageBatch> Batches, bool IsOpened, ImmutableArray<BidderDelivery> Deliveries);
+public sealed record OutboxView(
+    TenderId Tender,
+    string Name,
+    CentreId? Centre,
+    ImmutableArray<MessageBatch> Batches,
+    bool IsOpened,
+    ImmutableArray<BidderDelivery> Deliveries);
 
 public sealed record MessageBatch(DateTimeOffset QueuedAt, Wording Subject, Wording Text);
 

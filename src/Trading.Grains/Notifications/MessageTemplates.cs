@@ -250,6 +250,12 @@ public static class MessageTemplates
         "交易中心就 {name}（{tender}）报告了重大线索，建议暂停招标投标活动。请立即登录查看。",
         "The centre has reported a serious suspected violation in {name} ({tender}) and recommends suspending the tender. Log in now to review it.");
 
-    private static MessageTemplate Is(MessageTopic topic, bool isUrgent, Wording subject, string chinese, string english, [CallerMemberName] string name = "") =>
+    private static MessageTemplate Is(
+        MessageTopic topic,
+        bool isUrgent,
+        Wording subject,
+        string chinese,
+        string english,
+        [CallerMemberName] string name = "") =>
         new(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), topic, isUrgent, subject, new Wording(chinese, english));
 }

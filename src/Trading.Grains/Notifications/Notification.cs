@@ -41,7 +41,11 @@ public sealed record Notification(string Key, MessageTemplate Template, string L
 
     /// <summary>Sets the deadline shown in the text, in Beijing time, which is also the message's expiry.</summary>
     public Notification WithDeadline(DateTimeOffset time) =>
-        With("time", time.ToOffset(BeijingDay.Offset).ToString(time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)) with { Until = time };
+        With(
+            "time",
+            time.ToOffset(BeijingDay.Offset).ToString(
+                time.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss",
+                CultureInfo.InvariantCulture)) with { Until = time };
 
     /// <summary>
     /// Like <see cref="WithDeadline"/>, but shows a midnight deadline as 24:00 of the day that ends, instead of 00:00
@@ -71,9 +75,15 @@ public sealed record Notification(string Key, MessageTemplate Template, string L
     {
         var text = MessageTemplate.Fill(Template.Text.In(english), Values);
         return (
-            Truncate(string.Concat(MessageTemplate.Fill(Template.Subject.In(english), Values).Select(character => char.IsControl(character) ? ' ' : character)), MessageLimits.SubjectCharacters),
+            Truncate(
+                string.Concat(MessageTemplate.Fill(Template.Subject.In(english), Values)
+                    .Select(character => char.IsControl(character) ? ' ' : character)),
+                MessageLimits.SubjectCharacters),
             Truncate(Details is null || channel == MessageChannel.Sms ? text : $"{text}\n\n{Details.In(english)}", MessageLimits.TextCharacters));
     }
 
-    private static string Truncate(string text, int maxLength) => text.Length <= maxLength ? text : text[..(char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)] + "…";
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength
+            ? text
+            : text[..(char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)] + "…";
 }

@@ -20,7 +20,10 @@ public static class PartyRevocationCheck
         }
 
         var marked = party.Certificates.Select(c =>
-            c.RevokedAt is null && lists.OfKey(c.Pems.Select(Parse).Concat(presented?.Id == c.Id ? [presented] : [])) is { } revoked ? c with { RevokedAt = revoked.At, Roles = [] } : c);
+            c.RevokedAt is null
+            && lists.OfKey(c.Pems.Select(Parse).Concat(presented?.Id == c.Id ? [presented] : [])) is { } revoked
+                ? c with { RevokedAt = revoked.At, Roles = [] }
+                : c);
         return AbsenceCoverRules.WithoutRevokedOfficers(party with { Certificates = [.. marked] });
     }
 

@@ -121,7 +121,13 @@ public sealed record PartyView(
         var own = Certificates.Select(one => one.RevokedAt is null && theirs.GetValueOrDefault(one.Id)?.RevokedAt is { } at
             ? one with { RevokedAt = at, Roles = [] } : one).ToImmutableArray();
         var others = successor.Certificates.Where(one => one.RevokedAt is null && one.BoundAt is null && own.All(known => known.Id != one.Id))
-            .Select(one => one with { Roles = [.. one.Roles.Where(role => role == Role.Bidder && Kind != PartyKind.Centre)], Succession = null, Former = null, Company = one.Company ?? successor.Id });
+            .Select(one => one with
+            {
+                Roles = [.. one.Roles.Where(role => role == Role.Bidder && Kind != PartyKind.Centre)],
+                Succession = null,
+                Former = null,
+                Company = one.Company ?? successor.Id
+            });
         return this with
         {
             Certificates = [.. own, .. others],

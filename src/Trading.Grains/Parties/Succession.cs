@@ -39,7 +39,8 @@ public sealed record Succession(Digest Former, Digest Successor, SignedText Stat
 
         var others = Offices is { } offices ? offices.Select(Certificate.FromPem).ToArray() : former is null ? [] : [former];
         var needed = Offices is null ? 1 : Needed;
-        return others.DistinctBy(one => one.Id).Count() < needed || others.Any(one => one.Id == successor.Id) ? "too few signatures by keys other than the new one"
+        return others.DistinctBy(one => one.Id).Count() < needed || others.Any(one => one.Id == successor.Id)
+            ? "too few signatures by keys other than the new one"
             : Statement.Check(others.Prepend(successor).Select(one => one.PublicKey), others.Length + 1) is { } fault ? fault.ToString()
             : null;
     }

@@ -47,7 +47,8 @@ public static class ArchiveReceiptMatcher
     /// </summary>
     public static string DescribeMatch(IReceipt receipt) => receipt switch
     {
-        OfferReceipt { Record: { Event: null } refused } => $"signed by the centre that issued this archive: the offer was refused ({refused.Outcome}), and the archive does not contain it",
+        OfferReceipt { Record: { Event: null } refused } =>
+            $"signed by the centre that issued this archive: the offer was refused ({refused.Outcome}), and the archive does not contain it",
         Receipt => "signed by the centre that issued this archive, for a submission and an event that the archive contains",
         OfferReceipt => "signed by the centre that issued this archive, for an offer and an event that the archive contains",
         _ => "signed by the centre that issued this archive, for an event that the archive contains",
@@ -67,7 +68,8 @@ public static class ArchiveReceiptMatcher
             return $"the receipt is for {FormatStreamName(StreamOf(receipt))}, but the archive is for {FormatStreamName(record.Stream)}";
         }
 
-        var signers = record.Certificates.Values.Select(key => key[0]).Where(c => c.CreditCode is { } code && code == record.Centre && c.Usage.HasFlag(CertificateUsage.Sign));
+        var signers = record.Certificates.Values.Select(key => key[0])
+            .Where(c => c.CreditCode is { } code && code == record.Centre && c.Usage.HasFlag(CertificateUsage.Sign));
         if (!signers.Any(c => receipt.Check(c.PublicKey) is null))
         {
             return "the receipt was not signed by the centre that issued this archive";
@@ -124,7 +126,9 @@ public static class ArchiveReceiptMatcher
         : "the random value (salt) in the event's audit log entry differs between the receipt and the archive";
 
     private static string? CheckProof(PublishedRecord record, SignedReceipt receipt) =>
-        receipt.Proof is { } proof && record.LogKeys.Select(key => proof.Check(receipt.LeafEntry.AsSpan(), key)).ToArray() is var faults && !faults.Contains(null)
+        receipt.Proof is { } proof
+        && record.LogKeys.Select(key => proof.Check(receipt.LeafEntry.AsSpan(), key)).ToArray() is var faults
+        && !faults.Contains(null)
             ? "the receipt's proof of inclusion in the public log fails verification with the archive's log "
                 + $"key ({faults[0]})"
             : null;

@@ -41,7 +41,10 @@ public sealed record ArchiveVerificationSummary(bool IsProven, VerificationSumma
     /// <param name="mismatches">
     /// The differences between the archive and the receipts, checkpoints or log key that the user supplied.
     /// </param>
-    public static ArchiveVerificationSummary Of(PublishedRecord record, IReadOnlyList<ArchiveCheckResult> results, params IEnumerable<VerificationSummaryLine> mismatches)
+    public static ArchiveVerificationSummary Of(
+        PublishedRecord record,
+        IReadOnlyList<ArchiveCheckResult> results,
+        params IEnumerable<VerificationSummaryLine> mismatches)
     {
         ImmutableArray<VerificationSummaryLine> failures =
         [
@@ -76,7 +79,8 @@ public sealed record ArchiveVerificationSummary(bool IsProven, VerificationSumma
             }
 
             (record.StampServices is null ? claimed : verified).Add(new(
-                $"{chinese}：{stamp.Service}于 {FormatBeijingTime(stamp.At)} 加盖时间戳。", $"{english}: timestamped {FormatBeijingTime(stamp.At)} by {stamp.Service}."));
+                $"{chinese}：{stamp.Service}于 {FormatBeijingTime(stamp.At)} 加盖时间戳。",
+                $"{english}: timestamped {FormatBeijingTime(stamp.At)} by {stamp.Service}."));
             if (stamp.At - line.RecordedAt is var delay && delay > UsualDelay)
             {
                 claimed.Add(new(
@@ -128,13 +132,16 @@ public sealed record ArchiveVerificationSummary(bool IsProven, VerificationSumma
                 + "Check the bidders' receipts (--receipt)."),
             (bound != "", $"{bound} 的证书归属：由中心受理人员确认，未经 CA 认证。",
                 $"Ownership of the certificates registered to {bound}: confirmed by the centre's reception staff, not by a CA."),
-            (!record.CodeRules.IsEmpty, "从证书读取信用代码的补充规则：由中心自行设定。", "The centre added its own rules for reading an organisation's unified social credit code from a certificate."),
-            (record.Pinned is null, "CA 的身份：根证书取自档案本身（--ca）。", "The CA's identity: its certificate comes from the archive itself; supply a trusted copy with --ca."),
+            (!record.CodeRules.IsEmpty, "从证书读取信用代码的补充规则：由中心自行设定。",
+                "The centre added its own rules for reading an organisation's unified social credit code from a certificate."),
+            (record.Pinned is null, "CA 的身份：根证书取自档案本身（--ca）。",
+                "The CA's identity: its certificate comes from the archive itself; supply a trusted copy with --ca."),
             (record.StampServices is null && !record.Stamps.IsEmpty, "时间戳机构的身份：证书取自档案本身（--stamp-ca）。",
                 "The timestamp authority's identity: its certificate comes from the archive itself; supply a trusted CA certificate with --stamp-ca."),
             (record.Certificates.Values.Any(key => key.Any(one => one.IsTestOnly)), "签名人的身份：档案使用了仅供测试的证书。",
                 "The signers' identities: the archive uses TEST ONLY certificates."),
-            (withheld > 0, $"{withheld} 个保密事件的内容：须核验受限档案。", $"The content of confidential events ({withheld}) is withheld; to check it, verify the restricted (non-public) archive."),
+            (withheld > 0, $"{withheld} 个保密事件的内容：须核验受限档案。",
+                $"The content of confidential events ({withheld}) is withheld; to check it, verify the restricted (non-public) archive."),
             (record is TenderArchive { Manifest.Restricted: true } opened && opened.Tender.LotsInOrder.Any(lot => lot.Cleared?.Failures is not null),
                 "清标时有文件超出解析限额而未读取：文件名见清标一项的核验结果。",
                 "The centre reports that some files exceeded the parsing limits and were not read during bid checking: "

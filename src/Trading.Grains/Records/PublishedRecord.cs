@@ -50,7 +50,11 @@ public abstract class PublishedRecord : IDisposable
         _issuers = new(() => pinned is null ? [.. ReadCertificates(ArchivePaths.Issuers).SelectMany(key => key)]
             // If the user supplied trusted root certificates, ignore the archive's roots. The archive's intermediates
             // are safe to use, because they must chain to a trusted root.
-            : [.. pinned.UnionBy(ReadCertificates(ArchivePaths.Issuers).SelectMany(key => key).Where(issuer => !issuer.IsSelfIssued), issuer => issuer.Fingerprint)]);
+            : [
+                .. pinned.UnionBy(
+                    ReadCertificates(ArchivePaths.Issuers).SelectMany(key => key).Where(issuer => !issuer.IsSelfIssued),
+                    issuer => issuer.Fingerprint)
+            ]);
         _note = new(() => SignedNote.Parse(archive.ReadText(ArchivePaths.Checkpoint)));
         _logKey = new(() => NoteKey.Parse(archive.ReadText(ArchivePaths.LogKey).TrimEnd('\n')));
         _timestamps = new(() => archive.Contains(ArchivePaths.Stamps)
@@ -320,7 +324,9 @@ public abstract class PublishedRecord : IDisposable
             var others = statement.Signatures.Select(one => one.Certificate).Where(key => key != parsed.Successor).ToArray();
             yield return new Succession(parsed.Former, parsed.Successor, statement, others.Contains(parsed.Former) ? null :
             [
-                .. others.Select(key => CertificateAt(key, parsed.Time)?.ToPem() ?? throw new InvalidDataException($"{path}: the certificate {key} is missing from the archive.")),
+                .. others.Select(key =>
+                    CertificateAt(key, parsed.Time)?.ToPem()
+                    ?? throw new InvalidDataException($"{path}: the certificate {key} is missing from the archive.")),
             ]);
         }
     }

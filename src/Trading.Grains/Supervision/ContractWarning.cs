@@ -38,7 +38,8 @@ public static class ContractWarnings
             ["arrears_days_left"] = (contract, calendar, now) => PaymentArrears.FindUndisclosed(contract, calendar, now) is (_, _, { Before: { } until })
                 ? new WarningMeasurement((until - now).Ticks / (decimal)TimeSpan.TicksPerDay, contract.Entered!.At) : null,
             ["late_rate_low"] = (contract, _, _) => contract.IsLateRateLow ? new WarningMeasurement(1, contract.Payer!.At) : null,
-            ["security_overdue_days"] = (contract, _, now) => MeasureDaysOverdue(contract.Securities.Where(one => one.Released is null).Select(one => one.Until), now),
+            ["security_overdue_days"] = (contract, _, now) => MeasureDaysOverdue(
+                contract.Securities.Where(one => one.Released is null).Select(one => one.Until), now),
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>

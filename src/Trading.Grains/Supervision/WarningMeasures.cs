@@ -57,132 +57,162 @@ internal static class WarningMeasures
     private static readonly decimal _ticksPerDay = TimeSpan.TicksPerDay;
     private static readonly decimal _ticksPerMinute = TimeSpan.TicksPerMinute;
 
-    public static FrozenDictionary<string, Func<WarningRuleInputs, WarningMeasurement?>> All { get; } = new Dictionary<string, Func<WarningRuleInputs, WarningMeasurement?>>
-    {
-        ["registration_idle_days"] = RegistrationIdle,
-        ["deposit_waiting_days"] = facts => facts.Money?.Waits is { } since ? new WarningMeasurement(Days(facts.Now - since), since) : null,
-        ["winner_without_deposit"] = facts => facts.Money is { IsWinnerUnsecured: true } ? new WarningMeasurement(1, facts.Notice!.Schedule.Deadline) : null,
-        ["deposits_booked_twice"] = facts => facts.Money is { DoubleBookings: > 0 and var count } ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
-        ["forfeitures_unfounded"] = facts => facts.Money is { UnfoundedForfeitures: > 0 and var count } ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
-        ["winner_deposit_unchecked"] = facts => facts.Money is { IsWinnerUnchecked: true } && HasContentRules(facts)
-            ? new WarningMeasurement(1, facts.Lot.Award.Published!.At) : null,
-        ["forfeitures_unproven"] = facts => facts.Money is { UnprovenForfeitures: > 0 and var count }
-            ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
-        ["deposit_converted"] = facts => facts is { Money.ConvertedAt: { } at, Notice: { } notice }
-            && notice.Documents.Particulars?.PerformanceBond is null ? new WarningMeasurement(1, at) : null,
-        ["forfeitures_forgone"] = facts => WorstIndicator(facts, "forfeitures_forgone"),
-        ["steps_unproven"] = facts => facts.Lot.UnprovenSteps is [.., var last] steps ? new WarningMeasurement(steps.Length, last) : null,
-        ["hearing_pending"] = facts => WorstIndicator(facts, "hearing_pending"),
-        ["allegation_withdrawn"] = facts => WorstIndicator(facts, "allegation_withdrawn"),
-        ["finding_against_winner"] = facts => WorstIndicator(facts, "finding_against_winner"),
-        ["leader_expired"] = facts => (facts.Lot.Terms?.Decision is null ? facts.Lot.LostLeaders : facts.Lot.PassOvers)
-            .Where(one => one is { Ground: PassOverGround.ValidityEnded, Proof: not null }).ToList() is [.., var last] expired
-            ? new WarningMeasurement(expired.Count, last.At) : null,
-        ["result_abandoned"] = facts => HasContentRules(facts)
-            && facts.Lot is { Ending.Cause: FailureCause.Terminated or FailureCause.ContractRefused, Failed: { } failed }
-            && (facts.Lot.Award.Published is not null || !facts.Lot.Withdrawals.IsEmpty)
-            ? new WarningMeasurement(1, failed.At) : null,
-        ["panel_vote_voided"] = facts => facts.Lot.Panels.VoidedAt is { } at ? new WarningMeasurement(1, at) : null,
-        ["winner_unconfirmed"] = facts => facts.Lot.Award.Published is { IsUnconfirmed: true } published ? new WarningMeasurement(1, published.At) : null,
-        ["guarantee_days_left"] = facts => facts.Money?.GuaranteeEnds is { } ends ? new WarningMeasurement(Days(ends - facts.Now), facts.Notice!.Schedule.Deadline) : null,
-        ["refused_by_law"] = facts => facts.Refused is { Count: > 0 } refused ? new WarningMeasurement(refused.Count, refused.Last) : null,
-        ["opening_waiting_minutes"] = OpeningWaiting,
-        ["opening_late_minutes"] = OpeningLate,
-        ["failure_undecided_minutes"] = FailureUndecided,
-        ["window_shut_unsigned_minutes"] = facts => facts.Lot.Stage == LotStage.WindowShutting
-            ? Minutes(facts, facts.Opening?.Closed?.At) : null,
-        ["shares_missing_minutes"] = SharesMissing,
-        ["platform_failures"] = PlatformFailures,
-        ["session_reopened"] = facts => facts.Opening is { Reopened: { IsEmpty: false } reopened } && facts.Lot.Stage <= LotStage.Opened
-            ? new WarningMeasurement(reopened.Length, reopened[0].At) : null,
-        ["objection_unanswered_minutes"] = facts => facts.Lot.Stage > LotStage.Opened ? null : Minutes(
-            facts, facts.Opening?.Objections.Where(one => one.Answered is null).Select(one => (DateTimeOffset?)one.Raised.At).Min()),
-        ["document_objection_days_left"] = facts => IsFirstLot(facts) ? AnswerDaysLeft(facts, lot: null) : null,
-        ["result_objection_days_left"] = facts => AnswerDaysLeft(facts, facts.Lot.Id),
-        ["draw_voids"] = facts => facts.Opening is { Draw.Voids: { IsEmpty: false } voids } && facts.Lot.Stage <= LotStage.Evaluated
-            ? new WarningMeasurement(voids.Length, voids[^1].At) : null,
-        ["expert_pool_times"] = ExpertPool,
-        ["expert_draw_voids"] = facts => facts.Draws.Where(room => room.Void is { Cause: not (DrawRules.TermsRefused or DrawRules.ExpertsAppointed or DrawRules.LotFailed) }).ToArray() is { Length: > 0 } voids
-            && facts.Lot.Stage <= LotStage.Evaluated ? new WarningMeasurement(voids.Length, voids.Max(room => room.Void!.At)) : null,
-        ["experts_appointed"] = facts => facts.Draws.Where(room => room.Void is { Cause: DrawRules.ExpertsAppointed }).ToArray() is { Length: > 0 } appointed
-            && facts.Lot.Stage <= LotStage.Evaluated ? new WarningMeasurement(appointed.Length, appointed.Max(room => room.Void!.At)) : null,
-        ["expert_absent_percent"] = ExpertsAbsent,
-        ["expert_early_looks"] = facts => facts is { Signs: { EarlyLooks: > 0 and var looks, LookedAt: { } at }, Lot.Stage: <= LotStage.Evaluated }
-            ? new WarningMeasurement(looks, at) : null,
-        ["expert_tenderee_times"] = ExpertForTenderee,
-        ["marking_minutes"] = facts => WorstIndicator(facts, "marking_minutes", lowestIsWorst: true),
-        ["equal_sheets"] = facts => WorstIndicator(facts, "equal_sheets"),
-        ["mark_distance_percent"] = facts => WorstIndicator(facts, "mark_distance_percent"),
-        ["mark_unexplained_percent"] = facts => WorstIndicator(facts, "mark_unexplained_percent"),
-        ["bidders_found_unqualified"] = facts => facts.Lot.Qualification is { Rejections.IsEmpty: false } check
-            ? new WarningMeasurement(check.Rejections.Length, check.At) : null,
-        ["reviews_without_matrix"] = facts => WorstIndicator(facts, "reviews_without_matrix"),
-        ["alerts_unanswered"] = facts => WorstIndicator(facts, "alerts_unanswered"),
-        ["checking_overridden"] = facts => WorstIndicator(facts, "checking_overridden"),
-        ["order_changed"] = facts => WorstIndicator(facts, "order_changed"),
-        ["reevaluation_changed_first"] = facts => WorstIndicator(facts, "reevaluation_changed_first"),
-        ["replaced_after_scores"] = facts => WorstIndicator(facts, "replaced_after_scores"),
-        ["sheets_changed"] = facts => WorstIndicator(facts, "sheets_changed"),
-        ["one_member_decides"] = facts => WorstIndicator(facts, "one_member_decides"),
-        ["member_absent_minutes"] = facts => Minutes(
-            facts, facts.Evaluation.Where(sign => sign.Rule == "member_absent_minutes").Select(sign => (DateTimeOffset?)sign.Since).Min()),
-        ["silences_noted"] = facts => WorstIndicator(facts, "silences_noted"),
-        ["members_not_seated"] = facts => WorstIndicator(facts, "members_not_seated"),
-        ["presence_exceptions"] = facts => WorstIndicator(facts, "presence_exceptions"),
-        ["expert_moves"] = facts => WorstIndicator(facts, "expert_moves"),
-        ["expert_two_places"] = facts => WorstIndicator(facts, "expert_two_places"),
-        ["confirmation_waiting_minutes"] = facts => facts.Lot.Stage == LotStage.Opened
-            ? Minutes(facts, facts.Opening?.Verdicts?.At) : null,
-        ["few_opened"] = FewOpened,
-        ["notice_gaps"] = facts => IsFirstLot(facts) && HasContentRules(facts) && facts.Notice is { } notice && facts.Now < notice.Schedule.Deadline
-            && facts.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding)
-            ? new WarningMeasurement(NoticeCompletenessRules.MissingFields(facts.Tender, notice.Documents).Count(), notice.Schedule.Issued) : null,
-        ["result_gaps"] = facts => HasContentRules(facts)
-            && facts.Lot is { Stage: LotStage.CandidatesPublished or LotStage.Awarded, Award.Published: { } published }
-            ? new WarningMeasurement(NoticeCompletenessRules.MissingFields(facts.Tender, facts.Lot, published).Count(), published.At) : null,
-        ["publicity_late"] = facts => facts.Lot.Award.Published is { IsLate: true } published ? new WarningMeasurement(1, published.At) : null,
-        ["award_days"] = facts => facts.Lot is { Stage: LotStage.CandidatesPublished, Award.Published.Until: var until } && facts.Now >= until
-            ? new WarningMeasurement(Days(facts.Now - until), until) : null,
-        ["first_fell_out"] = PriceRiseAfterDropout,
-        ["report_days_left"] = facts => facts.Lot.Award.Report is null ? DaysLeft(facts, RuleIds.SupervisorReport) : null,
-        ["award_notice_days_left"] = AwardNotice,
-        ["contract_days_left"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award: { Contract: null, Awarded: { } award } }
-            && TenderDeadlines.ContractDue(facts.Tender, facts.Lot) is { } due ? new WarningMeasurement(Days(due.At - facts.Now), award.At) : null,
-        ["contract_differences"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award.Signing.Draft: { } draft }
-            && ContractRow.Of(facts.Lot).Count(row => row.Differs) is > 0 and var count ? new WarningMeasurement(count, draft.At) : null,
-        ["contract_told_differences"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award.Signing.Draft: { } draft }
-            && ContractRow.Of(facts.Lot).Count(row => row is { Differs: false, Reason: not null }) is > 0 and var count ? new WarningMeasurement(count, draft.At) : null,
-        ["contract_publication_days_left"] = facts => TenderDeadlines.ContractPublicationDue(facts.Tender, facts.Lot) is { } due
-            ? new WarningMeasurement(Days(due.At - facts.Now), BeijingDay.StartOf(facts.Lot.Award.Contract!.Day)) : null,
-        ["contract_filing_days_left"] = facts => TenderDeadlines.ContractFilingDue(facts.Tender, facts.Lot) is { } due
-            ? new WarningMeasurement(Days(due.At - facts.Now), BeijingDay.StartOf(facts.Lot.Award.Contract!.Day)) : null,
-        ["bond_refund_days_left"] = facts => BondRefundRules.Due(facts.Tender, facts.Lot).Where(one => one.Due is not null).MinBy(one => one.Due) is { } refund
-            ? new WarningMeasurement(Days(refund.Due!.Value - facts.Now), refund.Since!.Value) : null,
-        ["clock_not_countable"] = CountLimitsBeyondCalendar,
-        ["complaint_intake_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Intake),
-        ["complaint_copies_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Copies),
-        ["complaint_decision_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Decision),
-        ["ruling_open_days"] = facts => facts.Complaints.Where(one => one.IsOutstanding).Select(one => (DateTimeOffset?)one.Ruling!.At)
-            .Append(WorstIndicator(facts, "ruling_open_days")?.Since).Min() is { } at
-            ? new WarningMeasurement(Days(facts.Now - at), at) : null,
-        ["stop_days_left"] = facts => IsFirstLot(facts) && facts.Tender.Stops.Where(stop => stop is { Lifted: null, Ordered.Ends: not null }).MinBy(stop => stop.Ordered.Ends) is { } stop
-            ? new WarningMeasurement(Days(stop.Ordered.Ends!.Value - facts.Now), stop.Ordered.At) : null,
-        ["bidding_reopened"] = facts => IsFirstLot(facts) && facts.Tender.Reopenings is [.., var last] reopenings
-            ? new WarningMeasurement(reopenings.Length, last) : null,
-        ["pause_overdue_minutes"] = facts => IsFirstLot(facts) && TenderPauses.Public(facts.Tender).MinBy(one => one.Due) is { } pause
-            ? Minutes(facts, pause.Due) : null,
-        ["document_objections_lost"] = facts =>
-            IsFirstLot(facts) && LostObjectionPeriods.FindForDocuments(facts.Tender) is { } outage
-                ? new WarningMeasurement(1, outage.Since) : null,
-        ["acts_restored"] = facts => facts.Lot is { Opening: not null, Restored: [.., var last] restored }
-            ? new WarningMeasurement(restored.Length, last.RestoredAt) : null,
-        ["objections_with_receipts"] = facts =>
-            facts.Opening?.Objections.RemoveAll(one => one.Raised.Receipt is null) is [.., var last] objections
-                ? new WarningMeasurement(objections.Length, last.Raised.At) : null,
-        ["deadline_unset_days"] = facts => IsFirstLot(facts) && facts.Now >= facts.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(facts.Tender)
-            && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
-            ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,
-    }.ToFrozenDictionary(StringComparer.Ordinal);
+    public static FrozenDictionary<string, Func<WarningRuleInputs, WarningMeasurement?>> All { get; } =
+        new Dictionary<string, Func<WarningRuleInputs, WarningMeasurement?>>
+        {
+            ["registration_idle_days"] = RegistrationIdle,
+            ["deposit_waiting_days"] = facts => facts.Money?.Waits is { } since ? new WarningMeasurement(Days(facts.Now - since), since) : null,
+            ["winner_without_deposit"] = facts =>
+                facts.Money is { IsWinnerUnsecured: true }
+                    ? new WarningMeasurement(1, facts.Notice!.Schedule.Deadline)
+                    : null,
+            ["deposits_booked_twice"] = facts =>
+                facts.Money is { DoubleBookings: > 0 and var count }
+                    ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline)
+                    : null,
+            ["forfeitures_unfounded"] = facts =>
+                facts.Money is { UnfoundedForfeitures: > 0 and var count }
+                    ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline)
+                    : null,
+            ["winner_deposit_unchecked"] = facts => facts.Money is { IsWinnerUnchecked: true } && HasContentRules(facts)
+                ? new WarningMeasurement(1, facts.Lot.Award.Published!.At) : null,
+            ["forfeitures_unproven"] = facts => facts.Money is { UnprovenForfeitures: > 0 and var count }
+                ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
+            ["deposit_converted"] = facts => facts is { Money.ConvertedAt: { } at, Notice: { } notice }
+                && notice.Documents.Particulars?.PerformanceBond is null ? new WarningMeasurement(1, at) : null,
+            ["forfeitures_forgone"] = facts => WorstIndicator(facts, "forfeitures_forgone"),
+            ["steps_unproven"] = facts => facts.Lot.UnprovenSteps is [.., var last] steps ? new WarningMeasurement(steps.Length, last) : null,
+            ["hearing_pending"] = facts => WorstIndicator(facts, "hearing_pending"),
+            ["allegation_withdrawn"] = facts => WorstIndicator(facts, "allegation_withdrawn"),
+            ["finding_against_winner"] = facts => WorstIndicator(facts, "finding_against_winner"),
+            ["leader_expired"] = facts => (facts.Lot.Terms?.Decision is null ? facts.Lot.LostLeaders : facts.Lot.PassOvers)
+                .Where(one => one is { Ground: PassOverGround.ValidityEnded, Proof: not null }).ToList() is [.., var last] expired
+                ? new WarningMeasurement(expired.Count, last.At) : null,
+            ["result_abandoned"] = facts => HasContentRules(facts)
+                && facts.Lot is { Ending.Cause: FailureCause.Terminated or FailureCause.ContractRefused, Failed: { } failed }
+                && (facts.Lot.Award.Published is not null || !facts.Lot.Withdrawals.IsEmpty)
+                ? new WarningMeasurement(1, failed.At) : null,
+            ["panel_vote_voided"] = facts => facts.Lot.Panels.VoidedAt is { } at ? new WarningMeasurement(1, at) : null,
+            ["winner_unconfirmed"] = facts => facts.Lot.Award.Published is { IsUnconfirmed: true } published ? new WarningMeasurement(1, published.At) : null,
+            ["guarantee_days_left"] = facts =>
+                facts.Money?.GuaranteeEnds is { } ends
+                    ? new WarningMeasurement(Days(ends - facts.Now), facts.Notice!.Schedule.Deadline)
+                    : null,
+            ["refused_by_law"] = facts => facts.Refused is { Count: > 0 } refused ? new WarningMeasurement(refused.Count, refused.Last) : null,
+            ["opening_waiting_minutes"] = OpeningWaiting,
+            ["opening_late_minutes"] = OpeningLate,
+            ["failure_undecided_minutes"] = FailureUndecided,
+            ["window_shut_unsigned_minutes"] = facts => facts.Lot.Stage == LotStage.WindowShutting
+                ? Minutes(facts, facts.Opening?.Closed?.At) : null,
+            ["shares_missing_minutes"] = SharesMissing,
+            ["platform_failures"] = PlatformFailures,
+            ["session_reopened"] = facts => facts.Opening is { Reopened: { IsEmpty: false } reopened } && facts.Lot.Stage <= LotStage.Opened
+                ? new WarningMeasurement(reopened.Length, reopened[0].At) : null,
+            ["objection_unanswered_minutes"] = facts => facts.Lot.Stage > LotStage.Opened ? null : Minutes(
+                facts, facts.Opening?.Objections.Where(one => one.Answered is null).Select(one => (DateTimeOffset?)one.Raised.At).Min()),
+            ["document_objection_days_left"] = facts => IsFirstLot(facts) ? AnswerDaysLeft(facts, lot: null) : null,
+            ["result_objection_days_left"] = facts => AnswerDaysLeft(facts, facts.Lot.Id),
+            ["draw_voids"] = facts => facts.Opening is { Draw.Voids: { IsEmpty: false } voids } && facts.Lot.Stage <= LotStage.Evaluated
+                ? new WarningMeasurement(voids.Length, voids[^1].At) : null,
+            ["expert_pool_times"] = ExpertPool,
+            ["expert_draw_voids"] = facts =>
+                facts.Draws.Where(room => room.Void is
+                {
+                    Cause: not (DrawRules.TermsRefused or DrawRules.ExpertsAppointed or DrawRules.LotFailed)
+                }).ToArray() is { Length: > 0 } voids
+                    && facts.Lot.Stage <= LotStage.Evaluated ? new WarningMeasurement(voids.Length, voids.Max(room => room.Void!.At)) : null,
+            ["experts_appointed"] = facts =>
+                facts.Draws.Where(room => room.Void is { Cause: DrawRules.ExpertsAppointed }).ToArray()
+                    is { Length: > 0 } appointed
+                    && facts.Lot.Stage <= LotStage.Evaluated ? new WarningMeasurement(appointed.Length, appointed.Max(room => room.Void!.At)) : null,
+            ["expert_absent_percent"] = ExpertsAbsent,
+            ["expert_early_looks"] = facts => facts is { Signs: { EarlyLooks: > 0 and var looks, LookedAt: { } at }, Lot.Stage: <= LotStage.Evaluated }
+                ? new WarningMeasurement(looks, at) : null,
+            ["expert_tenderee_times"] = ExpertForTenderee,
+            ["marking_minutes"] = facts => WorstIndicator(facts, "marking_minutes", lowestIsWorst: true),
+            ["equal_sheets"] = facts => WorstIndicator(facts, "equal_sheets"),
+            ["mark_distance_percent"] = facts => WorstIndicator(facts, "mark_distance_percent"),
+            ["mark_unexplained_percent"] = facts => WorstIndicator(facts, "mark_unexplained_percent"),
+            ["bidders_found_unqualified"] = facts => facts.Lot.Qualification is { Rejections.IsEmpty: false } check
+                ? new WarningMeasurement(check.Rejections.Length, check.At) : null,
+            ["reviews_without_matrix"] = facts => WorstIndicator(facts, "reviews_without_matrix"),
+            ["alerts_unanswered"] = facts => WorstIndicator(facts, "alerts_unanswered"),
+            ["checking_overridden"] = facts => WorstIndicator(facts, "checking_overridden"),
+            ["order_changed"] = facts => WorstIndicator(facts, "order_changed"),
+            ["reevaluation_changed_first"] = facts => WorstIndicator(facts, "reevaluation_changed_first"),
+            ["replaced_after_scores"] = facts => WorstIndicator(facts, "replaced_after_scores"),
+            ["sheets_changed"] = facts => WorstIndicator(facts, "sheets_changed"),
+            ["one_member_decides"] = facts => WorstIndicator(facts, "one_member_decides"),
+            ["member_absent_minutes"] = facts => Minutes(
+                facts, facts.Evaluation.Where(sign => sign.Rule == "member_absent_minutes").Select(sign => (DateTimeOffset?)sign.Since).Min()),
+            ["silences_noted"] = facts => WorstIndicator(facts, "silences_noted"),
+            ["members_not_seated"] = facts => WorstIndicator(facts, "members_not_seated"),
+            ["presence_exceptions"] = facts => WorstIndicator(facts, "presence_exceptions"),
+            ["expert_moves"] = facts => WorstIndicator(facts, "expert_moves"),
+            ["expert_two_places"] = facts => WorstIndicator(facts, "expert_two_places"),
+            ["confirmation_waiting_minutes"] = facts => facts.Lot.Stage == LotStage.Opened
+                ? Minutes(facts, facts.Opening?.Verdicts?.At) : null,
+            ["few_opened"] = FewOpened,
+            ["notice_gaps"] = facts => IsFirstLot(facts) && HasContentRules(facts) && facts.Notice is { } notice && facts.Now < notice.Schedule.Deadline
+                && facts.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding)
+                ? new WarningMeasurement(NoticeCompletenessRules.MissingFields(facts.Tender, notice.Documents).Count(), notice.Schedule.Issued) : null,
+            ["result_gaps"] = facts => HasContentRules(facts)
+                && facts.Lot is { Stage: LotStage.CandidatesPublished or LotStage.Awarded, Award.Published: { } published }
+                ? new WarningMeasurement(NoticeCompletenessRules.MissingFields(facts.Tender, facts.Lot, published).Count(), published.At) : null,
+            ["publicity_late"] = facts => facts.Lot.Award.Published is { IsLate: true } published ? new WarningMeasurement(1, published.At) : null,
+            ["award_days"] = facts => facts.Lot is { Stage: LotStage.CandidatesPublished, Award.Published.Until: var until } && facts.Now >= until
+                ? new WarningMeasurement(Days(facts.Now - until), until) : null,
+            ["first_fell_out"] = PriceRiseAfterDropout,
+            ["report_days_left"] = facts => facts.Lot.Award.Report is null ? DaysLeft(facts, RuleIds.SupervisorReport) : null,
+            ["award_notice_days_left"] = AwardNotice,
+            ["contract_days_left"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award: { Contract: null, Awarded: { } award } }
+                && TenderDeadlines.ContractDue(facts.Tender, facts.Lot) is { } due ? new WarningMeasurement(Days(due.At - facts.Now), award.At) : null,
+            ["contract_differences"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award.Signing.Draft: { } draft }
+                && ContractRow.Of(facts.Lot).Count(row => row.Differs) is > 0 and var count ? new WarningMeasurement(count, draft.At) : null,
+            ["contract_told_differences"] = facts => facts.Lot is { Stage: LotStage.Awarded, Award.Signing.Draft: { } draft }
+                && ContractRow.Of(facts.Lot).Count(row => row is { Differs: false, Reason: not null }) is > 0 and var count
+                ? new WarningMeasurement(count, draft.At)
+                : null,
+            ["contract_publication_days_left"] = facts => TenderDeadlines.ContractPublicationDue(facts.Tender, facts.Lot) is { } due
+                ? new WarningMeasurement(Days(due.At - facts.Now), BeijingDay.StartOf(facts.Lot.Award.Contract!.Day)) : null,
+            ["contract_filing_days_left"] = facts => TenderDeadlines.ContractFilingDue(facts.Tender, facts.Lot) is { } due
+                ? new WarningMeasurement(Days(due.At - facts.Now), BeijingDay.StartOf(facts.Lot.Award.Contract!.Day)) : null,
+            ["bond_refund_days_left"] = facts =>
+                BondRefundRules.Due(facts.Tender, facts.Lot).Where(one => one.Due is not null).MinBy(one => one.Due)
+                    is { } refund
+                    ? new WarningMeasurement(Days(refund.Due!.Value - facts.Now), refund.Since!.Value) : null,
+            ["clock_not_countable"] = CountLimitsBeyondCalendar,
+            ["complaint_intake_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Intake),
+            ["complaint_copies_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Copies),
+            ["complaint_decision_days_left"] = facts => ComplaintDaysLeft(facts, ComplaintTimeLimitIds.Decision),
+            ["ruling_open_days"] = facts => facts.Complaints.Where(one => one.IsOutstanding).Select(one => (DateTimeOffset?)one.Ruling!.At)
+                .Append(WorstIndicator(facts, "ruling_open_days")?.Since).Min() is { } at
+                ? new WarningMeasurement(Days(facts.Now - at), at) : null,
+            ["stop_days_left"] = facts =>
+                IsFirstLot(facts)
+                && facts.Tender.Stops.Where(stop => stop is { Lifted: null, Ordered.Ends: not null })
+                    .MinBy(stop => stop.Ordered.Ends) is { } stop
+                    ? new WarningMeasurement(Days(stop.Ordered.Ends!.Value - facts.Now), stop.Ordered.At) : null,
+            ["bidding_reopened"] = facts => IsFirstLot(facts) && facts.Tender.Reopenings is [.., var last] reopenings
+                ? new WarningMeasurement(reopenings.Length, last) : null,
+            ["pause_overdue_minutes"] = facts => IsFirstLot(facts) && TenderPauses.Public(facts.Tender).MinBy(one => one.Due) is { } pause
+                ? Minutes(facts, pause.Due) : null,
+            ["document_objections_lost"] = facts =>
+                IsFirstLot(facts) && LostObjectionPeriods.FindForDocuments(facts.Tender) is { } outage
+                    ? new WarningMeasurement(1, outage.Since) : null,
+            ["acts_restored"] = facts => facts.Lot is { Opening: not null, Restored: [.., var last] restored }
+                ? new WarningMeasurement(restored.Length, last.RestoredAt) : null,
+            ["objections_with_receipts"] = facts =>
+                facts.Opening?.Objections.RemoveAll(one => one.Raised.Receipt is null) is [.., var last] objections
+                    ? new WarningMeasurement(objections.Length, last.Raised.At) : null,
+            ["deadline_unset_days"] = facts =>
+                IsFirstLot(facts)
+                    && facts.Now >= facts.Notice?.Schedule.Deadline
+                    && SuspensionRules.IsDeadlineSuspended(facts.Tender)
+                    && SuspensionRules.FindActive(facts.Tender, null, TenderPhase.Opening) is null
+                    && facts.Tender.Stops.Max(stop => stop.Lifted?.At) is { } lifted
+                    ? new WarningMeasurement(Days(facts.Now - lifted), lifted) : null,
+        }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>
     /// Whether a suspension of the tender blocks the step that a warning rule measures. A blocked step does not count
@@ -192,12 +222,16 @@ internal static class WarningMeasures
     {
         TenderPhase? phase = rule switch
         {
-            "opening_waiting_minutes" or "failure_undecided_minutes" or "window_shut_unsigned_minutes" or "shares_missing_minutes" or "confirmation_waiting_minutes" => TenderPhase.Opening,
+            "opening_waiting_minutes" or "failure_undecided_minutes" or "window_shut_unsigned_minutes"
+                or "shares_missing_minutes" or "confirmation_waiting_minutes" =>
+                TenderPhase.Opening,
             "award_days" or "award_notice_days_left" => TenderPhase.Award,
             _ => null,
         };
         return !facts.Tender.Stops.IsEmpty && phase is { } held && (SuspensionRules.FindActive(facts.Tender, facts.Lot.Id, held) is not null
-            || (rule == "opening_waiting_minutes" && (SuspensionRules.IsDeadlineSuspended(facts.Tender) || SuspensionRules.NeedsNewOpeningTime(facts.Tender, facts.Lot))));
+            || (rule == "opening_waiting_minutes"
+                && (SuspensionRules.IsDeadlineSuspended(facts.Tender)
+                    || SuspensionRules.NeedsNewOpeningTime(facts.Tender, facts.Lot))));
     }
 
     private static WarningMeasurement? ComplaintDaysLeft(WarningRuleInputs facts, string timeLimitId) =>
@@ -316,7 +350,11 @@ internal static class WarningMeasures
     /// </summary>
     private static WarningMeasurement? AwardNotice(WarningRuleInputs facts) =>
         facts.Lot is { Stage: LotStage.CandidatesPublished, Award.Published: { } published }
-        && CalculateDeadline(facts.Tender, RuleIds.PublicityStart, published.Determined is { } day ? BeijingDay.StartOf(day) : published.At) is { IsKept: true, Before: { } due }
+        && CalculateDeadline(
+            facts.Tender,
+            RuleIds.PublicityStart,
+            published.Determined is { } day ? BeijingDay.StartOf(day) : published.At)
+            is { IsKept: true, Before: { } due }
             ? new WarningMeasurement(Days(due - facts.Now), published.At)
             : null;
 
@@ -347,7 +385,11 @@ internal static class WarningMeasures
             : [];
         // A deadline that cannot be calculated is treated as due immediately.
         return waiting.Length > 0
-            ? new WarningMeasurement(Days((TenderTimeLimitCalculator.AnswerDue(facts.Tender, lot, waiting.Min())?.At ?? waiting.Min()) - facts.Now), waiting.Min())
+            ? new WarningMeasurement(
+                Days(
+                    (TenderTimeLimitCalculator.AnswerDue(facts.Tender, lot, waiting.Min())?.At
+                        ?? waiting.Min()) - facts.Now),
+                waiting.Min())
             : null;
     }
 
@@ -355,7 +397,8 @@ internal static class WarningMeasures
     /// Whether the warnings about the content of notices and results apply to a tender. Tenders with no activity since
     /// before rules revision 8 are excluded, so that an upgrade raises no alerts on them.
     /// </summary>
-    private static bool HasContentRules(WarningRuleInputs facts) => facts.Tender.RecordedRules.WarnsAboutContent && TenderTimeLimitCalculator.IsKnown(facts.Tender);
+    private static bool HasContentRules(WarningRuleInputs facts) =>
+        facts.Tender.RecordedRules.WarnsAboutContent && TenderTimeLimitCalculator.IsKnown(facts.Tender);
 
     private static bool IsFirstLot(WarningRuleInputs facts) => facts.Tender.LotsInOrder.First().Id == facts.Lot.Id;
 
@@ -372,7 +415,8 @@ internal static class WarningMeasures
             { Stage: LotStage.CandidatesPublished, Award.Published: { } published } => (published.At, [RuleIds.Publicity]),
             _ => (default, []),
         };
-        var beyond = timeLimitIds.Select(timeLimitId => CalculateDeadline(facts.Tender, timeLimitId, since)).Concat(BondRefundRules.Due(facts.Tender, facts.Lot).Select(one => one.Clock))
+        var beyond = timeLimitIds.Select(timeLimitId => CalculateDeadline(facts.Tender, timeLimitId, since))
+            .Concat(BondRefundRules.Due(facts.Tender, facts.Lot).Select(one => one.Clock))
             .Count(check => check is { Outcome: ClockOutcome.BeyondCalendar });
         return beyond > 0 ? new WarningMeasurement(beyond, since) : null;
     }

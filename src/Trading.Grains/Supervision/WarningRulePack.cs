@@ -28,9 +28,12 @@ public sealed record WarningRulePack(string Name, int Revision, TransactionKind?
     public static WarningRulePack Parse(string json)
     {
         var pack = LawJson.Read<WarningRulePack>(json);
-        var wrong = pack.Rules.FirstOrDefault(rule => !(pack.Kind is not null ? WarningMeasures.All.ContainsKey(rule.Id) : AuctionWarnings.Measures.ContainsKey(rule.Id) || ContractWarnings.Measures.ContainsKey(rule.Id))
-            || (rule.Yellow is null && rule.Red is null) || rule.Yellow is { IsValid: false } || rule.Red is { IsValid: false }
-            || rule.Article.Length == 0 || rule.Zh.Length == 0 || rule.En.Length == 0);
+        var wrong = pack.Rules.FirstOrDefault(rule =>
+            !(pack.Kind is not null
+                ? WarningMeasures.All.ContainsKey(rule.Id)
+                : AuctionWarnings.Measures.ContainsKey(rule.Id) || ContractWarnings.Measures.ContainsKey(rule.Id))
+                || (rule.Yellow is null && rule.Red is null) || rule.Yellow is { IsValid: false } || rule.Red is { IsValid: false }
+                || rule.Article.Length == 0 || rule.Zh.Length == 0 || rule.En.Length == 0);
         return wrong is not null ? throw new FormatException($"The warning rules {pack.Name} cannot be used: {wrong.Id} is wrong.")
             : pack.Rules.DistinctBy(rule => rule.Id).Count() != pack.Rules.Length
                 ? throw new FormatException($"The warning rules {pack.Name} cannot be used: a rule is there twice.")

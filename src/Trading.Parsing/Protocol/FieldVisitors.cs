@@ -28,7 +28,8 @@ internal static class FieldVisitors
         { IsValueType: true } => IsPlain(type) && RuntimeHelpers.SizeOf(type.TypeHandle) <= byte.MaxValue
             ? GetCodecMethod(nameof(FieldCodec.Plain), type) : EmitFieldVisitor(type),
         _ when type.IsDefined(typeof(JsonConverterAttribute)) => GetCodecMethod(nameof(FieldCodec.Json), type),
-        _ when (type.IsSealed && type.BaseType == typeof(object)) || IsConstructedFrom(type, typeof(List<>)) => GetCodecMethod(nameof(FieldCodec.Instance), type),
+        _ when (type.IsSealed && type.BaseType == typeof(object)) || IsConstructedFrom(type, typeof(List<>)) =>
+            GetCodecMethod(nameof(FieldCodec.Instance), type),
         _ => throw new NotSupportedException($"{type} cannot be passed to or from a parser worker."),
     };
 

@@ -25,7 +25,9 @@ public static class KeyText
             return PemEncoding.WriteString(label, der) + "\n";
         }
 
-        return text.Contains("-----BEGIN PKCS7-----", StringComparison.Ordinal) ? throw ContainerError("PKCS #7", $"pkcs7 -print_certs -in \"{name}\"", name) : text;
+        return text.Contains("-----BEGIN PKCS7-----", StringComparison.Ordinal)
+            ? throw ContainerError("PKCS #7", $"pkcs7 -print_certs -in \"{name}\"", name)
+            : text;
     }
 
     /// <summary>Decodes a file of base64, with or without PEM lines around it. Any other file is returned unchanged.</summary>

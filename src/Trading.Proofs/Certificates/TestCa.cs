@@ -114,7 +114,12 @@ public sealed class TestCa
         }
 
         var template = Template(Issuing.Body.Subject, Name(name), key, at, HolderYears, _entropy);
-        return (template with { Usage = usage, CreditCode = creditCode, Additional = list is null ? [] : [DistributionPoints.Write(DistributionPoints.OfCertificate, list)] }).Sign(IssuingKey);
+        return (template with
+        {
+            Usage = usage,
+            CreditCode = creditCode,
+            Additional = list is null ? [] : [DistributionPoints.Write(DistributionPoints.OfCertificate, list)]
+        }).Sign(IssuingKey);
     }
 
     /// <summary>Creates the issuing CA's CRL. Its number is <paramref name="at"/> in Unix seconds.</summary>

@@ -55,5 +55,6 @@ public static class BlindDraw
             : [.. DrawCore.Draw(new Digest(Sm3.Hmac(key.AsSpan(), message)), sorted.Length, sorted.Length, reserve: 0).Indices.Select(index => sorted[index])];
     }
 
-    private static Digest DeriveEarlierKey(Digest key, int steps) => Enumerable.Range(0, steps).Aggregate(key, (later, _) => Sm3.Hash("blind/1 key\0"u8, later.AsSpan()));
+    private static Digest DeriveEarlierKey(Digest key, int steps) =>
+        Enumerable.Range(0, steps).Aggregate(key, (later, _) => Sm3.Hash("blind/1 key\0"u8, later.AsSpan()));
 }

@@ -105,6 +105,9 @@ internal static class Sm2Curve
         var z = point.Z.Inverse();
         var zz = z.Squared();
         var found = Parameters.Curve.CreatePoint((point.X * zz).ToNumber(), (point.Y * zz * z).ToNumber());
-        return found.IsValid() ? found : throw new CryptographicException("This machine computed a point that is not on the SM2 curve: nothing was made of it.");
+        return found.IsValid()
+            ? found
+            : throw new CryptographicException(
+                "This machine computed a point that is not on the SM2 curve: nothing was made of it.");
     }
 }

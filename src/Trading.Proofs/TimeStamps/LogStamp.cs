@@ -49,7 +49,10 @@ public sealed record LogStamp(string Checkpoint, ImmutableArray<string> Tokens)
                 ?? (i == 0 ? null
                     : stamps[i].Algorithm!.Hash([]).Length < StampAlgorithm.Sha384.Hash([]).Length ? "it was renewed with a digest shorter than SHA-384"
                     : !stamps[i - 1].Certificate!.HeldAt(stamps[i].At)
-                        ? string.Create(CultureInfo.InvariantCulture, $"it was renewed at {stamps[i].At:O}, when the certificate of {stamps[i - 1].Service} was not valid") : null);
+                        ? string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"it was renewed at {stamps[i].At:O}, when the certificate of {stamps[i - 1].Service} was not valid")
+                        : null);
             if (fault is not null)
             {
                 return fault;

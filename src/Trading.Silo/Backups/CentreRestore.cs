@@ -64,7 +64,11 @@ public static class CentreRestore
         files.ImportFrom(new FolderFileStorage(folder)).GetAwaiter().GetResult();
         using (var stores = options.Database is null ? null : new MigratedBackupStores(folder, options.Data))
         {
-            databases.ImportFrom(stores?.Folder ?? folder, isNewLog ? [.. AuthoritativeTables.All.Where(one => one.Store != SqlPublicLog.Store)] : AuthoritativeTables.All);
+            databases.ImportFrom(
+                stores?.Folder ?? folder,
+                isNewLog
+                    ? [.. AuthoritativeTables.All.Where(one => one.Store != SqlPublicLog.Store)]
+                    : AuthoritativeTables.All);
         }
 
         var index = databases.Open(DocumentIndex.Store, DocumentIndex.Migrations);
@@ -97,9 +101,12 @@ public static class CentreRestore
 
     private static void RequireEmptyTarget(string data, IDatabases databases, IFileStorage files)
     {
-        if (Directory.Exists(data) && Directory.EnumerateFileSystemEntries(data).FirstOrDefault(path => !AllowedEntries.Contains(Path.GetFileName(path))) is { } found)
+        if (Directory.Exists(data)
+            && Directory.EnumerateFileSystemEntries(data)
+                .FirstOrDefault(path => !AllowedEntries.Contains(Path.GetFileName(path))) is { } found)
         {
-            throw new InvalidDataException($"{data} is not empty: it contains {Path.GetFileName(found)}. Restore into an empty directory. Nothing was changed.");
+            throw new InvalidDataException(
+                $"{data} is not empty: it contains {Path.GetFileName(found)}. Restore into an empty directory. Nothing was changed.");
         }
 
         if (databases.Exists(SqlJournal.Store))

@@ -25,7 +25,10 @@ public static class SqliteToPostgresMigration
             throw new InvalidDataException($"No SQLite journal was found in {options.Data}. Check --data. Nothing was changed.");
         }
 
-        using IDatabases to = new PostgresDatabases(options.Database ?? throw new UnusableDatabaseException("--move requires --database with the target's connection string."));
+        using IDatabases to = new PostgresDatabases(
+            options.Database
+                ?? throw new UnusableDatabaseException(
+                    "--move requires --database with the target's connection string."));
         if (to.Exists(SqlJournal.Store))
         {
             throw new InvalidDataException($"The database {to} already contains a centre. Move into an empty database. Nothing was changed.");

@@ -69,8 +69,13 @@ public sealed record LawOptions
         ("consultation_days", ConsultationDays), ("consultation_sale_days", ConsultationSaleDays), ("consultation_change_days", ConsultationChangeDays),
         ("domestic_rivals", DomesticRivals), ("consultation_rescoring", ConsultationRescoring),
         (DepositRulePack.ConsultationForfeiture, ConsultationForfeiture),
-        ("consultation_members", ConsultationMembers), ("consultation_research_suppliers", ConsultationResearchSuppliers), ("consultation_service_suppliers", ConsultationServiceSuppliers),
-        ("consultation_goods_price_least", ConsultationGoodsPriceLeast), ("consultation_goods_price_most", ConsultationGoodsPriceMost), ("consultation_services_price_least", ConsultationServicesPriceLeast),
-        ("consultation_services_price_most", ConsultationServicesPriceMost), ("non_tender_notice_days", NonTenderNoticeDays), ("non_tender_result_days", NonTenderResultDays),
+        ("consultation_members", ConsultationMembers),
+        ("consultation_research_suppliers", ConsultationResearchSuppliers),
+        ("consultation_service_suppliers", ConsultationServiceSuppliers),
+        ("consultation_goods_price_least", ConsultationGoodsPriceLeast),
+        ("consultation_goods_price_most", ConsultationGoodsPriceMost),
+        ("consultation_services_price_least", ConsultationServicesPriceLeast),
+        ("consultation_services_price_most", ConsultationServicesPriceMost),
+        ("non_tender_notice_days", NonTenderNoticeDays), ("non_tender_result_days", NonTenderResultDays),
     ]);
 }

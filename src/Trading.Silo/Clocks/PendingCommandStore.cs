@@ -298,7 +298,12 @@ internal sealed class PendingCommandStore : IPendingCommandStore, IDisposable
         }
     }
 
-    private sealed class PendingCommandEntry(PendingCommandStore store, long id, string key, ReadOnlyMemory<byte> content, IReceiveTimeTicket ticket) : IPendingCommand, IReceiveTimeTicket
+    private sealed class PendingCommandEntry(
+        PendingCommandStore store,
+        long id,
+        string key,
+        ReadOnlyMemory<byte> content,
+        IReceiveTimeTicket ticket) : IPendingCommand, IReceiveTimeTicket
     {
         public string Key => key;
 

@@ -66,7 +66,9 @@ internal sealed class ComplaintProjection : JournalSubscriber, IComplaintIndex
            where entry.Complaint.IsOpenTo(actor)
            orderby entry.ChangedAt descending, entry.Complaint.Id.Value
            let view = ComplaintView.Of(entry.Complaint, actor, _law.InForce.Calendar)!
-           select new ComplaintRow(view.Id, view.Matter, view.Complainant, view.Stage, view.ReceivedAt, entry.ChangedAt, view.Clocks.FirstOrDefault(), view.Acts)
+           select new ComplaintRow(
+               view.Id, view.Matter, view.Complainant, view.Stage, view.ReceivedAt, entry.ChangedAt,
+               view.Clocks.FirstOrDefault(), view.Acts)
            {
                IsWaiting = ComplaintRules.IsWaitingFor(entry.Complaint, actor),
            },

@@ -110,7 +110,12 @@ internal sealed class ContractWorkflow : JournalSubscriber
 
     /// <summary>Returns the contract of a sale once both parties have signed its confirmation letter.</summary>
     private static IEnumerable<(ContractId Id, ContractBasis Basis)> OfAuction(Auction? auction) =>
-        auction is not { Result: AssetSold sold, Terms: { } terms, Default: null, Letter.Count: 2, Announced: not null, RulesAtAnnouncement.CreatesSaleContract: true } ? []
+        auction is not
+        {
+            Result: AssetSold sold, Terms: { } terms, Default: null, Letter.Count: 2, Announced: not null,
+            RulesAtAnnouncement.CreatesSaleContract: true
+        }
+            ? []
         : [(ContractId.Create(auction.Id.Value), new ContractBasis(
             null, null, auction.Id.Value, terms.Asset.Name, ContractPack.ForAuction(terms.Pack).Version, terms.Seller, null, sold.Buyer, sold.Price, null, null,
             WinnerPays: !terms.IsReverse, auction.Announced.Centre) { Authority = terms.Authority })];

@@ -18,7 +18,8 @@ internal sealed class CreditLists(SubscriptionRuntime runtime, IDocumentStore do
 
     private readonly SemaphoreSlim _refreshLock = new(1);
 
-    private volatile CachedCreditLists _cache = CachedCreditLists.Of(0, new CreditBook(ICreditBookGrain.Key), ImmutableDictionary<Digest, ImmutableArray<CreditRow>>.Empty);
+    private volatile CachedCreditLists _cache = CachedCreditLists.Of(
+        0, new CreditBook(ICreditBookGrain.Key), ImmutableDictionary<Digest, ImmutableArray<CreditRow>>.Empty);
 
     public CreditBook Book => _cache.Book;
 
@@ -70,7 +71,8 @@ internal sealed class CreditLists(SubscriptionRuntime runtime, IDocumentStore do
 
     private async ValueTask<ImmutableArray<CreditRow>> Read(Digest digest, CancellationToken cancellation)
     {
-        await using var document = await documents.Open(digest, cancellation) ?? throw new IOException($"The rows {digest} of a list of public credit are not there.");
+        await using var document = await documents.Open(digest, cancellation)
+            ?? throw new IOException($"The rows {digest} of a list of public credit are not there.");
         using var text = new MemoryStream();
         await document.CopyToAsync(text, cancellation);
         return CreditRowSerializer.Read(text.GetBuffer().AsSpan(0, (int)text.Length));
@@ -79,7 +81,11 @@ internal sealed class CreditLists(SubscriptionRuntime runtime, IDocumentStore do
     /// <summary>A snapshot of the credit register, with its rows indexed by company.</summary>
     /// <param name="Version">The version of the last applied event.</param>
     private sealed record CachedCreditLists(
-        long Version, CreditBook Book, ImmutableDictionary<Digest, ImmutableArray<CreditRow>> Lists, FrozenDictionary<PartyId, ImmutableArray<(string List, CreditRow Row)>> Rows, Lazy<CreditListDownload> Text)
+        long Version,
+        CreditBook Book,
+        ImmutableDictionary<Digest, ImmutableArray<CreditRow>> Lists,
+        FrozenDictionary<PartyId, ImmutableArray<(string List, CreditRow Row)>> Rows,
+        Lazy<CreditListDownload> Text)
     {
         public static CachedCreditLists Of(long version, CreditBook book, ImmutableDictionary<Digest, ImmutableArray<CreditRow>> lists)
         {
@@ -89,7 +95,9 @@ internal sealed class CreditLists(SubscriptionRuntime runtime, IDocumentStore do
                 .. book.Penalties.Where(one => one is { RepairedAt: null, Stands: not false }).Select(one => (ICreditLists.OwnList, one.ToRow())),
             ];
             return new CachedCreditLists(
-                version, book, lists, rows.GroupBy(one => one.Row.Company).ToFrozenDictionary(one => one.Key, one => one.ToImmutableArray()), new(() => Pack(book, rows)));
+                version, book, lists,
+                rows.GroupBy(one => one.Row.Company).ToFrozenDictionary(one => one.Key, one => one.ToImmutableArray()),
+                new(() => Pack(book, rows)));
         }
 
         private static CreditListDownload Pack(CreditBook book, (string List, CreditRow Row)[] rows)

@@ -30,7 +30,11 @@ public sealed class ListCreditSource(ICreditLists lists, TimeProvider time) : IC
             return null;
         }
 
-        ImmutableArray<UsedList> used = [.. book.Lists.Values.Where(list => list.Taken == today).Select(list => new UsedList(list.List, list.Taken, list.File, list.Rows))];
+        ImmutableArray<UsedList> used =
+        [
+            .. book.Lists.Values.Where(list => list.Taken == today)
+                .Select(list => new UsedList(list.List, list.Taken, list.File, list.Rows))
+        ];
         ImmutableArray<CreditEntry> entries =
         [
             .. from one in lists.Of(company)
@@ -41,7 +45,12 @@ public sealed class ListCreditSource(ICreditLists lists, TimeProvider time) : IC
                select new CreditEntry(one.Row.Kind, one.Row.Reference, one.Row.From, one.Row.Until),
         ];
         entries = [.. entries.Distinct().Take(CreditAnswer.EntryLimit)];
-        return (entries, JsonSerializer.SerializeToUtf8Bytes(new ListLookupResponse(Trading.Silo.Tendering.Evaluations.HttpCreditSource.Protocol, company.Value, entries, used), GrainJson.Options));
+        return (
+            entries,
+            JsonSerializer.SerializeToUtf8Bytes(
+                new ListLookupResponse(
+                    Trading.Silo.Tendering.Evaluations.HttpCreditSource.Protocol, company.Value, entries, used),
+                GrainJson.Options));
     }
 
     private DateOnly Today => BeijingDay.Of(time.GetUtcNow());

@@ -48,7 +48,8 @@ internal sealed class DepositSettlement : JournalSubscriber, IDepositSettlement
 
     private async Task<Refusal?> Book(string auction, CancellationToken cancellation)
     {
-        var register = await Journal.Replay<DepositRegisterState, DepositEvent>(DepositGrain.Kind, auction, DepositRules.Initial, DepositRules.Evolve, cancellation);
+        var register = await Journal.Replay<DepositRegisterState, DepositEvent>(
+            DepositGrain.Kind, auction, DepositRules.Initial, DepositRules.Evolve, cancellation);
         if (register.Deposits.Values.FirstOrDefault(one => one.Taken is not null) is not { Taken: { } taken } deposit)
         {
             return null;
@@ -56,13 +57,16 @@ internal sealed class DepositSettlement : JournalSubscriber, IDepositSettlement
 
         await BookInLedger(auction, deposit, cancellation);
         if (deposit.IsForfeited || deposit.IsSetOffInLedger == true
-            || (await Journal.Replay<Contract, ContractEvent>(ContractGrain.Kind, auction, ContractRules.Initial, ContractRules.Evolve, cancellation)).HasDepositCredit())
+            || (await Journal.Replay<Contract, ContractEvent>(
+                ContractGrain.Kind, auction, ContractRules.Initial, ContractRules.Evolve,
+                cancellation)).HasDepositCredit())
         {
             return null;
         }
 
         using var ticket = _sequencer.IssueTicket(StreamId.Of(ContractGrain.Kind, auction).Value);
-        return (await _grains.GetGrain<IContractGrain>(auction).Send(ticket, CommandId.Create("credit-deposit"), Actor.Platform, new CreditDeposit(taken))).Refusal;
+        return (await _grains.GetGrain<IContractGrain>(auction)
+            .Send(ticket, CommandId.Create("credit-deposit"), Actor.Platform, new CreditDeposit(taken))).Refusal;
     }
 
     private async Task BookInLedger(string auction, Deposit deposit, CancellationToken cancellation)

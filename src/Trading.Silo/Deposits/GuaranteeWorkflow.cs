@@ -25,7 +25,12 @@ internal sealed class GuaranteeWorkflow : JournalSubscriber
     private readonly WorkQueue _lots;
 
     public GuaranteeWorkflow(
-        SubscriptionRuntime runtime, IGrainFactory grains, OpenedBidFileReader bidFiles, GuaranteeLetterVerifier letters, ICommandSequencer sequencer, TimeProvider clock)
+        SubscriptionRuntime runtime,
+        IGrainFactory grains,
+        OpenedBidFileReader bidFiles,
+        GuaranteeLetterVerifier letters,
+        ICommandSequencer sequencer,
+        TimeProvider clock)
         : base(runtime, "guarantee-workflow", version: 2, EventFilter.Kind(TenderGrain.Kind, typeof(BidsOpened), typeof(RecordClosed)))
     {
         (_grains, _bidFiles, _letters, _sequencer, _clock) = (grains, bidFiles, letters, sequencer, clock);
@@ -74,7 +79,11 @@ internal sealed class GuaranteeWorkflow : JournalSubscriber
             {
                 foreach (var file in (await _bidFiles.List(part, cancellation)).Where(file => file.Extension == GuaranteeLetter.Extension))
                 {
-                    found.Add(_letters.Verify(bond.Bidder, part.Content, await ReadLetterText(part, file, cancellation), terms with { Partners = bond.Partners }));
+                    found.Add(_letters.Verify(
+                        bond.Bidder,
+                        part.Content,
+                        await ReadLetterText(part, file, cancellation),
+                        terms with { Partners = bond.Partners }));
                 }
             }
         }

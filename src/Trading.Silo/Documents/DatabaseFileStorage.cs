@@ -52,7 +52,10 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
 
     public async ValueTask<Stream?> Open(string name) => await Rows.ReadAsync(connection => FileChunkQueries.Find(connection, name)).ConfigureAwait(false)
         is { } found
-            ? new ChunkedFileStream(found.Length, (at, cancellation) => Rows.ReadAsync(connection => FileChunkQueries.Read(connection, found.Id, at), cancellation))
+            ? new ChunkedFileStream(
+                found.Length,
+                (at, cancellation) =>
+                    Rows.ReadAsync(connection => FileChunkQueries.Read(connection, found.Id, at), cancellation))
             : null;
 
     public async ValueTask<bool> Contains(string name) => await Rows.ReadAsync(connection => connection.ReadNumberAsync(

@@ -79,7 +79,8 @@ internal sealed class DocumentFileCommitter(IFileStorage files, DocumentIndex in
         }
 
         using var digestLock = await LockDigest(upload.Digest, cancellation).ConfigureAwait(false);
-        return await files.Contains(upload.Digest.ToString()).ConfigureAwait(false) && await ConfirmOrUndoRename(upload.Digest, upload.Id).ConfigureAwait(false);
+        return await files.Contains(upload.Digest.ToString()).ConfigureAwait(false)
+            && await ConfirmOrUndoRename(upload.Digest, upload.Id).ConfigureAwait(false);
     }
 
     public async Task DropUpload(string id)

@@ -205,9 +205,10 @@ internal sealed class DocumentIndex
         row => (Name: row.IsDBNull(0) ? upload.Digest.ToString() : row.GetString(0), Box: row.Bytes(1)),
         ("@id", HeadId(upload.Id)))).ConfigureAwait(false) is { Box: { } ciphertext } head ? _key.Decrypt(ciphertext, HeadContext(head.Name)) : [];
 
-    public async ValueTask<byte[]?> Head(Digest digest, int maxBytes = UploadWriter.HeadSize) => await _database.ReadAsync(connection => connection.ReadRowAsync(
-        "select box from sealed_head where id = @digest", row => row.Bytes(0), ("@digest", digest.ToArray()))).ConfigureAwait(false)
-        is { } ciphertext ? _key.Decrypt(ciphertext, HeadContext(digest.ToString()), maxBytes) : null;
+    public async ValueTask<byte[]?> Head(Digest digest, int maxBytes = UploadWriter.HeadSize) =>
+        await _database.ReadAsync(connection => connection.ReadRowAsync(
+            "select box from sealed_head where id = @digest", row => row.Bytes(0), ("@digest", digest.ToArray()))).ConfigureAwait(false)
+            is { } ciphertext ? _key.Decrypt(ciphertext, HeadContext(digest.ToString()), maxBytes) : null;
 
     public async Task DropUpload(string id)
     {

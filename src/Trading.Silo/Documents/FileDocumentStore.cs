@@ -91,7 +91,10 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         }
 
         // Match only the caller's own documents, so as not to reveal that another party has the same file.
-        var isAlreadyStored = await _index.Describe(digest).ConfigureAwait(false) is { } existing && existing.Owner == owner && existing.Size == size && existing.Class == kind;
+        var isAlreadyStored = await _index.Describe(digest).ConfigureAwait(false) is { } existing
+            && existing.Owner == owner
+            && existing.Size == size
+            && existing.Class == kind;
         var id = UploadWriter.NewId();
         var upload = new Upload(id, digest, size, isAlreadyStored ? size : 0, kind, Expiry);
         if (!isAlreadyStored)

@@ -113,7 +113,10 @@ internal sealed class FolderFileStorage : IFileStorage
     }
 
     public IFileWriter Write(string name, long at) =>
-        new DiskWriter(File.OpenHandle(PathOf(name), FileMode.Open, FileAccess.Write), at, file => RunOnDiskThread(() => RandomAccess.FlushToDisk(file)).AsTask());
+        new DiskWriter(
+            File.OpenHandle(PathOf(name), FileMode.Open, FileAccess.Write),
+            at,
+            file => RunOnDiskThread(() => RandomAccess.FlushToDisk(file)).AsTask());
 
     public ValueTask<Stream?> Open(string name) => new(Exists(PathOf(name))
         ? new FileStream(PathOf(name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 81_920, useAsync: true)

@@ -41,7 +41,8 @@ internal sealed class ObjectStore
 
         if (address.UserInfo.Length > 0)
         {
-            throw new InvalidDataException("The document bucket's URL must not contain credentials. Put them in the access key file (Documents:Access). Nothing was changed.");
+            throw new InvalidDataException(
+                "The document bucket's URL must not contain credentials. Put them in the access key file (Documents:Access). Nothing was changed.");
         }
 
         (_bucket, _folder) = (bucket, folder is [] ? "" : $"{string.Join('/', folder).TrimEnd('/')}/");
@@ -119,7 +120,14 @@ internal sealed class ObjectStore
     /// <param name="maxKeys">Paging stops once this many keys are found.</param>
     public async Task<List<string>> ListKeys(string prefix, int maxKeys = int.MaxValue)
     {
-        var (keys, request) = (new List<string>(), new ListObjectsV2Request { BucketName = _bucket, Prefix = _folder + prefix, MaxKeys = Math.Min(maxKeys, 1000) });
+        var (keys, request) = (
+            new List<string>(),
+            new ListObjectsV2Request
+            {
+                BucketName = _bucket,
+                Prefix = _folder + prefix,
+                MaxKeys = Math.Min(maxKeys, 1000)
+            });
         while (keys.Count < maxKeys)
         {
             var response = await Execute(() => _client.ListObjectsV2Async(request).WaitAsync(ListTimeout)).ConfigureAwait(false);
@@ -199,7 +207,9 @@ internal sealed class ObjectStore
         {
             throw new IOException($"The object store {Name} refused ({e.ErrorCode}): {e.Message}", e);
         }
-        catch (Exception e) when (e is AmazonClientException or HttpRequestException or IOException or TimeoutException or TaskCanceledException { InnerException: TimeoutException })
+        catch (Exception e)
+            when (e is AmazonClientException or HttpRequestException or IOException or TimeoutException
+                or TaskCanceledException { InnerException: TimeoutException })
         {
             throw new IOException($"The object store {Name} does not answer: {e.Message}", e);
         }

@@ -105,7 +105,11 @@ internal sealed class UploadWriter : IDisposable
     {
         var buffer = ArrayPool<byte>.Shared.Rent(_isTemporary ? GeneratedBufferSize : UploadBufferSize);
         int read;
-        while ((read = await bytes.ReadAtLeastAsync(buffer, _isTemporary ? buffer.Length : 1, throwOnEndOfStream: false, cancellation).ConfigureAwait(false)) > 0)
+        while ((read = await bytes.ReadAtLeastAsync(
+            buffer,
+            _isTemporary ? buffer.Length : 1,
+            throwOnEndOfStream: false,
+            cancellation).ConfigureAwait(false)) > 0)
         {
             check(_at + read);
             await Write(buffer.AsMemory(0, read)).ConfigureAwait(false);

@@ -15,14 +15,21 @@ internal sealed class WholeDocumentWriter(IFileStorage files, DocumentFileCommit
     /// Stores an upload whose digest the client has declared. The document expires unless a resource claims it by
     /// referencing it.
     /// </summary>
-    public ValueTask<StoredDocument> StoreUpload(DocumentClass kind, PartyId owner, byte[] content, Digest digest, DateTimeOffset expiresAt, CancellationToken cancellation) =>
+    public ValueTask<StoredDocument> StoreUpload(
+        DocumentClass kind,
+        PartyId owner,
+        byte[] content,
+        Digest digest,
+        DateTimeOffset expiresAt,
+        CancellationToken cancellation) =>
         Store(kind, owner, new MemoryStream(content), UploadWriter.HeadSizeOf(kind, content), digest, expiresAt, cancellation);
 
     /// <summary>
     /// Stores a server-generated document. Unlike an upload, it is marked as in use (claimed) at once, so that it does
     /// not expire.
     /// </summary>
-    public ValueTask<StoredDocument> StoreGenerated(DocumentClass kind, PartyId owner, Stream content, DateTimeOffset expiresAt, CancellationToken cancellation) =>
+    public ValueTask<StoredDocument> StoreGenerated(
+        DocumentClass kind, PartyId owner, Stream content, DateTimeOffset expiresAt, CancellationToken cancellation) =>
         Store(kind, owner, content, UploadWriter.HeadSizeOf(kind), declaredDigest: null, expiresAt, cancellation);
 
     private async ValueTask<StoredDocument> Store(
@@ -46,7 +53,9 @@ internal sealed class WholeDocumentWriter(IFileStorage files, DocumentFileCommit
 
             return declaredDigest is { } digest && digest != document.Digest
                 ? throw DocumentRefusals.DigestDiffers(digest, document.Digest)
-                : await committer.Commit(document, head, declaredDigest is null ? DocumentIndex.PlatformClaimant : null, id, done: false, expiresAt, cancellation).ConfigureAwait(false);
+                : await committer.Commit(
+                    document, head, declaredDigest is null ? DocumentIndex.PlatformClaimant : null, id, done: false,
+                    expiresAt, cancellation).ConfigureAwait(false);
         }
         finally
         {

@@ -8,7 +8,10 @@ namespace Trading.Silo.Engines;
 /// Handles a fatal Orleans error, such as the cluster declaring this silo dead. The node stops gracefully if another
 /// has become leader; otherwise it exits immediately, for its supervisor to restart it.
 /// </summary>
-internal sealed partial class OrleansFatalErrorHandler(IHostApplicationLifetime application, ILogger<OrleansFatalErrorHandler> log, NodeLease? lease = null) : IFatalErrorHandler
+internal sealed partial class OrleansFatalErrorHandler(
+    IHostApplicationLifetime application,
+    ILogger<OrleansFatalErrorHandler> log,
+    NodeLease? lease = null) : IFatalErrorHandler
 {
     public bool IsUnexpected(Exception exception) => true;
 

@@ -131,7 +131,10 @@ internal sealed partial class DealCodeAssigner : JournalSubscriber
         var registerKey = DealCodeRegister.KeyOf(BeijingDay.Of(uncoded.At));
         using var ticket = _sequencer.IssueTicket(StreamId.Of(ICodeGrain.Kind, registerKey).Value);
         var answer = await _grains.GetGrain<ICodeGrain>(registerKey).Send(
-            ticket, CommandId.Create($"code-{Digest.OfUtf8(key).ToString()[..32]}"), Actor.Platform, new AssignCode(uncoded.Subject, uncoded.Class, OperatorOf(uncoded.Centre)));
+            ticket,
+            CommandId.Create($"code-{Digest.OfUtf8(key).ToString()[..32]}"),
+            Actor.Platform,
+            new AssignCode(uncoded.Subject, uncoded.Class, OperatorOf(uncoded.Centre)));
         return answer.Refusal;
     }
 

@@ -104,7 +104,8 @@ public sealed class ExchangeProjection : IProjection
 
         connection.Run(
             "insert into deal_code (subject, code, tender, lot, auction) values ($subject, $code, $tender, $lot, $auction)",
-            ("$subject", subject.Key), ("$code", e.Code.Value), ("$tender", subject.Tender?.Value), ("$lot", subject.Lot?.Value), ("$auction", subject.Auction?.Value));
+            ("$subject", subject.Key), ("$code", e.Code.Value), ("$tender", subject.Tender?.Value),
+            ("$lot", subject.Lot?.Value), ("$auction", subject.Auction?.Value));
         if (subject is { Tender: { } tender, Lot: { } lot })
         {
             connection.Run("insert or ignore into traded_tender (tender) values ($tender)", ("$tender", tender.Value));
@@ -112,7 +113,10 @@ public sealed class ExchangeProjection : IProjection
             // Give sequence numbers to the lot's events that were recorded before it had a deal code. Only numbered
             // events are exported.
             foreach (var step in connection.ReadRows(
-                "select id from traded_step where tender = $tender and lot = $lot and number is null order by id", row => row.GetInt64(0), ("$tender", tender.Value), ("$lot", lot.Value)))
+                "select id from traded_step where tender = $tender and lot = $lot and number is null order by id",
+                row => row.GetInt64(0),
+                ("$tender", tender.Value),
+                ("$lot", lot.Value)))
             {
                 AssignStepNumber(step, connection);
             }
@@ -172,7 +176,13 @@ public sealed class ExchangeProjection : IProjection
         {
             TenderPublished e => [.. e.Documents.Lots.Select(terms => terms.Lot.Value)],
             LotEvent e => [e.Lot.Value],
-            _ => [.. connection.ReadRows("select distinct lot from traded_step where tender = $tender order by lot", row => row.GetString(0), ("$tender", tender))],
+            _ =>
+            [
+                .. connection.ReadRows(
+                    "select distinct lot from traded_step where tender = $tender order by lot",
+                    row => row.GetString(0),
+                    ("$tender", tender))
+            ],
         };
         foreach (var lot in lots)
         {
@@ -206,7 +216,8 @@ public sealed class ExchangeProjection : IProjection
                 insert or replace into sent_message (destination, key, subject, version, content, delivery, title, answer, at)
                 values ($destination, $key, $subject, $version, $content, $delivery, $title, $answer, $at)
                 """,
-                ("$destination", outbox.Destination), ("$key", message.Key), ("$subject", outbox.Subject.Value), ("$version", message.Version), ("$content", message.Content.ToArray()),
+                ("$destination", outbox.Destination), ("$key", message.Key), ("$subject", outbox.Subject.Value),
+                ("$version", message.Version), ("$content", message.Content.ToArray()),
                 ("$delivery", (int)message.Delivery), ("$title", message.Title), ("$answer", message.Answer), ("$at", e.At.ToUnixTimeMilliseconds()));
         }
     }

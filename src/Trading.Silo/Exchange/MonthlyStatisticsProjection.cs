@@ -46,7 +46,9 @@ public sealed class MonthlyStatisticsProjection : IProjection
         }
     }
 
-    private static bool IsOfTender(string type) => type is "tender_registered" or "tender_published" or "documents_amended" or "lot_awarded" or "candidate_passed_over" or "result_withdrawn" or "lot_failed";
+    private static bool IsOfTender(string type) =>
+        type is "tender_registered" or "tender_published" or "documents_amended" or "lot_awarded"
+            or "candidate_passed_over" or "result_withdrawn" or "lot_failed";
 
     private static bool IsOfAuction(string type) => type is "auction_announced" or "auction_amended" or "asset_sold" or "default_recorded";
 
@@ -57,7 +59,9 @@ public sealed class MonthlyStatisticsProjection : IProjection
             case TenderRegistered e:
                 foreach (var plan in e.Lots)
                 {
-                    StoreSubject(DealSubject.Of(tender, plan.Id), $"{e.Name} {plan.Name}", e.RulePack, e.Tenderee, isPurchase: true, plan.Estimate, e.Centre, connection);
+                    StoreSubject(
+                        DealSubject.Of(tender, plan.Id), $"{e.Name} {plan.Name}", e.RulePack, e.Tenderee,
+                        isPurchase: true, plan.Estimate, e.Centre, connection);
                 }
 
                 break;
@@ -104,20 +108,33 @@ public sealed class MonthlyStatisticsProjection : IProjection
         }
     }
 
-    private static void StoreSubject(DealSubject subject, string name, string pack, PartyId owner, bool isPurchase, Money basis, CentreId? centre, SqliteConnection connection) => connection.Run(
-        """
+    private static void StoreSubject(
+        DealSubject subject,
+        string name,
+        string pack,
+        PartyId owner,
+        bool isPurchase,
+        Money basis,
+        CentreId? centre,
+        SqliteConnection connection) =>
+        connection.Run(
+            """
         insert or replace into dealt (subject, tender, lot, auction, name, kind, level, buys, basis, centre)
         values ($subject, $tender, $lot, $auction, $name, $kind, $level, $buys, $basis, $centre)
         """,
-        ("$subject", subject.Key), ("$tender", subject.Tender?.Value), ("$lot", subject.Lot?.Value), ("$auction", subject.Auction?.Value), ("$name", name),
-        ("$kind", (int)DealClassifier.Of(pack)), ("$level", (int)DealClassifier.LevelOf(Regions.Of(owner))), ("$buys", isPurchase ? 1 : 0), ("$basis", basis.Fen),
-        ("$centre", InstalledCentre.IdentifierOf(centre)));
+            ("$subject", subject.Key), ("$tender", subject.Tender?.Value), ("$lot", subject.Lot?.Value), ("$auction", subject.Auction?.Value), ("$name", name),
+            ("$kind", (int)DealClassifier.Of(pack)), ("$level", (int)DealClassifier.LevelOf(Regions.Of(owner))),
+            ("$buys", isPurchase ? 1 : 0), ("$basis", basis.Fen),
+            ("$centre", InstalledCentre.IdentifierOf(centre)));
 
     private static void UpdateCeilings(TenderId tender, TenderDocuments documents, SqliteConnection connection)
     {
         foreach (var terms in documents.Lots)
         {
-            connection.Run("update dealt set basis = $basis where subject = $subject", ("$basis", terms.Ceiling.Fen), ("$subject", DealSubject.Of(tender, terms.Lot).Key));
+            connection.Run(
+                "update dealt set basis = $basis where subject = $subject",
+                ("$basis", terms.Ceiling.Fen),
+                ("$subject", DealSubject.Of(tender, terms.Lot).Key));
         }
     }
 
@@ -135,7 +152,9 @@ public sealed class MonthlyStatisticsProjection : IProjection
     private static void ReverseDeal(DealSubject subject, DateTimeOffset at, SqliteConnection connection)
     {
         if (connection.ReadRow(
-            "select number from deal where subject = $subject and corrects is null and voided = 0 order by number desc limit 1", row => (long?)row.GetInt64(0), ("$subject", subject.Key)) is { } deal)
+            "select number from deal where subject = $subject and corrects is null and voided = 0 order by number desc limit 1",
+            row => (long?)row.GetInt64(0),
+            ("$subject", subject.Key)) is { } deal)
         {
             connection.Run(
                 """

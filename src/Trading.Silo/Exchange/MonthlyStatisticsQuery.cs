@@ -29,7 +29,10 @@ internal sealed class MonthlyStatisticsQuery(ProjectionRunner views) : IMonthlyS
                  select k.kind, k.level, {Sums} from deal d join dealt k on k.subject = d.subject
                  where d.month = $month and d.corrects is null and ($centre is null or k.centre = $centre) group by k.kind, k.level order by k.kind, k.level
                  """,
-                row => new FigureLine((DealKind)row.GetInt32(0), (DivisionLevel)row.GetInt32(1), SumOf(row, 2, row.GetInt64(2))), ("$month", FormatMonth(month)), ("$centre", centre)),
+                row => new FigureLine(
+                    (DealKind)row.GetInt32(0), (DivisionLevel)row.GetInt32(1), SumOf(row, 2, row.GetInt64(2))),
+                ("$month", FormatMonth(month)),
+                ("$centre", centre)),
         ],
         [
             .. connection.ReadRows(
@@ -38,7 +41,10 @@ internal sealed class MonthlyStatisticsQuery(ProjectionRunner views) : IMonthlyS
                 where d.month = $month and d.corrects is not null and ($centre is null or k.centre = $centre) order by d.number
                 """,
                 row => new CorrectionLine(
-                    row.IsDBNull(2) ? DealSubject.Of(new TenderId(row.GetString(0)), new LotId(row.GetString(1))) : DealSubject.Of(new(row.GetString(2))), row.GetString(3),
+                    row.IsDBNull(2)
+                        ? DealSubject.Of(new TenderId(row.GetString(0)), new LotId(row.GetString(1)))
+                        : DealSubject.Of(new(row.GetString(2))),
+                    row.GetString(3),
                     (DealKind)row.GetInt32(4), Parse(row.GetString(5)), SumOf(row, 6, -1)),
                 ("$month", FormatMonth(month)), ("$centre", centre)),
         ],
@@ -56,5 +62,7 @@ internal sealed class MonthlyStatisticsQuery(ProjectionRunner views) : IMonthlyS
         row => SumOf(row, 1, row.GetInt64(0)), ("$month", FormatMonth(month)), ("$centre", centre))!;
 
     private static FigureSum SumOf(DbDataReader row, int first, long count) =>
-        new(count, new Money(row.GetInt64(first + 1)), new Money(row.GetInt64(first + 2)), new Money(row.GetInt64(first + 3)), new Money(row.GetInt64(first + 4)));
+        new(
+            count, new Money(row.GetInt64(first + 1)), new Money(row.GetInt64(first + 2)),
+            new Money(row.GetInt64(first + 3)), new Money(row.GetInt64(first + 4)));
 }

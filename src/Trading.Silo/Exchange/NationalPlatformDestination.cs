@@ -48,7 +48,8 @@ internal sealed class NationalPlatformDestination(
         return
         [
             .. messages.Select(message => new OutboxMessage(
-                message.Key, message.Version, message.Title, IsJson ? message.ToJson() : message.ToXml(), IsJson ? DataExchangeMessage.Json : DataExchangeMessage.Xml, message.After,
+                message.Key, message.Version, message.Title, IsJson ? message.ToJson() : message.ToXml(),
+                IsJson ? DataExchangeMessage.Json : DataExchangeMessage.Xml, message.After,
                 [.. message.Faults.Select(fault => new MessageFault(fault.Chinese, fault.English))])),
         ];
     }

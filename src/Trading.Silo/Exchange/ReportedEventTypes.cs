@@ -11,7 +11,8 @@ internal static class ReportedEventTypes
 {
     private static readonly FrozenSet<string> StepTypes = new[]
     {
-        typeof(TenderPublished), typeof(DocumentsAmended), typeof(AnswersPublished), typeof(OpeningConfirmed), typeof(CandidatesPublished), typeof(ResultWithdrawn), typeof(LotAwarded),
+        typeof(TenderPublished), typeof(DocumentsAmended), typeof(AnswersPublished), typeof(OpeningConfirmed),
+        typeof(CandidatesPublished), typeof(ResultWithdrawn), typeof(LotAwarded),
         typeof(CandidatePassedOver), typeof(ContractNoted), typeof(LotFailed),
     }.Select(GrainJson.NameOf).ToFrozenSet(StringComparer.Ordinal);
 
@@ -24,7 +25,10 @@ internal static class ReportedEventTypes
         typeof(TenderRegistered), typeof(BidSubmitted), typeof(BidReplaced), typeof(OpeningBegan), typeof(BidsOpened), typeof(ContractDrafted),
     }.Select(GrainJson.NameOf).Concat(StepTypes).ToFrozenSet(StringComparer.Ordinal);
 
-    private static readonly FrozenSet<string> AuctionTypes = new[] { typeof(AuctionAnnounced), typeof(AuctionAmended), typeof(AssetSold), typeof(DefaultRecorded) }
+    private static readonly FrozenSet<string> AuctionTypes = new[]
+    {
+        typeof(AuctionAnnounced), typeof(AuctionAmended), typeof(AssetSold), typeof(DefaultRecorded)
+    }
         .Select(GrainJson.NameOf).ToFrozenSet(StringComparer.Ordinal);
 
     private static readonly string Contract = GrainJson.NameOf(typeof(ContractTold));

@@ -14,8 +14,14 @@ internal sealed class SentMessageIndex(ProjectionRunner views) : ISentMessageInd
 
     public SentPage Find(SentMessageQuery query) => views.Read(connection =>
     {
-        const string From = "from sent_message where destination = $destination and ($delivery is null or delivery = $delivery) and ($subject is null or subject = $subject)";
-        (string, object?)[] parameters = [("$destination", query.Destination), ("$delivery", query.Delivery is { } delivery ? (int)delivery : null), ("$subject", query.Subject?.Value)];
+        const string From =
+            "from sent_message where destination = $destination and ($delivery is null or delivery = $delivery) and ($subject is null or subject = $subject)";
+        (string, object?)[] parameters =
+        [
+            ("$destination", query.Destination),
+            ("$delivery", query.Delivery is { } delivery ? (int)delivery : null),
+            ("$subject", query.Subject?.Value)
+        ];
         var total = connection.ReadNumber($"select count(*) {From}", parameters);
         var (page, pages, count, skip) = Paging.Of(total, query.Page, query.Count, SentMessageQuery.MaximumCount);
         return new SentPage(
@@ -25,13 +31,16 @@ internal sealed class SentMessageIndex(ProjectionRunner views) : ISentMessageInd
                     row => new SentRow(
                         new StreamId(row.GetString(0)),
                         new SentMessage(
-                            row.GetString(1), row.GetInt32(2), new Digest(row.Bytes(3)!), (Delivery)row.GetInt32(4), row.GetString(5), row.IsDBNull(6) ? null : row.GetString(6)),
+                            row.GetString(1), row.GetInt32(2), new Digest(row.Bytes(3)!), (Delivery)row.GetInt32(4),
+                            row.GetString(5), row.IsDBNull(6) ? null : row.GetString(6)),
                         DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(7))),
                     [.. parameters, ("$count", count), ("$skip", skip)]),
             ],
             total,
             connection.ReadNumber(
-                "select count(*) from sent_message where destination = $destination and delivery = $refused", ("$destination", query.Destination), ("$refused", (int)Delivery.Refused)),
+                "select count(*) from sent_message where destination = $destination and delivery = $refused",
+                ("$destination", query.Destination),
+                ("$refused", (int)Delivery.Refused)),
             page, pages);
     });
 }

@@ -24,7 +24,10 @@ internal sealed class TradeExportReader(IVisibleEventReader journal, ProjectionR
 
     public async ValueTask<TenderExportData?> Find(TenderId tender, CancellationToken cancellation = default)
     {
-        var (codes, number) = (OfTender(tender), views.Read(connection => connection.ReadNumber("select number from traded_tender where tender = $tender", ("$tender", tender.Value))));
+        var (codes, number) = (
+            OfTender(tender),
+            views.Read(connection => connection.ReadNumber(
+                "select number from traded_tender where tender = $tender", ("$tender", tender.Value))));
         if (codes.IsEmpty)
         {
             return null;
@@ -51,7 +54,9 @@ internal sealed class TradeExportReader(IVisibleEventReader journal, ProjectionR
             // Read one contract stream per award of the lot, because each replacement winner has a separate contract.
             for (var before = events.Count(one => one.Event is LotEvent e and (CandidatePassedOver or ResultWithdrawn) && e.Lot == lot); before >= 0; before--)
             {
-                await foreach (var recorded in journal.Read(StreamId.Of(ContractGrain.Kind, ContractId.Of(tender, lot, before).Value), cancellation: cancellation))
+                await foreach (var recorded in journal.Read(
+                    StreamId.Of(ContractGrain.Kind, ContractId.Of(tender, lot, before).Value),
+                    cancellation: cancellation))
                 {
                     if (ReportedEventTypes.IsContractEvent(recorded.Type))
                     {
@@ -62,9 +67,13 @@ internal sealed class TradeExportReader(IVisibleEventReader journal, ProjectionR
         }
 
         var attempts = views.Read(connection => connection.ReadRows(
-            "select lot, turn from tendered_lot where tender = $tender", row => KeyValuePair.Create(new LotId(row.GetString(0)), row.GetInt32(1)), ("$tender", tender.Value))
+            "select lot, turn from tendered_lot where tender = $tender",
+            row => KeyValuePair.Create(new LotId(row.GetString(0)), row.GetInt32(1)),
+            ("$tender", tender.Value))
             .ToImmutableDictionary());
-        return new TenderExportData(tender, events.ToImmutable(), codes, (int)number, particulars.ToImmutable(), NameOf) { Contracts = contracts.ToImmutable(), Turns = attempts };
+        return new TenderExportData(
+            tender, events.ToImmutable(), codes, (int)number, particulars.ToImmutable(),
+            NameOf) { Contracts = contracts.ToImmutable(), Turns = attempts };
     }
 
     public async ValueTask<AuctionExportData?> Find(AuctionId auction, CancellationToken cancellation = default)
@@ -101,15 +110,24 @@ internal sealed class TradeExportReader(IVisibleEventReader journal, ProjectionR
         "select code from deal_code where subject = $subject", row => (DealCode?)DealCode.Create(row.GetString(0)), ("$subject", subject.Key)));
 
     public ImmutableSortedDictionary<string, DealCode> OfTender(TenderId tender) => views.Read(connection => connection.ReadRows(
-        "select lot, code from deal_code where tender = $tender", row => KeyValuePair.Create(row.GetString(0), DealCode.Create(row.GetString(1))), ("$tender", tender.Value))
+        "select lot, code from deal_code where tender = $tender",
+        row => KeyValuePair.Create(row.GetString(0), DealCode.Create(row.GetString(1))),
+        ("$tender", tender.Value))
         .ToImmutableSortedDictionary(StringComparer.Ordinal));
 
     public DealSubject? Find(DealCode code) => views.Read(connection => connection.ReadRow(
         "select tender, lot, auction from deal_code where code = $code",
-        row => row.IsDBNull(2) ? DealSubject.Of(new TenderId(row.GetString(0)), new LotId(row.GetString(1))) : DealSubject.Of(new(row.GetString(2))), ("$code", code.Value)));
+        row =>
+            row.IsDBNull(2)
+                ? DealSubject.Of(new TenderId(row.GetString(0)), new LotId(row.GetString(1)))
+                : DealSubject.Of(new(row.GetString(2))),
+        ("$code", code.Value)));
 
     /// <summary>Returns a party's name at that time, or its code if it was not yet registered.</summary>
     private string NameOf(PartyId party, DateTimeOffset at) => views.Read(connection => connection.ReadRow(
-        "select name from party_called where code = $code and at <= $at order by at desc limit 1", row => row.GetString(0), ("$code", party.Value), ("$at", at.ToUnixTimeMilliseconds())))
+        "select name from party_called where code = $code and at <= $at order by at desc limit 1",
+        row => row.GetString(0),
+        ("$code", party.Value),
+        ("$at", at.ToUnixTimeMilliseconds())))
         ?? party.Value;
 }

@@ -119,7 +119,8 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
     }
 
     /// <summary>Whether webhooks are enabled and the item is recent enough to send to the given webhook.</summary>
-    public bool ShouldDeliver(Webhook webhook, FeedItem item) => _webhooks.Enabled && item.At >= webhook.Since && item.At >= StoreCreatedAt - WebhookQueue.RetryPeriod;
+    public bool ShouldDeliver(Webhook webhook, FeedItem item) =>
+        _webhooks.Enabled && item.At >= webhook.Since && item.At >= StoreCreatedAt - WebhookQueue.RetryPeriod;
 
     public override void Dispose()
     {
@@ -181,7 +182,9 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
     }
 
     private static async Task<bool> HasSubscriptions(DbConnection connection) => await connection.ReadNumberAsync(
-        "select 1 from event where stream > @from and stream < @to limit 1", ("@from", ISubscriptionsGrain.Kind + "-"), ("@to", ISubscriptionsGrain.Kind + ".")) == 1;
+        "select 1 from event where stream > @from and stream < @to limit 1",
+        ("@from", ISubscriptionsGrain.Kind + "-"),
+        ("@to", ISubscriptionsGrain.Kind + ".")) == 1;
 
     /// <summary>Opens the store, and clears it if it belongs to another journal or data key.</summary>
     private async Task OpenStore(CancellationToken cancellation)
@@ -193,7 +196,8 @@ internal sealed class FeedProjection : JournalSubscriber, IReadModel
                 await store.Find<LastAppliedEvent>(connection, LastEventKey)),
             cancellation);
         if (begun is null || (reached is not null
-            && (await Journal.ReadAll(reached.Position, cancellation).FirstOrDefaultAsync(cancellation) is not { } found || EventHashChain.DigestOf(found) != reached.Event)))
+            && (await Journal.ReadAll(reached.Position, cancellation).FirstOrDefaultAsync(cancellation) is not { } found
+                || EventHashChain.DigestOf(found) != reached.Event)))
         {
             begun = new FeedStartTime(DateTimeOffset.FromUnixTimeMilliseconds(_clock.GetUtcNow().ToUnixTimeMilliseconds()));
             await store.Database.WriteAsync(async connection =>

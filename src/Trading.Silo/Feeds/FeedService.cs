@@ -8,7 +8,12 @@ using Trading.Silo.Feeds.Webhooks;
 namespace Trading.Silo.Feeds;
 
 /// <summary>Serves feeds. A feed is updated only when it is read or a webhook may need it, so unused feeds cost nothing.</summary>
-internal sealed class FeedService(FeedProjection projection, TenderFeedScanner tenders, TimeProvider clock, SiloOptions silo, IHostApplicationLifetime node) : IFeed
+internal sealed class FeedService(
+    FeedProjection projection,
+    TenderFeedScanner tenders,
+    TimeProvider clock,
+    SiloOptions silo,
+    IHostApplicationLifetime node) : IFeed
 {
     /// <summary>
     /// How often a user's active tenders are rechecked even if they have no new events. Some tasks appear and expire
@@ -68,7 +73,11 @@ internal sealed class FeedService(FeedProjection projection, TenderFeedScanner t
     }
 
     public async Task<ImmutableArray<PartyId>> FollowersOf(TenderId tender, CancellationToken cancellation) =>
-        [.. ((await projection.WaitForIndex(cancellation)).Index.Tender(tender.Value)?.Followers ?? []).Order(StringComparer.Ordinal).Select(party => new PartyId(party))];
+        [
+            .. ((await projection.WaitForIndex(cancellation)).Index.Tender(tender.Value)?.Followers ?? [])
+                .Order(StringComparer.Ordinal)
+                .Select(party => new PartyId(party))
+        ];
 
     /// <summary>Updates a feed to a journal position, and queues the items that may be pushed to the reader's webhooks.</summary>
     /// <returns>A counter that changes whenever items are added to the feed.</returns>
@@ -79,7 +88,9 @@ internal sealed class FeedService(FeedProjection projection, TenderFeedScanner t
         await state.UpdateLock.WaitAsync(cancellation);
         try
         {
-            var checkpoint = state.Place ??= await store.Database.ReadAsync(connection => store.Find<ReaderCheckpoint>(connection, items.Name), cancellation) ?? new ReaderCheckpoint(0, "", []);
+            var checkpoint = state.Place ??= await store.Database.ReadAsync(
+                connection => store.Find<ReaderCheckpoint>(connection, items.Name), cancellation)
+                ?? new ReaderCheckpoint(0, "", []);
             // A concurrent call may already have advanced to a later position.
             snapshot = snapshot.Position < checkpoint.Position ? projection.Now! : snapshot;
             var now = DateTimeOffset.FromUnixTimeMilliseconds(clock.GetUtcNow().ToUnixTimeMilliseconds());
@@ -91,7 +102,8 @@ internal sealed class FeedService(FeedProjection projection, TenderFeedScanner t
                 scans.Add(await tenders.Scan(reader, tender, snapshot.Index, store, now, cancellation));
             }
 
-            var busy = checkpoint.Busy.Except(scans.Select(scan => scan.Tender)).Union(scans.Where(scan => scan.Mark.OpenTasks().Any()).Select(scan => scan.Tender));
+            var busy = checkpoint.Busy.Except(scans.Select(scan => scan.Tender))
+                .Union(scans.Where(scan => scan.Mark.OpenTasks().Any()).Select(scan => scan.Tender));
             var next = new ReaderCheckpoint(snapshot.Position, roles, busy);
             if (scans.FindAll(scan => scan.HasChanged) is { Count: > 0 } changed)
             {

@@ -37,7 +37,9 @@ internal sealed class FeedStore(IDatabases databases, IAtRestKey key) : IDisposa
         "select box from feed_note where name = @name", row => Decrypt<T>(row.Bytes(0)!, name), ("@name", KeyedHash(name)));
 
     public Task Save<T>(DbConnection connection, string name, T note) => connection.RunAsync(
-        "insert into feed_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box", ("@name", KeyedHash(name)), ("@box", Encrypt(note, name)));
+        "insert into feed_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box",
+        ("@name", KeyedHash(name)),
+        ("@box", Encrypt(note, name)));
 
     public byte[] KeyedHash(string name) => key.KeyedHash(Context(name)).ToArray();
 

@@ -28,7 +28,8 @@ internal sealed class ReaderFeedTable(FeedStore store, FeedUser reader)
             var row = new Row(new FeedCursor(number, BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)))).ToString(), item);
             if (await connection.RunAsync(
                 "insert into feed_item (reader, number, known, box) values (@reader, @number, @known, @box) on conflict (known) do nothing",
-                ("@reader", readerHash), ("@number", number), ("@known", store.KeyedHash($"{Name}\nitem\n{item.Item.Id}")), ("@box", store.Encrypt(row, Name))) == 1)
+                ("@reader", readerHash), ("@number", number),
+                ("@known", store.KeyedHash($"{Name}\nitem\n{item.Item.Id}")), ("@box", store.Encrypt(row, Name))) == 1)
             {
                 added.Add(item);
             }
@@ -53,7 +54,9 @@ internal sealed class ReaderFeedTable(FeedStore store, FeedUser reader)
         var following = cursor == default ? rows : rows[1..];
         var page = following.Take(limit).ToList();
         return new FeedPage(
-            [.. page.Where(row => reader.MayRead(row.Item)).Select(row => row.Item.Item)], page is [.., var end] ? end.Cursor : cursor.ToString(), following.Count > limit);
+            [.. page.Where(row => reader.MayRead(row.Item)).Select(row => row.Item.Item)],
+            page is [.., var end] ? end.Cursor : cursor.ToString(),
+            following.Count > limit);
     }
 
     private sealed record Row(string Cursor, AddressedFeedItem Item);

@@ -11,11 +11,15 @@ namespace Trading.Silo.Feeds;
 internal sealed class SubscriberDirectory(FeedProjection projection, IFeedUserResolver readers, IAtRestKey key) : ISubscriberDirectory
 {
     public ImmutableArray<Grains.Feeds.Subscriptions>? Mailed =>
-        projection.Now?.Index.Subscribed.Values.Select(party => party.Subscriptions).Where(own => own.Searches.Any(one => one.Search.ByMail)).ToImmutableArray();
+        projection.Now?.Index.Subscribed.Values.Select(party => party.Subscriptions)
+            .Where(own => own.Searches.Any(one => one.Search.ByMail))
+            .ToImmutableArray();
 
     public void EnsureStarted() => projection.Wake();
 
-    public string NewToken(Actor person, CommandId command) => key.KeyedHash(Encoding.UTF8.GetBytes($"feed token\n{person.Party}\n{person.Certificate}\n{command}")).ToString();
+    public string NewToken(Actor person, CommandId command) =>
+        key.KeyedHash(Encoding.UTF8.GetBytes($"feed token\n{person.Party}\n{person.Certificate}\n{command}"))
+            .ToString();
 
     public async Task<(FeedUser Reader, Grains.Feeds.Subscriptions Subscriptions)?> HolderOf(string token, CancellationToken cancellation)
     {

@@ -18,9 +18,16 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
 
     public static string NameOf(FeedUser reader, string tender) => $"{ReaderFeedTable.NameOf(reader)}\ntender\n{tender}";
 
-    public static string RolesOf(FeedUser reader) => string.Join(' ', reader.Roles.Select(actor => $"{actor.Role}/{actor.Centre}").Order(StringComparer.Ordinal));
+    public static string RolesOf(FeedUser reader) =>
+        string.Join(' ', reader.Roles.Select(actor => $"{actor.Role}/{actor.Centre}").Order(StringComparer.Ordinal));
 
-    public async Task<TenderFeedScanResult> Scan(FeedUser reader, string id, FeedIndex index, FeedStore store, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<TenderFeedScanResult> Scan(
+        FeedUser reader,
+        string id,
+        FeedIndex index,
+        FeedStore store,
+        DateTimeOffset now,
+        CancellationToken cancellation)
     {
         var (tender, party, roles) = (index.Tender(id)!, index.Of(reader.Party), RolesOf(reader));
         var version = tender.Last.Latest(party.Parts.GetValueOrDefault(id)).Version;
@@ -33,16 +40,23 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
             status = status with { Tasks = status.Tasks.RemoveAll(task => task.Role == Role.Bidder) };
         }
 
-        var before = await store.Database.ReadAsync(connection => store.Find<TenderFeedCheckpoint>(connection, NameOf(reader, id)), cancellation) ?? new TenderFeedCheckpoint(roles);
+        var before = await store.Database.ReadAsync(
+            connection => store.Find<TenderFeedCheckpoint>(connection, NameOf(reader, id)), cancellation)
+            ?? new TenderFeedCheckpoint(roles);
         // If the reader's roles have changed, read all events again, because the new roles may be allowed to see more.
         // Duplicate items are dropped.
         var checkpoint = before.Roles == roles ? before : new TenderFeedCheckpoint(roles) { Tasks = before.Tasks };
         var (builder, items) = (new PrivateFeedItemBuilder(reader, new TenderId(id), tender.Name, status), new List<AddressedFeedItem>());
         if ((isFollowed || status.TakesPart) && version > checkpoint.Version)
         {
-            await foreach (var recorded in journal.Read(StreamId.Of(TenderGrain.Kind, id), checkpoint.Version + 1, cancellation).TakeWhile(one => one.Version <= version))
+            await foreach (var recorded in journal.Read(
+                StreamId.Of(TenderGrain.Kind, id), checkpoint.Version + 1, cancellation)
+                .TakeWhile(one => one.Version <= version))
             {
-                if ((PublicFeedItemBuilder.Of(recorded, tender.Name) is { } publicItem ? new AddressedFeedItem(publicItem, null, MayBePushed: false) : builder.Of(recorded)) is { } item && reader.MayRead(item))
+                if ((PublicFeedItemBuilder.Of(recorded, tender.Name) is { } publicItem
+                    ? new AddressedFeedItem(publicItem, null, MayBePushed: false)
+                    : builder.Of(recorded)) is { } item
+                    && reader.MayRead(item))
                 {
                     items.Add(item);
                 }
@@ -53,7 +67,10 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
 
         foreach (var (lot, last) in tender.Ledgers.Where(one => reader.HasRole(Role.Bidder) && one.Value > checkpoint.Ledgers.GetValueOrDefault(one.Key)))
         {
-            var events = await journal.Read(StreamId.Of(ILedgerGrain.Kind, ILedgerGrain.KeyOf(new TenderId(id), new LotId(lot))), cancellation: cancellation).ToListAsync(cancellation);
+            var events = await journal.Read(
+                StreamId.Of(ILedgerGrain.Kind, ILedgerGrain.KeyOf(new TenderId(id), new LotId(lot))),
+                cancellation: cancellation)
+                .ToListAsync(cancellation);
             items.AddRange(builder.Deposits(new LotId(lot), events, checkpoint.Ledgers.GetValueOrDefault(lot)));
             // Record the last ledger version actually read, which may be ahead of the index. A bank statement's events
             // commit together, but the index may have processed only some of them.
@@ -64,7 +81,15 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
         var tasks = builder.Tasks(checkpoint.Tasks, now);
         items.AddRange([.. letters, .. tasks.Items]);
         var hasChanged = items.Count > 0 || !ReferenceEquals(checkpoint, before);
-        return new TenderFeedScanResult(id, checkpoint with { Letters = [.. checkpoint.Letters, .. letters.Select(letter => letter.Item.Id)], Tasks = tasks.Told }, items, hasChanged);
+        return new TenderFeedScanResult(
+            id,
+            checkpoint with
+            {
+                Letters = [.. checkpoint.Letters, .. letters.Select(letter => letter.Item.Id)],
+                Tasks = tasks.Told
+            },
+            items,
+            hasChanged);
     }
 
     /// <summary>Polls the grain until it reaches a version, because its view can briefly lag behind the journal.</summary>

@@ -55,8 +55,10 @@ internal sealed class FrameworkWorkflow : JournalSubscriber
         var agreement = (await _frameworks.Find(id, cancellation))!;
         var (framework, callOff) = (agreement.Framework, agreement.Find(number)!);
         var basis = new ContractBasis(
-            null, null, null, $"{framework.Terms.Name} {framework.Terms.Item(callOff.Item)!.Name}", framework.Pack.OfContracts().Version, callOff.Purchaser, null,
-            callOff.Award!.Supplier, callOff.Amount!.Value, BeijingDay.Of(callOff.SignedAt!.Value), callOff.OrderOf(framework)!.ToDigest(), WinnerPays: false, framework.Begun!.Centre,
+            null, null, null, $"{framework.Terms.Name} {framework.Terms.Item(callOff.Item)!.Name}",
+            framework.Pack.OfContracts().Version, callOff.Purchaser, null,
+            callOff.Award!.Supplier, callOff.Amount!.Value, BeijingDay.Of(callOff.SignedAt!.Value),
+            callOff.OrderOf(framework)!.ToDigest(), WinnerPays: false, framework.Begun!.Centre,
             framework.Id.Value, number);
         using var ticket = _sequencer.IssueTicket(StreamId.Of(ContractGrain.Kind, contract).Value);
         await _grains.GetGrain<IContractGrain>(contract).Send(ticket, CommandId.Create("enter-contract"), Actor.Platform, new EnterContract(basis));

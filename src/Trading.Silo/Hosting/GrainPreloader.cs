@@ -52,7 +52,10 @@ internal sealed partial class GrainPreloader(SqlJournal journal, IGrainFactory g
             }
         }
 
-        await Task.WhenAll(streams.Where(one => one.At >= since).OrderByDescending(one => one.At).Take(MaxGrains).Select(one => Activate(one.Stream))).ConfigureAwait(false);
+        await Task.WhenAll(streams.Where(one => one.At >= since)
+            .OrderByDescending(one => one.At)
+            .Take(MaxGrains)
+            .Select(one => Activate(one.Stream))).ConfigureAwait(false);
     }
 
     private Task Activate(StreamId stream) => stream.KeyOf(AuctionGrain.Kind) is { } auction ? grains.GetGrain<IAuctionGrain>(auction).View()

@@ -109,7 +109,10 @@ internal sealed partial class DocumentIssuer(
                     throw new DocumentRefusedException(IssuingRefusal.SealNotOffered);
                 }
 
-                Verify(new IssuerSeal(seal.Text, seal.Signature, certificate, confirmation.Remark), await composer.Read(plan, document, entry, cancellation), confirmation);
+                Verify(
+                    new IssuerSeal(seal.Text, seal.Signature, certificate, confirmation.Remark),
+                    await composer.Read(plan, document, entry, cancellation),
+                    confirmation);
                 var stored = new StoredSeal(confirmation.Place, seal.Text, Convert.ToBase64String(seal.Signature), certificate.ToPem(), confirmation.Remark);
                 await WithDocumentLock(document, () => store.Record(plan.Stream, new SealDocument(document.Key, stored)), cancellation);
             }

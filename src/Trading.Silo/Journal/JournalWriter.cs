@@ -48,7 +48,10 @@ internal sealed class JournalWriter : IDisposable
         }
 
         // A queued entry can commit at any moment, so it can no longer be cancelled.
-        return new ValueTask<bool>(!cancellation.IsCancellationRequested && _queue.Writer.TryWrite(prepared) ? prepared.Result : EnqueueAndWait(prepared, cancellation));
+        return new ValueTask<bool>(
+            !cancellation.IsCancellationRequested && _queue.Writer.TryWrite(prepared)
+                ? prepared.Result
+                : EnqueueAndWait(prepared, cancellation));
     }
 
     /// <summary>Writes what is queued, then stops.</summary>

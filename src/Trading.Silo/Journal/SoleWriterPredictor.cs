@@ -34,7 +34,8 @@ internal sealed class SoleWriterPredictor
     /// <summary>The position at which the journal ended when this node finished its last transaction.</summary>
     public long Position { get; private set; } = -1;
 
-    public bool CanUseCachedHeads(IEnumerable<StreamId> streams) => _streak >= Streak && Stopwatch.GetElapsedTime(_wroteAt) < MaxIdleTime && streams.All(_verifiedStreams.Contains);
+    public bool CanUseCachedHeads(IEnumerable<StreamId> streams) =>
+        _streak >= Streak && Stopwatch.GetElapsedTime(_wroteAt) < MaxIdleTime && streams.All(_verifiedStreams.Contains);
 
     /// <summary>
     /// Records that the writer has read the journal's last position and these streams' heads while holding the database

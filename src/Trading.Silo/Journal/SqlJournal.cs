@@ -219,7 +219,9 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
         [
             .. (await _database.ReadAsync(
                 connection => connection.ReadRowsAsync(
-                    $"select {JournalSchema.Columns} from event where stream = @stream and begins_opening = 1 order by position", _cipher.Read, ("@stream", stream.Value)),
+                    $"select {JournalSchema.Columns} from event where stream = @stream and begins_opening = 1 order by position",
+                    _cipher.Read,
+                    ("@stream", stream.Value)),
                 cancellation).ConfigureAwait(false)).Select(OpeningDisclosure.Of),
         ];
 
@@ -251,7 +253,8 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// Returns the events of one type in a time range, in time order, without decrypting any other event. The end of
     /// the range, <paramref name="until"/>, is exclusive.
     /// </summary>
-    internal async IAsyncEnumerable<RecordedEvent> OfType(string type, DateTimeOffset from, DateTimeOffset until, [EnumeratorCancellation] CancellationToken cancellation)
+    internal async IAsyncEnumerable<RecordedEvent> OfType(
+        string type, DateTimeOffset from, DateTimeOffset until, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var last = (At: from.ToUnixTimeMilliseconds(), Position: 0L);
         while (true)
@@ -265,7 +268,8 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
                      order by recorded_at, position limit @count
                      """,
                     _cipher.Read,
-                    ("@at", after.At), ("@until", until.ToUnixTimeMilliseconds()), ("@position", after.Position), ("@type", type), ("@count", _options.PageSize)),
+                    ("@at", after.At), ("@until", until.ToUnixTimeMilliseconds()), ("@position", after.Position),
+                    ("@type", type), ("@count", _options.PageSize)),
                 cancellation).ConfigureAwait(false);
             foreach (var @event in page)
             {

@@ -4,7 +4,10 @@ using Trading.Silo.Notifications.Sending;
 
 namespace Trading.Silo.Notifications;
 
-/// <summary>Settings for message channels (docs/concepts/notifications/messages.md). Messages for an unconfigured channel stay in the built-in outbox.</summary>
+/// <summary>
+/// Settings for message channels (docs/concepts/notifications/messages.md). Messages for an unconfigured channel
+/// stay in the built-in outbox.
+/// </summary>
 public sealed record MessageOptions
 {
     public const string Section = "Messages";

@@ -12,10 +12,15 @@ internal sealed class MessageQueue(MessageStore store, MessageOptions options, T
 
     /// <summary>Queues notifications to individuals in one transaction.</summary>
     /// <param name="only">Limits delivery to one channel; null uses all that each recipient has chosen.</param>
-    public async Task Enqueue(IEnumerable<(UserContactSettings Person, Notification News)> notifications, CancellationToken cancellation, MessageChannel? only = null)
+    public async Task Enqueue(
+        IEnumerable<(UserContactSettings Person, Notification News)> notifications,
+        CancellationToken cancellation,
+        MessageChannel? only = null)
     {
         var now = clock.GetUtcNow();
-        var messages = notifications.SelectMany(one => CreateMessages(one.Person, one.News, now)).Where(message => only is null || message.Delivery.Channel == only).ToList();
+        var messages = notifications.SelectMany(one => CreateMessages(one.Person, one.News, now))
+            .Where(message => only is null || message.Delivery.Channel == only)
+            .ToList();
         // Callers submit the same notifications repeatedly, so check first and usually avoid a write.
         if (messages.Count > 0 && await store.Database.ReadAsync(FindNew, cancellation) is { Count: > 0 } news)
         {
@@ -70,9 +75,12 @@ internal sealed class MessageQueue(MessageStore store, MessageOptions options, T
         let until = news.Until < now + MessageLimits.TriedFor ? news.Until!.Value : now + MessageLimits.TriedFor
         let at = person.Choice.SendAt(now, news.Template.IsUrgent, until)
         let delivery = new MessageDelivery(
-            store.IdOf(person.Person!, channel, news.Key), channel, news.Template.Topic, news.Template.Name, person.Choice.IsEnglish, rendered.Subject, rendered.Text, news.Link, now)
+            store.IdOf(person.Person!, channel, news.Key), channel, news.Template.Topic, news.Template.Name,
+            person.Choice.IsEnglish, rendered.Subject, rendered.Text, news.Link, now)
         {
             State = at > now ? MessageState.Held : MessageState.Queued, At = at, Part = news.Part,
         }
-        select new StoredMessage(person.Person!, delivery, news.Template.IsUrgent, until, news.Values) { Role = news.Role, Matter = news.Matter, Command = news.Command };
+        select new StoredMessage(
+            person.Person!, delivery, news.Template.IsUrgent, until,
+            news.Values) { Role = news.Role, Matter = news.Matter, Command = news.Command };
 }

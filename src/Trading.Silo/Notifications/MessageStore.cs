@@ -70,10 +70,13 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
             row => Decrypt<T>(row.Bytes(0)!, name), ("@name", KeyedHash(name)));
 
     public Task Save<T>(DbConnection connection, string name, T note) => connection.RunAsync(
-        "insert into message_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box", ("@name", KeyedHash(name)), ("@box", Encrypt(note, name)));
+        "insert into message_note (name, box) values (@name, @box) on conflict (name) do update set box = excluded.box",
+        ("@name", KeyedHash(name)),
+        ("@box", Encrypt(note, name)));
 
     /// <summary>Derives a message id that is unpredictable but stays the same if the store is rebuilt.</summary>
-    public string IdOf(Recipient person, MessageChannel channel, string notificationKey) => Convert.ToHexStringLower(KeyedHash($"id\n{NameOf(person)}\n{channel}\n{notificationKey}"), 0, 16);
+    public string IdOf(Recipient person, MessageChannel channel, string notificationKey) =>
+        Convert.ToHexStringLower(KeyedHash($"id\n{NameOf(person)}\n{channel}\n{notificationKey}"), 0, 16);
 
     public static async Task<bool> Has(DbConnection connection, string id) =>
         await connection.ReadNumberAsync(
@@ -94,14 +97,17 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
                 ("@number", number + 1), ("@id", Convert.FromHexString(delivery.Id)), ("@person", KeyedHash(NameOf(message.To))),
                 ("@matter", delivery.Topic == MessageTopic.Code ? KeyedHash($"code\n{message.Matter}") : MatterOf(message.To.Party, message.Matter)),
                 ("@task", TaskOf(message.To, message.Matter, message.Command)), ("@lane", LaneOf(delivery.Channel, message.IsUrgent)),
-                ("@due", delivery.At.ToUnixTimeMilliseconds()), ("@queued", delivery.QueuedAt.ToUnixTimeMilliseconds()), ("@box", Encrypt(message, delivery.Id)));
+                ("@due", delivery.At.ToUnixTimeMilliseconds()), ("@queued", delivery.QueuedAt.ToUnixTimeMilliseconds()),
+                ("@box", Encrypt(message, delivery.Id)));
         }
     }
 
     /// <summary>Saves a message's delivery state.</summary>
     public Task Save(DbConnection connection, StoredMessage message) => connection.RunAsync(
         $"update message set due = {(message.Delivery.State <= MessageState.Retrying ? "@due" : "null")}, box = @box where id = @id",
-        ("@due", message.Delivery.At.ToUnixTimeMilliseconds()), ("@box", Encrypt(message, message.Delivery.Id)), ("@id", Convert.FromHexString(message.Delivery.Id)));
+        ("@due", message.Delivery.At.ToUnixTimeMilliseconds()),
+        ("@box", Encrypt(message, message.Delivery.Id)),
+        ("@id", Convert.FromHexString(message.Delivery.Id)));
 
     /// <summary>Returns a queue's earliest pending messages, whether or not they are due.</summary>
     public Task<List<StoredMessage>> Next(DbConnection connection, int lane, int count) => connection.ReadRowsAsync(
@@ -123,7 +129,9 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     public string AddressHashOf(string address) => Convert.ToHexStringLower(KeyedHash($"address\n{address.ToLowerInvariant()}"));
 
     public Task<long> CountCodesSentTo(DbConnection connection, string address, DateTimeOffset after) => connection.ReadNumberAsync(
-        "select count(*) from message where matter = @matter and queued > @after", ("@matter", KeyedHash($"code\n{AddressHashOf(address)}")), ("@after", after.ToUnixTimeMilliseconds()));
+        "select count(*) from message where matter = @matter and queued > @after",
+        ("@matter", KeyedHash($"code\n{AddressHashOf(address)}")),
+        ("@after", after.ToUnixTimeMilliseconds()));
 
     public async Task<bool> HasBatch(DbConnection connection, string notificationKey) => await connection.ReadNumberAsync(
         "select 1 from message_batch where id = @id", ("@id", KeyedHash($"batch\n{notificationKey}"))) == 1;
@@ -133,7 +141,8 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
     public async Task<bool> Add(
         DbConnection connection, string notificationKey, string matter, MessageBatch batch) => await connection.RunAsync(
         "insert into message_batch (id, matter, queued, box) values (@id, @matter, @queued, @box) on conflict (id) do nothing",
-        ("@id", KeyedHash($"batch\n{notificationKey}")), ("@matter", KeyedHash($"batches\n{matter}")), ("@queued", batch.QueuedAt.ToUnixTimeMilliseconds()), ("@box", Encrypt(batch, matter))) == 1;
+        ("@id", KeyedHash($"batch\n{notificationKey}")), ("@matter", KeyedHash($"batches\n{matter}")),
+        ("@queued", batch.QueuedAt.ToUnixTimeMilliseconds()), ("@box", Encrypt(batch, matter))) == 1;
 
     public async Task<ImmutableArray<MessageBatch>> Batches(DbConnection connection, string matter) =>
     [
@@ -177,7 +186,12 @@ internal sealed class MessageStore(IDatabases databases, IAtRestKey key) : IDisp
 
 /// <summary>A stored message with its recipient and delivery state.</summary>
 /// <param name="Until">The time at which the message expires.</param>
-internal sealed record StoredMessage(Recipient To, MessageDelivery Delivery, bool IsUrgent, DateTimeOffset Until, ImmutableSortedDictionary<string, string> Values)
+internal sealed record StoredMessage(
+    Recipient To,
+    MessageDelivery Delivery,
+    bool IsUrgent,
+    DateTimeOffset Until,
+    ImmutableSortedDictionary<string, string> Values)
 {
     /// <inheritdoc cref="Notification.Role"/>
     public Role? Role { get; init; }

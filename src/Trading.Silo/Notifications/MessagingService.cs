@@ -88,7 +88,13 @@ internal sealed class MessagingService(
 
         var template = new MessageTemplate("requested", MessageTopic.Requested, IsUrgent: false, subject, text);
         var now = clock.GetUtcNow();
-        await queue.Enqueue([(contacts, new Notification($"requested\n{key}", template, link, now) { Until = now + MessageLimits.TriedFor })], cancellation, only: MessageChannel.Email);
+        await queue.Enqueue(
+            [
+                (contacts,
+                    new Notification($"requested\n{key}", template, link, now) { Until = now + MessageLimits.TriedFor })
+            ],
+            cancellation,
+            only: MessageChannel.Email);
         return true;
     }
 
@@ -106,6 +112,8 @@ internal sealed class MessagingService(
     /// recomputed, so it is stored only in the message that delivers it.
     /// </summary>
     private string CodeOf(UserContactSettings contacts, ContactAddress address) =>
-        (BinaryPrimitives.ReadUInt64BigEndian(key.KeyedHash(Encoding.UTF8.GetBytes($"address code\n{contacts.Key}\n{address.Number}\n{address.Address}")).AsSpan()) % 1_000_000)
+        (BinaryPrimitives.ReadUInt64BigEndian(key.KeyedHash(
+            Encoding.UTF8.GetBytes($"address code\n{contacts.Key}\n{address.Number}\n{address.Address}"))
+            .AsSpan()) % 1_000_000)
         .ToString("D6", CultureInfo.InvariantCulture);
 }

@@ -20,8 +20,15 @@ public sealed class PersonNameIndex(ProjectionRunner views) : IPersonNameIndex, 
     public ImmutableArray<NamedCode> Find(string words, int count)
     {
         (string Name, object? Value)[] parameters = Digest.TryParse(words, out var key) ? [("$key", key.ToArray())]
-            : [.. words.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Take(PartyQuery.MaximumWords).Select((word, i) => ($"$word{i}", (object?)word))];
-        var conditions = parameters.Select(one => one.Name == "$key" ? "c.certificate = $key" : $"instr(lower(c.name || ' ' || p.name), lower({one.Name})) > 0");
+            : [
+                .. words.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+                    .Take(PartyQuery.MaximumWords)
+                    .Select((word, i) => ($"$word{i}", (object?)word))
+            ];
+        var conditions = parameters.Select(one =>
+            one.Name == "$key"
+                ? "c.certificate = $key"
+                : $"instr(lower(c.name || ' ' || p.name), lower({one.Name})) > 0");
         return parameters.Length == 0 ? [] : views.Read(connection => connection.ReadRows(
             $"""
             select c.certificate, c.name, p.name from party_certificate c join party p on p.party = c.party

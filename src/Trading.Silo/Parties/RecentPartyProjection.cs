@@ -18,7 +18,12 @@ public sealed class RecentPartyProjection : VisibleEventProjection, IRecentParty
         (_clock, _changes) = (clock, Table<RecentPartyChange>("changes", order: one => one.At.UtcTicks));
 
     /// <summary>The last change of each party, newest first.</summary>
-    public RecentPartyChange[] All => [.. _changes.Scan().TakeWhile(one => _clock.GetUtcNow() - one.At < RecentPartyChange.Retention).DistinctBy(one => one.Party)];
+    public RecentPartyChange[] All =>
+    [
+        .. _changes.Scan()
+            .TakeWhile(one => _clock.GetUtcNow() - one.At < RecentPartyChange.Retention)
+            .DistinctBy(one => one.Party)
+    ];
 
     /// <summary>
     /// Removes parties from the list of recent changes. Call it after checking that none of their people is waiting to

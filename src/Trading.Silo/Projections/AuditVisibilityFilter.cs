@@ -111,7 +111,9 @@ internal sealed class AuditVisibilityFilter(SqlJournal journal) : IEventVisibili
             && TextOf(@event, "lot") is { } lot)
         {
             yield return new VisibleJournalItem.Opened(new StreamId($"{@event.Stream}{LotSeparator}{lot}"), @event.Position);
-            yield return new VisibleJournalItem.Opened(JournalAccessHistory.CommitteeStreamOf(@event.Stream.Value[TenderPrefix.Length..], lot), @event.Position);
+            yield return new VisibleJournalItem.Opened(
+                JournalAccessHistory.CommitteeStreamOf(@event.Stream.Value[TenderPrefix.Length..], lot),
+                @event.Position);
         }
     }
 
@@ -151,7 +153,10 @@ internal sealed class AuditVisibilityFilter(SqlJournal journal) : IEventVisibili
             RefusedCommandEvent.ActRefused e when CommitteeCommands.Contains(e.CommandType) => WithheldUntil.Ever,
             RefusedCommandEvent.ActRefused e => e.Role == Role.Bidder ? WithheldUntil.Opening : WithheldUntil.Nothing,
             RefusedCommandEvent.ActsRefused e when e.Counts.Any(count => count.Role == Role.Expert) => WithheldUntil.Ever,
-            RefusedCommandEvent.ActsRefused e => e.Counts.Any(count => count.Role is Role.Bidder or Role.Public) ? WithheldUntil.Opening : WithheldUntil.Nothing,
+            RefusedCommandEvent.ActsRefused e =>
+                e.Counts.Any(count => count.Role is Role.Bidder or Role.Public)
+                    ? WithheldUntil.Opening
+                    : WithheldUntil.Nothing,
             _ => WithheldUntil.Ever,
         };
     }

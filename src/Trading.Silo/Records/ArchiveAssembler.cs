@@ -22,7 +22,8 @@ namespace Trading.Silo.Records;
 /// the same checkpoint.
 /// </summary>
 public sealed class ArchiveAssembler(
-    IJournal journal, IPublicLog log, IDocumentStore documents, IGrainFactory grains, ILawProvider law, ILogTimestamps timestamps, ICertificateRevocations revocations,
+    IJournal journal, IPublicLog log, IDocumentStore documents, IGrainFactory grains, ILawProvider law,
+    ILogTimestamps timestamps, ICertificateRevocations revocations,
     ArchiveOptions options, ArchiveStore store,
     IDocumentIssuer issuer)
 {
@@ -52,12 +53,27 @@ public sealed class ArchiveAssembler(
         archive.AddRulings(rulings, all[^rulings.Length..]);
         archive.AddTimestamps(await CollectTimestamps(events, proofs, Checkpoint.Parse(note.Text), cancellation));
         var people = await CollectCertificates(actors);
-        archive.AddCertificates([options.CentreCertificate, options.LogCertificate, .. options.Former, .. contents.Certificates, .. people.Certificates], options.Issuers);
+        archive.AddCertificates(
+            [
+                options.CentreCertificate, options.LogCertificate, .. options.Former, .. contents.Certificates,
+                .. people.Certificates
+            ],
+            options.Issuers);
         archive.AddCodeRules(options.CodeRules);
         archive.AddKeySuccessions(people.Successions);
         archive.AddRevocations(await CollectCrls(people.Certificates, events[^1].RecordedAt, cancellation));
-        archive.AddCalendars(events.Where(one => restricted || one.Visibility != Visibility.Restricted).Select(LawNote.Of).OfType<LawNote>(), law.CalendarJsonOf);
-        await AddFiles(archive, contents with { Files = contents.Files.Concat(await CollectIssuedDocuments(contents, restricted, cancellation)) }, cancellation);
+        archive.AddCalendars(
+            events.Where(one => restricted || one.Visibility != Visibility.Restricted)
+                .Select(LawNote.Of)
+                .OfType<LawNote>(),
+            law.CalendarJsonOf);
+        await AddFiles(
+            archive,
+            contents with
+            {
+                Files = contents.Files.Concat(await CollectIssuedDocuments(contents, restricted, cancellation))
+            },
+            cancellation);
         archive.Finish(EventHashChain.DigestOf(events[^1]), options.Centre);
     }
 
@@ -136,7 +152,10 @@ public sealed class ArchiveAssembler(
         // origin name, to which older timestamps do not apply.
         var kept = (await timestamps.All()).Where(one => one.Size <= checkpoint.Size && one.Stamp.Read().Origin == checkpoint.Origin).ToArray();
         var found = new List<ArchivedTimestamp>();
-        foreach (var (from, stamp) in ArchivedTimestamp.Choose(kept, [.. events.Zip(proofs, (e, proof) => (e.Version, e.RecordedAt, proof.Index))], one => (one.Size, one.At)))
+        foreach (var (from, stamp) in ArchivedTimestamp.Choose(
+            kept,
+            [.. events.Zip(proofs, (e, proof) => (e.Version, e.RecordedAt, proof.Index))],
+            one => (one.Size, one.At)))
         {
             if (await log.Consistency(stamp.Size, checkpoint.Size, cancellation) is { } proof)
             {

@@ -24,9 +24,13 @@ public sealed class ArchiveStore(SiloOptions options, IDatabases databases, IAtR
 
     private readonly string _folder = FolderOf(options.Data);
 
-    private readonly Lazy<(Database Names, IFileStorage Files, DocumentIndex Index)?> _shared = new(() => options.Database is null || options.Documents.Place.Length == 0
-        ? null
-        : (databases.Open(Store, Migrations), DocumentStorageLocation.Find(options.Documents, options.Data, databases, key), new DocumentIndex(databases, key)),
+    private readonly Lazy<(Database Names, IFileStorage Files, DocumentIndex Index)?> _shared = new(
+        () => options.Database is null || options.Documents.Place.Length == 0
+            ? null
+            : (
+                databases.Open(Store, Migrations),
+                DocumentStorageLocation.Find(options.Documents, options.Data, databases, key),
+                new DocumentIndex(databases, key)),
         LazyThreadSafetyMode.PublicationOnly);
 
     /// <summary>Returns a data directory's archive folder.</summary>

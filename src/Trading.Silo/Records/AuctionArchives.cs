@@ -18,8 +18,13 @@ public sealed class AuctionArchives(IJournal journal, ArchiveAssembler assembler
     : StreamArchives(AuctionGrain.Kind, "auctions", assembler, options), IAuctionArchives
 {
     private static readonly HashSet<string> TriggerEventTypes =
-        [.. new[] { typeof(AssetSold), typeof(AssetUnsold), typeof(AuctionTerminated), typeof(LetterSigned), typeof(DefaultRecorded), typeof(ForfeitureDecided) }
-            .Select(GrainJson.NameOf)];
+        [
+            .. new[]
+            {
+                typeof(AssetSold), typeof(AssetUnsold), typeof(AuctionTerminated), typeof(LetterSigned),
+                typeof(DefaultRecorded), typeof(ForfeitureDecided)
+            }
+                .Select(GrainJson.NameOf)];
 
     private static readonly string Countersigned = GrainJson.NameOf(typeof(EndCountersigned));
 
@@ -62,7 +67,8 @@ public sealed class AuctionArchives(IJournal journal, ArchiveAssembler assembler
                 .. events.Exists(recorded => recorded.Private is not null)
                     ? [new ArchiveContentFile(ArchivePaths.PrivateParts, default, PrivateEventDataFile.Write(events))]
                     : Array.Empty<ArchiveContentFile>(),
-                .. auction.Sealed.Opened?.Prices.Select(price => new ArchiveContentFile(ArchivePaths.Price(price.Number), auction.Sealed.All[price.Number].File)) ?? [],
+                .. auction.Sealed.Opened?.Prices.Select(price => new ArchiveContentFile(
+                    ArchivePaths.Price(price.Number), auction.Sealed.All[price.Number].File)) ?? [],
                 .. decoded.OfType<AuctionAnnounced>().SelectMany(e => e.Terms.Asset.Files)
                     .Select(file => new ArchiveContentFile(ArchivePaths.Document(file.Digest), file.Digest)),
             ])

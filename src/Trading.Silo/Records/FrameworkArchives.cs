@@ -34,6 +34,7 @@ public sealed class FrameworkArchives(IJournal journal, ArchiveAssembler assembl
         var text = ((FrameworkBegun)decoded[0]).Terms.Document;
         return new ArchiveContents(
             new RecordHead(RecordSubject.Framework, key), events[..shown], decoded[..shown].Select(e => e.By),
-            decoded[..shown].OfType<EntrantAdmitted>().Select(e => Certificate.FromPem(e.Asked.Signed.Certificate)), [new ArchiveContentFile(ArchivePaths.Document(text), text)]);
+            decoded[..shown].OfType<EntrantAdmitted>().Select(e => Certificate.FromPem(e.Asked.Signed.Certificate)),
+            [new ArchiveContentFile(ArchivePaths.Document(text), text)]);
     }
 }

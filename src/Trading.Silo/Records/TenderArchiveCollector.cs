@@ -18,7 +18,12 @@ internal static class TenderArchiveCollector
 
     /// <summary>Returns the contents of the public or restricted archive.</summary>
     /// <param name="complaints">The tender's complaints that have a published ruling.</param>
-    public static async Task<ArchiveContents> Of(IJournal journal, TenderId tender, IEnumerable<StreamId> complaints, bool restricted, CancellationToken cancellation)
+    public static async Task<ArchiveContents> Of(
+        IJournal journal,
+        TenderId tender,
+        IEnumerable<StreamId> complaints,
+        bool restricted,
+        CancellationToken cancellation)
     {
         var events = await Events(journal, tender, cancellation);
         var rulings = new List<(RecordedEvent Event, ComplaintEvent Said)>();
@@ -71,7 +76,12 @@ internal static class TenderArchiveCollector
             yield return new ArchiveContentFile(ArchivePaths.Document(file.Sm3), file.Sm3);
         }
 
-        foreach (var page in decoded.OfType<CreditLookedUp>().Where(_ => restricted).SelectMany(lookup => lookup.Answers).Select(answer => answer.Page).OfType<Digest>().Distinct())
+        foreach (var page in decoded.OfType<CreditLookedUp>()
+            .Where(_ => restricted)
+            .SelectMany(lookup => lookup.Answers)
+            .Select(answer => answer.Page)
+            .OfType<Digest>()
+            .Distinct())
         {
             yield return new ArchiveContentFile(ArchivePaths.Document(page), page);
         }
@@ -85,7 +95,10 @@ internal static class TenderArchiveCollector
         {
             foreach (var (verdict, bid) in lot.Tried())
             {
-                foreach (var part in bid.Parts.Where(p => restricted || (p.Part == DecryptionFailureAttribution.PublicPart && ProcurementMethodDefinition.Of(tender).HasPublicOpening)))
+                foreach (var part in bid.Parts.Where(p =>
+                    restricted
+                    || (p.Part == DecryptionFailureAttribution.PublicPart
+                        && ProcurementMethodDefinition.Of(tender).HasPublicOpening)))
                 {
                     yield return new ArchiveContentFile(ArchivePaths.Sealed(lot.Id.Value, verdict.Bidder.Value, part.Part), part.File);
                     if (verdict.IsOpened && verdict.Parts.FirstOrDefault(p => p.Part == part.Part)?.ContentSm3 is { } content)

@@ -40,7 +40,10 @@ internal static class CrlFolder
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new IOException(
-                address == FolderAddress ? "Revocations:Folder is missing or has no .crl, .pem or .der file" : "the file cannot be read; check its permissions", e);
+                address == FolderAddress
+                    ? "Revocations:Folder is missing or has no .crl, .pem or .der file"
+                    : "the file cannot be read; check its permissions",
+                e);
         }
     }
 }

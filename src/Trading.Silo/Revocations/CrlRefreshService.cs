@@ -35,7 +35,8 @@ public sealed partial class CrlRefreshService(
     /// <summary>
     /// The error recorded when certificates refer to a partial CRL that is not in the configured list of CRLs.
     /// </summary>
-    private const string UnconfiguredPartitionCause = "certificates name this part of their CA's list, and Revocations:Lists does not: add it, or whoever is revoked there still counts here";
+    private const string UnconfiguredPartitionCause =
+        "certificates name this part of their CA's list, and Revocations:Lists does not: add it, or whoever is revoked there still counts here";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
 
@@ -165,14 +166,20 @@ public sealed partial class CrlRefreshService(
             {
                 await documents.Put(DocumentClass.Public, PartyId.Platform, new MemoryStream(list.Der.ToArray()), cancellation);
                 var refusal = await Send(new TakeRevocationList(
-                    address.AbsoluteUri, digest, signer.Id, list.Issuer, list.Number?.ToString(CultureInfo.InvariantCulture), list.ThisUpdate, list.NextUpdate, list.Count, points));
+                    address.AbsoluteUri, digest, signer.Id, list.Issuer,
+                    list.Number?.ToString(CultureInfo.InvariantCulture), list.ThisUpdate, list.NextUpdate, list.Count,
+                    points));
                 if (refusal is not null)
                 {
                     return refusal.English;
                 }
             }
 
-            return isLate ? string.Create(CultureInfo.InvariantCulture, $"the CA's next list is late: it was to come by {list.NextUpdate:yyyy-MM-dd HH:mm} UTC") : null;
+            return isLate
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"the CA's next list is late: it was to come by {list.NextUpdate:yyyy-MM-dd HH:mm} UTC")
+                : null;
         }
         catch (Exception e) when (e is HttpRequestException or IOException or FormatException or TaskCanceledException && !cancellation.IsCancellationRequested)
         {
@@ -231,7 +238,11 @@ public sealed partial class CrlRefreshService(
     private async Task<Refusal?> Send(RevocationCommand command)
     {
         using var ticket = sequencer.IssueTicket(StreamId.Of(IRevocationGrain.Kind, IRevocationGrain.Key).Value);
-        return (await Grain.Send(ticket, CommandId.Create(Digest.OfUtf8($"{command} {ticket.ReceivedAt:O}").ToString()[..32]), Actor.Platform, command)).Refusal;
+        return (await Grain.Send(
+            ticket,
+            CommandId.Create(Digest.OfUtf8($"{command} {ticket.ReceivedAt:O}").ToString()[..32]),
+            Actor.Platform,
+            command)).Refusal;
     }
 
     /// <summary>

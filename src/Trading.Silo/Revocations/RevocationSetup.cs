@@ -24,7 +24,8 @@ public static class RevocationSetup
         services.AddOutboundClient(CrlRefreshService.Client).WithTimeout<SiloOptions>(silo => silo.Revocations.Patience);
         services.AddSingleton(provider => new CrlRefreshService(
             provider.GetRequiredService<IGrainFactory>(), provider.GetRequiredService<IDocumentStore>(), provider.GetRequiredService<ICommandSequencer>(),
-            provider.GetRequiredService<IRevocationSources>(), provider.GetRequiredService<SiloOptions>().Revocations, provider.GetRequiredService<TimeProvider>(),
+            provider.GetRequiredService<IRevocationSources>(), provider.GetRequiredService<SiloOptions>().Revocations,
+            provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<JobScheduler>(), provider.GetRequiredService<IHttpClientFactory>(),
             provider.GetRequiredService<IConsistentQuery<RegisteredCrlPoints>>(), provider.GetRequiredService<ILogger<CrlRefreshService>>()));
         services.AddSingleton<ICertificateRevocations>(provider => provider.GetRequiredService<CrlRefreshService>());

@@ -10,7 +10,8 @@ internal static class StoredCrlReader
     /// <exception cref="InvalidDataException">The CRL is missing from the document store.</exception>
     public static async Task<byte[]> Read(IDocumentStore documents, TakenList taken, CancellationToken cancellation = default)
     {
-        await using var file = await documents.Open(taken.List, cancellation) ?? throw new InvalidDataException($"The revocation list {taken.List} is not in the store.");
+        await using var file = await documents.Open(taken.List, cancellation)
+            ?? throw new InvalidDataException($"The revocation list {taken.List} is not in the store.");
         using var bytes = new MemoryStream();
         await file.CopyToAsync(bytes, cancellation);
         return bytes.ToArray();

@@ -144,7 +144,8 @@ public sealed class PostgresDatabases : IDatabases
             var settings = new NpgsqlConnectionStringBuilder(connection);
             if (string.IsNullOrEmpty(settings.Host) || string.IsNullOrEmpty(settings.Database))
             {
-                throw new UnusableDatabaseException("The database connection string must name Host and Database, such as Host=/run/postgresql;Database=trading.");
+                throw new UnusableDatabaseException(
+                    "The database connection string must name Host and Database, such as Host=/run/postgresql;Database=trading.");
             }
 
             // Pooled sessions need no reset, because later settings are transaction-local. The timeouts make the server
@@ -168,7 +169,9 @@ public sealed class PostgresDatabases : IDatabases
         catch (Exception e) when (e is ArgumentException or FormatException)
         {
             // Omit the inner exception, whose message may contain the password.
-            throw new UnusableDatabaseException("The database connection string cannot be read: expected a value such as Host=/run/postgresql;Database=trading.", null);
+            throw new UnusableDatabaseException(
+                "The database connection string cannot be read: expected a value such as Host=/run/postgresql;Database=trading.",
+                null);
         }
     }
 

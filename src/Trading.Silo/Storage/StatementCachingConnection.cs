@@ -10,7 +10,8 @@ namespace Trading.Silo.Storage;
 /// </summary>
 /// <param name="connectionString">The connection string, with pooling disabled.</param>
 /// <param name="returnToPool">Returns the connection to the pool; false if the pool rejects it.</param>
-internal sealed class StatementCachingConnection(string connectionString, Func<StatementCachingConnection, bool> returnToPool) : SqliteConnection(connectionString)
+internal sealed class StatementCachingConnection(
+    string connectionString, Func<StatementCachingConnection, bool> returnToPool) : SqliteConnection(connectionString)
 {
     private const int MaxStatements = 128;
 

@@ -39,7 +39,11 @@ internal static class StorageCompletenessCheck
         // When documents are stored outside the data directory, there are no local files to count, so history.db serves
         // as evidence that the directory has been used.
         var hasHistory = documentLocation.Length > 0 && File.Exists(Path.Combine(data, "history.db"));
-        if (!hasJournal && (files > 0 || hasHistory || databases.Exists(SqlPublicLog.Store) || File.Exists(Path.Combine(data, $"{SqlJournal.Store}.db{SqliteToPostgresMigration.Moved}"))))
+        if (!hasJournal
+            && (files > 0
+                || hasHistory
+                || databases.Exists(SqlPublicLog.Store)
+                || File.Exists(Path.Combine(data, $"{SqlJournal.Store}.db{SqliteToPostgresMigration.Moved}"))))
         {
             throw Missing("journal");
         }

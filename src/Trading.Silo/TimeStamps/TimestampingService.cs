@@ -74,7 +74,8 @@ internal sealed class TimestampingService(
             await TimestampCheckpoint(long.MaxValue, cancellation);
         }
 
-        foreach (var old in state.Stamps.Values.Where(one => one.Ends - now <= RenewalLeadTime && now <= one.Ends && one.Stamp.Tokens.Length < LogStamp.TokenLimit))
+        foreach (var old in state.Stamps.Values.Where(one =>
+            one.Ends - now <= RenewalLeadTime && now <= one.Ends && one.Stamp.Tokens.Length < LogStamp.TokenLimit))
         {
             if (await client.RequestTimestamp(StampAlgorithm.Sha384, old.Stamp.Evidence(), cancellation) is { } token)
             {
@@ -101,7 +102,9 @@ internal sealed class TimestampingService(
             var (moment, last) = (time.GetUtcNow(), await Runtime.Journal.LastPositionAsync(cancellation));
             await log.WaitUntilPublished(last, cancellation);
             var note = (await log.Checkpoint(cancellation)).ToString();
-            if ((await client.Grain.View()).Last?.Stamp.Checkpoint != note && await client.RequestTimestamp(client.Algorithm, Encoding.UTF8.GetBytes(note), cancellation) is { } token
+            if ((await client.Grain.View()).Last?.Stamp.Checkpoint != note
+                && await client.RequestTimestamp(client.Algorithm, Encoding.UTF8.GetBytes(note), cancellation)
+                    is { } token
                 && time.GetUtcNow() - moment < MaxTimestampDelay)
             {
                 await client.Send($"stamp-{Digest.OfUtf8(note).ToString()[..32]}", new KeepStamp(note, token, authorities.Certificates));

@@ -47,7 +47,9 @@ internal sealed class AgencyModel(
     /// Returns the agency's orders that await a score from the given role, newest first. The role is the centre's
     /// attestation office or the supervisor. An order is included only after the project owner has rated it.
     /// </summary>
-    public IEnumerable<AgencyOrder> OrdersToScore(Role office) => Member.Orders.Where(order => order.Rating is not null && order.ScoreOf(office) is null && IsScored(order.Service)).Reverse();
+    public IEnumerable<AgencyOrder> OrdersToScore(Role office) =>
+        Member.Orders.Where(order =>
+            order.Rating is not null && order.ScoreOf(office) is null && IsScored(order.Service)).Reverse();
 
     private bool IsScored(string service) => AgencyMarketRulePack.Current.FindService(service)?.ScoringBanArticle(Now) is null;
 

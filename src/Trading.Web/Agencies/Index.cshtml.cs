@@ -50,7 +50,8 @@ internal sealed class AgenciesModel(IGrainFactory grains, ISelectionIndex select
 
     public string PageAddress(int page) => "/agencies" + QueryString.Create(new Dictionary<string, string?>
     {
-        ["pool"] = Pool, ["service"] = Service, ["words"] = Words, ["removed"] = Removed ? "true" : null, ["page"] = page.ToString(System.Globalization.CultureInfo.InvariantCulture),
+        ["pool"] = Pool, ["service"] = Service, ["words"] = Words, ["removed"] = Removed ? "true" : null,
+        ["page"] = page.ToString(System.Globalization.CultureInfo.InvariantCulture),
     });
 
     public async Task OnGetAsync(string? pool, string? service, string? words, bool removed = false, [FromQuery] int page = 1)
@@ -65,8 +66,13 @@ internal sealed class AgenciesModel(IGrainFactory grains, ISelectionIndex select
         Applications = visitor?.Is(Role.Reception) == true ? [.. all.Where(member => member.Applied is not null)] : null;
         var found = all.Where(member => member.Agency is { } agency && member.Removed is not null == Removed
             && (Service is null || agency.Offers.Any(offer => offer.Service == Service))
-            && (Words is null || agency.Name.Contains(Words, StringComparison.Ordinal) || member.Party.Value.StartsWith(Words, StringComparison.OrdinalIgnoreCase)))
-            .OrderByDescending(member => member.Credit(Now)).ThenByDescending(member => member.Quality(Now)).ThenBy(member => member.Party.Value, StringComparer.Ordinal).ToList();
+            && (Words is null
+                || agency.Name.Contains(Words, StringComparison.Ordinal)
+                || member.Party.Value.StartsWith(Words, StringComparison.OrdinalIgnoreCase)))
+            .OrderByDescending(member => member.Credit(Now))
+            .ThenByDescending(member => member.Quality(Now))
+            .ThenBy(member => member.Party.Value, StringComparer.Ordinal)
+            .ToList();
         Total = found.Count;
         Shown = Math.Clamp(page, 1, Pages);
         Members = [.. found.Skip((Shown - 1) * PageSize).Take(PageSize)];

@@ -13,7 +13,14 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Auctions;
 
 /// <summary>The officer's form for announcing an auction (发布竞价公告), prefilled with the default terms.</summary>
-internal sealed class AnnounceModel(IAuctionIndex auctions, EncryptionRecipientQuery keepers, CentreKeys keys, ILawProvider law, TimeProvider clock, CurrentUserAccessor visitors, InstalledCentres centres) : PageModel
+internal sealed class AnnounceModel(
+    IAuctionIndex auctions,
+    EncryptionRecipientQuery keepers,
+    CentreKeys keys,
+    ILawProvider law,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    InstalledCentres centres) : PageModel
 {
     /// <summary>The first unused auction number.</summary>
     public string Number { get; private set; } = "";
@@ -29,7 +36,10 @@ internal sealed class AnnounceModel(IAuctionIndex auctions, EncryptionRecipientQ
 
     /// <summary>Proposes the earliest lawful listing period as form field values, allowing 15 minutes to fill in the form.</summary>
     public (string Start, string End) Propose(AuctionRulePack pack) =>
-        LawParameterOverrides.ApplyTo(pack, law.InForce.Parameters).ProposeListingPeriod(clock.GetUtcNow().AddMinutes(15), law.InForce.Calendar) is var (start, end) ? (DraftContentMapper.Write(start), DraftContentMapper.Write(end)) : ("", "");
+        LawParameterOverrides.ApplyTo(pack, law.InForce.Parameters)
+            .ProposeListingPeriod(clock.GetUtcNow().AddMinutes(15), law.InForce.Calendar) is var (start, end)
+            ? (DraftContentMapper.Write(start), DraftContentMapper.Write(end))
+            : ("", "");
 
     /// <summary>Checks the draft terms of one auction and returns the warnings as JSON.</summary>
     public IActionResult OnGetWarnings(string? terms)

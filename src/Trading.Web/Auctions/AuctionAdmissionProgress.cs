@@ -16,7 +16,8 @@ namespace Trading.Web.Auctions;
 /// auction notice applies.
 /// </param>
 /// <param name="Code">The formatted payment code (缴款码); null for anonymous visitors or if there is no account.</param>
-internal sealed record AuctionAdmissionProgress(bool IsOpen, bool IsStranger, bool HasApplied, bool HasPaid, string? TurnedAway, BankAccount? Account, string? Code)
+internal sealed record AuctionAdmissionProgress(
+    bool IsOpen, bool IsStranger, bool HasApplied, bool HasPaid, string? TurnedAway, BankAccount? Account, string? Code)
 {
     /// <summary>
     /// The id that the platform assigned to the visitor, if the visitor is an individual; otherwise null. Finance staff
@@ -29,7 +30,8 @@ internal sealed record AuctionAdmissionProgress(bool IsOpen, bool IsStranger, bo
     /// applications.
     /// </summary>
     public static bool IsOpenIn(AuctionRoom room) =>
-        (room.Stage is AuctionStage.Announced or AuctionStage.Listing || room.PausedAt < room.Moments.Quiet) && !((room.PausedAt ?? room.At) >= room.Moments.Applications);
+        (room.Stage is AuctionStage.Announced or AuctionStage.Listing || room.PausedAt < room.Moments.Quiet)
+        && !((room.PausedAt ?? room.At) >= room.Moments.Applications);
 
     /// <summary>Loads a visitor's progress towards admission.</summary>
     /// <param name="party">The visitor's party, or null for an anonymous visitor.</param>
@@ -40,7 +42,9 @@ internal sealed record AuctionAdmissionProgress(bool IsOpen, bool IsStranger, bo
     {
         // An applicant can still pay and be admitted after applications have closed.
         var isOpen = IsOpenIn(actions is null ? room : room with { Moments = room.Moments with { Applications = null } });
-        var progress = new AuctionAdmissionProgress(isOpen, party is null, actions is not null, room.Terms.Deposit == Money.Zero, actions?.TurnedAway, null, null)
+        var progress = new AuctionAdmissionProgress(
+            isOpen, party is null, actions is not null, room.Terms.Deposit == Money.Zero, actions?.TurnedAway, null,
+            null)
         {
             PersonNumber = party?.IsIndividual() == true ? party : null,
         };
@@ -53,7 +57,8 @@ internal sealed record AuctionAdmissionProgress(bool IsOpen, bool IsStranger, bo
         var account = await grains.GetGrain<ILedgerGrain>(key).Account();
         return party is not { } payer ? progress with { Account = account?.Account } : progress with
         {
-            HasPaid = (await grains.GetGrain<IDepositGrain>(room.Id.Value).All()).Any(one => one.Party == payer && one.Returned is null && one.Amount >= room.Terms.Deposit),
+            HasPaid = (await grains.GetGrain<IDepositGrain>(room.Id.Value).All())
+                .Any(one => one.Party == payer && one.Returned is null && one.Amount >= room.Terms.Deposit),
             Account = account?.Account,
             Code = account is null ? null : PaymentCode.Format(PaymentCode.Of(account.Codes.AsSpan(), key, payer)),
         };

@@ -33,7 +33,9 @@ internal sealed class AuctionApi(
 
     public async Task<IResult> Offers(ApiRequestContext call)
     {
-        long? below = call.Query("below") is { } text ? call.Parse("query/below", text, one => long.Parse(one, NumberStyles.None, CultureInfo.InvariantCulture)) : null;
+        long? below = call.Query("below") is { } text
+            ? call.Parse("query/below", text, one => long.Parse(one, NumberStyles.None, CultureInfo.InvariantCulture))
+            : null;
         return await Grain(call).Offers(PageSize, below) is { } offers
             ? ApiResults.Json(offers)
             : throw new RefusedException(ApiRefusals.NotFound);
@@ -50,7 +52,9 @@ internal sealed class AuctionApi(
         var auction = await Grain(call).Dossier() ?? throw new RefusedException(ApiRefusals.NotFound);
         call.Actor.RequireCentre(auction.Announced?.Centre);
         await call.LogAccess(null, null, default);
-        var paid = (await DepositGrain(call).All()).Where(deposit => deposit.Returned is null).ToDictionary(deposit => deposit.Party, deposit => deposit.Amount);
+        var paid = (await DepositGrain(call).All())
+            .Where(deposit => deposit.Returned is null)
+            .ToDictionary(deposit => deposit.Party, deposit => deposit.Amount);
         return ApiResults.Json(auction.Bidders.Values
             .Select(one => new AuctionApplicant(
                 one.Number, one.By.Party, one.IsAdmitted, one.TurnedAway, paid.TryGetValue(one.By.Party, out var amount) ? amount : null, one.Papers))
@@ -82,8 +86,15 @@ internal sealed class AuctionApi(
     /// </summary>
     public async Task<IResult> DownloadSuspensionNotice(ApiRequestContext call)
     {
-        var number = call.Route("stop", text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read) ? read : throw new FormatException("A stop has a whole number."));
-        if (await Grain(call).View() is not { } room || !MayReadNotices(room, call.Actor) || room.Stops?.FirstOrDefault(one => one.Number == number)?.File is not { } file)
+        var number = call.Route(
+            "stop",
+            text =>
+                int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read)
+                    ? read
+                    : throw new FormatException("A stop has a whole number."));
+        if (await Grain(call).View() is not { } room
+            || !MayReadNotices(room, call.Actor)
+            || room.Stops?.FirstOrDefault(one => one.Number == number)?.File is not { } file)
         {
             throw new RefusedException(ApiRefusals.NotFound);
         }
@@ -95,7 +106,9 @@ internal sealed class AuctionApi(
     }
 
     public static bool MayReadNotices(AuctionRoom room, Actor actor) =>
-        actor.Role is Role.Tenderee or Role.Agency ? actor.Party == room.Terms.Seller : AuctionEndpoints.SuspensionNoticeReaders.Roles.Contains(actor.Role) && actor.Serves(room.Centre);
+        actor.Role is Role.Tenderee or Role.Agency
+            ? actor.Party == room.Terms.Seller
+            : AuctionEndpoints.SuspensionNoticeReaders.Roles.Contains(actor.Role) && actor.Serves(room.Centre);
 
     public async Task<IResult> Deposits(ApiRequestContext call)
     {

@@ -27,7 +27,8 @@ internal static class AuctionEndpoints
     private static readonly RoleAccessRule LotteryParticipants = RoleAccessRule.Of([.. DrawParties.Roles]);
 
     /// <summary>The roles that may read a suspension notice.</summary>
-    public static RoleAccessRule SuspensionNoticeReaders { get; } = RoleAccessRule.Of(Role.Supervisor, Role.Auditor, Role.Tenderee, Role.Agency, Role.Organisation);
+    public static RoleAccessRule SuspensionNoticeReaders { get; } = RoleAccessRule.Of(
+        Role.Supervisor, Role.Auditor, Role.Tenderee, Role.Agency, Role.Organisation);
 
     /// <summary>Returns where the forms for an auction's own commands are sent.</summary>
     public static FormTarget TargetOf(AuctionId auction, Role role) => new($"/api/auctions/{auction}/acts", role);
@@ -39,7 +40,9 @@ internal static class AuctionEndpoints
             with { Answer = typeof(ImmutableArray<AuctionRoom>) },
         Get("auction_hosts", "/api/auction-hosts", RoleAccessRule.Anybody, "拍卖机构和拍卖师", "Lists the firms and auctioneers that an auction can name.",
             Use<AuctionApi>(api => api.Hosts)) with { Answer = typeof(ImmutableArray<AuctionHost>) },
-        Get("auction", "/api/auctions/{auction}", RoleAccessRule.Anybody, "竞价大厅", "Returns an auction's current public state; bidders are anonymous until it ends.",
+        Get(
+            "auction", "/api/auctions/{auction}", RoleAccessRule.Anybody, "竞价大厅",
+            "Returns an auction's current public state; bidders are anonymous until it ends.",
             Use<AuctionApi>(api => api.Room)) with { IsTimeCritical = true, Answer = typeof(AuctionRoom) },
         Get("auction_offers", "/api/auctions/{auction}/offers", RoleAccessRule.Anybody, "报价记录", "100 offers, the newest first.",
             Use<AuctionApi>(api => api.Offers))
@@ -53,7 +56,9 @@ internal static class AuctionEndpoints
             Use<AuctionApi>(api => api.Lottery)) with { Answer = typeof(DrawActions) },
         Get("auction_applicants", "/api/auctions/{auction}/applicants", RoleAccessRule.Of(Role.Reception), "报名单位", "Lists the applicants; access is logged.",
             Use<AuctionApi>(api => api.Applicants)) with { Answer = typeof(ImmutableArray<AuctionApplicant>) },
-        Get("auction_paper", "/api/auctions/{auction}/papers/{digest}", RoleAccessRule.Of(Role.Reception), "报名材料", "Downloads an application document; access is logged.",
+        Get(
+            "auction_paper", "/api/auctions/{auction}/papers/{digest}", RoleAccessRule.Of(Role.Reception), "报名材料",
+            "Downloads an application document; access is logged.",
             Use<AuctionApi>(api => api.DownloadAttachment)) with { MediaType = "application/pdf" },
         Get("auction_stop_notice", "/api/auctions/{auction}/stops/{stop}/notice", SuspensionNoticeReaders, "竞价暂停通知书",
             "Returns a written suspension notice to its addressees; access is logged.",

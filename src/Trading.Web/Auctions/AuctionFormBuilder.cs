@@ -13,7 +13,13 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Auctions;
 
 /// <summary>Selects the visitor's forms for an auction room.</summary>
-internal sealed class AuctionFormBuilder(IGrainFactory grains, EncryptionRecipientQuery recipients, IPartyNames names, TimeProvider clock, PageLocalizer t, BuyerPaymentDueQuery duties)
+internal sealed class AuctionFormBuilder(
+    IGrainFactory grains,
+    EncryptionRecipientQuery recipients,
+    IPartyNames names,
+    TimeProvider clock,
+    PageLocalizer t,
+    BuyerPaymentDueQuery duties)
 {
     private readonly AuctionDepositForms _deposits = new(grains, names, t);
     private readonly AuctionAdmissionForms _admissions = new(grains, names, t);
@@ -72,7 +78,8 @@ internal sealed class AuctionFormBuilder(IGrainFactory grains, EncryptionRecipie
             if (await Grain(room).LotteryActionsOf(visitor.As(role)) is { Command: { } command } actions)
             {
                 steps.Add(new DrawStepViewModel(
-                    $"{command}-{role}".ToLowerInvariant(), command, (await Grain(room).View())?.Lottery ?? "", role, actions.Needed, actions.Parties, actions.OthersMayActAt,
+                    $"{command}-{role}".ToLowerInvariant(), command, (await Grain(room).View())?.Lottery ?? "", role,
+                    actions.Needed, actions.Parties, actions.OthersMayActAt,
                     DrawStepViewModel.RoundOf(command) == "commit"
                         ? await recipients.ForOwner(room.Terms.Seller, room.Centre, cancellation)
                         : ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>.Empty));

@@ -125,7 +125,8 @@ internal static class AuctionLabels
     /// quantity, a quantity. Returns a dash if no offers are accepted.
     /// </summary>
     public static string FormatNextOffer(AuctionRoom room, PageLocalizer t) =>
-        room is { Stage: AuctionStage.Quantity, Terms.Ladder: { QuantityStep: { } step } ladder } ? t["配建数量 {0}", Quantity((room.Top?.Quantity ?? 0) + step, ladder)]
+        room is { Stage: AuctionStage.Quantity, Terms.Ladder: { QuantityStep: { } step } ladder }
+            ? t["配建数量 {0}", Quantity((room.Top?.Quantity ?? 0) + step, ladder)]
         : room.Next is { } next ? Yuan(next) : "—";
 
     /// <summary>
@@ -137,7 +138,8 @@ internal static class AuctionLabels
 
     /// <summary>Formats the premium over the start price (the discount, in a reverse auction): <c>56.67%</c>.</summary>
     public static string Premium(AuctionTerms terms, Money price) => string.Create(
-        CultureInfo.InvariantCulture, $"{100m * (terms.IsReverse ? terms.Ladder.Start.Fen - price.Fen : price.Fen - terms.Ladder.Start.Fen) / terms.Ladder.Start.Fen:0.00}%");
+        CultureInfo.InvariantCulture,
+        $"{100m * (terms.IsReverse ? terms.Ladder.Start.Fen - price.Fen : price.Fen - terms.Ladder.Start.Fen) / terms.Ladder.Start.Fen:0.00}%");
 
     /// <summary>Describes the reason for a pause, and the resumption time if one was announced.</summary>
     public static string OfPause(AuctionRoom room, PageLocalizer t) =>

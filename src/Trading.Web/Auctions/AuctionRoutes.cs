@@ -25,7 +25,12 @@ internal static class AuctionRoutes
         routes.MapGet("/auctions/{auction}/chart.svg", Chart).ExcludeFromDescription();
     }
 
-    private static IResult Watch(string auction, HttpResponse response, [FromServices] ILiveAuctionRegistry auctions, [FromServices] UpdateThrottle pace, [FromServices] TimeProvider clock) =>
+    private static IResult Watch(
+        string auction,
+        HttpResponse response,
+        [FromServices] ILiveAuctionRegistry auctions,
+        [FromServices] UpdateThrottle pace,
+        [FromServices] TimeProvider clock) =>
         Find(auctions, auction) is not { } live ? Results.NotFound()
         : live.Watchers >= LiveAuction.MaxWatchers ? SseResponseHeaders.ViewerLimitReached(response)
         : new AuctionSseStream(live, pace, clock);

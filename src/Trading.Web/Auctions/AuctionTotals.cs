@@ -31,7 +31,9 @@ internal sealed record AuctionTotals(AuctionRulePack Pack, int Sold, int Unsold,
     {
         var sold = rooms.Where(room => room.Outcome!.IsSold).ToList();
         return new AuctionTotals(
-            pack, sold.Count, rooms.Length - sold.Count, sold.Sum(room => room.Terms.TotalOf(room.Terms.Ladder.Start).Fen / 100m), sold.Sum(room => room.Outcome!.Price!.Value.Fen / 100m),
+            pack, sold.Count, rooms.Length - sold.Count,
+            sold.Sum(room => room.Terms.TotalOf(room.Terms.Ladder.Start).Fen / 100m),
+            sold.Sum(room => room.Outcome!.Price!.Value.Fen / 100m),
             sold.Count == 0 ? 0 : sold.Average(room => (decimal)room.Height));
     }
 }

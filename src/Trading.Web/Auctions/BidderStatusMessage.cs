@@ -28,7 +28,9 @@ internal sealed record BidderStatusMessage(string Title, string Sentence, bool I
             AuctionStage.Quiet when isAsked => new(t["请留在本页"], asking),
             AuctionStage.Quiet or AuctionStage.Asking when !isAsked => Eliminated(t["您在挂牌期内没有报价，不能参加限时竞价。"]),
             AuctionStage.Asking when isContinuing => new(t["您已确认继续"], t["{0} 询问结束，请留在本页，并先打开密钥。", BeijingTime.Second(moments.Bidding)]),
-            AuctionStage.Bidding or AuctionStage.Quantity or AuctionStage.FinalOffer or AuctionStage.Lottery when !isContinuing => Eliminated(EliminationReason()),
+            AuctionStage.Bidding or AuctionStage.Quantity or AuctionStage.FinalOffer or AuctionStage.Lottery
+                when !isContinuing =>
+                Eliminated(EliminationReason()),
             AuctionStage.Ended or AuctionStage.Reserve when !isContinuing && !leads && auction.Top is not null => Eliminated(EliminationReason()),
             AuctionStage.Sold when auction.Deal!.Buyer == bidder.By.Party.Value => new(
                 t["您已竞得"], auction.AwaitsReview ? t["资格后审合格后签署成交确认书。"]

@@ -7,7 +7,8 @@ namespace Trading.Web.Auctions;
 internal static class NoticeBiddingRules
 {
     public static IEnumerable<(string Name, string Text)> Of(AuctionRoom room, PageLocalizer t) =>
-        OfBidding(room.Terms, room.HasStandingOffers == true, t).Concat(OfOptions(room, t).Where(one => one.Text is not null).Select(one => (one.Name, one.Text!)));
+        OfBidding(room.Terms, room.HasStandingOffers == true, t)
+            .Concat(OfOptions(room, t).Where(one => one.Text is not null).Select(one => (one.Name, one.Text!)));
 
     private static IEnumerable<(string Name, string? Text)> OfOptions(AuctionRoom room, PageLocalizer t) =>
     [

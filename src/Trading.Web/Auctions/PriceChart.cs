@@ -35,18 +35,26 @@ internal static class PriceChart
         }
 
         var svg = new StringBuilder();
-        svg.Append(CultureInfo.InvariantCulture, $"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {Height}\" font-family=\"sans-serif\" font-size=\"13\">");
+        svg.Append(
+            CultureInfo.InvariantCulture,
+            $"<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {Height}\" font-family=\"sans-serif\" font-size=\"13\">");
         var listed = offers.LastOrDefault(offer => offer.IsOfListing);
         if (listed is not null)
         {
-            svg.Append(CultureInfo.InvariantCulture, $"<rect x=\"{Left}\" y=\"{Top}\" width=\"{X(listed.Height) - Left:0.#}\" height=\"{Bottom - Top}\" fill=\"{shadeColour}\"/>");
+            svg.Append(
+                CultureInfo.InvariantCulture,
+                $"<rect x=\"{Left}\" y=\"{Top}\" width=\"{X(listed.Height) - Left:0.#}\" height=\"{Bottom - Top}\" fill=\"{shadeColour}\"/>");
         }
 
         for (var i = 0; i <= 4; i++)
         {
             var price = new Money(low.Fen + (high.Fen - low.Fen) * i / 4);
-            svg.Append(CultureInfo.InvariantCulture, $"<line x1=\"{Left}\" x2=\"{width}\" y1=\"{Y(price):0.#}\" y2=\"{Y(price):0.#}\" stroke=\"{gridColour}\"/>");
-            svg.Append(CultureInfo.InvariantCulture, $"<text x=\"{Left - 8}\" y=\"{Y(price) + 4:0.#}\" text-anchor=\"end\" fill=\"{textColour}\">{AuctionLabels.Yuan(price)}</text>");
+            svg.Append(
+                CultureInfo.InvariantCulture,
+                $"<line x1=\"{Left}\" x2=\"{width}\" y1=\"{Y(price):0.#}\" y2=\"{Y(price):0.#}\" stroke=\"{gridColour}\"/>");
+            svg.Append(
+                CultureInfo.InvariantCulture,
+                $"<text x=\"{Left - 8}\" y=\"{Y(price) + 4:0.#}\" text-anchor=\"end\" fill=\"{textColour}\">{AuctionLabels.Yuan(price)}</text>");
         }
 
         if (offers.Count > 0)
@@ -62,7 +70,9 @@ internal static class PriceChart
         }
 
         svg.Append(CultureInfo.InvariantCulture, $"<text x=\"{Left}\" y=\"{Height - 8}\" fill=\"{textColour}\">1</text>");
-        svg.Append(CultureInfo.InvariantCulture, $"<text x=\"{width - 8}\" y=\"{Height - 8}\" text-anchor=\"end\" fill=\"{textColour}\">{top?.Height ?? 0}</text></svg>");
+        svg.Append(
+            CultureInfo.InvariantCulture,
+            $"<text x=\"{width - 8}\" y=\"{Height - 8}\" text-anchor=\"end\" fill=\"{textColour}\">{top?.Height ?? 0}</text></svg>");
         return Encoding.UTF8.GetBytes(svg.ToString());
 
         double X(long offerNumber) => Left + (width - 12 - Left) * (double)offerNumber / Math.Max(top?.Height ?? 1, 10);

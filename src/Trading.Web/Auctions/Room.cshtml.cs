@@ -19,7 +19,9 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Auctions;
 
 /// <summary>The auction room (竞价大厅): the public price and the visitor's actions.</summary>
-internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccessor visitors, AuctionFormBuilder cards, IPartyNames names, OfferRefusalTracker refused, IGrainFactory grains, IDealCodeIndex codes, TimeProvider clock, PageLocalizer texts,
+internal sealed class AuctionRoomModel(
+    IAuctionIndex auctions, CurrentUserAccessor visitors, AuctionFormBuilder cards, IPartyNames names,
+    OfferRefusalTracker refused, IGrainFactory grains, IDealCodeIndex codes, TimeProvider clock, PageLocalizer texts,
     AuctionDepositService register) : PageModel
 {
     private const int MaxRefusalsShown = 20;
@@ -105,7 +107,10 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
 
     /// <summary>Warnings about implausible auction terms, shown to the host and the supervisor.</summary>
     public IEnumerable<AuctionTermsWarning> Warnings =>
-        AuctionRules.Open.Contains(Room.Stage) && Cards?.Any(card => card.Target.Role is Role.Organisation or Role.Supervisor) == true ? AuctionTermsChecker.Of(Room.Terms) : [];
+        AuctionRules.Open.Contains(Room.Stage)
+        && Cards?.Any(card => card.Target.Role is Role.Organisation or Role.Supervisor) == true
+            ? AuctionTermsChecker.Of(Room.Terms)
+            : [];
 
     /// <summary>The number of supplementary notices and voided offers. The page must reload when it changes.</summary>
     public int Corrections => (Room.Amendments?.Length ?? 0) + (Room.Voided?.Length ?? 0);
@@ -157,12 +162,16 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
                     ? WaitingStatusMessage.OfDraw(rounds.Parties, rounds.OthersMayActAt, role, texts) : null;
             }
 
-            MoneyAddress = room.Terms.Deposit == Money.Zero || visitor.Id == room.Terms.Host?.Firm ? null : visitor.Is(Role.Finance) ? $"/auctions/{room.Id}/ledger" : visitor.Is(Role.Bidder) ? $"/auctions/{room.Id}/deposit" : null;
+            MoneyAddress = room.Terms.Deposit == Money.Zero || visitor.Id == room.Terms.Host?.Firm ? null
+                : visitor.Is(Role.Finance) ? $"/auctions/{room.Id}/ledger"
+                    : visitor.Is(Role.Bidder) ? $"/auctions/{room.Id}/deposit" : null;
             Actions = await cards.ActionsOf(room, visitor);
             Deposit = Actions?.Number is null ? null : await cards.DepositOf(room, visitor.As(Role.Bidder).Party);
             Refused = visitor.Is(Role.Supervisor) ? await ListRefusals(room.Id) : null;
             Alerts = visitor.Is(Role.Supervisor) ? await ListAlerts(visitor.As(Role.Supervisor)) : [];
-            Notices = visitor.Roles.Any(role => AuctionApi.MayReadNotices(room, visitor.As(role))) ? [.. (room.Stops ?? []).Where(stop => stop.File is not null)] : [];
+            Notices = visitor.Roles.Any(role => AuctionApi.MayReadNotices(room, visitor.As(role)))
+                ? [.. (room.Stops ?? []).Where(stop => stop.File is not null)]
+                : [];
             IsBidder = visitor.Is(Role.Bidder) && visitor.Id != room.Terms.Seller && visitor.Id != room.Terms.Host?.Firm;
         }
 
@@ -172,7 +181,8 @@ internal sealed class AuctionRoomModel(IAuctionIndex auctions, CurrentUserAccess
         }
 
         if (IsBidder && room.Terms.AllowsJointBids == true
-            && (await grains.GetGrain<IAuctionGrain>(room.Id.Value).Dossier())!.Bidders.Values.FirstOrDefault(one => one.Joined.Contains(visitor!.Id)) is { } joint)
+            && (await grains.GetGrain<IAuctionGrain>(room.Id.Value).Dossier())!.Bidders.Values
+                .FirstOrDefault(one => one.Joined.Contains(visitor!.Id)) is { } joint)
         {
             JointApplicant = await names.NameOf(joint.By.Party, cancellation);
         }

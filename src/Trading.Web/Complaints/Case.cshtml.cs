@@ -39,7 +39,9 @@ internal sealed class ComplaintCaseModel(IGrainFactory grains, IPartyNames names
     public async Task<IActionResult> OnGetAsync(string complaint, CancellationToken cancellation)
     {
         var visitor = (await visitors.Find())!;
-        if (!IsId(complaint) || await ComplaintApi.Find(grains.GetGrain<IComplaintGrain>(complaint), visitor.Roles.Select(visitor.As)) is not (var actor, var view))
+        if (!IsId(complaint)
+            || await ComplaintApi.Find(grains.GetGrain<IComplaintGrain>(complaint), visitor.Roles.Select(visitor.As))
+                is not (var actor, var view))
         {
             return NotFound();
         }
@@ -56,7 +58,8 @@ internal sealed class ComplaintCaseModel(IGrainFactory grains, IPartyNames names
         PartyId[] others =
         [
             view.Matter.Tenderee, .. new[] { view.Matter.Agency }.OfType<PartyId>(),
-            .. tender?.Lots.Where(lot => view.Matter.Lot is null || lot.Id == view.Matter.Lot).SelectMany(lot => lot.Opening?.Rows.Select(row => row.Bidder) ?? []) ?? [],
+            .. tender?.Lots.Where(lot => view.Matter.Lot is null || lot.Id == view.Matter.Lot)
+                .SelectMany(lot => lot.Opening?.Rows.Select(row => row.Bidder) ?? []) ?? [],
         ];
         foreach (var party in others.Concat(view.Papers.Select(paper => paper.By).OfType<PartyId>()).Concat(view.Heard.Select(one => one.Party))
             .Concat(candidates).Concat(new[] { view.Complainant, view.Ruling?.Bidder }.OfType<PartyId>()).Concat(view.Matter.Partners ?? []).Distinct())
@@ -65,7 +68,12 @@ internal sealed class ComplaintCaseModel(IGrainFactory grains, IPartyNames names
         }
 
         Candidates = [.. candidates.Select(party => (party, NameOf(party)))];
-        Parties = [.. others.Distinct().Where(party => party != view.Complainant && view.Heard.All(one => one.Party != party)).Select(party => (party, NameOf(party)))];
+        Parties =
+        [
+            .. others.Distinct()
+                .Where(party => party != view.Complainant && view.Heard.All(one => one.Party != party))
+                .Select(party => (party, NameOf(party)))
+        ];
         return Page();
     }
 

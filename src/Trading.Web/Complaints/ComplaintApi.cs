@@ -19,7 +19,9 @@ internal sealed class ComplaintApi(IComplaintIndex complaints, IDocumentStore do
         ApiEndpoint.Get("rulings", "/api/complaints", RoleAccessRule.Anybody, "投诉处理决定", "The last 500 published decisions on complaints.",
             ApiEndpoint.Use<ComplaintApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<PublishedRuling>) },
-        ApiEndpoint.Get("complaint", "/api/complaints/{complaint}", RoleAccessRule.LoggedIn, "投诉案件", "Returns the parts of a complaint that the caller may see.",
+        ApiEndpoint.Get(
+            "complaint", "/api/complaints/{complaint}", RoleAccessRule.LoggedIn, "投诉案件",
+            "Returns the parts of a complaint that the caller may see.",
             ApiEndpoint.Use<ComplaintApi>(api => api.View))
             with { Answer = typeof(ComplaintView) },
         ApiEndpoint.Get("complaint_file", "/api/complaints/{complaint}/files/{digest}", RoleAccessRule.LoggedIn, "投诉案件附件",

@@ -15,7 +15,12 @@ namespace Trading.Web.Complaints;
 /// The form for filing a complaint (投诉书) that follows up one of the user's objections. Before the user signs, the page
 /// warns of defects that could prevent the complaint from being accepted.
 /// </summary>
-internal sealed class FileComplaintModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, ILawProvider law) : TenderPage(grains, names, clock)
+internal sealed class FileComplaintModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    ILawProvider law) : TenderPage(grains, names, clock)
 {
     public CurrentUser Visitor { get; private set; } = null!;
 
@@ -49,10 +54,20 @@ internal sealed class FileComplaintModel(IGrainFactory grains, IPartyNames names
         }
 
         Visitor = (await visitors.Find())!;
-        Objections = [.. ((await Grain.ViewFor(Visitor.As(Role.Bidder)))?.OwnEnquiries ?? []).Where(one => one is { Enquiry: Enquiry.Objection, WithdrawnAt: null }).Reverse()];
+        Objections =
+        [
+            .. ((await Grain.ViewFor(Visitor.As(Role.Bidder)))?.OwnEnquiries ?? [])
+                .Where(one => one is { Enquiry: Enquiry.Objection, WithdrawnAt: null })
+                .Reverse()
+        ];
         var about = Objections.FirstOrDefault(one => one.Number == objection) ?? Objections.FirstOrDefault();
         Objection = about?.Number;
-        var matter = await Grain.MatterOf(about?.Lot, about is null ? ComplaintSubject.Other : about.Lot is null ? ComplaintSubject.Documents : ComplaintSubject.Result, Objection, Visitor.Id);
+        var matter = await Grain.MatterOf(
+            about?.Lot,
+            about is null ? ComplaintSubject.Other
+                : about.Lot is null ? ComplaintSubject.Documents : ComplaintSubject.Result,
+            Objection,
+            Visitor.Id);
         Notes = matter is null ? [] : ComplaintDefectChecker.Of(matter, Now, law.InForce.Calendar);
         Ends = matter is null ? null : ComplaintTimeLimits.FilingEndsAt(matter, law.InForce.Calendar);
         await LoadPartyNames(Tender.Lots.SelectMany(lot => lot.Opening?.Rows.Select(row => row.Bidder) ?? []), cancellation);

@@ -41,7 +41,9 @@ internal sealed class ArrearsModel(IContractIndex contracts, CurrentUserAccessor
                 from one in contract.Arrears
                 group one by (one.Year, contract.Basis.Tenderee) into payer
                 orderby payer.Key.Year descending, payer.Key.Tenderee.Value
-                select new ArrearsRow(payer.Key.Tenderee, payer.Key.Year, payer.Count(), Money.Sum(payer.Select(one => one.Amount)), payer.Max(one => one.At))).Take(MaxRows),
+                select new ArrearsRow(
+                    payer.Key.Tenderee, payer.Key.Year, payer.Count(), Money.Sum(payer.Select(one => one.Amount)),
+                    payer.Max(one => one.At))).Take(MaxRows),
         ];
         foreach (var payer in Rows.Select(row => row.Payer).Distinct())
         {
@@ -53,7 +55,8 @@ internal sealed class ArrearsModel(IContractIndex contracts, CurrentUserAccessor
             Own =
             [
                 .. from contract in contracts.ActiveAt(now)
-                   where (visitor.Is(Role.Tenderee) && contract.Basis.Tenderee == visitor.Id) || (visitor.Is(Role.Agency) && contract.Basis.Agency == visitor.Id)
+                   where (visitor.Is(Role.Tenderee) && contract.Basis.Tenderee == visitor.Id)
+                       || (visitor.Is(Role.Agency) && contract.Basis.Agency == visitor.Id)
                    let open = PaymentArrears.FindUndisclosed(contract, law.InForce.Calendar, now)
                    where open is not null
                    select (contract.Id, contract.Basis.Name, open.Value.Amount, open.Value.Due.LastDay),

@@ -15,7 +15,9 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Contracts;
 
 /// <summary>Shows a contract's public details to everyone, and its documents, bonds and payments to its parties and supervisors.</summary>
-internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccessor visitors, UserDirectory people, IPartyNames names, IContractArchives records, TimeProvider clock,
+internal sealed class ContractPageModel(
+    IGrainFactory grains, CurrentUserAccessor visitors, UserDirectory people, IPartyNames names,
+    IContractArchives records, TimeProvider clock,
     AuctionDepositService register, PageLocalizer texts) : PageModel
 {
     private readonly Dictionary<PartyId, string> _names = [];
@@ -46,7 +48,10 @@ internal sealed class ContractPageModel(IGrainFactory grains, CurrentUserAccesso
     public bool NeedsKey => Contract is { } contract && (contract.Tasks.Any(task => task.Text is not null) || Forms.Any(form => form.IsFinal) || MayWithdraw);
 
     /// <summary>Whether the visitor can withdraw a document that awaits signatures.</summary>
-    public bool MayWithdraw => Role is Role.Tenderee or Role.Agency or Role.Bidder && Contract is { Ended: null } contract && contract.Papers.Any(one => one is { SignedAt: null, IsWithdrawn: false });
+    public bool MayWithdraw =>
+        Role is Role.Tenderee or Role.Agency or Role.Bidder
+        && Contract is { Ended: null } contract
+        && contract.Papers.Any(one => one is { SignedAt: null, IsWithdrawn: false });
 
     public async Task<IActionResult> OnGetAsync(string contract, CancellationToken cancellation)
     {

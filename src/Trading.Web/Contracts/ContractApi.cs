@@ -33,7 +33,9 @@ internal sealed class ContractApi(
         Get("own_contract", "/api/contracts/{contract}/mine", RoleAccessRule.Of([.. Readers]), "我的合同",
             "Returns the full contract to its parties, signatories and supervisors.",
             Use<ContractApi>(api => api.Own)) with { Answer = typeof(ContractView) },
-        Get("contract_paper", "/api/contracts/{contract}/files/{digest}", RoleAccessRule.Of([.. Readers]), "合同文书附件", "Downloads a contract attachment; access is logged.",
+        Get(
+            "contract_paper", "/api/contracts/{contract}/files/{digest}", RoleAccessRule.Of([.. Readers]), "合同文书附件",
+            "Downloads a contract attachment; access is logged.",
             Use<ContractApi>(api => api.Download))
             with { MediaType = "application/octet-stream" },
         Get("contract_record", "/api/contracts/{contract}/record", RoleAccessRule.Anybody, "合同公开档案",
@@ -49,7 +51,10 @@ internal sealed class ContractApi(
     private Task<IResult> List(ApiRequestContext call) =>
         Task.FromResult(ApiResults.Json(contracts.Page(1, ListLimit).Rows.Select(PublicContract.Of).ToImmutableArray()));
 
-    private async Task<IResult> View(ApiRequestContext call) => await Grain(call).View() is { } contract ? ApiResults.Json(contract) : throw new RefusedException(ApiRefusals.NotFound);
+    private async Task<IResult> View(ApiRequestContext call) =>
+        await Grain(call).View() is { } contract
+            ? ApiResults.Json(contract)
+            : throw new RefusedException(ApiRefusals.NotFound);
 
     private async Task<IResult> Own(ApiRequestContext call) =>
         await Grain(call).ViewFor(call.Actor) is { } contract ? ApiResults.Json(contract) : throw new RefusedException(ApiRefusals.NotFound);
@@ -62,7 +67,9 @@ internal sealed class ContractApi(
     /// </summary>
     private async Task<IResult> RestrictedRecord(ApiRequestContext call)
     {
-        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert ? null : await contractRecords.OpenRestricted(IdOf(call), call.Aborted);
+        var record = await Grain(call).ViewFor(call.Actor) is null || call.Actor.Role == Role.Expert
+            ? null
+            : await contractRecords.OpenRestricted(IdOf(call), call.Aborted);
         if (record is not null)
         {
             await call.LogAccess(null, null, default);

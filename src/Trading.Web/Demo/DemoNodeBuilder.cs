@@ -14,7 +14,12 @@ internal sealed class DemoNodeBuilder(DemoOptions options, DemoClock clock)
     private const string LeaderUrl = "http://127.0.0.1:5079";
 
     private static readonly string[] Unlimited =
-        ["--Limits:DoorRequestsPerMinute=100000", "--Limits:RequestsPerMinute=1000000", "--Limits:OffersPerSecond=1000000", "--Limits:AddressRequestsPerMinute=1000000"];
+        [
+            "--Limits:DoorRequestsPerMinute=100000",
+            "--Limits:RequestsPerMinute=1000000",
+            "--Limits:OffersPerSecond=1000000",
+            "--Limits:AddressRequestsPerMinute=1000000"
+        ];
 
     /// <summary>The demo's clock jumps by weeks, so sessions are made to last until logout or certificate expiry.</summary>
     private static readonly string[] LongSessions = ["--Sessions:Idle=3650.00:00:00", "--Sessions:Lifetime=3650.00:00:00"];
@@ -29,7 +34,15 @@ internal sealed class DemoNodeBuilder(DemoOptions options, DemoClock clock)
     /// The arguments common to all demo nodes. The user's own arguments come after the demo's default limits, and so
     /// override them.
     /// </summary>
-    private string[] CommonArguments => [.. options.HasLimits ? [] : Unlimited, .. LongSessions, NoReserve, .. options.Rest, "--database", options.Database ?? ""];
+    private string[] CommonArguments =>
+    [
+        .. options.HasLimits ? [] : Unlimited,
+        .. LongSessions,
+        NoReserve,
+        .. options.Rest,
+        "--database",
+        options.Database ?? ""
+    ];
 
     public WebApplication BuildLeader(PracticeCoordinator coordinator, DemoRobotHttpHandler robots, IDemoObserver? observer = null) => CentreHostBuilder.Build(
         [
@@ -68,8 +81,10 @@ internal sealed class DemoNodeBuilder(DemoOptions options, DemoClock clock)
     /// </summary>
     private static string[] NodeSettings(string url, string data) =>
     [
-        $"--Exchange:Operator={CentreKeys.TestCreditCode()}", $"--Exchange:Service={CentreKeys.TestCreditCode()}", "--Exchange:TradePlatform=TEST0000001", "--Exchange:ServicePlatform=TEST0000002",
-        "--Exchange:Division=110000", $"--Exchange:Site={ToLoopback(url)}", $"--Exchange:Url={ToLoopback(url)}/api/practice-hub", "--Exchange:OcdsPrefix=ocds-213czf",
+        $"--Exchange:Operator={CentreKeys.TestCreditCode()}", $"--Exchange:Service={CentreKeys.TestCreditCode()}",
+        "--Exchange:TradePlatform=TEST0000001", "--Exchange:ServicePlatform=TEST0000002",
+        "--Exchange:Division=110000", $"--Exchange:Site={ToLoopback(url)}",
+        $"--Exchange:Url={ToLoopback(url)}/api/practice-hub", "--Exchange:OcdsPrefix=ocds-213czf",
         "--urls", url, "--data", data, "--Centre:TestCa=true", "--Log:Interval=00:00:01", "--Logging:LogLevel:Default=Warning",
     ];
 

@@ -61,11 +61,15 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
     {
         var from = Array.IndexOf(args, FromFlag);
         var rest = args.Where((arg, i) =>
-            arg is not ("--demo" or MethodsFlag or OnsiteFlag or OversightFlag or PracticeFlag or "--exit" or "--joined" or LimitsFlag or FromFlag) && !arg.StartsWith(FromFlag + "=", StringComparison.Ordinal)
+            arg is not ("--demo" or MethodsFlag or OnsiteFlag or OversightFlag or PracticeFlag or "--exit"
+                or "--joined" or LimitsFlag or FromFlag)
+            && !arg.StartsWith(FromFlag + "=", StringComparison.Ordinal)
             && !arg.StartsWith(WayFlag, StringComparison.Ordinal) && (from < 0 || i != from + 1)).ToArray();
         var urls = ValueOf(rest, "--urls") ?? Environment.GetEnvironmentVariable("ASPNETCORE_URLS") ?? DefaultUrl;
         return new DemoOptions(
-            args.Any(arg => arg is "--demo" or MethodsFlag or OnsiteFlag or OversightFlag or PracticeFlag), from == args.Length - 1 && from >= 0 ? "" : ValueOf(args, FromFlag), args.Contains("--exit"), args.Contains("--joined"), ValueOf(rest, "--data") ?? "./data",
+            args.Any(arg => arg is "--demo" or MethodsFlag or OnsiteFlag or OversightFlag or PracticeFlag),
+            from == args.Length - 1 && from >= 0 ? "" : ValueOf(args, FromFlag), args.Contains("--exit"),
+            args.Contains("--joined"), ValueOf(rest, "--data") ?? "./data",
             ValueOf(rest, "--database") is { Length: > 0 } database ? $"{database};Search Path={Schema}" : null, urls.Split(';')[0], rest)
         {
             HasMethods = args.Contains(MethodsFlag),
@@ -109,8 +113,10 @@ internal sealed record DemoOptions(bool IsDemo, string? From, bool Exit, bool Is
         var today = BeijingDay.Of(systemClock.GetUtcNow());
         DateOnly? asked = From is null ? null
             : DateOnly.TryParseExact(From, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day
-            : throw new InvalidOperationException($"{FromFlag} expects a date such as 2027-01-04, but {(From.Length == 0 ? "none was given" : $"got {From}")}.");
-        return IsOversight ? DemoOversightScenario.BuildSchedule(asked, today) : IsOnsite ? DemoOnsiteScenario.BuildSchedule(asked, today) : DemoSchedule.From(asked ?? today);
+            : throw new InvalidOperationException(
+                $"{FromFlag} expects a date such as 2027-01-04, but {(From.Length == 0 ? "none was given" : $"got {From}")}.");
+        return IsOversight ? DemoOversightScenario.BuildSchedule(asked, today)
+            : IsOnsite ? DemoOnsiteScenario.BuildSchedule(asked, today) : DemoSchedule.From(asked ?? today);
     }
 
     private static string? ValueOf(string[] args, string name)

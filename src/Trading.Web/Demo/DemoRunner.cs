@@ -111,7 +111,9 @@ internal static class DemoRunner
 
             if (options.HasMethods || options.IsOnsite)
             {
-                await (options.IsOnsite ? DemoOnsiteScenario.Run(tender, schedule, security, options.Data) : DemoProcurementMethods.Run(tender, DemoProcurementMethods.SelectByName(options.Ways)));
+                await (options.IsOnsite
+                    ? DemoOnsiteScenario.Run(tender, schedule, security, options.Data)
+                    : DemoProcurementMethods.Run(tender, DemoProcurementMethods.SelectByName(options.Ways)));
                 return (0, cast);
             }
 

@@ -38,7 +38,10 @@ internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, 
     public bool TakesMoney => AcceptsDeposits(Room);
 
     /// <summary>Whether the finance department has pending work on this auction's deposits.</summary>
-    public bool Waits => Unmatched > 0 || Lines.Any(line => line.State is AuctionDepositState.ToReturn or AuctionDepositState.Short || line.Deposit.AwaitsPayout);
+    public bool Waits =>
+        Unmatched > 0
+        || Lines.Any(line =>
+            line.State is AuctionDepositState.ToReturn or AuctionDepositState.Short || line.Deposit.AwaitsPayout);
 
     /// <summary>Whether the auction is over and every deposit has been forfeited, set off or refunded.</summary>
     public bool IsSettled => Room.Outcome is not null && !Waits && Lines.All(line => line.State >= AuctionDepositState.Forfeited);

@@ -15,7 +15,14 @@ namespace Trading.Web.Deposits;
 /// The page of an auction's deposit ledger (保证金台账). It shows the bank payments and compares them with the deposits
 /// registered for the auction's bidders.
 /// </summary>
-internal sealed class AuctionLedgerModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, AccessLog access, AuctionDepositService register, InstalledCentres centres) : PageModel
+internal sealed class AuctionLedgerModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    AccessLog access,
+    AuctionDepositService register,
+    InstalledCentres centres) : PageModel
 {
     public AuctionRoom Room { get; private set; } = null!;
 

@@ -63,7 +63,8 @@ internal sealed class AuctionDepositsModel(
                from line in summary.Lines
                select new object?[]
                {
-                   summary.Room.Id.Value, summary.Room.Terms.Asset.Name, line.Name, line.Deposit.Party.Value, line.Deposit.Amount, BeijingTime.Second(line.Deposit.EnteredAt),
+                   summary.Room.Id.Value, summary.Room.Terms.Asset.Name, line.Name, line.Deposit.Party.Value,
+                   line.Deposit.Amount, BeijingTime.Second(line.Deposit.EnteredAt),
                    line.Deposit.Reference, AuctionDepositSummary.LabelOf(line.State), line.Deposit.Returned,
                },
         ];
@@ -104,7 +105,12 @@ internal sealed class AuctionDepositsModel(
             }
         }
 
-        Found = [.. found.OrderBy(one => !one.Waits).ThenBy(one => one.IsSettled).ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.Quiet)];
+        Found =
+        [
+            .. found.OrderBy(one => !one.Waits)
+                .ThenBy(one => one.IsSettled)
+                .ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.Quiet)
+        ];
     }
 
     private bool MatchesFilter(string name, string code) =>

@@ -42,7 +42,8 @@ internal sealed class BankStatementLayoutApi(
             throw new RefusedException(LedgerRefusal.BankLayoutInvalid);
         }
 
-        if (await uploads.Find(call.Actor, request.File, call.Aborted) is not { } file || !await documentAccessPolicy.MayRead(call.AsReader(), file, call.Aborted))
+        if (await uploads.Find(call.Actor, request.File, call.Aborted) is not { } file
+            || !await documentAccessPolicy.MayRead(call.AsReader(), file, call.Aborted))
         {
             throw new RefusedException(ApiRefusals.NotFound.With("file", request.File));
         }

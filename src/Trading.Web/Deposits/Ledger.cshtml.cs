@@ -13,7 +13,9 @@ using Trading.Web.Tendering;
 namespace Trading.Web.Deposits;
 
 /// <summary>A lot's deposit ledger (保证金台账). Finance maintains it; supervisors and auditors read it.</summary>
-internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, AccessLog access, InstalledCentres centres, LotDepositReader deposits,
+internal sealed class LedgerModel(
+    IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, AccessLog access,
+    InstalledCentres centres, LotDepositReader deposits,
     LedgerFactsReader facts) : TenderPage(grains, names, clock)
 {
     public LedgerViewModel Sheet { get; private set; } = null!;
@@ -26,7 +28,13 @@ internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeP
         }
 
         var ledger = await Grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(Tender.Id, Lot.Id)).View();
-        await LoadPartyNames([.. ledger.Payments.Select(payment => payment.Party).OfType<PartyId>(), .. (ledger.Guarantees ?? []).Select(letter => letter.Bidder), .. ledger.Consortia.Select(joint => joint.Leader)], cancellation);
+        await LoadPartyNames(
+            [
+                .. ledger.Payments.Select(payment => payment.Party).OfType<PartyId>(),
+                .. (ledger.Guarantees ?? []).Select(letter => letter.Bidder),
+                .. ledger.Consortia.Select(joint => joint.Leader)
+            ],
+            cancellation);
         var visitor = (await visitors.Find())!;
         if (!visitor.Serves(Tender.Centre))
         {
@@ -37,11 +45,16 @@ internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeP
         if (ledger.Terms is not null)
         {
             var role = mayAct ? Role.Finance : visitor.Is(Role.Supervisor) ? Role.Supervisor : Role.Auditor;
-            await access.Record(HttpContext, visitor.Person, new AccessEvent.ContentViewed(role, "ledger", Tender.Id.Value, Lot.Id.Value, default) { At = default });
+            await access.Record(
+                HttpContext,
+                visitor.Person,
+                new AccessEvent.ContentViewed(role, "ledger", Tender.Id.Value, Lot.Id.Value, default) { At = default });
         }
 
         var basic = new Dictionary<PartyId, BankAccount>();
-        foreach (var party in ledger.Payments.Where(payment => payment is { CameBack: not null, Party: not null }).Select(payment => payment.Party!.Value).Distinct())
+        foreach (var party in ledger.Payments.Where(payment => payment is { CameBack: not null, Party: not null })
+            .Select(payment => payment.Party!.Value)
+            .Distinct())
         {
             if (await deposits.BasicAccountOf(party, BeijingDay.Of(Now)) is { } account)
             {
@@ -49,7 +62,16 @@ internal sealed class LedgerModel(IGrainFactory grains, IPartyNames names, TimeP
             }
         }
 
-        Sheet = new LedgerViewModel(ledger, bonds.Needed, bonds.Deadline, LotDeposits.ByPayer(bonds, ledger), Now, mayAct, visitor.Person.Certificate, NameOf) { Tender = Tender.Id, Lot = Lot.Id, Proposed = centres.Of(Tender.Centre).Account, BasicAccounts = basic, IsBidding = !bonds.HasBiddingClosed };
+        Sheet = new LedgerViewModel(
+            ledger, bonds.Needed, bonds.Deadline, LotDeposits.ByPayer(bonds, ledger), Now, mayAct,
+            visitor.Person.Certificate, NameOf)
+        {
+            Tender = Tender.Id,
+            Lot = Lot.Id,
+            Proposed = centres.Of(Tender.Centre).Account,
+            BasicAccounts = basic,
+            IsBidding = !bonds.HasBiddingClosed
+        };
         return Page();
     }
 }

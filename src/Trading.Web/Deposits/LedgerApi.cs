@@ -39,7 +39,9 @@ internal sealed class LedgerApi(
     public async Task<IResult> Report(ApiRequestContext call)
     {
         var bonds = await DepositReportPolicy.Read(grains.GetGrain<ITenderGrain>(call.Tender.Value), call.Lot, [call.Actor]);
-        return bonds?.Bonds is { } known && await deposits.Ledger(call.Tender, call.Lot).Report([.. known.Where(bond => !bond.IsWithdrawn).Select(bond => bond.Bidder)]) is { } report
+        return bonds?.Bonds is { } known
+            && await deposits.Ledger(call.Tender, call.Lot)
+                .Report([.. known.Where(bond => !bond.IsWithdrawn).Select(bond => bond.Bidder)]) is { } report
             ? ApiResults.Json(report) : throw new RefusedException(ApiRefusals.NotFound);
     }
 
@@ -47,7 +49,9 @@ internal sealed class LedgerApi(
     {
         var number = call.Route("batch", text => int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture));
         var format = Evaluation.Statements.PaymentFile.Find(call.Query("format") ?? "icbc")
-            ?? throw new RefusedException(ApiRefusals.Malformed("query/format", $"Known are {string.Join(", ", Evaluation.Statements.PaymentFile.All.Select(one => one.Id))}."));
+            ?? throw new RefusedException(ApiRefusals.Malformed(
+                "query/format",
+                $"Known are {string.Join(", ", Evaluation.Statements.PaymentFile.All.Select(one => one.Id))}."));
         var ledger = await deposits.Ledger(KeyOf(call)).View();
         call.Actor.RequireCentre(ledger.Centre);
         if (ledger.Batches.FirstOrDefault(batch => batch.Number == number && batch.Stage == BatchStage.Released) is not { } batch)
@@ -56,7 +60,8 @@ internal sealed class LedgerApi(
         }
 
         await call.LogAccess(ledger.Tender, ledger.Lot, default);
-        var orders = batch.Refunds.Index().Select(one => new PaymentOrder(one.Item.To, one.Item.Total, "退还保证金", new RefundReference(number, one.Index + 1).For(ledger)));
+        var orders = batch.Refunds.Index().Select(one => new PaymentOrder(
+            one.Item.To, one.Item.Total, "退还保证金", new RefundReference(number, one.Index + 1).For(ledger)));
         return Results.Bytes(format.Write("退款", ledger.Account!, orders).ToWorkbook(), TableFile.WorkbookMedia, $"refunds-{ledger.Key[..8]}-{number}.xlsx");
     }
 
@@ -73,7 +78,8 @@ internal sealed class LedgerApi(
             _ = await ledgerFacts.RequireTenderee(KeyOf(call), call.Actor);
         }
 
-        var attachments = ledger.Claims.SelectMany(claim => claim.Papers.Concat(claim.Answer?.Papers ?? [])).Concat((ledger.Guarantees ?? []).SelectMany(letter => letter.RevokedBy ?? []))
+        var attachments = ledger.Claims.SelectMany(claim => claim.Papers.Concat(claim.Answer?.Papers ?? []))
+            .Concat((ledger.Guarantees ?? []).SelectMany(letter => letter.RevokedBy ?? []))
             .Concat(ledger.Decisions.SelectMany(decision => decision.Papers));
         if (attachments.FirstOrDefault(paper => paper.File == digest) is not { } found || await documents.Open(digest, call.Aborted) is not { } content)
         {

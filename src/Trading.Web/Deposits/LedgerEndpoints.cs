@@ -39,10 +39,14 @@ internal static class LedgerEndpoints
             "保证金缴纳情况",
             "Reports which deposits are valid and which came from the same account; available from the opening.",
             Use<LedgerApi>(api => api.Report)) with { Answer = typeof(DepositReport) },
-        Get("payment_file", "/api/ledgers/{ledger}/batches/{batch}/file", RoleAccessRule.Of(Role.Finance), "批量支付文件", "The bank's file of a released batch of refunds; access is logged.",
+        Get(
+            "payment_file", "/api/ledgers/{ledger}/batches/{batch}/file", RoleAccessRule.Of(Role.Finance), "批量支付文件",
+            "The bank's file of a released batch of refunds; access is logged.",
             Use<LedgerApi>(api => api.PaymentFile)) with { MediaType = TableFile.WorkbookMedia, Query = [("format",
                 "the bank's file format: icbc or transfer")] },
-        Get("ledger_paper", "/api/ledgers/{ledger}/papers/{digest}", RoleAccessRule.Of(Role.Finance, Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "保函索赔材料",
+        Get(
+            "ledger_paper", "/api/ledgers/{ledger}/papers/{digest}",
+            RoleAccessRule.Of(Role.Finance, Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "保函索赔材料",
             "Downloads a document of a forfeiture, a claim, its answer or a revocation; access is logged.",
             Use<LedgerApi>(api => api.DownloadAttachment)) with { MediaType = "application/octet-stream" },
         .. new CommandRoute(ActPath, LedgerApi.KeyOf).ForAll<LedgerCommand>(

@@ -17,7 +17,14 @@ namespace Trading.Web.Deposits;
 /// batch that they prepared themselves.
 /// </param>
 internal sealed record LedgerViewModel(
-    LedgerView Ledger, Money Needed, DateTimeOffset? Deadline, ImmutableArray<LotBond>? Bonds, DateTimeOffset Now, bool MayAct, Proofs.Primitives.Digest? Own, Func<PartyId, string> NameOf)
+    LedgerView Ledger,
+    Money Needed,
+    DateTimeOffset? Deadline,
+    ImmutableArray<LotBond>? Bonds,
+    DateTimeOffset Now,
+    bool MayAct,
+    Proofs.Primitives.Digest? Own,
+    Func<PartyId, string> NameOf)
 {
     /// <summary>
     /// The id of the tender, which the form for opening a new ledger submits; null for an auction's ledger.
@@ -52,7 +59,9 @@ internal sealed record LedgerViewModel(
 
     /// <summary>Payments for which the bank statement does not show whether they arrived before the deadline.</summary>
     public IEnumerable<Payment> Undecided => Ledger.Payments.Where(payment => payment is { Party: not null, Stage: PaymentStage.Held }
-        && Ledger.Standings.Any(one => one.Party == payment.Party && one.State == DepositState.Undecided) && payment.At.From < Deadline && payment.At.Until > Deadline);
+        && Ledger.Standings.Any(one => one.Party == payment.Party && one.State == DepositState.Undecided)
+        && payment.At.From < Deadline
+        && payment.At.Until > Deadline);
 
     /// <summary>
     /// Returns the bid bond of the party that made a payment, including its refund deadline. Returns null if the party

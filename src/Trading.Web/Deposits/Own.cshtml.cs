@@ -12,7 +12,12 @@ using Trading.Web.Tendering;
 namespace Trading.Web.Deposits;
 
 /// <summary>Shows a bidder its deposit's account, payment code, deadline and status (我的投标保证金). Access is not logged.</summary>
-internal sealed class OwnDepositModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, LotDepositReader deposits) : TenderPage(grains, names, clock)
+internal sealed class OwnDepositModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    LotDepositReader deposits) : TenderPage(grains, names, clock)
 {
     public DepositSlip Slip { get; private set; } = null!;
 

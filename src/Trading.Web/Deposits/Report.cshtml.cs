@@ -14,7 +14,11 @@ namespace Trading.Web.Deposits;
 /// The deposit report (保证金缴纳情况), which shows from the opening onwards whose deposits are valid. The tenderee can forfeit a deposit
 /// here.
 /// </summary>
-internal sealed class DepositReportModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class DepositReportModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
 {
     /// <summary>The lot's deposit report; null before the opening or before the first bank statement.</summary>
     public DepositReport? Report { get; private set; }
@@ -67,7 +71,10 @@ internal sealed class DepositReportModel(IGrainFactory grains, IPartyNames names
         {
             var view = await ledger.View();
             Guarantees = new GuaranteesViewModel(view, known, BeijingDay.Of(Now), NameOf) { Claims = Role, Grounds = bonds.Grounds };
-            var held = view.Payments.Where(payment => payment is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false }).Select(view.BidderOf).ToHashSet();
+            var held = view.Payments.Where(payment =>
+                payment is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false })
+                .Select(view.BidderOf)
+                .ToHashSet();
             var choices = (from bond in known
                            where held.Contains(bond.Bidder) && view.Decisions.All(one => one.Party != bond.Bidder)
                            from ground in ForfeitureRules.FactsOf(bonds, bond).Grounds

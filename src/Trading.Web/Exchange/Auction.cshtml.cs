@@ -19,7 +19,13 @@ namespace Trading.Web.Exchange;
 /// The page for reporting an auction to the national data exchange. It shows the details entered by staff, each
 /// incomplete message with its missing fields, and the receiver's responses.
 /// </summary>
-internal sealed class ExchangeAuctionModel(IAuctionIndex auctions, IGrainFactory grains, ITradeExportReader trades, ISentMessageIndex sent, ReportingCentre centre, CurrentUserAccessor visitors) : PageModel
+internal sealed class ExchangeAuctionModel(
+    IAuctionIndex auctions,
+    IGrainFactory grains,
+    ITradeExportReader trades,
+    ISentMessageIndex sent,
+    ReportingCentre centre,
+    CurrentUserAccessor visitors) : PageModel
 {
     public AuctionRoom Room { get; private set; } = null!;
 
@@ -54,7 +60,10 @@ internal sealed class ExchangeAuctionModel(IAuctionIndex auctions, IGrainFactory
             (Code, Lacking) = (traded.Code, [.. AuctionMessageMapper.Of(traded, centre).Where(message => !message.Faults.IsEmpty)]);
         }
 
-        Sent = sent.Find(new SentMessageQuery(ExchangeView.National, Subject: StreamId.Of(AuctionGrain.Kind, room.Id.Value), Count: SentMessageQuery.MaximumCount));
+        Sent = sent.Find(new SentMessageQuery(
+            ExchangeView.National,
+            Subject: StreamId.Of(AuctionGrain.Kind, room.Id.Value),
+            Count: SentMessageQuery.MaximumCount));
         Reporter = ExchangeForms.ReporterOf(await visitors.Find());
         return Page();
     }

@@ -8,7 +8,10 @@ namespace Trading.Web.Exchange;
 /// <param name="Name">The tender's or auction's number.</param>
 internal sealed record DealReportingLink(string Name, string Page, string Messages)
 {
-    public static DealReportingLink Of(StreamId subject) => subject.KeyOf(AuctionGrain.Kind) is { } auction ? Of("auctions", auction) : Of("tenders", subject.KeyOf(TenderGrain.Kind)!);
+    public static DealReportingLink Of(StreamId subject) =>
+        subject.KeyOf(AuctionGrain.Kind) is { } auction
+            ? Of("auctions", auction)
+            : Of("tenders", subject.KeyOf(TenderGrain.Kind)!);
 
     private static DealReportingLink Of(string kind, string key) => new(key, $"/exchange/{kind}/{key}", $"/api/{kind}/{key}/messages");
 }

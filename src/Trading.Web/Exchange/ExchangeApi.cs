@@ -50,9 +50,12 @@ internal sealed class ExchangeApi(
     private static IResult MessageResult(ApiRequestContext call, ImmutableArray<DataExchangeMessage> messages)
     {
         var version = call.Route("version", text => int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture));
-        var message = messages.FirstOrDefault(one => one.Key == call.Route("key", text => text) && one.Version == version) ?? throw new RefusedException(ApiRefusals.NotFound);
+        var message = messages.FirstOrDefault(one =>
+            one.Key == call.Route("key", text => text) && one.Version == version)
+            ?? throw new RefusedException(ApiRefusals.NotFound);
         return call.Query("form") == "json"
-            ? Results.Bytes(message.ToJson(), DataExchangeMessage.Json + "; charset=utf-8") : Results.Bytes(message.ToXml(), DataExchangeMessage.Xml + "; charset=utf-8");
+            ? Results.Bytes(message.ToJson(), DataExchangeMessage.Json + "; charset=utf-8")
+            : Results.Bytes(message.ToXml(), DataExchangeMessage.Xml + "; charset=utf-8");
     }
 
     public static async Task<IResult> ReceivePracticeMessage(ApiRequestContext call)
@@ -71,7 +74,9 @@ internal sealed class ExchangeApi(
     }
 
     internal static ExchangeView BuildView(IServiceProvider services) => ExchangeView.Of(
-        services.GetRequiredService<ReportingCentre>(), services.GetRequiredService<IExchangeOutbox>(), services.GetRequiredService<IExchangeOutbox>().HasReceiver);
+        services.GetRequiredService<ReportingCentre>(),
+        services.GetRequiredService<IExchangeOutbox>(),
+        services.GetRequiredService<IExchangeOutbox>().HasReceiver);
 
     internal static Delivery DeliveryOf(string text) => text switch
     {

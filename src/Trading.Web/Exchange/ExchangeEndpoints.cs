@@ -29,24 +29,44 @@ internal static class ExchangeEndpoints
             ExchangeApi.View) with { Answer = typeof(ExchangeView) },
         Get("sent_messages", "/api/exchange/messages", Staff, "已报送的报文", "Lists a destination's responses to sent messages, newest first.",
             Use<ExchangeApi>(api => api.ListSent))
-            with { Answer = typeof(SentPage), Query = [("destination", "defaults to national"), ("delivery", "taken or refused"), ("page", "one-based; a value past the end returns the last page")] },
+            with
+        {
+            Answer = typeof(SentPage),
+            Query =
+            [
+                ("destination", "defaults to national"),
+                ("delivery", "taken or refused"),
+                ("page", "one-based; a value past the end returns the last page")
+            ]
+        },
         Post("try_exchange", "/api/exchange/tries", Staff, "立即报送", "Sends all pending messages now and retries unavailable receivers.",
             Use<ExchangeApi>(api => api.RetryNow)) with { Answer = typeof(ExchangeView) },
         new CommandRoute("/api/tenders/{tender}/particulars/acts/", call => call.Tender.Value).For<StateParticulars>(),
         new CommandRoute("/api/auctions/{auction}/particulars/acts/", call => AuctionParticularsKey.For(call.Route("auction", AuctionId.Create)))
             .For<StateFields>(),
         new CommandRoute("/api/exchange/outboxes/{outbox}/acts/", call => call.Route("outbox", OutboxKey.Of).ToString()).For<SendAgain>(),
-        Get("tender_message", "/api/tenders/{tender}/messages/{key}/{version}", RoleAccessRule.Anybody, "国家数据规范报文", "A message on the tender by the national data standard, as it is sent.",
+        Get(
+            "tender_message", "/api/tenders/{tender}/messages/{key}/{version}", RoleAccessRule.Anybody, "国家数据规范报文",
+            "A message on the tender by the national data standard, as it is sent.",
             Use<ExchangeApi>(api => api.Message))
             with { MediaType = DataExchangeMessage.Xml, OtherMediaTypes = [DataExchangeMessage.Json], Query = [("form", "xml (default) or json")] },
         Get("auction_message", "/api/auctions/{auction}/messages/{key}/{version}", RoleAccessRule.Anybody, "竞价的国家数据规范报文",
             "Returns an auction's message under the national data standard, as it is sent.",
             Use<ExchangeApi>(api => api.AuctionMessage))
             with { MediaType = DataExchangeMessage.Xml, OtherMediaTypes = [DataExchangeMessage.Json], Query = [("form", "xml (default) or json")] },
-        Post("practice_hub", "/api/practice-hub", RoleAccessRule.Anybody, "练习接收端", "Validates and stores a trading-exchange/1 message like a public service platform; only when the test CA is enabled.",
-            ExchangeApi.ReceivePracticeMessage) with { Answer = typeof(HubAnswer), MediaType = DataExchangeMessage.Xml, OtherMediaTypes = [DataExchangeMessage.Json] },
+        Post(
+            "practice_hub", "/api/practice-hub", RoleAccessRule.Anybody, "练习接收端",
+            "Validates and stores a trading-exchange/1 message like a public service platform; only when the test CA is enabled.",
+            ExchangeApi.ReceivePracticeMessage) with
+        {
+            Answer = typeof(HubAnswer),
+            MediaType = DataExchangeMessage.Xml,
+            OtherMediaTypes = [DataExchangeMessage.Json]
+        },
 
-        Get("ocds_releases", "/api/ocds/releases", RoleAccessRule.Anybody, "OCDS 发布包", "A package of OCDS 1.1 releases, in the order in which they became known; links.next names the next one.",
+        Get(
+            "ocds_releases", "/api/ocds/releases", RoleAccessRule.Anybody, "OCDS 发布包",
+            "A package of OCDS 1.1 releases, in the order in which they became known; links.next names the next one.",
             Use<OcdsApi>(api => api.Releases))
             with { MediaType = OcdsApi.Media, Query = [("after", "the number of the last step that was seen; left out for the first page")] },
         Get("ocds_record", "/api/ocds/records/{ocid}", RoleAccessRule.Anybody, "OCDS 记录", "All releases of one contracting process, and the compiled release.",

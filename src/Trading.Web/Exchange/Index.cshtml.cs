@@ -26,7 +26,10 @@ internal sealed class ExchangeModel(IServiceProvider services, ISentMessageIndex
     {
         View = ExchangeApi.BuildView(services);
         Delivery = delivery is "taken" or "refused" ? ExchangeApi.DeliveryOf(delivery) : null;
-        Found = sent.Find(new SentMessageQuery(ExchangeView.National, Delivery, Page: int.TryParse(page, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 1));
+        Found = sent.Find(new SentMessageQuery(
+            ExchangeView.National,
+            Delivery,
+            Page: int.TryParse(page, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 1));
         Reporter = ExchangeForms.ReporterOf(await visitors.Find());
     }
 }

@@ -19,9 +19,13 @@ internal sealed class MonthlyStatisticsApi(IMonthlyStatistics monthlyFigures, Ti
 
     public Task<IResult> View(ApiRequestContext call) => Task.FromResult(ApiResults.Json(StatisticsOf(call)));
 
-    public Task<IResult> Csv(ApiRequestContext call) => Task.FromResult(File(call, "text/csv; charset=utf-8", "csv", StatisticsTableExport.Of(StatisticsOf(call)).ToCsv()));
+    public Task<IResult> Csv(ApiRequestContext call) =>
+        Task.FromResult(
+            File(call, "text/csv; charset=utf-8", "csv", StatisticsTableExport.Of(StatisticsOf(call)).ToCsv()));
 
-    public Task<IResult> Workbook(ApiRequestContext call) => Task.FromResult(File(call, TableFile.WorkbookMedia, "xlsx", StatisticsTableExport.Of(StatisticsOf(call)).ToWorkbook()));
+    public Task<IResult> Workbook(ApiRequestContext call) =>
+        Task.FromResult(
+            File(call, TableFile.WorkbookMedia, "xlsx", StatisticsTableExport.Of(StatisticsOf(call)).ToWorkbook()));
 
     /// <summary>Parses a month in the form yyyy-MM; returns null if it is invalid.</summary>
     internal static DateOnly? MonthOf(string? text) =>
@@ -30,7 +34,10 @@ internal sealed class MonthlyStatisticsApi(IMonthlyStatistics monthlyFigures, Ti
     internal static string TextOf(DateOnly month) => month.ToString(Format, CultureInfo.InvariantCulture);
 
     private MonthlyFigures StatisticsOf(ApiRequestContext call) => monthlyFigures.Of(call.Query("month") is { } text
-        ? call.Parse("query/month", text, t => MonthOf(t) ?? throw new FormatException("Expected a month such as 2026-03.")) : BeijingDay.Of(clock.GetUtcNow()), CentreOf(call));
+        ? call.Parse(
+            "query/month", text, t => MonthOf(t) ?? throw new FormatException("Expected a month such as 2026-03."))
+        : BeijingDay.Of(clock.GetUtcNow()),
+            CentreOf(call));
 
     private static string? CentreOf(ApiRequestContext call) => call.Query("centre") is not { } text ? null
         : call.Centres.TryFind(text, out var centre) ? centre.Word : throw new RefusedException(CentreRefusal.CentreUnknown.With("centre", text));

@@ -30,7 +30,13 @@ internal sealed class OcdsApi(
     public async Task<IResult> Releases(ApiRequestContext call)
     {
         var after = call.Query("after") is { } text
-            ? call.Parse("query/after", text, t => long.TryParse(t, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected a number."))
+            ? call.Parse(
+                "query/after",
+                text,
+                t =>
+                    long.TryParse(t, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                        ? number
+                        : throw new FormatException("Expected a number."))
             : 0;
         var publisher = PublisherOf(call);
         var steps = trades.Steps(after, PageSize);
@@ -52,7 +58,8 @@ internal sealed class OcdsApi(
 
         var path = $"{publisher.Site.TrimEnd('/')}/api/ocds/releases";
         return Text(OcdsPackageBuilder.Package(
-            publisher, after == 0 ? path : $"{path}?after={after}", releases, clock.GetUtcNow(), steps.Length == PageSize ? $"{path}?after={steps[^1].Number}" : null));
+            publisher, after == 0 ? path : $"{path}?after={after}", releases, clock.GetUtcNow(),
+            steps.Length == PageSize ? $"{path}?after={steps[^1].Number}" : null));
     }
 
     public async Task<IResult> Record(ApiRequestContext call)
@@ -65,11 +72,17 @@ internal sealed class OcdsApi(
             throw new RefusedException(ApiRefusals.NotFound);
         }
 
-        return Text(OcdsPackageBuilder.RecordPackage(publisher, $"{publisher.Site.TrimEnd('/')}/api/ocds/records/{Uri.EscapeDataString(ocid)}", OcdsReleaseBuilder.Of(traded, lot, publisher)));
+        return Text(OcdsPackageBuilder.RecordPackage(
+            publisher,
+            $"{publisher.Site.TrimEnd('/')}/api/ocds/records/{Uri.EscapeDataString(ocid)}",
+            OcdsReleaseBuilder.Of(traded, lot, publisher)));
     }
 
     /// <summary>Returns the OCDS publisher, or refuses with 404 if the centre has no registered OCDS prefix.</summary>
-    private OcdsPublisher PublisherOf(ApiRequestContext call) => ocdsPublisher is { IsRegistered: true } publisher ? publisher : throw new RefusedException(ApiRefusals.NotFound);
+    private OcdsPublisher PublisherOf(ApiRequestContext call) =>
+        ocdsPublisher is { IsRegistered: true } publisher
+            ? publisher
+            : throw new RefusedException(ApiRefusals.NotFound);
 
     private static IResult Text(JsonObject package) => Results.Text(package.ToJsonString(RelaxedJsonOptions), Media, Encoding.UTF8);
 }

@@ -14,7 +14,10 @@ internal sealed class PracticeReportReceiver(string folder)
     private ExchangeReceiverState? _state;
 
     /// <summary>The stored files, one per message key and version.</summary>
-    public IReadOnlyList<string> Files => Directory.Exists(folder) ? [.. Directory.EnumerateFiles(folder).Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)] : [];
+    public IReadOnlyList<string> Files =>
+        Directory.Exists(folder)
+            ? [.. Directory.EnumerateFiles(folder).Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)]
+            : [];
 
     /// <summary>Validates and stores a reported message.</summary>
     /// <exception cref="FormatException">The content is not a valid message.</exception>
@@ -29,7 +32,11 @@ internal sealed class PracticeReportReceiver(string folder)
             {
                 // The message key is untrusted input, so the file name contains the key's digest instead of the key.
                 Directory.CreateDirectory(folder);
-                File.WriteAllBytes(Path.Combine(folder, $"{message.Set}-{Digest.OfUtf8(message.Key).ToString()[..16]}-{message.Version}.{(isJson ? "json" : "xml")}"), content);
+                File.WriteAllBytes(
+                    Path.Combine(
+                        folder,
+                        $"{message.Set}-{Digest.OfUtf8(message.Key).ToString()[..16]}-{message.Version}.{(isJson ? "json" : "xml")}"),
+                    content);
             }
 
             return answer;
@@ -39,8 +46,14 @@ internal sealed class PracticeReportReceiver(string folder)
     private ExchangeReceiverState ReadAll()
     {
         Directory.CreateDirectory(folder);
-        var rows = Directory.EnumerateFiles(folder).Select(File.ReadAllBytes).Select(content => (Message: ReceivedMessage.Read(content, content[0] == '{'), Content: Digest.Of(content)))
+        var rows = Directory.EnumerateFiles(folder)
+            .Select(File.ReadAllBytes)
+            .Select(content => (Message: ReceivedMessage.Read(content, content[0] == '{'), Content: Digest.Of(content)))
             .GroupBy(one => one.Message.Key).Select(of => of.MaxBy(one => one.Message.Version));
-        return new ExchangeReceiverState { Rows = new ExchangeReceiverState().Rows.AddRange(rows.Select(one => KeyValuePair.Create(one.Message.Key, (one.Message.Version, one.Content)))) };
+        return new ExchangeReceiverState
+        {
+            Rows = new ExchangeReceiverState().Rows
+                .AddRange(rows.Select(one => KeyValuePair.Create(one.Message.Key, (one.Message.Version, one.Content))))
+        };
     }
 }

@@ -28,7 +28,10 @@ internal static class StatisticsTableExport
     private static IEnumerable<IReadOnlyList<object?>> Rows(string month, string part, (string Name, FigureSum Sum)[] lines)
     {
         var (price, saved, gained) = (Parts(line => line.Price), Parts(line => line.Saved), Parts(line => line.Gained));
-        return lines.Select((line, index) => (IReadOnlyList<object?>)[month, part, line.Name, line.Sum.Count, price[index], saved[index], line.Sum.SavedPercent, gained[index]]);
+        return lines.Select((line, index) => (IReadOnlyList<object?>)
+        [
+            month, part, line.Name, line.Sum.Count, price[index], saved[index], line.Sum.SavedPercent, gained[index]
+        ]);
 
         IReadOnlyList<decimal> Parts(Func<FigureSum, Money> of) => TenThousandYuanRounding.RoundParts([.. lines.Select(line => of(line.Sum))]);
     }

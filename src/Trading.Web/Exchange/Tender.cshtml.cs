@@ -20,7 +20,9 @@ namespace Trading.Web.Exchange;
 /// The page for reporting a tender to the national data exchange. It shows the details entered by staff, each
 /// incomplete message with its missing fields, and the receiver's responses.
 /// </summary>
-internal sealed class ExchangeTenderModel(IGrainFactory grains, ITradeExportReader trades, IDealCodeIndex codes, ISentMessageIndex sent, ReportingCentre centre, CurrentUserAccessor visitors,
+internal sealed class ExchangeTenderModel(
+    IGrainFactory grains, ITradeExportReader trades, IDealCodeIndex codes, ISentMessageIndex sent,
+    ReportingCentre centre, CurrentUserAccessor visitors,
     IPartyNames names, TimeProvider clock) : TenderPage(grains, names, clock)
 {
     public ProjectParticulars? Stated { get; private set; }

@@ -24,7 +24,11 @@ internal sealed class ExpertPoolFileApi(
     public const int Limit = 64 * 1024 * 1024;
 
     public async Task<IResult> Export(ApiRequestContext call) =>
-        Results.Bytes((IsTemplate(call) ? ExpertImportExport.Template : ExpertImportExport.Write(await Experts(call))).ToWorkbook(), TableFile.WorkbookMedia, $"experts-{call.Pool}.xlsx");
+        Results.Bytes(
+            (IsTemplate(call) ? ExpertImportExport.Template : ExpertImportExport.Write(await Experts(call)))
+                .ToWorkbook(),
+            TableFile.WorkbookMedia,
+            $"experts-{call.Pool}.xlsx");
 
     public async Task<IResult> ExportJson(ApiRequestContext call) =>
         Results.Bytes(ExpertImportExport.WriteJson(await Experts(call)), "application/json", $"experts-{call.Pool}.json");

@@ -14,7 +14,12 @@ namespace Trading.Web.Experts;
 /// The expert pool page (专家库). Reception staff enter experts, and attestation staff approve them. These two roles and
 /// supervisors can view the pool's members, and every access is logged.
 /// </summary>
-internal sealed class ExpertsModel(IGrainFactory grains, IExpertDrawIndex draws, CurrentUserAccessor visitors, AccessLog accessLog, TimeProvider clock) : PageModel
+internal sealed class ExpertsModel(
+    IGrainFactory grains,
+    IExpertDrawIndex draws,
+    CurrentUserAccessor visitors,
+    AccessLog accessLog,
+    TimeProvider clock) : PageModel
 {
     private static readonly ImmutableArray<Role> ViewerRoles = [Role.Reception, Role.Attestation, Role.Supervisor];
 
@@ -36,7 +41,12 @@ internal sealed class ExpertsModel(IGrainFactory grains, IExpertDrawIndex draws,
     /// The listed experts, which an attestation officer can approve in one command. Null unless the user is such an
     /// officer and the page lists experts who await approval or review.
     /// </summary>
-    public ExpertPage? ToApprove => Visitor.Is(Role.Attestation) && List is PoolList.Waiting or PoolList.Due && Found is { Total: > 0, Seen: not null } found ? found : null;
+    public ExpertPage? ToApprove =>
+        Visitor.Is(Role.Attestation)
+        && List is PoolList.Waiting or PoolList.Due
+        && Found is { Total: > 0, Seen: not null } found
+            ? found
+            : null;
 
     /// <summary>
     /// Whether no search words or filters are set. If such a search finds nobody, the expert pool is empty.
@@ -71,7 +81,9 @@ internal sealed class ExpertsModel(IGrainFactory grains, IExpertDrawIndex draws,
     public Task OnGetAsync(string? pool, string? list, [FromQuery] int page = 1) => Find(pool, words: null, list, page);
 
     /// <summary>Searches by name with POST, to keep names out of URLs, browser history and logs.</summary>
-    public Task OnPostAsync([FromForm] string? pool, [FromForm] string? words, [FromForm] string? list, [FromForm] int page = 1) => Find(pool, words, list, page);
+    public Task OnPostAsync(
+        [FromForm] string? pool, [FromForm] string? words, [FromForm] string? list, [FromForm] int page = 1) =>
+        Find(pool, words, list, page);
 
     /// <summary>Parses the list filter. A missing or unknown value selects all experts.</summary>
     private static PoolList ListOf(string? word) => Enum.TryParse<PoolList>(word, ignoreCase: true, out var list) && Enum.IsDefined(list) ? list : PoolList.All;

@@ -42,10 +42,14 @@ internal sealed class FeedApi(
             Use<FeedApi>(api => api.Webhooks)) with { Answer = typeof(ImmutableArray<Webhook>) },
         ForCommand<AddWebhookRequest, AddWebhook>(WebhookCommands.Path, Use<FeedApi>(api => api.Add)) with { Answer = typeof(Webhook) },
         WebhookCommands.For<RemoveWebhook>(),
-        Post("test_webhook", "/api/webhooks/{webhook}/tests", RoleAccessRule.LoggedIn, "测试推送地址", "Sends one test call to the caller's webhook and returns the result.",
+        Post(
+            "test_webhook", "/api/webhooks/{webhook}/tests", RoleAccessRule.LoggedIn, "测试推送地址",
+            "Sends one test call to the caller's webhook and returns the result.",
             Use<FeedApi>(api => api.Test))
             with { Answer = typeof(WebhookDelivery) },
-        Get("webhook_deliveries", "/api/webhooks/{webhook}/deliveries", RoleAccessRule.LoggedIn, "推送记录", "The last messages to a webhook of the caller, the newest first.",
+        Get(
+            "webhook_deliveries", "/api/webhooks/{webhook}/deliveries", RoleAccessRule.LoggedIn, "推送记录",
+            "The last messages to a webhook of the caller, the newest first.",
             Use<FeedApi>(api => api.Deliveries))
             with { Answer = typeof(ImmutableArray<WebhookDelivery>) },
     ];
@@ -73,7 +77,8 @@ internal sealed class FeedApi(
         return HttpCommandAdapter.Respond(result, () => new Webhook(added.Webhook, added.Url, added.Secret, result.Answer.Events[0].RecordedAt));
     }
 
-    private async Task<IResult> Test(ApiRequestContext call) => ApiResults.Json(await webhooks.Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
+    private async Task<IResult> Test(ApiRequestContext call) =>
+        ApiResults.Json(await webhooks.Test(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));
 
     private async Task<IResult> Deliveries(ApiRequestContext call) =>
         ApiResults.Json(await webhooks.Deliveries(call.Actor, call.Route("webhook", WebhookId.Create), call.Aborted));

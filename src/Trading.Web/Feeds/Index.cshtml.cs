@@ -16,7 +16,8 @@ namespace Trading.Web.Feeds;
 
 /// <summary>Manages the party's followed tenders and the user's saved searches, feed URLs and webhooks (关注与推送). Works without JavaScript.</summary>
 internal sealed class SubscriptionsModel(
-    CurrentUserAccessor visitors, PartySubscriptionsQuery own, IWebhookService webhooks, IGrainFactory grains, CentreOrigin origin, INotificationSender messenger,
+    CurrentUserAccessor visitors, PartySubscriptionsQuery own, IWebhookService webhooks, IGrainFactory grains,
+    CentreOrigin origin, INotificationSender messenger,
     FormCommandSender commands) : PageModel
 {
     /// <summary>Followed tenders per page.</summary>
@@ -96,24 +97,37 @@ internal sealed class SubscriptionsModel(
         return RunAndRedirect(() => Send(new SaveSearch(Filter.Address(""), byMail, inCalendar)), Address + "#searches", cancellation);
     }
 
-    public Task<IActionResult> OnPostForgetAsync(string? query, CancellationToken cancellation) => RunAndRedirect(() => Send(new RemoveSearch(query ?? "")), Address + "#searches", cancellation);
+    public Task<IActionResult> OnPostForgetAsync(string? query, CancellationToken cancellation) =>
+        RunAndRedirect(() => Send(new RemoveSearch(query ?? "")), Address + "#searches", cancellation);
 
     public Task<IActionResult> OnPostRenewAsync(CancellationToken cancellation) =>
         RunAndRedirect(() => Send<NewFeedToken, RenewFeedToken>(new()), Address + "#addresses", cancellation);
 
-    public Task<IActionResult> OnPostRevokeAsync(CancellationToken cancellation) => RunAndRedirect(() => Send(new RevokeFeedToken()), Address + "#addresses", cancellation);
+    public Task<IActionResult> OnPostRevokeAsync(CancellationToken cancellation) =>
+        RunAndRedirect(() => Send(new RevokeFeedToken()), Address + "#addresses", cancellation);
 
     public Task<IActionResult> OnPostAddAsync(string? url, CancellationToken cancellation)
     {
         Typed = url?.Trim() ?? "";
-        return RunAndRedirect(() => Send<AddWebhookRequest, AddWebhook>(new(Typed)), Address + "#webhooks", cancellation, ignoredRefusal: FeedRefusal.WebhookTwice);
+        return RunAndRedirect(
+            () => Send<AddWebhookRequest, AddWebhook>(new(Typed)),
+            Address + "#webhooks",
+            cancellation,
+            ignoredRefusal: FeedRefusal.WebhookTwice);
     }
 
     public Task<IActionResult> OnPostRemoveAsync(string? webhook, CancellationToken cancellation) =>
-        RunAndRedirect(() => Send(new RemoveWebhook(WebhookId.Create(webhook ?? ""))), Address + "#webhooks", cancellation, ignoredRefusal: FeedRefusal.WebhookUnknown);
+        RunAndRedirect(
+            () => Send(new RemoveWebhook(WebhookId.Create(webhook ?? ""))),
+            Address + "#webhooks",
+            cancellation,
+            ignoredRefusal: FeedRefusal.WebhookUnknown);
 
     public Task<IActionResult> OnPostTestAsync(string? webhook, CancellationToken cancellation) =>
-        RunAndRedirect(async () => await webhooks.Test(await Actor(), WebhookId.Create(webhook ?? ""), cancellation), $"{Address}#webhook-{webhook}", cancellation);
+        RunAndRedirect(
+            async () => await webhooks.Test(await Actor(), WebhookId.Create(webhook ?? ""), cancellation),
+            $"{Address}#webhook-{webhook}",
+            cancellation);
 
     private async Task<Actor> Actor() => (await visitors.Find())!.Itself;
 

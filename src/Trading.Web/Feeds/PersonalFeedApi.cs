@@ -29,7 +29,9 @@ internal sealed class PersonalFeedApi(
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("saved_searches", "/api/feed/searches", RoleAccessRule.LoggedIn, "保存的搜索与订阅地址", "The caller's saved searches, and its addresses for a feed reader and a calendar.",
+        Get(
+            "saved_searches", "/api/feed/searches", RoleAccessRule.LoggedIn, "保存的搜索与订阅地址",
+            "The caller's saved searches, and its addresses for a feed reader and a calendar.",
             Use<PersonalFeedApi>(api => api.GetSavedSearches))
             with { Answer = typeof(OwnSearches) },
         Commands.For<SaveSearch>(),
@@ -57,8 +59,12 @@ internal sealed class PersonalFeedApi(
         var (now, request) = (clock.GetUtcNow(), call.Http.Request);
         ImmutableArray<NoticeRow> rows =
         [
-            .. searches.Select(search => SavedSearchParser.Read(search.Query).Notices(now)).Append(new NoticeQuery(Count: NoticeQuery.MaximumCount) { Tenders = followed })
-                .SelectMany(query => notices.Find(query).Rows).DistinctBy(row => row.Number).OrderByDescending(row => row.Number).Take(NoticeQuery.MaximumCount),
+            .. searches.Select(search => SavedSearchParser.Read(search.Query).Notices(now))
+                .Append(new NoticeQuery(Count: NoticeQuery.MaximumCount) { Tenders = followed })
+                .SelectMany(query => notices.Find(query).Rows)
+                .DistinctBy(row => row.Number)
+                .OrderByDescending(row => row.Number)
+                .Take(NoticeQuery.MaximumCount),
         ];
         var text = NoticeFeed.Write(new NoticePage(rows, rows.Length), CentreName(call), origins.Of(request), request.Path);
         return Results.Text(text, NoticeFeed.MediaType + "; charset=utf-8");

@@ -16,11 +16,15 @@ internal static class SavedSearchParser
     private static readonly string[] IgnoredFilters = ["from", "until", "tenderee"];
 
     public static PortalFilter Read(string query) => PortalFilter.Read(new QueryCollection(
-        QueryHelpers.ParseQuery(query).Where(one => !IgnoredFilters.Contains(one.Key, StringComparer.OrdinalIgnoreCase)).ToDictionary(one => one.Key.ToLowerInvariant(), one => one.Value)));
+        QueryHelpers.ParseQuery(query)
+            .Where(one => !IgnoredFilters.Contains(one.Key, StringComparer.OrdinalIgnoreCase))
+            .ToDictionary(one => one.Key.ToLowerInvariant(), one => one.Value)));
 
     /// <summary>Returns a search's canonical query string; empty if the search is empty or invalid.</summary>
     public static string Normalize(string query) =>
-        query.Length <= FeedLimits.SearchCharacters && !QueryHelpers.ParseQuery(query).Any(one => one.Value.Count > 1) && Read(query) is { Faults.Count: 0 } filter
+        query.Length <= FeedLimits.SearchCharacters
+        && !QueryHelpers.ParseQuery(query).Any(one => one.Value.Count > 1)
+        && Read(query) is { Faults.Count: 0 } filter
             ? filter.Address("").TrimStart('?')
             : "";
 
@@ -32,7 +36,9 @@ internal static class SavedSearchParser
         filter.Notice is { } notice ? texts[DomainLabels.Of(notice)] : null,
         filter.State is { } state ? texts[DomainLabels.Of(state)] : null,
         filter.Region is not { } region ? null
-            : Regions.Provinces.FirstOrDefault(one => one.Code == region) is { } province ? texts.IsEnglish ? province.English : province.Chinese : $"{texts["地区"]} {region}",
+            : Regions.Provinces.FirstOrDefault(one => one.Code == region) is { } province
+                ? texts.IsEnglish ? province.English : province.Chinese
+                : $"{texts["地区"]} {region}",
         filter.Least is null ? null : texts["不低于 {0} 万元", filter.Field("least")],
         filter.Most is null ? null : texts["不高于 {0} 万元", filter.Field("most")],
         filter.Centre is { } centre ? $"{texts["交易中心"]} {centre}" : null,

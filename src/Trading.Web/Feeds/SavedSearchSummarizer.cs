@@ -29,9 +29,11 @@ internal sealed class SavedSearchSummarizer(INoticeIndex notices) : ISavedSearch
         return (
             Localize(t => t["{0} 的新公告（{1} 条）：{2}", date, found.Total, SavedSearchParser.Describe(filter, t)]),
             Localize(t => string.Join("\n\n", found.Rows
-                .Select(row => $"{t[DomainLabels.Of(row.Kind)]} · {row.TenderName} {row.LotName}\n{row.Tender} · {t["投标截止"]} {BeijingTime.Second(row.Deadline)}")
+                .Select(
+                    row => $"{t[DomainLabels.Of(row.Kind)]} · {row.TenderName} {row.LotName}\n{row.Tender} · {t["投标截止"]} {BeijingTime.Second(row.Deadline)}")
                 .Append(t["时间均为北京时间。不想再收到，请在“关注与推送”里删除这个搜索。"]))));
     }
 
-    private static Wording Localize(Func<PageLocalizer, string> words) => new(words(new PageLocalizer(Language.Chinese)), words(new PageLocalizer(Language.English)));
+    private static Wording Localize(Func<PageLocalizer, string> words) =>
+        new(words(new PageLocalizer(Language.Chinese)), words(new PageLocalizer(Language.English)));
 }

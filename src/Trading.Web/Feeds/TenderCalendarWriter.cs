@@ -65,7 +65,12 @@ internal static class TenderCalendarWriter
 
         if (date.IsOpening || date.Kind == TenderDateKind.Deadline)
         {
-            entry.Alarms.Add(new Alarm { Action = AlarmAction.Display, Description = entry.Summary, Trigger = new Trigger(Duration.FromHours(date.IsOpening ? -1 : -24)) });
+            entry.Alarms.Add(new Alarm
+            {
+                Action = AlarmAction.Display,
+                Description = entry.Summary,
+                Trigger = new Trigger(Duration.FromHours(date.IsOpening ? -1 : -24))
+            });
         }
 
         return entry;

@@ -9,7 +9,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Frameworks;
 
 /// <summary>Shows a call-off: its second-round bidding while that runs, then its result notice and contract.</summary>
-internal sealed class CallOffModel(IFrameworkIndex frameworks, UserFrameworksQuery own, CurrentUserAccessor visitors, IPartyNames names, ILawProvider law, TimeProvider clock)
+internal sealed class CallOffModel(
+    IFrameworkIndex frameworks,
+    UserFrameworksQuery own,
+    CurrentUserAccessor visitors,
+    IPartyNames names,
+    ILawProvider law,
+    TimeProvider clock)
     : FrameworkPage(frameworks, own, visitors, names, law, clock)
 {
     public CallOffView Shown { get; private set; } = null!;
@@ -22,7 +28,13 @@ internal sealed class CallOffModel(IFrameworkIndex frameworks, UserFrameworksQue
         }
 
         Shown = CallOffView.Of(Framework, callOff, Visitor?.Is(Role.Bidder) == true ? Visitor.Id : null);
-        await LoadPartyNames([Shown.Purchaser, .. (Shown.Round?.Invited ?? []).Select(one => one.Supplier), .. Shown.Award is { } award ? [award.Supplier] : Array.Empty<PartyId>()], cancellation);
+        await LoadPartyNames(
+            [
+                Shown.Purchaser,
+                .. (Shown.Round?.Invited ?? []).Select(one => one.Supplier),
+                .. Shown.Award is { } award ? [award.Supplier] : Array.Empty<PartyId>()
+            ],
+            cancellation);
         return Page();
     }
 }

@@ -12,7 +12,14 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Frameworks;
 
 /// <summary>Shows an agreement's public terms, catalogue, admitted suppliers and results, and each party's actions.</summary>
-internal sealed class FrameworkModel(IFrameworkIndex frameworks, UserFrameworksQuery own, CurrentUserAccessor visitors, IPartyNames names, ILawProvider law, TimeProvider clock, IFrameworkArchives records)
+internal sealed class FrameworkModel(
+    IFrameworkIndex frameworks,
+    UserFrameworksQuery own,
+    CurrentUserAccessor visitors,
+    IPartyNames names,
+    ILawProvider law,
+    TimeProvider clock,
+    IFrameworkArchives records)
     : FrameworkPage(frameworks, own, visitors, names, law, clock)
 {
     public FrameworkView Shown { get; private set; } = null!;
@@ -42,7 +49,10 @@ internal sealed class FrameworkModel(IFrameworkIndex frameworks, UserFrameworksQ
         }
 
         var pages = Math.Max(1, (Framework.CallOffs + FrameworkApi.PageLength - 1) / FrameworkApi.PageLength);
-        Pages = new PaginationLinks(page => FormattableString.Invariant($"/frameworks/{Framework.Id}?number={page}#results"), Math.Clamp(number, 1, pages), pages);
+        Pages = new PaginationLinks(
+            page => FormattableString.Invariant($"/frameworks/{Framework.Id}?number={page}#results"),
+            Math.Clamp(number, 1, pages),
+            pages);
         (Shown, CallOffs) = (FrameworkView.Of(Framework, Now), FrameworkApi.Page(Book, Framework.CallOffs + 1 - (Pages.Page - 1) * FrameworkApi.PageLength));
         Elsewhere = Visitor is null ? [] : [.. tasks.TasksOf(Visitor, Framework).Where(one => one.Task is { IsDuty: true, Number: not null })];
         Asked = Visitor?.Is(Role.Bidder) == true ? OwnFrameworkView.Of(Framework, Visitor.As(Role.Bidder), Calendar, Now).Requests.FirstOrDefault() : null;
@@ -53,7 +63,8 @@ internal sealed class FrameworkModel(IFrameworkIndex frameworks, UserFrameworksQ
 
         await LoadPartyNames(
             [
-                Shown.Organiser, .. Shown.Entrants.Select(one => one.Party), .. Tasks.Select(one => one.Task.Supplier).OfType<PartyId>(), .. CallOffs.Select(one => one.Purchaser),
+                Shown.Organiser, .. Shown.Entrants.Select(one => one.Party),
+                .. Tasks.Select(one => one.Task.Supplier).OfType<PartyId>(), .. CallOffs.Select(one => one.Purchaser),
                 .. (Shown.Summary?.Purchasers ?? []).Select(one => one.Party),
             ],
             cancellation);
@@ -65,5 +76,8 @@ internal sealed class FrameworkModel(IFrameworkIndex frameworks, UserFrameworksQ
     /// outside the agreement.
     /// </summary>
     public (string Name, string? Address) SupplierOf(PartyId party) => Framework.Suppliers.GetValueOrDefault(party)?.Admitted is { } entrant
-        ? (NameOf(party), entrant.Agreement.Contact) : (Book.CallOffs.FindLast(one => one.Outside?.Outsider.Party == party)?.Outside!.Outsider.Name ?? party.Value, null);
+        ? (NameOf(party), entrant.Agreement.Contact)
+        : (
+            Book.CallOffs.FindLast(one => one.Outside?.Outsider.Party == party)?.Outside!.Outsider.Name ?? party.Value,
+            null);
 }

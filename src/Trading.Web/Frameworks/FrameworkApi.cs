@@ -48,7 +48,9 @@ internal sealed class FrameworkApi(
             with { MediaType = "application/octet-stream" },
         Get("framework_record", BasePath + "/record", RoleAccessRule.Anybody, "框架协议公开档案", "The newest public archive of an agreement.",
             Use<FrameworkApi>(api => api.Record)) with { MediaType = "application/zip" },
-        Get("restricted_framework_record", BasePath + "/restricted-record", RoleAccessRule.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议受限档案",
+        Get(
+            "restricted_framework_record", BasePath + "/restricted-record",
+            RoleAccessRule.Of(Role.Tenderee, Role.Agency, Role.Supervisor, Role.Auditor), "框架协议受限档案",
             "Downloads an agreement's restricted archive with applications and refusals, for the organiser and "
             + "supervisors; access is logged.",
             Use<FrameworkApi>(api => api.RestrictedRecord)) with { MediaType = "application/zip" },
@@ -76,8 +78,9 @@ internal sealed class FrameworkApi(
     private async Task<IResult> CallOffs(ApiRequestContext call) =>
         ApiResults.Json(Page(await LoadAgreement(call), call.Query("before") is { } before ? call.Parse("query/before", before, ParseNumber) : int.MaxValue));
 
-    private async Task<IResult> CallOff(ApiRequestContext call) => await LoadAgreement(call) is var agreement && agreement.Find(call.Route("number", ParseNumber)) is { } found
-        ? ApiResults.Json(CallOffView.Of(agreement.Framework, found)) : throw new RefusedException(ApiRefusals.NotFound);
+    private async Task<IResult> CallOff(ApiRequestContext call) =>
+        await LoadAgreement(call) is var agreement && agreement.Find(call.Route("number", ParseNumber)) is { } found
+            ? ApiResults.Json(CallOffView.Of(agreement.Framework, found)) : throw new RefusedException(ApiRefusals.NotFound);
 
     private async Task<IResult> DownloadDocument(ApiRequestContext call)
     {
@@ -93,7 +96,9 @@ internal sealed class FrameworkApi(
 
     private async Task<IResult> RestrictedRecord(ApiRequestContext call)
     {
-        var record = OwnFrameworkView.SeesAll((await LoadAgreement(call)).Framework, call.Actor) ? await frameworkRecords.OpenRestricted(IdOf(call), call.Aborted) : null;
+        var record = OwnFrameworkView.SeesAll((await LoadAgreement(call)).Framework, call.Actor)
+            ? await frameworkRecords.OpenRestricted(IdOf(call), call.Aborted)
+            : null;
         if (record is not null)
         {
             await call.LogAccess(null, null, default);
@@ -105,12 +110,15 @@ internal sealed class FrameworkApi(
     private static IResult Zip(ApiRequestContext call, Stream? record, string form) =>
         ApiResults.File(call.Http, record ?? throw new RefusedException(ApiRefusals.NotFound), "application/zip", $"{IdOf(call)}{form}.record.zip");
 
-    private async Task<FrameworkWithCallOffs> LoadAgreement(ApiRequestContext call) => await frameworks.Find(IdOf(call), call.Aborted) ?? throw new RefusedException(ApiRefusals.NotFound);
+    private async Task<FrameworkWithCallOffs> LoadAgreement(ApiRequestContext call) =>
+        await frameworks.Find(IdOf(call), call.Aborted) ?? throw new RefusedException(ApiRefusals.NotFound);
 
     private static FrameworkId IdOf(ApiRequestContext call) => call.Route("framework", FrameworkId.Create);
 
     private DateTimeOffset Now(ApiRequestContext call) => clock.GetUtcNow();
 
     private static int ParseNumber(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected the number of a call-off.");
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : throw new FormatException("Expected the number of a call-off.");
 }

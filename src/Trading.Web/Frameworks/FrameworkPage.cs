@@ -10,7 +10,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Frameworks;
 
 /// <summary>Base class of an agreement's pages. Loads the agreement, the visitor, the visitor's tasks and party names.</summary>
-internal abstract class FrameworkPage(IFrameworkIndex frameworks, UserFrameworksQuery own, CurrentUserAccessor visitors, IPartyNames names, ILawProvider law, TimeProvider clock) : PageModel
+internal abstract class FrameworkPage(
+    IFrameworkIndex frameworks,
+    UserFrameworksQuery own,
+    CurrentUserAccessor visitors,
+    IPartyNames names,
+    ILawProvider law,
+    TimeProvider clock) : PageModel
 {
     private readonly Dictionary<PartyId, string> _names = [];
 
@@ -32,7 +38,11 @@ internal abstract class FrameworkPage(IFrameworkIndex frameworks, UserFrameworks
     /// A role of the user that may read suppliers' applications and the evidence for purchases from suppliers outside
     /// the agreement; null if the user has no such role.
     /// </summary>
-    public Role? Reader => UserFrameworksQuery.Roles.Where(role => Visitor?.Is(role) == true && OwnFrameworkView.SeesAll(Framework, Visitor.As(role))).Cast<Role?>().FirstOrDefault();
+    public Role? Reader =>
+        UserFrameworksQuery.Roles.Where(role =>
+            Visitor?.Is(role) == true && OwnFrameworkView.SeesAll(Framework, Visitor.As(role)))
+            .Cast<Role?>()
+            .FirstOrDefault();
 
     public string NameOf(PartyId party) => _names.GetValueOrDefault(party, party.Value);
 
@@ -47,7 +57,12 @@ internal abstract class FrameworkPage(IFrameworkIndex frameworks, UserFrameworks
 
         (Book, Visitor) = (book, await visitors.Find());
         Tasks = Visitor is null ? []
-            : [.. own.TasksOf(Visitor, Framework).Where(one => one.Task.Number == callOff).DistinctBy(one => FrameworkLabels.KeyOf(one.Task)).OrderBy(one => !one.Task.IsDuty)];
+            : [
+                .. own.TasksOf(Visitor, Framework)
+                    .Where(one => one.Task.Number == callOff)
+                    .DistinctBy(one => FrameworkLabels.KeyOf(one.Task))
+                    .OrderBy(one => !one.Task.IsDuty)
+            ];
         return true;
     }
 

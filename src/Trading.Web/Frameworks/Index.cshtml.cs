@@ -10,7 +10,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Frameworks;
 
 /// <summary>The public list of framework agreements (框架协议), with the visitor's own at the top.</summary>
-internal sealed class FrameworksModel(IFrameworkIndex frameworks, UserFrameworksQuery own, CurrentUserAccessor visitors, IPartyNames names, TimeProvider clock) : PageModel
+internal sealed class FrameworksModel(
+    IFrameworkIndex frameworks,
+    UserFrameworksQuery own,
+    CurrentUserAccessor visitors,
+    IPartyNames names,
+    TimeProvider clock) : PageModel
 {
     private const int PageLength = 50;
 

@@ -22,10 +22,18 @@ internal sealed class DeliveryStatusRemarks(IUserMessageQuery messages, PageLoca
             var deliveries = await messages.Deliveries(visitor.Itself, same.Key.Id, same.Key.Command, cancellation);
             foreach (var item in same)
             {
-                var last = deliveries.Where(one => one.Part is null || one.Part == item.Part).DistinctBy(one => one.Channel).OrderBy(one => one.Channel).ToList();
+                var last = deliveries.Where(one => one.Part is null || one.Part == item.Part)
+                    .DistinctBy(one => one.Channel)
+                    .OrderBy(one => one.Channel)
+                    .ToList();
                 if (last.Count > 0)
                 {
-                    remarks[item.Key] = texts["通知：{0}", string.Join(" · ", last.Select(one => $"{MessageLabels.Of(one.Channel, texts)} {MessageLabels.StateOf(one, texts)}"))];
+                    remarks[item.Key] = texts[
+                        "通知：{0}",
+                        string.Join(
+                            " · ",
+                            last.Select(one =>
+                                $"{MessageLabels.Of(one.Channel, texts)} {MessageLabels.StateOf(one, texts)}"))];
                 }
             }
         }

@@ -27,7 +27,9 @@ internal sealed class InboxDueTaskQuery(UserDirectory people, IServiceScopeFacto
         [
             .. from item in await scope.ServiceProvider.GetRequiredService<Inbox>().Of(visitor, cancellation)
                where item is { IsWaiting: true, Due: not null }
-               select new DueTask(item.Role, item.Matter.Id, item.Matter.Name, item.Part, item.Command, new Wording(item.TitleIn(chinese), item.TitleIn(english)), item.Due!.Value),
+               select new DueTask(
+                   item.Role, item.Matter.Id, item.Matter.Name, item.Part, item.Command,
+                   new Wording(item.TitleIn(chinese), item.TitleIn(english)), item.Due!.Value),
         ];
     }
 }

@@ -44,7 +44,12 @@ internal sealed class MessagesModel(CurrentUserAccessor visitors, IUserMessageQu
     public Task<IActionResult> OnPostConfirmAsync(MessageChannel? channel, string? code, CancellationToken cancellation) =>
         RunAndRedirect(channel, null, (person, known) => Send<ConfirmAddress>(person, known, code), cancellation);
 
-    public Task<IActionResult> OnPostRemoveAsync(MessageChannel? channel, CancellationToken cancellation) => RunAndRedirect(channel, null, (person, known) => commands.Send(KeyOf(person), person, new RemoveAddress(known)), cancellation);
+    public Task<IActionResult> OnPostRemoveAsync(MessageChannel? channel, CancellationToken cancellation) =>
+        RunAndRedirect(
+            channel,
+            null,
+            (person, known) => commands.Send(KeyOf(person), person, new RemoveAddress(known)),
+            cancellation);
 
     /// <summary>Saves the user's notification preferences.</summary>
     /// <param name="take">The checked boxes, each as <c>Topic-Channel</c>.</param>
@@ -71,7 +76,11 @@ internal sealed class MessagesModel(CurrentUserAccessor visitors, IUserMessageQu
     private Task<Refusal?> Send<TCommand>(Actor person, MessageChannel channel, string? text) =>
         commands.Send<AddressRequest, TCommand>(KeyOf(person), person, new AddressRequest(channel, text ?? ""));
 
-    private async Task<IActionResult> RunAndRedirect(MessageChannel? channel, string? input, Func<Actor, MessageChannel, Task<Refusal?>> action, CancellationToken cancellation) =>
+    private async Task<IActionResult> RunAndRedirect(
+        MessageChannel? channel,
+        string? input,
+        Func<Actor, MessageChannel, Task<Refusal?>> action,
+        CancellationToken cancellation) =>
         channel is not { } known || !Enum.IsDefined(known) ? BadRequest()
         : await action((await visitors.Find())!.Itself, known) is { } refusal ? await ShowRefusal(refusal, known, input, cancellation)
         : LocalRedirect($"{Address}#{known}");

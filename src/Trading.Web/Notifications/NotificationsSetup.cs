@@ -17,7 +17,11 @@ internal static class NotificationsSetup
     public static IServiceCollection AddTradingMessages(this IServiceCollection services, CentreOptions centre)
     {
         services.AddSingleton(provider => new MessageSenderIdentity(centre.Name, () =>
-            (string.IsNullOrEmpty(centre.Origin) ? provider.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "" : centre.Origin).TrimEnd('/')));
+            (string.IsNullOrEmpty(centre.Origin)
+                ? provider.GetRequiredService<IServer>().Features
+                    .Get<IServerAddressesFeature>()?.Addresses
+                    .FirstOrDefault() ?? ""
+                : centre.Origin).TrimEnd('/')));
         services.TryAddScoped<Inbox>();
         services.AddSingleton<IDueTaskQuery, InboxDueTaskQuery>();
         services.AddScoped<IInboxRemarks, DeliveryStatusRemarks>();

@@ -21,14 +21,22 @@ internal sealed class NameSearchApi(ICompanyTrackRecords companies, IPersonNameI
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Search("find_companies", "/api/parties/searches", RoleAccessRule.LoggedIn, "按名称查找单位", "Registered legal persons by words of their name or by their code, the last registered first.",
+        Search(
+            "find_companies", "/api/parties/searches", RoleAccessRule.LoggedIn, "按名称查找单位",
+            "Registered legal persons by words of their name or by their code, the last registered first.",
             api => api.Companies),
         Search("find_people", "/api/parties/people/searches", RoleAccessRule.Of(Role.AuditAdministrator, Role.Auditor, Role.Supervisor), "按姓名查找人员",
             "Finds staff of legal persons by name or key digest, for audit searches; never returns experts.",
             api => api.Staff),
     ];
 
-    private static ApiEndpoint Search(string name, string path, RoleAccessRule access, string chinese, string english, Func<NameSearchApi, Func<ApiRequestContext, Task<IResult>>> find) =>
+    private static ApiEndpoint Search(
+        string name,
+        string path,
+        RoleAccessRule access,
+        string chinese,
+        string english,
+        Func<NameSearchApi, Func<ApiRequestContext, Task<IResult>>> find) =>
         ApiEndpoint.Post(name, path, access, chinese, english, ApiEndpoint.Use(find)) with { Content = typeof(NameSearch), Answer = typeof(FoundNames) };
 
     private Task<IResult> Companies(ApiRequestContext call) =>

@@ -23,7 +23,8 @@ namespace Trading.Web.Portal;
 /// tasks have inline forms.
 /// </summary>
 internal sealed class InboxModel(
-    CurrentUserAccessor visitors, Inbox inbox, IEnumerable<IInboxRemarks> remarks, TenderTasksQuery openTasks, DashboardTaskBuilder tasks, UserAuctionsQuery auctions, GoLiveChecklist first, PageLocalizer texts,
+    CurrentUserAccessor visitors, Inbox inbox, IEnumerable<IInboxRemarks> remarks, TenderTasksQuery openTasks,
+    DashboardTaskBuilder tasks, UserAuctionsQuery auctions, GoLiveChecklist first, PageLocalizer texts,
     TimeProvider clock) : PageModel
 {
     /// <summary>The maximum number of items per section. The count, search and export cover all items.</summary>
@@ -72,7 +73,10 @@ internal sealed class InboxModel(
 
     public int LeftOut => Found.Length - Groups.Sum(group => group.Count()) - ThisWeek.Length - Later.Length;
 
-    public bool HasSearch => Search.Length > 0 || All.Length >= SearchBoxThreshold || (!All.IsEmpty && Visitor.Roles.Any(role => CentreId.Roles.Contains(role) || role == Role.Supervisor));
+    public bool HasSearch =>
+        Search.Length > 0
+        || All.Length >= SearchBoxThreshold
+        || (!All.IsEmpty && Visitor.Roles.Any(role => CentreId.Roles.Contains(role) || role == Role.Supervisor));
 
     /// <summary>Which of the user's private keys the page's tasks need; null if no task signs or decrypts.</summary>
     public string? Keys => DashboardTask.KeysOf(Cards.Values);

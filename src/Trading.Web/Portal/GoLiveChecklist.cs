@@ -16,7 +16,8 @@ namespace Trading.Web.Portal;
 
 /// <summary>The go-live checklist (中心启用清单): everything that a centre with six staff needs for its first tender.</summary>
 internal sealed class GoLiveChecklist(
-    CentreKeys keys, CentreOptions options, ICertificateRevocations revocations, ITimestampAuthorities timestampAuthorities, SystemNoticeProjection notices, EncryptionRecipientQuery recipients,
+    CentreKeys keys, CentreOptions options, ICertificateRevocations revocations,
+    ITimestampAuthorities timestampAuthorities, SystemNoticeProjection notices, EncryptionRecipientQuery recipients,
     IExpertDrawIndex draws, ISeatDirectory seats, IRecordingService recordings)
 {
     private static readonly ImmutableArray<Role> Departments = [Role.Reception, Role.Organisation, Role.Attestation];

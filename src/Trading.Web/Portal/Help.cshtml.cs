@@ -14,7 +14,13 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Portal;
 
 /// <summary>The help page. Its search runs on the server, so that it works without JavaScript.</summary>
-internal sealed class HelpModel(CurrentUserAccessor visitors, PageAccessLookup pages, ILawProvider law, TimeProvider clock, AssistOptions assist, PageLocalizer texts) : PageModel
+internal sealed class HelpModel(
+    CurrentUserAccessor visitors,
+    PageAccessLookup pages,
+    ILawProvider law,
+    TimeProvider clock,
+    AssistOptions assist,
+    PageLocalizer texts) : PageModel
 {
     private const int MaxSearchLength = 100;
 
@@ -47,8 +53,14 @@ internal sealed class HelpModel(CurrentUserAccessor visitors, PageAccessLookup p
     public async Task OnPostAsync([FromServices] LanguageModelAssistant desk)
     {
         await OnGetAsync();
-        var passages = Answers.Select((one, at) => new SourcePage(1, at + 1, texts.IsEnglish ? $"{one.AboutEn}: {one.En} {one.Source}" : $"{one.AboutZh}：{one.Zh}{one.Source}"));
-        Asked = await desk.Ask(ModelAnswerScope.OfDay(LanguageModelUseCase.Question, Today), LanguageModelInput.Of(LanguageModelUseCase.Question, new ModelInputRedactor([]).Redact(Typed), passages)).WaitAsync(HttpContext.RequestAborted);
+        var passages = Answers.Select((one, at) => new SourcePage(
+            1,
+            at + 1,
+            texts.IsEnglish ? $"{one.AboutEn}: {one.En} {one.Source}" : $"{one.AboutZh}：{one.Zh}{one.Source}"));
+        Asked = await desk.Ask(
+            ModelAnswerScope.OfDay(LanguageModelUseCase.Question, Today),
+            LanguageModelInput.Of(LanguageModelUseCase.Question, new ModelInputRedactor([]).Redact(Typed), passages))
+            .WaitAsync(HttpContext.RequestAborted);
     }
 
     public async Task OnGetAsync()

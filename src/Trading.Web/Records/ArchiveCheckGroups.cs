@@ -30,7 +30,8 @@ internal static class ArchiveCheckGroups
             ("投标与截止", "submissions withdrawals deadline versions-rise live-set live-set-signed custody"),
             ("开标与解密", "three-bids opening-began releases window window-closed window-shut shares verdicts verdicts-complete sealed-files opened-again "
                 + "releases-match draw-acts coefficient objections opening-confirmed failures-proved consortia"),
-            ("评标", "qualifications price-scores ranking sheets-counted committee-seats review closed-sheets blind-order report objective-marks clearing second-envelopes talks"),
+            ("评标",
+                "qualifications price-scores ranking sheets-counted committee-seats review closed-sheets blind-order report objective-marks clearing second-envelopes talks"),
             ("定标与归档", "candidates ties award-signed award shortlist contract closed"),
             ("投诉与暂停", "stops rulings"),
         ],
@@ -72,7 +73,9 @@ internal static class ArchiveCheckGroups
     {
         var others = GroupsByKind[kind.Subject];
         var byTitle = kind.Checks.ToLookup(check =>
-            check.Number <= CommonCheckCount ? CommonGroupTitle : others.FirstOrDefault(one => one.Ids.Split(' ').Contains(check.Id)).Title ?? CommonGroupTitle);
+            check.Number <= CommonCheckCount
+                ? CommonGroupTitle
+                : others.FirstOrDefault(one => one.Ids.Split(' ').Contains(check.Id)).Title ?? CommonGroupTitle);
         return others.Select(one => one.Title).Prepend(CommonGroupTitle).Select(title => new ArchiveCheckGroup(title, [.. byTitle[title]]));
     }
 

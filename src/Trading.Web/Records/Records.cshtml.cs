@@ -12,7 +12,13 @@ using Trading.Web.Platform.Components;
 namespace Trading.Web.Records;
 
 /// <summary>Lists the closed archives with their digests, and looks up a digest that the visitor enters.</summary>
-internal sealed class ArchivesModel(INoticeIndex notices, IAuctionIndex auctions, ITenderArchives archives, IDrawArchives draws, ISelectionArchives selections, IPublicLog log) : PageModel
+internal sealed class ArchivesModel(
+    INoticeIndex notices,
+    IAuctionIndex auctions,
+    ITenderArchives archives,
+    IDrawArchives draws,
+    ISelectionArchives selections,
+    IPublicLog log) : PageModel
 {
     /// <summary>The number of recently ended auctions listed beside the tenders.</summary>
     private const int AuctionsShown = 20;

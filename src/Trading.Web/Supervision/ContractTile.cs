@@ -14,7 +14,9 @@ internal sealed record ContractTile(Contract Contract, ImmutableArray<ContractWa
     public static ImmutableArray<ContractTile> Of(IContractIndex contracts, Func<CentreId?, bool> isOwn, WorkingCalendar calendar, DateTimeOffset now) =>
     [
         .. contracts.ActiveAt(now).UnionBy(contracts.WithWarnings, one => one.Id)
-            .Where(one => isOwn(one.Basis.Centre)).Select(one => new ContractTile(one, ContractWarnings.Of(one, calendar, now))).Where(tile => !tile.Warnings.IsEmpty)
+            .Where(one => isOwn(one.Basis.Centre))
+            .Select(one => new ContractTile(one, ContractWarnings.Of(one, calendar, now)))
+            .Where(tile => !tile.Warnings.IsEmpty)
             .OrderByDescending(tile => tile.Warnings.Max(warning => warning.Level)),
     ];
 }

@@ -25,7 +25,8 @@ namespace Trading.Web.Supervision;
 internal sealed class SupervisionModel(
     SupervisionDashboardBuilder dashboardBuilder, CurrentUserAccessor visitors, Inbox inbox, IExpertDrawIndex draws,
     IAuctionIndex auctions, OfferRefusalTracker refused, IClockOffsetMonitor clocks, ISelectionIndex selections,
-    EvaluationWarningMonitor evaluations, UnlawfulAttemptsQuery unlawfulAttempts, IContractIndex contracts, ILawProvider law, AlertListBuilder alerts, LotTileBuilder lotTiles,
+    EvaluationWarningMonitor evaluations, UnlawfulAttemptsQuery unlawfulAttempts, IContractIndex contracts,
+    ILawProvider law, AlertListBuilder alerts, LotTileBuilder lotTiles,
     IPausedProcedures paused, ISupervisedTenders tenders, NextStepsQuery nextSteps, AwaitedPeople people,
     AuctionInbox auctionTasks, SelectionTasksQuery selectionTasks, PageLocalizer texts) : PageModel
 {
@@ -46,7 +47,11 @@ internal sealed class SupervisionModel(
     public async Task<IActionResult> OnGetAsync(string? part)
     {
         var visitor = (await visitors.Find())!;
-        View = dashboardBuilder.Build(await evaluations.FindEvaluationWarnings(), unlawfulAttempts.CountByTender(), await evaluations.FindDepositWarnings(), visitor);
+        View = dashboardBuilder.Build(
+            await evaluations.FindEvaluationWarnings(),
+            unlawfulAttempts.CountByTender(),
+            await evaluations.FindDepositWarnings(),
+            visitor);
         var items = await inbox.Of(visitor, HttpContext.RequestAborted);
         Tasks = [.. items.Where(item => item is { Role: Role.Supervisor, IsOptional: false, Wait: null })];
         AuctionTile[] sales = [.. AuctionTile.Of(auctions, refused, clocks.Last, View.ServerTime).Where(tile => visitor.Serves(tile.Room.Centre))];

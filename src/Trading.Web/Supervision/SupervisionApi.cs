@@ -9,5 +9,9 @@ internal sealed class SupervisionApi(
     : IApiService
 {
     public async Task<IResult> GetDashboard(ApiRequestContext call) =>
-        ApiResults.Json(dashboardBuilder.Build(await warningMonitor.FindEvaluationWarnings(), unlawfulAttempts.CountByTender(), await warningMonitor.FindDepositWarnings(), await visitors.Find()));
+        ApiResults.Json(dashboardBuilder.Build(
+            await warningMonitor.FindEvaluationWarnings(),
+            unlawfulAttempts.CountByTender(),
+            await warningMonitor.FindDepositWarnings(),
+            await visitors.Find()));
 }

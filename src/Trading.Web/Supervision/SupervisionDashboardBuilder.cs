@@ -118,7 +118,9 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
             (TaskLabels.Title(hold.Command), hold.Due, null),
         { Stage: LotStage.Bidding } when tender.Notice is { Schedule: { } schedule } && now < schedule.Deadline =>
             ("投标截止", schedule.Deadline, "招标投标法 第二十四条"),
-        { Stage: LotStage.Bidding or LotStage.Closed } when tender.Notice is { Schedule: { } schedule } && ProcurementMethodDefinition.Of(tender).HasPublicOpening =>
+        { Stage: LotStage.Bidding or LotStage.Closed }
+            when tender.Notice is { Schedule: { } schedule }
+                && ProcurementMethodDefinition.Of(tender).HasPublicOpening =>
             ("开标", lot.Called?.Opening ?? schedule.Opening, "招标投标法 第三十四条"),
         { Stage: LotStage.BidderRelease, Opening: { } opening } => ("解密截止", opening.WindowEnds, "电子招标投标办法 第三十条"),
         { Stage: LotStage.CandidatesPublished, Award.Published: not null } =>

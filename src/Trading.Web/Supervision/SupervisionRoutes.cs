@@ -36,7 +36,8 @@ internal static class SupervisionRoutes
         routes.MapGet(Path, Watch).ExcludeFromDescription().DisableHttpMetrics();
 
     private static async Task<IResult> Watch(
-        HttpContext http, [FromServices] UserDirectory people, [FromServices] SessionManager sessions, [FromServices] ISupervisedTenders tenders, [FromServices] UpdateThrottle pace,
+        HttpContext http, [FromServices] UserDirectory people, [FromServices] SessionManager sessions,
+        [FromServices] ISupervisedTenders tenders, [FromServices] UpdateThrottle pace,
         [FromServices] TimeProvider clock, CancellationToken cancellation)
     {
         http.Response.Headers.CacheControl = "no-store";

@@ -30,7 +30,11 @@ internal sealed class UnlawfulAttemptsQuery(IAuditTrail history, TimeProvider cl
         return
         (
             from refusal in Refusals
-            from attempt in history.Find(new AuditTrailQuery(AuditTrailScope.Supervision, Result: refusal.Code, From: since, Count: AuditTrailQuery.MaximumCount)).Rows
+            from attempt in history.Find(new AuditTrailQuery(
+                AuditTrailScope.Supervision,
+                Result: refusal.Code,
+                From: since,
+                Count: AuditTrailQuery.MaximumCount)).Rows
             where attempt.Tender is not null
             group attempt by attempt.Certificate into person
             let last = person.MaxBy(attempt => attempt.At)!

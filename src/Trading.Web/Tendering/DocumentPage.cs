@@ -30,5 +30,6 @@ internal abstract class DocumentPage(IGrainFactory grains, IPartyNames names, Ti
         return [.. Plan.ReadableBy(Roles)];
     }
 
-    protected Task<OfficialDocumentViewModel> ViewModelOf(PlannedDocument document) => OfficialDocumentViewModel.Read(Issuer, Plan, document, HttpContext.RequestAborted);
+    protected Task<OfficialDocumentViewModel> ViewModelOf(PlannedDocument document) =>
+        OfficialDocumentViewModel.Read(Issuer, Plan, document, HttpContext.RequestAborted);
 }

@@ -13,7 +13,10 @@ internal sealed record LotIncidentBanner(TenderView Tender, LotView Lot)
     public string Address => $"/tenders/{Tender.Id}/lots/{Lot.Id}";
 
     /// <summary>The next steps that the law allows, given how many times the lot has failed.</summary>
-    public IEnumerable<FailedLotNextStep> Next => Lot.Failure is not { } failure || failure.Method is not null ? [] : LotTerminationRulePack.For(Tender.Rules.Kind).NextStepsAfter(failure.Failures);
+    public IEnumerable<FailedLotNextStep> Next =>
+        Lot.Failure is not { } failure || failure.Method is not null
+            ? []
+            : LotTerminationRulePack.For(Tender.Rules.Kind).NextStepsAfter(failure.Failures);
 }
 
 /// <summary>

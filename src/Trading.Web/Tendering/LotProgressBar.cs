@@ -38,7 +38,8 @@ internal static class LotProgressBar
         var names = NamesOf(ProcurementMethodDefinition.Of(tender.Rules));
         var now = Math.Min(
             names.Length - 1,
-            stage == LotStage.Awarded && lot.Result?.Contract?.Day is not null ? ContractStep : lot.Failure is { } failure ? FailedStepIndexOf(tender, lot, failure) : StepIndexOf(stage));
+            stage == LotStage.Awarded && lot.Result?.Contract?.Day is not null ? ContractStep
+                : lot.Failure is { } failure ? FailedStepIndexOf(tender, lot, failure) : StepIndexOf(stage));
         return
         [
             .. names.Select((word, i) =>
@@ -46,7 +47,9 @@ internal static class LotProgressBar
                 // Rename the public notice stage in government procurement, which announces the result instead of the
                 // award candidates.
                 var name = word == Names[ResultStep] && !tender.Rules.AwardsAfterPublicity ? "结果公告" : word;
-                var (due, at, article) = i == now && lot.Failure is { } failed ? (failed.Cause == FailureCause.Terminated ? "终止" : "流标", failed.At, failed.Article) : TimeLimitOf(i, tender, lot);
+                var (due, at, article) = i == now && lot.Failure is { } failed
+                    ? (failed.Cause == FailureCause.Terminated ? "终止" : "流标", failed.At, failed.Article)
+                    : TimeLimitOf(i, tender, lot);
                 var state = i < now ? ProgressStepState.Done : i > now ? ProgressStepState.Ahead
                     : lot.Failure is not null ? ProgressStepState.Failed : ProgressStepState.Now;
                 return new LotProgressStep(name, state, due, at, at is null ? null : article);
@@ -63,7 +66,8 @@ internal static class LotProgressBar
     /// contract stage. A method without prices, such as prequalification, ends with notifying the applicants instead of
     /// publishing the result.
     /// </summary>
-    private static ImmutableArray<string> NamesOf(ProcurementMethodDefinition plan) => plan.IsUnpriced ? [.. Names[..ResultStep], "结果通知"] : plan.Shortlists is null ? Names : Names[..ContractStep];
+    private static ImmutableArray<string> NamesOf(ProcurementMethodDefinition plan) =>
+        plan.IsUnpriced ? [.. Names[..ResultStep], "结果通知"] : plan.Shortlists is null ? Names : Names[..ContractStep];
 
     private static int StepIndexOf(LotStage stage) => stage switch
     {
@@ -111,7 +115,9 @@ internal static class LotProgressBar
             ResultStep or 6 when lot.Shortlist is { } list && (stage == 6 || lot.Result is null) => ("发出", list.At, null),
             ResultStep => (tender.Rules.AwardsAfterPublicity ? "公示至" : "公告至", lot.Result?.Until, ArticleOf(tender, "publicity")),
             6 => ("中标通知", lot.Result?.AwardedAt, "招标投标法 第四十五条"),
-            ContractStep when lot.Result?.Contract?.Day is { } signed => ("签订", BeijingDay.StartOf(signed).ToUniversalTime(), tender.Rules.Article("招标投标法 第四十六条", "政府采购法 第四十六条")),
+            ContractStep when lot.Result?.Contract?.Day is { } signed =>
+                ("签订", BeijingDay.StartOf(signed).ToUniversalTime(),
+                    tender.Rules.Article("招标投标法 第四十六条", "政府采购法 第四十六条")),
             ContractStep => ("应在此前订立", DueOf(tender, "contract"), ArticleOf(tender, "contract")),
             _ => ("", null, null),
         };

@@ -45,7 +45,12 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
     public LotStage StageOf(LotView lot) => StageOf(Tender, lot, Now);
 
     public static LotStage StageOf(TenderView tender, LotView lot, DateTimeOffset now) => lot.Failure is not null ? LotStage.Failed
-        : lot.Stage == LotStage.Bidding && tender.Schedule is { } schedule && now >= schedule.Deadline && !tender.IsDeadlineSuspended ? LotStage.Closed : lot.Stage;
+        : lot.Stage == LotStage.Bidding
+            && tender.Schedule is { } schedule
+            && now >= schedule.Deadline
+            && !tender.IsDeadlineSuspended
+            ? LotStage.Closed
+            : lot.Stage;
 
     public StageBadge BadgeOf(LotView lot) => StageBadge.Of(Tender, lot.Id, StageOf(lot));
 
@@ -136,7 +141,8 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
     private async Task<List<OwnOpening>> OwnOpeningsOf(TenderView view)
     {
         var own = new List<OwnOpening>();
-        if (!ProcurementMethodDefinition.Of(view.Rules).HasPublicOpening && await HttpContext.RequestServices.GetRequiredService<CurrentUserAccessor>().Find() is { } visitor)
+        if (!ProcurementMethodDefinition.Of(view.Rules).HasPublicOpening
+            && await HttpContext.RequestServices.GetRequiredService<CurrentUserAccessor>().Find() is { } visitor)
         {
             foreach (var role in visitor.Roles)
             {

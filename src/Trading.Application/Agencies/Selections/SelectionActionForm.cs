@@ -11,7 +11,10 @@ namespace Trading.Application.Agencies.Selections;
 internal sealed record SelectionActionForm(SelectionRoom Room, Role Role, PartyId Party, string Command, SelectionActions Actions)
 {
     /// <summary>The roles that take part in a selection.</summary>
-    private static readonly ImmutableArray<Role> ParticipantRoles = [Role.Organisation, Role.Supervisor, Role.Attestation, Role.Tenderee, Role.Bidder, Role.Agency];
+    private static readonly ImmutableArray<Role> ParticipantRoles =
+    [
+        Role.Organisation, Role.Supervisor, Role.Attestation, Role.Tenderee, Role.Bidder, Role.Agency
+    ];
 
     /// <summary>Whether the form ends a stalled selection, instead of rejecting terms under review.</summary>
     public bool EndsStall => Command == "return_selection" && Room.Stage != SelectionStage.Reviewing;
@@ -26,7 +29,8 @@ internal sealed record SelectionActionForm(SelectionRoom Room, Role Role, PartyI
     /// The people whom a participant can choose to hold recovery shares of its secret for the random draw. The
     /// participant chooses them when it commits to the secret.
     /// </summary>
-    public ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>> Keepers { get; init; } = ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>.Empty;
+    public ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>> Keepers { get; init; } =
+        ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>.Empty;
 
     /// <summary>The computers that can print the selection's result as a sealed letter.</summary>
     public ImmutableArray<EncryptionRecipient> Printers { get; init; } = [];

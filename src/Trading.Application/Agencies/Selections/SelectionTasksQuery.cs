@@ -53,5 +53,6 @@ internal sealed class SelectionTasksQuery(IGrainFactory grains, ISelectionIndex 
     /// action. Declining is optional. The form is still listed as a task, so that the agency learns of its selection
     /// before there is a contract to confirm.
     /// </summary>
-    private static bool IsSelected(SelectionActionForm form) => form.Actions.Commands.FirstOrDefault() == "decline_selection" && form.Command == "decline_selection";
+    private static bool IsSelected(SelectionActionForm form) =>
+        form.Actions.Commands.FirstOrDefault() == "decline_selection" && form.Command == "decline_selection";
 }

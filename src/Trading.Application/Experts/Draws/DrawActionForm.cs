@@ -25,10 +25,14 @@ internal sealed record DrawActionForm(DrawRoom Room, Role Role, string Command, 
     /// The view model for a command in one of the draw's three commit-reveal rounds; null for any other command.
     /// </summary>
     public DrawStepViewModel? Step => DrawStepViewModel.RoundOf(Command) is null ? null
-        : new DrawStepViewModel(Key, Command, Room.Id.Value, Role, Actions.Needed, Actions.Parties, Actions.OthersMayActAt, ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>.Empty);
+        : new DrawStepViewModel(
+            Key, Command, Room.Id.Value, Role, Actions.Needed, Actions.Parties, Actions.OthersMayActAt,
+            ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>.Empty);
 
     /// <summary>A fingerprint that changes when the form's content changes.</summary>
-    public string Print => Step?.Print ?? $"{Room.Sheets} {Room.Reprint} {Room.Appointment?.AskedAt:O} {Room.Cancellation} {Room.Letter?.Number} {Room.Letter?.Sent.Length} {Room.Letter?.Step}";
+    public string Print =>
+        Step?.Print
+        ?? $"{Room.Sheets} {Room.Reprint} {Room.Appointment?.AskedAt:O} {Room.Cancellation} {Room.Letter?.Number} {Room.Letter?.Sent.Length} {Room.Letter?.Step}";
 
     /// <summary>
     /// Whether the user may skip this action. For example, printing the sealed letter with the draw's result needs
@@ -51,7 +55,15 @@ internal sealed record DrawActionForm(DrawRoom Room, Role Role, string Command, 
         {
             if (await grain.ActionsOf(actor) is { } actions && await grain.View() is { } room)
             {
-                forms = [.. forms ?? [], .. CommandsOf(actions).Where(command => command != "commit_secret" || actions.Parties.All(party => party.EncryptionCertificate is not null)).Select(command => new DrawActionForm(room, actor.Role, command, actions))];
+                forms =
+                [
+                    .. forms ?? [],
+                    .. CommandsOf(actions)
+                        .Where(command =>
+                            command != "commit_secret"
+                            || actions.Parties.All(party => party.EncryptionCertificate is not null))
+                        .Select(command => new DrawActionForm(room, actor.Role, command, actions))
+                ];
             }
         }
 

@@ -72,11 +72,22 @@ internal sealed class DrawInbox(DrawTasksQuery tasks, IExpertDrawIndex draws, IR
             .. from room in actor.Role is Role.Organisation or Role.Supervisor ? rooms : []
                let opens = room.Terms.Meeting - DrawRules.UnsealingTime
                where room.Stage == DrawStage.Sealed && now < opens && actor.Serves(room.Centre)
-               select Item(room, "release_half", actor.Role, DrawTaskLabels.Tasks.Title("release_half")) with { Wait = InboxBlockReason.Of(DrawRefusal.UnsealTooEarly, opens) },
+               select Item(
+                   room,
+                   "release_half",
+                   actor.Role,
+                   DrawTaskLabels.Tasks.Title("release_half")) with
+               {
+                   Wait = InboxBlockReason.Of(DrawRefusal.UnsealTooEarly, opens)
+               },
         ];
 
         InboxItem Item(DrawRoom room, string command, Role role, string title) =>
-            new(command, role, InboxSubject.OfTender(room.Terms.Tender.Value, names.Value.GetValueOrDefault(room.Terms.Tender, "")) with { Transaction = room.Terms.Kind },
+            new(
+                command, role,
+                InboxSubject.OfTender(
+                    room.Terms.Tender.Value,
+                    names.Value.GetValueOrDefault(room.Terms.Tender, "")) with { Transaction = room.Terms.Kind },
                 title, $"/draws/{room.Id}")
             {
                 Part = room.Id.Value, Detail = room.Id.Value, Due = room.Terms.Meeting, Button = "进入抽取室",

@@ -25,7 +25,8 @@ public sealed class LanguageModelAssistant(ILanguageModel model, IGrainFactory g
 
     /// <summary>Returns a stored answer without calling the model.</summary>
     public async Task<StoredModelAnswer?> FindStored(ModelAnswerScope scope, LanguageModelInput input) => !model.IsOn ? null
-        : (await GrainOf(scope).Book()).Answers.GetValueOrDefault(StoredModelAnswer.KeyOf(Digest.Of(PromptTemplate.Request(input, model.Name)), model.Version))?.Answer;
+        : (await GrainOf(scope).Book()).Answers.GetValueOrDefault(
+            StoredModelAnswer.KeyOf(Digest.Of(PromptTemplate.Request(input, model.Name)), model.Version))?.Answer;
 
     /// <summary>Asks the model. The call continues if the user disconnects, so that the next request finds the answer.</summary>
     public Task<ModelAnswerResult> Ask(ModelAnswerScope scope, LanguageModelInput input)
@@ -45,7 +46,8 @@ public sealed class LanguageModelAssistant(ILanguageModel model, IGrainFactory g
             }
 
             return _inFlight.TryGetValue(question, out var pending) ? pending
-                : _inFlight.Keys.Count(one => one.Use == input.Use) >= MaxConcurrentRequests ? Task.FromResult(new ModelAnswerResult(null, AssistRefusal.ModelBusy))
+                : _inFlight.Keys.Count(one => one.Use == input.Use) >= MaxConcurrentRequests
+                    ? Task.FromResult(new ModelAnswerResult(null, AssistRefusal.ModelBusy))
                 : _inFlight[question] = Task.Run(() => FetchAnswer(scope, input, request, question.Key));
         }
     }
@@ -59,7 +61,8 @@ public sealed class LanguageModelAssistant(ILanguageModel model, IGrainFactory g
            let template = PromptTemplate.Of(same.Key.Use)
            select new LanguageModelUsage(
                template.Chinese, template.English, same.Key.Model, same.Key.Version, same.Key.Template,
-               same.Count(one => one.Outcome == ModelAnswerOutcome.Shown), same.Count(one => one.Outcome != ModelAnswerOutcome.Shown), same.Sum(one => one.Dropped)),
+               same.Count(one => one.Outcome == ModelAnswerOutcome.Shown),
+               same.Count(one => one.Outcome != ModelAnswerOutcome.Shown), same.Sum(one => one.Dropped)),
     ];
 
     private async Task<ModelAnswerResult> FetchAnswer(ModelAnswerScope scope, LanguageModelInput input, byte[] request, string key)
@@ -77,9 +80,13 @@ public sealed class LanguageModelAssistant(ILanguageModel model, IGrainFactory g
             return new ModelAnswerResult(null, refusal ?? AssistRefusal.ModelAnswerWrong);
         }
 
-        var answer = new StoredModelAnswer(input.Use, PromptTemplate.Of(input.Use).Name, model.Name, model.Version, Digest.Of(request), Digest.Of(reply), found, scope.Tender, scope.Lot);
+        var answer = new StoredModelAnswer(
+            input.Use, PromptTemplate.Of(input.Use).Name, model.Name, model.Version, Digest.Of(request),
+            Digest.Of(reply), found, scope.Tender, scope.Lot);
         var stored = await sender.Send(scope.Key, Actor.Platform, new KeepAnswer(answer));
-        return stored.IsAccepted ? new ModelAnswerResult((await grain.Book()).Answers.GetValueOrDefault(key)?.Answer ?? answer) : new ModelAnswerResult(null, stored.Refusal);
+        return stored.IsAccepted
+            ? new ModelAnswerResult((await grain.Book()).Answers.GetValueOrDefault(key)?.Answer ?? answer)
+            : new ModelAnswerResult(null, stored.Refusal);
     }
 
     private IAssistGrain GrainOf(ModelAnswerScope scope) => grains.GetGrain<IAssistGrain>(scope.Key);

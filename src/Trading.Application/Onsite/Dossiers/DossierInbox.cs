@@ -21,7 +21,10 @@ internal sealed class DossierInbox(IDossierService dossiers, IGrainFactory grain
         {
             Part = one.Id.Value, IsOptional = true, Detail = one.Opened.Terms.Paper, Due = BeijingDay.EndOf(one.Opened.Terms.Until).ToUniversalTime(),
         }).ToList();
-        foreach (var waiting in visitor.Is(Role.Attestation) ? dossiers.Pending.Where(one => one.Lots.Any(HasPendingWork) && visitor.As(Role.Attestation).Serves(one.Matter!.Centre)) : [])
+        foreach (var waiting in visitor.Is(Role.Attestation)
+            ? dossiers.Pending.Where(one =>
+                one.Lots.Any(HasPendingWork) && visitor.As(Role.Attestation).Serves(one.Matter!.Centre))
+            : [])
         {
             var dossier = await grains.GetGrain<IDossierGrain>(waiting.Tender.Value).Whole();
             items.AddRange(dossier.Lots.SelectMany(lot => ItemsOf(dossier, lot)));
@@ -52,7 +55,9 @@ internal sealed class DossierInbox(IDossierService dossiers, IGrainFactory grain
 
         foreach (var volume in lot.Volumes.Where(volume => volume.Countersigned is null))
         {
-            yield return new InboxItem("countersign_volume", Role.Attestation, subject, "会签卷宗", string.Create(CultureInfo.InvariantCulture, $"{address}&part={volume.Number}"))
+            yield return new InboxItem(
+                "countersign_volume", Role.Attestation, subject, "会签卷宗",
+                string.Create(CultureInfo.InvariantCulture, $"{address}&part={volume.Number}"))
             {
                 Part = string.Create(CultureInfo.InvariantCulture, $"{lot.Lot}-{volume.Number}"), Due = volume.Number == 1 ? due : null,
                 Detail = $"{lot.Name} {VolumeFrontMatter.NameOf(volume.Number)}",

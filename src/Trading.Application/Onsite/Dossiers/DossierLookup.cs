@@ -14,7 +14,9 @@ public static class DossierLookup
     {
         var dossier = await grains.GetGrain<IDossierGrain>(tender.Value).Whole();
         return dossier.Matter is not null ? dossier
-            : await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view ? dossier with { Matter = new DossierMatter(view.Name, view.Centre, view.Lots.Length) } : null;
+            : await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view
+                ? dossier with { Matter = new DossierMatter(view.Name, view.Centre, view.Lots.Length) }
+                : null;
     }
 
     /// <summary>

@@ -27,7 +27,9 @@ public sealed class KeyShareHolderCandidateQuery(UserDirectory users, ICentreKey
     {
         var role = RecordingKeyShareHolders.Roles[number - 1];
         var found = ImmutableArray.CreateBuilder<KeyShareHolderCandidate>();
-        foreach (var party in role == Role.Supervisor ? parties.Find(null, PartyKind.Supervisor, page: 1, count: MaxAuthorities).Rows.Select(row => row.Party) : [keys.Party])
+        foreach (var party in role == Role.Supervisor
+            ? parties.Find(null, PartyKind.Supervisor, page: 1, count: MaxAuthorities).Rows.Select(row => row.Party)
+            : [keys.Party])
         {
             found.AddRange(await ListCandidates(party, role, centre, cancellation));
         }
@@ -57,10 +59,15 @@ public sealed class KeyShareHolderCandidateQuery(UserDirectory users, ICentreKey
             return [];
         }
 
-        var holders = view.Certificates.Where(one => one.Roles.Contains(role) && one.IsGoodAt(now) && view.ActorOf(one.Id, role).Serves(centre)).ToLookup(one => one.Name);
+        var holders = view.Certificates.Where(one =>
+            one.Roles.Contains(role) && one.IsGoodAt(now) && view.ActorOf(one.Id, role).Serves(centre))
+            .ToLookup(one => one.Name);
         return
             from key in view.Certificates
             where key.Usage.HasFlag(CertificateUsage.Encrypt) && key.IsGoodAt(now) && key.Id != keys.EncryptionCertificate.Id && holders.Contains(key.Name)
-            select new KeyShareHolderCandidate(new RecordingKeyShareHolder(party, holders[key.Name].Last().Id, key.Name, key.Id, key.Pem), view.Name, key.NotAfter);
+            select new KeyShareHolderCandidate(
+                new RecordingKeyShareHolder(party, holders[key.Name].Last().Id, key.Name, key.Id, key.Pem),
+                view.Name,
+                key.NotAfter);
     }
 }

@@ -12,7 +12,12 @@ namespace Trading.Application.Onsite.Recordings;
 /// Inbox items for recordings: appointing key-share holders, approving playback, re-encrypting keys for a new holder,
 /// and fixing problems with storage or camera files.
 /// </summary>
-internal sealed class RecordingInbox(IRecordingService recordings, KeyShareHolderCandidateQuery candidates, InstalledCentres centres, IGrainFactory grains, TimeProvider time) : IInboxSource
+internal sealed class RecordingInbox(
+    IRecordingService recordings,
+    KeyShareHolderCandidateQuery candidates,
+    InstalledCentres centres,
+    IGrainFactory grains,
+    TimeProvider time) : IInboxSource
 {
     private const string Article = "发改委令第43号 第二十二条";
 
@@ -22,7 +27,10 @@ internal sealed class RecordingInbox(IRecordingService recordings, KeyShareHolde
         foreach (var centre in centres.All)
         {
             var holders = recordings.Book.Of(centre.Id);
-            if (visitor.Is(Role.SecurityAdministrator) && (holders is null ? recordings.NeedsKeyShareHolders(centre.Id) : await NeedsReplacement(holders, cancellation)))
+            if (visitor.Is(Role.SecurityAdministrator)
+                && (holders is null
+                    ? recordings.NeedsKeyShareHolders(centre.Id)
+                    : await NeedsReplacement(holders, cancellation)))
             {
                 items.Add(new InboxItem(
                     "appoint_keepers", Role.SecurityAdministrator, InboxSubject.General, holders is null ? "指定录音录像保管人" : "更换录音录像保管人", AddressOf(centre))
@@ -59,7 +67,9 @@ internal sealed class RecordingInbox(IRecordingService recordings, KeyShareHolde
     {
         var (role, now, items) = (RecordingKeyShareHolders.Roles[holderNumber - 1], time.GetUtcNow(), new List<InboxItem>());
         TenderRecordingSummary[] own = [.. recordings.AwaitingKeyShareHolders(centre.Id, holders.Keys)];
-        foreach (var (tender, request) in own.SelectMany(one => one.Asked.Where(request => request.Keeper != holderNumber && request.IsActive(holders, now)).Select(request => (one.Tender, request))))
+        foreach (var (tender, request) in own.SelectMany(one => one.Asked.Where(request =>
+            request.Keeper != holderNumber && request.IsActive(holders, now))
+            .Select(request => (one.Tender, request))))
         {
             var subject = await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view ? InboxSubject.OfTender(view) : InboxSubject.General;
             items.Add(new InboxItem("allow_playback", role, subject, "会同调阅录音录像", $"/recordings/{tender}")
@@ -89,7 +99,9 @@ internal sealed class RecordingInbox(IRecordingService recordings, KeyShareHolde
 
         // For attestation staff the storage problem is an optional item. They cannot fix it, but must know that their
         // rooms are not being recorded.
-        var item = new InboxItem("look_at_recording_store", isAdministrator ? Role.SystemAdministrator : Role.Attestation, InboxSubject.General, "录音录像存储需要处理", "/recordings")
+        var item = new InboxItem(
+            "look_at_recording_store", isAdministrator ? Role.SystemAdministrator : Role.Attestation,
+            InboxSubject.General, "录音录像存储需要处理", "/recordings")
         {
             IsOptional = !isAdministrator, Article = Article,
         };

@@ -12,11 +12,18 @@ internal static class RecordingKeyTasks
     /// share.
     /// </summary>
     public static int KeyHolderNumberOf(CurrentUser visitor, RecordingKeyShareHolders? keepers) =>
-        keepers is null ? 0 : RecordingKeyShareHolders.Roles.Where(visitor.Is).Select(role => keepers.NumberOf(visitor.As(role))).FirstOrDefault(number => number > 0);
+        keepers is null
+            ? 0
+            : RecordingKeyShareHolders.Roles.Where(visitor.Is)
+                .Select(role => keepers.NumberOf(visitor.As(role)))
+                .FirstOrDefault(number => number > 0);
 
     public static IEnumerable<TenderId> Renewals(IEnumerable<TenderRecordingSummary> tenders, RecordingKeyShareHolders holders, int holderNumber)
     {
         var currentKeys = holders.Keys;
-        return tenders.Where(one => one.Takes.Keys.Any(keys => keys != currentKeys) && RenewalStep.Of(one.Takes.Keys, one.Offer, currentKeys, holderNumber) is not null).Select(one => one.Tender);
+        return tenders.Where(one =>
+            one.Takes.Keys.Any(keys => keys != currentKeys)
+            && RenewalStep.Of(one.Takes.Keys, one.Offer, currentKeys, holderNumber) is not null)
+            .Select(one => one.Tender);
     }
 }

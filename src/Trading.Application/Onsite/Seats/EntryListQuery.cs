@@ -29,7 +29,8 @@ public sealed class EntryListQuery(IGrainFactory grains, SeatedExpertResolver se
 
         var (committee, day) = (await grains.GetGrain<ITenderGrain>(tender.Value).EvaluationDossier(lot), BeijingDay.Of(booking.From));
         var drawn = new List<EntryListPerson>();
-        foreach (var draw in DrawsOf(booking, draws).Where(draw => draw.Stage == DrawStage.Unsealed && (committee is null || BeijingDay.Of(draw.Terms.Meeting) == day)))
+        foreach (var draw in DrawsOf(booking, draws).Where(draw =>
+            draw.Stage == DrawStage.Unsealed && (committee is null || BeijingDay.Of(draw.Terms.Meeting) == day)))
         {
             drawn.AddRange(await ListDrawnExperts((await grains.GetGrain<IDrawGrain>(draw.Id.Value).Dossier())!));
         }

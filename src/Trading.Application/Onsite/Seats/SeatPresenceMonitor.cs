@@ -58,7 +58,11 @@ public sealed class SeatPresenceMonitor(
         }
 
         var (id, now) = (DoorId.Parse(key), clock.GetUtcNow());
-        var activeBookings = id.Day != BeijingDay.Of(now) ? [] : (await seats.Day(id.Centre, id.Day)).Bookings.Where(one => one.Stands(now)).ToDictionary(one => one.Number);
+        var activeBookings = id.Day != BeijingDay.Of(now)
+            ? []
+            : (await seats.Day(id.Centre, id.Day)).Bookings
+                .Where(one => one.Stands(now))
+                .ToDictionary(one => one.Number);
         DateTimeOffset? next = null;
         foreach (var person in entries.CheckIns.Where(one => activeBookings.ContainsKey(one.Booking)))
         {

@@ -9,7 +9,10 @@ internal sealed class HolidayInbox(HolidayReminderQuery reminders) : IInboxSourc
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation) => await reminders.Of(visitor) is not { } reminder ? [] :
     [
-        new InboxItem(reminder.IsEntered ? "confirm_holidays" : "enter_holidays", reminder.IsEntered ? CalendarRules.ConfirmingRole : CalendarRules.EnteringRole, InboxSubject.General, reminder.Title, "/calendars")
+        new InboxItem(
+            reminder.IsEntered ? "confirm_holidays" : "enter_holidays",
+            reminder.IsEntered ? CalendarRules.ConfirmingRole : CalendarRules.EnteringRole, InboxSubject.General,
+            reminder.Title, "/calendars")
         {
             Detail = FormattableString.Invariant($"{reminder.Year}"), Or = reminder.IsEntered ? ["return_holidays"] : [], Sentence = reminder.Sentence,
         },

@@ -22,7 +22,9 @@ internal sealed class HolidayReminderQuery(IGrainFactory grains, ILawProvider la
         var next = BeijingDay.Of(clock.GetUtcNow()).Year + 1;
         return visitor.Is(CalendarRules.ConfirmingRole) && waiting is [var first, ..]
                 ? new HolidayNoticeReminder(first.Notice.Year, "复核放假安排", "与通知原件逐日核对，复核之后立即生效。", IsEntered: true)
-            : visitor.Is(CalendarRules.EnteringRole) && waiting.All(one => one.Notice.Year != next) && CalendarRules.IsMissing(next, law.InForce.Calendar, clock.GetUtcNow())
+            : visitor.Is(CalendarRules.EnteringRole)
+                && waiting.All(one => one.Notice.Year != next)
+                && CalendarRules.IsMissing(next, law.InForce.Calendar, clock.GetUtcNow())
                 ? new HolidayNoticeReminder(next, "录入明年放假安排", "国务院办公厅的通知一般在十一月公布；录入之前，明年的期限只能暂定。")
             : null;
     }

@@ -69,7 +69,9 @@ internal sealed class DraftInbox(IDraftIndex drafts, IRunningTenders running, IG
 
     private async Task<InboxItem?> OfAmendment(DraftRow row, Actor actor)
     {
-        var isOwn = row.State == DraftState.Signed ? actor.Role == Role.Organisation : row.State == DraftState.Writing && actor.Role is Role.Tenderee or Role.Agency;
+        var isOwn = row.State == DraftState.Signed
+            ? actor.Role == Role.Organisation
+            : row.State == DraftState.Writing && actor.Role is Role.Tenderee or Role.Agency;
         var now = clock.GetUtcNow();
         if (!isOwn || await View(row) is not { Schedule: { } schedule } tender
             || (now >= schedule.Deadline && !tender.IsDeadlineSuspended && tender.IsDeadlineHeld != true)

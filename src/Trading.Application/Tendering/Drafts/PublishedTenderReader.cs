@@ -15,7 +15,8 @@ public static class PublishedTenderReader
         {
             if (EventCodec<TenderEvent>.Instance.Decode(recorded) is (TenderRegistered or TenderPublished or DocumentsAmended
                 or TenderInterrupted or DeadlineKept or LostPeriodDecided or TenderResumptionAnnounced
-                or LotFailed or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver or WrittenReportNoted or ContractNoted or RefundNoted or RecordClosed
+                or LotFailed or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver
+                or WrittenReportNoted or ContractNoted or RefundNoted or RecordClosed
                 or ContractDrafted or ContractSigned or ContractPublished or ContractFilingNoted or ContractEndNoted or ShortlistNotified) and var publicEvent)
             {
                 tender = Tender.Evolve(tender, publicEvent);

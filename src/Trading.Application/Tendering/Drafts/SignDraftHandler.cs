@@ -22,7 +22,8 @@ internal sealed class SignDraftHandler(IGrainFactory grains) : ICommandHandler<S
 
         var tender = await grains.GetGrain<ITenderGrain>(id.Value).View();
         return tender?.Delegates(MandatePower.Notice) != true ? throw new RefusedException(TenderRefusal.MandateMissing)
-            : AwardDelegation.Changes(tender.Documents, DraftContentMapper.Read(draft).Documents) ? throw new RefusedException(TermsRefusal.DelegationNeedsTenderee)
+            : AwardDelegation.Changes(tender.Documents, DraftContentMapper.Read(draft).Documents)
+                ? throw new RefusedException(TermsRefusal.DelegationNeedsTenderee)
             : request with { IsMandated = true };
     }
 }

@@ -21,7 +21,14 @@ internal static class PrecedingLotLoader
         var lots = ImmutableArray.CreateBuilder<LotPlan>(command.Lots.Length);
         foreach (var plan in command.Lots)
         {
-            lots.Add(plan.Follows is { } follows ? plan with { Follows = await Find(grains, command.Tenderee, RulePacks.Find(command.RulePack)?.Method, follows) } : plan);
+            lots.Add(
+                plan.Follows is { } follows
+                    ? plan with
+                    {
+                        Follows = await Find(
+                            grains, command.Tenderee, RulePacks.Find(command.RulePack)?.Method, follows)
+                    }
+                    : plan);
         }
 
         return command with { Lots = lots.ToImmutable() };
@@ -35,7 +42,9 @@ internal static class PrecedingLotLoader
     private static async Task<FollowedLot> Find(IGrainFactory grains, PartyId tenderee, ProcurementMethod? method, FollowedLot follows)
     {
         var tender = await grains.GetGrain<ITenderGrain>(follows.Tender.Value).View();
-        if (tender?.Tenderee == tenderee && ProcurementMethodDefinition.Of(tender.Rules).IsUnpriced && tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is { Shortlist: not null } first)
+        if (tender?.Tenderee == tenderee
+            && ProcurementMethodDefinition.Of(tender.Rules).IsUnpriced
+            && tender.Lots.FirstOrDefault(lot => lot.Id == follows.Lot) is { Shortlist: not null } first)
         {
             return new FollowedLot(follows.Tender, follows.Lot, first.Follows?.Failures, first.Follows?.Refused, After: tender.Rules.Method);
         }
@@ -48,7 +57,8 @@ internal static class PrecedingLotLoader
         ImmutableArray<PartyId> refused =
             [.. (former.Follows?.Refused ?? []).Concat(former.Refusals.Where(one => one.Side == ContractSide.Winner).Select(one => one.Party)).Distinct()];
         return new FollowedLot(
-            follows.Tender, follows.Lot, failure.Failures, refused.IsEmpty ? null : refused, failure.Method is { } change && change.Method == method ? change.Approval : null,
+            follows.Tender, follows.Lot, failure.Failures, refused.IsEmpty ? null : refused,
+            failure.Method is { } change && change.Method == method ? change.Approval : null,
             Was: tender.Rules.Method == method ? null : tender.Rules.Method);
     }
 }

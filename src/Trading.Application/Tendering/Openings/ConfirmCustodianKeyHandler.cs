@@ -15,7 +15,8 @@ internal sealed class ConfirmCustodianKeyHandler(IGrainFactory grains, UserDirec
     public async Task<ConfirmCustodianKey> Prepare(
         CommandContext context, ConfirmCustodianKeyRequest request, CancellationToken cancellation)
     {
-        var waiting = (await CustodianKeySuccessionQuery.Of(grains, users, context.Tender, cancellation)).FirstOrDefault(one => one.Number == request.Custodian);
+        var waiting = (await CustodianKeySuccessionQuery.Of(grains, users, context.Tender, cancellation))
+            .FirstOrDefault(one => one.Number == request.Custodian);
         return new(request.Custodian, request.Signature, request.Certificate, waiting?.Succession, waiting?.Certificate, waiting?.Earlier)
         {
             Successors = waiting?.Successors,

@@ -78,7 +78,8 @@ internal sealed partial record ReportWithPartyNames(ReportView View, ImmutableDi
     public string ItemOf(string id) => Method.Marking?.Items.FirstOrDefault(item => item.Id == id)?.Label ?? id;
 
     /// <summary>Formats a score sheet entry, with its unit if it is a quantity.</summary>
-    public string EntryOf(string item, Evaluation.Rational entry) => ScoreRuleDescription.FormatEntry(Method.Marking!.Items.First(one => one.Id == item), entry);
+    public string EntryOf(string item, Evaluation.Rational entry) =>
+        ScoreRuleDescription.FormatEntry(Method.Marking!.Items.First(one => one.Id == item), entry);
 
     public ReportVoice SignOffOf(int member) => View.Voices.First(voice => voice.Member == member);
 
@@ -101,7 +102,13 @@ internal sealed class ReportAccess(IGrainFactory grains, IPartyNames names, User
         RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Agency, Role.Organisation, Role.Attestation, Role.Supervisor);
 
     /// <summary>Returns the report and logs the access; null if none of the person's roles may read it.</summary>
-    public async Task<ReportWithPartyNames?> Read(ReadContext request, AuthenticatedUser person, ImmutableArray<Role> roles, TenderId tender, LotId lot, int? former = null)
+    public async Task<ReportWithPartyNames?> Read(
+        ReadContext request,
+        AuthenticatedUser person,
+        ImmutableArray<Role> roles,
+        TenderId tender,
+        LotId lot,
+        int? former = null)
     {
         if (await Find(person, roles, tender, lot, former) is not { } found)
         {

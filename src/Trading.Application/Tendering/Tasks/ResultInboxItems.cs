@@ -63,7 +63,8 @@ internal static class ResultInboxItems
                 yield return Item("read_letter", letter.Kind == OwnLetterKind.Award ? "领取中标通知书" : "查看结果通知书", $"{letter.Page}#own-letter");
             }
 
-            if (lot is { Stage: LotStage.Awarded, Result.ContractDay: null } && participation.Letters.Any(one => one.Lot == lot.Id && one.Kind == OwnLetterKind.Award))
+            if (lot is { Stage: LotStage.Awarded, Result.ContractDay: null }
+                && participation.Letters.Any(one => one.Lot == lot.Id && one.Kind == OwnLetterKind.Award))
             {
                 yield return Item("note_contract_refusal", "不能签订合同的，声明放弃中标", $"/tenders/{tender.Id}/lots/{lot.Id}/trouble#note_contract_refusal") with
                 {

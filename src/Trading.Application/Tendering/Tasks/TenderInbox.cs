@@ -38,7 +38,10 @@ internal sealed class TenderInbox(
             var person = followed?.Follows(tender.Id) == true || participation?.TakesPart == true ? visitor : asOther;
             var open = await tasks.ListOpen(person, tender.Id, tender.Name, _ => true);
             var isAgent = person.Is(Role.Agency) && person.Id == tender.Agency;
-            if ((open.IsEmpty && !isAgent && !person.Roles.Any(role => role is Role.Bidder or Role.Organisation or Role.Custodian)) || await grain.View() is not { } view)
+            if ((open.IsEmpty
+                && !isAgent
+                && !person.Roles.Any(role => role is Role.Bidder or Role.Organisation or Role.Custodian))
+                || await grain.View() is not { } view)
             {
                 continue;
             }
@@ -107,7 +110,9 @@ internal sealed class TenderInbox(
 
         if (prepared?.Winner is not null)
         {
-            yield return new InboxItem("await_award", Role.Agency, subject, TaskLabels.AwardTitle(view.Rules.Kind), $"/tenders/{view.Id}") { Wait = NotAwarded };
+            yield return new InboxItem(
+                "await_award", Role.Agency, subject, TaskLabels.AwardTitle(view.Rules.Kind),
+                $"/tenders/{view.Id}") { Wait = NotAwarded };
         }
     }
 
@@ -135,7 +140,13 @@ internal sealed class TenderInbox(
     /// Returns inbox items that remind required participants of an upcoming bid opening. They are based only on the
     /// public notice and the user's own bid.
     /// </summary>
-    private static IEnumerable<InboxItem> GetOpeningReminders(CurrentUser person, InboxSubject subject, TenderView view, LotView lot, TenderViewForActor? mine, DateTimeOffset now)
+    private static IEnumerable<InboxItem> GetOpeningReminders(
+        CurrentUser person,
+        InboxSubject subject,
+        TenderView view,
+        LotView lot,
+        TenderViewForActor? mine,
+        DateTimeOffset now)
     {
         if (lot is not { Stage: LotStage.Bidding or LotStage.Closed, Opening: null })
         {
@@ -184,7 +195,8 @@ internal sealed class TenderInbox(
     }
 
     /// <summary>Reminds an invitee that has neither replied nor bid.</summary>
-    private static IEnumerable<InboxItem> GetInvitationReminders(InboxSubject subject, TenderView view, LotView lot, TenderViewForActor? mine, DateTimeOffset now)
+    private static IEnumerable<InboxItem> GetInvitationReminders(
+        InboxSubject subject, TenderView view, LotView lot, TenderViewForActor? mine, DateTimeOffset now)
     {
         if (lot is { Stage: LotStage.Bidding, Invitation.Source: null } && now >= view.Schedule!.SaleFrom && now < view.Schedule.Deadline
             && mine?.Invitations.FirstOrDefault(one => one.Lot == lot.Id)?.Lines is [{ Reply: null }] && mine.OwnBids.All(bid => bid.Lot != lot.Id))

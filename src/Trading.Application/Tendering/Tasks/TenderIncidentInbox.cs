@@ -129,7 +129,9 @@ internal sealed class TenderIncidentInbox(
 
         var (now, opening) = (clock.GetUtcNow(), lots.Min(lot => lot.NewOpening ?? tender.Schedule!.Opening));
         var booked = await grains.GetGrain<IVenuesGrain>(InstalledCentre.IdentifierOf(tender.Centre)).BookingsOf(tender.Id);
-        var ends = booked.Rooms.Where(one => one.Use is VenueUse.Opening or VenueUse.Evaluation).Select(one => one.Until).Concat(booked.Seats.Select(one => one.Until));
+        var ends = booked.Rooms.Where(one => one.Use is VenueUse.Opening or VenueUse.Evaluation)
+            .Select(one => one.Until)
+            .Concat(booked.Seats.Select(one => one.Until));
         return ends.Where(until => now < until && until <= opening).Order().ToArray() is [var first, ..]
             ? new InboxItem(
                 "cancel_booking", Role.Organisation, subject, "开标已推迟，调整场地预约",

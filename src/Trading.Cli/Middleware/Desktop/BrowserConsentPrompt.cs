@@ -82,7 +82,15 @@ internal sealed class BrowserConsentPrompt(CliEnvironment host, Action<string> o
 
     public Task<byte[]> SignAsync(string origin, Certificate signer, string text, Func<byte[]> sign, CancellationToken cancellation) =>
         RunExclusive(origin, $"签名：{SigningPromptLabels.TitleOf(text)}", async () =>
-            await Ask(new ConsentQuestion("是否签名？", [("网站", origin), ("签名人", signer.HolderName is [_, ..] name ? name : signer.CommonName), .. SigningPromptLabels.FactsOf(text)], text, "签名")) is null
+            await Ask(new ConsentQuestion(
+                "是否签名？",
+                [
+                    ("网站", origin),
+                    ("签名人", signer.HolderName is [_, ..] name ? name : signer.CommonName),
+                    .. SigningPromptLabels.FactsOf(text)
+                ],
+                text,
+                "签名")) is null
                 ? throw new MiddlewareException(
                     MiddlewareException.RefusedByPerson, "The user did not confirm the signature.")
                 : await Task.Run(sign, cancellation), cancellation);

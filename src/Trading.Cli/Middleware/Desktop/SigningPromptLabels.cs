@@ -36,8 +36,9 @@ internal static class SigningPromptLabels
     /// Returns the title and main fields of a statement to be signed, as a summary that the prompt shows beside the
     /// full text.
     /// </summary>
-    public static IEnumerable<(string Label, string Value)> FactsOf(string text) => text[..Math.Min(text.Length, TerminalConsentPrompt.MaxDisplayLength)].Split('\n')
-        .Select(line => line.Split(' ', 2))
-        .Where(line => line is [var name, { Length: <= MaximumValue }] && Fields.ContainsKey(name))
-        .Select(line => (Fields[line[0]], line[1])).Take(MaximumFacts).Prepend(("事项", TitleOf(text)));
+    public static IEnumerable<(string Label, string Value)> FactsOf(string text) =>
+        text[..Math.Min(text.Length, TerminalConsentPrompt.MaxDisplayLength)].Split('\n')
+            .Select(line => line.Split(' ', 2))
+            .Where(line => line is [var name, { Length: <= MaximumValue }] && Fields.ContainsKey(name))
+            .Select(line => (Fields[line[0]], line[1])).Take(MaximumFacts).Prepend(("事项", TitleOf(text)));
 }

@@ -19,7 +19,8 @@ internal static class CoverFormReader
                 "投标人" or "投标人名称" => cover with { Bidder = value },
                 "计价标准" => cover with { StandardText = value, Standard = StandardOf(value.Text) },
                 _ when label.Has("大写") => cover with { TotalInWords = value },
-                _ when row.IsTested && cells.Any(one => one.Text == "万元" || one.Text.Has("(万元)")) => cover, // An amount in 万元 (10,000 yuan) is too imprecise to be the total.
+                _ when row.IsTested && cells.Any(one => one.Text == "万元" || one.Text.Has("(万元)")) =>
+                    cover, // An amount in 万元 (10,000 yuan) is too imprecise to be the total.
                 _ when label.Has("小写") || HeadingSynonyms.CoverOf(label) is not null => WithTotal(cover, row, value),
                 _ => cover,
             };

@@ -167,7 +167,9 @@ internal sealed class FormHeadings
 
     public string LabelOf(BillColumnRole field) => _chosen[(int)field]?.Label ?? "";
 
-    public bool IsInWan(BillColumnRole field) => LabelOf(field) is var label && (field is BillColumnRole.Price or BillColumnRole.Amount ? IsInWan(label) : label.Has("万元"));
+    public bool IsInWan(BillColumnRole field) =>
+        LabelOf(field) is var label
+        && (field is BillColumnRole.Price or BillColumnRole.Amount ? IsInWan(label) : label.Has("万元"));
 
     public bool IsInWan(string label) => label.Has("万元") || (HasWanCaption && !label.Has("元"));
 

@@ -91,7 +91,8 @@ internal static partial class FormTitles
     ];
 
     public static FormType? TypeOf(string text, bool isTested) =>
-        TypeOf(text) is var type && isTested && type is not null && text.Has("进项") ? FormType.Explanation // Input tax (进项) is deducted, so its form adds nothing to the price.
+        TypeOf(text) is var type && isTested && type is not null && text.Has("进项")
+            ? FormType.Explanation // Input tax (进项) is deducted, so its form adds nothing to the price.
         : (!isTested || type is not (null or FormType.List) || text.Length > 80 || text.Contains('见')) ? type
         : FurtherPatterns.Where(one => one.Pattern.IsMatch(Suffix().Replace(text, ""))).Select(one => (FormType?)one.Type).FirstOrDefault(type);
 

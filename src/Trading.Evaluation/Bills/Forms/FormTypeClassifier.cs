@@ -15,7 +15,11 @@ internal static class FormTypeClassifier
             // it as an explanation.
             FormType.Tax or FormType.Fees when isMeasured && headings.Has(BillColumnRole.Unit) && !headings.Has(BillColumnRole.Rate) => FormType.Explanation,
             FormType.Measures or FormType.Fees when headings.Has(BillColumnRole.Rate) && !headings.Has(BillColumnRole.Amount) => FormType.Rates,
-            FormType.Items when !isMeasured && headings.Has(BillColumnRole.Amount) && !headings.Has(BillColumnRole.Unit) && !headings.Has(BillColumnRole.Price) =>
+            FormType.Items
+                when !isMeasured
+                    && headings.Has(BillColumnRole.Amount)
+                    && !headings.Has(BillColumnRole.Unit)
+                    && !headings.Has(BillColumnRole.Price) =>
                 FormType.Explanation,
             FormType.List when !isMeasured && headings.LabelOf(BillColumnRole.Name) == "汇总内容" => FormType.Summary,
             FormType.List when !isMeasured && !headings.Has(BillColumnRole.Price) && sheet.Has("汇总") => FormType.Overview,

@@ -61,8 +61,14 @@ internal static partial class HeadingHeuristics
 
         // Use a quantity column that is next to the unit price, but only if no other quantity column is nearby.
         // Adjacent quantity columns may each hold only part of the quantity.
-        Fill(BillColumnRole.Quantity, [.. quantities.Where(one => isLenient && headings.Has(BillColumnRole.Price) && Math.Abs(one.Column - headings[BillColumnRole.Price]) == 1
-            && quantities.Count(other => Math.Abs(other.Column - one.Column) <= 2) == 1)]);
+        Fill(
+            BillColumnRole.Quantity,
+            [
+                .. quantities.Where(one =>
+                    isLenient
+                        && headings.Has(BillColumnRole.Price)
+                        && Math.Abs(one.Column - headings[BillColumnRole.Price]) == 1
+                        && quantities.Count(other => Math.Abs(other.Column - one.Column) <= 2) == 1)]);
 
         // If several columns have the same quantity heading, use the column nearest to the unit price.
         if (headings.Has(BillColumnRole.Quantity) && headings.Has(BillColumnRole.Price))
@@ -86,7 +92,13 @@ internal static partial class HeadingHeuristics
         if (isLenient || (headings.Has(BillColumnRole.Quantity) && headings.Has(BillColumnRole.Unit) && !headings.Has(BillColumnRole.Rate)))
         {
             Fill(BillColumnRole.Price, [.. money.Where(one => one.Column < headings[BillColumnRole.Amount] && (isLenient || one.Text.Has("价"))).TakeLast(1)]);
-            Fill(BillColumnRole.Amount, [.. money.Where(one => isLenient && headings.Has(BillColumnRole.Price) && one.Column > headings[BillColumnRole.Price]).Take(1)]);
+            Fill(
+                BillColumnRole.Amount,
+                [
+                    .. money.Where(one =>
+                        isLenient && headings.Has(BillColumnRole.Price) && one.Column > headings[BillColumnRole.Price])
+                        .Take(1)
+                ]);
         }
 
         if (headings.Has(BillColumnRole.Price) || headings.Has(BillColumnRole.Amount))

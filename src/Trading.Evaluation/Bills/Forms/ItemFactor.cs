@@ -17,7 +17,9 @@ internal sealed partial record ItemFactor(BillNumber Figure, bool IsPeriod, bool
     /// </summary>
     public bool HasUnit { get; init; }
 
-    public static bool IsHeading(Heading heading) => RowLabelClassifier.StripRemarks(heading.Text) is var text && (Period().IsMatch(text) || Discount().IsMatch(text));
+    public static bool IsHeading(Heading heading) =>
+        RowLabelClassifier.StripRemarks(heading.Text) is var text
+        && (Period().IsMatch(text) || Discount().IsMatch(text));
 
     public static ItemFactor? Of(FormRow row)
     {

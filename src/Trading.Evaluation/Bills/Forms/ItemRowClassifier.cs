@@ -27,7 +27,10 @@ internal static partial class ItemRowClassifier
     /// quantity of one beside such headings.
     /// </summary>
     public static bool IsDivision(FormRow row) =>
-        row.Headings!.Has(BillColumnRole.Unit) && row.Headings.Has(BillColumnRole.Serial) && !row.IsFilled(BillColumnRole.Unit) && !row.IsFigure(BillColumnRole.Serial)
+        row.Headings!.Has(BillColumnRole.Unit)
+        && row.Headings.Has(BillColumnRole.Serial)
+        && !row.IsFilled(BillColumnRole.Unit)
+        && !row.IsFigure(BillColumnRole.Serial)
         && !row.IsFilled(BillColumnRole.Feature) && row.Figure(row.Headings[BillColumnRole.Quantity]) is 0 or 1;
 
     /// <summary>
@@ -39,7 +42,9 @@ internal static partial class ItemRowClassifier
         var quantity = row.Figure(row.Headings![BillColumnRole.Quantity]);
         if (quantity != 0 || row.IsFigure(BillColumnRole.Quantity))
         {
-            return !Array.Exists([BillColumnRole.Name, BillColumnRole.Code, BillColumnRole.Unit, BillColumnRole.Feature], row.IsFilled) && (quantity == 0 || !(row.IsFigure(BillColumnRole.Serial) || HasNameWithoutHeading(row)));
+            return !Array.Exists(
+                [BillColumnRole.Name, BillColumnRole.Code, BillColumnRole.Unit, BillColumnRole.Feature], row.IsFilled)
+                && (quantity == 0 || !(row.IsFigure(BillColumnRole.Serial) || HasNameWithoutHeading(row)));
         }
 
         var unit = row.Text(BillColumnRole.Unit).Text;
@@ -62,7 +67,10 @@ internal static partial class ItemRowClassifier
     public static bool MayBeUncharged(FormRow row, BillItem item, bool isUnnumbered) =>
         item is { Amount: { Value: null or 0, IsUncertain: false }, Quantity.Value: > 0 }
         && (isUnnumbered || item.Name.IsBlank || item is { UnitPrice.Value: > 0, Amount.Value: null } || item.UnitPrice.IsUncertain
-            || row.IsMarkedEmpty(BillColumnRole.Price) || row.IsMarkedEmpty(BillColumnRole.Amount) || row.ContinuesBelow(BillColumnRole.Name) || row.IsInherited(BillColumnRole.Name)
+            || row.IsMarkedEmpty(BillColumnRole.Price)
+            || row.IsMarkedEmpty(BillColumnRole.Amount)
+            || row.ContinuesBelow(BillColumnRole.Name)
+            || row.IsInherited(BillColumnRole.Name)
             || row.Headings!.FurtherAmounts.Any(one => row.Figure(one.Column) != 0)
             || row.Headings.Unused.Any(one => one.Text.Has("备注") && !row.Values.Text(one.Column).IsBlank));
 

@@ -112,7 +112,9 @@ internal sealed partial class ItemTable
         if (row.IsTested && row.IsFigure(BillColumnRole.Amount))
         {
             _unclassifiedAmounts.Insert(0, new Charge(ChargeKind.Other, default, name, Amount: row.Number(BillColumnRole.Amount)));
-            _unclassifiedAmounts.RemoveRange(Math.Min(_unclassifiedAmounts.Count, TotalGapExplainer.MaxCandidates), Math.Max(0, _unclassifiedAmounts.Count - TotalGapExplainer.MaxCandidates));
+            _unclassifiedAmounts.RemoveRange(
+                Math.Min(_unclassifiedAmounts.Count, TotalGapExplainer.MaxCandidates),
+                Math.Max(0, _unclassifiedAmounts.Count - TotalGapExplainer.MaxCandidates));
         }
     }
 
@@ -136,7 +138,10 @@ internal sealed partial class ItemTable
         var amount = row.Number(BillColumnRole.Amount);
         var charge = new Charge(kind.Value, default, name, Amount: amount.Value == 0 ? amount with { Value = null } : amount);
         charge = row.IsTested ? TotalGapExplainer.Signed(charge) : charge;
-        if (row.IsTested && kind == ChargeKind.Other && RowLabelClassifier.Deduction().IsMatch(label) && (amount.Value * 2 > _runningTotal || amount.Value is > 0 and < 1))
+        if (row.IsTested
+            && kind == ChargeKind.Other
+            && RowLabelClassifier.Deduction().IsMatch(label)
+            && (amount.Value * 2 > _runningTotal || amount.Value is > 0 and < 1))
         {
             return true; // This is the discounted price or the rate, not the discount.
         }

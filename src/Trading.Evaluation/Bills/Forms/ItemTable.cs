@@ -117,7 +117,9 @@ internal sealed partial class ItemTable
     /// </summary>
     private void ReadBareItem(FormRow row, BillText code, BillText name)
     {
-        Items.Add(new BillItem(Kind, code with { At = name.At }, name, row.Text(BillColumnRole.Feature), row.Text(BillColumnRole.Unit), row.Number(BillColumnRole.Quantity))
+        Items.Add(new BillItem(
+            Kind, code with { At = name.At }, name, row.Text(BillColumnRole.Feature), row.Text(BillColumnRole.Unit),
+            row.Number(BillColumnRole.Quantity))
         {
             IsPricedElsewhere = true,
         });

@@ -40,7 +40,12 @@ internal sealed partial class ListNumbering
     /// next serial number. In an unnumbered list, it must have an item description.
     /// </summary>
     public bool IsBareItem(FormRow row, BillText name) => name.Text.Length is > 0 and <= MaxNameLength && !row.IsInherited(BillColumnRole.Name)
-        && (row.Headings!.Has(BillColumnRole.Serial) ? Continues(row) : _followsQuantity && !IsBelowSum && !row.Headings.Has(BillColumnRole.Code) && row.IsFilled(BillColumnRole.Feature))
+        && (row.Headings!.Has(BillColumnRole.Serial)
+            ? Continues(row)
+            : _followsQuantity
+                && !IsBelowSum
+                && !row.Headings.Has(BillColumnRole.Code)
+                && row.IsFilled(BillColumnRole.Feature))
         && CellText.Heading(name.Text) is var label && !NoItem().IsMatch(label) && !RowLabelClassifier.Surcharge().IsMatch(label);
 
     /// <summary>

@@ -65,5 +65,6 @@ internal sealed class MultiPassBillReader(ReaderEdition edition)
             : throw BillLimitException.OfCount("tables", MaxLayouts);
     }
 
-    private bool UpdateDetectors(Func<PriceColumnDetector, bool> change) => _detectors.Values.Aggregate(false, (changed, detector) => change(detector) || changed);
+    private bool UpdateDetectors(Func<PriceColumnDetector, bool> change) =>
+        _detectors.Values.Aggregate(false, (changed, detector) => change(detector) || changed);
 }

@@ -137,7 +137,12 @@ internal sealed class OutlineTable(FormType type)
     };
 
     private static Charge ChargeOf(FormRow row, ChargeKind kind, BillText name) => new(
-        kind, row.Text(BillColumnRole.Code), name, row.Text(BillColumnRole.Unit), row.OptionalNumber(BillColumnRole.Quantity), row.OptionalNumber(BillColumnRole.Price),
-        row.Text(BillColumnRole.Basis), row.OptionalNumber(row.IsFigure(BillColumnRole.Basis) && !row.IsFigure(BillColumnRole.Base) ? BillColumnRole.Basis : BillColumnRole.Base),
+        kind, row.Text(BillColumnRole.Code), name, row.Text(BillColumnRole.Unit),
+        row.OptionalNumber(BillColumnRole.Quantity), row.OptionalNumber(BillColumnRole.Price),
+        row.Text(BillColumnRole.Basis),
+        row.OptionalNumber(
+            row.IsFigure(BillColumnRole.Basis) && !row.IsFigure(BillColumnRole.Base)
+                ? BillColumnRole.Basis
+                : BillColumnRole.Base),
         row.Headings!.Has(BillColumnRole.Rate) ? row.OptionalNumber(BillColumnRole.Rate) : BillNumber.Unknown, row.Number(BillColumnRole.Amount));
 }

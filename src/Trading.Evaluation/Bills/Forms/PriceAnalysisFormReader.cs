@@ -76,7 +76,8 @@ internal sealed class PriceAnalysisFormReader(FormRow row)
         var figures = cells.Where(cell => row.IsFigure(cell.Column))
             .ToDictionary(cell => cell.Column, cell => row.Values.Number(cell.Column, percent: false));
         return new PriceAnalysis(
-            block.Code, Take(BillColumnRole.Labour), Take(BillColumnRole.Material), Take(BillColumnRole.Machine), Take(BillColumnRole.Overhead), Take(BillColumnRole.Profit),
+            block.Code, Take(BillColumnRole.Labour), Take(BillColumnRole.Material), Take(BillColumnRole.Machine),
+            Take(BillColumnRole.Overhead), Take(BillColumnRole.Profit),
             BillNumber.Sum(figures.Values));
 
         BillNumber Take(BillColumnRole field) => figures.Remove(_columns.GetValueOrDefault(field), out var figure) ? figure : default;

@@ -309,7 +309,9 @@ internal sealed class SheetScanner
             HeadingHeuristics.Complete(headings, isLenient);
         }
 
-        return _mappedType is FormType.Items ? FormTypeClassifier.Of(title, headings) : _mappedType ?? FormTypeClassifier.Infer(title, headings, Name, isLenient);
+        return _mappedType is FormType.Items
+            ? FormTypeClassifier.Of(title, headings)
+            : _mappedType ?? FormTypeClassifier.Infer(title, headings, Name, isLenient);
     }
 
     private bool HasRequiredColumns(FormHeadings headings)

@@ -104,7 +104,11 @@ internal sealed partial class TotalDerivation(ProjectBill bill)
 
         Charge[] Amounts(int step) =>
         [
-            .. Neighbours(place, step).Where(row => row.Label.Length > 0 && !row.Label.Has("其中") && !RowLabelClassifier.Sum().IsMatch(RowLabelClassifier.StripRemarks(row.Label)))
+            .. Neighbours(place, step)
+                .Where(row =>
+                    row.Label.Length > 0
+                    && !row.Label.Has("其中")
+                    && !RowLabelClassifier.Sum().IsMatch(RowLabelClassifier.StripRemarks(row.Label)))
                 .Select(row => row.AsCharge(place.Figure.At.Column)).Where(fee => !Agree(fee.Amount.Value, sum) && counts(fee)),
         ];
     }

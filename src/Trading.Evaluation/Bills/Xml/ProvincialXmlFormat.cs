@@ -40,7 +40,8 @@ internal sealed record ProvincialXmlFormat(
             },
             new()
             {
-                [BillColumnRole.Serial] = "XH", [BillColumnRole.Code] = "XMBM", [BillColumnRole.Name] = "XMMC DWGCMC DXGCMC GCMC", [BillColumnRole.Feature] = "XMTZ",
+                [BillColumnRole.Serial] = "XH", [BillColumnRole.Code] = "XMBM",
+                [BillColumnRole.Name] = "XMMC DWGCMC DXGCMC GCMC", [BillColumnRole.Feature] = "XMTZ",
                 [BillColumnRole.Unit] = "JLDW", [BillColumnRole.Quantity] = "GCSL", [BillColumnRole.Price] = "ZHDJ", [BillColumnRole.Amount] = "HJ JE",
                 [BillColumnRole.Base] = "JSJC", [BillColumnRole.Rate] = "FL",
             })
@@ -69,7 +70,8 @@ internal sealed record ProvincialXmlFormat(
             },
             new()
             {
-                [BillColumnRole.Serial] = "Xh Xmlb", [BillColumnRole.Code] = "Qdbm Bm", [BillColumnRole.Name] = "Mc Dwgcmc Dxgcmc Xmmc", [BillColumnRole.Feature] = "Xmtz",
+                [BillColumnRole.Serial] = "Xh Xmlb", [BillColumnRole.Code] = "Qdbm Bm",
+                [BillColumnRole.Name] = "Mc Dwgcmc Dxgcmc Xmmc", [BillColumnRole.Feature] = "Xmtz",
                 [BillColumnRole.Unit] = "Dw", [BillColumnRole.Quantity] = "Sl", [BillColumnRole.Price] = "Zhdj", [BillColumnRole.Amount] = "Zhhj Je Zdje",
                 [BillColumnRole.Basis] = "Jsjc", [BillColumnRole.Base] = "Js Qfjs", [BillColumnRole.Rate] = "Fl",
             }),
@@ -82,7 +84,8 @@ internal sealed record ProvincialXmlFormat(
             new()
             {
                 [BillColumnRole.Serial] = "OrdCode", [BillColumnRole.Code] = "Code", [BillColumnRole.Name] = "Name", [BillColumnRole.Feature] = "AttrAndWork",
-                [BillColumnRole.Unit] = "Unit", [BillColumnRole.Quantity] = "Quantity", [BillColumnRole.Price] = "Rate", [BillColumnRole.Amount] = "Addup Total Amount",
+                [BillColumnRole.Unit] = "Unit", [BillColumnRole.Quantity] = "Quantity", [BillColumnRole.Price] = "Rate",
+                [BillColumnRole.Amount] = "Addup Total Amount",
                 [BillColumnRole.Base] = "CostBase", [BillColumnRole.Rate] = "CostRate",
             })
         {

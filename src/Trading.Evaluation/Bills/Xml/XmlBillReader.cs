@@ -137,7 +137,8 @@ internal sealed class XmlBillReader
         var rate = type == FormType.Others ? default : Number(Attribute(BillColumnRole.Rate), _format.RateScale);
         var hasBase = CellText.TryNumberCell(Attribute(BillColumnRole.Base), out var based) && based != 0;
         table.Add(Text(BillColumnRole.Serial), new Charge(
-            default, Text(BillColumnRole.Code), Text(BillColumnRole.Name), Text(BillColumnRole.Unit), Number(BillColumnRole.Quantity), Number(BillColumnRole.Price), Text(BillColumnRole.Basis),
+            default, Text(BillColumnRole.Code), Text(BillColumnRole.Name), Text(BillColumnRole.Unit),
+            Number(BillColumnRole.Quantity), Number(BillColumnRole.Price), Text(BillColumnRole.Basis),
             new BillNumber(hasBase ? based : null, _at), rate.Value == 100 ? rate with { Value = null } : rate, Number(BillColumnRole.Amount))
         {
             IsNonCompetitive = _xml["InCompeteFlag"] == "true",

@@ -172,9 +172,13 @@ internal sealed class ReadingReliabilityCheck(ProjectBill tender, ProjectBill bi
             .Where(charge => !charge.IsNonCompetitive && !FeeConformityChecker.IsProtected($"{charge.PartOf} {charge.Name}", collector))
             .Select(charge => bid.Where(charge.Amount.At)).ToHashSet<string?>();
         var wrongBases = failed.Select(charge => bid.Where(charge.Base.At)).ToHashSet<string?>();
-        collector.ReplaceWithReadingProblem("fee", one => (one is { Rule: "C4", Case: "rate" } or { Rule: "C9", Case: "amount" } && doubtful.Contains(one.Subject))
-            || (one.Rule is "C4" or "C5" && uncharged.Contains(one.Cell)) || one is { Rule: "F7", Case: "amount", Expected: "0" }
-            || (one is { Rule: "C9", Case: "base" } && !wrongBases.Contains(one.Cell)));
+        collector.ReplaceWithReadingProblem(
+            "fee",
+            one =>
+                (one is { Rule: "C4", Case: "rate" } or { Rule: "C9", Case: "amount" }
+                    && doubtful.Contains(one.Subject))
+                    || (one.Rule is "C4" or "C5" && uncharged.Contains(one.Cell)) || one is { Rule: "F7", Case: "amount", Expected: "0" }
+                    || (one is { Rule: "C9", Case: "base" } && !wrongBases.Contains(one.Cell)));
     }
 
     private void TestAnalyses()

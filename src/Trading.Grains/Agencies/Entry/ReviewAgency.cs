@@ -30,7 +30,13 @@ public sealed record ReviewAgency(PartyId Party, bool IsApproved, string? Reason
 
         var publicity = AgencyMarketRulePack.Current.Due("publicity", act.ReceivedAt, (act.Law ?? LawInForce.OfRelease).Calendar);
         return !publicity.IsKept ? TimeLimitRefusal.BeyondCalendar
-            : new AgencyReviewed(Party, true, null, member.AdmittedAt is null ? publicity.NotBefore!.Value.ToUniversalTime() : null) { At = act.ReceivedAt, By = act.Actor };
+            : new AgencyReviewed(
+                Party,
+                true,
+                null,
+                member.AdmittedAt is null
+                    ? publicity.NotBefore!.Value.ToUniversalTime()
+                    : null) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

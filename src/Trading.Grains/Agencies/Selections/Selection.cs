@@ -301,7 +301,13 @@ public sealed record Selection(SelectionId Id)
         ComplaintMade e => selection with { Complaints = selection.Complaints.Add(new Complaint(e.Number, e.Party, e.Text, e.At)) },
         ComplaintDecided e => selection with
         {
-            Complaints = [.. selection.Complaints.Select(one => one.Number == e.Number ? one with { IsUpheld = e.IsUpheld, Decision = e.Reason, DecidedAt = e.At } : one)],
+            Complaints =
+            [
+                .. selection.Complaints.Select(one =>
+                    one.Number == e.Number
+                        ? one with { IsUpheld = e.IsUpheld, Decision = e.Reason, DecidedAt = e.At }
+                        : one)
+            ],
         },
         SelectionFailed e => selection with { Failed = e, Selected = null },
         SelectionHeld e => selection with { Holds = selection.Holds.SetItem(e.Stop, e), HeldSince = selection.HeldSince ?? e.At },

@@ -24,13 +24,16 @@ namespace Trading.Grains.Selections;
 public sealed record SelectionActions(
     ImmutableArray<string> Commands, ImmutableArray<DrawParticipant> Parties, DateTimeOffset? OthersMayActAt, ImmutableArray<string> Headers, bool HasEntered)
 {
-    internal static SelectionActions? Of(Selection selection, Actor actor, DateTimeOffset now) => selection.Terms is not { } terms ? null : new SelectionActions(
-        CommandsOf(selection, terms, actor, now),
-        selection.Stage == SelectionStage.Drawing ? [.. DrawParties.Names.Select((name, index) => DrawParticipant.Of(selection.Rounds, name, index + 1))] : [],
-        selection.Rounds.LastStep + DrawRoundRules.Patience,
-        selection.Stage == SelectionStage.Opening && SelectionKeyShareHolders.Roles.Contains(actor.Role) && actor.Serves(selection.Published?.Centre)
-            ? [.. selection.Eligible.Select(entrant => selection.Entries[entrant.Standing.Party.Value].Quote!.Header)] : [],
-        actor.Role is Role.Bidder or Role.Agency && selection.Entries.ContainsKey(actor.Party.Value));
+    internal static SelectionActions? Of(Selection selection, Actor actor, DateTimeOffset now) =>
+        selection.Terms is not { } terms ? null : new SelectionActions(
+            CommandsOf(selection, terms, actor, now),
+            selection.Stage == SelectionStage.Drawing
+                ? [.. DrawParties.Names.Select((name, index) => DrawParticipant.Of(selection.Rounds, name, index + 1))]
+                : [],
+            selection.Rounds.LastStep + DrawRoundRules.Patience,
+            selection.Stage == SelectionStage.Opening && SelectionKeyShareHolders.Roles.Contains(actor.Role) && actor.Serves(selection.Published?.Centre)
+                ? [.. selection.Eligible.Select(entrant => selection.Entries[entrant.Standing.Party.Value].Quote!.Header)] : [],
+            actor.Role is Role.Bidder or Role.Agency && selection.Entries.ContainsKey(actor.Party.Value));
 
     private static ImmutableArray<string> CommandsOf(Selection selection, SelectionTerms terms, Actor actor, DateTimeOffset now)
     {
@@ -57,9 +60,15 @@ public sealed record SelectionActions(
         return stage switch
         {
             not SelectionStage.Entering when !selection.Holds.IsEmpty => isSelected ? ["decline_selection"] : [],
-            SelectionStage.Reviewing when holder > 0 && holder <= SelectionKeyShareHolders.RequiredRoles(terms).Length && !selection.Approvals.ContainsKey(holder) =>
+            SelectionStage.Reviewing
+                when holder > 0
+                    && holder <= SelectionKeyShareHolders.RequiredRoles(terms).Length
+                    && !selection.Approvals.ContainsKey(holder) =>
                 ["approve_selection", "return_selection"],
-            SelectionStage.Entering when isAgency && terms.Mode != SelectionMode.Direct && (now < selection.Deadline || selection.HeldSince < selection.Deadline) =>
+            SelectionStage.Entering
+                when isAgency
+                    && terms.Mode != SelectionMode.Direct
+                    && (now < selection.Deadline || selection.HeldSince < selection.Deadline) =>
                 selection.Entries.ContainsKey(actor.Party.Value) ? ["enter_selection", "leave_selection"] : ["enter_selection"],
             SelectionStage.Opening when holder > 0 && !selection.Halves.ContainsKey(holder) => ["release_quotes"],
             SelectionStage.Drawing when isOwner || holder > 0 =>
@@ -69,7 +78,10 @@ public sealed record SelectionActions(
                 now >= selection.MayPassOverFrom ? ["pass_over_agency", "record_contract"] : ["record_contract"],
             SelectionStage.Selected when isOwner && now >= selection.MayPassOverFrom => ["pass_over_agency"],
             SelectionStage.Selected when isSelected && selection.AwaitsResponse => ["accept_selection", "decline_selection"],
-            SelectionStage.Selected when isSelected => selection.Contract is null || selection.HasOpenComplaint ? ["decline_selection"] : ["confirm_contract", "decline_selection"],
+            SelectionStage.Selected when isSelected =>
+                selection.Contract is null || selection.HasOpenComplaint
+                    ? ["decline_selection"]
+                    : ["confirm_contract", "decline_selection"],
             SelectionStage.Serving when isSelected || isOwner => ["report_service"],
             SelectionStage.Rating when isOwner => ["rate_service"],
             _ => [],
@@ -77,7 +89,10 @@ public sealed record SelectionActions(
     }
 
     private static IEnumerable<string> ComplaintsOf(Selection selection, Actor actor, DateTimeOffset now) =>
-        actor.Role == Role.Supervisor && selection.Stage != SelectionStage.Failed && selection.Complaints.Any(one => one.IsUpheld is null) ? ["decide_complaint"]
+        actor.Role == Role.Supervisor
+        && selection.Stage != SelectionStage.Failed
+        && selection.Complaints.Any(one => one.IsUpheld is null)
+            ? ["decide_complaint"]
         : selection.Selected is { } selected && selection.Rated is null && actor.Role is Role.Bidder or Role.Agency
             && selection.Closed!.Entrants.Any(entrant => entrant.Standing.Party == actor.Party)
             && !(now >= selection.ComplaintsEnd) ? ["make_complaint"]

@@ -93,7 +93,9 @@ public sealed record SelectionRoom(
     public static SelectionRoom? Of(Selection selection) => selection is not { Published: { } published, Terms: { } terms } ? null : new SelectionRoom(
         selection.Id, terms, published.By.Party, selection.Stage, published.At,
         [.. selection.Approvals.Keys.Select(holder => SelectionKeyShareHolders.Roles[holder - 1])],
-        terms.HasQuotes && selection.Approvals.Count == SelectionKeyShareHolders.Roles.Length ? [.. selection.Approvals.Values.Select(one => one.Certificate!)] : [],
+        terms.HasQuotes && selection.Approvals.Count == SelectionKeyShareHolders.Roles.Length
+            ? [.. selection.Approvals.Values.Select(one => one.Certificate!)]
+            : [],
         selection.Closed?.Entrants ?? [],
         [.. DrawParties.Names.Select((name, index) => DrawPartyView.Of(selection.Rounds, name, index + 1))],
         selection.Rounds.Record, selection.Drawn,

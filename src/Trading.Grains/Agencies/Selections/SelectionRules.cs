@@ -357,7 +357,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
         return new AgencyEntered(party, c.Certificate, standing, c.Quote) { At = act.ReceivedAt, By = act.Actor };
     }
 
-    private static bool IsPastDeadline(Selection state, CommandEnvelope<SelectionCommand> act) => act.ReceivedAt >= state.Deadline && !(state.HeldSince < state.Deadline);
+    private static bool IsPastDeadline(Selection state, CommandEnvelope<SelectionCommand> act) =>
+        act.ReceivedAt >= state.Deadline && !(state.HeldSince < state.Deadline);
 
     /// <summary>
     /// Replaces a selected agency that does not respond, so that it cannot delay the service. The agency loses points
@@ -386,7 +387,10 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
 
     private static Decision<SelectionEvent> Rate(Selection state, CommandEnvelope<SelectionCommand> act, AgencyRating rating) =>
         !rating.IsWellFormed || rating.IsDefault != (act.Actor.Role == Role.Platform) ? SelectionRefusal.RatingMalformed
-        : rating.IsDefault && !(act.ReceivedAt >= AgencyMarketRulePack.Current.Due("rating", state.Reported!.At, state.Law.Calendar).NotBefore) ? SelectionRefusal.RatingNotDue
+        : rating.IsDefault
+            && !(act.ReceivedAt >= AgencyMarketRulePack.Current.Due(
+                "rating", state.Reported!.At, state.Law.Calendar).NotBefore)
+            ? SelectionRefusal.RatingNotDue
         : new ServiceRated(rating) { At = act.ReceivedAt, By = act.Actor };
 
     private static Decision<SelectionEvent> Complain(Selection state, CommandEnvelope<SelectionCommand> act, string text)

@@ -42,7 +42,11 @@ internal static class SelectionWinnerRules
             return SelectionRefusal.EntrantsDiffer;
         }
 
-        var closed = new EntriesClosed([.. standings.Select(standing => new Entrant(standing, AgencyEligibility.FindExclusionReason(terms, state.Owner!.Value, standing)))])
+        var closed = new EntriesClosed(
+            [
+                .. standings.Select(standing =>
+                    new Entrant(standing, AgencyEligibility.FindExclusionReason(terms, state.Owner!.Value, standing)))
+            ])
         {
             At = act.ReceivedAt, By = act.Actor,
         };
@@ -79,7 +83,9 @@ internal static class SelectionWinnerRules
         var quotes = state.Eligible.Select(entrant => state.Entries[entrant.Standing.Party.Value].Quote!).ToList();
         return state.Halves.ContainsKey(holder) ? SelectionRefusal.QuoteHalfReleased
             : keyShares.IsDefault || keyShares.Length != quotes.Count
-                || !quotes.Zip(keyShares).All(pair => StrictBase64.TryDecode(pair.Second ?? "", out var keyShare) && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders))
+                || !quotes.Zip(keyShares).All(pair =>
+                    StrictBase64.TryDecode(pair.Second ?? "", out var keyShare)
+                    && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders))
                 ? SelectionRefusal.QuoteHalfWrong
             : new QuotesReleased(holder, keyShares) { At = act.ReceivedAt, By = act.Actor };
     }
@@ -117,7 +123,10 @@ internal static class SelectionWinnerRules
         : CreateSelectedEvent(state, act, state.Waiting[0]));
 
     public static AgencySelected CreateSelectedEvent(Selection state, CommandEnvelope<SelectionCommand> act, PartyId party, string? reason = null) =>
-        new(party, state.Quotes?.Quotes.Single(quote => quote.Party == party).PriceFen ?? state.Terms!.BudgetFen, reason) { At = act.ReceivedAt, By = act.Actor };
+        new(
+            party,
+            state.Quotes?.Quotes.Single(quote => quote.Party == party).PriceFen ?? state.Terms!.BudgetFen,
+            reason) { At = act.ReceivedAt, By = act.Actor };
 
     /// <summary>
     /// Returns the draw's candidates, sorted by code. A draw for a short list excludes the agencies with the lowest
@@ -127,7 +136,14 @@ internal static class SelectionWinnerRules
     {
         var all = state.Eligible.Select(entrant => entrant.Standing).ToList();
         var better = all.Where(one => one.Credit > all.Min(other => other.Credit)).ToList();
-        return [.. (state.Terms!.ShortList is { } shortListSize && all.Count > shortListSize && better.Count >= shortListSize ? better : all).Select(one => one.Party)];
+        return
+        [
+            .. (state.Terms!.ShortList is { } shortListSize
+                && all.Count > shortListSize
+                && better.Count >= shortListSize
+                ? better
+                : all).Select(one => one.Party)
+        ];
     }
 
     /// <summary>
@@ -164,7 +180,9 @@ internal static class SelectionWinnerRules
     private static ReadQuote Read(Selection state, OpenedQuote quote)
     {
         var entry = state.Entries[quote.Party.Value];
-        var read = quote.Statement is { } statement && SignedStatementVerifier.CheckSignature(statement, SignedStatementVerifier.ReadCertificate(entry.Certificate)!) is null
+        var read = quote.Statement is { } statement
+            && SignedStatementVerifier.CheckSignature(
+                statement, SignedStatementVerifier.ReadCertificate(entry.Certificate)!) is null
             ? SignedStatementVerifier.TryParse(statement.Text, QuoteRecord.Parse) : null;
         var fault = quote.Fault
             ?? (read is null ? "not_signed"

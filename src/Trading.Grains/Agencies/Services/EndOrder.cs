@@ -21,8 +21,15 @@ public sealed record EndOrder(PartyId Party, SelectionId Selection, AgencyRating
 
         var ended = new OrderEnded(Party, Selection, Rating) { At = act.ReceivedAt, By = act.Actor };
         var order = member.Orders.FirstOrDefault(order => order.Selection == Selection);
-        return order is not null && AgencyRules.FindScoringBan(order.Service, act) is not null ? ended : AgencyRules.WithSuspension(pool, act, Party, !IsDeclined
-            ? [ended] : [ended, AgencyRules.CreateAssessedEvent(pool, act, Party, AgencyMarketRulePack.Current.Credit.Declined, AgencyRules.OrderDeclined, null)]);
+        return order is not null && AgencyRules.FindScoringBan(order.Service, act) is not null
+            ? ended
+            : AgencyRules.WithSuspension(pool, act, Party, !IsDeclined
+                ? [ended]
+                : [
+                    ended,
+                    AgencyRules.CreateAssessedEvent(
+                        pool, act, Party, AgencyMarketRulePack.Current.Credit.Declined, AgencyRules.OrderDeclined, null)
+                ]);
     }
 }
 

@@ -100,7 +100,16 @@ public sealed record BidderApplied(int Number, string Certificate, ImmutableArra
 
     internal override Auction Evolve(Auction auction) => auction with
     {
-        Bidders = auction.Bidders.SetItem(Number, new AuctionBidder(Number, By, SignedStatementVerifier.ReadCertificate(Certificate)) { Papers = Papers ?? [], Partners = Partners ?? [] }),
+        Bidders = auction.Bidders.SetItem(
+            Number,
+            new AuctionBidder(
+                Number,
+                By,
+                SignedStatementVerifier.ReadCertificate(Certificate))
+            {
+                Papers = Papers ?? [],
+                Partners = Partners ?? []
+            }),
         Numbers = auction.Numbers.SetItem(By.Party, Number),
     };
 

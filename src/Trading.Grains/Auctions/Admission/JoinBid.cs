@@ -16,7 +16,11 @@ public sealed record BidPartner(PartyId Party, int Percent)
 
     internal static bool AreValid(ImmutableArray<BidPartner> partners, PartyId applicant, AuctionTerms terms) =>
         terms.AllowsJointBids == true && partners.Length is > 0 and <= Limit
-        && partners.All(one => one is { Percent: > 0 and < 100 } && CitizenIdNumber.IsPublicId(one.Party) && one.Party != applicant && one.Party != terms.Seller)
+        && partners.All(one =>
+            one is { Percent: > 0 and < 100 }
+            && CitizenIdNumber.IsPublicId(one.Party)
+            && one.Party != applicant
+            && one.Party != terms.Seller)
         && partners.DistinctBy(one => one.Party).Count() == partners.Length && partners.Sum(one => one.Percent) < 100;
 }
 

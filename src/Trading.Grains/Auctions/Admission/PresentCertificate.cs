@@ -66,7 +66,8 @@ public sealed record CertificatePresented(int Number, string Certificate) : Auct
 {
     internal override Auction Evolve(Auction auction) => auction.With(Number, bidder => bidder with
     {
-        By = By, Certificate = SignedStatementVerifier.ReadCertificate(Certificate), Before = bidder.Certificate is { } before ? bidder.Before.Add(before) : bidder.Before,
+        By = By, Certificate = SignedStatementVerifier.ReadCertificate(Certificate),
+        Before = bidder.Certificate is { } before ? bidder.Before.Add(before) : bidder.Before,
     });
 
     internal override PresentCertificate ToCommand() => new(Certificate);

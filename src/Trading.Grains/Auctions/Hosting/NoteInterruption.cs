@@ -30,7 +30,11 @@ public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
         var lost = auction.LostSince(Since, act.ReceivedAt);
         return !AuctionRules.Running.Contains(auction.StageAt(lost)) ? AuctionRefusal.AuctionStageOther.With("stage", auction.StageAt(lost))
             : Since > act.ReceivedAt || Since < auction.Top?.At ? AuctionRefusal.InterruptionUnknown
-            : new ServiceInterrupted(Since, auction.Terms!.Times.PausesWhenDown ? AuctionRules.ScheduleAfterPause(auction, lost, act.ReceivedAt, ResumeRule.WholeTimer) : auction.Moments!)
+            : new ServiceInterrupted(
+                Since,
+                auction.Terms!.Times.PausesWhenDown
+                    ? AuctionRules.ScheduleAfterPause(auction, lost, act.ReceivedAt, ResumeRule.WholeTimer)
+                    : auction.Moments!)
             {
                 At = act.ReceivedAt, By = act.Actor,
             };

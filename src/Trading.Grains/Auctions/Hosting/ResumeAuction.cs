@@ -18,7 +18,8 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
 
     private static readonly TimeSpan LongestBreak = TimeSpan.FromHours(1);
 
-    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act) => After(auction, act, auction.GoesOnAt ?? auction.Paused!.At, From);
+    internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act) =>
+        After(auction, act, auction.GoesOnAt ?? auction.Paused!.At, From);
 
     /// <param name="since">The start of the pause.</param>
     /// <param name="requested">The resumption time; null for the earliest allowed.</param>
@@ -32,14 +33,17 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
 
         if (!auction.RulesAtAnnouncement.RestartsCountdownAfterPause)
         {
-            return new AuctionResumed(AuctionRules.ScheduleAfterPause(auction, since, act.ReceivedAt, auction.Terms!.Times.Resume)) { At = act.ReceivedAt, By = act.Actor };
+            return new AuctionResumed(AuctionRules.ScheduleAfterPause(
+                auction, since, act.ReceivedAt, auction.Terms!.Times.Resume)) { At = act.ReceivedAt, By = act.Actor };
         }
 
         var earliest = AuctionRules.Timed.Contains(stage) ? act.ReceivedAt + auction.Terms!.Times.Timer : act.ReceivedAt;
         var from = requested ?? earliest;
         return from < earliest ? AuctionRefusal.ResumedTooSoon.With("earliest", UtcText.Of(earliest))
             : from > act.ReceivedAt.AddDays(MaxDelayDays) ? AuctionRefusal.AuctionTermsMalformed.With("field", "from")
-            : new AuctionResumed(auction.Moments!.After(since, from).WithWholeTime(stage, from, auction.Terms!.Times), from == act.ReceivedAt && auction.Paused?.Pause is null ? null : from.ToUniversalTime())
+            : new AuctionResumed(
+                auction.Moments!.After(since, from).WithWholeTime(stage, from, auction.Terms!.Times),
+                from == act.ReceivedAt && auction.Paused?.Pause is null ? null : from.ToUniversalTime())
             {
                 At = act.ReceivedAt, By = act.Actor,
             };

@@ -26,7 +26,10 @@ public sealed record DemandPerformance(string Reason, PartyId? Party = null) : A
         var party = Party ?? SaleDefaultRules.LateParty(auction);
         var until = BeijingDay.EndOf(BeijingDay.Of(act.ReceivedAt).AddDays(auction.Terms!.CureDays ?? UsualDays)).ToUniversalTime();
         return SaleDefaultRules.CheckOverdue(auction, party, Duty, act.ReceivedAt) is { } refusal ? refusal
-            : AuctionRules.AcceptIfValidText(Reason, new PerformanceDemanded(party, Reason, until, auction.Letter.Count == 2, Duty) { At = act.ReceivedAt, By = act.Actor });
+            : AuctionRules.AcceptIfValidText(
+                Reason,
+                new PerformanceDemanded(
+                    party, Reason, until, auction.Letter.Count == 2, Duty) { At = act.ReceivedAt, By = act.Actor });
     }
 }
 

@@ -69,7 +69,9 @@ public sealed record OpenPrices(ImmutableArray<OpenedPrice> Prices) : AuctionCom
             ? SignedStatementVerifier.TryParse(statement.Text, parse) : null;
 
     private static ReadPrice Read(int number, OpenedPrice opened, long? fen, string? fault) =>
-        (opened.Fault ?? fault) is { } error ? new ReadPrice(number, opened.Statement, null, error) : new ReadPrice(number, opened.Statement, new Money(fen!.Value));
+        (opened.Fault ?? fault) is { } error
+            ? new ReadPrice(number, opened.Statement, null, error)
+            : new ReadPrice(number, opened.Statement, new Money(fen!.Value));
 }
 
 /// <summary>The sealed reserve price and final offers were opened (底价与一次报价已启封).</summary>

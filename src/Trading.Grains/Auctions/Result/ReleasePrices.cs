@@ -24,7 +24,10 @@ public sealed record ReleasePrices(ImmutableArray<string> Halves) : AuctionComma
 
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
-        var (holder, holders, prices) = (AuctionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1, AuctionKeyShareHolders.Of(auction.Terms!), auction.Sealed.All);
+        var (holder, holders, prices) = (
+            AuctionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1,
+            AuctionKeyShareHolders.Of(auction.Terms!),
+            auction.Sealed.All);
         if (auction.Sealed.Halves.ContainsKey(holder))
         {
             return AuctionRefusal.PriceHalfReleased;

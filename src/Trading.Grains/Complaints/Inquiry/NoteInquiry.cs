@@ -17,7 +17,9 @@ public sealed record NoteInquiry(string Text, ImmutableArray<AnsweredFile>? File
 {
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
         !EnquiryRules.IsValidText(Text) ? ComplaintRefusal.CaseTextMalformed
-        : AnswerFile.Check([.. (Files ?? []).Select(file => new Proofs.Records.AttachedFile(file.Sm3, file.Name))], [.. (Files ?? []).Select(file => new AnswerFile(file.Sm3, file.Size, file.Kind))])
+        : AnswerFile.Check(
+            [.. (Files ?? []).Select(file => new Proofs.Records.AttachedFile(file.Sm3, file.Name))],
+            [.. (Files ?? []).Select(file => new AnswerFile(file.Sm3, file.Size, file.Kind))])
             is { } refusal ? refusal
         : new InquiryNoted(Text, Files) { At = act.ReceivedAt, By = act.Actor };
 }

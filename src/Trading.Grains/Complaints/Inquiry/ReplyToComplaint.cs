@@ -33,7 +33,14 @@ public sealed record ReplyMade(SignedText Statement, string Certificate, Immutab
 
     internal override Complaint Evolve(Complaint complaint)
     {
-        var updated = complaint with { Heard = [.. complaint.Heard.Select(one => one.Party == By.Party && one.StatedAt is null ? one with { StatedAt = At } : one)] };
+        var updated = complaint with
+        {
+            Heard =
+            [
+                .. complaint.Heard.Select(one =>
+                    one.Party == By.Party && one.StatedAt is null ? one with { StatedAt = At } : one)
+            ]
+        };
         return SignedStatementVerifier.TryParse(Statement.Text, CaseStatementRecord.Parse) is { } record
             ? updated.Add(ComplaintRules.DocumentOf(By.Party, At, record, Statement, Files)) : updated;
     }

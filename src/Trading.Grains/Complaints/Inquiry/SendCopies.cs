@@ -25,5 +25,6 @@ public sealed record SendCopies(ImmutableArray<PartyId> Parties) : ComplaintComm
 [Visible(Visibility.Restricted)]
 public sealed record CopiesSent(ImmutableArray<PartyId> Parties) : ComplaintEvent
 {
-    internal override Complaint Evolve(Complaint complaint) => complaint with { Heard = [.. complaint.Heard, .. Parties.Select(party => new HeardParty(party, At, null))] };
+    internal override Complaint Evolve(Complaint complaint) =>
+        complaint with { Heard = [.. complaint.Heard, .. Parties.Select(party => new HeardParty(party, At, null))] };
 }

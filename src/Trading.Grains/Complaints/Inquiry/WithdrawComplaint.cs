@@ -25,14 +25,22 @@ public sealed record WithdrawComplaint(SignedText Statement, string Certificate,
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
         complaint.Complainant != act.Actor.Party || complaint.Withdrawn is not null ? ComplaintRefusal.NotComplainant
         : ComplaintRules.Read(complaint, act, Statement, Certificate, Files, CaseStatement.Withdrawal).Refusal is { } refusal ? refusal
-        : new ComplaintWithdrawn(Statement, Certificate, Files, ComplaintRulePack.For(complaint.Matter!.Kind).EndsByWithdrawal) { At = act.ReceivedAt, By = act.Actor };
+        : new ComplaintWithdrawn(
+            Statement,
+            Certificate,
+            Files,
+            ComplaintRulePack.For(complaint.Matter!.Kind).EndsByWithdrawal) { At = act.ReceivedAt, By = act.Actor };
 }
 
 /// <summary>The complainant withdrew the complaint.</summary>
 /// <param name="Ends">Whether the withdrawal closes the case without a decision by the authority.</param>
 [Title("撤回投诉", "Complaint withdrawn")]
 [Visible(Visibility.Restricted)]
-public sealed record ComplaintWithdrawn(SignedText Statement, string Certificate, ImmutableArray<AnswerFile>? Files, bool Ends) : ComplaintEvent, IReferencesDocuments
+public sealed record ComplaintWithdrawn(
+    SignedText Statement,
+    string Certificate,
+    ImmutableArray<AnswerFile>? Files,
+    bool Ends) : ComplaintEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => (Files ?? []).Select(file => file.Sm3);
 

@@ -23,7 +23,13 @@ namespace Trading.Grains.Complaints;
 [Act("登记投诉来函", "Registers a paper complaint and refers it to the authority.")]
 [By(Role.Reception, Role.Supervisor)]
 public sealed record EnterLetter(
-    DateOnly ReceivedOn, string Summary, AnsweredFile Scan, PartyId? Sender = null, string? SenderName = null, DateOnly? PostedOn = null, ComplaintMatter? Matter = null)
+    DateOnly ReceivedOn,
+    string Summary,
+    AnsweredFile Scan,
+    PartyId? Sender = null,
+    string? SenderName = null,
+    DateOnly? PostedOn = null,
+    ComplaintMatter? Matter = null)
     : LetterCommand
 {
     private const int MaxNameLength = 100;

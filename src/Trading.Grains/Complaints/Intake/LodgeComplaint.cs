@@ -19,7 +19,11 @@ namespace Trading.Grains.Complaints;
 /// <param name="Files">Set by the server: details of the attachments, in order; null if there are none.</param>
 [Act("向行政监督部门投诉", "Complains to the authority, in writing and by name.")]
 [By(Role.Bidder)]
-public sealed record LodgeComplaint(SignedText Statement, string Certificate, ComplaintMatter? Matter = null, ImmutableArray<AnswerFile>? Files = null) : LetterCommand
+public sealed record LodgeComplaint(
+    SignedText Statement,
+    string Certificate,
+    ComplaintMatter? Matter = null,
+    ImmutableArray<AnswerFile>? Files = null) : LetterCommand
 {
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act)
     {
@@ -31,7 +35,13 @@ public sealed record LodgeComplaint(SignedText Statement, string Certificate, Co
                 ("lot", read.Record.Lot == Matter.Lot?.Value),
                 ("complainant", read.Record.Complainant == act.Actor.Party.Value)))
             ?? AnswerFile.Check(read.Record.Files, Files);
-        return refusal is not null ? refusal : new ComplaintLodged(Statement, Certificate, Matter!, read.Record.Files.IsEmpty ? null : Files) { At = act.ReceivedAt, By = act.Actor };
+        return refusal is not null
+            ? refusal
+            : new ComplaintLodged(
+                Statement,
+                Certificate,
+                Matter!,
+                read.Record.Files.IsEmpty ? null : Files) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 
@@ -40,7 +50,11 @@ public sealed record LodgeComplaint(SignedText Statement, string Certificate, Co
 /// </summary>
 [Title("向行政监督部门投诉", "Complaint lodged with the authority")]
 [Visible(Visibility.Restricted)]
-public sealed record ComplaintLodged(SignedText Statement, string Certificate, ComplaintMatter Matter, ImmutableArray<AnswerFile>? Files) : ComplaintEvent, IReferencesDocuments
+public sealed record ComplaintLodged(
+    SignedText Statement,
+    string Certificate,
+    ComplaintMatter Matter,
+    ImmutableArray<AnswerFile>? Files) : ComplaintEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => (Files ?? []).Select(file => file.Sm3);
 
@@ -51,6 +65,11 @@ public sealed record ComplaintLodged(SignedText Statement, string Certificate, C
         Received = At,
         Letter = Statement.Sm3(),
         Papers = SignedStatementVerifier.TryParse(Statement.Text, ComplaintRecord.Parse) is { } record
-            ? [new CasePaper(CasePaperKind.Letter, By.Party, At, record.Matters, record.Requests, ComplaintRules.MatchAttachments(record.Files, Files), Statement)] : [],
+            ? [
+                new CasePaper(
+                    CasePaperKind.Letter, By.Party, At, record.Matters, record.Requests,
+                    ComplaintRules.MatchAttachments(record.Files, Files), Statement)
+            ]
+            : [],
     };
 }

@@ -13,7 +13,8 @@ namespace Trading.Grains.Complaints;
 public sealed record RefuseComplaint(string Ground, string Reason) : ComplaintCommand
 {
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
-        ComplaintRulePack.For(complaint.Matter!.Kind).Grounds.FirstOrDefault(one => one.Id == Ground) is not { } ground ? ComplaintRefusal.ComplaintGroundUnknown.With("ground", Ground)
+        ComplaintRulePack.For(complaint.Matter!.Kind).Grounds.FirstOrDefault(one => one.Id == Ground) is not { } ground
+            ? ComplaintRefusal.ComplaintGroundUnknown.With("ground", Ground)
         : !EnquiryRules.IsValidText(Reason) ? ComplaintRefusal.CaseTextMalformed
         : new ComplaintRefused(ground.Id, ground.Source, Reason) { At = act.ReceivedAt, By = act.Actor };
 }

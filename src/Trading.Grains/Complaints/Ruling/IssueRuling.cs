@@ -51,7 +51,12 @@ public enum RulingOrder
 /// </param>
 [Act("作出投诉处理决定", "Decides a complaint and orders remedies.", IsFinal = true)]
 [By(Role.Supervisor), At(ComplaintStage.Investigating)]
-public sealed record IssueRuling(string Number, RulingOutcome Outcome, string Text, ImmutableArray<RulingOrder>? Orders = null, AnsweredFile? File = null) : ComplaintCommand
+public sealed record IssueRuling(
+    string Number,
+    RulingOutcome Outcome,
+    string Text,
+    ImmutableArray<RulingOrder>? Orders = null,
+    AnsweredFile? File = null) : ComplaintCommand
 {
     /// <summary>
     /// The bidder that is disqualified in favour of the next candidate; null if the decision names none.
@@ -106,7 +111,13 @@ public sealed record IssueRuling(string Number, RulingOutcome Outcome, string Te
 /// </param>
 [Title("作出投诉处理决定", "Complaint decided by the authority")]
 [Visible(Visibility.Restricted)]
-public sealed record RulingIssued(string Number, RulingOutcome Outcome, string Text, ImmutableArray<RulingOrder>? Orders, AnsweredFile? File, bool? Binds = null) : ComplaintEvent, IReferencesDocuments
+public sealed record RulingIssued(
+    string Number,
+    RulingOutcome Outcome,
+    string Text,
+    ImmutableArray<RulingOrder>? Orders,
+    AnsweredFile? File,
+    bool? Binds = null) : ComplaintEvent, IReferencesDocuments
 {
     /// <summary>
     /// The bidder that is disqualified in favour of the next candidate; null if the decision names none.

@@ -14,7 +14,9 @@ public sealed record NoteReview(DateOnly Day, string Text) : ComplaintCommand
 {
     internal override Decision<ComplaintEvent> Decide(Complaint complaint, CommandEnvelope<ComplaintCommand> act) =>
         !EnquiryRules.IsValidText(Text) ? ComplaintRefusal.CaseTextMalformed
-        : Day < BeijingDay.Of((complaint.Ruling as ComplaintEvent ?? complaint.Refused)!.At) || Day > BeijingDay.Of(act.ReceivedAt) ? ComplaintRefusal.CaseDayImpossible
+        : Day < BeijingDay.Of((complaint.Ruling as ComplaintEvent ?? complaint.Refused)!.At)
+            || Day > BeijingDay.Of(act.ReceivedAt)
+            ? ComplaintRefusal.CaseDayImpossible
         : new ReviewNoted(Day, Text) { At = act.ReceivedAt, By = act.Actor };
 }
 

@@ -24,7 +24,15 @@ public sealed record PublishRuling(string Text) : ComplaintCommand
 /// <param name="Number">The decision's number.</param>
 [Title("公开投诉处理决定", "Decision on a complaint published")]
 public sealed record RulingPublished(
-    ComplaintId Complaint, TenderId Tender, string Name, LotId? Lot, PartyId? Complainant, PartyId Tenderee, string Number, RulingOutcome Outcome, string Text) : ComplaintEvent
+    ComplaintId Complaint,
+    TenderId Tender,
+    string Name,
+    LotId? Lot,
+    PartyId? Complainant,
+    PartyId Tenderee,
+    string Number,
+    RulingOutcome Outcome,
+    string Text) : ComplaintEvent
 {
     internal override Complaint Evolve(Complaint complaint) => complaint with { Published = this };
 }

@@ -18,7 +18,10 @@ public sealed record NoteDelivery(DateOnly Day, string Text, ImmutableArray<Cont
     internal override bool Performs(Contract contract) => true;
 
     internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
-        !ContractRules.IsText(Text) || !ContractRules.IsBetweenSigningAndToday(contract, Day, act.ReceivedAt) || !ContractRules.AreFiles(Files ?? []) ? ContractRefusal.DeliveryMalformed
+        !ContractRules.IsText(Text)
+        || !ContractRules.IsBetweenSigningAndToday(contract, Day, act.ReceivedAt)
+        || !ContractRules.AreFiles(Files ?? [])
+            ? ContractRefusal.DeliveryMalformed
         : contract.Deliveries.Length >= MaxDeliveries ? ContractRefusal.TooManyContractPapers
         : new DeliveryNoted(contract.Deliveries.Length + 1, Day, Text, Files) { At = act.ReceivedAt, By = act.Actor };
 }

@@ -18,7 +18,9 @@ public sealed record EndContract : ContractCommand
             : contract.Payables.Any(one => one.Open > Money.Zero) ? "payments"
             : contract.Securities.Any(one => one.Released is null) ? "securities"
             : null;
-        return open is not null ? ContractRefusal.ContractStillOpen.With("field", open) : new ContractEnded(IsTerminated: false) { At = act.ReceivedAt, By = act.Actor };
+        return open is not null
+            ? ContractRefusal.ContractStillOpen.With("field", open)
+            : new ContractEnded(IsTerminated: false) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

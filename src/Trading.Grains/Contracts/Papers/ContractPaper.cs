@@ -52,7 +52,8 @@ public sealed record PaperSigner(PartyId Party, Digest? Certificate, string? Nam
 /// <param name="Signatures">The signatures so far.</param>
 /// <param name="SignedAt">The time signing was completed, or null.</param>
 public sealed record SignedPaper(
-    int Number, ContractPaper Paper, ImmutableArray<PaperSigner> Signers, ImmutableArray<PaperSigned> Signatures, DateTimeOffset DraftedAt, DateTimeOffset? SignedAt,
+    int Number, ContractPaper Paper, ImmutableArray<PaperSigner> Signers, ImmutableArray<PaperSigned> Signatures,
+    DateTimeOffset DraftedAt, DateTimeOffset? SignedAt,
     bool IsWithdrawn)
 {
     public bool IsOpen => SignedAt is null && !IsWithdrawn;
@@ -88,13 +89,18 @@ public sealed record SalePaper(string Text, ImmutableArray<ContractFile> Files, 
             return Files.IsEmpty || !Instalments.IsDefaultOrEmpty ? ContractRefusal.ContractPaperMalformed.With("field", "instalments") : null;
         }
 
-        if (Files.IsEmpty || Instalments.IsDefaultOrEmpty || Instalments.Length > MaxInstalments || Instalments.Any(one => one is null || one.Amount <= Money.Zero)
-            || !Instalments.Select(one => one.Day).SequenceEqual(Instalments.Select(one => one.Day).Order()) || Instalments[0].Day < BeijingDay.Of(act.ReceivedAt))
+        if (Files.IsEmpty
+            || Instalments.IsDefaultOrEmpty
+            || Instalments.Length > MaxInstalments
+            || Instalments.Any(one => one is null || one.Amount <= Money.Zero)
+            || !Instalments.Select(one => one.Day).SequenceEqual(Instalments.Select(one => one.Day).Order())
+            || Instalments[0].Day < BeijingDay.Of(act.ReceivedAt))
         {
             return ContractRefusal.ContractPaperMalformed.With("field", "instalments");
         }
 
-        var late = FindMissedDeadline(ContractRuleIds.FirstInstalment, Instalments[0].Day) ?? FindMissedDeadline(ContractRuleIds.LastInstalment, Instalments[^1].Day);
+        var late = FindMissedDeadline(ContractRuleIds.FirstInstalment, Instalments[0].Day)
+            ?? FindMissedDeadline(ContractRuleIds.LastInstalment, Instalments[^1].Day);
         if (Money.Sum(Instalments.Select(one => one.Amount)) != contract.Basis.Price)
         {
             return ContractRefusal.InstalmentsWrong.With("price", contract.Basis.Price);
@@ -143,7 +149,11 @@ public sealed record SupplementPaper(string Text, ImmutableArray<ContractFile> F
             return contract.SignedOn is null ? ContractRefusal.PaperNotAsked : ContractRefusal.ContractPaperMalformed.With("field", "amount");
         }
 
-        var added = Money.Sum(contract.Papers.Where(one => !one.IsWithdrawn).Select(one => one.Paper).OfType<SupplementPaper>().Select(one => one.Amount).Where(one => one > Money.Zero));
+        var added = Money.Sum(contract.Papers.Where(one => !one.IsWithdrawn)
+            .Select(one => one.Paper)
+            .OfType<SupplementPaper>()
+            .Select(one => one.Amount)
+            .Where(one => one > Money.Zero));
         if (Amount <= Money.Zero || contract.Basis.Law.Limit(ContractRuleIds.Supplements) is not { AtMost: { } share } limit)
         {
             return null;
@@ -184,7 +194,12 @@ public sealed record SupplementPaper(string Text, ImmutableArray<ContractFile> F
 /// published (政府采购法实施条例 第四十五条).
 /// </param>
 public sealed record AcceptancePaper(
-    string Text, ImmutableArray<ContractFile> Files, ImmutableArray<AcceptedItem> Items, ImmutableArray<PaperSigner> Members, bool IsPassed, string? Users = null)
+    string Text,
+    ImmutableArray<ContractFile> Files,
+    ImmutableArray<AcceptedItem> Items,
+    ImmutableArray<PaperSigner> Members,
+    bool IsPassed,
+    string? Users = null)
     : ContractPaper(Text, Files)
 {
     private const int MaxItems = 500;
@@ -283,5 +298,6 @@ public sealed record TerminationPaper(string Text, ImmutableArray<ContractFile> 
 {
     internal override ContractPaperKind Kind => ContractPaperKind.Termination;
 
-    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act) => contract.SignedOn is null ? ContractRefusal.PaperNotAsked : null;
+    internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act) =>
+        contract.SignedOn is null ? ContractRefusal.PaperNotAsked : null;
 }

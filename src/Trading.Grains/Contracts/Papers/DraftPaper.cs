@@ -41,7 +41,10 @@ public sealed record DraftPaper(ContractPaper Paper) : ContractCommand
 [Title("提交合同文书", "Contract document submitted")]
 [Visible(Visibility.Restricted)]
 [ReplayCheck("papers")]
-public sealed record PaperDrafted(int Number, ContractPaper Paper, System.Collections.Immutable.ImmutableArray<PaperSigner> Signers) : ContractEvent, IReferencesDocuments
+public sealed record PaperDrafted(
+    int Number,
+    ContractPaper Paper,
+    System.Collections.Immutable.ImmutableArray<PaperSigner> Signers) : ContractEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => Paper.Files.Select(file => file.Digest);
 

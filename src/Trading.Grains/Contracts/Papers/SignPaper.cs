@@ -33,7 +33,9 @@ public sealed record SignPaper(int Number, SignedText Statement, string Certific
         var read = SignedStatementVerifier.Read(act, Statement, Certificate, ContractPaperRecord.Parse);
         var refusal = read.Refusal
             ?? (paper is null ? ContractRefusal.ContractPaperUnknown : SignedStatementVerifier.CheckFieldsMatch(
-                ("contract", read.Record.Contract == contract.Id.Value), ("kind", read.Record.Kind == paper.Paper.Kind), ("number", read.Record.Number == Number),
+                ("contract", read.Record.Contract == contract.Id.Value),
+                ("kind", read.Record.Kind == paper.Paper.Kind),
+                ("number", read.Record.Number == Number),
                 ("paper-sm3", read.Record.PaperSm3 == paper.Paper.ToDigest())))
             ?? (!awaited.Any(signer => signer.Is(act.Actor)) ? ContractRefusal.PaperNotYours : null);
         return refusal is not null ? refusal
@@ -67,7 +69,12 @@ public sealed record PaperSigned(int Number, SignedText Statement, string Certif
         {
             SalePaper sale => after with
             {
-                Payables = [.. after.Payables, .. sale.Instalments.Select((one, i) => new Payable(after.Payables.Length + i + 1, one.Amount, PaymentGround.Instalment, one.Day, "", []))],
+                Payables =
+                [
+                    .. after.Payables,
+                    .. sale.Instalments.Select((one, i) => new Payable(
+                        after.Payables.Length + i + 1, one.Amount, PaymentGround.Instalment, one.Day, "", []))
+                ],
             },
             TerminationPaper => after with { Ended = new ContractEnded(IsTerminated: true) { At = At, By = By } },
             _ => after,

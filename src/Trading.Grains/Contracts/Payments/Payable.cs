@@ -78,7 +78,10 @@ public sealed record Payable(int Number, Money Amount, PaymentGround Ground, Dat
             PayerKind.LargeCompany when agreed is null => ContractRuleIds.PaymentByCompany,
             _ => null,
         };
-        return ruleId is not null && law.DueWhere(ruleId, BeijingDay.StartOf(Since), calendar) is { LastDay: { } last } due && !(agreed < last) ? (last, due.Article)
+        return ruleId is not null
+            && law.DueWhere(ruleId, BeijingDay.StartOf(Since), calendar) is { LastDay: { } last } due
+            && !(agreed < last)
+            ? (last, due.Article)
             : agreed is { } day ? (day, null) : null;
     }
 

@@ -48,7 +48,9 @@ public static class PaymentArrears
     {
         var year = BeijingDay.Of(now).Year - 1;
         var owed = contract.Entered is null || contract.Arrears.Any(one => one.Year == year) ? Money.Zero : AmountAtYearEnd(contract, year, calendar);
-        return owed > Money.Zero && ContractPack.SmallFirms.DueWhere(ContractRuleIds.Arrears, BeijingDay.StartOf(new DateOnly(year, 12, 31)), calendar) is { } due
+        return owed > Money.Zero
+            && ContractPack.SmallFirms.DueWhere(
+                ContractRuleIds.Arrears, BeijingDay.StartOf(new DateOnly(year, 12, 31)), calendar) is { } due
             ? (year, owed, due) : null;
     }
 

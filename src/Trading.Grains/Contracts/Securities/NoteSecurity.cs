@@ -39,14 +39,28 @@ public enum SecurityForm
 /// <param name="Until">A guarantee's expiry or a retention's release date, or null.</param>
 /// <param name="Released">The event that recorded the security's return; null while the security is still held.</param>
 public sealed record Security(
-    int Number, SecurityKind Kind, SecurityForm Form, Money Amount, DateOnly Day, DateOnly? Until, string Reference, ImmutableArray<ContractFile> Files, SecurityReleased? Released);
+    int Number,
+    SecurityKind Kind,
+    SecurityForm Form,
+    Money Amount,
+    DateOnly Day,
+    DateOnly? Until,
+    string Reference,
+    ImmutableArray<ContractFile> Files,
+    SecurityReleased? Released);
 
 /// <summary>The beneficiary records a performance bond or quality retention (登记履约保证金、质量保证金).</summary>
 /// <param name="Reference">The bank reference or guarantee number.</param>
 [Act("登记履约或者质量保证金", "Records a performance bond or a quality retention.")]
 [By(Role.Tenderee, Role.Agency)]
 public sealed record NoteSecurity(
-    SecurityKind Kind, SecurityForm Form, Money Amount, DateOnly Day, string Reference, DateOnly? Until = null, ImmutableArray<ContractFile>? Files = null) : ContractCommand
+    SecurityKind Kind,
+    SecurityForm Form,
+    Money Amount,
+    DateOnly Day,
+    string Reference,
+    DateOnly? Until = null,
+    ImmutableArray<ContractFile>? Files = null) : ContractCommand
 {
     private const int MaxSecurities = 100;
 
@@ -81,7 +95,14 @@ public sealed record NoteSecurity(
 [Visible(Visibility.Restricted)]
 [ReplayCheck("securities")]
 public sealed record SecurityNoted(
-    int Number, SecurityKind Kind, SecurityForm Form, Money Amount, DateOnly Day, string Reference, DateOnly? Until = null, ImmutableArray<ContractFile>? Files = null)
+    int Number,
+    SecurityKind Kind,
+    SecurityForm Form,
+    Money Amount,
+    DateOnly Day,
+    string Reference,
+    DateOnly? Until = null,
+    ImmutableArray<ContractFile>? Files = null)
     : ContractEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => (Files ?? []).Select(file => file.Digest);

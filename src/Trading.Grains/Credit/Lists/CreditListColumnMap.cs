@@ -49,7 +49,9 @@ internal sealed partial class CreditListColumnMap
         Row = row;
         Headings = [.. row.Cells.Take(row.Width).Select(cell => ColumnHeading.Parse(cell.Text)).Select(one => one with { Unit = one.Unit ?? unit })];
         var names = Headings.Index().ToLookup(one => CompanyCodeHeading().IsMatch(one.Item.Name) ? Code : one.Item.Name, one => one.Index);
-        _columnIndexes = Columns.ToDictionary(column => column.Heading, column => column.Others.Prepend(column.Heading).SelectMany(name => names[name]).ToArray());
+        _columnIndexes = Columns.ToDictionary(
+            column => column.Heading,
+            column => column.Others.Prepend(column.Heading).SelectMany(name => names[name]).ToArray());
         if (!Has(Until))
         {
             _columnIndexes[Until] = [.. FallbackEndHeadings.SelectMany(name => names[name])];

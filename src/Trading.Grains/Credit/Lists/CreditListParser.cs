@@ -35,7 +35,20 @@ public static class CreditListParser
     /// <summary>空白模板: returns a blank template with the list's columns.</summary>
     public static TableFile Template(CreditListLaw list) => new(
         list.Zh.Length > 30 ? list.Zh[..30] : list.Zh,
-        [Code, Reference, Authority, From, Until, .. list.Kind switch { CreditEntryKind.Other => [Case], CreditEntryKind.MajorRecord => [Sanction, Fine, FieldLimit], _ => Array.Empty<string>() }], []);
+        [
+            Code,
+            Reference,
+            Authority,
+            From,
+            Until,
+            .. list.Kind switch
+            {
+                CreditEntryKind.Other => [Case],
+                CreditEntryKind.MajorRecord => [Sanction, Fine, FieldLimit],
+                _ => Array.Empty<string>()
+            }
+        ],
+        []);
 
     /// <summary>Runs <see cref="Read"/> in a parser worker.</summary>
     public static async Task<(ParsedCreditList? List, Refusal? Refusal)> ReadInWorker(

@@ -14,7 +14,9 @@ namespace Trading.Grains.Ledgers;
 public sealed record AssignPayment(string Payment, PartyId? Party, PayerStanding Payer, string Reason) : LedgerCommand
 {
     internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) => LedgerRules.DecideForPayment(ledger, Payment, _ =>
-        !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing : new PaymentAssigned(Payment, Party, Payer, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor });
+        !LedgerRules.IsReason(Reason)
+            ? LedgerRefusal.LedgerReasonMissing
+            : new PaymentAssigned(Payment, Party, Payer, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor });
 }
 
 /// <summary>Finance assigned a payment to a bidder, or to none (认领款项).</summary>

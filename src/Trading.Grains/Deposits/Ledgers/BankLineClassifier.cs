@@ -78,7 +78,10 @@ internal static class BankLineClassifier
     /// the payee's account and the amount.
     /// </summary>
     private static (int Batch, int Place)? FindPaidRefund(Ledger ledger, StatementLine line) => Find(
-        ledger, line.Text, (batch, position, refund) => !batch.Paid.Contains(position) && refund.Total == -line.Amount, refund => refund.To.Number == line.Other.Number);
+        ledger,
+        line.Text,
+        (batch, position, refund) => !batch.Paid.Contains(position) && refund.Total == -line.Amount,
+        refund => refund.To.Number == line.Other.Number);
 
     /// <summary>
     /// Matches an incoming bank transfer to a paid refund that has bounced. Uses the refund reference, or else the
@@ -86,20 +89,28 @@ internal static class BankLineClassifier
     /// </summary>
     private static (int Batch, int Place)? FindReturnedRefund(Ledger ledger, StatementLine line) => Find(
         ledger, line.Text, (batch, position, refund) => batch.Paid.Contains(position) && !batch.Back.Contains(position) && refund.Total == line.Amount,
-        refund => ReturnWords.Any(word => line.Text.Contains(word, StringComparison.Ordinal)) && (line.Other.Number.Length == 0 || line.Other.Number == refund.To.Number));
+        refund =>
+            ReturnWords.Any(word => line.Text.Contains(word, StringComparison.Ordinal))
+            && (line.Other.Number.Length == 0 || line.Other.Number == refund.To.Number));
 
     /// <summary>
     /// Finds the refund that a bank statement line refers to. It matches by the refund reference in the line's text or,
     /// if there is none, by <c>matchesWithoutReference</c>. Returns null unless exactly one refund matches.
     /// </summary>
-    private static (int Batch, int Place)? Find(Ledger ledger, string text, Func<RefundBatch, int, Refund, bool> fits, Func<Refund, bool> matchesWithoutReference)
+    private static (int Batch, int Place)? Find(
+        Ledger ledger,
+        string text,
+        Func<RefundBatch, int, Refund, bool> fits,
+        Func<Refund, bool> matchesWithoutReference)
     {
         var open = (from batch in ledger.Batches
                     where batch.Stage == BatchStage.Released
                     from refund in batch.Refunds.Index()
                     where fits(batch, refund.Index + 1, refund.Item)
                     select (Reference: new RefundReference(batch.Number, refund.Index + 1), Refund: refund.Item)).ToList();
-        var found = RefundReference.Find(text) is { } reference ? open.Where(one => one.Reference == reference).ToList() : open.Where(one => matchesWithoutReference(one.Refund)).Take(2).ToList();
+        var found = RefundReference.Find(text) is { } reference
+            ? open.Where(one => one.Reference == reference).ToList()
+            : open.Where(one => matchesWithoutReference(one.Refund)).Take(2).ToList();
         return found is [var only] ? (only.Reference.Batch, only.Reference.Place) : null;
     }
 }
@@ -109,7 +120,14 @@ internal static class BankLineClassifier
 /// <param name="Party">The payment code's owner; null without a valid code.</param>
 [Title("保证金到账", "Payment booked")]
 [Visible(Visibility.Restricted)]
-public sealed record PaymentReceived(string Payment, Money Amount, BankTime Credited, BankAccount From, string Text, PartyId? Party, PayerStanding Payer) : LedgerEvent
+public sealed record PaymentReceived(
+    string Payment,
+    Money Amount,
+    BankTime Credited,
+    BankAccount From,
+    string Text,
+    PartyId? Party,
+    PayerStanding Payer) : LedgerEvent
 {
     /// <summary>
     /// True if a basic account (基本账户) is required and the bidder had registered none. Null in the events of earlier
@@ -162,7 +180,11 @@ public sealed record RefundPaid(int Batch, int Place, string Line, BankTime Paid
             return ledger;
         }
 
-        var paid = ledger with { Others = ledger.Others.SetItem(Line, new OtherLine(Line, -refund.Total, Paid, To, "", new RefundReference(Batch, Place).ToString())) };
+        var paid = ledger with
+        {
+            Others = ledger.Others.SetItem(
+                Line, new OtherLine(Line, -refund.Total, Paid, To, "", new RefundReference(Batch, Place).ToString()))
+        };
         return paid.With(Batch, batch => batch with { Paid = batch.Paid.Add(Place) })
             .With(refund.Payment, payment => payment with { Stage = PaymentStage.Refunded })
             .Post(At, BookAccount.Refunding, BookAccount.Bank, refund.Total, Line);
@@ -181,7 +203,12 @@ public sealed record RefundCameBack(int Batch, int Place, string Line, BankTime 
             return ledger;
         }
 
-        var back = ledger with { Others = ledger.Others.SetItem(Line, new OtherLine(Line, refund.Total, Credited, From, Text, new RefundReference(Batch, Place).ToString())) };
+        var back = ledger with
+        {
+            Others = ledger.Others.SetItem(
+                Line,
+                new OtherLine(Line, refund.Total, Credited, From, Text, new RefundReference(Batch, Place).ToString()))
+        };
         return back.With(Batch, batch => batch with { Back = batch.Back.Add(Place) })
             .With(refund.Payment, one => one with { Stage = PaymentStage.Held, CameBack = Text })
             .Post(At, BookAccount.Bank, payment.Place, refund.Principal, Line)

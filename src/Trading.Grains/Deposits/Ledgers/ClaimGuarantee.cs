@@ -20,7 +20,13 @@ namespace Trading.Grains.Ledgers;
 [Act("保函索赔", "Claims a bidder's guarantee, on a ground that the law names.", IsFinal = true)]
 [By(Role.Tenderee, Role.Agency)]
 public sealed record ClaimGuarantee(
-    PartyId Party, string Ground, string Reason, Money Amount, BankAccount PayTo, ImmutableArray<LedgerPaper> Papers, TransactionKind? Kind = null) : LedgerCommand
+    PartyId Party,
+    string Ground,
+    string Reason,
+    Money Amount,
+    BankAccount PayTo,
+    ImmutableArray<LedgerPaper> Papers,
+    TransactionKind? Kind = null) : LedgerCommand
 {
     /// <summary>
     /// The forfeiture grounds, checked against the lot's history for this company. Set by the server.
@@ -84,7 +90,16 @@ public sealed record ClaimGuarantee(
 [Title("保函索赔", "Guarantee claimed")]
 [Visible(Visibility.Restricted)]
 public sealed record GuaranteeClaimed(
-    int Number, PartyId Party, Digest File, string Letter, Money Amount, BankAccount PayTo, string Ground, string Article, string Reason, ImmutableArray<LedgerPaper> Papers)
+    int Number,
+    PartyId Party,
+    Digest File,
+    string Letter,
+    Money Amount,
+    BankAccount PayTo,
+    string Ground,
+    string Article,
+    string Reason,
+    ImmutableArray<LedgerPaper> Papers)
     : LedgerEvent, IReferencesDocuments
 {
     /// <summary>True if the claim is supported only by the tenderee's own statement; otherwise null.</summary>
@@ -93,13 +108,18 @@ public sealed record GuaranteeClaimed(
     public IEnumerable<Digest> ReferencedDocuments() => Papers.Select(paper => paper.File);
 
     internal override Ledger Evolve(Ledger ledger) =>
-        ledger.CountUnproven(IsUnproven) with { Claims = ledger.Claims.Add(new GuaranteeClaim(Number, Party, File, Letter, Amount, PayTo, Article, Reason, Papers, At, null)) };
+        ledger.CountUnproven(IsUnproven) with
+        {
+            Claims = ledger.Claims.Add(new GuaranteeClaim(
+                Number, Party, File, Letter, Amount, PayTo, Article, Reason, Papers, At, null))
+        };
 }
 
 /// <summary>A claim on a bidder's guarantee, and the guarantor's reply.</summary>
 /// <param name="Answer">The guarantor's reply; null until the guarantor has answered.</param>
 public sealed record GuaranteeClaim(
-    int Number, PartyId Party, Digest File, string Letter, Money Amount, BankAccount PayTo, string Article, string Reason, ImmutableArray<LedgerPaper> Papers, DateTimeOffset At,
+    int Number, PartyId Party, Digest File, string Letter, Money Amount, BankAccount PayTo, string Article,
+    string Reason, ImmutableArray<LedgerPaper> Papers, DateTimeOffset At,
     GuarantorAnswer? Answer);
 
 /// <summary>The guarantor's reply.</summary>

@@ -15,10 +15,11 @@ namespace Trading.Grains.Ledgers;
 [By(Role.Finance)]
 public sealed record ConfirmHour(string Payment, DateTimeOffset At, string Reason) : LedgerCommand
 {
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) => LedgerRules.DecideForPayment(ledger, Payment, payment =>
-        !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
-        : At < payment.At.From || At >= payment.At.Until ? LedgerRefusal.HourOutside.With("bank", payment.At)
-        : new HourConfirmed(Payment, new BankTime(At.ToUniversalTime(), BankTime.ToTheSecond), Reason.Trim()) { At = act.ReceivedAt, By = act.Actor });
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
+        LedgerRules.DecideForPayment(ledger, Payment, payment =>
+            !LedgerRules.IsReason(Reason) ? LedgerRefusal.LedgerReasonMissing
+            : At < payment.At.From || At >= payment.At.Until ? LedgerRefusal.HourOutside.With("bank", payment.At)
+            : new HourConfirmed(Payment, new BankTime(At.ToUniversalTime(), BankTime.ToTheSecond), Reason.Trim()) { At = act.ReceivedAt, By = act.Actor });
 }
 
 /// <summary>The exact time at which a payment was credited was confirmed (确认入账时刻).</summary>

@@ -105,7 +105,11 @@ public static class DepositValidityRules
         var verified = Money.Sum(
             byReason[DepositState.Valid].Where(one => one.IsAccountUnchecked != true).Select(one => one.Amount));
         var reached = Money.Zero;
-        foreach (var state in (ReadOnlySpan<DepositState>)[DepositState.Valid, DepositState.Undecided, DepositState.NotBasicAccount, DepositState.PayerOther, DepositState.Late])
+        foreach (var state in (ReadOnlySpan<DepositState>)
+        [
+            DepositState.Valid, DepositState.Undecided, DepositState.NotBasicAccount, DepositState.PayerOther,
+            DepositState.Late
+        ])
         {
             reached += Money.Sum(byReason[state].Select(payment => payment.Amount));
             if (reached >= terms.Needed && (state == DepositState.Valid || byReason[state].Any()))
@@ -126,7 +130,10 @@ public static class DepositValidityRules
         .. from payment in ledger.Payments.Values
            where payment is { Party: not null, From.Number.Length: > 0 }
            group payment by payment.From.Number into same
-           let parties = same.Select(payment => ledger.MembersWith(payment.Party!.Value)[0]).Distinct().OrderBy(party => party.Value, StringComparer.Ordinal).ToImmutableArray()
+           let parties = same.Select(payment => ledger.MembersWith(payment.Party!.Value)[0])
+               .Distinct()
+               .OrderBy(party => party.Value, StringComparer.Ordinal)
+               .ToImmutableArray()
            where parties.Length > 1
            orderby same.Key
            select new SharedPayer(same.Key, same.First().From.Name, parties),

@@ -23,7 +23,15 @@ public sealed record ExplainLine(string Line, string? Payment, string Reason) : 
         }
 
         var explained = new LineExplained(Line, Payment, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor };
-        return Payment is null ? explained : LedgerRules.DecideForPayment(ledger, Payment, payment => payment.Amount != -line.Amount ? LedgerRefusal.PaymentUnknown.With("amount", payment.Amount) : explained);
+        return Payment is null
+            ? explained
+            : LedgerRules.DecideForPayment(
+                ledger,
+                Payment,
+                payment =>
+                    payment.Amount != -line.Amount
+                        ? LedgerRefusal.PaymentUnknown.With("amount", payment.Amount)
+                        : explained);
     }
 }
 
@@ -43,6 +51,7 @@ public sealed record LineExplained(string Line, string? Payment, string Reason) 
 
         var place = Payment is { } id && ledger.Payments.TryGetValue(id, out var payment) ? payment.Place : BookAccount.Fees;
         var changed = ledger with { Others = ledger.Others.SetItem(Line, line with { Explained = Reason }) };
-        return (Payment is null ? changed : changed.With(Payment, one => one with { Stage = PaymentStage.Reversed })).Post(At, place, BookAccount.Unexplained, -line.Amount, Line);
+        return (Payment is null ? changed : changed.With(Payment, one => one with { Stage = PaymentStage.Reversed }))
+            .Post(At, place, BookAccount.Unexplained, -line.Amount, Line);
     }
 }

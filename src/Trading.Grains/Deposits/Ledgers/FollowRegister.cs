@@ -30,6 +30,9 @@ public sealed record FollowRegister(Deposit Deposit, ImmutableArray<string> Sett
 
     internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
         Unbooked(ledger.Payments.Values) is not { IsEmpty: false } parts ? LedgerRefusal.NothingToKeep
-        : Deposit.IsForfeited ? (Decision<LedgerEvent>)new DepositKept(Deposit.Party, DepositRulePack.ContractRefused, "竞价公告", "竞得人违约", parts) { At = act.ReceivedAt, By = act.Actor }
+        : Deposit.IsForfeited
+            ? (Decision<LedgerEvent>)new DepositKept(
+                Deposit.Party, DepositRulePack.ContractRefused, "竞价公告", "竞得人违约",
+                parts) { At = act.ReceivedAt, By = act.Actor }
         : new DepositUsed(Deposit.Party, DepositUse.Price, ledger.Auction!, parts, []) { At = act.ReceivedAt, By = act.Actor };
 }

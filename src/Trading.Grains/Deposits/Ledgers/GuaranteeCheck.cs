@@ -67,7 +67,15 @@ public sealed record GuaranteeTerms(TenderId Tender, LotId Lot, ImmutableArray<P
 /// </param>
 /// <param name="Fault">The reason why the guarantee is not a valid deposit; null if it is valid.</param>
 public sealed record FoundGuarantee(
-    PartyId Bidder, Digest File, string? Number, string? Guarantor, GuarantorKind? Kind, Money Amount, DateTimeOffset? Until, string? PremiumAccount, GuaranteeFault? Fault)
+    PartyId Bidder,
+    Digest File,
+    string? Number,
+    string? Guarantor,
+    GuarantorKind? Kind,
+    Money Amount,
+    DateTimeOffset? Until,
+    string? PremiumAccount,
+    GuaranteeFault? Fault)
 {
     /// <summary>The issuer's reason for revoking the guarantee; null if it was not revoked.</summary>
     public string? Revoked { get; init; }
@@ -90,7 +98,8 @@ public static class GuaranteeCheck
     /// for an initial guarantee.
     /// </param>
     public static FoundGuarantee Check(
-        PartyId bidder, Digest file, string text, GuaranteeTerms terms, IReadOnlyCollection<Certificate> issuers, bool allowTestOnly, Func<Certificate, DateTimeOffset, bool> isRevoked,
+        PartyId bidder, Digest file, string text, GuaranteeTerms terms, IReadOnlyCollection<Certificate> issuers,
+        bool allowTestOnly, Func<Certificate, DateTimeOffset, bool> isRevoked,
         DateTimeOffset? previousExpiry = null)
     {
         if (!GuaranteeLetter.TryRead(text, out var letter))
@@ -102,14 +111,21 @@ public static class GuaranteeCheck
         GuaranteeFault? fault =
             !letter.IsSigned ? GuaranteeFault.SignatureWrong
             : letter.Issuer.CreditCode != content.Guarantor || isRevoked(letter.Issuer, content.Time)
-                || CertificateChain.Check(letter.Issuer, issuers, content.Time, CertificateUsage.Sign, allowTestOnly) is not null ? GuaranteeFault.IssuerNotTrusted
+                || CertificateChain.Check(letter.Issuer, issuers, content.Time, CertificateUsage.Sign, allowTestOnly)
+                    is not null
+                    ? GuaranteeFault.IssuerNotTrusted
             : content.Tender != terms.Tender.Value || content.Lot != terms.Lot.Value ? GuaranteeFault.LotOther
             : !terms.Beneficiaries.Contains(new PartyId(content.Beneficiary)) ? GuaranteeFault.BeneficiaryOther
             : content.Applicant != bidder.Value && !terms.Partners.Contains(new PartyId(content.Applicant)) ? GuaranteeFault.ApplicantOther
             : content.Payable != GuaranteePayable.OnDemand ? GuaranteeFault.Conditional
             : content.AmountFen < terms.Needed.Fen ? GuaranteeFault.AmountShort
-            : (previousExpiry is null && content.Time > terms.Deadline) || content.From > (previousExpiry ?? terms.Deadline) || BeijingDay.Of(content.Until.AddMilliseconds(-1)) < terms.LastDay ? GuaranteeFault.PeriodShort
+            : (previousExpiry is null && content.Time > terms.Deadline)
+                || content.From > (previousExpiry ?? terms.Deadline)
+                || BeijingDay.Of(content.Until.AddMilliseconds(-1)) < terms.LastDay
+                ? GuaranteeFault.PeriodShort
             : null;
-        return new FoundGuarantee(bidder, file, content.Number, content.GuarantorName, content.Kind, new Money(content.AmountFen), content.Until, content.PremiumAccount, fault);
+        return new FoundGuarantee(
+            bidder, file, content.Number, content.GuarantorName, content.Kind, new Money(content.AmountFen),
+            content.Until, content.PremiumAccount, fault);
     }
 }

@@ -14,5 +14,6 @@ public sealed class GuaranteeLetterVerifier(ImmutableArray<Certificate> issuers,
     /// for an initial guarantee.
     /// </param>
     public FoundGuarantee Verify(PartyId bidder, Digest file, string text, GuaranteeTerms terms, DateTimeOffset? previousExpiry = null) => GuaranteeCheck.Check(
-        bidder, file, text, terms, issuers, allowTestOnly, (certificate, at) => revocations.Now.Of(certificate) is { } revoked && revoked.At <= at, previousExpiry);
+        bidder, file, text, terms, issuers, allowTestOnly,
+        (certificate, at) => revocations.Now.Of(certificate) is { } revoked && revoked.At <= at, previousExpiry);
 }

@@ -76,7 +76,13 @@ public sealed record ImportStatement(Digest File, BankStatement Statement, Depos
 /// <param name="Closing">The balance after the last line; null if the statement shows no balances.</param>
 [Title("导入银行流水", "Bank statement booked")]
 [Visible(Visibility.Restricted)]
-public sealed record StatementImported(Digest File, string Bank, int Lines, Money Carried, Money? Closing, DepositTerms Terms) : LedgerEvent, IReferencesDocuments
+public sealed record StatementImported(
+    Digest File,
+    string Bank,
+    int Lines,
+    Money Carried,
+    Money? Closing,
+    DepositTerms Terms) : LedgerEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => [File];
 

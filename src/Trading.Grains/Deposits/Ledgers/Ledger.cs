@@ -111,7 +111,8 @@ public sealed record Ledger(string Key)
 
     /// <summary>Returns a ledger account's balance: inflows minus outflows.</summary>
     public Money BalanceOf(BookAccount account) =>
-        Money.Sum(Postings.Where(one => one.To == account).Select(one => one.Amount)) - Money.Sum(Postings.Where(one => one.From == account).Select(one => one.Amount));
+        Money.Sum(Postings.Where(one => one.To == account).Select(one => one.Amount))
+        - Money.Sum(Postings.Where(one => one.From == account).Select(one => one.Amount));
 
     /// <summary>
     /// Returns the party's guarantee that expires last, preferring valid guarantees to invalid ones. Returns null if
@@ -138,22 +139,33 @@ public sealed record Ledger(string Key)
     /// Applies a change, such as forfeiture, to the given parts of payments. If only part of a payment is affected,
     /// that part is split into its own entry and the payment keeps the remainder.
     /// </summary>
-    internal Ledger Take(DateTimeOffset at, ImmutableArray<KeptPart> parts, string name, Func<Payment, Payment> change) => parts.Aggregate(this, (ledger, part) =>
-    {
-        if (!ledger.Payments.TryGetValue(part.Payment, out var payment))
+    internal Ledger Take(
+        DateTimeOffset at, ImmutableArray<KeptPart> parts, string name, Func<Payment, Payment> change) =>
+        parts.Aggregate(this, (ledger, part) =>
         {
-            return ledger;
-        }
+            if (!ledger.Payments.TryGetValue(part.Payment, out var payment))
+            {
+                return ledger;
+            }
 
-        var taken = change(payment with { Amount = part.Amount });
-        var payments = part.Amount == payment.Amount
-            ? ledger.Payments.SetItem(payment.Id, taken)
-            : ledger.Payments.SetItem(payment.Id, payment with { Amount = payment.Amount - part.Amount }).SetItem($"{payment.Id}/{name}", taken with { Id = $"{payment.Id}/{name}" });
-        return (ledger with { Payments = payments }).Post(at, payment.Place, taken.Place, part.Amount, payment.Id);
-    });
+            var taken = change(payment with { Amount = part.Amount });
+            var payments = part.Amount == payment.Amount
+                ? ledger.Payments.SetItem(payment.Id, taken)
+                : ledger.Payments.SetItem(payment.Id, payment with { Amount = payment.Amount - part.Amount })
+                    .SetItem($"{payment.Id}/{name}", taken with { Id = $"{payment.Id}/{name}" });
+            return (ledger with { Payments = payments }).Post(at, payment.Place, taken.Place, part.Amount, payment.Id);
+        });
 
     internal Ledger Post(DateTimeOffset at, BookAccount from, BookAccount to, Money amount, string of) =>
-        amount == Money.Zero ? this : this with { Postings = Postings.Add(amount > Money.Zero ? new Posting(at, from, to, amount, of) : new Posting(at, to, from, -amount, of)) };
+        amount == Money.Zero
+            ? this
+            : this with
+            {
+                Postings = Postings.Add(
+                    amount > Money.Zero
+                        ? new Posting(at, from, to, amount, of)
+                        : new Posting(at, to, from, -amount, of))
+            };
 
     internal Ledger With(string payment, Func<Payment, Payment> change) =>
         Payments.TryGetValue(payment, out var found) ? this with { Payments = Payments.SetItem(payment, change(found)) } : this;

@@ -111,7 +111,8 @@ public static class LedgerRefusal
         "The payment's arrival time must agree with the bank statement: the same date and, if the statement shows a "
         + "time, the same minute.",
         "该时间不在银行流水所记的日期或分钟之内。");
-    public static readonly Refusal RefundsEmpty = Is("A batch must have 1 to 999 refunds, and can include each payment only once.", "一批须有 1 至 999 笔退款，每笔款项只能出现一次。");
+    public static readonly Refusal RefundsEmpty = Is(
+        "A batch must have 1 to 999 refunds, and can include each payment only once.", "一批须有 1 至 999 笔退款，每笔款项只能出现一次。");
     public static readonly Refusal RefundDayPast = Is(
         "The payment date must be today or within the next 10 days.", "付款日期须在今天起十日之内。");
     public static readonly Refusal DepositIsNeeded = Is(

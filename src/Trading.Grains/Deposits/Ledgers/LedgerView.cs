@@ -11,7 +11,8 @@ namespace Trading.Grains.Ledgers;
 /// <param name="Closing">The closing balance on the last bank statement, if the statement gave one.</param>
 /// <param name="Balances">The balance of each bookkeeping account, except the account that represents the bank.</param>
 public sealed record LedgerView(
-    string Key, TenderId? Tender, LotId? Lot, string? Auction, BankAccount? Account, DepositTerms? Terms, Money Bank, Money? Closing, ImmutableSortedDictionary<BookAccount, Money> Balances, ImmutableArray<Payment> Payments,
+    string Key, TenderId? Tender, LotId? Lot, string? Auction, BankAccount? Account, DepositTerms? Terms, Money Bank,
+    Money? Closing, ImmutableSortedDictionary<BookAccount, Money> Balances, ImmutableArray<Payment> Payments,
     ImmutableArray<OtherLine> Others, ImmutableArray<RefundBatch> Batches, ImmutableArray<Posting> Postings, ImmutableArray<DepositStanding> Standings,
     ImmutableArray<SharedPayer> Shared)
 {
@@ -46,7 +47,9 @@ public sealed record LedgerView(
     /// Returns the part of a party's deposit that is usable for its contract, up to the required amount.
     /// </summary>
     public Money UsableOf(PartyId party) =>
-        Money.Sum(Payments.Where(payment => BidderOf(payment) == party && payment is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false }).Select(payment => payment.Amount)) is var held
+        Money.Sum(Payments.Where(payment =>
+            BidderOf(payment) == party && payment is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false })
+            .Select(payment => payment.Amount)) is var held
         && Terms is { } terms && terms.Needed < held ? terms.Needed : held;
 
     /// <summary>

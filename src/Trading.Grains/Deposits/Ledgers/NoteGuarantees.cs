@@ -19,7 +19,8 @@ public sealed record NoteGuarantees(ImmutableArray<FoundGuarantee> Found, Tender
 {
     internal override bool NeedsAccount => false;
 
-    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) => new GuaranteesNoted(Found, Tender, Lot) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<LedgerEvent> Decide(Ledger ledger, CommandEnvelope<LedgerCommand> act) =>
+        new GuaranteesNoted(Found, Tender, Lot) { At = act.ReceivedAt, By = act.Actor };
 }
 
 /// <summary>The electronic guarantees in the opened bids were checked and recorded (核验电子保函).</summary>

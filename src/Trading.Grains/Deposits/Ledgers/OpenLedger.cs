@@ -74,7 +74,13 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
 /// bidders' payment codes are derived, is private.
 /// </summary>
 [Title("设立保证金收款账户", "Deposit account set up")]
-public sealed record LedgerOpened(TenderId? Tender, LotId? Lot, string? Auction, BankAccount Account, [property: Private] Digest? Codes, CentreId? Centre = null) : LedgerEvent
+public sealed record LedgerOpened(
+    TenderId? Tender,
+    LotId? Lot,
+    string? Auction,
+    BankAccount Account,
+    [property: Private] Digest? Codes,
+    CentreId? Centre = null) : LedgerEvent
 {
     internal override Ledger Evolve(Ledger ledger) => ledger with
     {

@@ -137,9 +137,18 @@ public sealed record PrepareRefunds(ImmutableArray<RefundRequest> Refunds, DateO
             ? DepositRulePack.For(kind).InterestOn(payment.Amount, payment.At.Day, Day, duty.Due, duty.IsEnded == true) : Money.Zero;
         var interest = request.Interest ?? computed;
         var differs = interest - computed > Tolerance || computed - interest > Tolerance;
-        return (isOtherAccount || differs) && !LedgerRules.IsReason(request.Reason) ? (null, differs ? LedgerRefusal.InterestUnexplained.With("computed", computed) : LedgerRefusal.LedgerReasonMissing)
+        return (isOtherAccount || differs) && !LedgerRules.IsReason(request.Reason)
+            ? (
+                null,
+                differs
+                    ? LedgerRefusal.InterestUnexplained.With("computed", computed)
+                    : LedgerRefusal.LedgerReasonMissing)
             : interest < Money.Zero ? (null, LedgerRefusal.InterestUnexplained.With("computed", computed))
-            : (new Refund(payment.Id, isOtherAccount ? request.To! : payment.From, payment.Amount, interest, interest == computed ? null : computed, isOtherAccount || differs ? request.Reason!.Trim() : null), null);
+            : (
+                new Refund(
+                    payment.Id, isOtherAccount ? request.To! : payment.From, payment.Amount, interest,
+                    interest == computed ? null : computed, isOtherAccount || differs ? request.Reason!.Trim() : null),
+                null);
     }
 }
 

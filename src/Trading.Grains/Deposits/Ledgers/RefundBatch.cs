@@ -44,7 +44,13 @@ public sealed record RefundBatch(int Number, DateOnly Day, Actor By, DateTimeOff
 
     /// <summary>Returns the refund at a position, from 1, or null.</summary>
     internal static Refund? Find(Ledger ledger, int batch, int place) =>
-        batch >= 1 && batch <= ledger.Batches.Length && ledger.Batches[batch - 1].Refunds is var refunds && place >= 1 && place <= refunds.Length ? refunds[place - 1] : null;
+        batch >= 1
+        && batch <= ledger.Batches.Length
+        && ledger.Batches[batch - 1].Refunds is var refunds
+        && place >= 1
+        && place <= refunds.Length
+            ? refunds[place - 1]
+            : null;
 
 }
 
@@ -75,7 +81,9 @@ public readonly partial record struct RefundReference(int Batch, int Place)
     /// Finds a refund reference, such as <c>TBJ0001-002</c>, in a text. Returns null if there is none.
     /// </summary>
     public static RefundReference? Find(string text) => ReferencePattern().Match(text) is { Success: true } match
-        ? new RefundReference(int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture), int.Parse(match.Groups[2].ValueSpan, CultureInfo.InvariantCulture))
+        ? new RefundReference(
+            int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture),
+            int.Parse(match.Groups[2].ValueSpan, CultureInfo.InvariantCulture))
         : null;
 
     /// <summary>

@@ -56,7 +56,10 @@ public sealed record UseDeposit(PartyId Party, DepositUse As, string? Contract =
         return new DepositUsed(Party, As, Contract, parts,
         [
             .. from part in parts
-               let interest = terms.Kind is { } kind ? DepositRulePack.For(kind).InterestOn(part.Amount, ledger.Payments[part.Payment].At.Day, today, null) : Money.Zero
+               let interest = terms.Kind is { } kind
+                   ? DepositRulePack.For(kind)
+                       .InterestOn(part.Amount, ledger.Payments[part.Payment].At.Day, today, null)
+                   : Money.Zero
                where interest > Money.Zero
                select part with { Amount = interest },
         ]) { At = act.ReceivedAt, By = act.Actor };
@@ -78,7 +81,10 @@ public sealed record DepositUsed(PartyId Party, DepositUse As, string Contract, 
             : (after with
             {
                 Payments = after.Payments.SetItem(
-                    $"{part.Payment}/interest", new Payment($"{part.Payment}/interest", part.Amount, payment.At, payment.From, payment.Text) { Party = payment.Party, IsInterest = true }),
+                    $"{part.Payment}/interest",
+                    new Payment(
+                        $"{part.Payment}/interest", part.Amount, payment.At, payment.From,
+                        payment.Text) { Party = payment.Party, IsInterest = true }),
             }).Post(At, BookAccount.Interest, BookAccount.Held, part.Amount, part.Payment));
     }
 }

@@ -54,7 +54,8 @@ public sealed record MonthlyFigures(
 public sealed record FigureSum(long Count, Money Price, Money Basis, Money Saved, Money Gained)
 {
     public static FigureSum Of(IReadOnlyCollection<FigureSum> parts) => new(
-        parts.Sum(part => part.Count), Money.Sum(parts.Select(part => part.Price)), Money.Sum(parts.Select(part => part.Basis)), Money.Sum(parts.Select(part => part.Saved)),
+        parts.Sum(part => part.Count), Money.Sum(parts.Select(part => part.Price)),
+        Money.Sum(parts.Select(part => part.Basis)), Money.Sum(parts.Select(part => part.Saved)),
         Money.Sum(parts.Select(part => part.Gained)));
 
     /// <summary>The savings as a percentage of the ceilings or budgets (节资率); null if nothing was bought.</summary>

@@ -20,7 +20,10 @@ public static class TenThousandYuanRounding
     {
         var down = parts.Select(part => Floor(part.Fen)).ToArray();
         var missing = (int)(Rounded(parts.Sum(part => part.Fen)) - down.Sum());
-        foreach (var index in Enumerable.Range(0, parts.Count).OrderByDescending(index => parts[index].Fen - down[index] * Unit).ThenBy(index => index).Take(missing))
+        foreach (var index in Enumerable.Range(0, parts.Count)
+            .OrderByDescending(index => parts[index].Fen - down[index] * Unit)
+            .ThenBy(index => index)
+            .Take(missing))
         {
             down[index]++;
         }

@@ -30,7 +30,12 @@ public static class AuctionMessageMapper
     /// <c>land/2026</c>.
     /// </summary>
     public static ImmutableArray<DataSetField> ManualFieldsFor(string pack) =>
-        [.. new[] { $"{GetDataSetPrefix(pack)}_NOTICE", $"{GetDataSetPrefix(pack)}_DEAL" }.SelectMany(set => NationalDataStandard.V2.Find(set)!.Fields).Where(field => field.IsStated).DistinctBy(field => field.Name)];
+        [
+            .. new[] { $"{GetDataSetPrefix(pack)}_NOTICE", $"{GetDataSetPrefix(pack)}_DEAL" }
+                .SelectMany(set => NationalDataStandard.V2.Find(set)!.Fields)
+                .Where(field => field.IsStated)
+                .DistinctBy(field => field.Name)
+        ];
 
     /// <summary>Returns all messages that the auction has produced so far.</summary>
     public static ImmutableArray<DataExchangeMessage> Of(AuctionExportData auction, ReportingCentre centre)
@@ -96,7 +101,12 @@ public static class AuctionMessageMapper
         _ => "OTHER",
     };
 
-    private sealed class AuctionRowMapper(AuctionExportData auction, ReportingCentre centre, AuctionTerms terms, DateTimeOffset announced, ExchangeMessageCollector messages)
+    private sealed class AuctionRowMapper(
+        AuctionExportData auction,
+        ReportingCentre centre,
+        AuctionTerms terms,
+        DateTimeOffset announced,
+        ExchangeMessageCollector messages)
     {
         public ImmutableSortedDictionary<string, string> Stated { get; set; } = ImmutableSortedDictionary<string, string>.Empty;
 
@@ -106,9 +116,21 @@ public static class AuctionMessageMapper
 
         private string Region => Regions.Of(terms.Seller) ?? centre.Division;
 
-        private string Content => string.Join("\n", [.. terms.Asset.Description, $"起始价：{terms.TotalOf(terms.Ladder.Start)} 元", $"挂牌时间：{FormatProseTime(terms.ListingStart)}至{FormatProseTime(terms.ListingEnd)}"]);
+        private string Content =>
+            string.Join(
+                "\n",
+                [
+                    .. terms.Asset.Description,
+                    $"起始价：{terms.TotalOf(terms.Ladder.Start)} 元",
+                    $"挂牌时间：{FormatProseTime(terms.ListingStart)}至{FormatProseTime(terms.ListingEnd)}"
+                ]);
 
-        private (string, string?)[] Project => [("PROJECT_NAME", Truncate(Name, 300)), ("PROJECT_CODE", Truncate(auction.Id.Value, 20)), ("UNIFIED_DEAL_CODE", auction.Code.Value)];
+        private (string, string?)[] Project =>
+        [
+            ("PROJECT_NAME", Truncate(Name, 300)),
+            ("PROJECT_CODE", Truncate(auction.Id.Value, 20)),
+            ("UNIFIED_DEAL_CODE", auction.Code.Value)
+        ];
 
         public void Announce(DateTimeOffset at)
         {
@@ -118,25 +140,33 @@ public static class AuctionMessageMapper
                 case "LAND":
                     Put("LAND_NOTICE", at,
                     [
-                        ("ANNOUNCEMENT_GUID", auction.Id.Value), ("LAND_PROJECT_NAME", Name), ("UNIFIED_DEAL_CODE", auction.Code.Value), ("LAND_DISTRICT", Region),
+                        ("ANNOUNCEMENT_GUID", auction.Id.Value), ("LAND_PROJECT_NAME", Name),
+                        ("UNIFIED_DEAL_CODE", auction.Code.Value), ("LAND_DISTRICT", Region),
                         ("ANNOUNCEMENT_CODE", auction.Id.Value), ("ANNOUNCEMENT_TITLE", $"{Name} 出让公告"), ("ANNOUNCEMENT_START_TIME", Day(announced)),
-                        ("ANNOUNCEMENT_DEADLINE", Day(terms.ListingStart)), ("ANNOUNCEMENT_CONNECT", Content), ("URL", PageUrl), ("END_DATE", Day(terms.ListingEnd)),
-                        ("CREATE_TIME", Day(announced)), ("PUBLISHING_TIME", Day(announced)), ("SUPPLY_TYPE", ByPrice), ("ANNOUNCEMENT_UNIT", Truncate(seller, 100)), ("FIELD_NUM", "1"),
-                        ("LISTING_START_TIME", Time(terms.ListingStart)), ("LISTING_DEADLINE", Time(terms.ListingEnd)), ("LISTING_TYPE", OnlineLand), ("ANNOUNCEMENT_TYPE", "1"),
+                        ("ANNOUNCEMENT_DEADLINE", Day(terms.ListingStart)), ("ANNOUNCEMENT_CONNECT", Content),
+                        ("URL", PageUrl), ("END_DATE", Day(terms.ListingEnd)),
+                        ("CREATE_TIME", Day(announced)), ("PUBLISHING_TIME", Day(announced)), ("SUPPLY_TYPE", ByPrice),
+                        ("ANNOUNCEMENT_UNIT", Truncate(seller, 100)), ("FIELD_NUM", "1"),
+                        ("LISTING_START_TIME", Time(terms.ListingStart)), ("LISTING_DEADLINE", Time(terms.ListingEnd)),
+                        ("LISTING_TYPE", OnlineLand), ("ANNOUNCEMENT_TYPE", "1"),
                     ]);
                     break;
                 case var set and ("ASSET" or "SHARE"):
                     Put($"{set}_NOTICE", at,
                     [
-                        .. Project, ("PROJECT_CLASSIFY_CODE", auction.Code.Class), ("SELLER_NAME", seller), ("SELLER_CODE", terms.Seller.Value), ("SELLER_TYPE", Company), ("SELLER_ROLE", Seller),
-                        .. Amount(terms.TotalOf(terms.Ladder.Start), "PROJECT_PRICE"), ("PUBLISH_DURATION", Days(terms.ListingStart, terms.ListingEnd)), ("PUBLISH_DATE", Day(announced)), ("POST_PONE", "0"),
+                        .. Project, ("PROJECT_CLASSIFY_CODE", auction.Code.Class), ("SELLER_NAME", seller),
+                        ("SELLER_CODE", terms.Seller.Value), ("SELLER_TYPE", Company), ("SELLER_ROLE", Seller),
+                        .. Amount(terms.TotalOf(terms.Ladder.Start), "PROJECT_PRICE"),
+                        ("PUBLISH_DURATION", Days(terms.ListingStart, terms.ListingEnd)),
+                        ("PUBLISH_DATE", Day(announced)), ("POST_PONE", "0"),
                         ("PRE_EXCHANGE_TYPE", Online), ("TRANSFER_NOTES", Content), ("IMPORTANT_INFO", Content), ("PROJECT_URL", PageUrl), ("ZONE", Region),
                     ]);
                     break;
                 default:
                     Put("OTHER_NOTICE", at,
                     [
-                        .. Project, ("PUBLISHING_TIME", Time(announced)), ("REGION_CODE", Region), ("ANNOUNCEMENT_TITLE", $"{Name} 公告"), ("ANNOUNCEMENT_CONNECT", Content), ("URL", PageUrl),
+                        .. Project, ("PUBLISHING_TIME", Time(announced)), ("REGION_CODE", Region),
+                        ("ANNOUNCEMENT_TITLE", $"{Name} 公告"), ("ANNOUNCEMENT_CONNECT", Content), ("URL", PageUrl),
                         ("CLASSIFY_CODE", auction.Code.Class),
                     ]);
                     break;
@@ -152,22 +182,27 @@ public static class AuctionMessageMapper
                 case "LAND":
                     Put("LAND_DEAL", at,
                     [
-                        ("DEAL_LAND_CODE", auction.Id.Value), ("DEAL_ANNOUNCEMENT_GUID", auction.Id.Value), ("UNIFIED_DEAL_CODE", auction.Code.Value), ("ANNOUNCEMENT_TITLE", $"{Name} 成交公示"),
-                        ("PUBLISHING_TIME", Time(sold.At)), ("ANNOUNCEMENT_CONNECT", $"受让人：{buyer}，{details}"), ("RELATE_CODE", "0"), .. Amount(sold.Price, "DEAL_PRICE"),
+                        ("DEAL_LAND_CODE", auction.Id.Value), ("DEAL_ANNOUNCEMENT_GUID", auction.Id.Value),
+                        ("UNIFIED_DEAL_CODE", auction.Code.Value), ("ANNOUNCEMENT_TITLE", $"{Name} 成交公示"),
+                        ("PUBLISHING_TIME", Time(sold.At)), ("ANNOUNCEMENT_CONNECT", $"受让人：{buyer}，{details}"),
+                        ("RELATE_CODE", "0"), .. Amount(sold.Price, "DEAL_PRICE"),
                         ("LENDING_NAME", buyer), ("LENDING_TYPE", type), ("LENDING_CODE", sold.Buyer.Value), ("LAND_URL", PageUrl),
                     ]);
                     break;
                 case var set and ("ASSET" or "SHARE"):
                     Put($"{set}_DEAL", at,
                     [
-                        .. Project, ("EXCHANGE_TYPE", Online), ("SELLER_NAME", buyer), ("SELLER_CODE", sold.Buyer.Value), ("SELLER_TYPE", type), ("SELLER_ROLE", Buyer),
-                        .. Amount(sold.Price, "TRADE_VALUE"), ("TRADE_DATE", Day(sold.At)), ("TRA_AGENCY_NAME", auction.NameOf(new(centre.Operator), at)), ("PROJECT_URL", PageUrl),
+                        .. Project, ("EXCHANGE_TYPE", Online), ("SELLER_NAME", buyer),
+                        ("SELLER_CODE", sold.Buyer.Value), ("SELLER_TYPE", type), ("SELLER_ROLE", Buyer),
+                        .. Amount(sold.Price, "TRADE_VALUE"), ("TRADE_DATE", Day(sold.At)),
+                        ("TRA_AGENCY_NAME", auction.NameOf(new(centre.Operator), at)), ("PROJECT_URL", PageUrl),
                     ]);
                     break;
                 default:
                     Put("OTHER_DEAL", at,
                     [
-                        .. Project, ("PUBLISHING_TIME", Time(sold.At)), ("ANNOUNCEMENT_TITLE", $"{Name} 成交公告"), ("ANNOUNCEMENT_CONNECT", $"成交单位：{buyer}，{details}"), ("URL", PageUrl),
+                        .. Project, ("PUBLISHING_TIME", Time(sold.At)), ("ANNOUNCEMENT_TITLE", $"{Name} 成交公告"),
+                        ("ANNOUNCEMENT_CONNECT", $"成交单位：{buyer}，{details}"), ("URL", PageUrl),
                         ("TRADE_DATE", Day(sold.At)), ("CLASSIFY_CODE", auction.Code.Class), ("BID_AMOUNT", Yuan(sold.Price)),
                     ]);
                     break;
@@ -180,11 +215,20 @@ public static class AuctionMessageMapper
         /// </summary>
         private void Put(string set, DateTimeOffset at, IEnumerable<(string Name, string? Value)> values)
         {
-            var details = values.Concat(Stated.Select(one => (one.Key, (string?)one.Value))).DistinctBy(one => one.Item1).ToDictionary(one => one.Item1, one => one.Item2);
-            messages.Put(set, null, "", at, Name, [.. NationalDataStandard.V2.Find(set)!.Fields.Where(field => details.ContainsKey(field.Name)).Select(field => (field.Name, details[field.Name]))]);
+            var details = values.Concat(Stated.Select(one => (one.Key, (string?)one.Value)))
+                .DistinctBy(one => one.Item1)
+                .ToDictionary(one => one.Item1, one => one.Item2);
+            messages.Put(
+                set, null, "", at, Name,
+                [
+                    .. NationalDataStandard.V2.Find(set)!.Fields
+                        .Where(field => details.ContainsKey(field.Name))
+                        .Select(field => (field.Name, details[field.Name]))
+                ]);
         }
 
-        private static IEnumerable<(string, string?)> Amount(Money amount, string name) => [(name, Yuan(amount)), ("CURRENCY_CODE", "156"), ("PRICE_UNIT", "0")];
+        private static IEnumerable<(string, string?)> Amount(Money amount, string name) =>
+            [(name, Yuan(amount)), ("CURRENCY_CODE", "156"), ("PRICE_UNIT", "0")];
 
         private static string Days(DateTimeOffset from, DateTimeOffset to) =>
             Math.Max(1, BeijingDay.Of(to).DayNumber - BeijingDay.Of(from).DayNumber).ToString(CultureInfo.InvariantCulture);

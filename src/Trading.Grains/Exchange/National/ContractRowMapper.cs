@@ -26,7 +26,9 @@ internal sealed class ContractRowMapper(TenderReportingContext facts, ITenderRow
     /// <summary>Reports a signed contract again if its price has changed since it was last reported.</summary>
     public void ReportChange(ContractTold change)
     {
-        if (change.Facts is { Lot: { } lot, SignedOn: { } day } && _reportedPrices.ContainsKey(lot) && facts.Awards.GetValueOrDefault(lot)?.Winner == change.Facts.Winner)
+        if (change.Facts is { Lot: { } lot, SignedOn: { } day }
+            && _reportedPrices.ContainsKey(lot)
+            && facts.Awards.GetValueOrDefault(lot)?.Winner == change.Facts.Winner)
         {
             Report(lot, day, change.Facts.Price, change.At);
         }

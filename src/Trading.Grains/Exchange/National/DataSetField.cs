@@ -35,9 +35,13 @@ public sealed partial record DataSetField(
             : Form switch
             {
                 DataFieldFormat.CreditCode when !CreditCode.IsValid(value) => new(this, FieldRule.CreditCode, value),
-                DataFieldFormat.CreditCodes when value.Split(';').FirstOrDefault(code => !CreditCode.IsValid(code)) is { } code => new(this, FieldRule.CreditCode, code),
+                DataFieldFormat.CreditCodes
+                    when value.Split(';').FirstOrDefault(code => !CreditCode.IsValid(code)) is { } code =>
+                    new(this, FieldRule.CreditCode, code),
                 DataFieldFormat.DealCode when !DealCode.TryParse(value, out _) => new(this, FieldRule.DealCode, value),
-                DataFieldFormat.DealCodes when value.Split(';').FirstOrDefault(code => !DealCode.TryParse(code, out _)) is { } code => new(this, FieldRule.DealCode, code),
+                DataFieldFormat.DealCodes
+                    when value.Split(';').FirstOrDefault(code => !DealCode.TryParse(code, out _)) is { } code =>
+                    new(this, FieldRule.DealCode, code),
                 DataFieldFormat.Division when !Regions.IsPrefix(value) => new(this, FieldRule.Division, value),
                 DataFieldFormat.Amount when decimal.Parse(value, CultureInfo.InvariantCulture) > standard.MostYuan =>
                     new(this, FieldRule.Amount, value, standard.MostYuan.ToString(CultureInfo.InvariantCulture)),
@@ -48,7 +52,9 @@ public sealed partial record DataSetField(
     {
         if (Type is TimeFormat or DayFormat)
         {
-            return DateTime.TryParseExact(value, Type, CultureInfo.InvariantCulture, DateTimeStyles.None, out _) ? null : new(this, FieldRule.Time, value, Type);
+            return DateTime.TryParseExact(value, Type, CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
+                ? null
+                : new(this, FieldRule.Time, value, Type);
         }
 
         var type = TypePattern().Match(Type);
@@ -62,7 +68,9 @@ public sealed partial record DataSetField(
 
         var number = NumberPattern().Match(value);
         var (digits, decimals) = (number.Groups["whole"].Length + number.Groups["decimals"].Length, number.Groups["decimals"].Length);
-        return number.Success && digits <= ParseInt(length) && decimals <= (type.Groups["decimals"] is { Success: true } maxDecimals ? ParseInt(maxDecimals.Value) : 0)
+        return number.Success
+            && digits <= ParseInt(length)
+            && decimals <= (type.Groups["decimals"] is { Success: true } maxDecimals ? ParseInt(maxDecimals.Value) : 0)
             ? null : new(this, FieldRule.Number, value, Type[(isMaxLength ? 3 : 1)..]);
     }
 

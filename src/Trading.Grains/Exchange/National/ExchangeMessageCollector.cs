@@ -45,7 +45,9 @@ internal sealed class ExchangeMessageCollector(string subject, ReportingCentre c
         Add(new DataExchangeMessage(
             data, key, (before?.Version ?? 0) + 1, before is null or { Action: DataRowOperation.Delete } ? DataRowOperation.Add : DataRowOperation.Change, at,
             [
-                .. _rows.Values.Where(other => data.After?.Contains(other.Last.Set.Id) == true && (lot is null || other.Lot is null || other.Lot == lot.Value.Value))
+                .. _rows.Values.Where(other =>
+                    data.After?.Contains(other.Last.Set.Id) == true
+                    && (lot is null || other.Lot is null || other.Lot == lot.Value.Value))
                     .Select(other => other.Last.Key).Order(StringComparer.Ordinal),
             ],
             $"{data.Zh}：{title}", [.. filled, .. BuildCommonFields(data, at)]), lot);
@@ -54,7 +56,8 @@ internal sealed class ExchangeMessageCollector(string subject, ReportingCentre c
     /// <summary>Adds a delete message for each of the lot's remaining rows in the given data set.</summary>
     public void Delete(string set, LotId lot, DateTimeOffset at)
     {
-        foreach (var (last, _) in _rows.Values.Where(row => row.Last.Set.Id == set && row.Lot == lot.Value && row.Last.Action != DataRowOperation.Delete).ToArray())
+        foreach (var (last, _) in _rows.Values.Where(row =>
+            row.Last.Set.Id == set && row.Lot == lot.Value && row.Last.Action != DataRowOperation.Delete).ToArray())
         {
             Add(ToDeleteMessage(last, at), lot);
         }
@@ -84,7 +87,8 @@ internal sealed class ExchangeMessageCollector(string subject, ReportingCentre c
 
     private static DataExchangeMessage ToDeleteMessage(DataExchangeMessage last, DateTimeOffset at) => last with
     {
-        Version = last.Version + 1, Action = DataRowOperation.Delete, At = at, Values = [.. last.Values.Select(value => value.Key == Timestamp ? new(Timestamp, Time(at)) : value)],
+        Version = last.Version + 1, Action = DataRowOperation.Delete, At = at,
+        Values = [.. last.Values.Select(value => value.Key == Timestamp ? new(Timestamp, Time(at)) : value)],
     };
 
     private void Add(DataExchangeMessage message, LotId? lot)
@@ -93,14 +97,15 @@ internal sealed class ExchangeMessageCollector(string subject, ReportingCentre c
         _rows[message.Key] = (message, lot?.Value);
     }
 
-    private IEnumerable<KeyValuePair<string, string>> BuildCommonFields(NationalDataSet data, DateTimeOffset at) => NationalDataStandard.V2.Common[data.Domain].Select(field => new KeyValuePair<string, string>(
-        field.Name,
-        field.Name switch
-        {
-            "PLATFORM_CODE" => centre.Operator,
-            "PUB_SERVICE_PLAT_CODE" => centre.Service,
-            "TRADE_PLAT" => centre.TradePlatform,
-            "PUB_SERVICE_PLAT" => centre.ServicePlatform,
-            _ => Time(at),
-        }));
+    private IEnumerable<KeyValuePair<string, string>> BuildCommonFields(NationalDataSet data, DateTimeOffset at) =>
+        NationalDataStandard.V2.Common[data.Domain].Select(field => new KeyValuePair<string, string>(
+            field.Name,
+            field.Name switch
+            {
+                "PLATFORM_CODE" => centre.Operator,
+                "PUB_SERVICE_PLAT_CODE" => centre.Service,
+                "TRADE_PLAT" => centre.TradePlatform,
+                "PUB_SERVICE_PLAT" => centre.ServicePlatform,
+                _ => Time(at),
+            }));
 }

@@ -61,7 +61,10 @@ public sealed record NationalDataStandard(
         return
         [
             .. values.Keys.Where(name => !fields.ContainsKey(name)).Select(name => new DataFieldError(new DataSetField(name, "", name), FieldRule.Unknown)),
-            .. fields.Values.Select(field => !Has(field.Name) ? field.IsNeeded ? new DataFieldError(field, FieldRule.Missing) : null : field.Validate(values[field.Name], this))
+            .. fields.Values.Select(field =>
+                !Has(field.Name)
+                    ? field.IsNeeded ? new DataFieldError(field, FieldRule.Missing) : null
+                    : field.Validate(values[field.Name], this))
                 .OfType<DataFieldError>(),
             .. from names in set.OneOf ?? []
                where names.Count(Has) != 1
@@ -79,7 +82,8 @@ public sealed record NationalDataStandard(
     /// Returns this part of the data standard merged with another part. The other part may refer to the code lists
     /// defined in this one.
     /// </summary>
-    private NationalDataStandard With(NationalDataStandard part) => new(Source, MostYuan, Common.AddRange(part.Common), Codes.AddRange(part.Codes), Sets.AddRange(part.Sets));
+    private NationalDataStandard With(NationalDataStandard part) =>
+        new(Source, MostYuan, Common.AddRange(part.Common), Codes.AddRange(part.Codes), Sets.AddRange(part.Sets));
 
     internal bool IsCode(string list, string code) => list == DealClasses ? TransactionClass.Find(code) is not null : Codes[list].ContainsKey(code);
 

@@ -19,7 +19,9 @@ public sealed record ReceivedMessage(
         {
             return isJson ? OfJson(JsonNode.Parse(content.Span)!.AsObject()) : OfXml(content);
         }
-        catch (Exception e) when (e is XmlException or JsonException or InvalidOperationException or ArgumentException or NullReferenceException or OverflowException)
+        catch (Exception e)
+            when (e is XmlException or JsonException or InvalidOperationException or ArgumentException
+                or NullReferenceException or OverflowException)
         {
             throw new FormatException($"This is no message of {DataExchangeMessage.Protocol}: {e.Message}", e);
         }
@@ -27,10 +29,15 @@ public sealed record ReceivedMessage(
 
     private static ReceivedMessage OfXml(ReadOnlyMemory<byte> content)
     {
-        using var reader = XmlReader.Create(new MemoryStream(content.ToArray()), new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null });
+        using var reader = XmlReader.Create(
+            new MemoryStream(content.ToArray()),
+            new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null });
         var root = XDocument.Load(reader).Root!;
         var row = root.Elements().Single();
-        return Of(name => root.Attribute(name)?.Value, row.Name.LocalName, row.Elements().Select(element => KeyValuePair.Create(element.Name.LocalName, element.Value)));
+        return Of(
+            name => root.Attribute(name)?.Value,
+            row.Name.LocalName,
+            row.Elements().Select(element => KeyValuePair.Create(element.Name.LocalName, element.Value)));
     }
 
     private static ReceivedMessage OfJson(JsonObject root) => Of(
@@ -46,7 +53,9 @@ public sealed record ReceivedMessage(
 
         return new(
             GetRequired("set"), GetRequired("key"), int.Parse(GetRequired("version"), NumberStyles.None, CultureInfo.InvariantCulture),
-            GetRequired("action") is ("1" or "2" or "3") and var action ? (DataRowOperation)(action[0] - '0') : throw new FormatException("action is 1, 2 or 3."),
+            GetRequired("action") is ("1" or "2" or "3") and var action
+                ? (DataRowOperation)(action[0] - '0')
+                : throw new FormatException("action is 1, 2 or 3."),
             [.. (envelope("after") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)], values.ToImmutableDictionary());
     }
 }

@@ -10,5 +10,6 @@ internal static class RowKeys
 {
     private const int Length = 22;
 
-    public static string Of(string set, params string[] subject) => Digest.OfUtf8($"{set}\n{string.Join('\n', subject)}").ToString()[..Length].ToUpperInvariant();
+    public static string Of(string set, params string[] subject) =>
+        Digest.OfUtf8($"{set}\n{string.Join('\n', subject)}").ToString()[..Length].ToUpperInvariant();
 }

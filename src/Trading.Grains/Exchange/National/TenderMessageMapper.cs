@@ -12,7 +12,8 @@ namespace Trading.Grains.National;
 public static class TenderMessageMapper
 {
     /// <summary>Whether an event can produce a message. Other events need no processing.</summary>
-    public static bool IsReportable(TenderEvent @event) => @event is TenderPublished or DocumentsAmended or OpeningConfirmed { IsComplete: true } or CandidatesPublished
+    public static bool IsReportable(TenderEvent @event) => @event is TenderPublished or DocumentsAmended
+        or OpeningConfirmed { IsComplete: true } or CandidatesPublished
         or ResultWithdrawn or LotAwarded or CandidatePassedOver or ContractNoted or ContractDrafted or LotFailed;
 
     /// <summary>

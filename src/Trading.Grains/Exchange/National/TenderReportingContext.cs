@@ -124,7 +124,10 @@ internal sealed class TenderReportingContext(TenderExportData tender, TenderRegi
     /// Returns the price announced at the bid opening; null if the bid or its price envelope was not opened.
     /// </summary>
     public Money? PriceOf(LotId lot, BidVerdict verdict) =>
-        ValueOf(lot, verdict, field => field.Kind == OpeningListFieldKind.Price) is { Value: { ValueKind: JsonValueKind.Number } fen } ? new Money(fen.GetInt64()) : null;
+        ValueOf(lot, verdict, field => field.Kind == OpeningListFieldKind.Price)
+            is { Value: { ValueKind: JsonValueKind.Number } fen }
+            ? new Money(fen.GetInt64())
+            : null;
 
     public string? RateOf(LotId lot, Money price) => BidPriceFormatter.Rate(TermsOf(lot), price);
 
@@ -145,7 +148,13 @@ internal sealed class TenderReportingContext(TenderExportData tender, TenderRegi
 
     /// <summary>Returns the bidder's project manager, if the opening list has that field.</summary>
     public string ManagerOf(LotId lot, BidVerdict verdict) =>
-        ValueOf(lot, verdict, field => field.Kind == OpeningListFieldKind.Text && (field.Label.Contains("负责人", StringComparison.Ordinal) || field.Label.Contains("经理", StringComparison.Ordinal)))
+        ValueOf(
+            lot,
+            verdict,
+            field =>
+                field.Kind == OpeningListFieldKind.Text
+                && (field.Label.Contains("负责人", StringComparison.Ordinal)
+                    || field.Label.Contains("经理", StringComparison.Ordinal)))
             is { Value: { ValueKind: JsonValueKind.String } name } && name.GetString() is { Length: > 0 } text ? text : NoneText;
 
     /// <summary>Returns the duration (工期、服务期、交货期) with its label from the tender documents.</summary>
@@ -153,5 +162,9 @@ internal sealed class TenderReportingContext(TenderExportData tender, TenderRegi
         ValueOf(lot, verdict, field => field.Label.Contains('期')) is { Field: { } field, Value: { } value } ? $"{field.Label}：{value}" : null;
 
     private (OpeningListField Field, JsonElement Value)? ValueOf(LotId lot, BidVerdict verdict, Func<OpeningListField, bool> predicate) =>
-        verdict.OpeningList is { } list && TermsOf(lot).OpeningList.Fields.FirstOrDefault(predicate) is { } field && list.TryGetProperty(field.Name, out var value) ? (field, value) : null;
+        verdict.OpeningList is { } list
+        && TermsOf(lot).OpeningList.Fields.FirstOrDefault(predicate) is { } field
+        && list.TryGetProperty(field.Name, out var value)
+            ? (field, value)
+            : null;
 }

@@ -35,7 +35,9 @@ public static class OcdsPackageBuilder
         var package = CreatePackageHeader(publisher, uri, releases, releases[^1].Date);
         package["records"] = new JsonArray(new JsonObject
         {
-            ["ocid"] = releases[0].Ocid, ["releases"] = new JsonArray([.. releases.Select(release => release.Json.DeepClone())]), ["compiledRelease"] = Compile(releases),
+            ["ocid"] = releases[0].Ocid,
+            ["releases"] = new JsonArray([.. releases.Select(release => release.Json.DeepClone())]),
+            ["compiledRelease"] = Compile(releases),
         });
         return package;
     }
@@ -84,7 +86,8 @@ public static class OcdsPackageBuilder
 
     private static JsonObject CreatePackageHeader(OcdsPublisher publisher, string uri, IReadOnlyCollection<OcdsRelease> releases, DateTimeOffset at) => new()
     {
-        ["uri"] = uri, ["version"] = Version, ["extensions"] = new JsonArray(BidExtensionUrl), ["publishedDate"] = UtcText.Of(releases.Count == 0 ? at : releases.Max(release => release.Date)),
+        ["uri"] = uri, ["version"] = Version, ["extensions"] = new JsonArray(BidExtensionUrl),
+        ["publishedDate"] = UtcText.Of(releases.Count == 0 ? at : releases.Max(release => release.Date)),
         ["publisher"] = new JsonObject { ["name"] = publisher.Name, ["uid"] = publisher.Party.Value, ["uri"] = publisher.Site },
     };
 }

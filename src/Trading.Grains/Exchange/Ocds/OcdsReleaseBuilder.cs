@@ -45,7 +45,8 @@ public sealed class OcdsReleaseBuilder
         (_tender, _lot, _publisher, _ocid) = (tender, lot, publisher, OcidOf(publisher, code));
 
     /// <summary>Whether a tender event produces an OCDS release.</summary>
-    public static bool IsReleased(TenderEvent @event) => @event is TenderPublished or DocumentsAmended or AnswersPublished or OpeningConfirmed { IsComplete: true }
+    public static bool IsReleased(TenderEvent @event) => @event is TenderPublished or DocumentsAmended
+        or AnswersPublished or OpeningConfirmed { IsComplete: true }
         or CandidatesPublished or ResultWithdrawn or LotAwarded or CandidatePassedOver or ContractNoted or LotFailed;
 
     public static string OcidOf(OcdsPublisher publisher, DealCode code) => $"{publisher.Prefix}-{code}";
@@ -102,7 +103,8 @@ public sealed class OcdsReleaseBuilder
                 var (changed, id) = (Tender(e.At), IdOf(tenderEvent));
                 changed["amendments"] = new JsonArray(new JsonObject
                 {
-                    ["id"] = $"{_schedule.Number}", ["date"] = Time(e.At), ["description"] = e.Explanation, ["amendsReleaseID"] = _releases[^1].Id, ["releaseID"] = id,
+                    ["id"] = $"{_schedule.Number}", ["date"] = Time(e.At), ["description"] = e.Explanation,
+                    ["amendsReleaseID"] = _releases[^1].Id, ["releaseID"] = id,
                 });
                 AddRelease(tenderEvent, ["tenderAmendment"], Buyer, new() { ["tender"] = changed });
                 break;
@@ -123,7 +125,11 @@ public sealed class OcdsReleaseBuilder
                 var bidders = opened.Verdicts.Select(verdict => verdict.Bidder).ToArray();
                 AddRelease(tenderEvent, ["tenderUpdate"], [.. bidders.Select(bidder => (bidder, "tenderer"))], new()
                 {
-                    ["tender"] = Section(new() { ["numberOfTenderers"] = bidders.Length, ["tenderers"] = new JsonArray([.. bidders.Select(bidder => Reference(bidder, e.At))]) }),
+                    ["tender"] = Section(new()
+                    {
+                        ["numberOfTenderers"] = bidders.Length,
+                        ["tenderers"] = new JsonArray([.. bidders.Select(bidder => Reference(bidder, e.At))])
+                    }),
                     ["bids"] = new JsonObject { ["details"] = new JsonArray([.. opened.Verdicts.Select(verdict => Bid(verdict, e.At))]) },
                 });
                 break;
@@ -159,7 +165,14 @@ public sealed class OcdsReleaseBuilder
                 });
                 break;
             case LotFailed e:
-                AddRelease(tenderEvent, ["tenderCancellation"], [], new() { ["tender"] = Section(new() { ["status"] = "unsuccessful", ["description"] = $"流标：{e.Article}" }) });
+                AddRelease(
+                    tenderEvent,
+                    ["tenderCancellation"],
+                    [],
+                    new()
+                    {
+                        ["tender"] = Section(new() { ["status"] = "unsuccessful", ["description"] = $"流标：{e.Article}" })
+                    });
                 break;
         }
     }
@@ -176,7 +189,14 @@ public sealed class OcdsReleaseBuilder
         }
 
         _contract = facts;
-        var (contract, tags) = (new JsonObject { ["id"] = ContractId(facts.Winner), ["awardID"] = AwardId(facts.Winner), ["value"] = Value(facts.Price) }, new List<string>());
+        var (contract, tags) = (
+            new JsonObject
+            {
+                ["id"] = ContractId(facts.Winner),
+                ["awardID"] = AwardId(facts.Winner),
+                ["value"] = Value(facts.Price)
+            },
+            new List<string>());
         if ((before?.Price ?? _draftPrice ?? award.Price) is var last && last != facts.Price)
         {
             tags.Add("contractAmendment");
@@ -214,7 +234,12 @@ public sealed class OcdsReleaseBuilder
     /// <summary>Builds the planning section, which is published with the notice.</summary>
     private JsonObject Planning() => new()
     {
-        ["budget"] = new JsonObject { ["description"] = _registered!.Approval, ["project"] = _registered.Name, ["amount"] = Value(_registered.Lots.First(plan => plan.Id == _lot).Estimate) },
+        ["budget"] = new JsonObject
+        {
+            ["description"] = _registered!.Approval,
+            ["project"] = _registered.Name,
+            ["amount"] = Value(_registered.Lots.First(plan => plan.Id == _lot).Estimate)
+        },
     };
 
     private string ContractId(PartyId winner) => $"{_ocid}-contract-{winner}";
@@ -286,7 +311,8 @@ public sealed class OcdsReleaseBuilder
     {
         var bid = new JsonObject
         {
-            ["id"] = $"{_ocid}-bid-{verdict.Bidder}", ["status"] = verdict.IsOpened ? "valid" : "disqualified", ["tenderers"] = new JsonArray(Reference(verdict.Bidder, at)),
+            ["id"] = $"{_ocid}-bid-{verdict.Bidder}", ["status"] = verdict.IsOpened ? "valid" : "disqualified",
+            ["tenderers"] = new JsonArray(Reference(verdict.Bidder, at)),
         };
         var price = Terms.OpeningList.Fields.First(field => field.Kind == OpeningListFieldKind.Price);
         if (verdict.OpeningList is { } list && list.TryGetProperty(price.Name, out var fen))
@@ -305,7 +331,9 @@ public sealed class OcdsReleaseBuilder
         var id = OcdsRelease.IdOf(_ocid, digest);
         var release = new JsonObject
         {
-            ["ocid"] = _ocid, ["id"] = id, ["date"] = Time(at), ["tag"] = new JsonArray([.. tags.Select(tag => JsonValue.Create(tag))]), ["initiationType"] = "tender", ["language"] = "zh",
+            ["ocid"] = _ocid, ["id"] = id, ["date"] = Time(at),
+            ["tag"] = new JsonArray([.. tags.Select(tag => JsonValue.Create(tag))]), ["initiationType"] = "tender",
+            ["language"] = "zh",
         };
         if (!parties.IsEmpty)
         {

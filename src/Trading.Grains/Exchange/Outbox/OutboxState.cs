@@ -11,7 +11,8 @@ namespace Trading.Grains.Outbox;
 public sealed record OutboxState(string Key)
 {
     /// <summary>The destination's latest response to each message, by message key.</summary>
-    public ImmutableSortedDictionary<string, SentMessage> Messages { get; init; } = ImmutableSortedDictionary.Create<string, SentMessage>(StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, SentMessage> Messages { get; init; } =
+        ImmutableSortedDictionary.Create<string, SentMessage>(StringComparer.Ordinal);
 
     /// <summary>Keys of the messages to resend.</summary>
     public ImmutableSortedSet<string> Again { get; init; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);

@@ -19,7 +19,8 @@ namespace Trading.Grains.Trades;
 /// </param>
 /// <param name="NameOf">Returns a party's name at a given time.</param>
 public sealed record TenderExportData(
-    TenderId Id, ImmutableArray<ExportedTenderEvent> Events, ImmutableSortedDictionary<string, DealCode> Codes, int Number, ImmutableArray<ParticularsStated> Particulars,
+    TenderId Id, ImmutableArray<ExportedTenderEvent> Events, ImmutableSortedDictionary<string, DealCode> Codes,
+    int Number, ImmutableArray<ParticularsStated> Particulars,
     Func<PartyId, DateTimeOffset, string> NameOf)
 {
     /// <summary>The public events of the contracts for the tender's lots, in order.</summary>

@@ -68,7 +68,8 @@ public sealed record BindExpert(Digest Code, string Name) : ExpertCommand
     /// Whether the name in the certificate contains the expert's name. An exact match is not required, because CAs add
     /// other text to a person's name.
     /// </summary>
-    private static bool NameMatches(string certified, string name) => NormalizeName(certified).Contains(NormalizeName(name), StringComparison.OrdinalIgnoreCase);
+    private static bool NameMatches(string certified, string name) =>
+        NormalizeName(certified).Contains(NormalizeName(name), StringComparison.OrdinalIgnoreCase);
 
     private static string NormalizeName(string name) => new([.. (name ?? "").Select(HalfWidthConverter.Of).Where(character => !char.IsWhiteSpace(character))]);
 }

@@ -50,8 +50,14 @@ internal static class AvailableDrawActions
                 DrawStage.Sealed when isHolder && !draw.Halves.ContainsKey(holder) && now >= terms.Meeting - DrawRules.UnsealingTime => "release_half",
                 _ => null,
             },
-            party, DrawParties.Needed, [.. DrawParties.Names.Select((name, index) => DrawParticipant.Of(draw.Rounds, name, index + 1, draw.Joined.GetValueOrDefault(index + 1)?.EncryptionCertificate))],
-            draw.Rounds.LastStep + DrawRoundRules.Patience, isHolder ? draw.Sealed!.Header : recovers ? draw.Escrow!.Header : null, isHolder || recovers ? holder : null)
+            party, DrawParties.Needed,
+            [
+                .. DrawParties.Names.Select((name, index) => DrawParticipant.Of(
+                    draw.Rounds, name, index + 1, draw.Joined.GetValueOrDefault(index + 1)?.EncryptionCertificate))
+            ],
+            draw.Rounds.LastStep + DrawRoundRules.Patience,
+            isHolder ? draw.Sealed!.Header : recovers ? draw.Escrow!.Header : null,
+            isHolder || recovers ? holder : null)
         {
             Option = holder == 0 ? null : GetOptionalAction(draw, actor.Role, holder),
             Asked = [.. GetRequestedActions(draw, actor.Role, party, holder)],

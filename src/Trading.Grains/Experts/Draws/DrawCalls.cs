@@ -81,10 +81,18 @@ public sealed record DrawCalls(
     /// </summary>
     internal static DrawCalls? Of(Draw draw, Actor actor, DateTimeOffset now = default) =>
         draw is { Terms: { } terms, Contacts.Envelope: { } contacts } && IsNotifier(draw, actor) && actor.Serves(draw.Opened?.Centre)
-            ? new DrawCalls(draw.Id, terms.Meeting, terms.Place, contacts, [.. draw.Waiting], [.. draw.Ended is null && draw.Holds.IsEmpty && !draw.NeedsMeeting ? draw.Accepted : []], [.. draw.Awaited])
+            ? new DrawCalls(
+                draw.Id, terms.Meeting, terms.Place, contacts, [.. draw.Waiting],
+                [.. draw.Ended is null && draw.Holds.IsEmpty && !draw.NeedsMeeting ? draw.Accepted : []],
+                [.. draw.Awaited])
             {
                 ToDismiss = [.. draw.ToDismiss],
-                ToRemind = draw.Ended is null && draw.Holds.IsEmpty && now >= terms.Meeting - DrawRules.ReminderTime && now < terms.Meeting ? [.. draw.Accepted.Except(draw.Reminded)] : [],
+                ToRemind = draw.Ended is null
+                    && draw.Holds.IsEmpty
+                    && now >= terms.Meeting - DrawRules.ReminderTime
+                    && now < terms.Meeting
+                    ? [.. draw.Accepted.Except(draw.Reminded)]
+                    : [],
                 Tried = [.. draw.Waiting.Where(draw.Tries.ContainsKey)],
                 Undoable = [.. draw.Undoable(now)],
             }

@@ -72,8 +72,14 @@ public sealed record DrawCandidates(ImmutableArray<ExpertEntry> Eligible, Immuta
         var recused = terms.Recused.ToHashSet();
         var drawnEmployers = terms.OnePerEmployer == true ? drawn.Employers : [];
         var sorted = OncePerPerson([.. members.Select(member => (
-                member, FindStatusExclusion(member, terms, now) ?? FindConflictExclusion(member, terms, recused, drawn, drawnEmployers) ?? FindFrequencyExclusion(member, terms.Meetings, last, now)))])
-            .ToLookup(one => one.Reason is not null, one => ExpertEntry.Of(one.Member.Expert, SpecialtyOf(one.Member.Expert, terms), one.Reason, one.Member.LentBy));
+                member,
+                FindStatusExclusion(member, terms, now)
+                    ?? FindConflictExclusion(member, terms, recused, drawn, drawnEmployers)
+                    ?? FindFrequencyExclusion(member, terms.Meetings, last, now)))])
+            .ToLookup(
+                one => one.Reason is not null,
+                one => ExpertEntry.Of(
+                    one.Member.Expert, SpecialtyOf(one.Member.Expert, terms), one.Reason, one.Member.LentBy));
         return new DrawCandidates([.. sorted[false]], [.. sorted[true]]);
     }
 
@@ -91,7 +97,10 @@ public sealed record DrawCandidates(ImmutableArray<ExpertEntry> Eligible, Immuta
             return parts[0];
         }
 
-        var exclusions = parts.SelectMany(part => part.Excluded).Where(one => one.Reason != ListedTwice).DistinctBy(one => one.Party).ToDictionary(one => one.Party, one => one.Reason);
+        var exclusions = parts.SelectMany(part => part.Excluded)
+            .Where(one => one.Reason != ListedTwice)
+            .DistinctBy(one => one.Party)
+            .ToDictionary(one => one.Party, one => one.Reason);
         var eligibleParts = parts.SelectMany((part, at) => part.Eligible.Where(one => !exclusions.ContainsKey(one.Party)).Select(one => (one.Party, At: at)))
             .GroupBy(one => one.Party, one => one.At).ToList();
         var needed = terms.AllParts().Select(part => terms.Of(part).LeastPool()).ToList();

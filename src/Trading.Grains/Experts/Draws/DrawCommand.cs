@@ -31,7 +31,14 @@ public sealed record CountersignDraw(Digest Terms, SignedTerms? Signed = null) :
 public sealed record RefuseTerms(string Reason) : DrawCommand;
 
 /// <summary>Records that the system fixed the list of experts who can be drawn; see <see cref="PoolFrozen"/>.</summary>
-public sealed record FreezePool(int Size, Digest Root, int Excluded, Digest? ExcludedRoot, ImmutableArray<DrawId>? Unknown = null, int? Own = null, string? Parts = null)
+public sealed record FreezePool(
+    int Size,
+    Digest Root,
+    int Excluded,
+    Digest? ExcludedRoot,
+    ImmutableArray<DrawId>? Unknown = null,
+    int? Own = null,
+    string? Parts = null)
     : DrawCommand;
 
 /// <summary>
@@ -51,7 +58,12 @@ public sealed record JoinDraw(string EncryptionCertificate) : DrawCommand;
 /// The experts' encrypted phone numbers (see <see cref="SealContacts"/>); null if the draw has no phone notification.
 /// </param>
 /// <param name="Letter">The encrypted letter that lists the drawn experts (see <see cref="SealLetter"/>).</param>
-public sealed record SealNames(Digest File, string Header, ImmutableArray<int>? PassedOver = null, string? Contacts = null, ClosedFile? Letter = null) : DrawCommand;
+public sealed record SealNames(
+    Digest File,
+    string Header,
+    ImmutableArray<int>? PassedOver = null,
+    string? Contacts = null,
+    ClosedFile? Letter = null) : DrawCommand;
 
 /// <summary>Skips experts who share an employer with one drawn earlier.</summary>
 public sealed record PassOver(ImmutableArray<int> Places) : DrawCommand;

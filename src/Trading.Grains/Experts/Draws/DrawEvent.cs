@@ -47,7 +47,14 @@ public sealed record DrawCountersigned(SignedTerms? Signed = null) : DrawEvent;
 /// is an index into the draw's specialties. Null if only one specialty is drawn.
 /// </param>
 [ReplayCheck("pool-frozen")]
-public sealed record PoolFrozen(int Size, Digest Root, int Excluded, Digest? ExcludedRoot, ImmutableArray<DrawId>? Unknown = null, int? Own = null, string? Parts = null)
+public sealed record PoolFrozen(
+    int Size,
+    Digest Root,
+    int Excluded,
+    Digest? ExcludedRoot,
+    ImmutableArray<DrawId>? Unknown = null,
+    int? Own = null,
+    string? Parts = null)
     : DrawEvent;
 
 /// <summary>

@@ -57,7 +57,8 @@ public static class DrawKeyShareHolders
     /// <summary>
     /// Whether a key share matches the holder's two entries (stanzas) in the encrypted file's header.
     /// </summary>
-    public static bool IsValidKeyShare(Draw draw, int holder, ReadOnlySpan<byte> keyShare) => KeyShareSealedFile.IsValidKeyShare(draw.Sealed!.Header, holder, keyShare, Of(draw));
+    public static bool IsValidKeyShare(Draw draw, int holder, ReadOnlySpan<byte> keyShare) =>
+        KeyShareSealedFile.IsValidKeyShare(draw.Sealed!.Header, holder, keyShare, Of(draw));
 
     /// <summary>Builds the decryption request from the released key shares.</summary>
     public static OpeningRequest OpeningOf(Draw draw) =>

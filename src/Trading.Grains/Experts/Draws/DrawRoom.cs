@@ -98,7 +98,10 @@ public sealed record DrawRoom(
     /// specialty.
     /// </summary>
     [JsonIgnore]
-    public bool MayBeWidened => Void?.Cause == DrawRules.PoolTooSmall && Terms is { Widening: null, Parts: null } && Expert.ParentOf(Terms.Specialty) is not null;
+    public bool MayBeWidened =>
+        Void?.Cause == DrawRules.PoolTooSmall
+        && Terms is { Widening: null, Parts: null }
+        && Expert.ParentOf(Terms.Specialty) is not null;
 
     public static DrawRoom? Of(Draw draw) => draw is not { Opened: { } opened, Terms: { } terms } ? null : new DrawRoom(
         draw.Id, terms, draw.Stage, opened.At, draw.Countersigned?.At,
@@ -152,4 +155,11 @@ public sealed record CallCount(int Called, int Accepted, int Absent);
 /// For a draw of several specialties, one digit per candidate: the index of that candidate's specialty, as in
 /// <see cref="PoolFrozen"/>.
 /// </param>
-public sealed record PoolView(int Size, Digest Root, int Excluded, Digest? ExcludedRoot, ImmutableArray<DrawId>? Unknown = null, int? Own = null, string? Parts = null);
+public sealed record PoolView(
+    int Size,
+    Digest Root,
+    int Excluded,
+    Digest? ExcludedRoot,
+    ImmutableArray<DrawId>? Unknown = null,
+    int? Own = null,
+    string? Parts = null);

@@ -131,10 +131,14 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             PrintSheet c => Print(state, act, c.Reason),
             ReleaseHalf c => Release(state, act, c),
             UnsealNames c => Unseal(state, act, c.Names),
-            SealLetter c => state.Letter is null && KeyShareSealedFile.IsFor(c.Letter.Header, SealPart.Names, Digest.OfUtf8(state.Rounds.Record!), DrawKeyShareHolders.Of(state))
-                ? new LetterSealed(c.Letter.File, c.Letter.Header) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawHeaderWrong,
+            SealLetter c =>
+                state.Letter is null
+                && KeyShareSealedFile.IsFor(
+                    c.Letter.Header, SealPart.Names, Digest.OfUtf8(state.Rounds.Record!), DrawKeyShareHolders.Of(state))
+                    ? new LetterSealed(c.Letter.File, c.Letter.Header) { At = act.ReceivedAt, By = act.Actor } : DrawRefusal.DrawHeaderWrong,
             SendToPrinter c => SealedPrintingRules.Send(state, act, c),
-            NoteLetter { Step: LetterStep.Printing or LetterStep.Printed or LetterStep.Failed } c => SealedPrintingRules.RecordStep(state, act, c.Number, c.Step, c.Text),
+            NoteLetter { Step: LetterStep.Printing or LetterStep.Printed or LetterStep.Failed } c =>
+                SealedPrintingRules.RecordStep(state, act, c.Number, c.Step, c.Text),
             NoteLetter => DrawRefusal.LetterStepOther,
             HandOverLetter c => SealedPrintingRules.RecordStep(state, act, c.Number, LetterStep.HandedOver, c.To),
             OpenLetter c => SealedPrintingRules.RecordStep(state, act, c.Number, LetterStep.Opened, null),
@@ -386,7 +390,8 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
         // Require the certificate that the party joined with. The other parties encrypt their envelopes to that
         // certificate, so using a different one would void the draw.
         if (act.Command is CommitSecret commit && state.Joined.GetValueOrDefault(DrawParties.NumberOf(act.Actor.Role)) is { } joined
-            && SignedStatementVerifier.ReadCertificate(commit.EncryptionCertificate)?.Id != SignedStatementVerifier.ReadCertificate(joined.EncryptionCertificate)!.Id)
+            && SignedStatementVerifier.ReadCertificate(commit.EncryptionCertificate)?.Id
+                != SignedStatementVerifier.ReadCertificate(joined.EncryptionCertificate)!.Id)
         {
             return DrawRefusal.DrawCertificateOther;
         }

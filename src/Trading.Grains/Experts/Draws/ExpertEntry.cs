@@ -21,7 +21,8 @@ public sealed record ExpertEntry(
     public string ToLine() => string.Join('\t',
         new[]
         {
-            LinePrefix, Number.Value, Name, Specialty, Employer?.Value ?? "", Party.Value, Certificate.ToString(), Reason ?? (LentBy is null ? null : ""), LentBy,
+            LinePrefix, Number.Value, Name, Specialty, Employer?.Value ?? "", Party.Value, Certificate.ToString(),
+            Reason ?? (LentBy is null ? null : ""), LentBy,
         }.Where(field => field is not null));
 
     /// <summary>Parses a line written by <c>ToLine</c>.</summary>

@@ -33,7 +33,8 @@ public sealed record PreviouslyDrawnExperts(ImmutableHashSet<PartyId> Persons, I
 
     /// <summary>Whether an earlier draw excludes this expert.</summary>
     public bool Has(ExpertEntry entry, DrawTerms terms) =>
-        Has(entry.Party, entry.LentBy ?? terms.Pool, entry.Number) || terms.OnePerEmployer == true && entry.Employer is { } employer && Employers.Contains(employer);
+        Has(entry.Party, entry.LentBy ?? terms.Pool, entry.Number)
+        || terms.OnePerEmployer == true && entry.Employer is { } employer && Employers.Contains(employer);
 
     /// <summary>Returns the union with another draw's experts.</summary>
     public PreviouslyDrawnExperts With(PreviouslyDrawnExperts other) =>

@@ -119,7 +119,8 @@ public sealed record LetterJob(
     internal static LetterJob? Of(Draw draw, Actor actor) =>
         !SealedPrintingRules.Roles.Contains(actor.Role) || !actor.Serves(draw.Opened?.Centre)
         || draw is not { Letter: { } letter, Terms: { } terms, Copy: { IsReady: true, IsOver: false } copy } ? null : new LetterJob(
-            draw.Id, copy.Number, copy.Printer, new ClosedFile(letter.File, letter.Header), [.. DrawKeyShareHolders.Of(draw).Select(one => one.ToPem())], [.. copy.Halves.Values],
+            draw.Id, copy.Number, copy.Printer, new ClosedFile(letter.File, letter.Header),
+            [.. DrawKeyShareHolders.Of(draw).Select(one => one.ToPem())], [.. copy.Halves.Values],
             [.. draw.Seated], terms.Meeting - DrawRules.UnsealingTime, terms.Meeting, copy.Last is not null)
         {
             Entries = [.. LetterEntry.AllOf(draw)],

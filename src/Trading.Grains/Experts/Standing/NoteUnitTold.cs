@@ -16,7 +16,8 @@ namespace Trading.Grains.Experts;
 public sealed record NoteUnitTold(int Notice, string Unit, DateOnly Day) : ExpertCommand
 {
     internal override Decision<ExpertEvent> Decide(ExpertPool pool, CommandEnvelope<ExpertCommand> act) =>
-        pool.Disqualified.FirstOrDefault(one => one.Number == Notice && one.Told is null) is not { } notice ? ExpertRefusal.DisqualificationUnknown.With("notice", Notice)
+        pool.Disqualified.FirstOrDefault(one => one.Number == Notice && one.Told is null) is not { } notice
+            ? ExpertRefusal.DisqualificationUnknown.With("notice", Notice)
         : !Expert.IsLine(Unit) || Day < BeijingDay.Of(notice.At) || Day > BeijingDay.Of(act.ReceivedAt) ? ExpertRefusal.UnitNoteWrong
         : new UnitTold(Notice, Unit, Day) { At = act.ReceivedAt, By = act.Actor };
 }

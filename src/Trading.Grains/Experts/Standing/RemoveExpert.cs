@@ -32,8 +32,13 @@ public sealed record RemoveExpert(ExpertNumber Number, string Reason, Removal? R
 
         var expert = pool.Members[Number].Expert;
         var removed = new ExpertRemoved(Number, Reason, Removal ?? Experts.Removal.Left, Until, expert.Party) { At = act.ReceivedAt, By = act.Actor };
-        return Removal != Experts.Removal.Disqualified || !CreditUseRegulation.Current.IsInForceAt(act.ReceivedAt) ? removed : ImmutableArray.Create<ExpertEvent>(
-            removed, new ExpertDisqualified(pool.Disqualified.Length + 1, Number, expert.Name, Reason, expert.Workplace) { At = act.ReceivedAt, By = act.Actor });
+        return Removal != Experts.Removal.Disqualified || !CreditUseRegulation.Current.IsInForceAt(act.ReceivedAt)
+            ? removed
+            : ImmutableArray.Create<ExpertEvent>(
+                removed,
+                new ExpertDisqualified(
+                    pool.Disqualified.Length + 1, Number, expert.Name, Reason,
+                    expert.Workplace) { At = act.ReceivedAt, By = act.Actor });
     }
 }
 

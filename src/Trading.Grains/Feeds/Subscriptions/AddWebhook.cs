@@ -37,5 +37,6 @@ public sealed record RemoveWebhook(WebhookId Webhook) : SubscriptionCommand
 [Visible(Visibility.Restricted)]
 public sealed record WebhookRemoved(WebhookId Webhook) : SubscriptionEvent
 {
-    internal override Subscriptions Evolve(Subscriptions subscriptions) => subscriptions with { Webhooks = subscriptions.Webhooks.RemoveAll(one => one.Webhook.Id == Webhook) };
+    internal override Subscriptions Evolve(Subscriptions subscriptions) =>
+        subscriptions with { Webhooks = subscriptions.Webhooks.RemoveAll(one => one.Webhook.Id == Webhook) };
 }

@@ -41,7 +41,8 @@ public sealed record RevokeFeedToken : SubscriptionCommand
 [Visible(Visibility.Restricted)]
 public sealed record FeedTokenRevoked : SubscriptionEvent
 {
-    internal override Subscriptions Evolve(Subscriptions subscriptions) => subscriptions with { Tokens = subscriptions.Tokens.RemoveAll(one => By.Is(one.Owner)) };
+    internal override Subscriptions Evolve(Subscriptions subscriptions) =>
+        subscriptions with { Tokens = subscriptions.Tokens.RemoveAll(one => By.Is(one.Owner)) };
 }
 
 /// <summary>A user's secret token for reading feeds and calendars without logging in.</summary>

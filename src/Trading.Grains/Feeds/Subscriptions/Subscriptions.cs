@@ -5,7 +5,10 @@ using Trading.Proofs.Primitives;
 
 namespace Trading.Grains.Feeds;
 
-/// <summary>关注与推送: the tenders that a party follows, and the saved searches, feed tokens and webhooks of its people. Nobody else sees any of it (招标投标法 第二十二条).</summary>
+/// <summary>
+/// 关注与推送: the tenders that a party follows, and the saved searches, feed tokens and webhooks of its people. Nobody
+/// else sees any of it (招标投标法 第二十二条).
+/// </summary>
 public sealed record Subscriptions(PartyId Party)
 {
     /// <summary>The time each tender was followed, by tender id.</summary>

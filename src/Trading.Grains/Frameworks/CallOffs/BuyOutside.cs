@@ -30,12 +30,16 @@ public sealed record BuyOutside(Demand Demand, Outsider Outsider, DateOnly Day, 
     {
         var (terms, lowest) = (framework.Terms, framework.EntrantsOf(Demand.Item).Min(one => (Money?)framework.LineOf(one, Demand.Item)!.Price));
         var refusal = !terms.MayBuyOutside ? FrameworkRefusal.OutsideNotAllowed : Demand.Check(framework, act.Actor)
-            ?? (!CreditCode.IsValid(Outsider.Party.Value) || !FrameworkRules.IsLine(Outsider.Name) || !FrameworkRules.IsLine(Outsider.Product) || !FrameworkRules.IsPrice(Outsider.Price)
+            ?? (!CreditCode.IsValid(Outsider.Party.Value)
+                || !FrameworkRules.IsLine(Outsider.Name)
+                || !FrameworkRules.IsLine(Outsider.Product)
+                || !FrameworkRules.IsPrice(Outsider.Price)
                     ? FrameworkRefusal.Malformed("outsider")
                 : Day < terms.From || Day > terms.Until || Day > BeijingDay.Of(act.ReceivedAt) ? FrameworkRefusal.Malformed("day")
                 : Proof == default ? FrameworkRefusal.Malformed("proof")
                 : Demand.CheckSize(framework, Outsider.Price))
-            ?? ((lowest ?? terms.Item(Demand.Item)!.Ceiling) is var limit && (Outsider.Price >= limit || framework.LineOf(Outsider.Party, Demand.Item) is not null)
+            ?? ((lowest ?? terms.Item(Demand.Item)!.Ceiling) is var limit
+                && (Outsider.Price >= limit || framework.LineOf(Outsider.Party, Demand.Item) is not null)
                 ? FrameworkRefusal.OutsideNotCheaper.With("lowest", limit) : null);
         return refusal is not null ? refusal : new BoughtOutside(
             framework.CallOffs + 1, Demand, Outsider, Day, Proof,
@@ -50,7 +54,9 @@ public sealed record BuyOutside(Demand Demand, Outsider Outsider, DateOnly Day, 
 /// <param name="IsLate">Whether the purchase was reported after the statutory deadline.</param>
 [Title("授予非入围供应商的结果公告", "Purchase outside a framework agreement published")]
 [ReplayCheck("call-offs")]
-public sealed record BoughtOutside(int Number, Demand Demand, Outsider Outsider, DateOnly Day, Digest Proof, bool IsLate) : CallOffEvent(Number), IReferencesDocuments
+public sealed record BoughtOutside(
+    int Number, Demand Demand, Outsider Outsider, DateOnly Day, Digest Proof, bool IsLate)
+    : CallOffEvent(Number), IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => [Proof];
 

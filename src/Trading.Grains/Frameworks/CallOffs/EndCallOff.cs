@@ -46,6 +46,13 @@ public sealed record CallOffEnded(int Number, string? Reason) : CallOffEvent(Num
     internal override FrameworkCommand ToCommand() => Reason is null ? new CloseSecondRound(Number) : new EndCallOff(Number, Reason);
 
     private protected override Framework Beside(Framework framework, CallOff callOff) =>
-        (By.Role == Role.Tenderee && framework.Begun?.Terms.Way == CallOffWay.Rotation && callOff.Award is { } award && framework.Rotas.GetValueOrDefault(callOff.Item) is { } rota
-            ? framework with { Rotas = framework.Rotas.SetItem(callOff.Item, rota with { Owed = rota.Owed.Add(award.Supplier) }) } : framework).Counting(callOff, -1);
+        (By.Role == Role.Tenderee
+            && framework.Begun?.Terms.Way == CallOffWay.Rotation
+            && callOff.Award is { } award
+            && framework.Rotas.GetValueOrDefault(callOff.Item) is { } rota
+            ? framework with
+            {
+                Rotas = framework.Rotas.SetItem(callOff.Item, rota with { Owed = rota.Owed.Add(award.Supplier) })
+            }
+            : framework).Counting(callOff, -1);
 }

@@ -33,14 +33,22 @@ public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : Framew
 
         var (party, now) = (act.Actor.Party, act.ReceivedAt);
         var refusal = Offer.Price <= Money.Zero ? FrameworkRefusal.Malformed("price")
-            : round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited || framework.LineOf(party, callOff.Item) is null ? FrameworkRefusal.EntrantUnknown
+            : round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited
+                || framework.LineOf(party, callOff.Item) is null
+                ? FrameworkRefusal.EntrantUnknown
             : now >= round.Until || callOff.Award is not null ? FrameworkRefusal.RoundIsOver.With("ended", UtcText.Of(round.Until))
             : Offer.Price > invited.Cap ? FrameworkRefusal.AboveAgreedPrice.With("agreed", invited.Cap)
             : round.Offers.Count(offer => offer.Supplier == party) >= FrameworkLimits.Offers ? FrameworkRefusal.FrameworkFull
             : round.Ladder.Check(Offer.Price, round.Leading(framework, callOff.Item)?.Price, isReverse: true)
             ?? FrameworkRules.CheckSigned(framework, act, Signed, Offer.ToDigest());
         var earliestEnd = now.AddMinutes((long)framework.Pack.Limit(FrameworkRuleIds.LastMinutes).AtLeast!.Value.Floor());
-        return refusal is not null ? refusal : new RoundOfferMade(Offer.Number, Offer.Price, earliestEnd > round.Until ? earliestEnd : round.Until, Signed) { At = now, By = act.Actor };
+        return refusal is not null
+            ? refusal
+            : new RoundOfferMade(
+                Offer.Number,
+                Offer.Price,
+                earliestEnd > round.Until ? earliestEnd : round.Until,
+                Signed) { At = now, By = act.Actor };
     }
 }
 
@@ -54,7 +62,12 @@ public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : Framew
 public sealed record RoundOfferMade(int Number, Money Price, DateTimeOffset Until, SignedTerms Signed) : CallOffEvent(Number)
 {
     internal override CallOff? Change(CallOff? callOff) =>
-        callOff?.Round is { } round ? callOff with { Round = round with { Until = Until, Offers = round.Offers.Add(new RoundStep(By.Party, Price, At)) } } : null;
+        callOff?.Round is { } round
+            ? callOff with
+            {
+                Round = round with { Until = Until, Offers = round.Offers.Add(new RoundStep(By.Party, Price, At)) }
+            }
+            : null;
 
     internal override OfferInRound ToCommand() => new(new RoundOffer(Number, Price), Signed);
 }

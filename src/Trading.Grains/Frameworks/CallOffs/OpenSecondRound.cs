@@ -29,7 +29,8 @@ public sealed record SecondRound(ImmutableArray<Invitee> Invited, Money Step, Da
     /// Returns the lowest offer among the suppliers that the framework agreement still admits for the item; null if
     /// there is none.
     /// </summary>
-    internal RoundStep? Leading(Framework framework, LotId item) => Offers.Where(offer => framework.LineOf(offer.Supplier, item) is not null).MinBy(offer => offer.Price);
+    internal RoundStep? Leading(Framework framework, LotId item) =>
+        Offers.Where(offer => framework.LineOf(offer.Supplier, item) is not null).MinBy(offer => offer.Price);
 }
 
 /// <summary>A supplier invited to a second round.</summary>
@@ -56,7 +57,13 @@ public sealed record OpenSecondRound(Demand Demand, Money Step, DateTimeOffset U
         }
 
         var round = new SecondRound(
-            [.. framework.EntrantsOf(Demand.Item).Where(one => one != act.Actor.Party).Select(one => new Invitee(one, framework.LineOf(one, Demand.Item)!.Price))], Step, Until);
+            [
+                .. framework.EntrantsOf(Demand.Item)
+                    .Where(one => one != act.Actor.Party)
+                    .Select(one => new Invitee(one, framework.LineOf(one, Demand.Item)!.Price))
+            ],
+            Step,
+            Until);
         if (round.Invited.IsEmpty)
         {
             return FrameworkRefusal.EntrantUnknown;

@@ -17,7 +17,10 @@ public sealed record SignCallOff(int Number, SignedTerms Signed) : FrameworkComm
     {
         var refusal = framework.Open.GetValueOrDefault(Number) is not { Award: not null } callOff ? FrameworkRefusal.CallOffUnknown
             : Check(framework, callOff, act.Actor) ?? FrameworkRules.CheckSigned(framework, act, Signed, callOff.OrderOf(framework)!.ToDigest());
-        return refusal is not null ? refusal : new CallOffSigned(Number, Signed, !framework.Open[Number].Signers.IsEmpty) { At = act.ReceivedAt, By = act.Actor };
+        return refusal is not null
+            ? refusal
+            : new CallOffSigned(
+                Number, Signed, !framework.Open[Number].Signers.IsEmpty) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>Whether somebody is the purchaser of a call-off, or the supplier that it was awarded to.</summary>
@@ -55,7 +58,10 @@ public sealed record SignCallOff(int Number, SignedTerms Signed) : FrameworkComm
 [ReplayCheck("orders")]
 public sealed record CallOffSigned(int Number, SignedTerms Signed, bool IsComplete) : CallOffEvent(Number)
 {
-    internal override CallOff? Change(CallOff? callOff) => callOff is null ? null : callOff with { Signers = callOff.Signers.Add(By.Role), SignedAt = IsComplete ? At : null };
+    internal override CallOff? Change(CallOff? callOff) =>
+        callOff is null
+            ? null
+            : callOff with { Signers = callOff.Signers.Add(By.Role), SignedAt = IsComplete ? At : null };
 
     internal override SignCallOff ToCommand() => new(Number, Signed);
 }

@@ -28,7 +28,9 @@ public sealed record EntryAsked(DateTimeOffset At, Actor By, SignedTerms Signed)
 [ReplayCheck("agreements")]
 public sealed record EntrantAdmitted(Agreement Agreement, EntryAsked Asked, SignedTerms Signed) : FrameworkEvent
 {
-    internal override Framework Evolve(Framework framework) => framework.With(Agreement.Supplier, one => one with { Applied = null, Admitted = this, Filed = null, Gone = null });
+    internal override Framework Evolve(Framework framework) =>
+        framework.With(
+            Agreement.Supplier, one => one with { Applied = null, Admitted = this, Filed = null, Gone = null });
 
     internal override AdmitEntrant ToCommand() => new(Agreement.Supplier, Signed);
 }

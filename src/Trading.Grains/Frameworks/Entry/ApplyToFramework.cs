@@ -85,7 +85,10 @@ public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, D
     /// </summary>
     internal static bool Fits(Framework framework, Entrant? entrant, Agreement agreement) => agreement.Terms == framework.TermsSm3 && (framework.IsOpen
         ? agreement.Lines.All(line => framework.Terms.Item(line.Item)?.Ceiling == line.Price)
-        : entrant is not null && agreement.Lines.Select(line => (line.Item, line.Price)).ToHashSet().SetEquals(entrant.Places.Select(place => (place.Item, place.Price))));
+        : entrant is not null
+            && agreement.Lines.Select(line => (line.Item, line.Price))
+                .ToHashSet()
+                .SetEquals(entrant.Places.Select(place => (place.Item, place.Price))));
 
     private string? FindInvalidField(Framework framework)
     {

@@ -102,8 +102,11 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
         && Admission?.Lots.FirstOrDefault(lot => lot.Places.Length < 2) is { } single
             ? FrameworkRefusal.FrameworkNeedsChoice.With("item", single.Lot) : null;
 
-    private bool IsValidId(FrameworkId id) => Admission is null ? !id.Value.StartsWith(FrameworkId.OfTender, StringComparison.Ordinal) && char.IsAsciiLetterOrDigit(id.Value[0])
-        : id == FrameworkId.Of(Admission.Tender);
+    private bool IsValidId(FrameworkId id) =>
+        Admission is null
+            ? !id.Value.StartsWith(FrameworkId.OfTender, StringComparison.Ordinal)
+                && char.IsAsciiLetterOrDigit(id.Value[0])
+            : id == FrameworkId.Of(Admission.Tender);
 
     /// <summary>
     /// Checks that the agreement has one item for each lot for which the tender shortlisted suppliers. This stops the
@@ -118,12 +121,22 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
 /// <param name="Organiser">The party that solicits the suppliers (征集人).</param>
 [Title("发布框架协议", "Framework agreement published")]
 [ReplayCheck("terms")]
-public sealed record FrameworkBegun(PartyId Organiser, FrameworkTerms Terms, string Pack, Admission? Admission, CentreId? Centre) : FrameworkEvent, IReferencesDocuments
+public sealed record FrameworkBegun(
+    PartyId Organiser,
+    FrameworkTerms Terms,
+    string Pack,
+    Admission? Admission,
+    CentreId? Centre) : FrameworkEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => [Terms.Document];
 
     internal override Framework Evolve(Framework framework) => (Admission?.Lots ?? []).Aggregate(
-        framework with { Begun = this, TermsSm3 = FrameworkRules.DigestOf(new AgreementDigestInput(framework.Id, Organiser, Terms)) }, (state, lot) => state.Shortlisting(lot.Lot, lot));
+        framework with
+        {
+            Begun = this,
+            TermsSm3 = FrameworkRules.DigestOf(new AgreementDigestInput(framework.Id, Organiser, Terms))
+        },
+        (state, lot) => state.Shortlisting(lot.Lot, lot));
 
     internal override BeginFramework ToCommand() => new(Terms, Pack, Admission, Centre);
 

@@ -21,7 +21,12 @@ public sealed record NoteAgreementsFiled(DateOnly Day) : FrameworkCommand
     internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
     {
         ImmutableArray<PartyId> filed =
-            [.. Unfiled(framework).Where(one => BeijingDay.Of(one.At) <= Day).Select(one => one.Agreement.Supplier).OrderBy(one => one.Value, StringComparer.Ordinal)];
+            [
+                .. Unfiled(framework)
+                    .Where(one => BeijingDay.Of(one.At) <= Day)
+                    .Select(one => one.Agreement.Supplier)
+                    .OrderBy(one => one.Value, StringComparer.Ordinal)
+            ];
         return Day > BeijingDay.Of(act.ReceivedAt) ? FrameworkRefusal.Malformed("day")
             : filed.IsEmpty ? FrameworkRefusal.EntrantAsksNothing
             : new AgreementsFiled(Day, filed) { At = act.ReceivedAt, By = act.Actor };
@@ -36,7 +41,8 @@ public sealed record NoteAgreementsFiled(DateOnly Day) : FrameworkCommand
 [ReplayCheck("agreements")]
 public sealed record AgreementsFiled(DateOnly Day, ImmutableArray<PartyId> Suppliers) : FrameworkEvent
 {
-    internal override Framework Evolve(Framework framework) => Suppliers.Aggregate(framework, (state, supplier) => state.With(supplier, one => one with { Filed = Day }));
+    internal override Framework Evolve(Framework framework) =>
+        Suppliers.Aggregate(framework, (state, supplier) => state.With(supplier, one => one with { Filed = Day }));
 
     internal override NoteAgreementsFiled ToCommand() => new(Day);
 }

@@ -31,7 +31,10 @@ public sealed record SupplementFramework(LotId Item, string Reason, Admission Ad
             return FrameworkRefusal.FrameworkPartyOther;
         }
 
-        if (Admission.Lots is not [var lot] || lot.At <= framework.Begun.At || framework.Supplements.Any(one => one.Admission.Tender == Admission.Tender && one.Admission.Lots[0].Lot == lot.Lot))
+        if (Admission.Lots is not [var lot]
+            || lot.At <= framework.Begun.At
+            || framework.Supplements.Any(one =>
+                one.Admission.Tender == Admission.Tender && one.Admission.Lots[0].Lot == lot.Lot))
         {
             return FrameworkRefusal.FrameworkNotShortlisted;
         }

@@ -72,8 +72,10 @@ public sealed record RemoveEntrant(PartyId Supplier, RemovalGround Ground, strin
 [ReplayCheck("exits")]
 public sealed record EntrantGone(PartyId Supplier, RemovalGround? Ground, string Reason) : FrameworkEvent
 {
-    internal override Framework Evolve(Framework framework) => framework.With(Supplier, one => one with { Gone = this, Applied = null, Leaving = null, Kept = null });
+    internal override Framework Evolve(Framework framework) =>
+        framework.With(Supplier, one => one with { Gone = this, Applied = null, Leaving = null, Kept = null });
 
     internal override FrameworkCommand ToCommand() =>
-        Ground is { } ground ? new RemoveEntrant(Supplier, ground, Reason) : By.Role == Role.Bidder ? new LeaveFramework(Reason) : new AnswerExit(Supplier, IsAgreed: true, Reason);
+        Ground is { } ground ? new RemoveEntrant(Supplier, ground, Reason)
+            : By.Role == Role.Bidder ? new LeaveFramework(Reason) : new AnswerExit(Supplier, IsAgreed: true, Reason);
 }

@@ -34,7 +34,11 @@ internal static class BidCheckReportContent
                 unread.GetValueOrDefault(one.Bidder) is > 0 and var files ? $"{files} 份，须人工查阅" : "0",
             }))
             .Section("发现的问题").Table(["投标人", "级别", "位置", "问题", "依据"], findings.Select(one =>
-                new[] { facts.NameOf(one.Bidder), SeverityLabel(one.Finding.Severity), one.Finding.Cell, one.Finding.Zh, LegalBasisFormatter.Of(one.Finding.Source) }))
+                new[]
+                {
+                    facts.NameOf(one.Bidder), SeverityLabel(one.Finding.Severity), one.Finding.Cell, one.Finding.Zh,
+                    LegalBasisFormatter.Of(one.Finding.Source)
+                }))
             .Section("雷同性线索").Table(["投标人", "级别", "线索", "依据"], signals.Take(MaximumSignals).Select(one =>
                 new[] { Names(one.Bidders), SeverityLabel(one.Severity), facts.WithNames(one.Zh), LegalBasisFormatter.Of(one.Source) }))
             .OptionalTable("未能进行的检查", ["投标人", "原因"],

@@ -58,7 +58,10 @@ public static class OpeningRecordContent
                     facts.Term(DocumentWording.Of(row)),
                     facts.Context.ValidDeposits?.Contains(row.Bidder) switch { true => "已提交", false => "待核验", _ => null },
                     DocumentWording.Join("\n", row.Price?.ToString(), row.Price?.ToChinese()),
-                    .. fields.Select(field => row.Fields.FirstOrDefault(one => one.Name == field.Name) is { } read ? DeclarationChoices.Show(facts.Terms, read).Value : null),
+                    .. fields.Select(field =>
+                        row.Fields.FirstOrDefault(one => one.Name == field.Name) is { } read
+                            ? DeclarationChoices.Show(facts.Terms, read).Value
+                            : null),
                 ]))
             .OptionalTable("数据丢失时段", ["自", "至", "监督部门的意见"], facts.Tender.LostPeriods.Select(one =>
                 new[] { DocumentWording.Time(one.Since), DocumentWording.Time(one.Until), one.Reason }))

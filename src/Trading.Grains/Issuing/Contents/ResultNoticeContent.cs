@@ -21,7 +21,10 @@ internal static class ResultNoticeContent
             var place = RankedBidOf(published, party);
             text.Facts(
             [
-                ("排序", !facts.IsRanked ? "不排序" : place.IsShared && (published.Ties ?? published.Result.Ties) is null ? $"并列第 {place.Rank} 名" : $"第 {index + 1} 名"),
+                ("排序",
+                    !facts.IsRanked ? "不排序"
+                        : place.IsShared && (published.Ties ?? published.Result.Ties) is null ? $"并列第 {place.Rank} 名"
+                        : $"第 {index + 1} 名"),
                 ("名称", facts.FullNameOf(party)), ("投标报价", facts.Price(place.Bid.Price)), QuotedPrice(facts, place),
                 .. CandidateDetails.RowsOf(party, facts.ReadOut(party), published.Details)
                     .Select(row => (row.Name == "leader" ? "项目负责人" : row.Label, (string?)(row.Value.Length == 0 ? DocumentBodyBuilder.Missing : row.Value))),

@@ -56,7 +56,9 @@ internal static class ScoreTables
     public static DocumentBodyBuilder Ranking(DocumentBodyBuilder text, TenderContentContext facts, EvaluationResult result)
     {
         var (isComposite, isPriced) = (facts.Terms.Evaluation.HasTotals(), IsByPrice(facts.Terms));
-        var bids = facts.IsRanked ? result.Ranking.OrderBy(one => VotedRank(result, one) ?? one.Rank) : result.Ranking.OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal);
+        var bids = facts.IsRanked
+            ? result.Ranking.OrderBy(one => VotedRank(result, one) ?? one.Rank)
+            : result.Ranking.OrderBy(one => one.Bid.Bidder, StringComparer.Ordinal);
         var isByPriceAlone = facts.Terms.Evaluation.RanksByPriceAlone();
         var places = Math.Max(2, (facts.Terms.Evaluation as CompositeMethod)?.Ranking.TotalDecimals ?? 0);
         return text.Facts(result.Prices is { } prices && !isByPriceAlone ? Benchmark(facts, prices) : [])
@@ -128,16 +130,19 @@ internal static class ScoreTables
         }
     }
 
-    private static void WriteCorrections(DocumentBodyBuilder text, TenderContentContext facts, MarkMethod method, EvaluationReport report) => text.OptionalTable(
-        "修改的评分", ["评委", "投标人", "评分项", "修改前", "修改后", "理由"],
-        from one in report.Amendments ?? []
-        from mark in one.Marks
-        join item in method.Items on mark.Item equals item.Id
-        select new[]
-        {
-            $"{one.Member}", facts.NameOf(mark.Bidder), item.Label, ScoreRuleDescription.FormatEntry(item, mark.From), ScoreRuleDescription.FormatEntry(item, mark.To),
-            DocumentWording.Join("：", DocumentWording.Of(one), one.Reason),
-        });
+    private static void WriteCorrections(
+        DocumentBodyBuilder text, TenderContentContext facts, MarkMethod method, EvaluationReport report) =>
+        text.OptionalTable(
+            "修改的评分", ["评委", "投标人", "评分项", "修改前", "修改后", "理由"],
+            from one in report.Amendments ?? []
+            from mark in one.Marks
+            join item in method.Items on mark.Item equals item.Id
+            select new[]
+            {
+                $"{one.Member}", facts.NameOf(mark.Bidder), item.Label,
+                ScoreRuleDescription.FormatEntry(item, mark.From), ScoreRuleDescription.FormatEntry(item, mark.To),
+                DocumentWording.Join("：", DocumentWording.Of(one), one.Reason),
+            });
 
     private static void WriteAbnormalVotes(DocumentBodyBuilder text, TenderContentContext facts, MarkMethod method) => text.OptionalTable(
         "畸高、畸低评分的认定", ["评委", "投标人", "评分项", "评分", "认定的评委", "结果"],

@@ -137,6 +137,9 @@ internal sealed partial record TenderContentContext(Tender Tender, LotId? LotId,
     [
         (role, NameOf(party)), ($"{role}地址", latest?.Address ?? published?.Address ?? DocumentBodyBuilder.Missing),
         ($"{role}联系方式", !PhoneNumber.IsPlaceholder(latest?.Contact) ? latest!.Contact
-            : DocumentWording.Join(" ", published?.Person, PhoneNumber.IsPlaceholder(published?.Phone) ? $"电话{DocumentBodyBuilder.Missing}" : published!.Phone)),
+            : DocumentWording.Join(
+                " ",
+                published?.Person,
+                PhoneNumber.IsPlaceholder(published?.Phone) ? $"电话{DocumentBodyBuilder.Missing}" : published!.Phone)),
     ];
 }

@@ -29,7 +29,8 @@ internal static class TenderDocumentContent
     public static DocumentBodyBuilder Scoring(DocumentBodyBuilder text, TenderContentContext lot) =>
         text.OptionalTable("评分标准", ["评分项", "类别", "满分", "评分标准"], TenderTermRows.Criteria(lot.Terms));
 
-    public static DocumentBodyBuilder Required(TenderContentContext facts) => PerLot(facts, (text, lot) => text.Quote(TenderTermRows.RequiredDocuments(lot)!.Split('\n')));
+    public static DocumentBodyBuilder Required(TenderContentContext facts) =>
+        PerLot(facts, (text, lot) => text.Quote(TenderTermRows.RequiredDocuments(lot)!.Split('\n')));
 
     public static DocumentBodyBuilder Attachments(TenderContentContext facts) => facts.Begin().Table(
         ["序号", "文件名称", "校验码（SM3）"],

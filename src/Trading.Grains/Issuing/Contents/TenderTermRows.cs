@@ -54,7 +54,8 @@ internal static class TenderTermRows
     }
 
     /// <summary>The optional terms, such as bidding by rate; null if the lot has none.</summary>
-    public static string? Options(TenderContentContext lot) => Numbered(OptionalTermDescriptions.Of(lot.Notice.Documents, lot.Terms).Select(one => lot.Term(one.Zh)));
+    public static string? Options(TenderContentContext lot) =>
+        Numbered(OptionalTermDescriptions.Of(lot.Notice.Documents, lot.Terms).Select(one => lot.Term(one.Zh)));
 
     /// <summary>Returns the rows of the evaluation method's data sheet (评标办法前附表).</summary>
     public static IEnumerable<(string Label, string? Value)> OfMethod(TenderContentContext lot, EvaluationResult? result = null)
@@ -147,5 +148,6 @@ internal static class TenderTermRows
 
     internal static string? Numbered(IEnumerable<string> lines) => DocumentWording.Join("\n", lines.Select((line, index) => $"{index + 1}. {line}"));
 
-    private static string? FormatDeadline(LegalTime? limit) => limit is null ? null : $"{DocumentWording.Deadline(limit.At)}（{LegalBasisFormatter.Of(limit.Article)}）";
+    private static string? FormatDeadline(LegalTime? limit) =>
+        limit is null ? null : $"{DocumentWording.Deadline(limit.At)}（{LegalBasisFormatter.Of(limit.Article)}）";
 }

@@ -50,5 +50,6 @@ public sealed record AddressConfirmed(MessageChannel Channel) : ContactEvent
 [Visible(Visibility.Restricted)]
 public sealed record AddressCodeMissed(MessageChannel Channel) : ContactEvent
 {
-    internal override UserContactSettings Evolve(UserContactSettings contacts) => contacts.Change(Channel, address => address with { WrongCodes = address.WrongCodes + 1 });
+    internal override UserContactSettings Evolve(UserContactSettings contacts) =>
+        contacts.Change(Channel, address => address with { WrongCodes = address.WrongCodes + 1 });
 }

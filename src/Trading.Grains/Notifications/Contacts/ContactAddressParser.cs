@@ -30,9 +30,13 @@ public static partial class ContactAddressParser
     }
 
     /// <summary>Removes spaces, hyphens and parentheses.</summary>
-    public static string Digits(string typed) => string.Concat(ToHalfWidth(typed).Where(character => !char.IsWhiteSpace(character) && character is not ('-' or '(' or ')')));
+    public static string Digits(string typed) =>
+        string.Concat(ToHalfWidth(typed)
+            .Where(character => !char.IsWhiteSpace(character) && character is not ('-' or '(' or ')')));
 
-    private static string ToHalfWidth(string text) => string.Concat(text.Select(character => character is >= '！' and <= '～' ? (char)(character - '！' + '!') : character == '。' ? '.' : character));
+    private static string ToHalfWidth(string text) =>
+        string.Concat(text.Select(character =>
+            character is >= '！' and <= '～' ? (char)(character - '！' + '!') : character == '。' ? '.' : character));
 
     [GeneratedRegex(@"\A[A-Za-z0-9_+'-]+(\.[A-Za-z0-9_+'-]+)*@([A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z][A-Za-z0-9-]+\z", RegexOptions.NonBacktracking)]
     private static partial Regex EmailPattern();

@@ -16,13 +16,17 @@ public static class ContactRefusal
     public static Refusal MobileNumberWrong => Is("Enter an 11-digit mainland China mobile number.", "请填写 11 位的中国大陆手机号码。");
 
     public static Refusal WechatAccountWrong => Is(
-        "Enter one WeChat Work account: at most 64 letters, digits and _ - @ . characters, beginning with a letter or digit.", "请填写一个企业微信账号：字母或数字开头，可含 _ - @ .，最多 64 个字符。");
+        "Enter one WeChat Work account: at most 64 letters, digits and _ - @ . characters, beginning with a letter or digit.",
+        "请填写一个企业微信账号：字母或数字开头，可含 _ - @ .，最多 64 个字符。");
 
     public static Refusal TooManyAddresses => Is("You can enter at most ten addresses a day. Try again tomorrow.", "每人一天最多填写十次，请明天再试。");
 
     public static Refusal TooManyCodes => Is("An address can receive at most five verification codes a day. Try again tomorrow.", "同一地址一天最多接收五次验证码，请明天再试。");
 
-    public static Refusal AddressCodeEnded => Is("The verification code is more than 30 minutes old or was entered incorrectly five times. Request a new one.", "验证码已超过 30 分钟或已错五次，请重新获取。");
+    public static Refusal AddressCodeEnded =>
+        Is(
+            "The verification code is more than 30 minutes old or was entered incorrectly five times. Request a new one.",
+            "验证码已超过 30 分钟或已错五次，请重新获取。");
 
     public static Refusal AddressCodeWrong => Is(
         "The verification code is incorrect. Check it or request a new one.",

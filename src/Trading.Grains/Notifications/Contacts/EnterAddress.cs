@@ -48,7 +48,9 @@ public sealed record AddressEntered(MessageChannel Channel, int Number, [propert
     {
         Entered = Number,
         LastEntries = [.. contacts.LastEntries.Add(At).TakeLast(MessageLimits.CodesOfPerson)],
-        Addresses = contacts.Without(Channel).Addresses is var others && Address is null ? others : others.Add(new ContactAddress(Channel, Address!, Number, At)),
+        Addresses = contacts.Without(Channel).Addresses is var others && Address is null
+            ? others
+            : others.Add(new ContactAddress(Channel, Address!, Number, At)),
     };
 }
 

@@ -34,7 +34,12 @@ public sealed record UserContactSettings(string Key)
     /// Whether the channel has an external provider. If so, an unconfirmed address receives only its verification code.
     /// </param>
     public ContactAddress? For(MessageTopic topic, MessageChannel channel, bool isConnected) =>
-        Of(channel) is { } address && (topic == MessageTopic.Code ? !address.IsConfirmed : (address.IsConfirmed || !isConnected) && Choice.IsEnabled(topic, channel)) ? address : null;
+        Of(channel) is { } address
+        && (topic == MessageTopic.Code
+            ? !address.IsConfirmed
+            : (address.IsConfirmed || !isConnected) && Choice.IsEnabled(topic, channel))
+            ? address
+            : null;
 
     internal UserContactSettings Without(MessageChannel channel) => this with { Addresses = Addresses.RemoveAll(one => one.Channel == channel) };
 

@@ -33,7 +33,9 @@ public sealed partial class HelpPassageIndex
     public HelpPassageIndex(IEnumerable<HelpPassage> all)
     {
         _passages = [.. all];
-        _passagesByTerm = _passages.SelectMany((one, at) => TermsOf($"{one.Zh} {one.En} {one.AboutZh} {one.AboutEn} {one.Source}").Select(term => (term, at))).ToLookup(one => one.term, one => one.at);
+        _passagesByTerm = _passages.SelectMany((one, at) =>
+            TermsOf($"{one.Zh} {one.En} {one.AboutZh} {one.AboutEn} {one.Source}").Select(term => (term, at)))
+            .ToLookup(one => one.term, one => one.at);
     }
 
     /// <summary>
@@ -51,8 +53,14 @@ public sealed partial class HelpPassageIndex
     /// <summary>Returns matching passages, best first; empty for an unrelated question.</summary>
     public ImmutableArray<HelpPassage> Search(string question)
     {
-        var queryTerms = TermsOf(StopWordPattern().Replace(Synonyms.Aggregate(question, (text, same) => text.Replace(same.Said, same.Written, StringComparison.OrdinalIgnoreCase)), " "));
-        var known = queryTerms.Where(_passagesByTerm.Contains).Select(term => (Term: term, Weight: Math.Log(1 + (_passages.Length / (double)_passagesByTerm[term].Count())))).ToArray();
+        var queryTerms = TermsOf(StopWordPattern().Replace(
+            Synonyms.Aggregate(
+                question, (text, same) => text.Replace(same.Said, same.Written, StringComparison.OrdinalIgnoreCase)),
+            " "));
+        var known = queryTerms.Where(_passagesByTerm.Contains)
+            .Select(term =>
+                (Term: term, Weight: Math.Log(1 + (_passages.Length / (double)_passagesByTerm[term].Count()))))
+            .ToArray();
         var minScore = known.Sum(one => one.Weight) * MinScoreFraction;
         return
         [
@@ -68,7 +76,8 @@ public sealed partial class HelpPassageIndex
         ];
     }
 
-    private static ImmutableArray<string> TermsOf(string text) => [.. SearchedText.Terms(text).Select(term => term.Length > 3 ? term.TrimEnd('s') : term).Distinct()];
+    private static ImmutableArray<string> TermsOf(string text) =>
+        [.. SearchedText.Terms(text).Select(term => term.Length > 3 ? term.TrimEnd('s') : term).Distinct()];
 
     [GeneratedRegex(
         "什么时候|多长时间|怎么办|为什么|是多少|什么|怎么|怎样|如何|多少|多久|几天|几个|哪些|哪里|是否|可以|需要|应该|请问|[吗呢的了我要是能]"

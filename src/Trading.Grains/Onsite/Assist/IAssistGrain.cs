@@ -65,7 +65,8 @@ public sealed record ModelAnswerScope(string Key, TenderId? Tender = null, LotId
 
     public static ModelAnswerScope OfDraft(string draft) => new($"draft-{ShortHash(draft)}");
 
-    public static ModelAnswerScope OfDay(LanguageModelUseCase use, DateOnly day) => new(string.Create(CultureInfo.InvariantCulture, $"{use.ToString().ToLowerInvariant()}-{day:yyyyMMdd}"));
+    public static ModelAnswerScope OfDay(LanguageModelUseCase use, DateOnly day) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"{use.ToString().ToLowerInvariant()}-{day:yyyyMMdd}"));
 
     private static string ShortHash(string text) => Digest.OfUtf8(text).ToString()[..32];
 }

@@ -61,7 +61,15 @@ public sealed record ModelAnswerKept(StoredModelAnswer Answer) : AssistEvent
 /// The tender whose evaluation committee made the request; null if the request did not come from a committee.
 /// </param>
 public sealed record StoredModelAnswer(
-    LanguageModelUseCase Use, string Template, string Model, string Version, Digest Input, Digest Output, VerifiedModelAnswer Checked, TenderId? Tender = null, LotId? Lot = null)
+    LanguageModelUseCase Use,
+    string Template,
+    string Model,
+    string Version,
+    Digest Input,
+    Digest Output,
+    VerifiedModelAnswer Checked,
+    TenderId? Tender = null,
+    LotId? Lot = null)
 {
     internal string Key => KeyOf(Input, Version);
 

@@ -55,7 +55,9 @@ public sealed record LanguageModelInput(LanguageModelUseCase Use, string Subject
     public static IEnumerable<LanguageModelInput> Split(LanguageModelUseCase use, IEnumerable<SourcePage> pages)
     {
         var (portion, characters) = (ImmutableArray.CreateBuilder<SourcePage>(), 0);
-        foreach (var page in pages.Select(page => page with { Text = SearchedText.Cut(page.Text, 0, MostCharacters - SourcePage.Frame) }).Where(page => page.Text.Length > 0))
+        foreach (var page in pages.Select(page =>
+            page with { Text = SearchedText.Cut(page.Text, 0, MostCharacters - SourcePage.Frame) })
+            .Where(page => page.Text.Length > 0))
         {
             if (characters + page.Weight > MostCharacters)
             {

@@ -18,11 +18,21 @@ public sealed partial class ModelInputRedactor
     /// </param>
     public ModelInputRedactor(IEnumerable<string> known) => _known =
     [
-        .. known.Select(SearchedText.Tidy).SelectMany(name => new[] { name, LegalSuffixPattern().Replace(name, ""), TradeSuffixPattern().Replace(LegalSuffixPattern().Replace(name, ""), "") })
+        .. known.Select(SearchedText.Tidy)
+            .SelectMany(name => new[]
+            {
+                name, LegalSuffixPattern().Replace(name, ""),
+                TradeSuffixPattern().Replace(LegalSuffixPattern().Replace(name, ""), "")
+            })
             .Where(name => name.Length >= 2).Distinct().OrderByDescending(name => name.Length).ThenBy(name => name, StringComparer.Ordinal),
     ];
 
-    public string Redact(string text) => SensitiveValuePattern().Replace(_known.Aggregate(SearchedText.Tidy(text), (masked, name) => masked.Replace(name, Mark, StringComparison.OrdinalIgnoreCase)), Mark);
+    public string Redact(string text) =>
+        SensitiveValuePattern().Replace(
+            _known.Aggregate(
+                SearchedText.Tidy(text),
+                (masked, name) => masked.Replace(name, Mark, StringComparison.OrdinalIgnoreCase)),
+            Mark);
 
     [GeneratedRegex("(?:集团)?(?:股份)?(?:有限)?(?:责任)?公司$")]
     private static partial Regex LegalSuffixPattern();

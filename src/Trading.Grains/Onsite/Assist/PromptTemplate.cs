@@ -18,14 +18,21 @@ public sealed record PromptTemplate(string Name, string Chinese, string English,
         + "不得打分、排名、否决、修正报价或向投标人提问。只回答一个 JSON 对象。"
         + "quotes 至多 20 条，每条有 file、page 和 quote；quote 是从该页逐字照抄的 4 至 300 个字，标点不得增减。没有可引的原文时 quotes 为空。";
 
-    private static readonly JsonSerializerOptions JsonOptions = new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions JsonOptions = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping
+    };
 
     /// <summary>The system message.</summary>
     public string Instruction => Rules + Task;
 
     public static PromptTemplate Of(LanguageModelUseCase use) => use switch
     {
-        LanguageModelUseCase.Locate => new("locate/1", "查找响应内容", "Where a bid answers an item", 0, """任务：找出材料中响应 subject 的原文。形式：{"quotes":[{"file":1,"page":1,"quote":"…"}]}"""),
+        LanguageModelUseCase.Locate =>
+            new(
+                "locate/1", "查找响应内容", "Where a bid answers an item", 0,
+                """任务：找出材料中响应 subject 的原文。形式：{"quotes":[{"file":1,"page":1,"quote":"…"}]}"""),
         LanguageModelUseCase.Compare => new("compare/1", "对照要求", "What differs from a requirement", 0,
             """任务：找出材料与要求 subject 不一致之处，成对引用；requirement 从 subject 逐字照抄。形式：{"quotes":[{"file":1,"page":1,"quote":"…","requirement":"…"}]}"""),
         LanguageModelUseCase.Summary => new("summary/1", "起草评审情况综述", "Draft of a summary", 1_500,

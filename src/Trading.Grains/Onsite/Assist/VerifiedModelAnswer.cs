@@ -66,16 +66,31 @@ public sealed partial record VerifiedModelAnswer(ModelAnswerOutcome Outcome, int
     }
 
     private static VerifiedQuotation? VerifyQuotation(LanguageModelInput input, RawModelQuotation? raw) =>
-        raw is null || input.Pages.FirstOrDefault(page => page.File == raw.File && page.Page == raw.Page) is not { } page || !ContainsQuote(page.Text, raw.Quote, ShortestQuote) ? null
+        raw is null
+        || input.Pages.FirstOrDefault(page => page.File == raw.File && page.Page == raw.Page) is not { } page
+        || !ContainsQuote(page.Text, raw.Quote, ShortestQuote)
+            ? null
         : input.Use switch
         {
-            LanguageModelUseCase.Compare => ContainsQuote(input.Subject, raw.Requirement, 2) ? new(page.File, page.Page, SearchedText.Tidy(raw.Quote!), Requirement: SearchedText.Tidy(raw.Requirement!)) : null,
-            LanguageModelUseCase.Restrictive => RestrictiveCondition.Find(raw.Row ?? "") is { } row ? new(page.File, page.Page, SearchedText.Tidy(raw.Quote!), Row: row.Id) : null,
+            LanguageModelUseCase.Compare =>
+                ContainsQuote(input.Subject, raw.Requirement, 2)
+                    ? new(
+                        page.File,
+                        page.Page,
+                        SearchedText.Tidy(raw.Quote!),
+                        Requirement: SearchedText.Tidy(raw.Requirement!))
+                    : null,
+            LanguageModelUseCase.Restrictive =>
+                RestrictiveCondition.Find(raw.Row ?? "") is { } row
+                    ? new(page.File, page.Page, SearchedText.Tidy(raw.Quote!), Row: row.Id)
+                    : null,
             _ => new(page.File, page.Page, SearchedText.Tidy(raw.Quote!)),
         };
 
     private static bool ContainsQuote(string text, string? quote, int shortest) =>
-        RemoveSpaces(quote ?? "") is { Length: <= LongestQuote } words && words.Length >= shortest && RemoveSpaces(text).Contains(words, StringComparison.Ordinal);
+        RemoveSpaces(quote ?? "") is { Length: <= LongestQuote } words
+        && words.Length >= shortest
+        && RemoveSpaces(text).Contains(words, StringComparison.Ordinal);
 
     private static string RemoveSpaces(string text) => SearchedText.Tidy(text).Replace(" ", "", StringComparison.Ordinal);
 

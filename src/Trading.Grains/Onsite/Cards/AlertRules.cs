@@ -26,7 +26,8 @@ public sealed class AlertRules : IDecider<Card, CardCommand, CardEvent>
     /// </summary>
     private static readonly ImmutableArray<CardCommand> ProbeCommands =
     [
-        new ConfirmCard(), new ReportClue(""), new ProposeStop(""), new DismissCard(""), new AnswerCard(default, ""), new RespondToCard(new AuthorityWord(default)),
+        new ConfirmCard(), new ReportClue(""), new ProposeStop(""), new DismissCard(""), new AnswerCard(default, ""),
+        new RespondToCard(new AuthorityWord(default)),
         new DecideCard(default, ""), new ContestCard(""), new ReviewCard(default, ""), new TakeCardToPool(),
     ];
 
@@ -40,7 +41,9 @@ public sealed class AlertRules : IDecider<Card, CardCommand, CardEvent>
     public static Decision<CardEvent> Decide(Card state, CommandEnvelope<CardCommand> act)
     {
         var (command, context) = (act.Command, new CardAct(act.Actor, act.ReceivedAt, (act.Law ?? LawInForce.OfRelease).Calendar));
-        var refusal = command is not BeginningCommand && (act.Actor.Role == Role.Platform ? state.History.IsEmpty : !state.IsOpenTo(act.Actor, act.ReceivedAt)) ? AlertRefusal.CardUnknown
+        var refusal = command is not BeginningCommand
+            && (act.Actor.Role == Role.Platform ? state.History.IsEmpty : !state.IsOpenTo(act.Actor, act.ReceivedAt))
+            ? AlertRefusal.CardUnknown
             : CheckAllowed(state, command, context);
         return refusal is not null ? refusal : command.Decide(state, context);
     }

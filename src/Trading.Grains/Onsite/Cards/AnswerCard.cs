@@ -100,7 +100,9 @@ public sealed record CardCorrected(Wording Fact) : CardEvent
 [By(Role.Attestation)]
 public sealed record TakeCardToPool : CardCommand
 {
-    internal override Refusal? Hinders(Card card, CardAct act) => !card.IsOfPoolOf(act.By) ? AlertRefusal.CardRoleOther : card.IsKnownToPool ? AlertRefusal.CardKnownToPool : null;
+    internal override Refusal? Hinders(Card card, CardAct act) =>
+        !card.IsOfPoolOf(act.By) ? AlertRefusal.CardRoleOther
+            : card.IsKnownToPool ? AlertRefusal.CardKnownToPool : null;
 
     internal override Decision<CardEvent> Decide(Card card, CardAct act) => act.Does(new CardTakenToPool());
 }

@@ -20,8 +20,10 @@ namespace Trading.Grains.Cards;
 /// The notes that attestation staff wrote when reporting the alert and when proposing a suspension.
 /// </param>
 public sealed record AuthorityAlertMessage(
-    string Protocol, CardId Key, int Version, DateTimeOffset PushedAt, CardRow Row, CentreId? Centre, TenderId Tender, string Name, LotId? Lot, ImmutableArray<PartyId> Concerns,
-    string Rule, string? Value, Wording Fact, DateTimeOffset FoundAt, bool IsUnchecked, bool ProposesStop, ImmutableArray<string> Notes, ImmutableArray<string> Answers, Wording? Correction)
+    string Protocol, CardId Key, int Version, DateTimeOffset PushedAt, CardRow Row, CentreId? Centre, TenderId Tender,
+    string Name, LotId? Lot, ImmutableArray<PartyId> Concerns,
+    string Rule, string? Value, Wording Fact, DateTimeOffset FoundAt, bool IsUnchecked, bool ProposesStop,
+    ImmutableArray<string> Notes, ImmutableArray<string> Answers, Wording? Correction)
 {
     public const string Form = "trading-cards/1";
 
@@ -38,9 +40,11 @@ public sealed record AuthorityAlertMessage(
             if (alertEvent is CardPushed push)
             {
                 yield return new AuthorityAlertMessage(
-                    Form, card.Id, push.Number, push.At, card.Row, card.Matter.Centre, card.Finding.Tender, card.Matter.Name, card.Finding.Lot, card.Concerned, card.Finding.Rule,
+                    Form, card.Id, push.Number, push.At, card.Row, card.Matter.Centre, card.Finding.Tender,
+                    card.Matter.Name, card.Finding.Lot, card.Concerned, card.Finding.Rule,
                     card.Finding.Value, card.Finding.Fact, card.FoundAt, card.Reported?.IsUnchecked == true, card.Proposal is not null,
-                    [.. new[] { card.Reported?.Text, card.Proposal?.Reason }.OfType<string>()], [.. card.Answers.Select(answer => answer.Text)], card.Corrected?.Fact);
+                    [.. new[] { card.Reported?.Text, card.Proposal?.Reason }.OfType<string>()],
+                    [.. card.Answers.Select(answer => answer.Text)], card.Corrected?.Fact);
             }
         }
     }
@@ -52,5 +56,7 @@ public sealed record AuthorityAlertMessage(
 public sealed record PushReceipt(CardId Key, int Version, Digest Sm3, string Signature)
 {
     /// <summary>Returns the bytes that the authority's system signs to acknowledge the message.</summary>
-    public byte[] Signed() => Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{AuthorityAlertMessage.Form} receipt\n{Key}\n{Version}\n{Sm3}\n"));
+    public byte[] Signed() =>
+        Encoding.UTF8.GetBytes(string.Create(
+            CultureInfo.InvariantCulture, $"{AuthorityAlertMessage.Form} receipt\n{Key}\n{Version}\n{Sm3}\n"));
 }

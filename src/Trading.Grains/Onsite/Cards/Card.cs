@@ -89,7 +89,9 @@ public sealed record Card(CardId Id) : IAlert
 
     /// <summary>The parties that the alert is about.</summary>
     [JsonIgnore]
-    public ImmutableArray<PartyId> Concerned => Row.About == CardSide.Tenderee ? [Matter.Tenderee] : Row.About == CardSide.Agency && Matter.Agency is { } agency ? [agency] : Finding.Concerns;
+    public ImmutableArray<PartyId> Concerned =>
+        Row.About == CardSide.Tenderee ? [Matter.Tenderee]
+            : Row.About == CardSide.Agency && Matter.Agency is { } agency ? [agency] : Finding.Concerns;
 
     /// <summary>The alert's conclusion, after any review; null while the alert is open.</summary>
     [JsonIgnore]
@@ -153,7 +155,9 @@ public sealed record Card(CardId Id) : IAlert
 
     bool IAlert.IsClosed => Stage == CardStage.Ended;
 
-    public bool IsAuthority(Actor actor) => actor.Role == Role.Supervisor && (Matter.Authority is { } authority ? authority == actor.Party : actor.Serves(Matter.Centre));
+    public bool IsAuthority(Actor actor) =>
+        actor.Role == Role.Supervisor
+        && (Matter.Authority is { } authority ? authority == actor.Party : actor.Serves(Matter.Centre));
 
     /// <summary>Whether the user belongs to the attestation department responsible for the alert.</summary>
     public bool IsWitness(Actor actor) => actor.Role == Role.Attestation && actor.Serves(Matter.Centre) && !IsHiddenFromCentre;
@@ -167,7 +171,10 @@ public sealed record Card(CardId Id) : IAlert
         CardSide.Tenderee => (actor.Role == Role.Tenderee && actor.Party == Matter.Tenderee) || (actor.Role == Role.Agency && actor.Party == Matter.Agency),
         CardSide.Agency when Row.IsHostMessage && actor.Role == Role.Organisation => actor.Serves(Matter.Centre),
         CardSide.Agency => actor.Role == Role.Agency && actor.Party == Matter.Agency,
-        _ => Finding.Person is { } person ? actor.Role is Role.Expert or Role.Tenderee && actor.Is(person) : actor.Role == Role.Expert && Finding.Concerns.Contains(actor.Party),
+        _ =>
+            Finding.Person is { } person
+                ? actor.Role is Role.Expert or Role.Tenderee && actor.Is(person)
+                : actor.Role == Role.Expert && Finding.Concerns.Contains(actor.Party),
     };
 
     /// <summary>Whether this alert is a reminder about an expert whose pool the given user manages (第三十条).</summary>

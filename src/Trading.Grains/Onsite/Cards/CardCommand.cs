@@ -24,7 +24,9 @@ public abstract record CardCommand
     internal abstract Decision<CardEvent> Decide(Card card, CardAct act);
 
     private protected static bool IsText(string? text) =>
-        !string.IsNullOrWhiteSpace(text) && text.Length <= Card.TextCharacters && !text.Any(character => char.IsControl(character) && character is not ('\n' or '\r' or '\t'));
+        !string.IsNullOrWhiteSpace(text)
+        && text.Length <= Card.TextCharacters
+        && !text.Any(character => char.IsControl(character) && character is not ('\n' or '\r' or '\t'));
 
     private protected static bool IsLine(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= Card.LineCharacters && !text.Any(char.IsControl);
 }

@@ -27,7 +27,16 @@ namespace Trading.Grains.Cards;
 /// <param name="Fact">A description of what was found and where, without recommendations.</param>
 /// <param name="FoundAt">The start of the ten working days for reporting a suspected violation.</param>
 public sealed record CardFinding(
-    string Row, TenderId Tender, LotId? Lot, ImmutableArray<PartyId> Concerns, string Rule, int Version, string? Value, Digest Inputs, Wording Fact, DateTimeOffset FoundAt)
+    string Row,
+    TenderId Tender,
+    LotId? Lot,
+    ImmutableArray<PartyId> Concerns,
+    string Rule,
+    int Version,
+    string? Value,
+    Digest Inputs,
+    Wording Fact,
+    DateTimeOffset FoundAt)
 {
     /// <summary>
     /// Whether a suspected violation affects the result and cannot be corrected (第三十八条). It is reported
@@ -55,7 +64,16 @@ public sealed record CardFinding(
 
     /// <summary>The alert id, which is always the same for the same inputs.</summary>
     [JsonIgnore]
-    public CardId Id => CardId.Of([Row, Tender.Value, Lot?.Value, Rule, Inputs.ToString(), .. Concerns.Select(party => party.Value).Order(StringComparer.Ordinal)]);
+    public CardId Id =>
+        CardId.Of(
+            [
+                Row,
+                Tender.Value,
+                Lot?.Value,
+                Rule,
+                Inputs.ToString(),
+                .. Concerns.Select(party => party.Value).Order(StringComparer.Ordinal)
+            ]);
 }
 
 /// <summary>A note of irregular conduct that staff observed or that was reported to them.</summary>
@@ -72,7 +90,8 @@ public sealed record CardFinding(
 /// Whether the suspected violation is serious enough to report immediately (<see cref="CardFinding.IsGrave"/>).
 /// </param>
 public sealed record ConductNote(
-    TenderId Tender, string Row, string Text, LotId? Lot = null, ImmutableArray<PartyId>? Bidders = null, int? Member = null, DateTimeOffset? SeenAt = null, string? Recording = null,
+    TenderId Tender, string Row, string Text, LotId? Lot = null, ImmutableArray<PartyId>? Bidders = null,
+    int? Member = null, DateTimeOffset? SeenAt = null, string? Recording = null,
     bool? IsGrave = null);
 
 /// <summary>A confidential report from an evaluation committee member to the supervising authority.</summary>

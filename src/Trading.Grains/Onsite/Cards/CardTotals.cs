@@ -25,7 +25,10 @@ public sealed record CardTotal(int Year, int Quarter, CardRow Row, int Cards, in
            let day = BeijingDay.Of(card.FoundAt)
            group card by (day.Year, Quarter: (day.Month + 2) / 3, card.Row.Id) into row
            let end = BeijingDay.StartOf(new DateOnly(row.Key.Year, 1, 1).AddMonths(3 * row.Key.Quarter))
-           let outcomes = row.Select(card => card.Reviewed?.At < end ? card.Reviewed!.Outcome : card.Decided?.At < end && !(card.Contested?.At < end) ? card.Decided!.Outcome : (CardOutcome?)null).ToArray()
+           let outcomes = row.Select(card =>
+               card.Reviewed?.At < end ? card.Reviewed!.Outcome
+                   : card.Decided?.At < end && !(card.Contested?.At < end) ? card.Decided!.Outcome : (CardOutcome?)null)
+               .ToArray()
            where end <= now && outcomes.Length >= OnsiteRulePack.National.PublicFromCards
            orderby end descending, row.First().Row.Article ?? int.MaxValue, row.Key.Id
            select new CardTotal(

@@ -23,13 +23,16 @@ namespace Trading.Grains.Cards;
 /// </param>
 /// <param name="Acts">The viewer's available commands.</param>
 public sealed record CardLine(
-    CardId Id, CardRow Row, TenderId Tender, string Name, LotId? Lot, DateTimeOffset FoundAt, CardStage Stage, CardOutcome? Outcome, DateTimeOffset? Due, bool IsRed, bool IsUnchecked,
+    CardId Id, CardRow Row, TenderId Tender, string Name, LotId? Lot, DateTimeOffset FoundAt, CardStage Stage,
+    CardOutcome? Outcome, DateTimeOffset? Due, bool IsRed, bool IsUnchecked,
     bool ProposesStop, ImmutableArray<string> Acts)
 {
     /// <summary>Builds the list entry for a viewer who has access to the alert.</summary>
     public static CardLine Of(Card card, CardAct viewer) => new(
-        card.Id, card.Row, card.Finding.Tender, card.Matter.Name, card.Finding.Lot, card.FoundAt, card.Stage, card.Outcome, AlertTimeLimits.Due(card, viewer.Calendar)?.ToUniversalTime(),
-        CardView.IsInside(card, viewer.By) && AlertTimeLimits.IsAtRisk(card, viewer.At, viewer.Calendar), card.Reported?.IsUnchecked == true, card.Proposal is not null, AlertRules.AvailableCommands(card, viewer));
+        card.Id, card.Row, card.Finding.Tender, card.Matter.Name, card.Finding.Lot, card.FoundAt, card.Stage,
+        card.Outcome, AlertTimeLimits.Due(card, viewer.Calendar)?.ToUniversalTime(),
+        CardView.IsInside(card, viewer.By) && AlertTimeLimits.IsAtRisk(card, viewer.At, viewer.Calendar),
+        card.Reported?.IsUnchecked == true, card.Proposal is not null, AlertRules.AvailableCommands(card, viewer));
 }
 
 /// <summary>A page of a user's alerts: urgent ones, then open ones, each newest first.</summary>
@@ -56,7 +59,8 @@ public sealed record CardList(ImmutableArray<CardLine> Cards, int Total, int Pag
 /// attestation staff, the authority or an auditor.
 /// </param>
 public sealed record CardView(
-    CardLine Line, Wording Fact, ImmutableArray<PartyId> Concerns, CardPool? Pool, string Rule, int Version, string? Value, Digest Inputs, DateTimeOffset? SeenAt, string? Recording,
+    CardLine Line, Wording Fact, ImmutableArray<PartyId> Concerns, CardPool? Pool, string Rule, int Version,
+    string? Value, Digest Inputs, DateTimeOffset? SeenAt, string? Recording,
     DateTimeOffset? SentAt, bool IsPushLate, bool IsForAuthority, ImmutableArray<CardStep> Steps, ImmutableArray<CardStep> Looks)
 {
     public const int MostLooks = 100;
@@ -72,12 +76,21 @@ public sealed record CardView(
     {
         var (actor, finding, isOverseer) = (viewer.By, card.Finding, IsInside(card, viewer.By));
         var knowsMembers = card.Row.About != CardSide.Expert || card.IsAuthority(actor) || card.IsWitness(actor) || card.IsOfPoolOf(actor);
-        CardStep Step(CardEvent one) => CardStep.Of(one, isOverseer && one.By.Role != Role.Platform && (knowsMembers || one.By.Role is not (Role.Expert or Role.Tenderee)));
+        CardStep Step(CardEvent one) =>
+            CardStep.Of(
+                one,
+                isOverseer
+                    && one.By.Role != Role.Platform
+                    && (knowsMembers || one.By.Role is not (Role.Expert or Role.Tenderee)));
 
         return new CardView(
-            CardLine.Of(card, viewer), finding.Fact, knowsMembers ? card.Concerned : [], knowsMembers ? card.Matter.Pool : null, finding.Rule, finding.Version, finding.Value, finding.Inputs,
-            card.Raised.SeenAt, card.Raised.Recording, card.IsChecked ? AlertTimeLimits.AutoReportAt(card, viewer.Calendar).ToUniversalTime() : null, isOverseer && AlertTimeLimits.IsPushLate(card, viewer.At),
-            finding.IsForAuthority, [.. card.History.Where(one => one is not CardLookedAt).Select(Step)], isOverseer ? [.. card.History.Reverse().OfType<CardLookedAt>().Take(MostLooks).Select(Step)] : [])
+            CardLine.Of(card, viewer), finding.Fact, knowsMembers ? card.Concerned : [],
+            knowsMembers ? card.Matter.Pool : null, finding.Rule, finding.Version, finding.Value, finding.Inputs,
+            card.Raised.SeenAt, card.Raised.Recording,
+            card.IsChecked ? AlertTimeLimits.AutoReportAt(card, viewer.Calendar).ToUniversalTime() : null,
+            isOverseer && AlertTimeLimits.IsPushLate(card, viewer.At),
+            finding.IsForAuthority, [.. card.History.Where(one => one is not CardLookedAt).Select(Step)],
+            isOverseer ? [.. card.History.Reverse().OfType<CardLookedAt>().Take(MostLooks).Select(Step)] : [])
         {
             Evidence = finding.Evidence,
         };
@@ -94,7 +107,16 @@ public sealed record CardView(
 /// </param>
 /// <param name="Text">The reply, reason or note recorded with the event, if any.</param>
 public sealed record CardStep(
-    string Event, Wording Title, DateTimeOffset At, Role Role, PartyId? Party, Digest? Certificate, Wording? Text, CardReply? Reply, CardResponse? Response, CardOutcome? Outcome)
+    string Event,
+    Wording Title,
+    DateTimeOffset At,
+    Role Role,
+    PartyId? Party,
+    Digest? Certificate,
+    Wording? Text,
+    CardReply? Reply,
+    CardResponse? Response,
+    CardOutcome? Outcome)
 {
     internal static CardStep Of(CardEvent alertEvent, bool showActor)
     {
@@ -112,8 +134,11 @@ public sealed record CardStep(
             _ => null,
         };
         return new CardStep(
-            GrainJson.NameOf(alertEvent.GetType()), new Wording(title.Chinese, title.English), alertEvent.At, alertEvent.By.Role, showActor ? alertEvent.By.Party : null,
-            showActor ? alertEvent.By.Certificate : null, text is null ? (alertEvent as CardCorrected)?.Fact : new Wording(text, text), (alertEvent as CardAnswered)?.Reply,
+            GrainJson.NameOf(alertEvent.GetType()), new Wording(title.Chinese, title.English), alertEvent.At,
+            alertEvent.By.Role, showActor ? alertEvent.By.Party : null,
+            showActor ? alertEvent.By.Certificate : null,
+            text is null ? (alertEvent as CardCorrected)?.Fact : new Wording(text, text),
+            (alertEvent as CardAnswered)?.Reply,
             (alertEvent as AuthorityResponded)?.Response, (alertEvent as CardDecided)?.Outcome ?? (alertEvent as CardReviewed)?.Outcome);
     }
 }

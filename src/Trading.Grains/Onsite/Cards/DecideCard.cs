@@ -114,7 +114,8 @@ public sealed record ReviewCard(CardOutcome Outcome, string Reason) : CardComman
     }
 
     internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
-        !AlertRules.Conclusions.Contains(Outcome) ? AlertRefusal.CardChoiceWrong : !IsText(Reason) ? AlertRefusal.CardTextWrong : act.Does(new CardReviewed(Outcome, Reason));
+        !AlertRules.Conclusions.Contains(Outcome) ? AlertRefusal.CardChoiceWrong
+            : !IsText(Reason) ? AlertRefusal.CardTextWrong : act.Does(new CardReviewed(Outcome, Reason));
 }
 
 [Title("复核", "Conclusion reviewed")]

@@ -19,7 +19,9 @@ public abstract record BeginningCommand(CardRow Row, CardMatter Matter) : CardCo
     {
         var isSealed = Row.About == CardSide.Bidder && Matter.IsBeforeOpening;
         var refusal = Check(act, finding, seenAt, recording, isSealed);
-        var raised = new CardRaised(finding with { FoundAt = (finding.FoundAt < act.At ? finding.FoundAt : act.At).ToUniversalTime() }, Row, Matter, seenAt?.ToUniversalTime(), recording);
+        var raised = new CardRaised(
+            finding with { FoundAt = (finding.FoundAt < act.At ? finding.FoundAt : act.At).ToUniversalTime() }, Row,
+            Matter, seenAt?.ToUniversalTime(), recording);
         return !card.History.IsEmpty ? Nothing
             : refusal is not null ? refusal
             : act.Does([raised, .. isSealed ? [] : AlertRules.EventsOnRelease(raised.Evolve(card))]);
@@ -67,13 +69,16 @@ public abstract record BeginningCommand(CardRow Row, CardMatter Matter) : CardCo
         return seenAt > act.At ? AlertRefusal.CardTimeWrong : null;
     }
 
-    private bool MatchesCategory(CardFinding finding) => finding.Concerns is { Length: <= Card.MostConcerned } concerns && concerns.Distinct().Count() == concerns.Length && Row.About switch
-    {
-        CardSide.Agency => Matter.Agency is not null,
-        CardSide.Bidder => finding.Lot is not null && !concerns.IsEmpty,
-        CardSide.Expert => finding.Lot is not null && (Row.To != CardSide.Expert || concerns.Length == 1),
-        _ => true,
-    };
+    private bool MatchesCategory(CardFinding finding) =>
+        finding.Concerns is { Length: <= Card.MostConcerned } concerns
+        && concerns.Distinct().Count() == concerns.Length
+        && Row.About switch
+        {
+            CardSide.Agency => Matter.Agency is not null,
+            CardSide.Bidder => finding.Lot is not null && !concerns.IsEmpty,
+            CardSide.Expert => finding.Lot is not null && (Row.To != CardSide.Expert || concerns.Length == 1),
+            _ => true,
+        };
 
     /// <summary>Builds a finding from a note that a user wrote, using the same text for Chinese and English.</summary>
     private protected CardFinding Written(CardAct act, TenderId tender, LotId? lot, ImmutableArray<PartyId> concerns, string? text) =>
@@ -148,7 +153,12 @@ public sealed record WriteToAuthority(MemberLetter Letter, CardRow Row, CardMatt
     internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
         !IsMember ? AlertRefusal.CardWriterNoMember
         : Letter.Member is not null && Seated is null ? AlertRefusal.CardConcernsWrong
-        : Begin(card, act, Written(act, Letter.Tender, Letter.Lot, Seated is null ? [] : [Seated.Party], Letter.Text) with { IsForAuthority = true, Person = Seated?.Person });
+        : Begin(
+            card,
+            act,
+            Written(
+                act, Letter.Tender, Letter.Lot, Seated is null ? [] : [Seated.Party],
+                Letter.Text) with { IsForAuthority = true, Person = Seated?.Person });
 }
 
 /// <summary>The committee member who holds a given seat.</summary>
@@ -169,14 +179,21 @@ public sealed record SeatedMember(PartyId Party, Digest? Person);
 public sealed record CardRaised(CardFinding Finding, CardRow Row, CardMatter Matter, DateTimeOffset? SeenAt, string? Recording) : CardEvent
 {
     internal override Card Evolve(Card card) =>
-        card with { Raised = this, FoundAt = Finding.FoundAt, IsSealed = Row.About == CardSide.Bidder && Matter.IsBeforeOpening, IsProposed = Finding.IsProposed };
+        card with
+        {
+            Raised = this,
+            FoundAt = Finding.FoundAt,
+            IsSealed = Row.About == CardSide.Bidder && Matter.IsBeforeOpening,
+            IsProposed = Finding.IsProposed
+        };
 }
 
 [Act("开标后启封线索", "Opens a note that names a bidder, once its lot is opened or has failed.", IsAutomatic = true)]
 [By(Role.Platform)]
 public sealed record UnsealCard : CardCommand
 {
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) => card.IsSealed ? act.Does([new CardUnsealed(), .. AlertRules.EventsOnRelease(card)]) : Nothing;
+    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
+        card.IsSealed ? act.Does([new CardUnsealed(), .. AlertRules.EventsOnRelease(card)]) : Nothing;
 }
 
 /// <summary>

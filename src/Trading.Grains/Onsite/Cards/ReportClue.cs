@@ -13,7 +13,10 @@ public sealed record ReportClue(string Text) : CardCommand
 {
     internal override Refusal? Hinders(Card card, CardAct act) => AlertRules.CheckClue(card, act) ?? (card.Reported is null ? null : AlertRefusal.CardGoneOut);
 
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) => IsText(Text) ? act.Does(new ClueReported(IsUnchecked: false, Text), AlertRules.Push(card)) : AlertRefusal.CardTextWrong;
+    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
+        IsText(Text)
+            ? act.Does(new ClueReported(IsUnchecked: false, Text), AlertRules.Push(card))
+            : AlertRefusal.CardTextWrong;
 }
 
 [Act("到期自动报告线索", "Reports a suspected violation automatically at noon on its tenth working day.", IsAutomatic = true)]
@@ -21,7 +24,9 @@ public sealed record ReportClue(string Text) : CardCommand
 public sealed record SendClueUnchecked : CardCommand
 {
     internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
-        card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar) ? act.Does(new ClueReported(IsUnchecked: true, null), AlertRules.Push(card)) : Nothing;
+        card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar)
+            ? act.Does(new ClueReported(IsUnchecked: true, null), AlertRules.Push(card))
+            : Nothing;
 }
 
 /// <summary>A suspected violation was reported to the authority.</summary>

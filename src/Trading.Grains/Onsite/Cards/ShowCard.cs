@@ -29,7 +29,8 @@ public sealed record ConfirmCard : CardCommand
         return null;
     }
 
-    internal override Decision<CardEvent> Decide(Card card, CardAct act) => act.Does([new CardConfirmed(), .. AlertRules.EventsOnRelease(card with { IsProposed = false })]);
+    internal override Decision<CardEvent> Decide(Card card, CardAct act) =>
+        act.Does([new CardConfirmed(), .. AlertRules.EventsOnRelease(card with { IsProposed = false })]);
 }
 
 [Title("见证人员查看属实", "Alert confirmed by attestation staff")]
@@ -103,5 +104,12 @@ public sealed record KeepPushReceipt(PushReceipt Receipt) : CardCommand
 [Visible(Visibility.Restricted)]
 public sealed record PushReceived(PushReceipt Receipt) : CardEvent
 {
-    internal override Card Evolve(Card card) => card with { Pushes = [.. card.Pushes.Select(push => push.Number == Receipt.Version ? push with { ReceivedAt = At } : push)] };
+    internal override Card Evolve(Card card) =>
+        card with
+        {
+            Pushes =
+            [
+                .. card.Pushes.Select(push => push.Number == Receipt.Version ? push with { ReceivedAt = At } : push)
+            ]
+        };
 }

@@ -29,13 +29,17 @@ public sealed record BeginDossier(LotId Lot, string Name, DateOnly Ended, Dossie
     public static IEnumerable<BeginDossier> Of(IReadOnlyList<TenderEvent> events)
     {
         var registered = events.OfType<DocumentsAmended>().Aggregate((TenderRegistered)events[0], (known, e) => known.CorrectedBy(e.Documents));
-        var ends = events.OfType<LotEvent>().Where(one => EndBy(one) is not null).DistinctBy(one => one.Lot).ToLookup(one => DossierSchedule.Clock.IsInForceOn(EndBy(one)!.Value));
+        var ends = events.OfType<LotEvent>()
+            .Where(one => EndBy(one) is not null)
+            .DistinctBy(one => one.Lot)
+            .ToLookup(one => DossierSchedule.Clock.IsInForceOn(EndBy(one)!.Value));
         var matter = new DossierMatter(registered.Name, registered.Centre, registered.Lots.Length - ends[false].Count());
         return ends[true].Select(end => new BeginDossier(end.Lot, registered.Lots.First(plan => plan.Id == end.Lot).Name, EndBy(end)!.Value, matter));
     }
 
-    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act) => lot is not null || !DossierSchedule.Clock.IsInForceOn(Ended) ? Nothing
-        : new DossierBegun(Lot, Name, Ended, Matter) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act) =>
+        lot is not null || !DossierSchedule.Clock.IsInForceOn(Ended) ? Nothing
+            : new DossierBegun(Lot, Name, Ended, Matter) { At = act.ReceivedAt, By = act.Actor };
 }
 
 [Title("开始立卷", "Dossier started")]

@@ -43,7 +43,10 @@ public static class DossierPaths
         string.Create(CultureInfo.InvariantCulture, $"{DossierFolders.NameOf(folder)}/{(int)folder:00}-{number:00} {title}.{extension}");
 
     /// <summary>Extracts the title from a path built by <see cref="Of"/>; empty for any other path.</summary>
-    public static string TitleIn(string path) => DossierFolders.Of(path) is not null && Path.GetFileNameWithoutExtension(path).Split(' ', 2) is [_, var title] ? title : "";
+    public static string TitleIn(string path) =>
+        DossierFolders.Of(path) is not null && Path.GetFileNameWithoutExtension(path).Split(' ', 2) is [_, var title]
+            ? title
+            : "";
 
     /// <summary>
     /// Joins words into a portable file name that is valid in a manifest. User text cannot cause path traversal.
@@ -72,5 +75,7 @@ public static class DossierPaths
             ? (name[..dot], end.ToLowerInvariant())
             : (name, null);
 
-    private static bool IsUsable(Rune letter) => !(letter.IsAscii && "\\/:*?\"<>|".Contains((char)letter.Value, StringComparison.Ordinal)) && RecordForm.IsParagraph($"a{letter}a");
+    private static bool IsUsable(Rune letter) =>
+        !(letter.IsAscii && "\\/:*?\"<>|".Contains((char)letter.Value, StringComparison.Ordinal))
+        && RecordForm.IsParagraph($"a{letter}a");
 }

@@ -15,7 +15,9 @@ public sealed record DossierView(TenderId Tender, string Name, DateOnly? KeptThr
     [
         .. dossier.Lots.Select(lot => new LotDossierView(lot.Lot, lot.Name, lot.Ended, lot.MachineDay(), lot.Due(calendar), lot.Reminded, lot.Stock?.Missing,
         [
-            .. lot.Volumes.Select(one => new VolumeView(one.Number, one.MadeAt, one.IsByMachine, one.Content.Sm3, one.Content.Files, one.Content.Bytes, one.Countersigned?.At)),
+            .. lot.Volumes.Select(one => new VolumeView(
+                one.Number, one.MadeAt, one.IsByMachine, one.Content.Sm3, one.Content.Files, one.Content.Bytes,
+                one.Countersigned?.At)),
         ])),
     ]);
 }
@@ -35,7 +37,14 @@ public sealed record DossierView(TenderId Tender, string Name, DateOnly? KeptThr
 /// The required items that the dossier lacked at the last check; null until its first volume is compiled.
 /// </param>
 public sealed record LotDossierView(
-    LotId Lot, string Name, DateOnly Ended, DateOnly MachineDay, DateOnly? Due, int Reminded, ImmutableArray<DossierGap>? Missing, ImmutableArray<VolumeView> Volumes);
+    LotId Lot,
+    string Name,
+    DateOnly Ended,
+    DateOnly MachineDay,
+    DateOnly? Due,
+    int Reminded,
+    ImmutableArray<DossierGap>? Missing,
+    ImmutableArray<VolumeView> Volumes);
 
 /// <summary>A summary of a dossier's main volume or of a supplement.</summary>
 /// <param name="Number">The volume's number: 1 for the main volume, 2 and above for supplements.</param>
@@ -57,7 +66,10 @@ public sealed record VolumeFiles(string? Text, ImmutableArray<VolumeFile> Files)
 {
     public static VolumeFiles Of(DossierRecord manifest, CaseTerms? terms = null) => new(
         terms is null ? manifest.ToText() : null,
-        [.. manifest.Files.Select((file, index) => new VolumeFile(index + 1, file.Path, file.Size, file.Sm3)).Where(file => terms?.Covers(file.Path) != false)]);
+        [
+            .. manifest.Files.Select((file, index) => new VolumeFile(index + 1, file.Path, file.Size, file.Sm3))
+                .Where(file => terms?.Covers(file.Path) != false)
+        ]);
 }
 
 public sealed record VolumeFile(int Number, string Path, long Size, Digest Sm3);
@@ -66,7 +78,14 @@ public sealed record VolumeFile(int Number, string Path, long Size, Digest Sm3);
 /// <param name="Name">The tender's name.</param>
 /// <param name="Dossier">The dossier; null once the case has ended.</param>
 public sealed record CaseView(
-    CaseId Id, string Name, CaseTerms Terms, DateTimeOffset OpenedAt, DateTimeOffset? ClosedAt, bool IsOpen, ImmutableArray<CaseLook> Looks, DossierView? Dossier)
+    CaseId Id,
+    string Name,
+    CaseTerms Terms,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset? ClosedAt,
+    bool IsOpen,
+    ImmutableArray<CaseLook> Looks,
+    DossierView? Dossier)
 {
     public static CaseView Of(AuthorityCase found, Dossier dossier, DateTimeOffset now, WorkingCalendar calendar) => new(
         found.Id, found.Opened!.Name, found.Opened.Terms, found.Opened.At, found.ClosedAt, found.IsOpenAt(now), [.. found.Looks],

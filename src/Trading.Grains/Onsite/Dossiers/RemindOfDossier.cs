@@ -12,9 +12,10 @@ namespace Trading.Grains.Dossiers;
 [By(Role.Platform)]
 public sealed record RemindOfDossier(LotId Lot) : DossierCommand(Lot)
 {
-    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act) => lot?.ReminderOn(BeijingDay.Of(act.ReceivedAt)) is > 0 and var day
-        ? new DossierReminded(Lot, day) { At = act.ReceivedAt, By = act.Actor }
-        : Nothing;
+    internal override Decision<DossierEvent> Decide(LotDossier? lot, CommandEnvelope<DossierCommand> act) =>
+        lot?.ReminderOn(BeijingDay.Of(act.ReceivedAt)) is > 0 and var day
+            ? new DossierReminded(Lot, day) { At = act.ReceivedAt, By = act.Actor }
+            : Nothing;
 }
 
 /// <summary>Attestation staff were reminded to compile a lot's dossier.</summary>

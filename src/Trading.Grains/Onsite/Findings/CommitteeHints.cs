@@ -16,7 +16,15 @@ namespace Trading.Grains.Findings;
 /// <param name="Page">
 /// The digest of the saved page from an official registry that serves as evidence; null if there is none.
 /// </param>
-public sealed record CommitteeHint(string Row, string Article, HitWords Fact, HitWords Place, DateTimeOffset At, ImmutableArray<HintedBidder> Bidders, Digest? Page, bool IsLowPrice);
+public sealed record CommitteeHint(
+    string Row,
+    string Article,
+    HitWords Fact,
+    HitWords Place,
+    DateTimeOffset At,
+    ImmutableArray<HintedBidder> Bidders,
+    Digest? Page,
+    bool IsLowPrice);
 
 /// <summary>
 /// A bidder named in an alert to the evaluation committee (a hint, 提示). Includes a suggested question to the bidder and
@@ -39,10 +47,17 @@ public static class CommitteeHints
     /// conflict-of-interest declarations and any anonymous scoring is over. They are hidden again when the evaluation
     /// ends.
     /// </summary>
-    public static bool MayBeShown(Lot lot) => lot is { Stage: LotStage.Evaluating, Evaluation: { Stage: > EvaluationStage.Recusal and not EvaluationStage.Completed, MarksBlind: false } };
+    public static bool MayBeShown(Lot lot) =>
+        lot is
+        {
+            Stage: LotStage.Evaluating,
+            Evaluation: { Stage: > EvaluationStage.Recusal and not EvaluationStage.Completed, MarksBlind: false }
+        };
 
     /// <summary>Whether an alert is a hint for a lot's committee, found by a rule or noted by staff.</summary>
-    public static bool IsFor(Card card, LotId lot) => card is { Row.Kind: CardKind.Hint, IsProposed: false, Outcome: not CardOutcome.Unfounded } && card.Finding.Lot == lot;
+    public static bool IsFor(Card card, LotId lot) =>
+        card is { Row.Kind: CardKind.Hint, IsProposed: false, Outcome: not CardOutcome.Unfounded }
+        && card.Finding.Lot == lot;
 
     /// <summary>
     /// Returns the hints that a committee member or the supervisor may see, oldest first. A hint is a supervision alert
@@ -83,5 +98,7 @@ public static class CommitteeHints
         bidder,
         room.Bids.Any(bid => bid.Bidder == bidder) ? hit.Question : null,
         room.Clarifications.LastOrDefault(one => one.Bidder == bidder && hit.Question is { } question
-            && (hit.IsLowPrice == true && one.AboutPrice == true || one.Text.Contains(question[..question.LastIndexOf("。请", StringComparison.Ordinal)], StringComparison.Ordinal))));
+            && (hit.IsLowPrice == true && one.AboutPrice == true
+                || one.Text.Contains(
+                    question[..question.LastIndexOf("。请", StringComparison.Ordinal)], StringComparison.Ordinal))));
 }

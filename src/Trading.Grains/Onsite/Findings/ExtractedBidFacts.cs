@@ -18,7 +18,10 @@ namespace Trading.Grains.Findings;
 /// <param name="Foreign">
 /// Other bidders' names and codes found in the bid, each with the first file containing it.
 /// </param>
-public sealed partial record ExtractedBidFacts(PartyId Bidder, ImmutableArray<(string Paper, bool IsSigned)> Letters, ImmutableArray<(string Paper, string Name)> Foreign)
+public sealed partial record ExtractedBidFacts(
+    PartyId Bidder,
+    ImmutableArray<(string Paper, bool IsSigned)> Letters,
+    ImmutableArray<(string Paper, string Name)> Foreign)
 {
     /// <summary>The largest bid letter to scan; a larger one is assumed to contain images.</summary>
     private const int MaxLetterBytes = 16 << 20;
@@ -40,7 +43,12 @@ public sealed partial record ExtractedBidFacts(PartyId Bidder, ImmutableArray<(s
 
     /// <summary>Reads the opened parts of a bid, skipping any that is not a valid zip.</summary>
     /// <param name="names">The other bidders' names, which should not appear in this bid.</param>
-    public static async Task<ExtractedBidFacts> Of(PartyId bidder, IEnumerable<Digest> parts, IReadOnlyCollection<string> names, IBidCheckFileSource files, CancellationToken cancellation)
+    public static async Task<ExtractedBidFacts> Of(
+        PartyId bidder,
+        IEnumerable<Digest> parts,
+        IReadOnlyCollection<string> names,
+        IBidCheckFileSource files,
+        CancellationToken cancellation)
     {
         var (letters, foreign) = (new List<(string, bool)>(), new List<(string Paper, string Name)>());
         var sought = SearchValues.Create([.. names], StringComparison.Ordinal);

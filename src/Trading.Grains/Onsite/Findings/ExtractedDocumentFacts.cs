@@ -14,7 +14,11 @@ public sealed partial record ExtractedDocumentFacts(ImmutableArray<ExcludingWord
     /// <summary>
     /// Scans a text or file name for restrictive conditions, technical requirements and qualification standards.
     /// </summary>
-    public static ExtractedDocumentFacts Of(string text) => new(RestrictiveConditionDetector.Find(text), TechnicalRequirementsPattern().IsMatch(text), QualificationPattern().IsMatch(text));
+    public static ExtractedDocumentFacts Of(string text) =>
+        new(
+            RestrictiveConditionDetector.Find(text),
+            TechnicalRequirementsPattern().IsMatch(text),
+            QualificationPattern().IsMatch(text));
 
     /// <summary>
     /// Whether a file may contain tender conditions. Bills of quantities and drawings do not; any other file may, even

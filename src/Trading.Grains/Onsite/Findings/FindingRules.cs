@@ -95,7 +95,9 @@ public static class FindingRules
     /// Returns how alerts of a category are detected. Categories that a province has added are not detected
     /// automatically; staff report them.
     /// </summary>
-    public static FindingWay DetectionMethodOf(string row) => Find(row)?.Way ?? (row is "expert_late" or "left_seat" or "agency_entered" ? FindingWay.Seats : FindingWay.Staff);
+    public static FindingWay DetectionMethodOf(string row) =>
+        Find(row)?.Way
+        ?? (row is "expert_late" or "left_seat" or "agency_entered" ? FindingWay.Seats : FindingWay.Staff);
 
     /// <summary>
     /// Returns the rule that automatically detects the alert category with the id <c>row</c>; null if there is no such
@@ -124,7 +126,12 @@ public static class FindingRules
         new(row, way) { OfLot = (facts, lot) => facts.BiddersGap(lot) is { } gap ? gap : find(facts, lot) };
 
     private static FindingRule Hint(string row, FindingWay way, Func<TenderFindingInputs, Lot, RuleCheckOutcome> find) =>
-        Clue(row, way, (facts, lot) => !CommitteeHints.MayBeShown(lot) ? RuleGap.NoCommittee : ExternalAlerts.ArePricesOpen(lot) ? find(facts, lot) : find(facts, lot).WithoutPrices())
+        Clue(
+            row,
+            way,
+            (facts, lot) =>
+                !CommitteeHints.MayBeShown(lot) ? RuleGap.NoCommittee
+                    : ExternalAlerts.ArePricesOpen(lot) ? find(facts, lot) : find(facts, lot).WithoutPrices())
             with { IsHint = true };
 }
 
@@ -143,5 +150,7 @@ internal sealed record RuleCheckOutcome(IEnumerable<RuleHit> Hits, RuleGap? Gap 
     public RuleCheckOutcome WithoutPrices() => this with { Hits = Hits.Where(hit => hit.IsOfPrices != true) };
 
     public FindingRuleResult For(string row, Shell.LotId? lot) =>
-        Hits.DistinctBy(hit => hit.Key).Take(FindingRuleResult.MostHits).ToImmutableArray() is var hits && hits.IsEmpty ? new(row, lot, Gap, []) : new(row, lot, null, hits);
+        Hits.DistinctBy(hit => hit.Key).Take(FindingRuleResult.MostHits).ToImmutableArray() is var hits && hits.IsEmpty
+            ? new(row, lot, Gap, [])
+            : new(row, lot, null, hits);
 }

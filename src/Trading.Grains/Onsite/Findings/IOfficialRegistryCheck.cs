@@ -25,7 +25,15 @@ public interface IOfficialRegistryCheck
 /// another construction project.
 /// </param>
 /// <param name="Page">The SM3 digest of the registry page, as saved at the time of the comparison.</param>
-public sealed record RegistryComparison(LotId Lot, PartyId Bidder, RegistrySubject Subject, string Registry, string Stated, string Published, bool Differs, Digest Page)
+public sealed record RegistryComparison(
+    LotId Lot,
+    PartyId Bidder,
+    RegistrySubject Subject,
+    string Registry,
+    string Stated,
+    string Published,
+    bool Differs,
+    Digest Page)
 {
     /// <summary>The maximum length of <c>Registry</c>, <c>Stated</c> and <c>Published</c>.</summary>
     public const int LineCharacters = 200;

@@ -26,7 +26,9 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
             : CentreRefusal.Check(Centre, act.Actor)
             ?? (OpenedAt is not { } opened ? FindingRefusal.ComparedBidUnopened
                 : !AlertDetectionRulePack.Current.IsInForceAt(opened) ? FindingRefusal.ComparisonBeforeOrder
-                : !Enum.IsDefined(Comparison.Subject) || !new[] { Comparison.Registry, Comparison.Stated, Comparison.Published }.All(IsValidLine) ? FindingRefusal.ComparisonMalformed
+                : !Enum.IsDefined(Comparison.Subject)
+                    || !new[] { Comparison.Registry, Comparison.Stated, Comparison.Published }.All(IsValidLine)
+                    ? FindingRefusal.ComparisonMalformed
                 : null);
         if (refusal is not null)
         {
@@ -46,7 +48,10 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
         return (Decision<FindingEvent>)new ComparisonKept(Comparison) { At = act.ReceivedAt, By = act.Actor };
     }
 
-    private static bool IsValidLine(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= RegistryComparison.LineCharacters && !text.Any(char.IsControl);
+    private static bool IsValidLine(string? text) =>
+        !string.IsNullOrWhiteSpace(text)
+        && text.Length <= RegistryComparison.LineCharacters
+        && !text.Any(char.IsControl);
 }
 
 [Title("留存比对记录", "Registry comparison stored")]

@@ -23,7 +23,9 @@ public sealed record NoteRuleAnswers(int Revision, ImmutableArray<FindingRuleRes
         }
 
         var (changes, read) = (book.ChangesIn(Answers), Read.Except(book.Read).ToImmutableArray());
-        return changes.IsEmpty && read.IsEmpty ? ImmutableArray<FindingEvent>.Empty : [new RulesAnswered(Revision, changes, read) { At = act.ReceivedAt, By = act.Actor }];
+        return changes.IsEmpty && read.IsEmpty
+            ? ImmutableArray<FindingEvent>.Empty
+            : [new RulesAnswered(Revision, changes, read) { At = act.ReceivedAt, By = act.Actor }];
     }
 }
 
@@ -35,5 +37,6 @@ public sealed record NoteRuleAnswers(int Revision, ImmutableArray<FindingRuleRes
 [Visible(Visibility.Restricted)]
 public sealed record RulesAnswered(int Revision, ImmutableArray<FindingRuleResult> Answers, ImmutableArray<Digest> Read) : FindingEvent
 {
-    internal override FindingRegister Evolve(FindingRegister book) => Answers.Aggregate(book with { Read = book.Read.AddRange(Read) }, (all, one) => all.With(one, At));
+    internal override FindingRegister Evolve(FindingRegister book) =>
+        Answers.Aggregate(book with { Read = book.Read.AddRange(Read) }, (all, one) => all.With(one, At));
 }

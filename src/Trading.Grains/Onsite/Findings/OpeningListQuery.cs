@@ -15,7 +15,12 @@ public static class OpeningListQuery
     /// Returns the bidders whose bids were opened at the lot's first opening, in opening order. The list is empty
     /// before that opening.
     /// </summary>
-    public static ImmutableArray<PartyId> Of(Lot lot) => [.. (lot.Openings.FirstOrDefault()?.Verdicts?.Verdicts ?? []).Where(one => one.IsOpened).Select(one => one.Bidder)];
+    public static ImmutableArray<PartyId> Of(Lot lot) =>
+    [
+        .. (lot.Openings.FirstOrDefault()?.Verdicts?.Verdicts ?? [])
+            .Where(one => one.IsOpened)
+            .Select(one => one.Bidder)
+    ];
 
     /// <summary>
     /// Returns the opening list field in which bidders name their project leader; null if the lot has no such field.

@@ -24,5 +24,7 @@ public static class RuleHitAlertMapper
     /// Removes control characters from text that quotes untrusted input. Truncates it to half the alert's length limit,
     /// because a character may take two UTF-16 units.
     /// </summary>
-    internal static string Sanitize(string text) => string.Concat(text.EnumerateRunes().Where(sign => !System.Text.Rune.IsControl(sign)).Take(Card.TextCharacters / 2));
+    internal static string Sanitize(string text) =>
+        string.Concat(
+            text.EnumerateRunes().Where(sign => !System.Text.Rune.IsControl(sign)).Take(Card.TextCharacters / 2));
 }

@@ -55,7 +55,9 @@ public sealed record TenderFindingInputs(Tender Tender, DateTimeOffset Now)
     /// Returns the reason why the automatic checks on a lot's bidders cannot run, such as bids that are not yet opened;
     /// null if they can run.
     /// </summary>
-    public RuleGap? BiddersGap(Lot lot) => lot.Openings.FirstOrDefault()?.Verdicts is not { } opened ? RuleGap.NotOpened : Law.IsInForceAt(opened.At) ? null : RuleGap.BeforeOrder;
+    public RuleGap? BiddersGap(Lot lot) =>
+        lot.Openings.FirstOrDefault()?.Verdicts is not { } opened ? RuleGap.NotOpened
+            : Law.IsInForceAt(opened.At) ? null : RuleGap.BeforeOrder;
 
     internal LotFindingInputs Of(Lot lot) => Lots.GetValueOrDefault(lot.Id) ?? new LotFindingInputs();
 }

@@ -12,7 +12,13 @@ namespace Trading.Grains.Guests;
 /// <param name="ComparedBy">
 /// The key digest of the officer who checked the identity card or is responsible for the gate.
 /// </param>
-public sealed record ArrivalRecord(RemoteBookingId Stay, string Seat, Digest Certificate, CheckInKind Kind, Digest ComparedBy, DateTimeOffset Time) : GuestRecord(Stay)
+public sealed record ArrivalRecord(
+    RemoteBookingId Stay,
+    string Seat,
+    Digest Certificate,
+    CheckInKind Kind,
+    Digest ComparedBy,
+    DateTimeOffset Time) : GuestRecord(Stay)
 {
     public static RecordShape Layout { get; } = new("arrival/1", "到场签到", "副场交易中心",
     [

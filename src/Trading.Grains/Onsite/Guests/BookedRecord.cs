@@ -21,7 +21,13 @@ public enum RemoteBookingAnswer
 /// <param name="Booking">SM3 of the <c>booking/1</c> request.</param>
 /// <param name="Seats">The codes of the allocated seats.</param>
 /// <param name="FeeFen">The fee per seat and hour.</param>
-public sealed record BookedRecord(RemoteBookingId Stay, Digest Booking, RemoteBookingAnswer Answer, ImmutableArray<string> Seats, long FeeFen, DateTimeOffset Time) : GuestRecord(Stay)
+public sealed record BookedRecord(
+    RemoteBookingId Stay,
+    Digest Booking,
+    RemoteBookingAnswer Answer,
+    ImmutableArray<string> Seats,
+    long FeeFen,
+    DateTimeOffset Time) : GuestRecord(Stay)
 {
     public static RecordShape Layout { get; } = new("booked/1", "预约答复", "副场交易中心",
     [
@@ -48,5 +54,7 @@ public sealed record BookedRecord(RemoteBookingId Stay, Digest Booking, RemoteBo
         .Line("time", Time);
 
     protected override string? Contradiction() =>
-        (Answer == RemoteBookingAnswer.Accepted) == Seats.IsEmpty || !AreDistinct(Seats) ? "an acceptance names its seats, each once, and no other answer names any" : null;
+        (Answer == RemoteBookingAnswer.Accepted) == Seats.IsEmpty || !AreDistinct(Seats)
+            ? "an acceptance names its seats, each once, and no other answer names any"
+            : null;
 }

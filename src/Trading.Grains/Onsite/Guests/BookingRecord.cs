@@ -9,7 +9,13 @@ namespace Trading.Grains.Guests;
 /// <param name="Until">
 /// The end of the booking (exclusive). It must fall on the same day as the start, in Beijing time.
 /// </param>
-public sealed record BookingRecord(RemoteBookingId Stay, bool IsCancelled, DateTimeOffset From, DateTimeOffset Until, int Seats, DateTimeOffset Time) : GuestRecord(Stay)
+public sealed record BookingRecord(
+    RemoteBookingId Stay,
+    bool IsCancelled,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    int Seats,
+    DateTimeOffset Time) : GuestRecord(Stay)
 {
     public static RecordShape Layout { get; } = new("booking/1", "工位预约", "主场交易中心",
     [

@@ -20,9 +20,14 @@ public sealed record RemoteBookingId(string Host, string Guest, string Number)
     /// <summary>Returns a booking number's date; null if the number is invalid.</summary>
     public static DateOnly? DayOf(string? number) =>
         number is { Length: 21 } && number[8] == '-' && number[9..].All(char.IsAsciiHexDigitLower)
-        && DateOnly.TryParseExact(number[..8], "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and <= 2100 ? day : null;
+        && DateOnly.TryParseExact(
+            number[..8], "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+        && day.Year is >= 2000 and <= 2100
+            ? day
+            : null;
 
-    public static string NumberOf(DateTimeOffset from, string randomHex) => string.Create(CultureInfo.InvariantCulture, $"{BeijingDay.Of(from):yyyyMMdd}-{randomHex}");
+    public static string NumberOf(DateTimeOffset from, string randomHex) =>
+        string.Create(CultureInfo.InvariantCulture, $"{BeijingDay.Of(from):yyyyMMdd}-{randomHex}");
 }
 
 /// <summary>
@@ -36,7 +41,11 @@ public abstract record GuestRecord(RemoteBookingId Stay) : LineRecord
     internal static RecordForm Fen { get; } = RecordForm.Number(0, OfferSeats.MostFen);
 
     private protected static RecordField[] HeaderFields { get; } =
-        [new("host", "主场的地址", RecordForm.Origin), GuestLine, new("number", "预约号", new RecordForm("yyyyMMdd-12(0-9a-f)", word => RemoteBookingId.DayOf(word) is not null))];
+        [
+            new("host", "主场的地址", RecordForm.Origin),
+            GuestLine,
+            new("number", "预约号", new RecordForm("yyyyMMdd-12(0-9a-f)", word => RemoteBookingId.DayOf(word) is not null))
+        ];
 
     /// <summary>
     /// Parses any of the four statements that two centres exchange about a seat booking. Returns null for invalid text.

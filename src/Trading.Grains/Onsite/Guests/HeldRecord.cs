@@ -40,7 +40,9 @@ public enum RemoteConductKind
 /// </param>
 /// <param name="Root">The Merkle root of all segments, from <see cref="RecordingSum.RootOf"/>.</param>
 public sealed record HeldRecord(
-    RemoteBookingId Stay, int Version, int Count, Digest Root, long SecondsMissing, ImmutableArray<RemoteRecordingInterval> Pieces, ImmutableArray<RemoteRecordingInterval> Gaps, ImmutableArray<RemoteConductObservation> Conduct,
+    RemoteBookingId Stay, int Version, int Count, Digest Root, long SecondsMissing,
+    ImmutableArray<RemoteRecordingInterval> Pieces, ImmutableArray<RemoteRecordingInterval> Gaps,
+    ImmutableArray<RemoteConductObservation> Conduct,
     DateTimeOffset Time) : GuestRecord(Stay)
 {
     public const int MostPieces = 4_000;
@@ -77,14 +79,27 @@ public sealed record HeldRecord(
 
     public static HeldRecord Of(RemoteBookingId bookingId, int version, RecordingList list, IEnumerable<SeatCheckIn> checkIns, DateTimeOffset now) => new(
         bookingId, version, list.Sum.Pieces, list.Sum.Root, list.Sum.SecondsMissing,
-        [.. list.Tracks.SelectMany(track => track.Pieces.Select(one => TimeOf(track, one.From, one.Until, one.Sm3))).DistinctBy(one => one.Sm3).Take(MostPieces)],
-        [.. list.Tracks.SelectMany(track => track.Gaps.Select(one => TimeOf(track, one.From, one.Until, null))).Take(MostNotes)], ConductOf(checkIns), Floor(now));
+        [
+            .. list.Tracks.SelectMany(track => track.Pieces.Select(one => TimeOf(track, one.From, one.Until, one.Sm3)))
+                .DistinctBy(one => one.Sm3)
+                .Take(MostPieces)
+        ],
+        [
+            .. list.Tracks.SelectMany(track => track.Gaps.Select(one => TimeOf(track, one.From, one.Until, null)))
+                .Take(MostNotes)
+        ],
+        ConductOf(checkIns), Floor(now));
 
     public static ImmutableArray<RemoteConductObservation> ConductOf(IEnumerable<SeatCheckIn> checkIns) =>
     [
         .. checkIns.SelectMany(one => one.Losses.Where(loss => loss.Look is not null)
             .Select(loss => new RemoteConductObservation(one.Seat.Code, Floor(loss.Since), Enum.Parse<RemoteConductKind>(loss.Look!.Finding.ToString())))
-            .Concat(one.KeepsDevice ? [new RemoteConductObservation(one.Seat.Code, Floor(one.At), RemoteConductKind.DeviceKept)] : [])).OrderBy(one => one.At).Take(MostNotes),
+            .Concat(
+                one.KeepsDevice
+                    ? [new RemoteConductObservation(one.Seat.Code, Floor(one.At), RemoteConductKind.DeviceKept)]
+                    : []))
+            .OrderBy(one => one.At)
+            .Take(MostNotes),
     ];
 
     protected override void Write(LineWriter lines) => WriteHeader(lines)
@@ -101,5 +116,7 @@ public sealed record HeldRecord(
         Pieces.Length != Math.Min(Count, MostPieces) ? "as many pieces are listed as there are, up to the limit"
         : Count <= MostPieces && RecordingSum.RootOf(Pieces.Select(one => one.Sm3!.Value)) != Root ? "the root is that of the pieces" : null;
 
-    private static RemoteRecordingInterval TimeOf(RecordingTrack track, DateTimeOffset from, DateTimeOffset until, Digest? piece) => new(track.Source.Seat ?? "room", Floor(from), Floor(until), piece);
+    private static RemoteRecordingInterval TimeOf(
+        RecordingTrack track, DateTimeOffset from, DateTimeOffset until, Digest? piece) =>
+        new(track.Source.Seat ?? "room", Floor(from), Floor(until), piece);
 }

@@ -22,7 +22,10 @@ public interface IGuestsGrain : IDecidingGrain<GuestCommand>
     Task<RemoteBookingDay> View();
 }
 
-public sealed class GuestsGrain(GrainServices services) : DecidingGrain<RemoteBookingDay, GuestCommand, RemoteBookingEvent, RemoteBookingRules>(services, IGuestsGrain.Kind), IGuestsGrain
+public sealed class GuestsGrain(GrainServices services)
+    : DecidingGrain<RemoteBookingDay, GuestCommand, RemoteBookingEvent, RemoteBookingRules>(
+        services, IGuestsGrain.Kind),
+        IGuestsGrain
 {
     public Task<RemoteBookingDay> View() => Task.FromResult(State);
 }

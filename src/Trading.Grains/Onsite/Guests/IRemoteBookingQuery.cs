@@ -23,10 +23,15 @@ public sealed class RemoteBookingDirectory(IGrainFactory grains) : IRemoteBookin
     public Task<RemoteBookingDay> Day(DateOnly day) => grains.GetGrain<IGuestsGrain>(IGuestsGrain.KeyOf(day)).View();
 
     public async Task<ImmutableArray<RemoteBooking>> Of(TenderId tender) =>
-        [.. (await ReadBookings((await Index()).Days.Where(day => day.Value.Contains(tender)).Select(day => day.Key))).Where(booking => booking.Purpose?.Tender == tender)];
+        [
+            .. (await ReadBookings(
+                (await Index()).Days.Where(day => day.Value.Contains(tender)).Select(day => day.Key)))
+                .Where(booking => booking.Purpose?.Tender == tender)
+        ];
 
     /// <summary>Returns the bookings on or after a date, earliest first.</summary>
     public async Task<ImmutableArray<RemoteBooking>> Since(DateOnly first) => await ReadBookings((await Index()).Days.Keys.Where(day => day >= first));
 
-    private async Task<ImmutableArray<RemoteBooking>> ReadBookings(IEnumerable<DateOnly> days) => [.. (await Task.WhenAll(days.Select(Day))).SelectMany(day => day.Stays).OrderBy(booking => booking.From)];
+    private async Task<ImmutableArray<RemoteBooking>> ReadBookings(IEnumerable<DateOnly> days) =>
+        [.. (await Task.WhenAll(days.Select(Day))).SelectMany(day => day.Stays).OrderBy(booking => booking.From)];
 }

@@ -70,20 +70,36 @@ public sealed record KeepGuestRecord(SignedText Signed, bool IsOurs, RemoteBooki
         return null;
     }
 
-    private Refusal? Check(RemoteBooking existing, GuestRecord record) => existing.IsHost() != (record is BookingRecord == IsOurs) ? RemoteBookingRefusal.GuestRecordDiffers : record switch
-    {
-        BookingRecord booking => booking.IsCancelled && (booking.From, booking.Until, booking.Seats) == (existing.From, existing.Until, existing.Seats) ? null : RemoteBookingRefusal.GuestRecordDiffers,
-        BookedRecord booked =>
-            booked.Booking != existing.Records[0].Sm3 || booked.Answer == RemoteBookingAnswer.Accepted && booked.Seats.Length != existing.Seats ? RemoteBookingRefusal.GuestRecordDiffers
-            : existing.Answer is null ? booked.Answer == RemoteBookingAnswer.Withdrawn ? RemoteBookingRefusal.GuestSeatsNotGiven : IsOurs && existing.IsCancelled ? RemoteBookingRefusal.GuestBookingCancelled : null
-            : existing.Answer == RemoteBookingAnswer.Accepted && booked.Answer == RemoteBookingAnswer.Withdrawn ? null : RemoteBookingRefusal.GuestAnsweredAlready,
-        _ when existing.Codes.IsEmpty => RemoteBookingRefusal.GuestSeatsNotGiven,
-        ArrivalRecord arrival =>
-            !existing.Codes.Contains(arrival.Seat) || arrival.Time < BeijingDay.StartOf(existing.Id.Day()) || arrival.Time >= existing.Until ? RemoteBookingRefusal.GuestRecordDiffers
-            : existing.Arrivals.Length >= RemoteBookingDay.MostArrivals ? RemoteBookingRefusal.TooManyGuestRecords : null,
-        HeldRecord held when held.Version != existing.Held?.Version => null,
-        _ => RemoteBookingRefusal.GuestRecordDiffers,
-    };
+    private Refusal? Check(RemoteBooking existing, GuestRecord record) =>
+        existing.IsHost() != (record is BookingRecord == IsOurs)
+            ? RemoteBookingRefusal.GuestRecordDiffers
+            : record switch
+            {
+                BookingRecord booking =>
+                    booking.IsCancelled
+                    && (booking.From, booking.Until, booking.Seats) == (existing.From, existing.Until, existing.Seats)
+                        ? null
+                        : RemoteBookingRefusal.GuestRecordDiffers,
+                BookedRecord booked =>
+                    booked.Booking != existing.Records[0].Sm3
+                    || booked.Answer == RemoteBookingAnswer.Accepted && booked.Seats.Length != existing.Seats
+                        ? RemoteBookingRefusal.GuestRecordDiffers
+                    : existing.Answer is null
+                        ? booked.Answer == RemoteBookingAnswer.Withdrawn ? RemoteBookingRefusal.GuestSeatsNotGiven
+                            : IsOurs && existing.IsCancelled ? RemoteBookingRefusal.GuestBookingCancelled : null
+                    : existing.Answer == RemoteBookingAnswer.Accepted && booked.Answer == RemoteBookingAnswer.Withdrawn
+                        ? null
+                        : RemoteBookingRefusal.GuestAnsweredAlready,
+                _ when existing.Codes.IsEmpty => RemoteBookingRefusal.GuestSeatsNotGiven,
+                ArrivalRecord arrival =>
+                    !existing.Codes.Contains(arrival.Seat)
+                    || arrival.Time < BeijingDay.StartOf(existing.Id.Day())
+                    || arrival.Time >= existing.Until
+                        ? RemoteBookingRefusal.GuestRecordDiffers
+                    : existing.Arrivals.Length >= RemoteBookingDay.MostArrivals ? RemoteBookingRefusal.TooManyGuestRecords : null,
+                HeldRecord held when held.Version != existing.Held?.Version => null,
+                _ => RemoteBookingRefusal.GuestRecordDiffers,
+            };
 }
 
 [Title("异地评标的往来记录", "Record exchanged with another centre")]
@@ -113,8 +129,9 @@ public sealed record GuestRecordKept(SignedText Signed, bool IsOurs, RemoteBooki
 [By(Role.Platform)]
 public sealed record NoteGuestReceipt(RemoteBookingId Stay, Digest Record, string? Refused) : GuestCommand
 {
-    internal override Decision<RemoteBookingEvent> Decide(RemoteBookingDay day, CommandEnvelope<GuestCommand> act) => day.Find(Stay)?.Records.Any(one => one.Sm3 == Record && one.IsPending()) == true
-        ? new GuestReceiptNoted(Stay, Record, Refused) { At = act.ReceivedAt, By = act.Actor } : Nothing;
+    internal override Decision<RemoteBookingEvent> Decide(RemoteBookingDay day, CommandEnvelope<GuestCommand> act) =>
+        day.Find(Stay)?.Records.Any(one => one.Sm3 == Record && one.IsPending()) == true
+            ? new GuestReceiptNoted(Stay, Record, Refused) { At = act.ReceivedAt, By = act.Actor } : Nothing;
 }
 
 [Title("往来记录已送达", "Record acknowledged by the other centre")]
@@ -122,5 +139,14 @@ public sealed record NoteGuestReceipt(RemoteBookingId Stay, Digest Record, strin
 public sealed record GuestReceiptNoted(RemoteBookingId Stay, Digest Record, string? Refused) : RemoteBookingEvent
 {
     internal override RemoteBookingDay Evolve(RemoteBookingDay day) =>
-        day.With(Stay, existing => existing with { Records = [.. existing.Records.Select(one => one.Sm3 == Record ? one with { AnsweredAt = At, Refused = Refused } : one)] });
+        day.With(
+            Stay,
+            existing => existing with
+            {
+                Records =
+                [
+                    .. existing.Records.Select(one =>
+                        one.Sm3 == Record ? one with { AnsweredAt = At, Refused = Refused } : one)
+                ]
+            });
 }

@@ -17,7 +17,14 @@ namespace Trading.Grains.Guests;
 /// <param name="Place">The guest centre's name.</param>
 [Act("记载异地签到", "The platform notes that a member has checked in at another centre.", IsAutomatic = true)]
 [By(Role.Platform)]
-public sealed record NoteGuestArrival(int Booking, DateTimeOffset Until, TenderId Tender, LotId Lot, string Place, PartyId Party, StayArrival Arrival) : DoorCommand
+public sealed record NoteGuestArrival(
+    int Booking,
+    DateTimeOffset Until,
+    TenderId Tender,
+    LotId Lot,
+    string Place,
+    PartyId Party,
+    StayArrival Arrival) : DoorCommand
 {
     /// <summary>The zone name recorded for every seat at another centre. It means "secondary venue".</summary>
     public const string Zone = "副场";
@@ -34,7 +41,14 @@ public sealed record NoteGuestArrival(int Booking, DateTimeOffset Until, TenderI
 
 [Title("异地签到", "Checked in at another centre")]
 [Visible(Visibility.Restricted)]
-public sealed record GuestArrivalNoted(int Booking, DateTimeOffset Until, TenderId Tender, LotId Lot, string Place, PartyId Party, StayArrival Arrival) : DoorEvent
+public sealed record GuestArrivalNoted(
+    int Booking,
+    DateTimeOffset Until,
+    TenderId Tender,
+    LotId Lot,
+    string Place,
+    PartyId Party,
+    StayArrival Arrival) : DoorEvent
 {
     /// <summary>
     /// Adds a check-in for the remote seat. The seat code gets a prefix so that it cannot clash with a local code, and
@@ -43,7 +57,8 @@ public sealed record GuestArrivalNoted(int Booking, DateTimeOffset Until, Tender
     internal override DoorDay Evolve(DoorDay door) => door with
     {
         CheckIns = door.CheckIns.Add(new SeatCheckIn(
-            door.CheckIns.Length + 1, Booking, Until, Tender, Lot, new Workstation($"{NoteGuestArrival.Zone} {Arrival.Seat}", Place, NoteGuestArrival.Zone, HasCamera: false),
+            door.CheckIns.Length + 1, Booking, Until, Tender, Lot,
+            new Workstation($"{NoteGuestArrival.Zone} {Arrival.Seat}", Place, NoteGuestArrival.Zone, HasCamera: false),
             Party, Arrival.Certificate, Arrival.Kind, null, KeepsDevice: false, WasLoggedIn: false, Arrival.At, By)),
     };
 }

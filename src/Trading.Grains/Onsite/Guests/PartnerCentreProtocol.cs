@@ -22,7 +22,9 @@ public static class PartnerCentreProtocol
     /// </summary>
     private static readonly Refusal[] PermanentRefusals =
     [
-        RemoteBookingRefusal.GuestRecordWrong, RemoteBookingRefusal.GuestBookingUnknown, RemoteBookingRefusal.GuestRecordDiffers, RemoteBookingRefusal.GuestAnsweredAlready, RemoteBookingRefusal.GuestSeatsNotGiven,
+        RemoteBookingRefusal.GuestRecordWrong, RemoteBookingRefusal.GuestBookingUnknown,
+        RemoteBookingRefusal.GuestRecordDiffers, RemoteBookingRefusal.GuestAnsweredAlready,
+        RemoteBookingRefusal.GuestSeatsNotGiven,
         RemoteBookingRefusal.TooManyGuestRecords, Venues.VenueRefusal.BookingTimeWrong,
     ];
 

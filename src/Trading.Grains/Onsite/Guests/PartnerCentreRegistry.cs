@@ -13,7 +13,10 @@ public sealed record PartnerCentre(string Address, Certificate Certificate)
 {
     public string Name => Certificate.HolderName is [_, ..] name ? name : Address;
 
-    public Refusal? CheckTime(DateTimeOffset now) => now >= Certificate.NotBefore && now < Certificate.NotAfter.AddSeconds(1) ? null : RemoteBookingRefusal.GuestCertificateEnded;
+    public Refusal? CheckTime(DateTimeOffset now) =>
+        now >= Certificate.NotBefore && now < Certificate.NotAfter.AddSeconds(1)
+            ? null
+            : RemoteBookingRefusal.GuestCertificateEnded;
 
     /// <summary>Verifies the partner's signature and that its certificate is currently valid.</summary>
     public Refusal? Check(SignedText signed, DateTimeOffset now) =>

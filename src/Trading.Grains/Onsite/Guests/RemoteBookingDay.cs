@@ -20,7 +20,8 @@ public sealed record RemoteBookingDay(DateOnly Day)
 
     public RemoteBooking? Find(RemoteBookingId id) => Stays.FirstOrDefault(one => one.Id == id);
 
-    internal RemoteBookingDay With(RemoteBookingId id, Func<RemoteBooking, RemoteBooking> change) => this with { Stays = [.. Stays.Select(one => one.Id == id ? change(one) : one)] };
+    internal RemoteBookingDay With(RemoteBookingId id, Func<RemoteBooking, RemoteBooking> change) =>
+        this with { Stays = [.. Stays.Select(one => one.Id == id ? change(one) : one)] };
 }
 
 /// <summary>

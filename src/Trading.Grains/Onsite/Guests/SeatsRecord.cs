@@ -38,7 +38,13 @@ public sealed record SeatsRecord(string Guest, DateTimeOffset Day, long FeeFen, 
     /// <exception cref="RecordException">The text is invalid; the exception gives the cause.</exception>
     public static SeatsRecord Parse(string text) => Read(text, Layout, g => new SeatsRecord(
         g.Text("guest"), g.Time("day"), g.Number("fee-fen"),
-        g.Many("seat", seat => new SharedSeat(seat[0], seat[1] == "own-camera", seat.Many("free", free => (GuestRecord.TimeOf(free[0]), GuestRecord.TimeOf(free[1]))))), g.Time("time")));
+        g.Many(
+            "seat",
+            seat => new SharedSeat(
+                seat[0],
+                seat[1] == "own-camera",
+                seat.Many("free", free => (GuestRecord.TimeOf(free[0]), GuestRecord.TimeOf(free[1]))))),
+        g.Time("time")));
 
     /// <summary>
     /// Lists the seats that other centres may book on one day, with the hours in which each seat is still free.
@@ -47,10 +53,17 @@ public sealed record SeatsRecord(string Guest, DateTimeOffset Day, long FeeFen, 
     {
         var begins = BeijingDay.StartOf(day.Day).ToUniversalTime();
         var hours = Enumerable.Range(FirstHour, Hours).Select(hour => begins.AddHours(hour)).Where(hour => hour >= now)
-            .SelectMany(hour => day.Free(hour, hour.AddHours(1)).Select(seat => (seat.Code, Hour: hour))).ToLookup(one => one.Code, one => (one.Hour, one.Hour.AddHours(1)));
+            .SelectMany(hour => day.Free(hour, hour.AddHours(1)).Select(seat => (seat.Code, Hour: hour)))
+            .ToLookup(one => one.Code, one => (one.Hour, one.Hour.AddHours(1)));
         return new SeatsRecord(
             guest, begins, offer.FeeFen,
-            [.. day.Seats.Where(seat => offer.Seats.Contains(seat.Code)).Select(seat => new SharedSeat(seat.Code, seat.HasCamera, [.. Recordings.RecordingCoverageCalculator.MergePeriods(hours[seat.Code])]))],
+            [
+                .. day.Seats.Where(seat => offer.Seats.Contains(seat.Code))
+                    .Select(seat => new SharedSeat(
+                        seat.Code,
+                        seat.HasCamera,
+                        [.. Recordings.RecordingCoverageCalculator.MergePeriods(hours[seat.Code])]))
+            ],
             GuestRecord.Floor(now));
     }
 

@@ -109,10 +109,13 @@ public sealed record KeepPaper(PaperEntry Paper, string? Project, string Extensi
     /// Whether filing this document would reveal bidders before the bid opening. If the tender was run outside the
     /// platform, its bids count as opened once an opening record has been filed.
     /// </summary>
-    private bool RevealsBiddersEarly(PaperFolder folder) => Paper.Kind is KeptKind.Opening or KeptKind.Bid or KeptKind.Evaluation or KeptKind.Guarantee && (Lots is { } lots
-        ? !lots.Where(lot => Paper.Lot is null || lot.Id == Paper.Lot).All(lot => lot.IsOpened)
-        : Paper.Kind != KeptKind.Opening
-            && !folder.Papers.Any(one => one is { Withdrawn: null, Paper.Kind: KeptKind.Opening } && (one.Paper.Lot is null || one.Paper.Lot == Paper.Lot)));
+    private bool RevealsBiddersEarly(PaperFolder folder) =>
+        Paper.Kind is KeptKind.Opening or KeptKind.Bid or KeptKind.Evaluation or KeptKind.Guarantee && (Lots is { } lots
+            ? !lots.Where(lot => Paper.Lot is null || lot.Id == Paper.Lot).All(lot => lot.IsOpened)
+            : Paper.Kind != KeptKind.Opening
+                && !folder.Papers.Any(one =>
+                    one is { Withdrawn: null, Paper.Kind: KeptKind.Opening }
+                    && (one.Paper.Lot is null || one.Paper.Lot == Paper.Lot)));
 }
 
 /// <summary>A lot of a tender registered on this platform, and whether its bids have been opened.</summary>

@@ -136,7 +136,8 @@ public sealed class OfficeScoreTally(OfficeScoreRegister register, DateOnly mont
     private static bool IsReadyToOpen(Tender tender, Lot lot, DateTimeOffset time) =>
         lot.Stage == LotStage.Closed && tender.Notice is { } notice && time > (lot.Called?.Opening ?? notice.Schedule.Opening)
         && ProcurementMethodDefinition.Of(tender).HasPublicOpening && lot.LiveSetSignatures.Count >= notice.Policy.Threshold.Needed
-        && !SuspensionRules.NeedsNewOpeningTime(tender, lot) && (EnquiryRules.CheckNotPaused(tender, lot: null) ?? UpheldChallengeRules.Check(tender, lot)) is null;
+        && !SuspensionRules.NeedsNewOpeningTime(tender, lot)
+        && (EnquiryRules.CheckNotPaused(tender, lot: null) ?? UpheldChallengeRules.Check(tender, lot)) is null;
 
     /// <summary>
     /// Counts each command sent during the month as one task of the sender's department. Events with the same time and

@@ -16,7 +16,8 @@ internal sealed record StoredCommandOrigin(ImmutableArray<RecordedEvent> Events,
     /// <param name="events">
     /// The stream's events, as already read by the caller. Commands whose events are not among them are omitted.
     /// </param>
-    public static async Task<List<StoredCommandOrigin>> AllOf(IJournal journal, StreamId stream, IEnumerable<RecordedEvent> events, CancellationToken cancellation)
+    public static async Task<List<StoredCommandOrigin>> AllOf(
+        IJournal journal, StreamId stream, IEnumerable<RecordedEvent> events, CancellationToken cancellation)
     {
         var known = events.ToDictionary(EventHashChain.DigestOf);
         return await StoredCommandOutcome.AllOf(journal, stream, cancellation)
@@ -70,7 +71,9 @@ internal static class OriginDisclosureRules
     /// <summary>
     /// Returns the row for a command in a related stream: the tender's draft, a draw or its filed documents.
     /// </summary>
-    public static OriginRow? OfRelatedStream(Tender tender, StoredCommandOrigin command, LotId? lot) => CreateRow(command, lot) is not { } row ? null : row.Role == Role.Expert ? HideMemberUntilLotEnds(tender, row) : row;
+    public static OriginRow? OfRelatedStream(Tender tender, StoredCommandOrigin command, LotId? lot) =>
+        CreateRow(command, lot) is not { } row ? null
+            : row.Role == Role.Expert ? HideMemberUntilLotEnds(tender, row) : row;
 
     /// <summary>
     /// Returns the IP addresses and sessions from which bidders submitted their bids for a lot or released their
@@ -82,7 +85,8 @@ internal static class OriginDisclosureRules
         let tenderEvent = EventCodec<TenderEvent>.Instance.Decode(command.Events[0]) as LotEvent
         where tenderEvent?.Lot == lot && tenderEvent is BidSubmitted or BidReplaced or BidReleased
         select new BidOrigin(
-            command.Sender!.Party, tenderEvent is BidReleased ? BidStep.Release : BidStep.Upload, tenderEvent.At, command.Sender.Origin.Address!, command.Sender.Origin.Session);
+            command.Sender!.Party, tenderEvent is BidReleased ? BidStep.Release : BidStep.Upload, tenderEvent.At,
+            command.Sender.Origin.Address!, command.Sender.Origin.Session);
 
     /// <summary>
     /// Whether a lot's bidders may be disclosed. The bids must have been opened and, if the procurement method has no
@@ -97,8 +101,9 @@ internal static class OriginDisclosureRules
 
     private static bool HasEnded(Lot lot) => lot.Stage is LotStage.Awarded or LotStage.RecordClosed or LotStage.Failed;
 
-    private static OriginRow HideMemberUntilLotEnds(Tender tender, OriginRow row) => tender.Lots.Values.Where(lot => row.Lot is null || lot.Id == row.Lot).All(HasEnded) ? row
-        : new OriginRow(row.At, row.Type, row.Event, row.Lot, row.Role) { Unnamed = NameWithheld.UntilResult };
+    private static OriginRow HideMemberUntilLotEnds(Tender tender, OriginRow row) =>
+        tender.Lots.Values.Where(lot => row.Lot is null || lot.Id == row.Lot).All(HasEnded) ? row
+            : new OriginRow(row.At, row.Type, row.Event, row.Lot, row.Role) { Unnamed = NameWithheld.UntilResult };
 
     /// <summary>Builds a row. For commands that predate origin logging, the sender comes from the events.</summary>
     private static OriginRow? CreateRow(StoredCommandOrigin command, LotId? lot)

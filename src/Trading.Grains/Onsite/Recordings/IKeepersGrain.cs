@@ -104,12 +104,15 @@ public sealed record RecordingKeepersAppointed(RecordingKeyShareHolders Keepers)
 [By(Role.Platform)]
 public sealed record DiscardUnbooked(DiscardedCameraFiles Files) : KeepingCommand
 {
-    internal override Decision<RecordingCustodyEvent> Decide(RecordingCustodyState book, CommandEnvelope<KeepingCommand> act) => new UnbookedDiscarded(Files) { At = act.ReceivedAt, By = act.Actor };
+    internal override Decision<RecordingCustodyEvent> Decide(
+        RecordingCustodyState book, CommandEnvelope<KeepingCommand> act) =>
+        new UnbookedDiscarded(Files) { At = act.ReceivedAt, By = act.Actor };
 }
 
 [Title("清除预约时段以外的录像", "Recordings outside of bookings deleted")]
 [Visible(Visibility.Restricted)]
 public sealed record UnbookedDiscarded(DiscardedCameraFiles Files) : RecordingCustodyEvent
 {
-    internal override RecordingCustodyState Evolve(RecordingCustodyState book) => book with { Discards = [.. book.Discards.TakeLast(RecordingCustodyState.DiscardsShown - 1), Files] };
+    internal override RecordingCustodyState Evolve(RecordingCustodyState book) =>
+        book with { Discards = [.. book.Discards.TakeLast(RecordingCustodyState.DiscardsShown - 1), Files] };
 }

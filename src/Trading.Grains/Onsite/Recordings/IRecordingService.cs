@@ -57,7 +57,14 @@ public sealed record SeatRecordingSegment(CentreId? Centre, string Seat, DateTim
 /// </param>
 /// <param name="Asked">The playback requests that a second key-share holder has yet to approve.</param>
 public sealed record TenderRecordingSummary(
-    TenderId Tender, CentreId? Centre, int Pieces, long Bytes, DateTimeOffset Last, ImmutableDictionary<KeeperKeys, int> Takes, ImmutableArray<Playback> Asked, KeyShareHandover? Offer)
+    TenderId Tender,
+    CentreId? Centre,
+    int Pieces,
+    long Bytes,
+    DateTimeOffset Last,
+    ImmutableDictionary<KeeperKeys, int> Takes,
+    ImmutableArray<Playback> Asked,
+    KeyShareHandover? Offer)
 {
     /// <summary>The published Merkle root of the recording segments; null until the tender has a result.</summary>
     public PublishedRoot? Published { get; init; }

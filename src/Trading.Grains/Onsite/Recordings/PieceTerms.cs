@@ -34,17 +34,30 @@ public sealed record PieceTerms(
     public const long CameraBytes = 4_000_000_000;
 
     public static PieceTerms Of(TenderId tender, Certificate centre, RecordingKeyShareHolders holders, int pieceSeconds, DateTimeOffset now) => new(
-        tender, holders.Centre, PartyId.Create(centre.CreditCode!), centre.ToPem(), [.. holders.People.Select(one => one.Certificate)], holders.Keys.Opening(), pieceSeconds, now);
+        tender, holders.Centre, PartyId.Create(centre.CreditCode!), centre.ToPem(),
+        [.. holders.People.Select(one => one.Certificate)], holders.Keys.Opening(), pieceSeconds, now);
 
     /// <summary>
     /// Extracts the encrypted key shares from the header of an audio or video segment. Returns null unless the segment
     /// belongs to this tender and was encrypted to appointed key-share holders, whether current or former.
     /// </summary>
     public static RecordingKeyEnvelopes? KeyOf(SealedHeader header, TenderId tender, IEnumerable<RecordingKeyShareHolders> appointed) =>
-        header is { Meta: { Release: SealRelease.Bidder, Threshold: RecordingKeyShareHolders.Needed, Lot.Length: 2 * RecordingKeyShares.TakeBytes } meta, Custodians: [var first, var second, var third] }
+        header is
+        {
+            Meta:
+            {
+                Release: SealRelease.Bidder, Threshold: RecordingKeyShareHolders.Needed,
+                Lot.Length: 2 * RecordingKeyShares.TakeBytes
+            } meta,
+            Custodians: [var first, var second, var third]
+        }
         && new KeeperKeys(first.KeyId, second.KeyId, third.KeyId) is var keys && appointed.Any(one => one.Keys == keys)
         && meta.Opening == keys.Opening() && meta.Tender == tender.Value && meta.Lot.All(char.IsAsciiHexDigitLower)
-            ? new RecordingKeyEnvelopes(meta.Lot, header.MetaDigest, keys, [.. header.Custodians.Select(stanza => Convert.ToBase64String(stanza.Envelope.Span))])
+            ? new RecordingKeyEnvelopes(
+                meta.Lot,
+                header.MetaDigest,
+                keys,
+                [.. header.Custodians.Select(stanza => Convert.ToBase64String(stanza.Envelope.Span))])
             : null;
 
     /// <summary>Builds the request to encrypt a new recording that consists of a single segment.</summary>

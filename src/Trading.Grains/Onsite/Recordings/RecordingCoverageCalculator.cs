@@ -28,7 +28,11 @@ public static class RecordingCoverageCalculator
                 from checkIn in attendance.CheckIns
                 join booking in attendance.Seats on checkIn.Booking equals booking.Number
                 where checkIn.Seat.HasCamera
-                select new BookedRecordingPeriod(checkIn.Seat.Venue, checkIn.Seat.Code, Later(checkIn.At, booking.From), Earlier(checkIn.LeftAt ?? booking.Until, booking.Until)))
+                select new BookedRecordingPeriod(
+                    checkIn.Seat.Venue,
+                    checkIn.Seat.Code,
+                    Later(checkIn.At, booking.From),
+                    Earlier(checkIn.LeftAt ?? booking.Until, booking.Until)))
             .Where(one => one.From < one.Until).Distinct(),
     ];
 
@@ -43,8 +47,14 @@ public static class RecordingCoverageCalculator
         ];
         Proofs.Primitives.Digest[] digests = [.. tracks.SelectMany(track => track.Pieces).Select(piece => piece.Sm3).Distinct()];
         var recorded = tracks.GroupBy(track => track.Source)
-            .Sum(source => MergePeriods(source.SelectMany(track => track.Pieces).Select(piece => (piece.From, piece.Until))).Sum(time => (time.Until - time.From).Ticks));
-        var sum = new RecordingSum(RecordingSum.RootOf(digests), digests.Length, recorded / TimeSpan.TicksPerSecond, tracks.SelectMany(track => track.Gaps).Sum(gap => gap.Seconds));
+            .Sum(source => MergePeriods(
+                source.SelectMany(track => track.Pieces).Select(piece => (piece.From, piece.Until)))
+                .Sum(time => (time.Until - time.From).Ticks));
+        var sum = new RecordingSum(
+            RecordingSum.RootOf(digests),
+            digests.Length,
+            recorded / TimeSpan.TicksPerSecond,
+            tracks.SelectMany(track => track.Gaps).Sum(gap => gap.Seconds));
         return new RecordingList(state.Tender, tracks, sum, state.Published?.Sum);
     }
 
@@ -67,7 +77,11 @@ public static class RecordingCoverageCalculator
         return merged;
     }
 
-    private static IEnumerable<RecordingTrack> TracksOf(RecordingSource place, IEnumerable<BookedRecordingPeriod> booked, IEnumerable<StoredRecordingTrack> stored, DateTimeOffset now)
+    private static IEnumerable<RecordingTrack> TracksOf(
+        RecordingSource place,
+        IEnumerable<BookedRecordingPeriod> booked,
+        IEnumerable<StoredRecordingTrack> stored,
+        DateTimeOffset now)
     {
         var times = MergePeriods(booked.Select(one => (one.From, one.Until)));
 
@@ -81,7 +95,9 @@ public static class RecordingCoverageCalculator
             select (unbooked.Min(piece => piece.From), unbooked.Max(piece => piece.Until))));
         foreach (var time in times.Where(time => time.From < now + SegmentTimeRules.MaxClockSkew))
         {
-            var sources = stored.SelectMany(track => track.Pieces.Select(one => one.Piece).Where(piece => Overlaps(piece, time)).Select(piece => (track.Source, Piece: piece)))
+            var sources = stored.SelectMany(track => track.Pieces.Select(one => one.Piece)
+                .Where(piece => Overlaps(piece, time))
+                .Select(piece => (track.Source, Piece: piece)))
                 .ToLookup(one => one.Source, one => one.Piece);
             foreach (var source in sources.Select(one => one.Key).DefaultIfEmpty(place))
             {

@@ -54,7 +54,8 @@ public sealed record KeeperKeys(Digest Attestation, Digest Authority, Digest Arc
     /// <summary>
     /// Returns the numbers (1 to 3) of the key-share holders who have the same encryption key here as in <c>other</c>.
     /// </summary>
-    public ImmutableArray<int> SharedWith(KeeperKeys other) => [.. Enumerable.Range(1, 3).Where(number => InOrder()[number - 1] == other.InOrder()[number - 1])];
+    public ImmutableArray<int> SharedWith(KeeperKeys other) =>
+        [.. Enumerable.Range(1, 3).Where(number => InOrder()[number - 1] == other.InOrder()[number - 1])];
 
     /// <summary>
     /// Returns a digest of the three holders' keys, for the <c>opening</c> line in the header of an encrypted recording

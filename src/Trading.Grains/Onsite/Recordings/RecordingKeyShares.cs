@@ -25,7 +25,13 @@ public static class RecordingKeyShares
     /// </summary>
     public static string EncryptForHolder(IEnumerable<OwnTake> takes, int holder, ISm2PrivateKey key, Certificate to, Entropy entropy)
     {
-        byte[] entries = [.. takes.SelectMany(take => DecryptOwnShare(take, holder, key) is { } message ? [.. Convert.FromHexString(take.Take), .. message] : Array.Empty<byte>())];
+        byte[] entries =
+        [
+            .. takes.SelectMany(take =>
+                DecryptOwnShare(take, holder, key) is { } message
+                    ? [.. Convert.FromHexString(take.Take), .. message]
+                    : Array.Empty<byte>())
+        ];
         return Convert.ToBase64String(SessionEnvelope.Seal(entries, to, entropy));
     }
 
@@ -62,9 +68,11 @@ public static class RecordingKeyShares
 
     internal static bool IsEnvelopeFor(string text, RecordingKeyShareHolder holder) =>
         new byte[text.Length] is var bytes && Convert.TryFromBase64String(text, bytes, out var length)
-        && SignedStatementVerifier.ReadCertificate(holder.Certificate) is { } certificate && Envelope.Decode(bytes.AsSpan(0, length))?.IsFor(certificate) == true;
+        && SignedStatementVerifier.ReadCertificate(holder.Certificate) is { } certificate
+        && Envelope.Decode(bytes.AsSpan(0, length))?.IsFor(certificate) == true;
 
-    private static byte[]? DecryptOwnShare(OwnTake take, int holder, ISm2PrivateKey key) => SecretEnvelope.Open(Convert.FromBase64String(take.Envelope), key, StanzaRole.Custodian, holder);
+    private static byte[]? DecryptOwnShare(OwnTake take, int holder, ISm2PrivateKey key) =>
+        SecretEnvelope.Open(Convert.FromBase64String(take.Envelope), key, StanzaRole.Custodian, holder);
 
     private static byte[] ShareOf(OwnTake take, byte[] secret, int holder) =>
         Shamir.Share(take.Context, secret, Shamir.CustodianPurpose, RecordingKeyShareHolders.Needed, RecordingKeyShareHolders.Roles.Length)[holder - 1];
@@ -84,12 +92,20 @@ public sealed record OwnTake(string Take, Digest Context, KeeperKeys Keys, strin
 /// The active playback requests. Key shares are included only in the caller's own requests.
 /// </param>
 /// <param name="Renewal">The re-encryption step that the caller must perform next; null if there is none.</param>
-public sealed record RecordingKit(int Keeper, ImmutableArray<string> Certificates, ImmutableArray<OwnTake> Takes, ImmutableArray<Playback> Playbacks, RenewalStep? Renewal)
+public sealed record RecordingKit(
+    int Keeper,
+    ImmutableArray<string> Certificates,
+    ImmutableArray<OwnTake> Takes,
+    ImmutableArray<Playback> Playbacks,
+    RenewalStep? Renewal)
 {
     public static RecordingKit Of(TenderRecordings state, RecordingKeyShareHolders holders, int holder, DateTimeOffset now) => new(
         holder,
         [.. holders.People.Select(one => one.Certificate)],
-        [.. state.Takes.Values.Where(take => take.Keys.SharedWith(holders.Keys).Contains(holder)).Select(take => new OwnTake(take.Take, take.Context, take.Keys, take.Envelopes[holder - 1]))],
+        [
+            .. state.Takes.Values.Where(take => take.Keys.SharedWith(holders.Keys).Contains(holder))
+                .Select(take => new OwnTake(take.Take, take.Context, take.Keys, take.Envelopes[holder - 1]))
+        ],
         [.. state.Playbacks.Where(one => one.IsActive(holders, now)).Select(one => one.Keeper == holder ? one : one with { Shares = null })],
         RenewalStep.Of(state, holders.Keys, holder));
 }

@@ -18,7 +18,12 @@ public sealed record RecordingList(TenderId Tender, ImmutableArray<RecordingTrac
 /// <param name="From">When the booking begins.</param>
 /// <param name="Until">The end of the booking (exclusive).</param>
 /// <param name="Pieces">The recorded segments, earliest first; empty if nothing was received for the booking.</param>
-public sealed record RecordingTrack(RecordingSource Source, DateTimeOffset From, DateTimeOffset Until, ImmutableArray<RecordedPiece> Pieces, ImmutableArray<RecordingGap> Gaps);
+public sealed record RecordingTrack(
+    RecordingSource Source,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    ImmutableArray<RecordedPiece> Pieces,
+    ImmutableArray<RecordingGap> Gaps);
 
 /// <summary>A segment's source: a seat or a room camera.</summary>
 /// <param name="Seat">The seat's code; null for a camera of the centre.</param>
@@ -58,5 +63,8 @@ public sealed record RecordingGap(DateTimeOffset From, DateTimeOffset Until)
 public sealed record RecordingSum(Digest Root, int Pieces, long Seconds, long SecondsMissing)
 {
     public static Digest RootOf(IEnumerable<Digest> pieces) =>
-        new MerkleTree(pieces.Select(piece => piece.ToString()).Distinct().Order(StringComparer.Ordinal).Select(text => MerkleHash.Leaf(Encoding.ASCII.GetBytes(text)))).Root;
+        new MerkleTree(pieces.Select(piece => piece.ToString())
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .Select(text => MerkleHash.Leaf(Encoding.ASCII.GetBytes(text)))).Root;
 }

@@ -28,15 +28,23 @@ public sealed record RenewalStep(KeeperKeys Keys, int To, string? Shares)
     {
         if (offer?.For == currentKeys)
         {
-            return offer.To == holder ? new RenewalStep(offer.Keys, Enumerable.Range(1, 3).Except(offer.Keys.SharedWith(currentKeys)).First(), offer.Shares) : null;
+            return offer.To == holder
+                ? new RenewalStep(
+                    offer.Keys, Enumerable.Range(1, 3).Except(offer.Keys.SharedWith(currentKeys)).First(), offer.Shares)
+                : null;
         }
 
-        return sealedTo.Distinct().OrderBy(keys => keys.Opening()).FirstOrDefault(keys => keys.SharedWith(currentKeys) is { Length: RecordingKeyShareHolders.Needed } remaining && remaining.Contains(holder)) is { } old
+        return sealedTo.Distinct()
+            .OrderBy(keys => keys.Opening())
+            .FirstOrDefault(keys =>
+                keys.SharedWith(currentKeys) is { Length: RecordingKeyShareHolders.Needed } remaining
+                && remaining.Contains(holder)) is { } old
             ? new RenewalStep(old, old.SharedWith(currentKeys).First(other => other != holder), null)
             : null;
     }
 
-    public static RenewalStep? Of(TenderRecordings state, KeeperKeys currentKeys, int holder) => Of(state.Takes.Values.Select(take => take.Keys), state.Offer, currentKeys, holder);
+    public static RenewalStep? Of(TenderRecordings state, KeeperKeys currentKeys, int holder) =>
+        Of(state.Takes.Values.Select(take => take.Keys), state.Offer, currentKeys, holder);
 }
 
 /// <summary>
@@ -75,7 +83,10 @@ public sealed record RenewEnvelopes(ImmutableArray<TakeEnvelope> Envelopes) : Re
     private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper) =>
         RenewalStep.Of(state, Keepers.Keys, keeper) is not { Shares: not null } step ? RecordingRefusal.NothingToRenew
         : Envelopes.Length > RenewalStep.MostTakes || Envelopes.DistinctBy(one => one?.Take).Count() != Envelopes.Length
-            || Envelopes.Any(one => one is null || state.Takes.GetValueOrDefault(one.Take)?.Keys != step.Keys || !RecordingKeyShares.IsEnvelopeFor(one.Envelope, Keepers.People[step.To - 1]))
+            || Envelopes.Any(one =>
+                one is null
+                || state.Takes.GetValueOrDefault(one.Take)?.Keys != step.Keys
+                || !RecordingKeyShares.IsEnvelopeFor(one.Envelope, Keepers.People[step.To - 1]))
             ? RecordingRefusal.KeeperEnvelopeWrong
         : new EnvelopesRenewed(step.Keys, Keepers.Keys, step.To, Envelopes) { At = act.ReceivedAt, By = act.Actor };
 }

@@ -37,7 +37,9 @@ public sealed record TenderRecordings(TenderId Tender)
     /// Returns a placeholder tender id under which to store the recordings of a booking that has no tender. An example
     /// is a booking for another centre's committee.
     /// </summary>
-    public static TenderId OfBooking(CentreId? centre, int booking) => TenderId.Create(FormattableString.Invariant($"booking.{Settings.InstalledCentre.IdentifierOf(centre)}.{booking}"));
+    public static TenderId OfBooking(CentreId? centre, int booking) =>
+        TenderId.Create(
+            FormattableString.Invariant($"booking.{Settings.InstalledCentre.IdentifierOf(centre)}.{booking}"));
 
     public KeptPiece? Find(Digest piece) => Tracks.SelectMany(track => track.Pieces).FirstOrDefault(one => one.Piece.Sm3 == piece);
 

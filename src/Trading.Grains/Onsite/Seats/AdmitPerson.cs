@@ -43,7 +43,9 @@ public sealed record AdmitPerson(Arrival Arrival, SeatBooking? Booking, PartyId?
         Workstation[] free = [.. Booking.Seats.Where(one => door.At(Booking, one.Code, now) is null)];
         var seat = free.FirstOrDefault(one => one.Code == (Arrival.Seat ?? LoggedInAt)) ?? (Arrival.Seat is null ? free.FirstOrDefault() : null);
         var refusal = Booking.Tender is not null && Party is null ? EntryControlRefusal.NotOnDoorList
-            : door.CheckIns.Any(one => one.Booking == Booking.Number && one.LeftAt is null && one.Certificate == Arrival.Certificate) ? EntryControlRefusal.AdmittedAlready
+            : door.CheckIns.Any(one =>
+                one.Booking == Booking.Number && one.LeftAt is null && one.Certificate == Arrival.Certificate)
+                ? EntryControlRefusal.AdmittedAlready
             : seat is null ? EntryControlRefusal.SeatNotFree
             : Arrival.Locker is null ? null
             : Arrival.KeepsDevice == true ? EntryControlRefusal.LockerWrong
@@ -51,7 +53,8 @@ public sealed record AdmitPerson(Arrival Arrival, SeatBooking? Booking, PartyId?
         return refusal is not null ? refusal
             : door.CheckIns.Length >= DoorDay.MostEntries ? EntryControlRefusal.TooManyAtDoor
             : new PersonAdmitted(
-                Booking.Number, Booking.Until, Booking.Tender, Booking.Lot, seat!, Party, Arrival.Certificate, Arrival.Kind, Arrival.Locker, Arrival.KeepsDevice == true, LoggedInAt == seat!.Code)
+                Booking.Number, Booking.Until, Booking.Tender, Booking.Lot, seat!, Party, Arrival.Certificate,
+                Arrival.Kind, Arrival.Locker, Arrival.KeepsDevice == true, LoggedInAt == seat!.Code)
             {
                 At = now, By = act.Actor,
             };
@@ -62,12 +65,15 @@ public sealed record AdmitPerson(Arrival Arrival, SeatBooking? Booking, PartyId?
 [Title("签到入场", "Checked in to a seat")]
 [Visible(Visibility.Restricted)]
 public sealed record PersonAdmitted(
-    int Booking, DateTimeOffset Until, TenderId? Tender, LotId? Lot, Workstation Seat, PartyId? Party, Digest Certificate, CheckInKind Kind, string? Locker, bool KeepsDevice,
+    int Booking, DateTimeOffset Until, TenderId? Tender, LotId? Lot, Workstation Seat, PartyId? Party,
+    Digest Certificate, CheckInKind Kind, string? Locker, bool KeepsDevice,
     bool WasLoggedIn) : DoorEvent
 {
     internal override DoorDay Evolve(DoorDay door) => door with
     {
-        CheckIns = door.CheckIns.Add(new SeatCheckIn(door.CheckIns.Length + 1, Booking, Until, Tender, Lot, Seat, Party, Certificate, Kind, Locker, KeepsDevice, WasLoggedIn, At, By)),
+        CheckIns = door.CheckIns.Add(new SeatCheckIn(
+            door.CheckIns.Length + 1, Booking, Until, Tender, Lot, Seat, Party, Certificate, Kind, Locker, KeepsDevice,
+            WasLoggedIn, At, By)),
     };
 }
 

@@ -21,7 +21,8 @@ public abstract record DoorCommand
     /// </summary>
     internal abstract Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act);
 
-    private protected static bool IsLine(string? text, int most) => text is { Length: > 0 } && text.Length <= most && text == text.Trim() && !text.Any(char.IsControl);
+    private protected static bool IsLine(string? text, int most) =>
+        text is { Length: > 0 } && text.Length <= most && text == text.Trim() && !text.Any(char.IsControl);
 
     /// <summary>
     /// Refuses an invalid or occupied locker. A locker holds one person's phone until that person checks out.

@@ -16,7 +16,9 @@ public readonly record struct DoorId(CentreId? Centre, DateOnly Day)
     /// <summary>Parses an id from its text form.</summary>
     /// <exception cref="FormatException">The text is malformed.</exception>
     public static DoorId Parse(string text) =>
-        text.Split('.') is [var centre, var date] && DateOnly.TryParseExact(date, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and <= 2100
+        text.Split('.') is [var centre, var date]
+        && DateOnly.TryParseExact(date, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+        && day.Year is >= 2000 and <= 2100
             ? new DoorId(centre == InstalledCentre.FirstWord ? null : CentreId.Create(centre), day)
             : throw new FormatException("A door is a centre and a day, such as first.2027-03-23.");
 

@@ -19,7 +19,13 @@ public sealed record DoorList(DateOnly Day, ImmutableArray<DoorGroup> Groups);
 /// Whether the result of an expert draw is still sealed. If so, the drawn experts are not listed.
 /// </param>
 /// <param name="Entries">Visitors without a seat.</param>
-public sealed record DoorGroup(SeatBooking Booking, string Name, PartyId? Agency, bool IsSealed, ImmutableArray<DoorPerson> People, ImmutableArray<OtherEntry> Entries);
+public sealed record DoorGroup(
+    SeatBooking Booking,
+    string Name,
+    PartyId? Agency,
+    bool IsSealed,
+    ImmutableArray<DoorPerson> People,
+    ImmutableArray<OtherEntry> Entries);
 
 /// <summary>A person on the entry list, with their check-ins.</summary>
 /// <param name="Name">The person's name. Both the name and the party are null for another centre's expert.</param>

@@ -42,7 +42,12 @@ public static class EntryControlFindings
             if (one.KeepsDevice)
             {
                 yield return new EntryControlFinding(
-                    CreateFinding("device_kept", one.At, new($"{FormatTime(one.At)} 签到时未交通讯设备。", $"The telephone was not handed in at the check-in at {FormatTime(one.At)}.")),
+                    CreateFinding(
+                        "device_kept",
+                        one.At,
+                        new(
+                            $"{FormatTime(one.At)} 签到时未交通讯设备。",
+                            $"The telephone was not handed in at the check-in at {FormatTime(one.At)}.")),
                     one.HandedInAt is { } at ? new($"{FormatTime(at)} 已寄存通讯设备。", $"It was handed in at {FormatTime(at)}.") : null);
             }
 
@@ -59,8 +64,14 @@ public static class EntryControlFindings
 
         foreach (var (number, one) in day.Entries.Index().Where(one => one.Item is { IsAgency: true, Entry.IsPermitted: not true }))
         {
-            var fact = new Wording($"代理机构人员于 {FormatTime(one.At)} 未经许可进入评标区：{one.Entry.Note}", $"Somebody of the agency entered the evaluation area without leave at {FormatTime(one.At)}: {one.Entry.Note}");
-            yield return new EntryControlFinding(new CardFinding("agency_entered", one.Tender!.Value, one.Lot, [], "agency_entered", 1, null, HashInputs(id, number), fact, one.At), null);
+            var fact = new Wording(
+                $"代理机构人员于 {FormatTime(one.At)} 未经许可进入评标区：{one.Entry.Note}",
+                $"Somebody of the agency entered the evaluation area without leave at {FormatTime(one.At)}: {one.Entry.Note}");
+            yield return new EntryControlFinding(
+                new CardFinding(
+                    "agency_entered", one.Tender!.Value, one.Lot, [], "agency_entered", 1, null, HashInputs(id, number),
+                    fact, one.At),
+                null);
         }
     }
 
@@ -71,19 +82,29 @@ public static class EntryControlFindings
     /// <param name="checkedInAt">The expert's first check-in, if any.</param>
     public static EntryControlFinding? FindLateArrival(Draw draw, int place, PartyId expert, DateTimeOffset? checkedInAt, DateTimeOffset now)
     {
-        if (draw is not { Stage: DrawStage.Unsealed, Holds.IsEmpty: true, NeedsMeeting: false, Terms: { Meeting: var meeting } terms } || now < meeting || checkedInAt <= meeting
+        if (draw is not
+        {
+            Stage: DrawStage.Unsealed, Holds.IsEmpty: true, NeedsMeeting: false, Terms: { Meeting: var meeting } terms
+        }
+            || now < meeting
+            || checkedInAt <= meeting
             || draw.Unsealed!.At >= meeting || draw.Answers.GetValueOrDefault(place) is not { Answer: SeatAnswer.Accepts } answer || answer.At >= meeting)
         {
             return null;
         }
 
-        var fact = new Wording($"已确认参加，评标定于 {FormatTime(meeting)} 开始，届时尚未签到。", $"The expert had accepted, and had not checked in when the evaluation was to begin at {FormatTime(meeting)}.");
+        var fact = new Wording(
+            $"已确认参加，评标定于 {FormatTime(meeting)} 开始，届时尚未签到。",
+            $"The expert had accepted, and had not checked in when the evaluation was to begin at {FormatTime(meeting)}.");
         return new EntryControlFinding(
-            new CardFinding("expert_late", terms.Tender, terms.Lot, [expert], "expert_late", 1, null, HashInputs(draw.Id, place, meeting.ToUnixTimeMilliseconds()), fact, meeting),
+            new CardFinding(
+                "expert_late", terms.Tender, terms.Lot, [expert], "expert_late", 1, null,
+                HashInputs(draw.Id, place, meeting.ToUnixTimeMilliseconds()), fact, meeting),
             checkedInAt is { } at ? new($"已于 {FormatTime(at)} 签到。", $"The expert checked in at {FormatTime(at)}.") : null);
     }
 
-    private static Digest HashInputs(params object[] parts) => Digest.OfUtf8(string.Join('\n', parts.Select(part => Convert.ToString(part, CultureInfo.InvariantCulture))));
+    private static Digest HashInputs(params object[] parts) =>
+        Digest.OfUtf8(string.Join('\n', parts.Select(part => Convert.ToString(part, CultureInfo.InvariantCulture))));
 
     private static string FormatTime(DateTimeOffset at) => at.ToOffset(BeijingDay.Offset).ToString("HH:mm", CultureInfo.InvariantCulture);
 }

@@ -33,6 +33,10 @@ public sealed class EntryControlRules : IDecider<DoorDay, DoorCommand, DoorEvent
     public static DoorDay Evolve(DoorDay state, DoorEvent @event) => @event.Evolve(state);
 
     public static Decision<DoorEvent> Decide(DoorDay state, CommandEnvelope<DoorCommand> act) =>
-        (act.Actor.Role != (Acts.CommandDefinition.Of(act.Command.GetType()).Words.IsAutomatic ? Role.Platform : Role.Attestation) ? EntryControlRefusal.DoorRoleOther : CentreRefusal.Check(state.Centre, act.Actor)) is { } refusal
+        (act.Actor.Role != (Acts.CommandDefinition.Of(act.Command.GetType()).Words.IsAutomatic
+            ? Role.Platform
+            : Role.Attestation)
+            ? EntryControlRefusal.DoorRoleOther
+            : CentreRefusal.Check(state.Centre, act.Actor)) is { } refusal
             ? refusal : act.Command.Decide(state, act);
 }

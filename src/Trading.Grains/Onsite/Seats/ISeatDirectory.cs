@@ -81,7 +81,8 @@ public sealed class SeatDirectory(IGrainFactory grains) : ISeatDirectory
         }
 
         var entryLog = await EntriesOf(centre, day);
-        return bookings.Select(one => new SeatOccupancy(one.SeatOf(code)!, one, entryLog.At(one, code, at))).FirstOrDefault(one => one.Booking.From <= at || one.CheckIn is not null);
+        return bookings.Select(one => new SeatOccupancy(one.SeatOf(code)!, one, entryLog.At(one, code, at)))
+            .FirstOrDefault(one => one.Booking.From <= at || one.CheckIn is not null);
     }
 
     public async Task<TenderAttendance> OfTender(CentreId? centre, TenderId tender)
@@ -90,7 +91,8 @@ public sealed class SeatDirectory(IGrainFactory grains) : ISeatDirectory
         var entryLogs = await Task.WhenAll(booked.Seats.Select(one => BeijingDay.Of(one.From)).Distinct().Select(day => EntriesOf(centre, day)));
         return new TenderAttendance(
             booked.Rooms, booked.Seats,
-            [.. entryLogs.SelectMany(entryLog => entryLog.CheckIns).Where(one => one.Tender == tender)], [.. entryLogs.SelectMany(entryLog => entryLog.Entries).Where(one => one.Tender == tender)]);
+            [.. entryLogs.SelectMany(entryLog => entryLog.CheckIns).Where(one => one.Tender == tender)],
+            [.. entryLogs.SelectMany(entryLog => entryLog.Entries).Where(one => one.Tender == tender)]);
     }
 
     private IVenuesGrain Venues(CentreId? centre) => grains.GetGrain<IVenuesGrain>(InstalledCentre.IdentifierOf(centre));

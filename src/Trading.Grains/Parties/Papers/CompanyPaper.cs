@@ -97,7 +97,10 @@ public sealed record CompanyCredentials(PartyId Company)
     /// <param name="credentials">One company's credentials.</param>
     public static BankAccount? BasicAccountOn(IEnumerable<CompanyPaper> credentials, DateOnly day)
     {
-        var confirmed = credentials.Where(credential => credential is { Kind: PaperKind.BasicAccount, ConfirmedAt: not null, Words.Account: not null }).OrderBy(credential => credential.ConfirmedAt).ToList();
+        var confirmed = credentials.Where(credential =>
+            credential is { Kind: PaperKind.BasicAccount, ConfirmedAt: not null, Words.Account: not null })
+            .OrderBy(credential => credential.ConfirmedAt)
+            .ToList();
         return (confirmed.LastOrDefault(credential => BeijingDay.Of(credential.ConfirmedAt!.Value) <= day) ?? confirmed.FirstOrDefault())?.Words!.Account;
     }
 

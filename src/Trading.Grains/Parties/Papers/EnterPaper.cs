@@ -91,5 +91,9 @@ public sealed record PaperEntered(int Number, PaperKind Kind, Digest File, long 
     public PaperWords? Words { get; init; }
 
     internal override CompanyCredentials Evolve(CompanyCredentials papers) =>
-        papers with { Papers = papers.Papers.SetItem(Number, new CompanyPaper(Number, Kind, File, Size, Until, Words, At)), Last = Math.Max(papers.Last, Number) };
+        papers with
+        {
+            Papers = papers.Papers.SetItem(Number, new CompanyPaper(Number, Kind, File, Size, Until, Words, At)),
+            Last = Math.Max(papers.Last, Number)
+        };
 }

@@ -46,7 +46,11 @@ public sealed record RecordChange(
 /// <param name="Controllers">The organisations that now own or manage the company; null if they are unchanged.</param>
 [Title("登记主体变更", "Change of a company recorded")]
 public sealed record PartyChanged(
-    Digest Document, DateOnly Day, string? Name = null, PartyId? Successor = null, ImmutableArray<PartyId>? Controllers = null) : PartyEvent, IReferencesDocuments
+    Digest Document,
+    DateOnly Day,
+    string? Name = null,
+    PartyId? Successor = null,
+    ImmutableArray<PartyId>? Controllers = null) : PartyEvent, IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => [Document];
 

@@ -123,7 +123,10 @@ public sealed record RegisterParty(
             Contact,
             ContactSalt)
         {
-            At = act.ReceivedAt, By = act.Actor, HasStrictCover = statement.Kind == PartyKind.Centre && act.Law is { Switches.CountersignsCover: true } ? true : null,
+            At = act.ReceivedAt, By = act.Actor,
+            HasStrictCover = statement.Kind == PartyKind.Centre && act.Law is { Switches.CountersignsCover: true }
+                ? true
+                : null,
         };
     }
 

@@ -47,7 +47,9 @@ public sealed class CalendarRules : IDecider<CentreCalendars, CalendarCommand, C
         var refusal = !IsWellFormed(notice) ? HolidayNoticeMalformed
             : notice.Date > today ? HolidayNoticeAhead.With("today", today.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))
             : notice.Year != today.Year && notice.Year != today.Year + 1 ? HolidayYearOther.With("year", notice.Year)
-            : state.Entered.Values.Any(one => !state.Returned.Contains(one.Number) && one.Notice.Number == notice.Number) ? HolidayNoticeTwice.With("notice", notice.Number)
+            : state.Entered.Values.Any(one =>
+                !state.Returned.Contains(one.Number) && one.Notice.Number == notice.Number)
+                ? HolidayNoticeTwice.With("notice", notice.Number)
             : Check(state.YearOf(notice.Year), Merge(state, notice))
                 ?? (state.Waiting.Count >= HolidayNotice.WaitingLimit ? TooManyHolidayNotices : null);
         return refusal is not null ? refusal

@@ -75,7 +75,13 @@ public sealed record AgencyCreditScoreRule(
 /// no such requirement.
 /// </param>
 public sealed record AgencyMarketRulePack(
-    string Name, int Revision, ImmutableArray<TransactionKind> AgencySelectedFor, ImmutableArray<AgencyServiceCategory> Services, ImmutableArray<SelectionModeRule> Modes, ImmutableArray<Clock> Clocks, AgencyCreditScoreRule Credit)
+    string Name,
+    int Revision,
+    ImmutableArray<TransactionKind> AgencySelectedFor,
+    ImmutableArray<AgencyServiceCategory> Services,
+    ImmutableArray<SelectionModeRule> Modes,
+    ImmutableArray<Clock> Clocks,
+    AgencyCreditScoreRule Credit)
 {
     /// <summary>The pack that comes with this release.</summary>
     public static AgencyMarketRulePack Current { get; } = Load();

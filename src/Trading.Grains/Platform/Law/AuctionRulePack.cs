@@ -70,7 +70,9 @@ public sealed record AuctionRulePack(
     public static AuctionRulePack Parse(string json)
     {
         var pack = LawJson.Read<AuctionRulePack>(json);
-        return pack.Clocks.FirstOrDefault(clock => TimeOfEvent(clock.Start, default, default, default) is null || TimeOfEvent(clock.End, default, default, default) is null)
+        return pack.Clocks.FirstOrDefault(clock =>
+            TimeOfEvent(clock.Start, default, default, default) is null
+            || TimeOfEvent(clock.End, default, default, default) is null)
             is { } unknown
                 ? throw new FormatException($"The auction pack {pack.Name} cannot be used: {unknown.Id} runs between moments that no auction has.")
                 : pack;
@@ -79,7 +81,8 @@ public sealed record AuctionRulePack(
     /// <summary>Returns the first time limit that a notice violates, or null if it meets all.</summary>
     public ClockCheck? CheckTimeLimits(DateTimeOffset announced, DateTimeOffset listingStart, DateTimeOffset listingEnd, WorkingCalendar calendar) => Clocks
         .Select(clock => ClockCheck.Of(
-            clock, TimeOfEvent(clock.Start, announced, listingStart, listingEnd)!.Value, TimeOfEvent(clock.End, announced, listingStart, listingEnd)!.Value, calendar, Version))
+            clock, TimeOfEvent(clock.Start, announced, listingStart, listingEnd)!.Value,
+            TimeOfEvent(clock.End, announced, listingStart, listingEnd)!.Value, calendar, Version))
         .FirstOrDefault(check => !check.IsKept);
 
     /// <summary>
@@ -139,7 +142,8 @@ public sealed record AuctionRulePack(
     public ImmutableArray<Clock> EveryClock => [.. Clocks, .. new[] { Letter ?? DefaultLetterLimit, Contract, Deposits ?? DefaultRefundLimit }.OfType<Clock>()];
 
     /// <summary>Computes the deadline for signing the sale confirmation letter.</summary>
-    public ClockCheck ConfirmationTimeLimit(DateTimeOffset sold, WorkingCalendar calendar) => ClockCheck.Due(Letter ?? DefaultLetterLimit, sold, calendar, Version);
+    public ClockCheck ConfirmationTimeLimit(DateTimeOffset sold, WorkingCalendar calendar) =>
+        ClockCheck.Due(Letter ?? DefaultLetterLimit, sold, calendar, Version);
 
     /// <summary>
     /// Returns the deadlines that follow an auction, earliest first. A deadline that cannot be computed is due

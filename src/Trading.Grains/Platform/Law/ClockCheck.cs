@@ -153,7 +153,8 @@ public sealed record ClockCheck(
             return check with { Outcome = ClockOutcome.NotInForce };
         }
 
-        if (clock.LastDay(startDay, calendar, Outlook.Latest, pauses) is not { } latest || clock.LastDay(startDay, calendar, Outlook.Earliest, pauses) is not { } earliest
+        if (clock.LastDay(startDay, calendar, Outlook.Latest, pauses) is not { } latest
+            || clock.LastDay(startDay, calendar, Outlook.Earliest, pauses) is not { } earliest
             || (clock with { Roll = RollPolicy.RestDay }).LastDay(startDay, calendar, Outlook.Latest, pauses) is not { } tolerated)
         {
             return check with { Outcome = ClockOutcome.BeyondCalendar };

@@ -68,7 +68,10 @@ public sealed record ComplaintRulePack(
     ImmutableArray<Clock> Clocks, ImmutableArray<ComplaintInadmissibilityGround> Grounds)
 {
     /// <summary>The packs that come with this release.</summary>
-    public static ImmutableArray<ComplaintRulePack> All { get; } = [.. LawJson.Names("complaints").Select(name => Parse(LawJson.ReadEmbedded("complaints", name)!))];
+    public static ImmutableArray<ComplaintRulePack> All { get; } =
+    [
+        .. LawJson.Names("complaints").Select(name => Parse(LawJson.ReadEmbedded("complaints", name)!))
+    ];
 
     /// <summary>Name and revision, such as <c>works-complaints@1</c>.</summary>
     public string Version => string.Create(CultureInfo.InvariantCulture, $"{Name}@{Revision}");

@@ -10,7 +10,13 @@ namespace Trading.Grains.Law;
 /// <param name="BarsAgency">The kinds of entry that bar an agency from engagement while they are in force.</param>
 /// <param name="AgencyBan">How long a ban from acting as an agency lasts.</param>
 public sealed record CreditUseRegulation(
-    string Name, int Revision, DateOnly EffectiveFrom, TransactionKind Transaction, ImmutableArray<CreditEntryKind> BarsAgency, string AgencySource, BanDurationRule AgencyBan)
+    string Name,
+    int Revision,
+    DateOnly EffectiveFrom,
+    TransactionKind Transaction,
+    ImmutableArray<CreditEntryKind> BarsAgency,
+    string AgencySource,
+    BanDurationRule AgencyBan)
 {
     public static CreditUseRegulation Current { get; } = LawJson.Read<CreditUseRegulation>(LawJson.ReadEmbedded("onsite", "credit-use")!);
 

@@ -31,7 +31,8 @@ public sealed record ForfeitureGround(string Id, string Source, bool Must, strin
 /// The article that requires bank interest if the purchaser terminates a lot (终止); null if refunds always include it.
 /// </param>
 public sealed record DepositRulePack(
-    string Name, int Revision, TransactionKind Kind, bool BearsInterest, string InterestSource, ImmutableArray<DatedRate> Demand, ImmutableArray<ForfeitureGround> Grounds,
+    string Name, int Revision, TransactionKind Kind, bool BearsInterest, string InterestSource,
+    ImmutableArray<DatedRate> Demand, ImmutableArray<ForfeitureGround> Grounds,
     Rational? LateRate = null, string? BasicAccount = null, string? NoContract = null, ImmutableArray<Clock>? Clocks = null, string? EndedInterest = null)
 {
     /// <summary>The ground for forfeiture when the winner does not sign the contract.</summary>

@@ -255,7 +255,10 @@ public sealed record EvaluationRulePack(
     /// The time that committee members have to respond to the evaluation report, which the chair cannot shorten. It is
     /// zero in packs that predate this limit.
     /// </summary>
-    public TimeSpan SigningTime => Find(EvaluationThresholdIds.SigningMinutes) is { } limit ? TimeSpan.FromMinutes((int)limit.AtLeast!.Value.Numerator) : TimeSpan.Zero;
+    public TimeSpan SigningTime =>
+        Find(EvaluationThresholdIds.SigningMinutes) is { } limit
+            ? TimeSpan.FromMinutes((int)limit.AtLeast!.Value.Numerator)
+            : TimeSpan.Zero;
 
     /// <summary>Whether the purchaser or its agency checks qualifications, and not the committee.</summary>
     public bool PurchaserQualifies => Find(EvaluationThresholdIds.QualifiedBidders) is not null;

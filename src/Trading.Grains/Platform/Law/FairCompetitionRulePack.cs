@@ -15,7 +15,8 @@ namespace Trading.Grains.Law;
 public sealed record FairCompetitionRulePack(string Name, int Revision, int Rules, DateOnly AskedFrom, string Review, string Source, string Zh, string En)
 {
     /// <summary>The pack that comes with this release.</summary>
-    public static FairCompetitionRulePack Current { get; } = LawJson.ReadAll("fairness").Select(LawJson.Read<FairCompetitionRulePack>).MaxBy(pack => pack.Revision)!;
+    public static FairCompetitionRulePack Current { get; } =
+        LawJson.ReadAll("fairness").Select(LawJson.Read<FairCompetitionRulePack>).MaxBy(pack => pack.Revision)!;
 
     /// <summary>
     /// Whether tender documents published on the given day must state how their fair competition review was done.

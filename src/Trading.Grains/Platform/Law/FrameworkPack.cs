@@ -62,7 +62,13 @@ public sealed record FrameworkGround(string Id, bool IsOpen, string Source, stri
 /// The name of the <see cref="ContractPack"/> that governs contracts awarded under the agreement (call-offs).
 /// </param>
 public sealed record FrameworkPack(
-    string Name, int Revision, string Ladder, string Contracts, ImmutableArray<Clock> Clocks, ImmutableArray<Limit> Limits, ImmutableArray<FrameworkGround> Grounds)
+    string Name,
+    int Revision,
+    string Ladder,
+    string Contracts,
+    ImmutableArray<Clock> Clocks,
+    ImmutableArray<Limit> Limits,
+    ImmutableArray<FrameworkGround> Grounds)
 {
     /// <summary>The packs that come with this release, all revisions.</summary>
     public static ImmutableArray<FrameworkPack> All { get; } = [.. LawJson.ReadAll("frameworks").Select(LawJson.Read<FrameworkPack>)];

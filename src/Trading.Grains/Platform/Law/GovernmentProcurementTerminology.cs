@@ -31,7 +31,8 @@ public static class GovernmentProcurementTerminology
 
     private static readonly (string Works, string Procured)[] English =
     [
-        ("Publish the candidates", "Publish the result"), ("Candidates published", "Result published"), ("The candidates are published", "The result is published"),
+        ("Publish the candidates", "Publish the result"), ("Candidates published", "Result published"),
+        ("The candidates are published", "The result is published"),
         ("tenderee", "purchaser"), ("Tenderee", "Purchaser"),
     ];
 

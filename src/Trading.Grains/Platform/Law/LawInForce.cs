@@ -51,11 +51,20 @@ public sealed record LawInForce(WorkingCalendar Calendar, int Rules)
     public ClockCheck Longest(ImmutableArray<LawNote> noted, Func<WorkingCalendar, ClockCheck> count)
     {
         var longest = count(Calendar);
-        foreach (var calendar in noted.Select(note => note.Calendar).Distinct().Where(version => version != Calendar.Version).Select(Known).OfType<WorkingCalendar>())
+        foreach (var calendar in noted.Select(note => note.Calendar)
+            .Distinct()
+            .Where(version => version != Calendar.Version)
+            .Select(Known)
+            .OfType<WorkingCalendar>())
         {
             var underEarlier = count(calendar);
             longest = longest.Before is null ? longest.Outcome == ClockOutcome.TooEarly && underEarlier.IsKept ? underEarlier : longest
-                : longest with { Before = Later(longest.Before, underEarlier.Before), LateFrom = Later(longest.LateFrom, underEarlier.Before), Tolerated = Later(longest.Tolerated, underEarlier.Before) };
+                : longest with
+                {
+                    Before = Later(longest.Before, underEarlier.Before),
+                    LateFrom = Later(longest.LateFrom, underEarlier.Before),
+                    Tolerated = Later(longest.Tolerated, underEarlier.Before)
+                };
         }
 
         return longest;
@@ -142,7 +151,9 @@ public sealed record LawNote(string Calendar, int Rules, string? Parameters = nu
     internal static Decision<TEvent> On<TEvent>(Decision<TEvent> decision, LawNote? last, LawInForce? law, Func<TEvent, LawNote, TEvent> note)
         where TEvent : class
     {
-        if (decision is not Decision<TEvent>.Accepted { Events: var events } || law is not { Switches.RecordsLaw: true, Note: var currentNote } || currentNote == last)
+        if (decision is not Decision<TEvent>.Accepted { Events: var events }
+            || law is not { Switches.RecordsLaw: true, Note: var currentNote }
+            || currentNote == last)
         {
             return decision;
         }

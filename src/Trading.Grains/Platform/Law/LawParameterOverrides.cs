@@ -49,30 +49,74 @@ public static class LawParameterOverrides
 
     public static ImmutableArray<LawParameter> All { get; } =
     [
-        new("bond_cap", "works/", RuleIds.BondCap, 800_000, 1, 100_000_000, "施工、货物招标的投标保证金最高不得超过 {0} 元。", "For construction and for goods the bid bond is at most {0} yuan.", 100),
-        new("bond_cap_buildings", "works/", RuleIds.BondCapBuildings, 500_000, 1, 100_000_000, "房屋建筑和市政基础设施工程施工招标的投标保证金最高不得超过 {0} 元。", "For buildings and municipal works the bid bond is at most {0} yuan.", 100),
-        new("bond_cap_survey_design", "works/", RuleIds.BondCapSurveyDesign, 100_000, 1, 100_000_000, "勘察设计招标的投标保证金最高不得超过 {0} 元。", "For survey and design the bid bond is at most {0} yuan.", 100),
-        new("question_days", "works-answers", EnquiryTimeLimitIds.Question, 10, 1, 15, "对招标文件有疑问的，应当在投标截止时间 {0} 日前提出。", "A question on the documents is asked at least {0} days before the deadline."),
-        new("building_report_days", "works-answers", EnquiryTimeLimitIds.ReportSilence, 5, 0, 30, "房屋建筑和市政基础设施工程施工：提交书面报告 {0} 日之后发出中标通知书。", "For buildings and municipal works the award notice waits {0} days after the written report."),
+        new(
+            "bond_cap", "works/", RuleIds.BondCap, 800_000, 1, 100_000_000, "施工、货物招标的投标保证金最高不得超过 {0} 元。",
+            "For construction and for goods the bid bond is at most {0} yuan.", 100),
+        new(
+            "bond_cap_buildings", "works/", RuleIds.BondCapBuildings, 500_000, 1, 100_000_000,
+            "房屋建筑和市政基础设施工程施工招标的投标保证金最高不得超过 {0} 元。",
+            "For buildings and municipal works the bid bond is at most {0} yuan.", 100),
+        new(
+            "bond_cap_survey_design", "works/", RuleIds.BondCapSurveyDesign, 100_000, 1, 100_000_000,
+            "勘察设计招标的投标保证金最高不得超过 {0} 元。", "For survey and design the bid bond is at most {0} yuan.", 100),
+        new(
+            "question_days", "works-answers", EnquiryTimeLimitIds.Question, 10, 1, 15, "对招标文件有疑问的，应当在投标截止时间 {0} 日前提出。",
+            "A question on the documents is asked at least {0} days before the deadline."),
+        new(
+            "building_report_days", "works-answers", EnquiryTimeLimitIds.ReportSilence, 5, 0, 30,
+            "房屋建筑和市政基础设施工程施工：提交书面报告 {0} 日之后发出中标通知书。",
+            "For buildings and municipal works the award notice waits {0} days after the written report."),
         new("state_share_days", "state-shares/", "disclosure", 20, 5, 60, "产权转让的信息披露不少于 {0} 个工作日。", "Shares are public for at least {0} working days."),
-        new("state_asset_days", "state-assets/", "disclosure", 20, 5, 60, "底价一千万元以上的资产转让，信息公告不少于 {0} 个工作日。", "From 10 million yuan assets are public for at least {0} working days."),
-        new("state_asset_minor_days", "state-assets-minor/", "disclosure", 10, 5, 60, "底价不足一千万元的资产转让，信息公告不少于 {0} 个工作日。", "Below 10 million yuan assets are public for at least {0} working days."),
+        new(
+            "state_asset_days", "state-assets/", "disclosure", 20, 5, 60, "底价一千万元以上的资产转让，信息公告不少于 {0} 个工作日。",
+            "From 10 million yuan assets are public for at least {0} working days."),
+        new(
+            "state_asset_minor_days", "state-assets-minor/", "disclosure", 10, 5, 60, "底价不足一千万元的资产转让，信息公告不少于 {0} 个工作日。",
+            "Below 10 million yuan assets are public for at least {0} working days."),
         new("land_notice_days", "land/", "notice", 20, 5, 60, "挂牌开始前至少 {0} 日发布公告。", "The notice comes at least {0} days before the listing."),
         new("land_listing_days", "land/", "listing", 10, 5, 60, "挂牌时间不少于 {0} 日。", "The listing lasts at least {0} days."),
-        new("consultation_days", "consultation/", RuleIds.Preparation, 10, 1, 60, "从磋商文件发出之日起至供应商提交首次响应文件截止之日止不得少于 {0} 日。", "From the day the documents are issued to the day first responses are due: at least {0} days."),
-        new("consultation_sale_days", "consultation/", RuleIds.DocumentSale, 5, 1, 30, "磋商文件的发售期限自开始之日起不得少于 {0} 个工作日。", "The documents are on offer for at least {0} working days."),
-        new("consultation_change_days", "consultation/", RuleIds.Clarification, 5, 1, 30, "澄清或者修改的内容可能影响响应文件编制的，应当在提交首次响应文件截止时间至少 {0} 日前通知；不足的，应当顺延截止时间。", "What may affect the responses is clarified or changed at least {0} days before they are due, else the deadline moves."),
-        new("non_tender_notice_days", "consultation/ negotiation/ quotation/", RuleIds.NoticePeriod, 3, 1, 30, "竞争性谈判公告、竞争性磋商公告和询价公告的公告期限为 {0} 个工作日。", "The notice stays published for {0} working days."),
-        new("non_tender_result_days", "consultation/ negotiation/ quotation/ single-source/", RuleIds.Publicity, 1, 1, 30, "成交结果公告期限为 {0} 个工作日。", "The notice of the result stays published for {0} working days."),
-        new("domestic_rivals", "purchases", GovernmentProcurementRulePack.DomesticRivals, 1, 0, 1, "不论有无非本国产品参与竞争，都对本国产品给予价格扣除。", "Domestic products always get their deduction.", IsLeast: true),
-        new("consultation_rescoring", "purchases", GovernmentProcurementRulePack.ConsultationRescoring, 1, 0, 1, "竞争性磋商不得因评分错误组织重新评审。", "A consultation may not be re-evaluated for scoring errors."),
-        new(DepositRulePack.ConsultationForfeiture, "consultation-deposits", DepositRulePack.ContractRefused, 1, 0, 1, "磋商保证金不予退还的法定情形：{0}（1 适用，0 不适用）。", "Statutory grounds for forfeiture in consultations: {0} (1 on, 0 off)."),
-        new("consultation_members", "consultation/", RuleIds.CommitteeMembers, 3, 3, 9, "磋商小组由采购人代表和评审专家共 {0} 人以上单数组成。", "The group has an odd number of members, {0} or more.", IsLeast: true),
-        new("consultation_research_suppliers", "consultation/", RuleIds.Of(TwoSuffice.Research), 2, 2, 3, "市场竞争不充分的科研项目，以及需要扶持的科技成果转化项目，不得少于 {0} 家。", "For research with little competition, and for putting results of research to use, {0} suppliers suffice.", IsLeast: true),
-        new("consultation_service_suppliers", "consultation/", RuleIds.Of(TwoSuffice.PublicServices), 2, 2, 3, "政府购买服务项目不得少于 {0} 家。", "Where a state organ buys public services, {0} suppliers suffice.", IsLeast: true),
+        new(
+            "consultation_days", "consultation/", RuleIds.Preparation, 10, 1, 60,
+            "从磋商文件发出之日起至供应商提交首次响应文件截止之日止不得少于 {0} 日。",
+            "From the day the documents are issued to the day first responses are due: at least {0} days."),
+        new(
+            "consultation_sale_days", "consultation/", RuleIds.DocumentSale, 5, 1, 30, "磋商文件的发售期限自开始之日起不得少于 {0} 个工作日。",
+            "The documents are on offer for at least {0} working days."),
+        new(
+            "consultation_change_days", "consultation/", RuleIds.Clarification, 5, 1, 30,
+            "澄清或者修改的内容可能影响响应文件编制的，应当在提交首次响应文件截止时间至少 {0} 日前通知；不足的，应当顺延截止时间。",
+            "What may affect the responses is clarified or changed at least {0} days before they are due, else the deadline moves."),
+        new(
+            "non_tender_notice_days", "consultation/ negotiation/ quotation/", RuleIds.NoticePeriod, 3, 1, 30,
+            "竞争性谈判公告、竞争性磋商公告和询价公告的公告期限为 {0} 个工作日。", "The notice stays published for {0} working days."),
+        new(
+            "non_tender_result_days", "consultation/ negotiation/ quotation/ single-source/", RuleIds.Publicity, 1, 1,
+            30, "成交结果公告期限为 {0} 个工作日。", "The notice of the result stays published for {0} working days."),
+        new(
+            "domestic_rivals", "purchases", GovernmentProcurementRulePack.DomesticRivals, 1, 0, 1,
+            "不论有无非本国产品参与竞争，都对本国产品给予价格扣除。", "Domestic products always get their deduction.", IsLeast: true),
+        new(
+            "consultation_rescoring", "purchases", GovernmentProcurementRulePack.ConsultationRescoring, 1, 0, 1,
+            "竞争性磋商不得因评分错误组织重新评审。", "A consultation may not be re-evaluated for scoring errors."),
+        new(
+            DepositRulePack.ConsultationForfeiture, "consultation-deposits", DepositRulePack.ContractRefused, 1, 0, 1,
+            "磋商保证金不予退还的法定情形：{0}（1 适用，0 不适用）。", "Statutory grounds for forfeiture in consultations: {0} (1 on, 0 off)."),
+        new(
+            "consultation_members", "consultation/", RuleIds.CommitteeMembers, 3, 3, 9, "磋商小组由采购人代表和评审专家共 {0} 人以上单数组成。",
+            "The group has an odd number of members, {0} or more.", IsLeast: true),
+        new(
+            "consultation_research_suppliers", "consultation/", RuleIds.Of(TwoSuffice.Research), 2, 2, 3,
+            "市场竞争不充分的科研项目，以及需要扶持的科技成果转化项目，不得少于 {0} 家。",
+            "For research with little competition, and for putting results of research to use, {0} suppliers suffice.",
+            IsLeast: true),
+        new(
+            "consultation_service_suppliers", "consultation/", RuleIds.Of(TwoSuffice.PublicServices), 2, 2, 3,
+            "政府购买服务项目不得少于 {0} 家。", "Where a state organ buys public services, {0} suppliers suffice.", IsLeast: true),
         new("consultation_goods_price_least", "consultation/", RuleIds.PriceWeightGoods, 30, 1, 45, GoodsPriceZh, GoodsPriceEn, IsLeast: true, IsPercent: true),
         new("consultation_goods_price_most", "consultation/", RuleIds.PriceWeightGoods, 60, 45, 100, GoodsPriceZh, GoodsPriceEn, IsPercent: true),
-        new("consultation_services_price_least", "consultation/", RuleIds.PriceWeightServices, 10, 1, 20, ServicesPriceZh, ServicesPriceEn, IsLeast: true, IsPercent: true),
+        new(
+            "consultation_services_price_least", "consultation/", RuleIds.PriceWeightServices, 10, 1, 20,
+            ServicesPriceZh, ServicesPriceEn, IsLeast: true, IsPercent: true),
         new("consultation_services_price_most", "consultation/", RuleIds.PriceWeightServices, 30, 20, 100, ServicesPriceZh, ServicesPriceEn, IsPercent: true),
     ];
 
@@ -86,7 +130,9 @@ public static class LawParameterOverrides
         var set = values.Select(one => (Parameter: All.Single(known => known.Id == one.Id), one.Value)).Where(one => one.Value != one.Parameter.Default)
             .OrderBy(one => one.Parameter.Id, StringComparer.Ordinal).ToArray();
         return set.FirstOrDefault(one => !IsWithin(one.Parameter, one.Value)) is { Parameter: { } wrong }
-            ? throw new InvalidDataException(string.Create(CultureInfo.InvariantCulture, $"The parameter {wrong.Id} of the law is a whole number from {wrong.Least} to {wrong.Most}."))
+            ? throw new InvalidDataException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"The parameter {wrong.Id} of the law is a whole number from {wrong.Least} to {wrong.Most}."))
             : set.Length == 0 ? null
             : string.Join(' ', set.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Parameter.Id}={one.Value}")));
     }
@@ -98,13 +144,22 @@ public static class LawParameterOverrides
     public static bool IsValid(string? parameters) => parameters is null || parameters.Split(' ').All(one => Read(one) is not null);
 
     /// <summary>Returns the pack with a centre's overrides applied.</summary>
-    public static RulePack ApplyTo(RulePack pack, string? parameters) => ApplyOverrides(pack, pack.Version, parameters, (changed, set) => changed with { Clocks = With(changed.Clocks, set), Limits = With(changed.Limits, set) });
+    public static RulePack ApplyTo(RulePack pack, string? parameters) =>
+        ApplyOverrides(
+            pack,
+            pack.Version,
+            parameters,
+            (changed, set) => changed with { Clocks = With(changed.Clocks, set), Limits = With(changed.Limits, set) });
 
     /// <inheritdoc cref="ApplyTo(RulePack, string?)"/>
-    public static EnquiryRulePack ApplyTo(EnquiryRulePack pack, string? parameters) => ApplyOverrides(pack, pack.Version, parameters, (changed, set) => changed with { Clocks = With(changed.Clocks, set) });
+    public static EnquiryRulePack ApplyTo(EnquiryRulePack pack, string? parameters) =>
+        ApplyOverrides(
+            pack, pack.Version, parameters, (changed, set) => changed with { Clocks = With(changed.Clocks, set) });
 
     /// <inheritdoc cref="ApplyTo(RulePack, string?)"/>
-    public static AuctionRulePack ApplyTo(AuctionRulePack pack, string? parameters) => ApplyOverrides(pack, pack.Version, parameters, (changed, set) => changed with { Clocks = With(changed.Clocks, set) });
+    public static AuctionRulePack ApplyTo(AuctionRulePack pack, string? parameters) =>
+        ApplyOverrides(
+            pack, pack.Version, parameters, (changed, set) => changed with { Clocks = With(changed.Clocks, set) });
 
     /// <inheritdoc cref="ApplyTo(RulePack, string?)"/>
     public static GovernmentProcurementRulePack ApplyTo(GovernmentProcurementRulePack pack, string? parameters) =>
@@ -142,8 +197,12 @@ public static class LawParameterOverrides
 
     private static ImmutableArray<Clock> With(ImmutableArray<Clock> clocks, (LawParameter Parameter, long Value)[] set) =>
         // A time limit of zero days is removed, so that there is no waiting period.
-        [.. clocks.Where(clock => !set.Any(one => one.Parameter.Rule == clock.Id && one.Value == 0)).Select(clock => set.FirstOrDefault(one => one.Parameter.Rule == clock.Id) is { Parameter: { } parameter, Value: var value }
-            ? clock with { Length = (int)value, Zh = FormatRuleText(parameter.Zh, value), En = FormatRuleText(parameter.En, value) } : clock)];
+        [
+            .. clocks.Where(clock => !set.Any(one => one.Parameter.Rule == clock.Id && one.Value == 0))
+                .Select(clock =>
+                    set.FirstOrDefault(one => one.Parameter.Rule == clock.Id)
+                        is { Parameter: { } parameter, Value: var value }
+                        ? clock with { Length = (int)value, Zh = FormatRuleText(parameter.Zh, value), En = FormatRuleText(parameter.En, value) } : clock)];
 
     private static string FormatRuleText(string sentence, params long[] values) =>
         string.Format(CultureInfo.InvariantCulture, sentence, [.. values.Select(value => value.ToString("N0", CultureInfo.InvariantCulture))]);

@@ -28,7 +28,12 @@ public sealed record LotTerminationGround(string Id, string Source, string Zh, s
 public sealed record FailedLotNextStep(string Id, int Failures, string Source, string Zh, string En);
 
 /// <summary>The legal rules on terminated and failed lots, for one kind of transaction.</summary>
-public sealed record LotTerminationRulePack(string Name, int Revision, TransactionKind Kind, ImmutableArray<LotTerminationGround> Grounds, ImmutableArray<FailedLotNextStep> Steps)
+public sealed record LotTerminationRulePack(
+    string Name,
+    int Revision,
+    TransactionKind Kind,
+    ImmutableArray<LotTerminationGround> Grounds,
+    ImmutableArray<FailedLotNextStep> Steps)
 {
     /// <summary>The packs that come with this release, all revisions.</summary>
     public static ImmutableArray<LotTerminationRulePack> All { get; } = [.. LawJson.ReadAll("endings").Select(LawJson.Read<LotTerminationRulePack>)];

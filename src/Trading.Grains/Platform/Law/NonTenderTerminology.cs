@@ -35,7 +35,8 @@ public static class NonTenderTerminology
 
     private static readonly (string Tender, string Other)[] English =
     [
-        ("Bidders", "Suppliers"), ("bidders", "suppliers"), ("Bidder", "Supplier"), ("bidder", "supplier"), ("Tender documents", "Documents"), ("tender documents", "documents"),
+        ("Bidders", "Suppliers"), ("bidders", "suppliers"), ("Bidder", "Supplier"), ("bidder", "supplier"),
+        ("Tender documents", "Documents"), ("tender documents", "documents"),
         ("evaluation committee", "group"), ("Evaluation committee", "Group"), ("committee", "group"), ("Committee", "Group"),
     ];
 

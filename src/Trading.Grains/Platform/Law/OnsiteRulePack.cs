@@ -96,10 +96,16 @@ public sealed record CardRow(string Id, CardKind Kind, CardSide About, CardSide 
     [System.Text.Json.Serialization.JsonIgnore]
     public bool IsHostMessage => (About, To) is (CardSide.Authority, CardSide.Agency);
 
-    internal bool IsValid => Id is { Length: > 0 and <= 40 } && Id.All(character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '_')
-        && new[] { Source, Zh, En }.All(text => !string.IsNullOrWhiteSpace(text) && text.Length <= TextCharacters && !text.Any(char.IsControl))
-        && (Kind, About, To) is (CardKind.Reminder, CardSide.Tenderee or CardSide.Expert, CardSide.Tenderee) or (CardKind.Reminder, CardSide.Agency, CardSide.Agency)
-            or (CardKind.Reminder, CardSide.Expert, CardSide.Expert) or (CardKind.Hint, CardSide.Bidder, CardSide.Committee) or (CardKind.Clue, <= CardSide.Expert, CardSide.Authority);
+    internal bool IsValid =>
+        Id is { Length: > 0 and <= 40 }
+            && Id.All(character =>
+                char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '_')
+            && new[] { Source, Zh, En }.All(text => !string.IsNullOrWhiteSpace(text) && text.Length <= TextCharacters && !text.Any(char.IsControl))
+            && (Kind, About, To) is (CardKind.Reminder, CardSide.Tenderee or CardSide.Expert, CardSide.Tenderee)
+                or (CardKind.Reminder, CardSide.Agency, CardSide.Agency)
+                or (CardKind.Reminder, CardSide.Expert, CardSide.Expert)
+                or (CardKind.Hint, CardSide.Bidder, CardSide.Committee)
+                or (CardKind.Clue, <= CardSide.Expert, CardSide.Authority);
 }
 
 /// <summary>
@@ -144,7 +150,8 @@ public sealed record OnsiteRulePack(
     public CardRow? FindRow(string? id) => Rows.FirstOrDefault(row => row.Id == id);
 
     /// <summary>Computes the dates of a time limit (<see cref="OnsiteTimeLimitIds"/>) from its start.</summary>
-    public ClockCheck Due(string clock, DateTimeOffset start, WorkingCalendar calendar) => ClockCheck.Due(Clocks.Single(one => one.Id == clock), start, calendar, Version);
+    public ClockCheck Due(string clock, DateTimeOffset start, WorkingCalendar calendar) =>
+        ClockCheck.Due(Clocks.Single(one => one.Id == clock), start, calendar, Version);
 
     /// <summary>
     /// Returns the pack with a province's additional alert categories (第三十一条, 第三十七条). Existing categories cannot be
@@ -167,7 +174,8 @@ public sealed record OnsiteRulePack(
         var ids = Rows.Select(row => row.Id).ToHashSet(StringComparer.Ordinal);
         return added.Length > MostAddedRows ? throw new InvalidDataException($"A province adds at most {MostAddedRows} rows.")
             : Array.FindIndex(added, row => row is not { IsValid: true, Article: null } || !ids.Add(row.Id)) is >= 0 and var wrong
-                ? throw new InvalidDataException($"Row {wrong + 1} of the province must have a unique id, single-line texts, no article, and a kind that is valid for its subject and recipient.")
+                ? throw new InvalidDataException(
+                    $"Row {wrong + 1} of the province must have a unique id, single-line texts, no article, and a kind that is valid for its subject and recipient.")
             : this with { Rows = [.. Rows, .. added.OfType<CardRow>()] };
     }
 }

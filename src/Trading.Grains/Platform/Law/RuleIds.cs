@@ -207,7 +207,11 @@ public static class RuleIds
     /// </summary>
     internal static ImmutableArray<string> RequiredOf(TransactionKind kind, ProcurementMethod method) => method switch
     {
-        ProcurementMethod.SingleSource => [SourcePublicity, SourceObjectionAnswer, PublicityStart, Publicity, Contract, BondRefund, MinimumBidders, CommitteeMembers, BondShare, Additions],
+        ProcurementMethod.SingleSource =>
+        [
+            SourcePublicity, SourceObjectionAnswer, PublicityStart, Publicity, Contract, BondRefund, MinimumBidders,
+            CommitteeMembers, BondShare, Additions
+        ],
         ProcurementMethod.Consultation => [.. Required.Remove(SupervisorReport), NoticePeriod, Report, Determination, LastOffers],
         ProcurementMethod.Negotiation or ProcurementMethod.Quotation => RequiredOf(kind, ProcurementMethod.Consultation).Remove(DocumentSale),
         ProcurementMethod.InvitedTender => [.. RequiredOf(kind, ProcurementMethod.OpenTender), Invitees],

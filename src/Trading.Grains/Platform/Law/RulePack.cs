@@ -204,7 +204,11 @@ public sealed record RulePack(
     {
         ArgumentOutOfRangeException.ThrowIfNegative(experts);
         ArgumentOutOfRangeException.ThrowIfLessThan(members, experts);
-        var size = Check(fromThreshold && HasLimit(RuleIds.CommitteeMembersFromThreshold) ? RuleIds.CommitteeMembersFromThreshold : RuleIds.CommitteeMembers, members);
+        var size = Check(
+            fromThreshold && HasLimit(RuleIds.CommitteeMembersFromThreshold)
+                ? RuleIds.CommitteeMembersFromThreshold
+                : RuleIds.CommitteeMembers,
+            members);
         return size.IsKept && HasLimit(RuleIds.CommitteeExpertShare) ? Check(RuleIds.CommitteeExpertShare, new Rational(experts, members)) : size;
     }
 

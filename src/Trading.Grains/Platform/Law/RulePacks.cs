@@ -20,7 +20,8 @@ public static class RulePacks
     /// <param name="rules">The rules revision under which the command is decided.</param>
     public static RulePack? For(
         TransactionKind kind, DateOnly day, int rules = LawInForce.CurrentRules, ProcurementMethod method = ProcurementMethod.OpenTender) =>
-        All.Where(pack => pack.Kind == kind && pack.Method == method && pack.Rules <= rules && pack.IsInForceOn(day)).MaxBy(pack => (pack.EffectiveFrom, pack.Revision));
+        All.Where(pack => pack.Kind == kind && pack.Method == method && pack.Rules <= rules && pack.IsInForceOn(day))
+            .MaxBy(pack => (pack.EffectiveFrom, pack.Revision));
 
     /// <summary>
     /// Returns the latest revision of the named rule pack, or null if this software release has none.
@@ -57,7 +58,8 @@ public static class RulePacks
     internal static ImmutableArray<RulePack> Validate(ImmutableArray<RulePack> packs) =>
         packs.GroupBy(pack => pack.Version).FirstOrDefault(same => same.Count() > 1) is { } twice
             ? throw new FormatException($"The rule pack {twice.Key} is there twice.")
-        : packs.GroupBy(pack => (pack.Kind, pack.Method, pack.EffectiveFrom)).FirstOrDefault(same => same.Select(pack => pack.Name).Distinct().Count() > 1) is { } day
+        : packs.GroupBy(pack => (pack.Kind, pack.Method, pack.EffectiveFrom))
+            .FirstOrDefault(same => same.Select(pack => pack.Name).Distinct().Count() > 1) is { } day
             ? throw new FormatException(
                 $"Two rule packs of one kind begin on {day.Key.EffectiveFrom:yyyy-MM-dd}, {string.Join(" and ", day.Select(pack => pack.Name).Distinct())}: one has to begin on another day.")
         : packs;

@@ -21,7 +21,9 @@ internal sealed class StatutoryHolidays
         Source = file.Source;
         _years = Enumerable.Range(FirstYear, LastYear - FirstYear + 2).ToFrozenDictionary(
             year => year,
-            year => file.Holidays.Where(one => year <= LastYear || one.By == HolidayCalendarSystem.Solar).Select(one => one.PeriodIn(year, file)).ToImmutableArray());
+            year => file.Holidays.Where(one => year <= LastYear || one.By == HolidayCalendarSystem.Solar)
+                .Select(one => one.PeriodIn(year, file))
+                .ToImmutableArray());
     }
 
     public static StatutoryHolidays Current { get; } =
@@ -79,7 +81,10 @@ internal enum HolidayCalendarSystem
 /// The years in which the Qingming festival (清明) falls on 5 April in Beijing; in all others it is the 4th.
 /// </param>
 internal sealed record StatutoryHolidayFile(
-    string Source, int FirstYear, ImmutableArray<StatutoryHoliday> Holidays, [property: JsonPropertyName("qingming_on_5_april")] ImmutableArray<int> QingmingOn5April);
+    string Source,
+    int FirstYear,
+    ImmutableArray<StatutoryHoliday> Holidays,
+    [property: JsonPropertyName("qingming_on_5_april")] ImmutableArray<int> QingmingOn5April);
 
 /// <summary>The definition of one annual statutory holiday.</summary>
 /// <param name="Rest">

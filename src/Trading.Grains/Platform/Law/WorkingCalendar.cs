@@ -106,7 +106,9 @@ public sealed class WorkingCalendar
 
     /// <summary>Returns a calendar in which the given years are added or replace the existing ones.</summary>
     public WorkingCalendar With(IEnumerable<CalendarYear> years) =>
-        years.ToDictionary(year => year.Year) is { Count: > 0 } others ? new([.. _years.Values.Where(year => !others.ContainsKey(year.Year)), .. others.Values]) : this;
+        years.ToDictionary(year => year.Year) is { Count: > 0 } others
+            ? new([.. _years.Values.Where(year => !others.ContainsKey(year.Year)), .. others.Values])
+            : this;
 
     /// <summary>Calendars from their JSON, one text per year, as in <c>Law/calendars</c>.</summary>
     /// <exception cref="FormatException">A year is given twice, or its days do not belong to it.</exception>

@@ -76,7 +76,8 @@ public sealed partial record BidAnonymityCheck(ImmutableArray<string> Unreadable
     /// <summary>
     /// Returns the search words, adding after each company name its short form (简称) without the legal suffix.
     /// </summary>
-    public static IEnumerable<string> WithShortNames(IEnumerable<string> words) => words.SelectMany(word => new[] { word, LegalForm().Replace(word, "") }).Distinct();
+    public static IEnumerable<string> WithShortNames(IEnumerable<string> words) =>
+        words.SelectMany(word => new[] { word, LegalForm().Replace(word, "") }).Distinct();
 
     /// <summary>Returns the search words that occur, in their given order, followed by any mobile numbers.</summary>
     private static IEnumerable<string> WordsIn(IEnumerable<string> texts, string[] searchWords)

@@ -34,10 +34,11 @@ public static class BidManifest
     /// </summary>
     internal static bool IsManifest(BidPackageFile file) => file.Path == Name && Read(file, HeadBytes).IndexOf("\"bid-manifest/1\""u8) >= 0;
 
-    internal static ImmutableArray<CriterionPageReference> PageReferencesOf(BidPackageFile file) => Parse<Content>(file)?.Anchors is { Length: <= MaximumMarks } references
-        ? [.. references.Where(reference => reference is { Criterion.Length: > 0 and <= 100, File: not null, Page: > 0 and <= MaximumPage })
-            .Where(reference => reference.Heading is null or { Length: <= MaximumHeading }).Distinct()]
-        : [];
+    internal static ImmutableArray<CriterionPageReference> PageReferencesOf(BidPackageFile file) =>
+        Parse<Content>(file)?.Anchors is { Length: <= MaximumMarks } references
+            ? [.. references.Where(reference => reference is { Criterion.Length: > 0 and <= 100, File: not null, Page: > 0 and <= MaximumPage })
+                .Where(reference => reference.Heading is null or { Length: <= MaximumHeading }).Distinct()]
+            : [];
 
     internal static string? DeviceOf(BidPackageFile file) =>
         Parse<Origin>(file)?.Device is { Length: 32 } device && device.All(char.IsAsciiHexDigitLower) ? device : null;

@@ -126,7 +126,11 @@ public static class PricedBillLocator
             }
 
             var bill = ProjectBillReader.Read(destination, edition).Bill;
-            var score = bill is null ? 0 : bill.Units.Any(unit => unit.Items.Any(item => item.UnitPrice.Value is { } price && (price != 0 || !edition.TreatsZeroAsUnpriced))) ? 2 : 1;
+            var score = bill is null ? 0
+                : bill.Units.Any(unit => unit.Items.Any(item =>
+                    item.UnitPrice.Value is { } price && (price != 0 || !edition.TreatsZeroAsUnpriced)))
+                    ? 2
+                    : 1;
             (best, bestScore) = score > bestScore ? (file, score) : (best, bestScore);
         }
 

@@ -25,6 +25,8 @@ public sealed class RevocationRules : IDecider<RevocationBook, RevocationCommand
         var last = state.Lists.Values.LastOrDefault(one => one.Signer == c.Signer && one.Part == TakenList.PartitionOf(c.Points));
         return last?.List == c.List && !state.Missed.ContainsKey(c.Address) ? RevocationRefusal.RevocationListKnown.With("list", c.List)
             : last is not null && c.ThisUpdate < last.ThisUpdate ? RevocationRefusal.RevocationListOlder.With("made", c.ThisUpdate)
-            : new RevocationListTaken(c.Address, c.List, c.Signer, c.Issuer, c.Number, c.ThisUpdate, c.NextUpdate, c.Revoked, c.Points) { At = act.ReceivedAt, By = act.Actor };
+            : new RevocationListTaken(
+                c.Address, c.List, c.Signer, c.Issuer, c.Number, c.ThisUpdate, c.NextUpdate, c.Revoked,
+                c.Points) { At = act.ReceivedAt, By = act.Actor };
     }
 }

@@ -38,14 +38,16 @@ internal static class DrawRoundRules
     /// <param name="createRecord">
     /// Builds the <c>draw/1</c> record for the given parties. Called once all parties have committed.
     /// </param>
-    public static Decision<RoundEvent> DecideStep(DrawRoundCommandContext context, DrawCommand step, Func<ImmutableArray<DrawParty>, DrawRecord> createRecord) => step switch
-    {
-        CommitSecret c => Commit(context, new DrawRoundCommitment(c.Statement, c.Certificate, c.EncryptionCertificate), createRecord),
-        HandInEnvelope c => SubmitEnvelope(context, c.Statement),
-        RevealSecret c => Reveal(context, c.Reveal),
-        RecoverSecret c => Recover(context, c.Party, c.Share),
-        _ => throw new ArgumentOutOfRangeException(nameof(step), step, "No step of the rounds."),
-    };
+    public static Decision<RoundEvent> DecideStep(
+        DrawRoundCommandContext context, DrawCommand step, Func<ImmutableArray<DrawParty>, DrawRecord> createRecord) =>
+        step switch
+        {
+            CommitSecret c => Commit(context, new DrawRoundCommitment(c.Statement, c.Certificate, c.EncryptionCertificate), createRecord),
+            HandInEnvelope c => SubmitEnvelope(context, c.Statement),
+            RevealSecret c => Reveal(context, c.Reveal),
+            RecoverSecret c => Recover(context, c.Party, c.Share),
+            _ => throw new ArgumentOutOfRangeException(nameof(step), step, "No step of the rounds."),
+        };
 
     /// <summary>
     /// Handles round 1 of a random draw, in which a party commits to its secret without revealing it.

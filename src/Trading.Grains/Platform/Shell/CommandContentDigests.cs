@@ -15,11 +15,16 @@ namespace Trading.Grains.Shell;
 internal sealed record CommandContentDigests(Digest Digest, Dictionary<string, string> Fields)
 {
     /// <summary>Returns the command with its content digests precomputed.</summary>
-    public static CommandEnvelope<TCommand> Precompute<TCommand>(CommandEnvelope<TCommand> envelope) where TCommand : class => envelope with { Content = new PrecomputedDigests(envelope.Id, envelope.Actor, envelope.Command, Of(envelope)) };
+    public static CommandEnvelope<TCommand> Precompute<TCommand>(CommandEnvelope<TCommand> envelope)
+        where TCommand : class =>
+        envelope with { Content = new PrecomputedDigests(envelope.Id, envelope.Actor, envelope.Command, Of(envelope)) };
 
     public static CommandContentDigests Of<TCommand>(CommandEnvelope<TCommand> envelope)
     {
-        if (envelope.Content is { } found && found.Id == envelope.Id && ReferenceEquals(found.Actor, envelope.Actor) && ReferenceEquals(found.Command, envelope.Command))
+        if (envelope.Content is { } found
+            && found.Id == envelope.Id
+            && ReferenceEquals(found.Actor, envelope.Actor)
+            && ReferenceEquals(found.Command, envelope.Command))
         {
             return found.Content;
         }

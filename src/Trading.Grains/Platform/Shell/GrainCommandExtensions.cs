@@ -25,7 +25,10 @@ public static class GrainCommandExtensions
     public static async Task<CommandOutcome> Send<TCommand>(this IDecidingGrain<TCommand> grain, CommandEnvelope<TCommand> envelope)
         where TCommand : class
     {
-        envelope = CommandContentDigests.Precompute(envelope.Origin is null && CommandOriginScope.Of(envelope.Actor) is { } origin ? envelope with { Origin = origin } : envelope);
+        envelope = CommandContentDigests.Precompute(
+            envelope.Origin is null && CommandOriginScope.Of(envelope.Actor) is { } origin
+                ? envelope with { Origin = origin }
+                : envelope);
         for (var attempt = 1; ; attempt++)
         {
             try

@@ -171,7 +171,8 @@ public sealed class JournalAccessHistory(IJournal journal, Entropy entropy) : IA
     /// re-authentication signatures and journal checks. It also applies to session starts, session ends and used
     /// one-time codes, because the server reads those entries later.
     /// </summary>
-    private static bool IsExemptFromThrottling(AccessEvent entry) => entry is AccessEvent.ContentViewed or AccessEvent.StepUpSigned or AccessEvent.JournalChecked
+    private static bool IsExemptFromThrottling(AccessEvent entry) => entry is AccessEvent.ContentViewed
+        or AccessEvent.StepUpSigned or AccessEvent.JournalChecked
         or AccessEvent.LoggedIn { Session: not null } or AccessEvent.LoggedOut { Session: not null } or AccessEvent.SessionEnded
         or AccessEvent.SecondFactorUsed;
 

@@ -17,8 +17,9 @@ internal sealed class SnapshotWriter<TState>(ISnapshotStore? snapshots, ILogger 
     private const int MinEventsOnDeactivation = 100;
 
     /// <summary>A build id that changes with any code that computes or serialises state.</summary>
-    private static readonly string Build = string.Join(' ', new[] { typeof(TState), typeof(StateJson), typeof(Evaluation.Money), typeof(Proofs.Primitives.Digest) }
-        .Select(type => type.Module.ModuleVersionId.ToString("N")).Distinct());
+    private static readonly string Build = string.Join(
+        ' ', new[] { typeof(TState), typeof(StateJson), typeof(Evaluation.Money), typeof(Proofs.Primitives.Digest) }
+            .Select(type => type.Module.ModuleVersionId.ToString("N")).Distinct());
 
     private long _snapshotVersion;
     private Task _pendingSave = Task.CompletedTask;

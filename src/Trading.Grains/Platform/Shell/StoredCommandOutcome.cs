@@ -22,11 +22,19 @@ namespace Trading.Grains.Shell;
 internal sealed record StoredCommandOutcome(
     ImmutableArray<RecordedAct> Events, Dictionary<string, string> Fields, CommandSenderInfo? Sender = null, bool? IsOfRequest = null)
 {
-    public static StoredCommand ToStoredCommand<TCommand>(CommandEnvelope<TCommand> envelope, CommandContentDigests content, CommandOutcome outcome) where TCommand : class => new(
-        envelope.Id,
-        content.Digest,
-        JsonSerializer.Serialize(
-            new StoredCommandOutcome(outcome.Events, content.Fields, CommandSenderInfo.Of(envelope), envelope.Request is null ? null : true), GrainJson.Options));
+    public static StoredCommand ToStoredCommand<TCommand>(
+        CommandEnvelope<TCommand> envelope, CommandContentDigests content, CommandOutcome outcome)
+        where TCommand : class =>
+        new(
+            envelope.Id,
+            content.Digest,
+            JsonSerializer.Serialize(
+                new StoredCommandOutcome(
+                    outcome.Events,
+                    content.Fields,
+                    CommandSenderInfo.Of(envelope),
+                    envelope.Request is null ? null : true),
+                GrainJson.Options));
 
     public static StoredCommandOutcome Read(StoredCommand stored) => JsonSerializer.Deserialize<StoredCommandOutcome>(stored.Answer, GrainJson.Options)
         ?? throw new InvalidDataException($"The stored answer of command {stored.Id} is empty.");
@@ -61,7 +69,9 @@ internal sealed record StoredCommandOutcome(
 internal sealed record CommandSenderInfo(PartyId Party, Digest Certificate, Role Role, CommandOrigin Origin)
 {
     public static CommandSenderInfo? Of<TCommand>(CommandEnvelope<TCommand> envelope) where TCommand : class =>
-        envelope.Origin is { } origin && DataProvenanceRequirement.Current.IsInForceAt(envelope.ReceivedAt) && !envelope.Command.GetType().IsDefined(typeof(UnnamedAttribute), inherit: false)
+        envelope.Origin is { } origin
+        && DataProvenanceRequirement.Current.IsInForceAt(envelope.ReceivedAt)
+        && !envelope.Command.GetType().IsDefined(typeof(UnnamedAttribute), inherit: false)
             ? new CommandSenderInfo(envelope.Actor.Party, envelope.Actor.Certificate, envelope.Actor.Role, origin)
             : null;
 }

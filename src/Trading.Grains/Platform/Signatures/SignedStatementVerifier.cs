@@ -21,7 +21,9 @@ internal readonly record struct SignedStatementResult<T>(Refusal? Refusal, T Rec
 internal static class SignedStatementVerifier
 {
     /// <summary>Verifies and parses a statement whose only signer must be the command's sender.</summary>
-    public static SignedStatementResult<T> Read<TCommand, T>(CommandEnvelope<TCommand> envelope, SignedText signed, string pem, Func<string, T> parse) where T : class =>
+    public static SignedStatementResult<T> Read<TCommand, T>(
+        CommandEnvelope<TCommand> envelope, SignedText signed, string pem, Func<string, T> parse)
+        where T : class =>
         Read(envelope.Actor, envelope.ReceivedAt, signed, pem, parse);
 
     /// <inheritdoc cref="Read{TCommand, T}(CommandEnvelope{TCommand}, SignedText, string, Func{string, T})"/>

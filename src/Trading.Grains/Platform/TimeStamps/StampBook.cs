@@ -25,7 +25,10 @@ public sealed record StampBook(string Key)
         },
         StampRenewed e when book.Stamps.TryGetValue(e.Number, out var stamp) => book with
         {
-            Missed = null, Stamps = book.Stamps.SetItem(e.Number, stamp with { Stamp = stamp.Stamp with { Tokens = stamp.Stamp.Tokens.Add(e.Token) }, Ends = e.Ends }),
+            Missed = null,
+            Stamps = book.Stamps.SetItem(
+                e.Number,
+                stamp with { Stamp = stamp.Stamp with { Tokens = stamp.Stamp.Tokens.Add(e.Token) }, Ends = e.Ends }),
         },
         StampsMissed e => book with { Missed = e },
         _ => book,

@@ -24,7 +24,8 @@ public sealed class TimestampRules : IDecider<StampBook, StampCommand, Timestamp
 
     private static Decision<TimestampEvent> AddTimestamp(StampBook state, CommandEnvelope<StampCommand> envelope, KeepStamp c) => VerifyLatest(
         new LogStamp(c.Checkpoint, [c.Token]), c.Services, (stamp, size) => new CheckpointStamped(
-            state.Stamps.Count + 1, size, c.Checkpoint, c.Token, stamp.Service, stamp.At, stamp.Certificate!.NotAfter) { At = envelope.ReceivedAt, By = envelope.Actor });
+            state.Stamps.Count + 1, size, c.Checkpoint, c.Token, stamp.Service, stamp.At,
+            stamp.Certificate!.NotAfter) { At = envelope.ReceivedAt, By = envelope.Actor });
 
     private static Decision<TimestampEvent> Renew(StampBook state, CommandEnvelope<StampCommand> envelope, RenewStamp c) =>
         !state.Stamps.TryGetValue(c.Number, out var stored) ? TimestampRefusal.StampUnknown.With("number", c.Number)

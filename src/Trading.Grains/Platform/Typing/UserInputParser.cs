@@ -35,7 +35,11 @@ public static partial class UserInputParser
         var places = unit.StartsWith('亿') ? 10 : unit.StartsWith('万') || (unit.Length == 0 && inTenThousands) ? 6 : 2;
         var decimals = found.Groups["decimals"].Value;
         if (decimals.Length > places
-            || !long.TryParse(Digits(found.Groups["whole"].Value) + decimals.PadRight(places, '0'), NumberStyles.None, CultureInfo.InvariantCulture, out var fen)
+            || !long.TryParse(
+                Digits(found.Groups["whole"].Value) + decimals.PadRight(places, '0'),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var fen)
             || fen > Money.MaxFen)
         {
             return false;
@@ -54,7 +58,8 @@ public static partial class UserInputParser
     /// Normalises search text that is a credit code, or at least its first eight characters. Other text is returned
     /// unchanged.
     /// </summary>
-    public static string? NormalizeSearchText(string? words) => words is not null && NormalizeCreditCode(words) is var code && CreditCodePrefix().IsMatch(code) ? code : words;
+    public static string? NormalizeSearchText(string? words) =>
+        words is not null && NormalizeCreditCode(words) is var code && CreditCodePrefix().IsMatch(code) ? code : words;
 
     /// <summary>
     /// Normalises one telephone number to a form such as <c>13800138000</c>, <c>0755-88886666</c>, <c>0755-88886666 转
@@ -117,7 +122,9 @@ public static partial class UserInputParser
     [GeneratedRegex("^[1-9ANY][0-9]{7}[0-9A-Z]{0,10}$")]
     private static partial Regex CreditCodePrefix();
 
-    [GeneratedRegex(@"^(?<number>\(?\+?[0-9 ().-]+?)(?: *(?:转|分机|ext\.?|x|#) *(?<extension>[0-9]{1,6}))?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^(?<number>\(?\+?[0-9 ().-]+?)(?: *(?:转|分机|ext\.?|x|#) *(?<extension>[0-9]{1,6}))?$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Number();
 
     [GeneratedRegex(@"^\(?(?:\+ ?86|0086|86(?=[ )-]*1[3-9](?:[ -]*[0-9]){9}$))[ )-]*")]

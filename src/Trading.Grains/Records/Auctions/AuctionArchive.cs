@@ -71,6 +71,11 @@ public sealed partial class AuctionArchive : EventStreamArchive<Auction, Auction
         }
 
         var statement = json.Deserialize<SignedText>(GrainJson.Options);
-        return act with { Event = act.Event is OfferAccepted offer ? offer with { Statement = statement } : (EndCountersigned)act.Event with { Statement = statement } };
+        return act with
+        {
+            Event = act.Event is OfferAccepted offer
+                ? offer with { Statement = statement }
+                : (EndCountersigned)act.Event with { Statement = statement }
+        };
     }
 }

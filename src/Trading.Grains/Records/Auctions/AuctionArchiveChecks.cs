@@ -17,7 +17,9 @@ internal static class AuctionArchiveChecks
         foreach (var line in record.Events.Select(shown => shown.Line))
         {
             var isShown = record.Parts.TryGetValue(line.Version, out var part);
-            ArchiveAssert.That(isShown == line.PrivateSm3 is not null, () => $"event {line.Version}: its private data is {(isShown ? "present, although the event declares none" : "missing")}");
+            ArchiveAssert.That(
+                isShown == line.PrivateSm3 is not null,
+                () => $"event {line.Version}: its private data is {(isShown ? "present, although the event declares none" : "missing")}");
             if (isShown)
             {
                 ArchiveAssert.Same(line.PrivateSm3!.Value, PrivateEventDataFile.Sm3(part), $"event {line.Version}: digest of its private data");
@@ -36,7 +38,8 @@ internal static class AuctionArchiveChecks
             throw new CheckNotApplicableException("no sealed price was opened");
         }
 
-        foreach (var (price, index) in opened.Prices.Select((price, index) => (price, index)).Where(one => one.price is not { Number: 0 } || !auction.Sealed.IsReserveWithheld))
+        foreach (var (price, index) in opened.Prices.Select((price, index) => (price, index))
+            .Where(one => one.price is not { Number: 0 } || !auction.Sealed.IsReserveWithheld))
         {
             var path = ArchivePaths.Price(price.Number);
             ArchiveAssert.Same(
@@ -77,7 +80,10 @@ internal static class AuctionArchiveChecks
         // statements that identify the final offer. The others are not errors, because the auction may have been
         // extended afterwards to make up for lost time.
         var numbers = auction.EndsSeen.Where(seen => seen.Value == top.Height).Select(seen => seen.Key).ToList();
-        return numbers.Count > 0 ? string.Create(CultureInfo.InvariantCulture, $"{top.Height} offers, countersigned by bidder number {string.Join(", ", numbers)}")
+        return numbers.Count > 0
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{top.Height} offers, countersigned by bidder number {string.Join(", ", numbers)}")
             : throw new CheckNotApplicableException(
                 "no bidder countersigned the last offer in the auction, so the archive alone cannot rule out a later "
                 + "one; check the bidders' receipts (--receipt) for later offers");
@@ -92,7 +98,9 @@ internal static class AuctionArchiveChecks
         var auction = record.Redecision.End;
         var stage = auction.StageAt(record.Events[^1].Line.RecordedAt);
         ArchiveAssert.That(
-            stage is AuctionStage.Sold or AuctionStage.Confirmed or AuctionStage.Defaulted or AuctionStage.Unsold or AuctionStage.Terminated, () => $"the auction has not ended: its stage is {stage}");
+            stage is AuctionStage.Sold or AuctionStage.Confirmed or AuctionStage.Defaulted or AuctionStage.Unsold
+                or AuctionStage.Terminated,
+            () => $"the auction has not ended: its stage is {stage}");
         return auction.Result is AssetSold sold
             ? string.Create(CultureInfo.InvariantCulture, $"{auction.Top!.Height} offers, sold to bidder number {sold.Number} at {sold.Price}")
             : string.Create(CultureInfo.InvariantCulture, $"{auction.Top?.Height ?? 0} offers, {stage}");

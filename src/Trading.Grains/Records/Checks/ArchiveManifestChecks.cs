@@ -86,8 +86,10 @@ internal static class ArchiveManifestChecks
     {
         HashSet<string> expectedPaths =
         [
-            ArchivePaths.Manifest, ArchivePaths.Events, ArchivePaths.Checkpoint, ArchivePaths.LogKey, ArchivePaths.Proofs, ArchivePaths.Stamps, ArchivePaths.FormerLogKeys,
-            ArchivePaths.Changes, ArchivePaths.ChangeProofs, ArchivePaths.RevocationLists, .. record.Revocations.Select(one => ArchivePaths.Revocation(one.Taken.List)),
+            ArchivePaths.Manifest, ArchivePaths.Events, ArchivePaths.Checkpoint, ArchivePaths.LogKey,
+            ArchivePaths.Proofs, ArchivePaths.Stamps, ArchivePaths.FormerLogKeys,
+            ArchivePaths.Changes, ArchivePaths.ChangeProofs, ArchivePaths.RevocationLists,
+            .. record.Revocations.Select(one => ArchivePaths.Revocation(one.Taken.List)),
             .. record.Certificates.Keys.Select(ArchivePaths.Certificate), .. record.Successions.Keys.Select(ArchivePaths.Succession), .. extraPaths,
             CreditCodeRules.FileName, ArchivePaths.Missing, .. record.Notes.SelectMany(note => note.Calendar.Split('+')).Select(ArchivePaths.Calendar),
         ];

@@ -9,7 +9,8 @@ internal static class CalendarChecks
 {
     public const string Chinese = "期限所依据的放假安排在档案中，法定节假日无缺，与本程序所知不同的逐日列出";
 
-    public const string English = "the archive's calendars include every statutory holiday, and any differences from the verifier's built-in calendars are listed";
+    public const string English =
+        "the archive's calendars include every statutory holiday, and any differences from the verifier's built-in calendars are listed";
 
     /// <summary>The maximum number of differing days listed; the rest are only counted.</summary>
     private const int MaxListedDays = 10;
@@ -62,11 +63,16 @@ internal static class CalendarChecks
         var known = WorkingCalendar.OfRelease.YearOf(year.Year);
         var (first, last) = (new DateOnly(year.Year - 1, 12, 1), new DateOnly(year.Year, 12, 31));
         var differing = Enumerable.Range(0, last.DayNumber - first.DayNumber + 1).Select(first.AddDays)
-            .Where(day => known is null ? !StatutoryHolidays.Current.IsWithinAdjustmentRange(year.Year, day, year.Named(day)) : year.Named(day) != known.Named(day))
+            .Where(day =>
+                known is null
+                    ? !StatutoryHolidays.Current.IsWithinAdjustmentRange(year.Year, day, year.Named(day))
+                    : year.Named(day) != known.Named(day))
             .Select(day => $"{day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)} is {DescribeDay(year.Named(day))}").ToArray();
         var comparison = known is null ? "is not among this program's calendars" : "matches this program's calendar";
         return differing.Length == 0 ? comparison
-            : (known is null ? $"{comparison}, and moves working days or days off outside the date ranges used by official holiday notices since 2008" : "differs from this program's calendar")
+            : (known is null
+                ? $"{comparison}, and moves working days or days off outside the date ranges used by official holiday notices since 2008"
+                : "differs from this program's calendar")
                 + $": {string.Join(", ", differing.Take(MaxListedDays))}"
                 + (differing.Length > MaxListedDays ? string.Create(CultureInfo.InvariantCulture, $" and {differing.Length - MaxListedDays} more days") : "")
                 + $"; its source is given as {year.Source}";

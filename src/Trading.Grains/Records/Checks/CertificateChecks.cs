@@ -35,7 +35,9 @@ internal static class CertificateChecks
             + (record.Pinned is null
                 ? "; the issuer certificates come from the archive itself: supply the CA's own certificate to verify them"
                 : "; verified against the supplied CA certificate")
-            + (record.CodeRules.IsEmpty ? "" : $"; the centre added its own rules for reading unified social credit codes from certificates: {record.CodeRules}")
+            + (record.CodeRules.IsEmpty
+                ? ""
+                : $"; the centre added its own rules for reading unified social credit codes from certificates: {record.CodeRules}")
             + (bound == "" ? "" : $"; the centre's reception staff, not a CA, confirmed the ownership of the certificates registered to {bound}")
             + RevocationChecks.Verify(record);
     }
@@ -58,7 +60,9 @@ internal static class CertificateChecks
 
         if (record.HasAnonymousActor(entry.Event))
         {
-            ArchiveAssert.That(entry.By == Actor.Withheld, () => $"event {version}: the law requires a potential bidder to stay anonymous, but the event names {entry.By.Party}");
+            ArchiveAssert.That(
+                entry.By == Actor.Withheld,
+                () => $"event {version}: the law requires a potential bidder to stay anonymous, but the event names {entry.By.Party}");
             return;
         }
 
@@ -120,8 +124,13 @@ internal static class CertificateChecks
         var staffCertificates = one.Offices is { } pems ? pems.Select(Certificate.FromPem).ToArray() : [];
         var signers = one.Offices is null && former is not null ? [successor, former] : staffCertificates.Prepend(successor);
         return one.Fault(party, successor, former)
-            ?? signers.Select(c => ArchiveManifestChecks.FindChainError(record, c, at, CertificateUsage.Sign)).FirstOrDefault(fault => fault is not null)?.ToString()
-            ?? (one.Offices is not null && staffCertificates.Count(c => c.CreditCode == record.Centre) < Succession.Needed ? "too few of the centre's staff confirmed the key replacement" : null);
+            ?? signers.Select(c => ArchiveManifestChecks.FindChainError(record, c, at, CertificateUsage.Sign))
+                .FirstOrDefault(fault => fault is not null)
+                ?.ToString()
+            ?? (one.Offices is not null
+                && staffCertificates.Count(c => c.CreditCode == record.Centre) < Succession.Needed
+                ? "too few of the centre's staff confirmed the key replacement"
+                : null);
     }
 
     private static bool IsBound(PublishedRecord record, string party, Digest key, DateTimeOffset at) =>
@@ -139,7 +148,9 @@ internal static class CertificateChecks
         ArchiveAssert.That(
             holder is null || !CreditCode.IsValid(holder) || certificate.CreditCode == holder
                 || (certificate.CreditCode is null && IsBound(record, holder, certificate.Id, entry.At))
-                || (certificate.CreditCode is { } code && ArchivedCompanySuccession.IsSucceededBy(record.Changes, new PartyId(holder), new PartyId(code), entry.At)),
+                || (certificate.CreditCode is { } code
+                    && ArchivedCompanySuccession.IsSucceededBy(
+                        record.Changes, new PartyId(holder), new PartyId(code), entry.At)),
             () => $"event {version}: certificate {certificate.Id} does not belong to {holder}");
     }
 }

@@ -17,14 +17,20 @@ internal static class CommonArchiveChecks
         new(1, "files-listed", "清单列明全部文件，不多不少", "the manifest lists exactly the files that the archive contains", ArchiveManifestChecks.ManifestListsTheFiles),
         new(2, "files-digests", "每个文件的大小与摘要与清单一致", "each file's size and SM3 digest match the manifest", ArchiveManifestChecks.FilesAreAsListed),
         new(3, "manifest-signed", "清单由交易中心签名", "the centre signed the manifest", ArchiveManifestChecks.ManifestIsSignedByTheCentre),
-        new(4, "certificates", "行为与封标所用证书可追溯至签发机构", "every certificate used for a command or a sealed bid has a valid chain to a CA certificate", CertificateChecks.CertificatesChain),
+        new(
+            4, "certificates", "行为与封标所用证书可追溯至签发机构",
+            "every certificate used for a command or a sealed bid has a valid chain to a CA certificate",
+            CertificateChecks.CertificatesChain),
         new(5, "versions", "事件版本连续", "the events are numbered consecutively", HashChainChecks.VersionsHaveNoGap),
         new(6, "chain", "每个事件记有前一事件的摘要", "each event contains the digest of the previous event", HashChainChecks.VerifyLinks),
         new(7, "bodies", "公开的内容与事件摘要一致", "the published content of each event matches its recorded digest", HashChainChecks.BodiesMatchDigests),
         new(8, "withheld", "仅依法保密的内容未公开", "only legally confidential content is withheld from the archive", HashChainChecks.OnlySecretsAreWithheld),
         new(9, "last-event", "清单记有最后一个事件", "the archive's last event matches the digest in the manifest", HashChainChecks.LastEventMatchesManifest),
         new(10, "log-leaves", "每个事件都在透明日志中", "every event is included in the centre's public audit log", HashChainChecks.LeavesAreInTheLog),
-        new(11, "log-checkpoint", "检查点由中心的日志密钥签名", "the checkpoint (summary) of the audit log is signed with the centre's log key", HashChainChecks.CheckpointIsSigned),
+        new(
+            11, "log-checkpoint", "检查点由中心的日志密钥签名",
+            "the checkpoint (summary) of the audit log is signed with the centre's log key",
+            HashChainChecks.CheckpointIsSigned),
         new(12, "times", "时间不倒流", "recorded times never run backwards", HashChainChecks.TimesNeverRunBackwards),
     ];
 

@@ -11,9 +11,11 @@ namespace Trading.Grains.Records;
 /// </summary>
 internal static class ConsentChecks
 {
-    public static string OfSelection(SelectionArchive record) => Describe(record.Selection.Approvals.Values.Select(consent => (consent.By.Role, consent.Signed)));
+    public static string OfSelection(SelectionArchive record) =>
+        Describe(record.Selection.Approvals.Values.Select(consent => (consent.By.Role, consent.Signed)));
 
-    public static string OfAuction(AuctionArchive record) => Describe(record.Auction.Consents.Values.Select(consent => (consent.By.Role, (SignedTerms?)consent.Signed)));
+    public static string OfAuction(AuctionArchive record) =>
+        Describe(record.Auction.Consents.Values.Select(consent => (consent.By.Role, (SignedTerms?)consent.Signed)));
 
     /// <summary>Describes which roles consented with a signature and which without.</summary>
     public static string Describe(params IEnumerable<(Role By, SignedTerms? Signed)> consents)

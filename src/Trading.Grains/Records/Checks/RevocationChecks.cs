@@ -42,11 +42,22 @@ internal static class RevocationChecks
             late++;
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"; according to {lists.Length} CRLs (the latest dated {lists.Max(one => one.Taken.ThisUpdate):yyyy-MM-dd}), no certificate had been revoked when it was used")
-            + (late > 0 ? string.Create(CultureInfo.InvariantCulture, $", except in {late} events that occurred before the centre had a CRL listing the revocation") : "");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"; according to {lists.Length} CRLs (the latest dated {lists.Max(one => one.Taken.ThisUpdate):yyyy-MM-dd}), no certificate had been revoked when it was used")
+            + (late > 0
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $", except in {late} events that occurred before the centre had a CRL listing the revocation")
+                : "");
     }
 
     /// <summary>Returns the latest CRL for each CA key and partition.</summary>
     private static RevocationsInForce InForce(IEnumerable<ArchivedRevocationList> lists) =>
-        new([.. lists.GroupBy(one => (one.Taken.Signer, one.Taken.Part)).Select(one => one.MaxBy(list => list.Taken.TakenAt)!).Select(one => (one.List, one.Signer))]);
+        new(
+            [
+                .. lists.GroupBy(one => (one.Taken.Signer, one.Taken.Part))
+                    .Select(one => one.MaxBy(list => list.Taken.TakenAt)!)
+                    .Select(one => (one.List, one.Signer))
+            ]);
 }

@@ -36,8 +36,14 @@ public static class TimestampChecks
         var lag = events.Select(one => one.Stamp?.At - one.Line.RecordedAt ?? TimeSpan.Zero).Append(TimeSpan.Zero).Max();
         return (uncovered.Find(one => ArchivedOutcome.IsDecisive(record, one.Line)) is { Line: var decisive }
                 ? $"no timestamp covers event {decisive.Version} ({decisive.Type})"
-                : string.Create(CultureInfo.InvariantCulture, $"first timestamped by {first.Service} at {first.At:yyyy-MM-dd HH:mm} UTC; each timestamp is at most {FormatLag(lag)} later than its event"))
-            + (uncovered.Count > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {uncovered.Count} events have no timestamp, so their times are not independently confirmed") : "")
+                : string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"first timestamped by {first.Service} at {first.At:yyyy-MM-dd HH:mm} UTC; each timestamp is at most {FormatLag(lag)} later than its event"))
+            + (uncovered.Count > 0
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"; {uncovered.Count} events have no timestamp, so their times are not independently confirmed")
+                : "")
             + (record.StampServices is null ? "; the timestamp authority's certificate comes from the archive itself (supply your own with --stamp-ca)" : "");
     }
 

@@ -10,7 +10,11 @@ internal sealed class ContractReplay(ContractArchive record)
     protected override Contract Evolve(Contract state, ContractEvent @event) => ContractRules.Evolve(state, @event);
 
     protected override Decision<ContractEvent>? Decide(Contract before, ContractEvent first, int at) => first.ToCommand() is { } command
-        ? ContractRules.Decide(before, new CommandEnvelope<ContractCommand>(ReplayCommandId, first.By, first.At, command) { Law = LawAt(at, before.NotedLaw) }) : null;
+        ? ContractRules.Decide(
+            before,
+            new CommandEnvelope<ContractCommand>(
+                ReplayCommandId, first.By, first.At, command) { Law = LawAt(at, before.NotedLaw) })
+        : null;
 
     /// <summary>
     /// Returns true for a public archive, so that none of its events is replayed. They depend on events that the public

@@ -14,14 +14,21 @@ internal sealed class DrawReplay(ExpertDrawArchive record)
     protected override Draw Evolve(Draw state, DrawEvent @event) => Draw.Evolve(state, @event);
 
     protected override Decision<DrawEvent>? Decide(Draw before, DrawEvent first, int at) =>
-        ReconstructCommand(before, first) is { } command ? DrawRules.Decide(before, new CommandEnvelope<DrawCommand>(ReplayCommandId, first.By, first.At, command)) : null;
+        ReconstructCommand(before, first) is { } command
+            ? DrawRules.Decide(before, new CommandEnvelope<DrawCommand>(ReplayCommandId, first.By, first.At, command))
+            : null;
 
     /// <summary>
     /// Checks an event whose body the archive omits. Such events are allowed only while the list of drawn experts is
     /// still encrypted. The exception is the event that tells an expert of a cancelled meeting, which may come later.
     /// </summary>
     protected override Step HandleWithheld(Draw state, ArchivedEventHeader line) =>
-        new(state, 1, state.Stage == DrawStage.Sealed || state.Sealed is not null && line.Type == DismissalEventType ? null : ArchiveAssert.StandsWhereItCannot);
+        new(
+            state,
+            1,
+            state.Stage == DrawStage.Sealed || state.Sealed is not null && line.Type == DismissalEventType
+                ? null
+                : ArchiveAssert.StandsWhereItCannot);
 
     /// <summary>
     /// Reconstructs the command from its first event; returns null if no command begins with this event.

@@ -16,7 +16,8 @@ internal static class ExpertDrawPositionChecks
         var terms = record.Draw.Terms!;
         ArchiveAssert.Same(record.Manifest.Head.Project, terms.Tender.Value, "tender number in the draw's conditions");
         return string.Create(
-            CultureInfo.InvariantCulture, $"{terms.Take} experts in specialty {terms.Specialty} with {terms.Reserve} reserve experts, for tender {terms.Tender}, {terms.Recused.Length} employers excluded")
+            CultureInfo.InvariantCulture,
+            $"{terms.Take} experts in specialty {terms.Specialty} with {terms.Reserve} reserve experts, for tender {terms.Tender}, {terms.Recused.Length} employers excluded")
             + (record.Draw.Countersigned is { } consent ? $"; {ConsentChecks.Describe((consent.By.Role, consent.Signed))}" : "");
     }
 

@@ -113,8 +113,12 @@ internal static class SealedExpertListChecks
         }
 
         return names.Excluded is null && record.Draw.Pool!.Excluded > 0
-            ? string.Create(CultureInfo.InvariantCulture, $"{record.Draw.Pool.Excluded} candidates were excluded; there are too many for the archive to list individually")
-            : string.Create(CultureInfo.InvariantCulture, $"{excluded.Count} excluded: {string.Join(", ", excluded.CountBy(one => one.Reason!).Select(one => $"{one.Value} {one.Key}"))}");
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{record.Draw.Pool.Excluded} candidates were excluded; there are too many for the archive to list individually")
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{excluded.Count} excluded: {string.Join(", ", excluded.CountBy(one => one.Reason!).Select(one => $"{one.Value} {one.Key}"))}");
     }
 
     /// <summary>
@@ -175,7 +179,9 @@ internal static class SealedExpertListChecks
                 CultureInfo.InvariantCulture,
                 $"{drawn} experts with the requested specialty {terms.Specialty} were drawn, "
                 + $"but the expert pool is recorded as having only {own}"));
-        return string.Create(CultureInfo.InvariantCulture, $"{own} candidates have the requested specialty {terms.Specialty}, but {terms.LeastPool()} are needed; widened to {terms.Sought()}: {reason}");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{own} candidates have the requested specialty {terms.Specialty}, but {terms.LeastPool()} are needed; widened to {terms.Sought()}: {reason}");
     }
 
     /// <summary>

@@ -17,7 +17,9 @@ public sealed record ArchivedRevocationList(TakenList Taken, RevocationList List
                 var signers = issuers.Where(issuer => CertificateChain.IsIssuedBy(certificate, issuer)).Select(issuer => issuer.Id).ToHashSet();
                 var last = certificate.NotAfter < end ? certificate.NotAfter : end;
                 var points = certificate.RevocationPoints;
-                return register.InForceAt(last).Where(list => signers.Contains(list.Signer) && (list.Points is not { } part || points.IsEmpty || part.Any(point => points.Contains(point))));
+                return register.InForceAt(last).Where(list =>
+                    signers.Contains(list.Signer)
+                    && (list.Points is not { } part || points.IsEmpty || part.Any(point => points.Contains(point))));
             })
             .Distinct().OrderBy(list => list.TakenAt).ThenBy(list => list.List.ToString(), StringComparer.Ordinal);
 }

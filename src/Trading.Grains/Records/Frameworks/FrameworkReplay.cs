@@ -20,7 +20,13 @@ internal sealed class FrameworkReplay(FrameworkArchive record)
             return state;
         }
 
-        var decision = FrameworkRules.Decide(state, new CommandEnvelope<FrameworkCommand>(ReplayCommandId, application.By, application.At, new ApplyToFramework(admitted.Agreement, application.Signed)));
+        var decision = FrameworkRules.Decide(
+            state,
+            new CommandEnvelope<FrameworkCommand>(
+                ReplayCommandId,
+                application.By,
+                application.At,
+                new ApplyToFramework(admitted.Agreement, application.Signed)));
         return decision is Decision<FrameworkEvent>.Accepted { Events: [var applied] } ? applied.Evolve(state)
             : throw new CheckFailedException(
                 "a supplier was admitted to the framework agreement, but its application should have been refused: "
@@ -28,7 +34,11 @@ internal sealed class FrameworkReplay(FrameworkArchive record)
     }
 
     protected override Decision<FrameworkEvent>? Decide(Framework before, FrameworkEvent first, int at) => first.ToCommand() is { } command
-        ? FrameworkRules.Decide(before, new CommandEnvelope<FrameworkCommand>(ReplayCommandId, first.By, first.At, command) { Law = LawAt(at, before.NotedLaw) }) : null;
+        ? FrameworkRules.Decide(
+            before,
+            new CommandEnvelope<FrameworkCommand>(
+                ReplayCommandId, first.By, first.At, command) { Law = LawAt(at, before.NotedLaw) })
+        : null;
 
     protected override Step HandleWithheld(Framework state, ArchivedEventHeader line) => new(state with { Events = state.Events + 1 }, 1, null);
 }

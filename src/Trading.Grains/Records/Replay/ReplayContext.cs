@@ -41,5 +41,10 @@ internal sealed class ReplayContext(TenderArchive record, Tender before, int eve
     /// that the key matches the commitment.
     /// </summary>
     public BlindKeys? BlindKeysAfter() => record.Acts.ElementAtOrDefault(eventIndex + 1) is { Event: BlindKeyCommitted committed }
-        ? new BlindKeys(committed.Commitment, record.Acts.ElementAtOrDefault(eventIndex + 2) is { Event: BlindKeyKept kept } ? kept.Last : default(Digest)) : null;
+        ? new BlindKeys(
+            committed.Commitment,
+            record.Acts.ElementAtOrDefault(eventIndex + 2) is { Event: BlindKeyKept kept }
+                ? kept.Last
+                : default(Digest))
+        : null;
 }

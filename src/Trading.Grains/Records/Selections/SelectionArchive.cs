@@ -36,7 +36,9 @@ public sealed partial class SelectionArchive : EventStreamArchive<Selection, Sel
     {
         SelectionApproved e =>
         [
-            .. e.Certificate is { } pem ? [new CertificateUse(Certificate.FromPem(pem), e.By.Party.Value, CertificateUsage.Encrypt)] : Array.Empty<CertificateUse>(),
+            .. e.Certificate is { } pem
+                ? [new CertificateUse(Certificate.FromPem(pem), e.By.Party.Value, CertificateUsage.Encrypt)]
+                : Array.Empty<CertificateUse>(),
             .. e.Signed is { } signed ? [ConsentChecks.SignerOf(signed, e.By)] : Array.Empty<CertificateUse>(),
         ],
         AgencyEntered { Certificate: { } pem } e => [new CertificateUse(Certificate.FromPem(pem), e.Party.Value, CertificateUsage.Sign)],

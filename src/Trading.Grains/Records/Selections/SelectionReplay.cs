@@ -14,7 +14,12 @@ internal sealed class SelectionReplay(SelectionArchive record)
     protected override Selection StateBefore(Selection state, SelectionEvent first, int at) => state with { Law = LawAt(at, state.NotedLaw) };
 
     protected override Decision<SelectionEvent>? Decide(Selection before, SelectionEvent first, int at) =>
-        ReconstructCommand(before, first) is { } command ? SelectionRules.Decide(before, new CommandEnvelope<SelectionCommand>(ReplayCommandId, first.By, first.At, command) { Law = before.Law }) : null;
+        ReconstructCommand(before, first) is { } command
+            ? SelectionRules.Decide(
+                before,
+                new CommandEnvelope<SelectionCommand>(
+                    ReplayCommandId, first.By, first.At, command) { Law = before.Law })
+            : null;
 
     protected override Step HandleWithheld(Selection state, ArchivedEventHeader line) => new(state, 1, ArchiveAssert.StandsWhereItCannot);
 
@@ -32,7 +37,12 @@ internal sealed class SelectionReplay(SelectionArchive record)
         EntriesClosed e => new CloseEntries([.. e.Entrants.Select(entrant => entrant.Standing)]),
         RoundTaken e => e.Step.ToCommand() is { } step ? new TakeRound(step) : null,
         QuotesReleased e => new ReleaseQuotes(e.Halves),
-        QuotesOpened e => new OpenQuotes([.. e.Quotes.Select(quote => new OpenedQuote(quote.Party, quote.Statement, quote.Statement is null ? quote.Fault : null))]),
+        QuotesOpened e =>
+            new OpenQuotes(
+                [
+                    .. e.Quotes.Select(quote =>
+                        new OpenedQuote(quote.Party, quote.Statement, quote.Statement is null ? quote.Fault : null))
+                ]),
         AgencySelected { Reason: { } reason } e => new ChooseAgency(e.Party, reason),
         SelectionDeclined e => new DeclineSelection(e.Reason),
         AgencyPassedOver e => new PassOverAgency(e.Reason),

@@ -17,10 +17,17 @@ public sealed record ArchivedComplaintRuling(StreamId Complaint, ComplaintEvent 
     public static string Publishing { get; } = GrainJson.NameOf(typeof(RulingPublished));
 
     private static readonly HashSet<string> Types =
-        [.. new[] { typeof(RulingIssued), typeof(RulingServed), typeof(RulingPublished), typeof(RulingCarriedOut), typeof(ReviewNoted) }.Select(GrainJson.NameOf)];
+        [
+            .. new[]
+            {
+                typeof(RulingIssued), typeof(RulingServed), typeof(RulingPublished), typeof(RulingCarriedOut),
+                typeof(ReviewNoted)
+            }.Select(GrainJson.NameOf)
+        ];
 
     /// <summary>Whether a complaint's event belongs in the tender's archive.</summary>
-    public static bool BelongsInArchive(RecordedEvent recorded, bool restricted) => Types.Contains(recorded.Type) && (restricted || recorded.Visibility == Visibility.Public);
+    public static bool BelongsInArchive(RecordedEvent recorded, bool restricted) =>
+        Types.Contains(recorded.Type) && (restricted || recorded.Visibility == Visibility.Public);
 
     /// <summary>Reads an event and checks its inclusion in the log.</summary>
     /// <exception cref="CheckFailedException">The event or its proof is invalid.</exception>
@@ -29,7 +36,10 @@ public sealed record ArchivedComplaintRuling(StreamId Complaint, ComplaintEvent 
         var (line, checkpoint) = (archived.Line, record.Checkpoint);
         var complaintEvent = archived.BodyFits && Types.Contains(line.Type) ? archived.Body!.Value.Deserialize<ComplaintEvent>(GrainJson.Options) : null;
         ArchiveAssert.That(
-            complaintEvent is not null && GrainJson.NameOf(complaintEvent.GetType()) == line.Type && complaintEvent.At == line.RecordedAt && new StreamId(line.Stream).KeyOf(ComplaintGrain.Kind) is not null,
+            complaintEvent is not null
+                && GrainJson.NameOf(complaintEvent.GetType()) == line.Type
+                && complaintEvent.At == line.RecordedAt
+                && new StreamId(line.Stream).KeyOf(ComplaintGrain.Kind) is not null,
             () => $"{ArchivePaths.Rulings}: event {line.Version} of {line.Stream} is damaged or is not part of a "
                 + "complaint decision");
         ArchiveAssert.That(

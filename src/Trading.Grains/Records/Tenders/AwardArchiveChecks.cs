@@ -93,7 +93,11 @@ internal static class AwardArchiveChecks
 
             var members = result.Marks.Select(mark => mark.Expert).Distinct().Count();
             var size = TenderTimeLimitCalculator.FindRulePack(record.Tender).Check(RuleIds.CommitteeMembers, members);
-            ArchiveAssert.That(size.IsKept, () => string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: a committee of {members} members does not comply with {size.Article}"));
+            ArchiveAssert.That(
+                size.IsKept,
+                () => string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"lot {lot.Id}: a committee of {members} members does not comply with {size.Article}"));
             // A member signs two score sheets if some criteria are scored anonymously and others with the bidders'
             // names visible.
             var sheetsPerMember = lot.Terms is { IsBlind: true } terms && result.Rules.HasFinalBlindSheet && ScoreSheetSchema.HasNonBlindItems(terms) ? 2 : 1;
@@ -141,7 +145,9 @@ internal static class AwardArchiveChecks
         var passedOver = lot.Award.Determined is null && published.IsRevised is null ? []
             : lot.Award.PassedOver.Where(one => one.At <= published.At).Select(one => one.Candidate).Except(found).ToHashSet();
         ArchiveAssert.That(
-            found.SequenceEqual(TieRules.CandidatesOf(record.Tender, lot, result, ties).Where(one => !passedOver.Contains(one))) && found.Take(published.Candidates.Length).SequenceEqual(published.Candidates),
+            found.SequenceEqual(
+                TieRules.CandidatesOf(record.Tender, lot, result, ties).Where(one => !passedOver.Contains(one)))
+                && found.Take(published.Candidates.Length).SequenceEqual(published.Candidates),
             () => $"lot {lot.Id}: the list of award candidates does not match the top of the evaluation ranking");
         var pack = TenderTimeLimitCalculator.FindRulePack(record.Tender);
         var check = pack.Check(RuleIds.Publicity, published.At, published.Until, record.LawOf(record.LawNoteAt(published)).Calendar);
@@ -205,7 +211,9 @@ internal static class AwardArchiveChecks
             if (award.Draw.Result is { } result)
             {
                 var order = LotDrawChecks.RepeatDraw(lot, award.Draw, result.Seed).Select(entry => new PartyId(entry));
-                ArchiveAssert.That(order.SequenceEqual(result.Order), () => $"lot {lot.Id}: the recorded order of the tied bidders differs from the order drawn");
+                ArchiveAssert.That(
+                    order.SequenceEqual(result.Order),
+                    () => $"lot {lot.Id}: the recorded order of the tied bidders differs from the order drawn");
                 drawn++;
             }
         }

@@ -104,7 +104,9 @@ internal static class BidCheckReportVerifier
         {
             var lot = record.Tender.Lots[formed.Lot];
             var reader = formed.HasBill == true ? new BidFileReaderFactory { IsReplay = true } : new BidFileReaderFactory(lot.Cleared?.Failures ?? []);
-            var hasBill = await BidCheckInputs.HasBill(record.Tender, lot, new CommitteeSwitches(formed.Edition).BillReader, new ArchivedBidFiles(record), reader);
+            var hasBill = await BidCheckInputs.HasBill(
+                record.Tender, lot, new CommitteeSwitches(formed.Edition).BillReader, new ArchivedBidFiles(record),
+                reader);
             ArchiveAssert.Same(hasBill, formed.HasBill!.Value, $"lot {formed.Lot}: whether the tender documents include a bill of quantities");
         }
     }

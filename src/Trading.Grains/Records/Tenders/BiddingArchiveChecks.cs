@@ -54,7 +54,9 @@ internal static class BiddingArchiveChecks
             {
                 // The replay checks a restored act's receipt.
                 var received = bidding.Receipt?.Read()?.Received ?? e.At;
-                ArchiveAssert.That(received < deadline || SuspensionRules.IsSuspended(stops, deadline), () => $"{e.By.Party} submitted, replaced or withdrew a bid at {received:O}, which is not before the deadline {deadline:O}");
+                ArchiveAssert.That(
+                    received < deadline || SuspensionRules.IsSuspended(stops, deadline),
+                    () => $"{e.By.Party} submitted, replaced or withdrew a bid at {received:O}, which is not before the deadline {deadline:O}");
                 count++;
             }
         }

@@ -38,7 +38,8 @@ internal static class BlindBidOrderChecks
             }
 
             ArchiveAssert.That(
-                events.SkipWhile(one => one is not OpeningBegan).FirstOrDefault(one => one is BlindKeyCommitted or DrawCommitted or DrawRevealed) is BlindKeyCommitted,
+                events.SkipWhile(one => one is not OpeningBegan).FirstOrDefault(one =>
+                    one is BlindKeyCommitted or DrawCommitted or DrawRevealed) is BlindKeyCommitted,
                 () => $"lot {lot.Id}: the hash of the key that shuffles bids for blind scoring was not recorded in "
                     + "time (before the random draw at the bid opening)");
             if (lot.Openings.First().OrderDraw is { Result: { } drawn } draw)

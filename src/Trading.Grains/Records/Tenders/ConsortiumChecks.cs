@@ -26,7 +26,9 @@ internal static class ConsortiumChecks
                 {
                     await using var content = await record.OpenSeekableAsync(ArchivePaths.Opened(lot.Id.Value, verdict.Bidder.Value, part));
                     var file = await AgreementIn(part, content) is { } inside ? FoundAgreement.Of(inside, _ => true).File : null;
-                    ArchiveAssert.That(file == verdict.Agreement?.File, () => $"{verdict.Bidder}: the consortium agreement recorded at the opening differs from the one in its bid");
+                    ArchiveAssert.That(
+                        file == verdict.Agreement?.File,
+                        () => $"{verdict.Bidder}: the consortium agreement recorded at the opening differs from the one in its bid");
                 }
                 else if (verdict.Agreement is not null)
                 {
@@ -43,8 +45,16 @@ internal static class ConsortiumChecks
 
         return agreements == 0 ? throw new CheckNotApplicableException("no bid visible in this archive contains a consortium agreement")
             : string.Create(CultureInfo.InvariantCulture, $"{agreements} agreements")
-                + (restrictedOnly > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {restrictedOnly} of them can be compared with the sealed bids only in the restricted archive") : "")
-                + (unproved > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {unproved} certificates were treated as revoked, but no CRL in the archive confirms this: ask their CA") : "");
+                + (restrictedOnly > 0
+                    ? string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"; {restrictedOnly} of them can be compared with the sealed bids only in the restricted archive")
+                    : "")
+                + (unproved > 0
+                    ? string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"; {unproved} certificates were treated as revoked, but no CRL in the archive confirms this: ask their CA")
+                    : "");
     }
 
     /// <summary>
@@ -94,7 +104,9 @@ internal static class ConsortiumChecks
                 unproved++;
             }
 
-            bool IsRevoked(IEnumerable<ArchivedRevocationList> by) => new RevocationsInForce([.. by.Select(one => (one.List, one.Signer))]).Of(certificate)?.At <= bid.ReceivedAt;
+            bool IsRevoked(IEnumerable<ArchivedRevocationList> by) =>
+                new RevocationsInForce([.. by.Select(one => (one.List, one.Signer))])
+                    .Of(certificate)?.At <= bid.ReceivedAt;
         }
 
         return unproved;

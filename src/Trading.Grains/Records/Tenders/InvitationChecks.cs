@@ -26,13 +26,17 @@ internal static class InvitationChecks
 
             foreach (var bid in record.Acts.Select(act => act.Event).OfType<BidSubmitted>().Where(bid => bid.Lot == lot.Id))
             {
-                ArchiveAssert.That(InvitationRules.MayBid(record.Tender, lot, bid.By), () => $"lot {lot.Id}: {bid.Bidder} submitted a bid without being invited");
+                ArchiveAssert.That(
+                    InvitationRules.MayBid(record.Tender, lot, bid.By),
+                    () => $"lot {lot.Id}: {bid.Bidder} submitted a bid without being invited");
             }
         }
 
-        return lots.Length == 0 ? throw new CheckNotApplicableException("no lot was restricted to invited bidders") : string.Join(", ", lots.Select(lot => lot.Invitation.Listed is null
-            ? $"lot {lot.Id}: never opened, so its list of invitees is withheld"
-            : string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {lot.Invitation.Invited().Count()} invited")));
+        return lots.Length == 0
+            ? throw new CheckNotApplicableException("no lot was restricted to invited bidders")
+            : string.Join(", ", lots.Select(lot => lot.Invitation.Listed is null
+                ? $"lot {lot.Id}: never opened, so its list of invitees is withheld"
+                : string.Create(CultureInfo.InvariantCulture, $"lot {lot.Id}: {lot.Invitation.Invited().Count()} invited")));
     }
 
     /// <summary>

@@ -29,13 +29,16 @@ internal static class NegotiationChecks
             rounds += negotiation?.Rounds.Length ?? 0;
             foreach (var offer in negotiation?.Opened?.Offers ?? [])
             {
-                var (signed, released) = (negotiation!.Sealed.FirstOrDefault(one => one.Bidder == offer.Bidder), negotiation.Released.FirstOrDefault(one => one.Bidder == offer.Bidder));
+                var (signed, released) = (
+                    negotiation!.Sealed.FirstOrDefault(one => one.Bidder == offer.Bidder),
+                    negotiation.Released.FirstOrDefault(one => one.Bidder == offer.Bidder));
                 ArchiveAssert.That(
                     signed?.At < negotiation.Called?.Until && released?.At >= negotiation.Called?.Until,
                     () => $"lot {lot.Id}: the final offer of {offer.Bidder} was not sealed before the deadline, "
                         + "or was not kept sealed until the deadline");
                 ArchiveAssert.That(
-                    LastOfferRecord.Parse(signed!.Statement.Text).Holds(released!.Salt, offer.Price.Fen), () => $"lot {lot.Id}: the final offer of {offer.Bidder} differs from the one that it signed");
+                    LastOfferRecord.Parse(signed!.Statement.Text).Holds(released!.Salt, offer.Price.Fen),
+                    () => $"lot {lot.Id}: the final offer of {offer.Bidder} differs from the one that it signed");
                 offers++;
             }
         }

@@ -89,7 +89,10 @@ internal static class SealedBidChecks
             (proved, restrictedOnly) = (proved + (isProved ? 1 : 0), restrictedOnly + (needsRestricted ? 1 : 0));
         }
 
-        return proved > 0 ? string.Create(CultureInfo.InvariantCulture, $"{proved} bid opening failures reproduced; {restrictedOnly} more can be checked only in the restricted archive")
+        return proved > 0
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{proved} bid opening failures reproduced; {restrictedOnly} more can be checked only in the restricted archive")
             : throw new CheckNotApplicableException(restrictedOnly > 0
                 ? string.Create(
                     CultureInfo.InvariantCulture,

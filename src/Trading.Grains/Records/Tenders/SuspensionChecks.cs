@@ -61,11 +61,14 @@ internal static class SuspensionChecks
             else if (PhaseByEventType.TryGetValue(act.Shown.Line.Type, out var phase)
                 && active.FirstOrDefault(suspension => Prohibits(suspension, act.Event, phase)) is { } suspension)
             {
-                throw new CheckFailedException($"event {act.Shown.Line.Version} ({act.Shown.Line.Type}) took place while the suspension {suspension.Notice} prohibited it");
+                throw new CheckFailedException(
+                    $"event {act.Shown.Line.Version} ({act.Shown.Line.Type}) took place while the suspension {suspension.Notice} prohibited it");
             }
         }
 
-        foreach (var suspension in record.Acts.Select(act => act.Event).OfType<StopOrdered>().Where(suspension => record.Manifest.Restricted && suspension.File is not null))
+        foreach (var suspension in record.Acts.Select(act => act.Event)
+            .OfType<StopOrdered>()
+            .Where(suspension => record.Manifest.Restricted && suspension.File is not null))
         {
             ArchiveAssert.That(
                 record.Manifest.Files.Any(file => file.Path == ArchivePaths.Document(suspension.File!.Value) && file.Sm3 == suspension.File),

@@ -25,7 +25,11 @@ public sealed class TenderArchive : PublishedRecord
             .Aggregate(Tender.Initial(Manifest.Head.Project), Tender.Evolve));
         _replayResult = UnderCodeRules(() => new TenderReplay(this).Decide());
         _rulings = new(() => archive.Contains(ArchivePaths.Rulings)
-            ? [.. ReadProvenEvents(ArchivePaths.Rulings, ArchivePaths.RulingProofs).Select(one => ArchivedComplaintRuling.Read(this, one.Shown, one.Proof))] : []);
+            ? [
+                .. ReadProvenEvents(ArchivePaths.Rulings, ArchivePaths.RulingProofs)
+                    .Select(one => ArchivedComplaintRuling.Read(this, one.Shown, one.Proof))
+            ]
+            : []);
     }
 
     public override string Stream => StreamId.Of(TenderGrain.Kind, Manifest.Head.Project).Value;
@@ -102,7 +106,9 @@ public sealed class TenderArchive : PublishedRecord
     /// responses are restricted, whatever visibility their type declares.
     /// </summary>
     internal override Visibility VisibilityOf(string type) =>
-        !ProcurementMethodDefinition.Of(Tender).HasPublicOpening && ResponseConfidentialityRules.IsWithheld(type) ? Visibility.Restricted : EventCodec<TenderEvent>.Instance.VisibilityOf(type);
+        !ProcurementMethodDefinition.Of(Tender).HasPublicOpening && ResponseConfidentialityRules.IsWithheld(type)
+            ? Visibility.Restricted
+            : EventCodec<TenderEvent>.Instance.VisibilityOf(type);
 
     /// <summary>
     /// Whether the archive withholds the participants and their offers. This is true of the public archive for

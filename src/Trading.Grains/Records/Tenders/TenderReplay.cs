@@ -80,14 +80,24 @@ internal sealed class TenderReplay(TenderArchive record)
         !record.HidesOffers || first is LotFailed or TenderInterrupted || TenderOutages.IsDeadlineHeld(state)
             || LostHistory.HoldsBidding(state, first.At)
             || state.Notice is not { Schedule.Deadline: var deadline } || first.At < deadline || SuspensionRules.IsDeadlineSuspended(state) ? state
-            : state with { Lots = state.Lots.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Stage == LotStage.Bidding ? pair.Value with { Stage = LotStage.Evaluating } : pair.Value) };
+            : state with
+            {
+                Lots = state.Lots.ToImmutableDictionary(
+                    pair => pair.Key,
+                    pair =>
+                        pair.Value.Stage == LotStage.Bidding
+                            ? pair.Value with { Stage = LotStage.Evaluating }
+                            : pair.Value)
+            };
 
     /// <summary>
     /// Applies a placeholder <c>BiddingClosed</c> event before a command that requires bidding to be closed. The real
     /// event contains the number of bids, so the public archive withholds it if the lot was never opened.
     /// </summary>
     private Tender AssumeBiddingClosed(Tender state, TenderEvent first, int at) =>
-        first is OpeningCalled or OpeningPostponed or CustodyProposed && ((LotEvent)first).Lot is var lot && state.Lots.GetValueOrDefault(lot)?.Stage == LotStage.Bidding
+        first is OpeningCalled or OpeningPostponed or CustodyProposed
+        && ((LotEvent)first).Lot is var lot
+        && state.Lots.GetValueOrDefault(lot)?.Stage == LotStage.Bidding
         && Acts.Take(at).Select(act => act.Event is null ? act.Shown.Line : null).FirstOrDefault(line => line?.Type == BiddingClosedType) is { } closed
             ? Tender.Evolve(state, new BiddingClosed(lot, 0, "") { At = closed.RecordedAt, By = Actor.Platform }) : state;
 
@@ -100,7 +110,8 @@ internal sealed class TenderReplay(TenderArchive record)
     /// opened.
     /// </summary>
     protected override bool IsEndOfWithheld(Tender state, TenderEvent first, int at) =>
-        (first is WrittenObjectionLodged && IsWithheld(at - 1, ObjectionStatedType)) || (first is WrittenObjectionWithdrawn && IsWithheld(at - 1, ObjectionTakenBackType))
+        (first is WrittenObjectionLodged && IsWithheld(at - 1, ObjectionStatedType))
+        || (first is WrittenObjectionWithdrawn && IsWithheld(at - 1, ObjectionTakenBackType))
         || (first is AwardDecided decided && IsWithheld(at - 1, GrainJson.NameOf(typeof(BallotReleased)))
             && state.Lots.TryGetValue(decided.Lot, out var lot) && AwardLifecycle.Allows(state, lot, AwardStep.Decide, first.At))
         || (first is FindingsSetAside { By.Role: Role.Supervisor } && IsWithheld(at - 1, GrainJson.NameOf(typeof(HearingDecided))))
@@ -118,7 +129,8 @@ internal sealed class TenderReplay(TenderArchive record)
     private bool IsWithheld(int at, string type) => at >= 0 && Acts[at] is { Event: null, Shown.Line.Type: var found } && found == type;
 
     private bool IsEndOfEvaluation(Tender state, TenderEvent first, int at) =>
-        (first is LotFailed { Article: QualificationRules.TooFewQualified or LotLimit.Article } or FirstEnvelopeJudged || (first is LotFailed failed && EvaluationReportRules.IsTooFewLeft(state, failed)))
+        (first is LotFailed { Article: QualificationRules.TooFewQualified or LotLimit.Article } or FirstEnvelopeJudged
+            || (first is LotFailed failed && EvaluationReportRules.IsTooFewLeft(state, failed)))
         && state.Lots.GetValueOrDefault(((LotEvent)first).Lot) is { Stage: LotStage.Evaluating, AwaitsSecondOpening: false }
         && at > 0 && Acts[at - 1] is { Event: null, Shown.Line.Type: var type } && EvaluationTypes.Contains(type);
 
@@ -127,9 +139,10 @@ internal sealed class TenderReplay(TenderArchive record)
     /// winner, moving to the next candidate, and a lot's failure for a reason other than too few bidders at the
     /// deadline.
     /// </summary>
-    private static bool DependsOnOffers(Tender state, TenderEvent first) => first is CandidatesPublished or CandidatePassedOver or OpeningCalled or ShortlistNotified
-        or ContractRefused { Side: ContractSide.Winner }
-        || first is LotFailed { Article: var article } && article != TenderTimeLimitCalculator.FindRulePack(state).Limit(RuleIds.MinimumBidders).Source;
+    private static bool DependsOnOffers(Tender state, TenderEvent first) =>
+        first is CandidatesPublished or CandidatePassedOver or OpeningCalled or ShortlistNotified
+            or ContractRefused { Side: ContractSide.Winner }
+            || first is LotFailed { Article: var article } && article != TenderTimeLimitCalculator.FindRulePack(state).Limit(RuleIds.MinimumBidders).Source;
 
     /// <summary>
     /// Handles an event whose content the public archive omits, by checking that its type is possible at the tender's

@@ -47,7 +47,9 @@ internal static class BidCheckRules
     /// results. The report must then say why they are missing.
     /// </summary>
     public static bool MayBeSkipped(Lot lot, DateTimeOffset now) =>
-        IsAwaited(lot) && lot.Evaluation is { Rules.AwaitsEveryBidCheck: true, Stage: EvaluationStage.Summary } evaluation && now - evaluation.Since >= WaitTimeout;
+        IsAwaited(lot)
+        && lot.Evaluation is { Rules.AwaitsEveryBidCheck: true, Stage: EvaluationStage.Summary } evaluation
+        && now - evaluation.Since >= WaitTimeout;
 
     /// <summary>
     /// Whether automatic bid checking still has to run, or some of its findings have not reached the committee yet.

@@ -98,7 +98,9 @@ internal sealed record TechnicalBidText(string? Text, ImmutableArray<PackageFact
         var readable = package.ReadableFiles(name => PaperReader.Reads(name, edition)).ToList();
         var candidates = !edition.ReportsUnreadFiles ? readable :
         [
-            .. package.Index!.Files.Where(file => file.Name != AuthoringMetadataReader.Name && (IsTechnical(file) || !PricedBillLocator.HasBillExtension(file.Name, edition)))
+            .. package.Index!.Files.Where(file =>
+                file.Name != AuthoringMetadataReader.Name
+                && (IsTechnical(file) || !PricedBillLocator.HasBillExtension(file.Name, edition)))
                 .OrderBy(file => file.Path, StringComparer.Ordinal),
         ];
         return readable.Any(IsTechnical) ? candidates.FindAll(IsTechnical) : candidates;

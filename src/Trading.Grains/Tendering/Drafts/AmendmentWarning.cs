@@ -44,7 +44,8 @@ public sealed record AmendmentWarning(string Field, string Chinese, string Engli
 
     private static bool ChangesSubject(TenderDocuments before, TenderDocuments after) =>
         before.Particulars?.Qualifications != after.Particulars?.Qualifications
-        || before.Lots.Any(old => after.Lots.Any(one => one.Lot == old.Lot && !(HasSameItems(old, one) && QualificationsOf(old).SetEquals(QualificationsOf(one)))));
+        || before.Lots.Any(old => after.Lots.Any(one =>
+            one.Lot == old.Lot && !(HasSameItems(old, one) && QualificationsOf(old).SetEquals(QualificationsOf(one)))));
 
     private static bool HasSameItems(LotTerms before, LotTerms after) =>
         (before.Items ?? []).Select(item => (item.Name, item.Unit, item.Quantity))

@@ -58,7 +58,11 @@ internal static class CopiedDraftBuilder
     private static ImmutableSortedDictionary<string, string> CopyWholeTender(DraftTemplate template, DraftBasis former)
     {
         ImmutableArray<LotId> lots = [.. former.Documents.Lots.Select(terms => terms.Lot)];
-        return RetenderDraftBuilder.InitialFields(template, former, lots).RemoveRange(OptionalTermsFieldMapper.PlanFields).Remove("approval").Remove(NoticeFieldMapper.CodeField).RemoveRange(lots.Select(lot => DraftFields.Of(lot.Value, "method_approval")));
+        return RetenderDraftBuilder.InitialFields(template, former, lots)
+            .RemoveRange(OptionalTermsFieldMapper.PlanFields)
+            .Remove("approval")
+            .Remove(NoticeFieldMapper.CodeField)
+            .RemoveRange(lots.Select(lot => DraftFields.Of(lot.Value, "method_approval")));
     }
 
     private static ImmutableSortedDictionary<string, string> CopyLotTerms(DraftTemplate template, LotTerms terms)
@@ -72,5 +76,6 @@ internal static class CopiedDraftBuilder
         return fields.ToImmutable();
     }
 
-    private static (TransactionKind?, ProcurementMethod?) KindAndMethodOf(string rulePack) => (RulePacks.Find(rulePack)?.Kind, RulePacks.Find(rulePack)?.Method);
+    private static (TransactionKind?, ProcurementMethod?) KindAndMethodOf(string rulePack) =>
+        (RulePacks.Find(rulePack)?.Kind, RulePacks.Find(rulePack)?.Method);
 }

@@ -56,7 +56,12 @@ public static class DraftChecks
             .. DescribeMethods(content, pack, registered.Notice is { } notice ? notice.LawParameters : registered.Law.Parameters),
             .. DraftOptionalTermChecks.Of(registered, content, now),
             .. CheckFilesAndCustodians(draft, content, pack),
-            .. draft.Kind == DraftKind.Notice ? [NoticeFieldMapper.Check(fields ?? draft.Fields, content.Registration.Agency is not null, pack.IsProcurement, now)] : Array.Empty<DraftCheck>(),
+            .. draft.Kind == DraftKind.Notice
+                ? [
+                    NoticeFieldMapper.Check(
+                        fields ?? draft.Fields, content.Registration.Agency is not null, pack.IsProcurement, now)
+                ]
+                : Array.Empty<DraftCheck>(),
             .. NoticeFieldMapper.CheckCodes(fields ?? draft.Fields, now),
             .. NoticeFieldMapper.CheckPhones(fields ?? draft.Fields),
             .. NoticeFieldMapper.CheckTechnicalDemands(draft, pack, now),
@@ -220,7 +225,9 @@ public static class DraftChecks
     {
         var (id, c) = (draft.Tender ?? PlaceholderId, content.Registration);
         return Tender.Evolve(Tender.Initial(id.Value), new TenderRegistered(
-            id, c.Name, c.Tenderee, c.Agency, TenderTimeLimitCalculator.FindRulePack(c.RulePack, now, LawInForce.CurrentRules)?.Name ?? c.RulePack, c.StateControlled, c.Approval, c.Lots, c.Centre)
+            id, c.Name, c.Tenderee, c.Agency,
+            TenderTimeLimitCalculator.FindRulePack(c.RulePack, now, LawInForce.CurrentRules)?.Name ?? c.RulePack,
+            c.StateControlled, c.Approval, c.Lots, c.Centre)
         {
             At = now,
             By = new Actor(centre, default, Role.Reception) { Centre = c.Centre },

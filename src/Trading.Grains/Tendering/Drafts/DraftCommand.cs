@@ -64,7 +64,13 @@ public abstract record DraftCommand
     /// The passages in the file's text that may restrict competition; null if there are none.
     /// </param>
     public sealed record PutFile(
-        string Name, int Version, Digest Digest, long Size, string MediaType, ImmutableArray<string>? Unread = null, ImmutableArray<ExcludingWords>? Excluding = null) : DraftCommand
+        string Name,
+        int Version,
+        Digest Digest,
+        long Size,
+        string MediaType,
+        ImmutableArray<string>? Unread = null,
+        ImmutableArray<ExcludingWords>? Excluding = null) : DraftCommand
     {
         /// <summary>The column mapping confirmed with this file; null leaves the draft's mapping unchanged.</summary>
         public BillColumns? Columns { get; init; }

@@ -169,7 +169,10 @@ public static class DraftContentMapper
     /// <summary>Reads the complaints authority. It is optional, and empty in drafts that predate the field.</summary>
     private static TenderAuthority? AuthorityOf(DraftFieldReader reader)
     {
-        var (name, contact, code) = (reader.Raw("authority").Trim(), reader.Raw("authority_contact").Trim(), UserInputParser.NormalizeCreditCode(reader.Raw("authority_code")));
+        var (name, contact, code) = (
+            reader.Raw("authority").Trim(),
+            reader.Raw("authority_contact").Trim(),
+            UserInputParser.NormalizeCreditCode(reader.Raw("authority_code")));
         if (name.Length == 0)
         {
             if (contact.Length + code.Length == 0)

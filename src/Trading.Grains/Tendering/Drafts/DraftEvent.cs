@@ -73,7 +73,13 @@ public abstract record DraftEvent
     /// <summary>A file was uploaded (上传).</summary>
     [Visible(Visibility.Restricted)]
     public sealed record FilePut(
-        string Name, int Version, Digest Digest, long Size, string MediaType, ImmutableArray<string>? Unread = null, ImmutableArray<ExcludingWords>? Excluding = null) : DraftEvent, IReferencesDocuments
+        string Name,
+        int Version,
+        Digest Digest,
+        long Size,
+        string MediaType,
+        ImmutableArray<string>? Unread = null,
+        ImmutableArray<ExcludingWords>? Excluding = null) : DraftEvent, IReferencesDocuments
     {
         public IEnumerable<Digest> ReferencedDocuments() => [Digest];
 

@@ -61,7 +61,10 @@ internal sealed class DraftFieldReader(IReadOnlyDictionary<string, string> field
     {
         var value = Raw(field);
         return value.Length == 0 ? whenEmpty ?? AddMissingError(field, minimum)
-            : !int.TryParse(UserInputParser.ToHalfWidth(value), NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number < minimum || number > maximum
+            : !int.TryParse(
+                UserInputParser.ToHalfWidth(value), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                || number < minimum
+                || number > maximum
                 ? AddError(
                     field,
                     string.Create(CultureInfo.InvariantCulture, $"请填写 {minimum} 到 {maximum} 之间的整数。"),

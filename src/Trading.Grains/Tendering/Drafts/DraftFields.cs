@@ -49,7 +49,9 @@ public static class DraftFields
 
     /// <summary>The tender-level fields.</summary>
     public static ImmutableArray<string> OfTender { get; } =
-        ["name", "approval", "state_controlled", Lots, "threshold", "remedies", "attend", "custody_wait", "explanation", "authority", "authority_contact", "authority_code",
+        [
+        "name", "approval", "state_controlled", Lots, "threshold", "remedies", "attend", "custody_wait", "explanation",
+        "authority", "authority_contact", "authority_code",
         "fair_result", "fair_by", "fair_rules", "fair_day", "fair_of", "generated",
         .. NoticeFieldMapper.Fields,
             .. OptionalTermsFieldMapper.PlanFields, .. OptionalTermsFieldMapper.LotLimitFields, .. Times];
@@ -57,10 +59,13 @@ public static class DraftFields
     /// <summary>The names of the lot-level fields, without the lot prefix.</summary>
     public static ImmutableArray<string> OfLot { get; } =
     [
-        "name", "estimate", "category", "class", "large", "ceiling", "bond", "list", "validity_days", "unconfirmed", "few_opened", "consortia", BidChecklistFieldMapper.Field,
+        "name", "estimate", "category", "class", "large", "ceiling", "bond", "list", "validity_days", "unconfirmed",
+        "few_opened", "consortia", BidChecklistFieldMapper.Field,
         MethodFields.Ranking, .. MethodForm.Fields.Select(blank => blank.Field), .. ScoringFieldMapper.Fields,
         "blind", "tie_rule", "eliminated", "method_approval",
-        ItemListFieldMapper.Field, RequirementsFieldMapper.Field, ReviewCriteriaFieldMapper.Grounds, ReviewCriteriaFieldMapper.Objective, NegotiationFieldMapper.ChangeableField, NegotiationFieldMapper.TwoSufficeField,
+        ItemListFieldMapper.Field, RequirementsFieldMapper.Field, ReviewCriteriaFieldMapper.Grounds,
+        ReviewCriteriaFieldMapper.Objective, NegotiationFieldMapper.ChangeableField,
+        NegotiationFieldMapper.TwoSufficeField,
         "unbalanced", "unbalanced_share", "unbalanced_amount", "front_loading", "correction",
         .. OptionalTermsFieldMapper.LotFields, StepMethodFields.Name, StepMethodFields.Steps,
     ];

@@ -55,7 +55,10 @@ internal static class DraftOptionalTermChecks
         return terms.Reservation is not null && isRetender ? Note(
                 "上次因符合资格的中小企业不足三家而中止的，应当按未预留份额重新采购。",
                 "If fewer than three eligible firms took part last time, repeat the lot without the reservation.", "第十条")
-            : terms.Reservation is null && !isRetender && bought is not null && ProcurementMethodDefinition.Of(tender) is { HasSingleSource: false, Shortlists: null }
+            : terms.Reservation is null
+                && !isRetender
+                && bought is not null
+                && ProcurementMethodDefinition.Of(tender) is { HasSingleSource: false, Shortlists: null }
                 && budget > 0 && budget <= (bought == ProcurementObject.Works ? 4_000_000 : 2_000_000) ? Note(
                 "200 万元以下的货物、服务和 400 万元以下的工程，适宜由中小企业提供的，应当专门面向中小企业；不预留的，请在资格要求中写明理由。",
                 "Suitable goods and services up to 2 million yuan, and works up to 4 million, must be reserved for smaller firms. "

@@ -36,7 +36,10 @@ public static class DraftPreview
         var (id, c) = (draft.Tender ?? PlaceholderId, content.Registration);
         var by = new Actor(centre, default, Role.Reception) { Centre = c.Centre };
         var registered = (tender ?? Tender.Evolve(Tender.Initial(id.Value), new TenderRegistered(
-            id, c.Name, c.Tenderee, c.Agency, TenderTimeLimitCalculator.FindRulePack(c.RulePack, now, LawInForce.CurrentRules)?.Name ?? c.RulePack, c.StateControlled, c.Approval, c.Lots, c.Centre) { At = now, By = by })) with { Law = law ?? LawInForce.OfRelease };
+            id, c.Name, c.Tenderee, c.Agency,
+            TenderTimeLimitCalculator.FindRulePack(c.RulePack, now, LawInForce.CurrentRules)?.Name ?? c.RulePack,
+            c.StateControlled, c.Approval, c.Lots,
+            c.Centre) { At = now, By = by })) with { Law = law ?? LawInForce.OfRelease };
         if (DraftStatementBuilder.Schedule(draft, content, id, now) is not { } schedule)
         {
             return registered;
@@ -65,7 +68,9 @@ public static class DraftPreview
         var objections = TenderTimeLimitCalculator.ObjectionsEnd(tender, schedule, now);
         string[] timeLimitIds =
         [
-            RuleIds.Preparation, .. pack.HasClock(RuleIds.DocumentSale) ? [RuleIds.DocumentSale] : Array.Empty<string>(), RuleIds.Clarification, .. objections is null ? [RuleIds.DocumentObjection] : Array.Empty<string>(),
+            RuleIds.Preparation,
+            .. pack.HasClock(RuleIds.DocumentSale) ? [RuleIds.DocumentSale] : Array.Empty<string>(),
+            RuleIds.Clarification, .. objections is null ? [RuleIds.DocumentObjection] : Array.Empty<string>(),
         ];
         return timeLimitIds.Select(timeLimitId => pack.Check(timeLimitId, offered, schedule.Deadline, tender.Law.Calendar))
             .All(check => check.Outcome is not (ClockOutcome.BeyondCalendar or ClockOutcome.NotInForce) && check.LatestStart is not null)

@@ -171,14 +171,19 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
         fields = c.Former?.Registered.Agency == c.Agency ? fields : fields.RemoveRange(NoticeFieldMapper.Fields.Where(NoticeFieldMapper.IsAgencyField));
         var isOwn = c.Follows is not null || c.Copies is { IsWhole: true };
         var started = new DraftStarted(
-            DraftKind.Notice, c.Tenderee, c.Agency, template.Id, template.RulePack, null, null, isOwn ? CopiedDraftBuilder.WithPolicy(fields, c.FormerPolicy) : fields,
+            DraftKind.Notice, c.Tenderee, c.Agency, template.Id, template.RulePack, null, null,
+            isOwn ? CopiedDraftBuilder.WithPolicy(fields, c.FormerPolicy) : fields,
             c.Follows is null ? [] : FilesOf(c.Former!, envelope), c.Centre, c.Follows is { } former ? new FollowedLot(former.Tender, former.Lot) : null)
             {
-                At = envelope.ReceivedAt, By = envelope.Actor, RequiresCompleteNotices = c.RequiresCompleteNotices, RequiresReviewMatrix = true, HasAwardSafeguards = true,
+                At = envelope.ReceivedAt, By = envelope.Actor, RequiresCompleteNotices = c.RequiresCompleteNotices,
+                RequiresReviewMatrix = true, HasAwardSafeguards = true,
                 DropsLotLimit = c.Follows is { } repeated && c.Former!.Documents.LotLimit?.Order.Contains(repeated.Lot) == true ? true : null,
             };
         ImmutableArray<DraftCustodian> custodians = isOwn ? [.. (c.FormerCustodians ?? []).Where(one => IsEligible(started, one, envelope.ReceivedAt))] : [];
-        return custodians.IsEmpty ? started : ImmutableArray.Create<DraftEvent>(started, new CustodiansNamed(custodians) { At = envelope.ReceivedAt, By = envelope.Actor });
+        return custodians.IsEmpty
+            ? started
+            : ImmutableArray.Create<DraftEvent>(
+                started, new CustodiansNamed(custodians) { At = envelope.ReceivedAt, By = envelope.Actor });
     }
 
     private static Decision<DraftEvent> Start(CommandEnvelope<DraftCommand> envelope, StartAmendment c)
@@ -311,10 +316,14 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
     {
         var (expected, found) = (DraftContentMapper.Read(draft).Registration, c.Registered);
         return c.Revision != draft.Revision ? RevisionMoved.With("revision", draft.Revision)
-            : !expected.Lots.SequenceEqual(found.Lots.Select(RetenderDraftBuilder.AsDrafted)) || expected with { Lots = found.Lots, RulePack = found.RulePack } != found
+            : !expected.Lots.SequenceEqual(found.Lots.Select(RetenderDraftBuilder.AsDrafted))
+                || expected with { Lots = found.Lots, RulePack = found.RulePack } != found
                 // Compare only the kind and method of the rule packs, because a draft written in one year and
                 // registered in the next gets the rule pack in force on the registration day.
-                || RulePacks.Find(expected.RulePack) is not { } written || RulePacks.Find(found.RulePack) is not { } now || (written.Kind, written.Method) != (now.Kind, now.Method) ? RegistrationDiffers
+                || RulePacks.Find(expected.RulePack) is not { } written
+                || RulePacks.Find(found.RulePack) is not { } now
+                || (written.Kind, written.Method) != (now.Kind, now.Method)
+                    ? RegistrationDiffers
             : new DraftAccepted(c.Tender, c.Revision) { At = envelope.ReceivedAt, By = envelope.Actor };
     }
 

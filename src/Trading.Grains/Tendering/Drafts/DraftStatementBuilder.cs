@@ -20,7 +20,8 @@ public static class DraftStatementBuilder
             return null;
         }
 
-        var custodians = draft.Custodians.Select((one, index) => (Number: index + 1, One: one, Sign: ReadCertificate(one.Sign), Encrypt: ReadCertificate(one.Encrypt)));
+        var custodians = draft.Custodians.Select((one, index) =>
+            (Number: index + 1, One: one, Sign: ReadCertificate(one.Sign), Encrypt: ReadCertificate(one.Encrypt)));
         return custodians.Any(one => one.Sign is null || one.Encrypt is null) ? null : ValidOrNull(new PolicyRecord(
             tender.Value,
             [.. content.Registration.Lots.Select(plan => plan.Id.Value)],

@@ -52,13 +52,17 @@ public sealed record DraftTemplate(
             let grades = items.FirstOrDefault(item => item.Item == row.Split(' ')[0])?.Steps.Select(step => $"满{step.AtLeast}个 {step.Mark}")
             select grades is null ? row : $"{row}|||kind=choice|values={string.Join('；', grades)}；没有 0|by=committee";
         var list = lot["list"].Split('\n').ExceptBy(items.Select(item => item.Field), row => row.Split('|')[0]);
-        return lot.Remove(ReviewCriteriaFieldMapper.Objective).SetItem(ScoringFieldMapper.Table, string.Join('\n', rows)).SetItem("list", string.Join('\n', list));
+        return lot.Remove(ReviewCriteriaFieldMapper.Objective)
+            .SetItem(ScoringFieldMapper.Table, string.Join('\n', rows))
+            .SetItem("list", string.Join('\n', list));
     }
 
     private static ImmutableSortedDictionary<string, string> WithDefaults(ImmutableSortedDictionary<string, string> lot, RulePack pack)
     {
         lot = lot.ContainsKey(ReviewCriteriaFieldMapper.Objective) ? WithCommitteeScores(lot) : lot;
-        lot = lot.ContainsKey(BidChecklistFieldMapper.Field) ? lot : lot.Add(BidChecklistFieldMapper.Field, BidChecklistFieldMapper.Write(BidChecklist.Customary(pack)));
+        lot = lot.ContainsKey(BidChecklistFieldMapper.Field)
+            ? lot
+            : lot.Add(BidChecklistFieldMapper.Field, BidChecklistFieldMapper.Write(BidChecklist.Customary(pack)));
         lot = lot.ContainsKey(ScoringFieldMapper.Total) ? lot : lot.Add(ScoringFieldMapper.Total, "100");
 
         // Rounding the technical and business points to two decimals before the total can reverse two close bids.

@@ -56,7 +56,8 @@ internal sealed class DraftTimeLimitChecks(WorkingCalendar calendar)
             "minor", ["explanation"], CheckOutcome.Note,
             isMinor ? "目前的改动不影响投标文件编制，可以不顺延截止时间，顺延的也不必留足法定期限。只有改动的栏目生效，说明不改变其他任何条款。"
                 : "改动了条款、金额、文件，或者在说明中作出澄清的，可能影响投标文件编制，须留足法定期限。只更正名称、文号、联系方式、开标地点，或者只顺延截止时间的，不受此限。",
-            isMinor ? "The changes so far do not affect the preparation of bids, so no notice period applies. Only the changed fields apply; the explanation alters no term."
+            isMinor
+                ? "The changes so far do not affect the preparation of bids, so no notice period applies. Only the changed fields apply; the explanation alters no term."
                 : "Changed terms, amounts or files, or a clarification in the explanation, may affect bids, so the notice period applies. Names, references, contacts, the opening's place and a postponement alone need none.",
             clarification.Article);
         if (!isMinor)

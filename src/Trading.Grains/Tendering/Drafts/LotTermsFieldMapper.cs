@@ -31,7 +31,10 @@ internal static class LotTermsFieldMapper
             OtherMethod = other,
             Talks = NegotiationFieldMapper.Read(reader, lot),
             Clearing = BidCheckFieldMapper.Read(reader, Of, published?.Clearing),
-            Review = RequirementsFieldMapper.Read(reader, Of(RequirementsFieldMapper.Field), ReviewCriteriaFieldMapper.GroundsOf(reader, Of(ReviewCriteriaFieldMapper.Grounds), published?.Review)),
+            Review = RequirementsFieldMapper.Read(
+                reader,
+                Of(RequirementsFieldMapper.Field),
+                ReviewCriteriaFieldMapper.GroundsOf(reader, Of(ReviewCriteriaFieldMapper.Grounds), published?.Review)),
             RequiresReviewMatrix = hasReviewSafeguards ?? published?.RequiresReviewMatrix,
             RequiresAlertAnswers = hasReviewSafeguards ?? published?.RequiresAlertAnswers,
             BidDocuments = BidChecklistFieldMapper.Read(reader, Of(BidChecklistFieldMapper.Field)),
@@ -39,7 +42,9 @@ internal static class LotTermsFieldMapper
             IsBlindByItem = reader.Raw(Of("blind")) == "by_item" ? true : null,
             // A works tender must state whether it accepts consortia (招标投标法实施条例 第三十七条). Works templates therefore
             // preset the field, and a preset value cannot be cleared.
-            TakesConsortia = reader.Raw(Of("consortia")).Length == 0 && !reader.HadInitialValue(Of("consortia")) ? null : reader.Choice(Of("consortia"), ("yes", true), ("no", false)),
+            TakesConsortia = reader.Raw(Of("consortia")).Length == 0 && !reader.HadInitialValue(Of("consortia"))
+                ? null
+                : reader.Choice(Of("consortia"), ("yes", true), ("no", false)),
             TieRule = reader.Raw(Of("tie_rule")) is { Length: > 0 } rule ? rule : null,
             MethodApproval = reader.Raw(Of("method_approval")).Trim() is { Length: > 0 } approval ? approval : null,
             EliminatedPercent = reader.Raw(Of("eliminated")).Length == 0 ? null : reader.Number(Of("eliminated"), 1, 99),
@@ -63,7 +68,10 @@ internal static class LotTermsFieldMapper
         terms = terms with
         {
             Brand = other?.Transaction.IsProcurement() == true
-                && terms.OpeningList.Fields.Any(field => field is { Name: SameBrandRules.BrandField, Kind: OpeningListFieldKind.Text }) ? SameBrandRules.BrandField : null,
+                && terms.OpeningList.Fields.Any(field =>
+                    field is { Name: SameBrandRules.BrandField, Kind: OpeningListFieldKind.Text })
+                ? SameBrandRules.BrandField
+                : null,
         };
         terms = OptionalTermsFieldMapper.Read(reader, Of, terms);
         var claims = ScoreClaims.FieldsOf(terms).ExceptBy(terms.OpeningList.Fields.Select(field => field.Name), field => field.Name);

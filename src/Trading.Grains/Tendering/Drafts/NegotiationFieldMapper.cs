@@ -22,7 +22,12 @@ internal static class NegotiationFieldMapper
     public static TalkTerms? Read(DraftFieldReader reader, LotId lot)
     {
         var (changeable, two) = (DraftFields.Of(lot.Value, ChangeableField), DraftFields.Of(lot.Value, TwoSufficeField));
-        ImmutableArray<string> names = [.. reader.Raw(changeable).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct()];
+        ImmutableArray<string> names =
+        [
+            .. reader.Raw(changeable)
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .Distinct()
+        ];
         var terms = new TalkTerms(names, reader.Raw(two).Length == 0 ? null : reader.Choice(two, Grounds));
         return terms is { Changeable.IsEmpty: true, TwoSuffice: null } ? null : terms.IsValid() ? terms : reader.AddError(
             changeable,

@@ -43,8 +43,10 @@ internal static class NoticeFieldMapper
         string?[] values =
         [
             particulars?.Scope, particulars?.Size, particulars?.Funding, particulars?.Site, particulars?.Qualifications,
-            particulars?.Tenderee?.Address, particulars?.Tenderee?.Person, particulars?.Tenderee?.Phone, particulars?.Agency?.Address, particulars?.Agency?.Person, particulars?.Agency?.Phone,
-            particulars?.Period, particulars?.ProjectCode, particulars?.AgencyLeader, particulars?.DepositPayment, particulars?.PerformanceBond, particulars?.AgencyFee,
+            particulars?.Tenderee?.Address, particulars?.Tenderee?.Person, particulars?.Tenderee?.Phone,
+            particulars?.Agency?.Address, particulars?.Agency?.Person, particulars?.Agency?.Phone,
+            particulars?.Period, particulars?.ProjectCode, particulars?.AgencyLeader, particulars?.DepositPayment,
+            particulars?.PerformanceBond, particulars?.AgencyFee,
         ];
         return Fields.Zip(values).Where(one => one.Second is not null).Select(one => (one.First, one.Second!));
     }
@@ -132,9 +134,17 @@ internal static class NoticeFieldMapper
 
     private static string? Line(DraftFieldReader reader, string field) => NoticeParticulars.IsLine(Text(reader, field))
         ? Text(reader, field)
-        : reader.AddError<string?>(field, $"请写成一行，最多 {NoticeParticulars.MaximumLine} 字。", $"Enter one line of at most {NoticeParticulars.MaximumLine} characters.", null);
+        : reader.AddError<string?>(
+            field,
+            $"请写成一行，最多 {NoticeParticulars.MaximumLine} 字。",
+            $"Enter one line of at most {NoticeParticulars.MaximumLine} characters.",
+            null);
 
     private static NoticeContact? Contact(DraftFieldReader reader, string party) =>
-        new NoticeContact(Line(reader, $"{party}_address"), Line(reader, $"{party}_person"), Line(reader, $"{party}_phone")) is var contact && contact != new NoticeContact()
+        new NoticeContact(
+            Line(reader, $"{party}_address"),
+            Line(reader, $"{party}_person"),
+            Line(reader, $"{party}_phone")) is var contact
+        && contact != new NoticeContact()
             ? contact : null;
 }

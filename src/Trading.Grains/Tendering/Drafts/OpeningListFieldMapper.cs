@@ -19,7 +19,11 @@ internal static class OpeningListFieldMapper
     public static readonly OpeningListField Brand = new(SameBrandRules.BrandField, "核心产品品牌", OpeningListFieldKind.Text, 64);
 
     private static readonly (string Word, OpeningListFieldKind Kind, long Usual)[] Kinds =
-        [("price", OpeningListFieldKind.Price, Money.MaxFen), ("integer", OpeningListFieldKind.Integer, 1_000_000_000), ("text", OpeningListFieldKind.Text, 200)];
+        [
+            ("price", OpeningListFieldKind.Price, Money.MaxFen),
+            ("integer", OpeningListFieldKind.Integer, 1_000_000_000),
+            ("text", OpeningListFieldKind.Text, 200)
+        ];
 
     public static OpeningListSchema Read(DraftFieldReader reader, string field, bool isPriced)
     {
@@ -32,7 +36,8 @@ internal static class OpeningListFieldMapper
         var list = ImmutableArray.CreateBuilder<OpeningListField>();
         foreach (var row in rows)
         {
-            if (row is not [var code, { Length: > 0 } label, var kind, var maximum] || Kinds.FirstOrDefault(one => one.Word == kind) is not { Word: not null } known
+            if (row is not [var code, { Length: > 0 } label, var kind, var maximum]
+                || Kinds.FirstOrDefault(one => one.Word == kind) is not { Word: not null } known
                 || (maximum.Length == 0 ? known.Usual : MaximumOf(known.Kind, maximum)) is not { } limit)
             {
                 return reader.AddError(

@@ -116,7 +116,9 @@ public static class OptionalTermsFieldMapper
         foreach (var row in ItemRows(reader, field))
         {
             var ceiling = Money.Zero;
-            if (row is not [var name, var count, var ceilingText, ..] || row.Length > 4 || (ceilingText.Length > 0 && !UserInputParser.TryParseAmount(ceilingText, out ceiling))
+            if (row is not [var name, var count, var ceilingText, ..]
+                || row.Length > 4
+                || (ceilingText.Length > 0 && !UserInputParser.TryParseAmount(ceilingText, out ceiling))
                 || !Rational.TryParse(count.Length == 0 && form == PriceForm.Parts ? "1" : count, out var quantity))
             {
                 return reader.AddError<ImmutableArray<PricedItem>>(

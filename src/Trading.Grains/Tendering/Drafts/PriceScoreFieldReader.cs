@@ -46,7 +46,10 @@ internal static class PriceScoreFieldReader
         [
             .. from row in rows.Index()
                where row.Item is [_, _, _, { Length: > 0 }]
-               select new ScoredPart(Pricing.FieldOf(row.Index), row.Item[0], Rational.TryParse(UserInputParser.ToHalfWidth(row.Item[3]), out var points) ? points : 0),
+               select new ScoredPart(
+                   Pricing.FieldOf(row.Index),
+                   row.Item[0],
+                   Rational.TryParse(UserInputParser.ToHalfWidth(row.Item[3]), out var points) ? points : 0),
         ];
         return parts.IsEmpty ? null : parts;
     }

@@ -22,9 +22,14 @@ internal static class RequirementsFieldMapper
         var grounds = (existingGrounds ?? []).RemoveAll(CanRepresent);
         foreach (var row in reader.Rows(field))
         {
-            if (row is not [var word, { Length: > 0 } clause, { Length: > 0 } text] || ReviewCriteriaFieldMapper.Kinds.FirstOrDefault(one => one.Word == word) is not { Word: not null } kind)
+            if (row is not [var word, { Length: > 0 } clause, { Length: > 0 } text]
+                || ReviewCriteriaFieldMapper.Kinds.FirstOrDefault(one => one.Word == word) is not { Word: not null } kind)
             {
-                return reader.AddError(field, "每行须有类别、招标文件条款与要求。", "Each row needs a category, a clause of the tender documents and a requirement.", existingGrounds);
+                return reader.AddError(
+                    field,
+                    "每行须有类别、招标文件条款与要求。",
+                    "Each row needs a category, a clause of the tender documents and a requirement.",
+                    existingGrounds);
             }
 
             grounds = grounds.Add(GroundOf(kind.Kind, clause, text));
@@ -68,5 +73,6 @@ internal static class RequirementsFieldMapper
     private static ReviewGround GroundOf(GroundKind kind, string clause, string text) =>
         ReviewGround.Requiring($"req.{Digest.OfUtf8(text).ToString()[..12]}", kind, clause, text);
 
-    private static string LineOf(ReviewGround ground) => $"{ReviewCriteriaFieldMapper.Kinds.First(kind => kind.Kind == ground.Kind).Word}|{ground.Source}|{ground.Requirement}";
+    private static string LineOf(ReviewGround ground) =>
+        $"{ReviewCriteriaFieldMapper.Kinds.First(kind => kind.Kind == ground.Kind).Word}|{ground.Source}|{ground.Requirement}";
 }

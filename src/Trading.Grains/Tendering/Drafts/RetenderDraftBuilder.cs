@@ -14,8 +14,12 @@ namespace Trading.Grains.Drafts;
 internal static class RetenderDraftBuilder
 {
     public static Refusal? CheckSource(DraftCommand.StartDraft command, DraftTemplate template, FollowedLot lot) =>
-        command.Former is not { } former || former.Registered.Tenderee != command.Tenderee || former.Documents.Lots.All(terms => terms.Lot != lot.Lot) ? TenderRefusal.FollowedNotFailed
-        : RulePacks.Find(template.RulePack)?.Kind != RulePacks.Find(former.Registered.RulePack)?.Kind ? DraftRefusal.TemplateUnknown.With("template", template.Id)
+        command.Former is not { } former
+        || former.Registered.Tenderee != command.Tenderee
+        || former.Documents.Lots.All(terms => terms.Lot != lot.Lot)
+            ? TenderRefusal.FollowedNotFailed
+        : RulePacks.Find(template.RulePack)?.Kind != RulePacks.Find(former.Registered.RulePack)?.Kind
+            ? DraftRefusal.TemplateUnknown.With("template", template.Id)
         : null;
 
     public static ImmutableSortedDictionary<string, string> InitialFields(DraftTemplate template, DraftBasis former, ImmutableArray<LotId> lots)
@@ -42,7 +46,10 @@ internal static class RetenderDraftBuilder
             }
         }
 
-        return fields.ToImmutable().SetItems(RegistrationFieldMapper.Write(former.Registered with { Lots = former.Registered.Lots.RemoveAll(plan => !lots.Contains(plan.Id)) }));
+        return fields.ToImmutable().SetItems(RegistrationFieldMapper.Write(former.Registered with
+        {
+            Lots = former.Registered.Lots.RemoveAll(plan => !lots.Contains(plan.Id))
+        }));
     }
 
     /// <summary>
@@ -90,7 +97,8 @@ internal static class RetenderDraftBuilder
     /// Converts a registered lot back to its form in the draft. When a re-tendered lot is registered, the platform adds
     /// details of the earlier lot. This method removes those details and keeps only the reference.
     /// </summary>
-    public static LotPlan AsDrafted(LotPlan plan) => plan.Follows is not { } follows ? plan : plan with { Follows = new FollowedLot(follows.Tender, follows.Lot) };
+    public static LotPlan AsDrafted(LotPlan plan) =>
+        plan.Follows is not { } follows ? plan : plan with { Follows = new FollowedLot(follows.Tender, follows.Lot) };
 
     /// <summary>Whether a field is independent of the procurement method.</summary>
     private static bool IsMethodIndependent(string field) => field == DraftFields.Lots || NoticeFieldMapper.Fields.Contains(field)

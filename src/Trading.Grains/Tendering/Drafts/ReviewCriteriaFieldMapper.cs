@@ -37,7 +37,9 @@ internal static class ReviewCriteriaFieldMapper
                     field, "否决条款每行须有类别、招标文件条款与内容。", "Each row needs a code, a category, a clause of the tender documents and a description.", published);
             }
 
-            grounds.Add(new ReviewGround(row[0].Length > 0 ? row[0] : $"own.{Digest.OfUtf8(row[3]).ToString()[..12]}", kind.Kind, row[2], row[3], row.Length == 5 ? row[4] : null));
+            grounds.Add(new ReviewGround(
+                row[0].Length > 0 ? row[0] : $"own.{Digest.OfUtf8(row[3]).ToString()[..12]}", kind.Kind, row[2], row[3],
+                row.Length == 5 ? row[4] : null));
         }
 
         return grounds.Count == 0 ? null
@@ -61,12 +63,15 @@ internal static class ReviewCriteriaFieldMapper
         var items = ImmutableArray.CreateBuilder<ObjectiveItem>();
         foreach (var row in reader.Rows(field))
         {
-            if (row is not [var item, var figure, var from, var to, var points] || !(TryParseBound(from, out var minimum) || ObjectiveStep.IsGrade(from)) || !TryParseBound(to, out var maximum)
+            if (row is not [var item, var figure, var from, var to, var points]
+                || !(TryParseBound(from, out var minimum) || ObjectiveStep.IsGrade(from))
+                || !TryParseBound(to, out var maximum)
                 || !Rational.TryParse(points, out var mark))
             {
                 return reader.AddError(
                     field, "客观分每行须有评分项、开标一览表的整数栏目、从、到与得分；从、到可以留空；按信用等级计分的，“从”写等级（如 A）。",
-                    "Each row needs a criterion, an integer field of the opening list, optional lower and upper bounds, and a score. For a credit rating, enter the rating, such as A, as the lower bound.", published);
+                    "Each row needs a criterion, an integer field of the opening list, optional lower and upper bounds, and a score. For a credit rating, enter the rating, such as A, as the lower bound.",
+                    published);
             }
 
             var step = new ObjectiveStep(mark, minimum, maximum, ObjectiveStep.IsGrade(from) ? from : null);
@@ -111,8 +116,12 @@ internal static class ReviewCriteriaFieldMapper
         {
             var text = string.Join('\n', grounds.Select(one =>
                 $"{one.Id}|{Kinds.First(kind => kind.Kind == one.Kind).Word}|{one.Source}|{one.Zh}" + (one.En is null ? "" : $"|{one.En}")));
-            yield return (Grounds, DraftFields.IsValidValue(Grounds, text) && GroundsOf(ReaderOf(Grounds, text), Grounds, null) is { } read && read.SequenceEqual(grounds)
-                ? text : DraftFields.AsPublished);
+            yield return (
+                Grounds,
+                DraftFields.IsValidValue(Grounds, text)
+                    && GroundsOf(ReaderOf(Grounds, text), Grounds, null) is { } read
+                    && read.SequenceEqual(grounds)
+                    ? text : DraftFields.AsPublished);
         }
 
         if (terms.Objective is { IsEmpty: false } items)

@@ -140,7 +140,12 @@ internal static partial class ScoringFieldMapper
     private static MarkMethod WithReasonRows(DraftFieldReader reader, string field, MarkMethod method)
     {
         var names = reader.Raw(field).Split([';', '；'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        var limited = names.Length == 0 ? method : method with { ReasonRows = [.. names.Select(name => ScoringRowNameResolver.IdOf(name, method.Rows()) ?? "")] };
+        var limited = names.Length == 0
+            ? method
+            : method with
+            {
+                ReasonRows = [.. names.Select(name => ScoringRowNameResolver.IdOf(name, method.Rows()) ?? "")]
+            };
         return limited.Faults().IsEmpty ? limited : reader.AddError(
             field, "请先填写须说明理由的比例，再以分号分隔评分项或分组的名称；名称不得重复。",
             "Enter a threshold, then unique names of criteria or sections, separated by semicolons.", method);
@@ -148,7 +153,8 @@ internal static partial class ScoringFieldMapper
 
     private static (Rational? Share, bool IsInclusive) Threshold(DraftFieldReader reader, string field) =>
         reader.Raw(field).Length == 0 ? (null, false)
-        : ThresholdText().Match(UserInputParser.ToHalfWidth(reader.Raw(field))) is { Success: true } match && Rational.TryParse(match.Groups[1].Value, out var percent)
+        : ThresholdText().Match(UserInputParser.ToHalfWidth(reader.Raw(field))) is { Success: true } match
+            && Rational.TryParse(match.Groups[1].Value, out var percent)
             ? (percent / 100, match.Groups[2].Success)
         : reader.AddError<(Rational?, bool)>(field, "请填写百分数，如“60”或“60（含）”。", "Enter a percentage, such as “60” or “60 inclusive”.", (null, false));
 

@@ -64,7 +64,12 @@ internal static partial class ScoringTableSerializer
     {
         (string? kind, string? values) = item switch
         {
-            { Choices: { } choices } => ("choice", string.Join('；', choices.Select(one => ScoreRuleDescription.FormatEntry(one).Replace('；', '，').Replace(';', ',')))),
+            { Choices: { } choices } =>
+                ("choice",
+                    string.Join(
+                        '；',
+                        choices.Select(one =>
+                            ScoreRuleDescription.FormatEntry(one).Replace('；', '，').Replace(';', ',')))),
             { Quantity.Rate: { } rate } => (rate.Sign > 0 ? "add" : "deduct", $"{Rational.Abs(rate)}"),
             { Quantity.RankPoints: { } points } => (item.Quantity.LowestFirst ? "lowest" : "highest", string.Join('；', points)),
             { Quantity.Proportional: true } => (item.Quantity.LowestFirst ? "of_lowest" : "of_highest", null),
@@ -82,7 +87,8 @@ internal static partial class ScoringTableSerializer
     private static ScoreSection SectionOf(ScoringRowParser line) => new(line.Id)
     {
         Name = line.Name, Standard = line.Standard, Section = line.Text("in"), Cap = line.Number(line.Cell(2)), Weight = line.Number(line.Cell(3)) ?? 1,
-        Base = line.Number(line.Text("base")) ?? 0, Floor = line.Number(line.Text("floor")), Decimals = line.WholeNumber("decimals"), DropFrom = line.WholeNumber("drop"),
+        Base = line.Number(line.Text("base")) ?? 0, Floor = line.Number(line.Text("floor")),
+        Decimals = line.WholeNumber("decimals"), DropFrom = line.WholeNumber("drop"),
         RankPoints = line.Values.Length == 0 ? null : line.Numbers(),
     };
 

@@ -123,7 +123,9 @@ internal static class AbnormallyLowPriceRules
     /// </summary>
     private static ImmutableArray<EvaluationFinding> Find(Tender tender, Lot lot)
     {
-        ImmutableArray<(PartyId Bidder, Money Price)> bids = EvaluatedBidSelector.AwaitsFinalOffers(tender, lot) ? [] : [.. EvaluatedBidSelector.Of(tender, lot)];
+        ImmutableArray<(PartyId Bidder, Money Price)> bids = EvaluatedBidSelector.AwaitsFinalOffers(tender, lot)
+            ? []
+            : [.. EvaluatedBidSelector.Of(tender, lot)];
         return [.. FindByStatutoryShare(CommitteeRules.RulePackOf(tender, lot), bids), .. bids.IsEmpty ? [] : FindByMethod(tender, lot)];
     }
 

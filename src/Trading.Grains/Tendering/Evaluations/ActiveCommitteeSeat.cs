@@ -15,5 +15,9 @@ public sealed record ActiveCommitteeSeat(Digest Certificate, string Pseudonym)
     /// </summary>
     internal static ImmutableArray<ActiveCommitteeSeat> In(Lot lot) =>
         lot is { Stage: < LotStage.Evaluated, Evaluation: { IsCompleted: false } evaluation }
-            ? [.. evaluation.Seats.Select(seat => new ActiveCommitteeSeat(seat.Member.Certificate, $"{lot.Former.Length} {seat.Number} {seat.Since.UtcTicks}"))] : [];
+            ? [
+                .. evaluation.Seats.Select(seat => new ActiveCommitteeSeat(
+                    seat.Member.Certificate, $"{lot.Former.Length} {seat.Number} {seat.Since.UtcTicks}"))
+            ]
+            : [];
 }

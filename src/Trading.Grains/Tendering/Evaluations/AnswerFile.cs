@@ -24,7 +24,9 @@ public sealed record AnswerFile(Digest Sm3, long Size, string Kind)
 
     /// <summary>Returns the files that a signed answer names; empty if it cannot be parsed.</summary>
     public static ImmutableArray<AttachedFile> NamedIn(SignedText answer) =>
-        SignedStatementVerifier.TryParse(answer.Text, ClarificationRecord.Parse)?.Files ?? SignedStatementVerifier.TryParse(answer.Text, ResponseRecord.Parse)?.Files ?? [];
+        SignedStatementVerifier.TryParse(answer.Text, ClarificationRecord.Parse)?.Files
+        ?? SignedStatementVerifier.TryParse(answer.Text, ResponseRecord.Parse)?.Files
+        ?? [];
 
     /// <summary>
     /// Returns the attachments of a clarification, negotiation response or objection; empty for other events.

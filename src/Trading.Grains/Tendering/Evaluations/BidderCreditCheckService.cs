@@ -30,22 +30,29 @@ public sealed class BidderCreditCheckService(IDocumentStore store, TimeProvider 
     /// </summary>
     /// <param name="owner">The owner of the stored responses.</param>
     /// <returns>The results in bidder order, omitting bidders without a response.</returns>
-    public async Task<ImmutableArray<CreditAnswer>> CheckBidders(PartyId owner, ImmutableArray<Consortium> bidders, TransactionKind transaction, CancellationToken cancellation)
+    public async Task<ImmutableArray<CreditAnswer>> CheckBidders(
+        PartyId owner, ImmutableArray<Consortium> bidders, TransactionKind transaction, CancellationToken cancellation)
     {
         var companies = await parties.Read(cancellation);
         var found = new ConcurrentDictionary<PartyId, CreditAnswer>();
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(QueryTimeout);
         var distinctBidders = bidders.DistinctBy(one => one.Bidder).ToList();
-        await Parallel.ForEachAsync(distinctBidders, new ParallelOptions { MaxDegreeOfParallelism = MaxParallelQueries, CancellationToken = cancellation }, async (one, _) =>
-        {
-            if (await QueryBidder(one, companies, transaction, timeout.Token) is var (entries, text))
+        await Parallel.ForEachAsync(
+            distinctBidders,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelQueries, CancellationToken = cancellation },
+            async (one, _) =>
             {
-                using var content = new MemoryStream(text, writable: false);
-                var page = await store.Put(DocumentClass.Restricted, owner, content, cancellation);
-                found[one.Bidder] = new CreditAnswer(one.Bidder, Now, source.Name, page.Digest, entries) { Partners = one.Partners.IsEmpty ? null : one.Partners };
-            }
-        });
+                if (await QueryBidder(one, companies, transaction, timeout.Token) is var (entries, text))
+                {
+                    using var content = new MemoryStream(text, writable: false);
+                    var page = await store.Put(DocumentClass.Restricted, owner, content, cancellation);
+                    found[one.Bidder] = new CreditAnswer(one.Bidder, Now, source.Name, page.Digest, entries)
+                    {
+                        Partners = one.Partners.IsEmpty ? null : one.Partners
+                    };
+                }
+            });
         return [.. distinctBidders.Where(one => found.ContainsKey(one.Bidder)).Select(one => found[one.Bidder])];
     }
 
@@ -70,6 +77,11 @@ public sealed class BidderCreditCheckService(IDocumentStore store, TimeProvider 
         }
 
         // Sort the entries that bar bidding first, so that they survive truncation to the entry limit.
-        return ([.. entries.OrderBy(entry => CreditRulePack.Current.ExclusionArticle(transaction, entry.Kind) is null).Take(CreditAnswer.EntryLimit)], text.ToArray());
+        return (
+            [
+                .. entries.OrderBy(entry => CreditRulePack.Current.ExclusionArticle(transaction, entry.Kind) is null)
+                    .Take(CreditAnswer.EntryLimit)
+            ],
+            text.ToArray());
     }
 }

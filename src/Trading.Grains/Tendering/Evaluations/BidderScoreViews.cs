@@ -13,7 +13,9 @@ namespace Trading.Grains.Evaluations;
 internal static class BidderScoreViews
 {
     public static OwnScore? Of(Lot lot, PartyId bidder) => lot.Award.Published is { } published
-            ? OfResult(lot, lot.Award.Determined is null ? published.Result : lot.Award.Completed!.Result, bidder) ?? OfFirstEnvelope(lot, bidder) : OfFirstEnvelope(lot, bidder);
+            ? OfResult(lot, lot.Award.Determined is null ? published.Result : lot.Award.Completed!.Result, bidder)
+                ?? OfFirstEnvelope(lot, bidder)
+            : OfFirstEnvelope(lot, bidder);
 
     private static OwnScore? OfResult(Lot lot, EvaluationResult result, PartyId bidder) =>
         result.Ranking.FirstOrDefault(one => one.Bid.Bidder == bidder.Value) is not { } own || PointsOf(result, bidder) is not { } points ? null
@@ -28,7 +30,10 @@ internal static class BidderScoreViews
     /// </summary>
     private static OwnScore? OfFirstEnvelope(Lot lot, PartyId bidder)
     {
-        if (lot.Admitted is null || lot.IsAdmitted(bidder) || lot.Evaluation?.First?.Report.Report.Result is not { } result || PointsOf(result, bidder) is not { } points)
+        if (lot.Admitted is null
+            || lot.IsAdmitted(bidder)
+            || lot.Evaluation?.First?.Report.Report.Result is not { } result
+            || PointsOf(result, bidder) is not { } points)
         {
             return null;
         }

@@ -38,7 +38,9 @@ internal static class BlindBidOrdering
     /// is drawn, and a published ranking, so that the orders can be reproduced.
     /// </summary>
     public static bool IsPossible(Tender tender, LotTerms terms) =>
-        terms.IsBlind == true && !ScoreSheetSchema.BlindItems(terms).IsEmpty && ProcurementMethodDefinition.Of(tender) is { HasPublicOpening: true, Shortlists: null };
+        terms.IsBlind == true
+        && !ScoreSheetSchema.BlindItems(terms).IsEmpty
+        && ProcurementMethodDefinition.Of(tender) is { HasPublicOpening: true, Shortlists: null };
 
     /// <summary>
     /// Whether the next bid opening must create the keys that shuffle bids for anonymous scoring. True if the lot
@@ -63,13 +65,19 @@ internal static class BlindBidOrdering
     /// bids are not shuffled separately for each criterion.
     /// </summary>
     public static ShownKey? KeyOf(Lot lot) =>
-        lot is { BlindKeys.Last: { } last, Evaluation.IsBlind: true } && CountUsedKeys(lot) - 1 is var number and < BlindDraw.Keys ? new ShownKey(number, BlindDraw.KeyOf(last, number)) : null;
+        lot is { BlindKeys.Last: { } last, Evaluation.IsBlind: true }
+        && CountUsedKeys(lot) - 1 is var number and < BlindDraw.Keys
+            ? new ShownKey(number, BlindDraw.KeyOf(last, number))
+            : null;
 
     /// <summary>
     /// Returns a refusal if the lot has used all of its secret keys for shuffling bids in anonymous scoring. Each key
     /// is disclosed after use, so it cannot be used again.
     /// </summary>
-    public static Refusal? CheckKeyLeft(Lot lot) => lot.BlindKeys is not null && CountUsedKeys(lot) >= BlindDraw.Keys ? EvaluationRefusal.BlindKeysSpent.With("most", BlindDraw.Keys) : null;
+    public static Refusal? CheckKeyLeft(Lot lot) =>
+        lot.BlindKeys is not null && CountUsedKeys(lot) >= BlindDraw.Keys
+            ? EvaluationRefusal.BlindKeysSpent.With("most", BlindDraw.Keys)
+            : null;
 
     /// <summary>
     /// Uses the key to compute the shuffled order in which bids are shown for each criterion. All opened bids are
@@ -107,7 +115,10 @@ internal static class BlindBidOrdering
                       [
                           .. from part in parts[code.Bidder]
                              let handle = Sm3.Hmac(evaluation.BlindKeys[^1].AsSpan(), Encoding.UTF8.GetBytes($"handle\n{item.Key}\n{code.Code}"))
-                             select new OpenedPart(part.Part, new Digest(handle), IsBlind: true) { Source = new PartSource(part.Content, item.Key, names, part.Covered) },
+                             select new OpenedPart(part.Part, new Digest(handle), IsBlind: true)
+                             {
+                                 Source = new PartSource(part.Content, item.Key, names, part.Covered)
+                             },
                       ]),
                ]),
         ];
@@ -118,5 +129,6 @@ internal static class BlindBidOrdering
     /// earlier evaluation's keys, so those are counted only once.
     /// </summary>
     private static int CountUsedKeys(Lot lot) =>
-        lot.Former.Where(former => former.Order.Scope is null).Sum(former => former.Evaluation?.BlindKeys.Length ?? 0) + (lot.Evaluation?.BlindKeys.Length ?? 0);
+        lot.Former.Where(former => former.Order.Scope is null).Sum(former => former.Evaluation?.BlindKeys.Length ?? 0)
+        + (lot.Evaluation?.BlindKeys.Length ?? 0);
 }

@@ -38,7 +38,8 @@ internal static class BlindCodeAssigner
         // If the earlier anonymous codes have been disclosed, give new codes to the same set of bidders. A replacement
         // member then scores the same bids as the other members did.
         var bidders = !evaluation.Unblinded.IsEmpty ? evaluation.Unblinded.Select(code => code.Bidder).Distinct()
-            : lot.Terms!.Evaluation.HasTwoOpenings ? EvaluatedBidSelector.BiddersToScore(tender, lot) : EvaluatedBidSelector.BeforeReview(tender, lot).Select(bid => bid.Bidder);
+            : lot.Terms!.Evaluation.HasTwoOpenings ? EvaluatedBidSelector.BiddersToScore(tender, lot)
+            : EvaluatedBidSelector.BeforeReview(tender, lot).Select(bid => bid.Bidder);
         var offset = (evaluation.BlindKeys.Length - 1) * CodesPerKey;
         IEnumerable<BlindCode> Numbered(IEnumerable<PartyId> ordered, string? item) =>
             ordered.Select((bidder, index) => new BlindCode(string.Create(CultureInfo.InvariantCulture, $"BLIND{offset + index + 1:D13}"), bidder, item));

@@ -75,7 +75,9 @@ internal static class CommitteeRules
     /// </summary>
     private static LimitCheck? CheckLargeCommittee(Tender tender, Lot lot, int members) => !ProcurementMethodDefinition.Of(tender).GroupQualifies
         ? RulePackOf(tender).CheckLargeCommittee(lot.Plan.Estimate, members, lot.Plan.IsComplex == true, lot.Plan.IsOfGreatEffect == true)
-        : TenderTimeLimitCalculator.FindRulePack(tender) is var pack && lot.Plan.ReachesThreshold == true && pack.HasLimit(RuleIds.CommitteeMembersFromThreshold)
+        : TenderTimeLimitCalculator.FindRulePack(tender) is var pack
+            && lot.Plan.ReachesThreshold == true
+            && pack.HasLimit(RuleIds.CommitteeMembersFromThreshold)
             && pack.Check(RuleIds.CommitteeMembersFromThreshold, members) is { IsKept: false } few ? few : null;
 
     /// <summary>Refuses the first member with a conflict of interest, identified by position in the list.</summary>

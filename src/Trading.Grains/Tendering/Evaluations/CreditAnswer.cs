@@ -98,7 +98,10 @@ public sealed record Consortium(PartyId Bidder, ImmutableArray<PartyId> Partners
 
     /// <summary>Whether a list of partners is valid. Null means no consortium.</summary>
     public static bool IsWhole(PartyId bidder, ImmutableArray<PartyId>? partners) => partners is not { } all
-        || (!all.IsDefaultOrEmpty && all.Length <= Limit && all.Distinct().Count() == all.Length && all.All(partner => partner != bidder && CreditCode.IsValid(partner.Value)));
+        || (!all.IsDefaultOrEmpty
+            && all.Length <= Limit
+            && all.Distinct().Count() == all.Length
+            && all.All(partner => partner != bidder && CreditCode.IsValid(partner.Value)));
 }
 
 /// <summary>

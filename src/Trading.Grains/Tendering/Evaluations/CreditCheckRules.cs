@@ -160,11 +160,22 @@ internal static class CreditCheckRules
         where rule is not null
         let seat = lot.Stage == LotStage.Evaluating ? MemberCommandContext.SeatOf(lot, actor) : null
         let isOfCommittee = seat is not null && IsCheckedByCommittee(tender)
-        where isOfCommittee ? lot.Evaluation!.Stage == EvaluationStage.Review && seat!.Declared is { HasInterest: false } : IsTendereeOrAgency(tender, actor) && (lot.Stage == LotStage.CandidatesPublished || ProcurementMethodDefinition.Of(tender).HasPublicOpening || (lot.Stage == LotStage.Evaluating && QualificationRules.IsCheckedByPurchaser(tender)))
+        where isOfCommittee
+            ? lot.Evaluation!.Stage == EvaluationStage.Review && seat!.Declared is { HasInterest: false }
+            : IsTendereeOrAgency(tender, actor)
+                && (lot.Stage == LotStage.CandidatesPublished
+                    || ProcurementMethodDefinition.Of(tender).HasPublicOpening
+                    || (lot.Stage == LotStage.Evaluating && QualificationRules.IsCheckedByPurchaser(tender)))
         let bidders = isOfCommittee ? EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => bid.Bidder) : OpenedBidders(lot)
         select new CreditLookUpView(
             lot.Id, rule.Source, isOfCommittee ? !UncheckedBidders(tender, lot).IsEmpty : IsDueFromTenderee(tender, lot, now),
-            [.. bidders.Select(bidder => new CreditOfBidder(bidder, AnswerOf(lot, bidder, isOfCommittee)) { Partners = PartnersOf(lot, bidder, isOfCommittee), Agreed = ConsortiumMembership.PartnersOf(lot, bidder) })]);
+            [
+                .. bidders.Select(bidder => new CreditOfBidder(bidder, AnswerOf(lot, bidder, isOfCommittee))
+                {
+                    Partners = PartnersOf(lot, bidder, isOfCommittee),
+                    Agreed = ConsortiumMembership.PartnersOf(lot, bidder)
+                })
+            ]);
 
     /// <summary>
     /// Returns the bidder's consortium partners, as entered in the committee's or the tenderee's latest credit check.
@@ -174,13 +185,17 @@ internal static class CreditCheckRules
         ?? (lot.Stage == LotStage.CandidatesPublished ? AnswerOf(lot, bidder, ofCommittee: true)?.Partners : null) ?? [];
 
     private static CreditCheckProvision? ProvisionOn(Tender tender, DateTimeOffset at) =>
-        CreditRulePack.Current.FindCheckRule(TenderTimeLimitCalculator.FindRulePack(tender).Kind) is { } law && BeijingDay.Of(at) >= law.Rule.EffectiveFrom ? law : null;
+        CreditRulePack.Current.FindCheckRule(TenderTimeLimitCalculator.FindRulePack(tender).Kind) is { } law
+        && BeijingDay.Of(at) >= law.Rule.EffectiveFrom
+            ? law
+            : null;
 
     /// <summary>
     /// Returns the credit check rule to enforce on a command. Returns null if the command's rules revision predates
     /// that rule, so that earlier decisions stay valid.
     /// </summary>
-    private static CreditCheckProvision? EnforcedProvision(Tender tender, DateTimeOffset at) => ProvisionOn(tender, at) is { } law && tender.Rules.Includes(law.Rules) ? law : null;
+    private static CreditCheckProvision? EnforcedProvision(Tender tender, DateTimeOffset at) =>
+        ProvisionOn(tender, at) is { } law && tender.Rules.Includes(law.Rules) ? law : null;
 
     private static bool IsTendereeOrAgency(Tender tender, Actor actor) => actor.Role switch
     {
@@ -193,7 +208,10 @@ internal static class CreditCheckRules
     /// Returns the bidders whose bids were opened. If the published result names only the winner, returns just the
     /// winner.
     /// </summary>
-    private static IEnumerable<PartyId> OpenedBidders(Lot lot) => lot.Award is { Determined: not null, Published.Candidates: var published } ? published : lot.LiveBids.Select(bid => bid.Bidder).Where(bidder => IsOpened(lot, bidder));
+    private static IEnumerable<PartyId> OpenedBidders(Lot lot) =>
+        lot.Award is { Determined: not null, Published.Candidates: var published }
+            ? published
+            : lot.LiveBids.Select(bid => bid.Bidder).Where(bidder => IsOpened(lot, bidder));
 
     public static bool IsOpened(Lot lot, PartyId bidder) =>
         lot.Openings.Any(opening => opening.Verdicts?.VerdictOf(bidder)?.IsOpened == true);

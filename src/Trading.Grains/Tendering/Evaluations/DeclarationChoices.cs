@@ -23,7 +23,10 @@ public sealed record DeclarationChoices(string Heading, ImmutableArray<string> O
     /// if the lot's evaluation method does not ask bidders to declare this field.
     /// </summary>
     public static DeclarationChoices? Of(LotTerms? terms, string field) =>
-        field is not (BidderDeclaredValues.Supplier or BidderDeclaredValues.Domestic) || terms is null || !BidderDeclaredValues.DeclarationsOf(terms.Evaluation).Contains(field) ? null
+        field is not (BidderDeclaredValues.Supplier or BidderDeclaredValues.Domestic)
+        || terms is null
+        || !BidderDeclaredValues.DeclarationsOf(terms.Evaluation).Contains(field)
+            ? null
         : field == BidderDeclaredValues.Supplier ? Supplier : Domestic;
 
     /// <summary>

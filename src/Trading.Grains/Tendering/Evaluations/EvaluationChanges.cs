@@ -35,17 +35,18 @@ public sealed partial record Evaluation
     /// Replaces a committee member. The new member must redo the former member's work (实施条例 第四十八条). If the preliminary
     /// review was already closed, it is decided again with the new member's vote. Any filed report is discarded.
     /// </summary>
-    internal Evaluation Replace(MemberReplaced e) => (this with { Seats = [.. Seats.Select(RestoreKeptSheet)] }).UpdateSeat(e.Number, seat => new Seat(e.Number, e.Member, e.At)
-    {
-        // In a two-envelope evaluation, keep the replaced member's scores once the first (non-price) stage is decided.
-        // Bids must not be rescored after it is known which of them passed.
-        Committed = First is null ? null : seat.Committed,
-        MarkedIn = First is null ? null : seat.MarkedIn,
-        Sheet = First is null ? null : seat.Sheet,
-        Blind = First is null ? null : seat.Blind,
-        Reasons = First is null ? [] : seat.Reasons,
-        Corrections = First is null ? [] : seat.Corrections,
-    }) with
+    internal Evaluation Replace(MemberReplaced e) => (this with { Seats = [.. Seats.Select(RestoreKeptSheet)] })
+        .UpdateSeat(e.Number, seat => new Seat(e.Number, e.Member, e.At)
+        {
+            // In a two-envelope evaluation, keep the replaced member's scores once the first (non-price) stage is decided.
+            // Bids must not be rescored after it is known which of them passed.
+            Committed = First is null ? null : seat.Committed,
+            MarkedIn = First is null ? null : seat.MarkedIn,
+            Sheet = First is null ? null : seat.Sheet,
+            Blind = First is null ? null : seat.Blind,
+            Reasons = First is null ? [] : seat.Reasons,
+            Corrections = First is null ? [] : seat.Corrections,
+        }) with
     {
         // A member who joins after the bidders' names were revealed still scores blind, using new anonymous bid codes.
         LaterKeys = e.Blinding is { } key ? LaterKeys.Add(key) : LaterKeys,
@@ -96,7 +97,9 @@ public sealed partial record Evaluation
     /// Merges a member's earlier score sheet, if any, with the member's new scores for a readmitted bid.
     /// </summary>
     private static string MergeSheets(string? kept, string added) =>
-        kept is not null && SignedStatementVerifier.TryParse(kept, MarksRecord.Parse) is { } before && SignedStatementVerifier.TryParse(added, MarksRecord.Parse) is { } after
+        kept is not null
+        && SignedStatementVerifier.TryParse(kept, MarksRecord.Parse) is { } before
+        && SignedStatementVerifier.TryParse(added, MarksRecord.Parse) is { } after
             ? (after with { Marks = [.. before.Marks, .. after.Marks] }).ToText() : added;
 
     /// <summary>
@@ -110,7 +113,16 @@ public sealed partial record Evaluation
         Review = null,
         Report = null,
         Questioned = [],
-        Seats = [.. Seats.Select(RestoreKeptSheet).Select(seat => seat with { Reviewed = null, ReviewedBefore = seat.Reviewed ?? seat.ReviewedBefore, Signed = null, Silence = null })],
+        Seats =
+        [
+            .. Seats.Select(RestoreKeptSheet).Select(seat => seat with
+            {
+                Reviewed = null,
+                ReviewedBefore = seat.Reviewed ?? seat.ReviewedBefore,
+                Signed = null,
+                Silence = null
+            })
+        ],
     };
 
     /// <summary>
@@ -186,7 +198,10 @@ public sealed partial record Evaluation
         var unscored = e.Unscored().ToHashSet();
         // Check whether the existing score sheets still cover the right bids. Before edition 8 of the committee rules,
         // the sheets of a blind evaluation always do, because they list every bid, including those rejected later.
-        var isSame = IsBlind && !HasFinalBlindSheet || First is not null || Rejected is not { } before || unscored.SetEquals(Unscored ?? before.Select(one => one.Bidder));
+        var isSame = IsBlind && !HasFinalBlindSheet
+            || First is not null
+            || Rejected is not { } before
+            || unscored.SetEquals(Unscored ?? before.Select(one => one.Bidder));
         var isOpen = Rules.KeepsOpenedSheets && First is null && Seats.All(seat => seat.Committed is null || seat.Sheet is not null);
         PartyId[] readmitted = [.. WereOut.Where(one => !unscored.Contains(one) && Talks?.Out(one) is null)];
         return this with
@@ -210,8 +225,9 @@ public sealed partial record Evaluation
     /// <summary>The bidders rejected or excluded in any of this committee's reviews.</summary>
     private ImmutableArray<PartyId> WereOut { get; init; } = [];
 
-    private static Seat RequireMissingScores(Seat seat, PartyId[] readmitted) => seat.Sheet is not { } sheet || readmitted.All(one => sheet.Contains(one.Value, StringComparison.Ordinal)) ? seat
-        : seat with { Committed = null, Sheet = null, Kept = sheet };
+    private static Seat RequireMissingScores(Seat seat, PartyId[] readmitted) =>
+        seat.Sheet is not { } sheet || readmitted.All(one => sheet.Contains(one.Value, StringComparison.Ordinal)) ? seat
+            : seat with { Committed = null, Sheet = null, Kept = sheet };
 
     /// <summary>
     /// Restores a member's earlier score sheet when the preliminary review reopens. The sheet was set aside because it

@@ -54,7 +54,12 @@ internal static class EvaluationFindings
     {
         var evaluation = lot.Evaluation!;
         var rejected = !evaluation.Rules.OmitsFindingsOfRejectedBids ? []
-            : QualificationRules.AllRejections(lot, [.. evaluation.Review?.Rejections ?? evaluation.First?.Review.Rejections ?? [], .. evaluation.StandingRejections])
+            : QualificationRules.AllRejections(
+                lot,
+                [
+                    .. evaluation.Review?.Rejections ?? evaluation.First?.Review.Rejections ?? [],
+                    .. evaluation.StandingRejections
+                ])
                 .Select(one => one.Bidder).Concat(BidScreening.ScreenedOut(tender, lot) ?? []).ToHashSet();
         return evaluation.Recorded.Where(one => one.Bidders.IsEmpty || one.Bidders.Any(bidder => !rejected.Contains(bidder)));
     }
@@ -68,7 +73,11 @@ internal static class EvaluationFindings
     /// from the members' median for that bid and criterion. The distance is measured as a fraction of the criterion's
     /// maximum score.
     /// </summary>
-    public static IEnumerable<OutlierScore> FindOutliers(EvaluationRulePack pack, MarkMethod? method, ImmutableArray<ExpertMark> marks, ImmutableHashSet<ExpertMark> voted)
+    public static IEnumerable<OutlierScore> FindOutliers(
+        EvaluationRulePack pack,
+        MarkMethod? method,
+        ImmutableArray<ExpertMark> marks,
+        ImmutableHashSet<ExpertMark> voted)
     {
         var items = (method?.Items ?? []).ToDictionary(item => item.Id);
         foreach (var group in MajorityScoreRules.Subjective(method, marks).GroupBy(mark => (mark.Bidder, mark.Item)))
@@ -98,7 +107,8 @@ internal static class EvaluationFindings
     /// Isolated outliers are normal.
     /// </summary>
     public static IEnumerable<OutlierScore> FindBiasedOutliers(IEnumerable<OutlierScore> outliers) =>
-        outliers.GroupBy(one => (one.Finding.Member, one.Finding.Bidders[0])).Where(marks => marks.Count() >= MinOneSidedOutliers && marks.DistinctBy(one => one.IsAbove).Count() == 1)
+        outliers.GroupBy(one => (one.Finding.Member, one.Finding.Bidders[0]))
+            .Where(marks => marks.Count() >= MinOneSidedOutliers && marks.DistinctBy(one => one.IsAbove).Count() == 1)
             .SelectMany(marks => marks);
 
     /// <summary>

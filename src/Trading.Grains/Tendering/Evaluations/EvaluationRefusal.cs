@@ -221,7 +221,8 @@ public static class EvaluationRefusal
         "Fewer than three bids are substantially responsive, so the lot cannot be awarded.", "对招标文件作实质响应的供应商不足三家，应予废标。", "政府采购法 第三十六条");
 
     public static readonly Refusal QuestionedAlready = Define(
-        "This member has already asked to repeat the preliminary review. It reopens once more than half of the members have asked.", "您已经提出重新初步评审；过半数评委提出后重新进行。",
+        "This member has already asked to repeat the preliminary review. It reopens once more than half of the members have asked.",
+        "您已经提出重新初步评审；过半数评委提出后重新进行。",
         "评标委员会和评标方法暂行规定 第二十三条");
 
     // ---- Scoring (评分)
@@ -386,7 +387,9 @@ public static class EvaluationRefusal
         "Each negotiation round must include every remaining supplier exactly once, and no others.",
         "每一轮都应当与仍在参加的每一家供应商分别进行，给予平等的机会。", Tenders.NegotiationCitations.Rounds);
     public static readonly Refusal NotChangeable = Define(
-        "Only requirements and contract terms that the documents declared changeable can be changed.", "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。", Tenders.NegotiationCitations.Changes);
+        "Only requirements and contract terms that the documents declared changeable can be changed.",
+        "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。",
+        Tenders.NegotiationCitations.Changes);
     public static readonly Refusal TooManyRounds = Define(
         "A negotiation can have at most 50 rounds and 50 proposed changes.", "最多进行 50 轮，最多提出 50 项变动。", "docs/talks.md");
     public static readonly Refusal ChangeUnknown = Define(

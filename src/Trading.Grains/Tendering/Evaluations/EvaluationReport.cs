@@ -127,7 +127,10 @@ public sealed record EvaluationReport(
             CommitteeAlerts.All(tender, lot).RemoveAll(one => !one.IsPrinted()),
             evaluation.Review.Competition)
         {
-            Clearing = !evaluation.Rules.AwaitsEveryBidCheck || lot.Opening.Stage == OpeningStage.First ? null : new ReportClearing(lot.Cleared?.At, lot.Cleared?.Report, evaluation.Formed.HasBill == true, missingCheckReason),
+            Clearing = !evaluation.Rules.AwaitsEveryBidCheck || lot.Opening.Stage == OpeningStage.First
+                ? null
+                : new ReportClearing(
+                    lot.Cleared?.At, lot.Cleared?.Report, evaluation.Formed.HasBill == true, missingCheckReason),
             IsSubjectToLotLimit = result is { Ranking.IsEmpty: false } && CandidateListRules.FollowsOtherLots(tender, lot) ? true : null,
             Talks = NegotiationViews.OfReport(lot),
             Demonstrations = evaluation.Demonstrations.IsEmpty ? null : evaluation.Demonstrations,

@@ -32,7 +32,9 @@ internal static class EvaluationReportRules
 
     /// <inheritdoc cref="IsTooFewLeft(Tender, Lot)"/>
     public static bool IsTooFewLeft(Tender tender, LotFailed? failed) => failed is { Article: var article }
-        && (article is AllRejected or TooFewProcured || (TenderTimeLimitCalculator.IsKnown(tender) && article == TooFewBidsArticle(TenderTimeLimitCalculator.FindRulePack(tender))));
+        && (article is AllRejected or TooFewProcured
+            || (TenderTimeLimitCalculator.IsKnown(tender)
+                && article == TooFewBidsArticle(TenderTimeLimitCalculator.FindRulePack(tender))));
 
     /// <summary>
     /// Completes the evaluation once every member has signed, dissented or been recorded as refusing.

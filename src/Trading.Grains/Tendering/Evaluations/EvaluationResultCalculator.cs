@@ -127,7 +127,10 @@ internal static class EvaluationResultCalculator
                        RejectedLate = late.Contains(verdict.Bidder),
                        Stated = EvaluatedBidSelector.CorrectionOf(lot, verdict.Bidder),
                    }
-                   select price is null ? bid : PriceDeductionDeclarations.Apply(lot, BidderDeclaredValues.Add(bid, terms.Evaluation, verdict.OpeningList!.Value)),
+                   select price is null
+                       ? bid
+                       : PriceDeductionDeclarations.Apply(
+                           lot, BidderDeclaredValues.Add(bid, terms.Evaluation, verdict.OpeningList!.Value)),
             ],
         };
     }

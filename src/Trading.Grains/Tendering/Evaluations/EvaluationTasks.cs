@@ -116,11 +116,13 @@ internal static class EvaluationTasks
             EvaluationStage.Review when seat.Reviewed is null => [new(
                 lot.Id, "review_bids", ReviewMatrixRules.ReviewText(tender, lot, actor.Certificate, now), null,
                 Article(tender, "评标委员会和评标方法暂行规定 第二十三条", "五十"))],
-            EvaluationStage.Scoring when seat.Committed is null && evaluation.Awaited.Contains(seat) => [new(lot.Id, "commit_sheet", null, null, Article(tender, "招标投标法 第四十条", "五十五"))],
+            EvaluationStage.Scoring when seat.Committed is null && evaluation.Awaited.Contains(seat) =>
+                [new(lot.Id, "commit_sheet", null, null, Article(tender, "招标投标法 第四十条", "五十五"))],
             EvaluationStage.Summary => OfFindings(tender, lot, seat, now),
             EvaluationStage.Signing when seat.Signed is null && seat.Silence is null => [new(
                 lot.Id, "sign_report",
-                new ReportRecord(id, name, actor.Certificate, evaluation.Report!.Report.ToDigest(), [], now).ToText(), EvaluationReportRules.SigningEnds(tender, lot),
+                new ReportRecord(id, name, actor.Certificate, evaluation.Report!.Report.ToDigest(), [], now).ToText(),
+                EvaluationReportRules.SigningEnds(tender, lot),
                 Article(tender, "评标委员会和评标方法暂行规定 第四十三条", "六十一"))],
             _ => [],
         };
@@ -186,9 +188,12 @@ internal static class EvaluationTasks
     {
         var evaluation = lot.Evaluation!;
         var article = evaluation.Leader != seat.Number ? null
-            : evaluation.Stage == EvaluationStage.Review && PriceCorrectionRules.Unasked(tender, lot).Any() ? PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).Article
-            : AbnormallyLowPriceRules.InReview(tender, lot).Concat(AbnormallyLowPriceRules.InSummary(tender, lot)).Any(finding => !evaluation.Clarifications.Any(
-                one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder))) ? "财库〔2026〕2号"
+            : evaluation.Stage == EvaluationStage.Review && PriceCorrectionRules.Unasked(tender, lot).Any()
+                ? PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).Article
+            : AbnormallyLowPriceRules.InReview(tender, lot)
+                .Concat(AbnormallyLowPriceRules.InSummary(tender, lot))
+                .Any(finding => !evaluation.Clarifications.Any(
+                    one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder))) ? "财库〔2026〕2号"
             : null;
         return article is null ? [] : [new(lot.Id, "ask_clarification", null, null, article)];
     }
@@ -203,7 +208,10 @@ internal static class EvaluationTasks
 
         return evaluation.Stage switch
         {
-            EvaluationStage.Review when CreditCheckRules.IsCheckedByCommittee(tender) && CreditCheckRules.RuleOn(tender, now) is { } credit && !CreditCheckRules.UncheckedBidders(tender, lot).IsEmpty =>
+            EvaluationStage.Review
+                when CreditCheckRules.IsCheckedByCommittee(tender)
+                    && CreditCheckRules.RuleOn(tender, now) is { } credit
+                    && !CreditCheckRules.UncheckedBidders(tender, lot).IsEmpty =>
                 [new(lot.Id, "look_up_credit", null, null, credit.Source)],
             EvaluationStage.Review when evaluation.Seats.All(one => one.Reviewed is not null)
                 && !BidCheckRules.IsAwaitedByReview(lot, now)

@@ -10,7 +10,8 @@ namespace Trading.Grains.Evaluations;
 /// <summary>Builds a user's view of an evaluation, with only the data that the user may see.</summary>
 internal static class EvaluationViews
 {
-    private static readonly LotComputationCache<ImmutableArray<ItemBids>> _byItem = new((tender, lot) => BlindBidOrdering.BidsOf(lot, BlindCodeAssigner.CodesOf(tender, lot)));
+    private static readonly LotComputationCache<ImmutableArray<ItemBids>> _byItem =
+        new((tender, lot) => BlindBidOrdering.BidsOf(lot, BlindCodeAssigner.CodesOf(tender, lot)));
 
     /// <summary>
     /// Returns the evaluation room as the caller may see it; null if the lot has no evaluation or the caller has no
@@ -65,7 +66,9 @@ internal static class EvaluationViews
             // The supervisor sees clarifications and rejections live, but no score before the members do.
             Clarifications = ClarificationViewsOf(evaluation),
             Rejections = evaluation.Review?.Rejections
-                ?? (evaluation.Stage == EvaluationStage.Review && evaluation.Seats.All(one => one.Reviewed is not null) ? PreliminaryReviewRules.RejectionsOf(tender, lot) : []),
+                ?? (evaluation.Stage == EvaluationStage.Review && evaluation.Seats.All(one => one.Reviewed is not null)
+                    ? PreliminaryReviewRules.RejectionsOf(tender, lot)
+                    : []),
         };
         var seesNames = seat is null || !view.IsBlind && evaluation.Stage > EvaluationStage.Recusal && seat.Declared is { HasInterest: false };
         view = seat is null && actor.Role != Role.Supervisor ? view : view with
@@ -73,7 +76,8 @@ internal static class EvaluationViews
             Addressed =
             [
                 .. evaluation.Addressed.Select(one => new RoomAddress(
-                    one.Number, one.Text, one.At, one.AsksExplanation, one.Member, one.Article, evaluation.Answers.GetValueOrDefault($"supervisor {one.Number}")?.Text)),
+                    one.Number, one.Text, one.At, one.AsksExplanation, one.Member, one.Article,
+                    evaluation.Answers.GetValueOrDefault($"supervisor {one.Number}")?.Text)),
             ],
             // Hide the re-evaluation order from a new committee and from members who may not see bidder names, because
             // its reason may name bidders or reveal the earlier result.
@@ -82,7 +86,12 @@ internal static class EvaluationViews
             DemonstrationsAwaited = seesNames && DemonstrationRules.Awaited(tender, lot) is { IsEmpty: false } awaited ? awaited : null,
             Discussion = seat is null ? evaluation.Messages : CommitteeDiscussionAccess.For(evaluation, seat),
             Questioned = [.. evaluation.Questioned.Select(one => new ReviewQuestion(one.Member, one.Reason, one.At))],
-            Findings = [.. SupervisionRules.RequestsAsFindings(evaluation).Select(one => new ReportFinding(one, evaluation.Answers.GetValueOrDefault(one.Id)?.Text)), .. view.Findings],
+            Findings =
+            [
+                .. SupervisionRules.RequestsAsFindings(evaluation)
+                    .Select(one => new ReportFinding(one, evaluation.Answers.GetValueOrDefault(one.Id)?.Text)),
+                .. view.Findings
+            ],
         };
         return SeesSheets(tender, lot, actor) ? WithScores(tender, lot, view) : view;
     }
@@ -162,47 +171,54 @@ internal static class EvaluationViews
     /// <summary>
     /// Whether the user is a member of the lot's evaluation committee or a supervisor for the tender's centre.
     /// </summary>
-    public static bool IsMemberOrSupervisor(Tender tender, Lot lot, Actor actor) => Supervises(tender, actor) || MemberCommandContext.SeatOf(lot, actor) is not null;
+    public static bool IsMemberOrSupervisor(Tender tender, Lot lot, Actor actor) =>
+        Supervises(tender, actor) || MemberCommandContext.SeatOf(lot, actor) is not null;
 
     public static bool Supervises(Tender tender, Actor actor) => actor.Role == Role.Supervisor && actor.Serves(tender.Registration?.Centre);
 
-    private static EvaluationView WithBids(Tender tender, Lot lot, Seat seat, EvaluationView room) => BlindScoringRules.IsBlindFor(lot.Evaluation!, seat) ? WithBlindBids(tender, lot, room) : room with
-    {
-        Codes = lot.Evaluation!.Unblinded,
-        MarkedAs = [.. lot.Evaluation.Unblinded.Where(code => seat.Sheets.Any(sheet => sheet.Contains(code.Code, StringComparison.Ordinal)))],
-        Grounds = PreliminaryReviewRules.ChoicesOf(tender, lot),
-        Items = lot.Evaluation.IsMarked ? ScoreSheetSchema.Of(tender, lot).Items : null,
-        Claims = ScoreClaims.Of(tender, lot),
-        Objective = ObjectiveScoreCalculator.Of(tender, lot),
-        Clarifications = ClarificationViewsOf(lot.Evaluation!),
-        // Bid checking findings are shown during the review, rather than only after scoring.
-        Findings = lot.Evaluation!.Stage == EvaluationStage.Review ? CommitteeAlerts.InReview(tender, lot) : [],
-        LowPrices = lot.Evaluation.HidesLastOffers ? [] : [.. AbnormallyLowPriceRules.InReview(tender, lot), .. AbnormallyLowPriceRules.InSummary(tender, lot)],
-            Talks = NegotiationViews.OfPanel(tender, lot),
-        Corrected = lot.Evaluation!.Stage == EvaluationStage.Review ? PriceCorrectionRules.Of(tender, lot) : [],
-        Declined = lot.Evaluation.Stage == EvaluationStage.Review
-            && PriceCorrectionRules.Proposed(tender, lot).RemoveAll(bid => bid.IsConfirmed != false) is { IsEmpty: false } declined ? declined : null,
-        Motions = OpenMotion.In(lot.Evaluation),
-        Figures = FigureRules.ViewOf(tender, lot),
-        Recalculable = PriceRecalculationRules.Permitted(tender, lot) is { IsEmpty: false } permitted ? permitted : null,
-        Columns = BillColumnMappingRules.Check(lot) is null ? BillColumnMappingRules.Apply(lot, BillColumnMappingRules.NumberOf(lot)).Terms!.Clearing?.Columns ?? new() : null,
-        AwaitsClearing = BillColumnMappingRules.IsPending(lot) || BidCheckRules.IsAwaited(lot),
-        Bids =
-        [
-            .. from bid in EvaluatedBidSelector.BeforeCommittee(tender, lot)
-               where !lot.Evaluation!.IsMarkedBy(seat, bid.Bidder)
-               select new MarkedBid(bid.Bidder, lot.Evaluation.HidesLastOffers ? null : bid.Price, [.. PartsOf(lot, bid.Bidder)]),
-            .. from bidder in EvaluatedBidSelector.ScoredLate(lot)
-               where !lot.Evaluation.IsMarkedBy(seat, bidder)
-               select new MarkedBid(bidder, null, [.. PartsOf(lot, bidder)]),
-        ],
-        KeepsMarks = seat.Kept is not null,
-        ScreenedOut = BidScreening.ScreenedOut(tender, lot),
-        Entering = lot is { Terms.Screening: not null, Evaluation.Stage: EvaluationStage.Review }
-            && lot.Evaluation.Seats.All(one => one.Reviewed is not null)
-                ? BidScreening.Refill(tender, lot, PreliminaryReviewRules.RejectionsOf(tender, lot)) : null,
-        Added = lot.Evaluation.Added,
-    };
+    private static EvaluationView WithBids(Tender tender, Lot lot, Seat seat, EvaluationView room) =>
+        BlindScoringRules.IsBlindFor(lot.Evaluation!, seat) ? WithBlindBids(tender, lot, room) : room with
+        {
+            Codes = lot.Evaluation!.Unblinded,
+            MarkedAs = [.. lot.Evaluation.Unblinded.Where(code => seat.Sheets.Any(sheet => sheet.Contains(code.Code, StringComparison.Ordinal)))],
+            Grounds = PreliminaryReviewRules.ChoicesOf(tender, lot),
+            Items = lot.Evaluation.IsMarked ? ScoreSheetSchema.Of(tender, lot).Items : null,
+            Claims = ScoreClaims.Of(tender, lot),
+            Objective = ObjectiveScoreCalculator.Of(tender, lot),
+            Clarifications = ClarificationViewsOf(lot.Evaluation!),
+            // Bid checking findings are shown during the review, rather than only after scoring.
+            Findings = lot.Evaluation!.Stage == EvaluationStage.Review ? CommitteeAlerts.InReview(tender, lot) : [],
+            LowPrices = lot.Evaluation.HidesLastOffers
+                ? []
+                : [.. AbnormallyLowPriceRules.InReview(tender, lot), .. AbnormallyLowPriceRules.InSummary(tender, lot)],
+                Talks = NegotiationViews.OfPanel(tender, lot),
+            Corrected = lot.Evaluation!.Stage == EvaluationStage.Review ? PriceCorrectionRules.Of(tender, lot) : [],
+            Declined = lot.Evaluation.Stage == EvaluationStage.Review
+                && PriceCorrectionRules.Proposed(tender, lot).RemoveAll(bid => bid.IsConfirmed != false) is { IsEmpty: false } declined ? declined : null,
+            Motions = OpenMotion.In(lot.Evaluation),
+            Figures = FigureRules.ViewOf(tender, lot),
+            Recalculable = PriceRecalculationRules.Permitted(tender, lot) is { IsEmpty: false } permitted ? permitted : null,
+            Columns = BillColumnMappingRules.Check(lot) is null
+                ? BillColumnMappingRules.Apply(
+                    lot, BillColumnMappingRules.NumberOf(lot)).Terms!.Clearing?.Columns ?? new()
+                : null,
+            AwaitsClearing = BillColumnMappingRules.IsPending(lot) || BidCheckRules.IsAwaited(lot),
+            Bids =
+            [
+                .. from bid in EvaluatedBidSelector.BeforeCommittee(tender, lot)
+                   where !lot.Evaluation!.IsMarkedBy(seat, bid.Bidder)
+                   select new MarkedBid(bid.Bidder, lot.Evaluation.HidesLastOffers ? null : bid.Price, [.. PartsOf(lot, bid.Bidder)]),
+                .. from bidder in EvaluatedBidSelector.ScoredLate(lot)
+                   where !lot.Evaluation.IsMarkedBy(seat, bidder)
+                   select new MarkedBid(bidder, null, [.. PartsOf(lot, bidder)]),
+            ],
+            KeepsMarks = seat.Kept is not null,
+            ScreenedOut = BidScreening.ScreenedOut(tender, lot),
+            Entering = lot is { Terms.Screening: not null, Evaluation.Stage: EvaluationStage.Review }
+                && lot.Evaluation.Seats.All(one => one.Reviewed is not null)
+                    ? BidScreening.Refill(tender, lot, PreliminaryReviewRules.RejectionsOf(tender, lot)) : null,
+            Added = lot.Evaluation.Added,
+        };
 
     /// <summary>
     /// Builds the view for anonymous scoring. If bids are shuffled separately for each criterion, a code identifies a
@@ -230,7 +246,9 @@ internal static class EvaluationViews
         OwnSheet = seat.Sheet,
         ScoredBefore = PartialReevaluation.ScoredBefore(lot, seat) is { IsEmpty: false } earlier ? [.. earlier.Order(StringComparer.Ordinal)] : null,
         Reviewed = (seat.Reviewed ?? seat.ReviewedBefore) is { } reviewed && !room.IsBlind ? PreliminaryReviewRules.FaultsOf(tender, lot, reviewed) : null,
-        Matrix = room.Stage == EvaluationStage.Review && !room.IsBlind ? ReviewMatrixRules.OfCommittee(tender, lot, (seat.Reviewed ?? seat.ReviewedBefore)?.Statement) : null,
+        Matrix = room.Stage == EvaluationStage.Review && !room.IsBlind
+            ? ReviewMatrixRules.OfCommittee(tender, lot, (seat.Reviewed ?? seat.ReviewedBefore)?.Statement)
+            : null,
         Rejections = lot.Evaluation is { Stage: EvaluationStage.Review } evaluation && evaluation.Seats.All(one => one.Reviewed is not null)
             ? PreliminaryReviewRules.RejectionsOf(tender, lot)
             : lot.Evaluation!.Review?.Rejections ?? [],

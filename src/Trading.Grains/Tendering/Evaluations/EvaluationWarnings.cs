@@ -52,10 +52,12 @@ internal static class EvaluationWarnings
             .. ReviewMatrixRules.OmissionsOf(lot),
             .. CommitteeAlerts.Warnings(lot, evaluation),
             .. PresenceWarnings.Of(lot.Id, evaluation),
-            .. evaluation.Seats.Where(seat => seat.Silence is not null).Select((seat, before) => new EvaluationSign(lot.Id, "silences_noted", before + 1, seat.Silence!.At, new(
-                $"silence {seat.Number}", FindingWeight.Notice, seat.Number, [], "招标投标法实施条例 第五十三条",
-                $"第 {seat.Number} 号评委没有签字，也没有书面说明不同意见，被记载为视为同意：{seat.Silence.Explanation}",
-                $"Member {seat.Number} neither signed nor wrote another opinion, and counts as agreed: {seat.Silence.Explanation}"))),
+            .. evaluation.Seats.Where(seat => seat.Silence is not null)
+                .Select((seat, before) => new EvaluationSign(
+                    lot.Id, "silences_noted", before + 1, seat.Silence!.At, new(
+                        $"silence {seat.Number}", FindingWeight.Notice, seat.Number, [], "招标投标法实施条例 第五十三条",
+                        $"第 {seat.Number} 号评委没有签字，也没有书面说明不同意见，被记载为视为同意：{seat.Silence.Explanation}",
+                        $"Member {seat.Number} neither signed nor wrote another opinion, and counts as agreed: {seat.Silence.Explanation}"))),
             .. ReplacementWarnings(lot, evaluation),
             .. ReevaluationWarnings(lot, evaluation),
             .. !evaluation.IsScored ? [] : HastyScoringDetector.Find(pack, tender, lot).Select(one =>
@@ -106,10 +108,12 @@ internal static class EvaluationWarnings
             .. from one in outliers
                where one.Finding.Weight == FindingWeight.Grave && !evaluation.Answers.ContainsKey(one.Finding.Id)
                select new EvaluationSign(lot.Id, "mark_unexplained_percent", ToDecimal(100 * one.Distance), opened, one.Finding),
-            .. EvaluationFindings.FindBiasedOutliers(outliers).Select(one => new EvaluationSign(lot.Id, "mark_distance_percent", ToDecimal(100 * one.Distance), opened, one.Finding)),
+            .. EvaluationFindings.FindBiasedOutliers(outliers).Select(one => new EvaluationSign(
+                lot.Id, "mark_distance_percent", ToDecimal(100 * one.Distance), opened, one.Finding)),
             .. DecisiveMemberWarning(tender, lot, evaluation, outliers) is { } decides ? new[] { decides with { Since = opened } } : [],
             .. evaluation.Amendments.Select((one, before) => AmendmentWarningOf(tender, lot, one, before + 1)),
-            .. evaluation.Amendments.Where(one => one.Event.ChangesOrder == true).Select((one, before) => AsRankingChange(AmendmentWarningOf(tender, lot, one, before + 1))),
+            .. evaluation.Amendments.Where(one => one.Event.ChangesOrder == true)
+                .Select((one, before) => AsRankingChange(AmendmentWarningOf(tender, lot, one, before + 1))),
         ];
     }
 
@@ -145,7 +149,9 @@ internal static class EvaluationWarnings
         return deciding is [var (number, moved)]
             && outliers.Where(one => one.Finding.Member == number && moved.Contains(one.Finding.Bidders[0].Value)).MaxBy(one => one.Distance) is { } farthest
             ? new(lot.Id, "one_member_decides", ToDecimal(100 * farthest.Distance), evaluation.Since, new(
-                $"decides {number}", FindingWeight.Grave, number, [.. moved.Order(StringComparer.Ordinal).Select(one => new PartyId(one))], EvaluationThresholdIds.PlatformDefault,
+                $"decides {number}", FindingWeight.Grave, number,
+                [.. moved.Order(StringComparer.Ordinal).Select(one => new PartyId(one))],
+                EvaluationThresholdIds.PlatformDefault,
                 $"没有第 {number} 号评委的评分表，排名第一的就是另一家；{farthest.Finding.Chinese}",
                 $"Without the sheet of member {number} another bid is first. {farthest.Finding.English}"))
             : null;
@@ -187,7 +193,9 @@ internal static class EvaluationWarnings
                 var (one, last, before) = (seat.Places[i], seat.Places[i - 1], seat.Places[..i]);
                 if (one.Place.Session != last.Place.Session && before.Any(other => other.Place.Session == one.Place.Session))
                 {
-                    yield return LocationWarning("expert_two_places", ++returns, one, "同时在两处登录，轮流操作", "is logged in at two places and works from both by turns");
+                    yield return LocationWarning(
+                        "expert_two_places", ++returns, one, "同时在两处登录，轮流操作",
+                        "is logged in at two places and works from both by turns");
                 }
 
                 var (chinese, english) = before.All(other => other.By.Certificate != one.By.Certificate) ? ("改用另一张证书", "came with another certificate")

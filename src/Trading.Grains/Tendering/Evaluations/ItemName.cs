@@ -29,5 +29,7 @@ public sealed record ItemName(string Id, string Label)
     /// <c>plan</c>, nor <c>10</c> with <c>1</c>.
     /// </summary>
     private static bool StartsWithWord(string name, string word) => word.Length > 0 && name.StartsWith(word, StringComparison.OrdinalIgnoreCase)
-        && !(name.Length > word.Length && (char.IsAsciiLetter(word[^1]) && char.IsAsciiLetter(name[word.Length]) || char.IsAsciiDigit(word[^1]) && char.IsAsciiDigit(name[word.Length])));
+        && !(name.Length > word.Length
+            && (char.IsAsciiLetter(word[^1]) && char.IsAsciiLetter(name[word.Length])
+                || char.IsAsciiDigit(word[^1]) && char.IsAsciiDigit(name[word.Length])));
 }

@@ -25,7 +25,10 @@ internal sealed class LotComputationCache<T>(Func<Tender, Lot, T> compute)
     }
 
     private static bool IsSame(Tender one, Tender other) => ReferenceEquals(one, other)
-        || ReferenceEquals(one.Lots, other.Lots) && ReferenceEquals(one.Law, other.Law) && ReferenceEquals(one.Notice, other.Notice) && ReferenceEquals(one.Registration, other.Registration);
+        || ReferenceEquals(one.Lots, other.Lots)
+            && ReferenceEquals(one.Law, other.Law)
+            && ReferenceEquals(one.Notice, other.Notice)
+            && ReferenceEquals(one.Registration, other.Registration);
 
     private sealed record Entry(Tender Tender, T Value);
 }

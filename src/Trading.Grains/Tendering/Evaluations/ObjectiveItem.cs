@@ -27,7 +27,13 @@ public sealed record ObjectiveItem(string Item, string Field, ImmutableArray<Obj
     /// to all bidders, regardless of region, ownership and size (招标投标领域信用管理暂行办法 第二十一条、第二十四条).
     /// </summary>
     public Rational MarkOf(string grade) =>
-        Steps.FirstOrDefault(step => step.Grade == string.Concat(grade.Select(ToHalfWidth)).Trim().TrimEnd('级').TrimEnd().ToUpperInvariant())?.Mark ?? Rational.Zero;
+        Steps.FirstOrDefault(step =>
+            step.Grade == string.Concat(grade.Select(ToHalfWidth))
+                .Trim()
+                .TrimEnd('级')
+                .TrimEnd()
+                .ToUpperInvariant())?.Mark
+        ?? Rational.Zero;
 
     internal Rational MarkOf(JsonElement value) => value.ValueKind == JsonValueKind.String ? MarkOf(value.GetString()!) : MarkOf(value.GetInt64());
 
@@ -44,7 +50,10 @@ public sealed record ObjectiveItem(string Item, string Field, ImmutableArray<Obj
 public sealed record ObjectiveStep(Rational Mark, long? AtLeast = null, long? AtMost = null, string? Grade = null)
 {
     /// <summary>Whether a text is one to three capital letters with an optional plus or minus.</summary>
-    public static bool IsGrade(string text) => text.TrimEnd('+', '-') is { Length: >= 1 and <= 3 } letters && text.Length - letters.Length <= 1 && letters.All(char.IsAsciiLetterUpper);
+    public static bool IsGrade(string text) =>
+        text.TrimEnd('+', '-') is { Length: >= 1 and <= 3 } letters
+        && text.Length - letters.Length <= 1
+        && letters.All(char.IsAsciiLetterUpper);
 
     public bool Holds(long value) => !(value < AtLeast) && !(value > AtMost);
 }
@@ -75,7 +84,8 @@ internal static class ObjectiveScoreCalculator
 
     private static bool IsUsable(LotTerms terms, ObjectiveItem one) =>
         terms.Evaluation.Marking is { } marks
-        && marks.Items.FirstOrDefault(item => item.Id == one.Item) is { Choices: null, Quantity: null, Minimum: null, DecidedBy: ScoreDecider.Members } criterion
+        && marks.Items.FirstOrDefault(item => item.Id == one.Item)
+            is { Choices: null, Quantity: null, Minimum: null, DecidedBy: ScoreDecider.Members } criterion
         && one.Steps is { IsDefaultOrEmpty: false, Length: <= ObjectiveItem.MaximumSteps }
         && terms.OpeningList.Fields.FirstOrDefault(field => field.Name == one.Field)?.Kind switch
         {

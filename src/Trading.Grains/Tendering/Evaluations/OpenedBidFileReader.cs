@@ -185,7 +185,8 @@ public sealed class OpenedBidFileReader(IBidCheckFileSource files) : IDisposable
         return text.AsSpan(0, Math.Max(0, text.Length - 1)).Contains('\uFFFD') ? Gb18030.GetString(bytes) : text;
     }
 
-    private static IEnumerable<CoveredPage> CoveredIn(OpenedPart part, OpenedBidFile bidFile) => (part.Source?.Covered ?? part.Covered ?? []).Where(page => page.Paper == bidFile.Number);
+    private static IEnumerable<CoveredPage> CoveredIn(OpenedPart part, OpenedBidFile bidFile) =>
+        (part.Source?.Covered ?? part.Covered ?? []).Where(page => page.Paper == bidFile.Number);
 
     /// <summary>
     /// Returns the files to show for a bid part, with their original names and indexes. In scoring by criterion, these

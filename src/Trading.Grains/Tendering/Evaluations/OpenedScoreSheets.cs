@@ -24,13 +24,17 @@ internal static class OpenedScoreSheets
         return
         [
             .. lot.Evaluation!.Seats
-                .SelectMany(seat => ResolveBlindCodes(tender, lot, seat.Sheets.SelectMany(sheet => ScoreSheetSchema.ScoresOf(seat.Number, MarksRecord.Parse(sheet)))))
+                .SelectMany(seat => ResolveBlindCodes(
+                    tender,
+                    lot,
+                    seat.Sheets.SelectMany(sheet => ScoreSheetSchema.ScoresOf(seat.Number, MarksRecord.Parse(sheet)))))
                 .Where(mark => marked.Contains(mark.Bidder)),
         ];
     }
 
     /// <summary>Replaces the blind codes in scores with bidders.</summary>
-    public static IEnumerable<ExpertMark> ResolveBlindCodes(Tender tender, Lot lot, IEnumerable<ExpertMark> marks) => ResolveBlindCodes(BlindCodeAssigner.AllCodes(tender, lot), marks);
+    public static IEnumerable<ExpertMark> ResolveBlindCodes(Tender tender, Lot lot, IEnumerable<ExpertMark> marks) =>
+        ResolveBlindCodes(BlindCodeAssigner.AllCodes(tender, lot), marks);
 
     /// <summary>
     /// Replaces the anonymous bid codes in the scores with the bidders that they stand for. A code is valid either for

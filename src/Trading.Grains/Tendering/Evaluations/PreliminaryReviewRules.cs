@@ -46,7 +46,9 @@ internal static class PreliminaryReviewRules
     /// members have signed.
     /// </summary>
     private static IEnumerable<ReviewGround> StatutoryGrounds(Tender tender, Lot lot) => tender.RulesAtRegistration.HasRejectionGroundsByMethod
-        ? MethodRejectionGrounds.Of(TenderTimeLimitCalculator.FindRulePack(tender), CommitteeRules.RulePackOf(tender, lot).Grounds) : CommitteeRules.RulePackOf(tender, lot).Grounds;
+        ? MethodRejectionGrounds.Of(
+            TenderTimeLimitCalculator.FindRulePack(tender), CommitteeRules.RulePackOf(tender, lot).Grounds)
+        : CommitteeRules.RulePackOf(tender, lot).Grounds;
 
     private static IEnumerable<ReviewGround> CreditGrounds(Tender tender) =>
         CreditRulePack.Current.FindCheckRule(TenderTimeLimitCalculator.FindRulePack(tender).Kind) is { } law ? [law.Rule.Ground] : [];
@@ -71,7 +73,13 @@ internal static class PreliminaryReviewRules
     {
         // A bid stays rejected if it was rejected in the review of the first envelope, or before this review was
         // reopened.
-        ImmutableArray<Rejection> voted = [.. (lot.Evaluation!.First?.Review.Rejections ?? []).Concat(lot.Evaluation.StandingRejections).DistinctBy(one => one.Bidder), .. MajorityRejections(tender, lot, GroundsOf(tender, lot))];
+        ImmutableArray<Rejection> voted =
+        [
+            .. (lot.Evaluation!.First?.Review.Rejections ?? [])
+                .Concat(lot.Evaluation.StandingRejections)
+                .DistinctBy(one => one.Bidder),
+            .. MajorityRejections(tender, lot, GroundsOf(tender, lot))
+        ];
         return [.. voted, .. PriceCorrectionRules.RejectionsOf(tender, lot, now).Where(one => voted.All(other => other.Bidder != one.Bidder))];
     }
 
@@ -130,7 +138,8 @@ internal static class PreliminaryReviewRules
                group (seat.Number, fault.Reason) by (fault.Bidder, fault.Ground) into one
                orderby one.Key.Bidder, one.Key.Ground
                select new MinorityFault(
-                   new PartyId(one.Key.Bidder), one.Key.Ground, GroundOf(tender, lot, one.Key.Ground)?.Source ?? "", [.. one.Select(vote => vote.Number)], [.. one.Select(vote => vote.Reason)]),
+                   new PartyId(one.Key.Bidder), one.Key.Ground, GroundOf(tender, lot, one.Key.Ground)?.Source ?? "",
+                   [.. one.Select(vote => vote.Number)], [.. one.Select(vote => vote.Reason)]),
         ];
     }
 

@@ -28,26 +28,29 @@ internal static class PriceCorrectionRules
     /// committee works under rules older than edition 3, or negotiates final offers. There are also none if the lot has
     /// special pricing, such as a rate instead of a plain amount.
     /// </summary>
-    public static ImmutableArray<CorrectedBid> Proposed(Tender tender, Lot lot) => lot.Evaluation is not { Rules.CorrectsPrices: true, Talks: null } evaluation || lot.Terms!.Pricing is not null ? [] :
-    [
-        .. from bid in EvaluatedBidSelector.BeforeReview(tender, lot)
-           let stated = PriceRecalculationRules.Of(lot, bid.Bidder)
-               ?? (lot.Cleared?.Contradictory ?? []).Concat(lot.KeptCorrections)
-                   .FirstOrDefault(one => one.Bidder == bid.Bidder.Value)?.Stated
-           where stated is not null
-           let method = lot.Terms!.Evaluation
-           let corrected = stated.Correct(bid.Price, method.Corrections)
+    public static ImmutableArray<CorrectedBid> Proposed(Tender tender, Lot lot) =>
+        lot.Evaluation is not { Rules.CorrectsPrices: true, Talks: null } evaluation || lot.Terms!.Pricing is not null
+            ? []
+            :
+            [
+                .. from bid in EvaluatedBidSelector.BeforeReview(tender, lot)
+                   let stated = PriceRecalculationRules.Of(lot, bid.Bidder)
+                       ?? (lot.Cleared?.Contradictory ?? []).Concat(lot.KeptCorrections)
+                           .FirstOrDefault(one => one.Bidder == bid.Bidder.Value)?.Stated
+                   where stated is not null
+                   let method = lot.Terms!.Evaluation
+                   let corrected = stated.Correct(bid.Price, method.Corrections)
 
-           // If the columns of the bill of quantities were mapped again, the bids must be rechecked. Until that is
-           // done, keep only the price corrections that bidders have already accepted.
-           where !BillColumnMappingRules.IsPending(lot) || AnswerOf(lot, bid.Bidder, corrected.Price) == CorrectionAnswer.Accepted
-           select new CorrectedBid(
-               bid.Bidder, bid.Price, corrected.Price, corrected.Steps, stated,
-               method.Mismatch == Mismatch.Reject ? null : AnswerOf(lot, bid.Bidder, corrected.Price))
-           {
-               IsConfirmed = evaluation.Decisions.LastOrDefault(made => made.Bidder == bid.Bidder && made.Price == corrected.Price)?.IsConfirmed,
-           },
-    ];
+                   // If the columns of the bill of quantities were mapped again, the bids must be rechecked. Until that is
+                   // done, keep only the price corrections that bidders have already accepted.
+                   where !BillColumnMappingRules.IsPending(lot) || AnswerOf(lot, bid.Bidder, corrected.Price) == CorrectionAnswer.Accepted
+                   select new CorrectedBid(
+                       bid.Bidder, bid.Price, corrected.Price, corrected.Steps, stated,
+                       method.Mismatch == Mismatch.Reject ? null : AnswerOf(lot, bid.Bidder, corrected.Price))
+                   {
+                       IsConfirmed = evaluation.Decisions.LastOrDefault(made => made.Bidder == bid.Bidder && made.Price == corrected.Price)?.IsConfirmed,
+                   },
+            ];
 
     /// <summary>
     /// Returns the corrected bids whose bidders the chair must still ask to confirm the new price. Bids rejected on
@@ -91,7 +94,9 @@ internal static class PriceCorrectionRules
     /// <param name="rejections">The current rejections, including bidders who missed the deadline.</param>
     public static Refusal? Check(Tender tender, Lot lot, ImmutableArray<Rejection> rejections) =>
         Of(tender, lot).FirstOrDefault(bid =>
-            bid.Answer == CorrectionAnswer.None && rejections.All(one => one.Bidder != bid.Bidder)) is { } open ? WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).With("bidder", open.Bidder) : null;
+            bid.Answer == CorrectionAnswer.None && rejections.All(one => one.Bidder != bid.Bidder)) is { } open
+            ? WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).With("bidder", open.Bidder)
+            : null;
 
     /// <summary>Returns the corrected price that a bidder can be asked to confirm; null if there is none.</summary>
     public static Money? PriceOf(Tender tender, Lot lot, PartyId bidder) =>

@@ -82,5 +82,6 @@ public static class PriceDeductionDeclarations
     /// </summary>
     internal static bool AlwaysDeductsDomestic(Tender tender, Lot lot) =>
         BidderDeclaredValues.DeclarationsOf(lot.Terms!.Evaluation).Contains(BidderDeclaredValues.Domestic)
-        && (!EvaluationResultCalculator.RulesOf(lot).DeniesPriceDeductions || GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).AlwaysDeductsDomestic);
+        && (!EvaluationResultCalculator.RulesOf(lot).DeniesPriceDeductions
+            || GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).AlwaysDeductsDomestic);
 }

@@ -24,7 +24,8 @@ internal static class QualificationRules
         lot is { Stage: LotStage.Evaluating, Evaluation: null, Qualification: null } && IsCheckedByPurchaser(tender);
 
     /// <summary>Whether the purchaser, rather than the committee, checks qualifications.</summary>
-    public static bool IsCheckedByPurchaser(Tender tender) => CommitteeRules.RulePackOf(tender).PurchaserQualifies && !ProcurementMethodDefinition.Of(tender).GroupQualifies;
+    public static bool IsCheckedByPurchaser(Tender tender) =>
+        CommitteeRules.RulePackOf(tender).PurchaserQualifies && !ProcurementMethodDefinition.Of(tender).GroupQualifies;
 
     /// <summary>
     /// Whether a bid is subject to the purchaser's qualification check: it was opened and is not already invalid.
@@ -42,7 +43,12 @@ internal static class QualificationRules
     /// Returns all of a lot's bid rejections: first the automatic ones, then those from the purchaser's qualification
     /// check, then the committee's.
     /// </summary>
-    public static ImmutableArray<Rejection> AllRejections(Lot lot, ImmutableArray<Rejection> reviewed) => [.. ConsortiumMembership.Rejections(lot).UnionBy(AutomaticBidRejections.Of(lot), one => one.Bidder), .. lot.Qualification?.Rejections ?? [], .. reviewed];
+    public static ImmutableArray<Rejection> AllRejections(Lot lot, ImmutableArray<Rejection> reviewed) =>
+        [
+            .. ConsortiumMembership.Rejections(lot).UnionBy(AutomaticBidRejections.Of(lot), one => one.Bidder),
+            .. lot.Qualification?.Rejections ?? [],
+            .. reviewed
+        ];
 
     /// <summary>
     /// Returns the data for checking bidders' qualifications, for each lot under evaluation that has no committee yet.

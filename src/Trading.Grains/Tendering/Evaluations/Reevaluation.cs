@@ -98,8 +98,15 @@ internal static class ReevaluationRules
         };
     }
 
-    public static FormerCommittee? CommitteeOf(Lot? lot) => lot is not { Evaluation: null, Former: [.., { Evaluation: { } before, Order.IsNew: var isNew }] } ? null
-        : new([.. (isNew ? lot.Former.Select(one => one.Evaluation).OfType<Evaluation>() : [before]).SelectMany(one => one.Seats).Select(seat => seat.Member)], isNew);
+    public static FormerCommittee? CommitteeOf(Lot? lot) =>
+        lot is not { Evaluation: null, Former: [.., { Evaluation: { } before, Order.IsNew: var isNew }] } ? null
+            : new(
+                [
+                    .. (isNew ? lot.Former.Select(one => one.Evaluation).OfType<Evaluation>() : [before])
+                        .SelectMany(one => one.Seats)
+                        .Select(seat => seat.Member)
+                ],
+                isNew);
 
     /// <summary>
     /// Checks the committee named for a re-evaluation. It must have exactly the original members or, if the order
@@ -144,7 +151,11 @@ internal static class ReevaluationRules
     /// every method uses the grounds of open tendering.
     /// </summary>
     public static ImmutableArray<ReevaluationCause> CausesOf(Tender tender) => tender.Rules.HasReevaluationGroundsByMethod
-        ? [.. GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters).CausesFor(TenderTimeLimitCalculator.FindRulePack(tender)).Select(cause => CorrectCitation(tender, cause))]
+        ? [
+            .. GovernmentProcurementRulePack.Of(tender.Notice?.LawParameters)
+                .CausesFor(TenderTimeLimitCalculator.FindRulePack(tender))
+                .Select(cause => CorrectCitation(tender, cause))
+        ]
         : EvaluationRulePack.For(TenderTimeLimitCalculator.FindRulePack(tender).Kind).Reevaluations ?? [];
 
     /// <summary>
@@ -167,5 +178,7 @@ internal static class ReevaluationRules
             : cause with { Source = cause.Source.Replace("第八十二条", "第八十一条", StringComparison.Ordinal) };
 
     private static bool ServedBefore(Lot lot, CommitteeMember member) => lot.Former.Any(former =>
-        former.Evaluation?.Seats.Any(seat => seat.Member.Certificate == member.Certificate || seat.Member.Party == member.Party && member.Kind == MemberKind.Expert) == true);
+        former.Evaluation?.Seats.Any(seat =>
+            seat.Member.Certificate == member.Certificate
+            || seat.Member.Party == member.Party && member.Kind == MemberKind.Expert) == true);
 }

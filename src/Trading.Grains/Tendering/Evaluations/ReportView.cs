@@ -38,7 +38,9 @@ public sealed record ReportView(EvaluationReport Report, Digest ReportSm3, DateT
         if ((former ?? (known is { Evaluation: null, Former.IsEmpty: false } ? known.Former.Length - 1 : null)) is { } number)
         {
             return known?.Former.ElementAtOrDefault(number)?.Evaluation is { Report: { } before } one
-                && (EvaluationViews.Supervises(tender, actor) || IsRecipient(tender, actor)) ? Of(before, one, one.Seats) with { Former = known.Former.Length, Fees = FeesOf(tender, one, actor) } : null;
+                && (EvaluationViews.Supervises(tender, actor) || IsRecipient(tender, actor))
+                ? Of(before, one, one.Seats) with { Former = known.Former.Length, Fees = FeesOf(tender, one, actor) }
+                : null;
         }
 
         // In a two-envelope evaluation, return the report on the first envelopes until the report on the price

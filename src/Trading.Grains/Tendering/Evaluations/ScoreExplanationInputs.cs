@@ -21,7 +21,10 @@ public static class ScoreExplanationInputs
         }
 
         return lot.Award.Published is { } published && ProcurementMethodDefinition.Of(tender).HasPublicOpening
-                ? new MethodCase(terms.Evaluation, EvaluationResultCalculator.WithDrawnTies(tender, lot), EvaluationResultAnonymizer.Of(lot, published.Result).Marks)
+                ? new MethodCase(
+                    terms.Evaluation,
+                    EvaluationResultCalculator.WithDrawnTies(tender, lot),
+                    EvaluationResultAnonymizer.Of(lot, published.Result).Marks)
             // In a two-envelope evaluation, bids cannot be ranked until the prices are opened. Until then, the scores
             // are in the report on the first envelopes.
             : lot.Evaluation is { IsScored: true } evaluation && (!terms.Evaluation.HasTwoOpenings || evaluation.First is { ArePricesOpen: true })

@@ -31,7 +31,9 @@ public sealed record ScoreSheetSchema(MarkMethod Items, ImmutableArray<string> B
         var codes = evaluation is { HasFinalBlindSheet: true, MarksBlind: false } ? [] : BlindCodeAssigner.CodesOf(tender, lot);
         return new ScoreSheetSchema(
             marks with { Items = items },
-            codes.IsEmpty ? [.. EvaluatedBidSelector.BiddersToScore(tender, lot).Select(bidder => bidder.Value)] : [.. codes.Select(code => code.Code).Distinct()])
+            codes.IsEmpty
+                ? [.. EvaluatedBidSelector.BiddersToScore(tender, lot).Select(bidder => bidder.Value)]
+                : [.. codes.Select(code => code.Code).Distinct()])
         {
             Prescribed = DemonstrationRules.AbsentEntries(lot),
         };
@@ -63,7 +65,10 @@ public sealed record ScoreSheetSchema(MarkMethod Items, ImmutableArray<string> B
         return items.RemoveAll(item => !IsBlind(items, item));
     }
 
-    private static ImmutableArray<ScoreItem> Subjective(LotTerms terms) => [.. (terms.Evaluation.Marking?.Items ?? []).Where(item => !ObjectiveScoreCalculator.IsObjective(terms, item.Id))];
+    private static ImmutableArray<ScoreItem> Subjective(LotTerms terms) =>
+    [
+        .. (terms.Evaluation.Marking?.Items ?? []).Where(item => !ObjectiveScoreCalculator.IsObjective(terms, item.Id))
+    ];
 
     /// <summary>
     /// Whether a criterion is scored blind. Technical criteria are, or all criteria if none is technical. A criterion

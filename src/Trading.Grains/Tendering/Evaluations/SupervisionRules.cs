@@ -15,5 +15,6 @@ internal static class SupervisionRules
         from one in evaluation.Addressed
         where one.AsksExplanation
         select new EvaluationFinding(
-            $"{Prefix}{one.Number}", FindingWeight.Grave, one.Member, [], one.Article, $"监督人员要求说明：{one.Text}", $"The supervisor asks for an explanation: {one.Text}");
+            $"{Prefix}{one.Number}", FindingWeight.Grave, one.Member, [], one.Article, $"监督人员要求说明：{one.Text}",
+            $"The supervisor asks for an explanation: {one.Text}");
 }

@@ -260,7 +260,8 @@ public sealed record Lot
     /// <summary>
     /// Applies a change to the opening and adds the event to its feed. Does nothing before the opening.
     /// </summary>
-    internal Lot InOpening(LotEvent e, Func<Opening, Opening> change) => Opening is null ? this : this with { Opening = OpeningFeed.Append(change(Opening), e) };
+    internal Lot InOpening(LotEvent e, Func<Opening, Opening> change) =>
+        Opening is null ? this : this with { Opening = OpeningFeed.Append(change(Opening), e) };
 
     /// <summary>Applies a change to the evaluation. Does nothing if there is none.</summary>
     internal Lot InEvaluation(LotEvent e, Func<Evaluations.Evaluation, Evaluations.Evaluation> change) =>

@@ -23,7 +23,8 @@ public abstract record TenderCommand
 /// <summary>A command about one lot.</summary>
 public abstract record LotCommand(LotId Lot) : TenderCommand
 {
-    internal sealed override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act) => Decide(new LotCommandContext(tender, tender.Lots[Lot], act));
+    internal sealed override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act) =>
+        Decide(new LotCommandContext(tender, tender.Lots[Lot], act));
 
     /// <inheritdoc cref="TenderCommand.Decide"/>
     internal abstract Decision<TenderEvent> Decide(LotCommandContext act);

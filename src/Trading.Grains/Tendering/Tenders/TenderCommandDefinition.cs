@@ -23,7 +23,8 @@ public sealed record TenderCommandDefinition(Type Command) : CommandDefinition(C
     private static readonly FrozenDictionary<Type, TenderCommandDefinition> ByType =
         GrainJson.MembersOf(typeof(TenderCommand)).ToFrozenDictionary(command => command, command => new TenderCommandDefinition(command));
 
-    private static readonly FrozenDictionary<string, TenderCommandDefinition> ByName = ByType.Values.ToFrozenDictionary(act => act.Name, StringComparer.Ordinal);
+    private static readonly FrozenDictionary<string, TenderCommandDefinition> ByName =
+        ByType.Values.ToFrozenDictionary(act => act.Name, StringComparer.Ordinal);
 
     private readonly ImmutableArray<TenderPhase> _phases = Command.GetCustomAttribute<WithinAttribute>()?.Phases ?? [];
 

@@ -74,7 +74,8 @@ public sealed class TenderGrain(GrainServices services)
     public Task<ImmutableArray<PendingTask>> PendingFor(Actor reader) =>
         Task.FromResult(PendingTaskViews.For(Current, reader, Services.Time.GetUtcNow()));
 
-    public Task<TenderParticipantStatus> StandingOf(ImmutableArray<Actor> actors) => Task.FromResult(TenderParticipantStatus.Of(Current, Version, actors, Services.Time.GetUtcNow()));
+    public Task<TenderParticipantStatus> StandingOf(ImmutableArray<Actor> actors) =>
+        Task.FromResult(TenderParticipantStatus.Of(Current, Version, actors, Services.Time.GetUtcNow()));
 
     public Task<ComplaintMatter?> MatterOf(LotId? lot, ComplaintSubject subject, int? objection, PartyId? complainant) =>
         Task.FromResult(ComplaintMatter.Of(Current, lot, subject, objection, complainant));
@@ -97,7 +98,8 @@ public sealed class TenderGrain(GrainServices services)
     public Task<ImmutableArray<MarkedBid>> SupervisedBids(LotId lot, Actor actor) =>
         Task.FromResult(EvaluationViews.SupervisedBids(State, lot, actor));
 
-    public Task<bool> IsBlindContent(Proofs.Primitives.Digest content) => Task.FromResult(State.Lots.Values.Any(lot => BlindCodeAssigner.Withholds(lot, content)));
+    public Task<bool> IsBlindContent(Proofs.Primitives.Digest content) =>
+        Task.FromResult(State.Lots.Values.Any(lot => BlindCodeAssigner.Withholds(lot, content)));
 
     public Task<ImmutableArray<ReportFinding>?> AlertsFor(LotId lot, Actor actor, ImmutableArray<ExternalAlert> current) =>
         Task.FromResult(EvaluationViews.AlertsWith(State, lot, actor, current));

@@ -17,7 +17,12 @@ namespace Trading.Grains.Tenders;
 /// <param name="Bids">The lots on which the party has a live bid.</param>
 /// <param name="Lots">All lots of the tender, each with the time of its first public opening.</param>
 public sealed record TenderParticipantStatus(
-    long Version, bool TakesPart, ImmutableArray<RoleTask> Tasks, ImmutableArray<OwnLetter> Letters, ImmutableArray<LotId> Bids, ImmutableArray<LotOpeningTime> Lots)
+    long Version,
+    bool TakesPart,
+    ImmutableArray<RoleTask> Tasks,
+    ImmutableArray<OwnLetter> Letters,
+    ImmutableArray<LotId> Bids,
+    ImmutableArray<LotOpeningTime> Lots)
 {
     /// <summary>
     /// The role in which the person answers questions and objections; null if none of the person's roles does.

@@ -11,9 +11,13 @@ internal static class TenderPreconditions
 {
     /// <summary>Whether this person may send a command about this lot now.</summary>
     public static bool Allows<TCommand>(Tender tender, Lot lot, Actor actor) where TCommand : LotCommand =>
-        TenderCommandDefinition.Of(typeof(TCommand)) is var definition && definition.By.Roles.Contains(actor.Role) && definition.Stages.Contains(lot.Stage) && IsOpenTo(tender, actor)
+        TenderCommandDefinition.Of(typeof(TCommand)) is var definition
+        && definition.By.Roles.Contains(actor.Role)
+        && definition.Stages.Contains(lot.Stage)
+        && IsOpenTo(tender, actor)
         && !Mandate.IsMissing(tender, actor, definition)
-        && (actor.Role != Role.Organisation || IsResponsibleDepartment(tender, lot, actor, definition)) && SuspensionRules.FindActive(tender, lot, definition) is null;
+        && (actor.Role != Role.Organisation || IsResponsibleDepartment(tender, lot, actor, definition))
+        && SuspensionRules.FindActive(tender, lot, definition) is null;
 
     /// <summary>Returns the first refusal that applies regardless of the command's content, or null.</summary>
     public static Refusal? Check(Tender tender, CommandEnvelope<TenderCommand> act)

@@ -156,7 +156,9 @@ public static class TenderRefusal
         "The tenderee, its agency, the trading centre and the key custodians cannot bid in this tender.",
         "招标人、代理机构、交易中心与保管人不得投标。", "招标投标法实施条例 第三十四条；电子招标投标办法 第二十三条");
     public static readonly Refusal RefusedBefore = Define(
-        "This party refused to sign the contract in an earlier tender for this lot, so it cannot take part again.", "该主体曾在本标段此前的招标中拒签合同，不得参加重新开展的采购活动。", "政府采购非招标采购方式管理办法 第二十二条");
+        "This party refused to sign the contract in an earlier tender for this lot, so it cannot take part again.",
+        "该主体曾在本标段此前的招标中拒签合同，不得参加重新开展的采购活动。",
+        "政府采购非招标采购方式管理办法 第二十二条");
     public static readonly Refusal NotInvited = Define(
         "This lot accepts bids only from invited bidders, and you are not invited.",
         "本标段只接受受邀单位的投标，贵单位不在其中。", "招标投标法实施条例 第三十六条");
@@ -677,7 +679,8 @@ public static class TenderRefusal
     public static readonly Refusal MethodNotApproved = Define(
         "This procurement method requires prior approval, and no approval reference was given.",
         "采用这种采购方式应当事先获得批准，没有写明批准文号。", "政府采购法 第二十七条；政府采购非招标采购方式管理办法 第四条");
-    public static readonly Refusal InviteesListedAlready = Define("The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
+    public static readonly Refusal InviteesListedAlready = Define(
+        "The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
     public static readonly Refusal InviteeSourceOther = Define(
         "The law does not allow this lot's invitees to be chosen in this way.", "本标段的受邀名单不能这样产生。", "政府采购货物和服务招标投标管理办法 第十四条");
     public static readonly Refusal InviteesMalformed = Define(

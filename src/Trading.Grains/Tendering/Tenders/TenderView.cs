@@ -38,8 +38,11 @@ public sealed record TenderView(
     public TenderView With(IReadOnlyCollection<OwnOpening> openings) => openings.Count == 0 ? this : this with
     {
         // A user with several roles gets the most complete view.
-        Lots = [.. Lots.Select(lot => openings.Where(one => one.Lot == lot.Id).MaxBy(one => (one.Opening.Rows.Length, one.Opening.Rows.Count(row => row.Price is not null))) is not { } own
-            ? lot : lot with { Opening = own.Opening, Stage = TenderViews.PublicStage(own.Stage) })],
+        Lots = [
+            .. Lots.Select(lot =>
+                openings.Where(one => one.Lot == lot.Id).MaxBy(one =>
+                    (one.Opening.Rows.Length, one.Opening.Rows.Count(row => row.Price is not null))) is not { } own
+                    ? lot : lot with { Opening = own.Opening, Stage = TenderViews.PublicStage(own.Stage) })],
     };
 
     /// <summary>

@@ -15,7 +15,10 @@ namespace Trading.Grains.Tenders;
 public static class TenderViews
 {
     /// <summary>Builds the public view; null before registration.</summary>
-    public static TenderView? Of(Tender tender) => tender.Registration is null ? null : BuildPublicView(ResponseConfidentialityRules.PublicOf(tender), tender.Registration);
+    public static TenderView? Of(Tender tender) =>
+        tender.Registration is null
+            ? null
+            : BuildPublicView(ResponseConfidentialityRules.PublicOf(tender), tender.Registration);
 
     private static TenderView BuildPublicView(Tender tender, TenderRegistered registration) => new(
         tender.Id,
@@ -121,16 +124,17 @@ public static class TenderViews
            },
     ];
 
-    private static ImmutableArray<OwnFault> RejectionGroundsOf(Lot lot, Bid bid) => bid.IsWithdrawn || (lot.Failed is null && lot.Award.Published is null && lot.Admitted is null) ? [] :
-    [
-        // A bidder sees a rejection of its first envelope as soon as the first-envelope review has ended. It sees a
-        // rejection based on its price only when the result is published or the lot fails.
-        .. from rejection in lot.Failed is null && lot.Award.Published is null ? lot.Evaluation?.First?.Review.Rejections ?? []
-               : QualificationRules.AllRejections(lot, lot.Evaluation?.Review?.Rejections ?? [])
-           where rejection.Bidder == bid.Bidder
-           from ground in rejection.Grounds
-           select new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]),
-    ];
+    private static ImmutableArray<OwnFault> RejectionGroundsOf(Lot lot, Bid bid) =>
+        bid.IsWithdrawn || (lot.Failed is null && lot.Award.Published is null && lot.Admitted is null) ? [] :
+        [
+            // A bidder sees a rejection of its first envelope as soon as the first-envelope review has ended. It sees a
+            // rejection based on its price only when the result is published or the lot fails.
+            .. from rejection in lot.Failed is null && lot.Award.Published is null ? lot.Evaluation?.First?.Review.Rejections ?? []
+                   : QualificationRules.AllRejections(lot, lot.Evaluation?.Review?.Rejections ?? [])
+               where rejection.Bidder == bid.Bidder
+               from ground in rejection.Grounds
+               select new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]),
+        ];
 
     /// <summary>Whether the purchaser's qualification review, which precedes the committee, is pending.</summary>
     public static bool AwaitsQualification(Tender tender, Lot lot) => QualificationRules.IsAwaited(tender, lot);
@@ -190,13 +194,14 @@ public static class TenderViews
     /// Returns the tied bids that the tenderee must rank before the candidates are published. The result is empty
     /// unless the caller is the tenderee.
     /// </summary>
-    public static ImmutableArray<TiesToOrder> TiesOf(Tender tender, Actor actor) => actor.Role != Role.Tenderee || actor.Party != tender.Registration?.Tenderee ? [] :
-    [
-        .. from lot in tender.LotsInOrder.Select(one => CandidateListRules.ToPublish(tender, one)).OfType<Lot>()
-           let tied = TieRules.ToOrder(tender, lot)
-           where !tied.IsEmpty
-           select TieRules.ToShow(lot, lot.Award.Completed!.Result, tied),
-    ];
+    public static ImmutableArray<TiesToOrder> TiesOf(Tender tender, Actor actor) =>
+        actor.Role != Role.Tenderee || actor.Party != tender.Registration?.Tenderee ? [] :
+        [
+            .. from lot in tender.LotsInOrder.Select(one => CandidateListRules.ToPublish(tender, one)).OfType<Lot>()
+               let tied = TieRules.ToOrder(tender, lot)
+               where !tied.IsEmpty
+               select TieRules.ToShow(lot, lot.Award.Completed!.Result, tied),
+        ];
 
     private static CustodianView Of(Tender tender, Proofs.Records.Custodian custodian)
     {
@@ -249,7 +254,14 @@ public static class TenderViews
             Committee = lot.Award.Published?.Committee ?? lot.Award.Awarded?.Committee,
             ObjectionsUntil = ObjectionsEndOf(tender, lot),
             Order = lot.Award.Published is null ? [] : TieRules.Order(lot),
-            PassedOver = [.. lot.Award.PassedOver.Select(one => new PassedOverCandidate(one.Candidate, one.Reason, one.At) { Ground = one.Ground, Proof = one.Proof })],
+            PassedOver =
+            [
+                .. lot.Award.PassedOver.Select(one => new PassedOverCandidate(one.Candidate, one.Reason, one.At)
+                {
+                    Ground = one.Ground,
+                    Proof = one.Proof
+                })
+            ],
             Ties = TiesOf(tender, lot),
             Contract = lot.Award.Signing is { } signing ? ContractOf(lot, signing) : null,
             ContractRows = ContractRow.Of(lot),
@@ -285,7 +297,10 @@ public static class TenderViews
             Withdrawals = [.. lot.Withdrawals.Select(one => WithdrawalView.Of(lot, one))],
             Validity = ValidityView.Of(tender, lot),
         Decisions = lot.Panels.Decisions.IsEmpty ? null : lot.Panels.Decisions,
-            FailureObjectionsUntil = (lot.Failed?.At ?? (lot.Award.Published is null ? lot.Award.Notified?.At : null)) is { } ended ? TenderDeadlines.FailureObjectionsEnd(tender, ended) : null,
+            FailureObjectionsUntil = (lot.Failed?.At ?? (lot.Award.Published is null ? lot.Award.Notified?.At : null))
+                is { } ended
+                ? TenderDeadlines.FailureObjectionsEnd(tender, ended)
+                : null,
         };
 
     /// <summary>Returns the award in force; null if the lot has since failed.</summary>

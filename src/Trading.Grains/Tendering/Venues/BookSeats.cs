@@ -93,7 +93,11 @@ public sealed record BookSeats(
         var day = book.DayOf(BeijingDay.Of(From));
         var seats = book.Seats.RemoveAll(seat => !Seats.Contains(seat.Code));
         var same = day.Bookings.FirstOrDefault(
-            one => one.Stands(act.ReceivedAt) && one.Until <= Until && (one.From, one.Tender, one.Lot, one.Note) == (From, Tender, Lot, Note) && one.Seats.SequenceEqual(seats));
+            one =>
+                one.Stands(act.ReceivedAt)
+                && one.Until <= Until
+                && (one.From, one.Tender, one.Lot, one.Note) == (From, Tender, Lot, Note)
+                && one.Seats.SequenceEqual(seats));
         if (same?.Until == Until)
         {
             return Nothing;

@@ -15,7 +15,13 @@ namespace Trading.Grains.Venues;
 /// <param name="Tender">The tender; if null, the note gives the purpose.</param>
 [Act("预约场地", "Books a room for a period within one day.")]
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
-public sealed record BookVenue(string Venue, DateTimeOffset From, DateTimeOffset Until, VenueUse Use, TenderId? Tender = null, string? Note = null) : VenueCommand
+public sealed record BookVenue(
+    string Venue,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    VenueUse Use,
+    TenderId? Tender = null,
+    string? Note = null) : VenueCommand
 {
     internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
     {
@@ -72,5 +78,6 @@ public sealed record CancelBooking(DateOnly Day, int Number) : VenueCommand
 [Visible(Visibility.Restricted)]
 public sealed record BookingCancelled(DateOnly Day, int Number) : VenueEvent
 {
-    internal override VenueState Evolve(VenueState book) => book with { Days = book.Days.SetItem(Day, book.BookingsOn(Day).RemoveAll(one => one.Number == Number)) };
+    internal override VenueState Evolve(VenueState book) =>
+        book with { Days = book.Days.SetItem(Day, book.BookingsOn(Day).RemoveAll(one => one.Number == Number)) };
 }

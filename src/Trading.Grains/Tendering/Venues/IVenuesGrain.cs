@@ -44,5 +44,9 @@ public sealed class VenueRules : IDecider<VenueState, VenueCommand, VenueEvent>
     public static VenueState Evolve(VenueState state, VenueEvent @event) => @event.Evolve(state);
 
     public static Decision<VenueEvent> Decide(VenueState state, CommandEnvelope<VenueCommand> act) =>
-        (ManagingRoles.Contains(act.Actor.Role) ? CentreRefusal.Check(state.Centre, act.Actor) : VenueRefusal.VenueRoleOther) is { } refusal ? refusal : act.Command.Decide(state, act);
+        (ManagingRoles.Contains(act.Actor.Role)
+            ? CentreRefusal.Check(state.Centre, act.Actor)
+            : VenueRefusal.VenueRoleOther) is { } refusal
+            ? refusal
+            : act.Command.Decide(state, act);
 }

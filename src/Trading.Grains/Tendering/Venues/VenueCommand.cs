@@ -23,9 +23,14 @@ public abstract record VenueCommand
     internal abstract Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act);
 
     private protected static bool IsTimeToBook(DateTimeOffset from, DateTimeOffset until, DateTimeOffset now) =>
-        from < until && until > now && from <= now.AddDays(VenueState.MaxDaysAhead) && until - from <= TimeSpan.FromDays(1) && BeijingDay.Of(until.AddTicks(-1)) == BeijingDay.Of(from);
+        from < until
+        && until > now
+        && from <= now.AddDays(VenueState.MaxDaysAhead)
+        && until - from <= TimeSpan.FromDays(1)
+        && BeijingDay.Of(until.AddTicks(-1)) == BeijingDay.Of(from);
 
-    private protected static bool IsLine(string? text, int most) => text is { Length: > 0 } && text.Length <= most && text == text.Trim() && !text.Any(char.IsControl);
+    private protected static bool IsLine(string? text, int most) =>
+        text is { Length: > 0 } && text.Length <= most && text == text.Trim() && !text.Any(char.IsControl);
 }
 
 /// <summary>

@@ -34,7 +34,8 @@ public sealed record VenueState(CentreId? Centre)
     public ImmutableArray<Workstation> Seats { get; init; } = [];
 
     /// <summary>The bookings of seats, by their day in Beijing.</summary>
-    public ImmutableDictionary<DateOnly, ImmutableArray<SeatBooking>> SeatDays { get; init; } = ImmutableDictionary<DateOnly, ImmutableArray<SeatBooking>>.Empty;
+    public ImmutableDictionary<DateOnly, ImmutableArray<SeatBooking>> SeatDays { get; init; } =
+        ImmutableDictionary<DateOnly, ImmutableArray<SeatBooking>>.Empty;
 
     /// <summary>The number of bookings ever made, so that no booking number is reused.</summary>
     public int Made { get; init; }
@@ -47,7 +48,10 @@ public sealed record VenueState(CentreId? Centre)
 
     public ImmutableArray<SeatBooking> SeatsOn(DateOnly day) => SeatDays.GetValueOrDefault(day, []);
 
-    public SeatDayView DayOf(DateOnly day) => new(day, Venues, Seats, [.. BookingsOn(day).OrderBy(one => one.From)], [.. SeatsOn(day).OrderBy(one => one.From)]);
+    public SeatDayView DayOf(DateOnly day) =>
+        new(
+            day, Venues, Seats, [.. BookingsOn(day).OrderBy(one => one.From)],
+            [.. SeatsOn(day).OrderBy(one => one.From)]);
 
     public TenderBookings BookingsOf(TenderId tender) => new(
         [.. DaysOf(tender).SelectMany(day => BookingsOn(day)).Where(one => one.Tender == tender)
@@ -59,7 +63,15 @@ public sealed record VenueState(CentreId? Centre)
     public VenueWeekView WeekOf(DateOnly day)
     {
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
-        return new VenueWeekView(monday, Venues, [.. Enumerable.Range(0, 7).SelectMany(after => BookingsOn(monday.AddDays(after))).OrderBy(one => one.From).ThenBy(one => one.Number)]);
+        return new VenueWeekView(
+            monday,
+            Venues,
+            [
+                .. Enumerable.Range(0, 7)
+                    .SelectMany(after => BookingsOn(monday.AddDays(after)))
+                    .OrderBy(one => one.From)
+                    .ThenBy(one => one.Number)
+            ]);
     }
 
     internal VenueState With(VenueBooking booking)

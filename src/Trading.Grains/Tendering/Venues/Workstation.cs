@@ -31,7 +31,14 @@ public sealed record Workstation(string Code, string Venue, string Zone, bool Ha
 /// <param name="Tender">
 /// The tender whose committee uses the seats. If null, the note says who uses them, such as another centre's experts.
 /// </param>
-public sealed record SeatBooking(int Number, ImmutableArray<Workstation> Seats, DateTimeOffset From, DateTimeOffset Until, TenderId? Tender, LotId? Lot, string? Note)
+public sealed record SeatBooking(
+    int Number,
+    ImmutableArray<Workstation> Seats,
+    DateTimeOffset From,
+    DateTimeOffset Until,
+    TenderId? Tender,
+    LotId? Lot,
+    string? Note)
 {
     public const int MostSeats = 50;
 

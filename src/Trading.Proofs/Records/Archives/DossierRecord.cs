@@ -16,7 +16,14 @@ public sealed record DossierGap(string Code, string Text);
 /// <param name="Centre">The credit code of the centre that holds the dossier.</param>
 /// <param name="Follows">SM3 of the previous part's manifest; null for the main volume.</param>
 public sealed record DossierRecord(
-    string Centre, string Tender, string Lot, int Number, Digest? Follows, DateTimeOffset Time, ImmutableArray<DossierGap> Missing, ImmutableArray<ManifestFile> Files) : LineRecord
+    string Centre,
+    string Tender,
+    string Lot,
+    int Number,
+    Digest? Follows,
+    DateTimeOffset Time,
+    ImmutableArray<DossierGap> Missing,
+    ImmutableArray<ManifestFile> Files) : LineRecord
 {
     /// <summary>The maximum number of parts in a lot's dossier.</summary>
     public const int MostParts = 1_000;

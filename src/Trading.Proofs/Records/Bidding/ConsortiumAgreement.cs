@@ -66,7 +66,10 @@ public sealed record ConsortiumAgreement(ConsortiumRecord Record, SignedText Sig
                 return false;
             }
 
-            var read = new ConsortiumAgreement(ConsortiumRecord.Parse(signed.Text), signed, [.. pieces.Skip(1).Select(piece => Certificate.FromPem(PemHeader + piece + "\n"))]);
+            var read = new ConsortiumAgreement(
+                ConsortiumRecord.Parse(signed.Text),
+                signed,
+                [.. pieces.Skip(1).Select(piece => Certificate.FromPem(PemHeader + piece + "\n"))]);
             agreement = Encoding.UTF8.GetByteCount(read.ToFile()) <= MaxBytes ? read : null;
             return agreement is not null;
         }

@@ -68,7 +68,8 @@ public sealed record GuaranteeRecord(
     /// <exception cref="RecordException">The text is malformed or inconsistent.</exception>
     public static GuaranteeRecord Parse(string text) => Read(text, Layout, g => new GuaranteeRecord(
         g.Text("number"), g.Text("tender"), g.Text("lot"), g.Text("beneficiary"), g.Text("applicant"), g.Text("guarantor"), g.Text("guarantor-name"),
-        StatementEnumNames.Parse<GuarantorKind>(g.Text("kind")), g.Number("amount-fen"), StatementEnumNames.Parse<GuaranteePayable>(g.Text("payable")), g.Time("from"), g.Time("until"),
+        StatementEnumNames.Parse<GuarantorKind>(g.Text("kind")), g.Number("amount-fen"),
+        StatementEnumNames.Parse<GuaranteePayable>(g.Text("payable")), g.Time("from"), g.Time("until"),
         g.OptionalText("premium-account"), g.Time("time")));
 
     /// <inheritdoc/>

@@ -14,7 +14,14 @@ public sealed record LastOfferRecord(string Tender, string Lot, string Bidder, i
 {
     /// <summary>The schema of the <c>last-offer/1</c> statement: its lines and their formats.</summary>
     public static RecordShape Layout { get; } = new("last-offer/1", "最后报价承诺", "供应商",
-        [CommonStatementFields.Tender, CommonStatementFields.Lot, CommonStatementFields.Bidder, CommonStatementFields.Changes, CommonStatementFields.Digest("offer-sm3", "最后报价摘要(含随机数)"), CommonStatementFields.Time]);
+        [
+            CommonStatementFields.Tender,
+            CommonStatementFields.Lot,
+            CommonStatementFields.Bidder,
+            CommonStatementFields.Changes,
+            CommonStatementFields.Digest("offer-sm3", "最后报价摘要(含随机数)"),
+            CommonStatementFields.Time
+        ]);
 
     /// <inheritdoc/>
     public override RecordShape Shape => Layout;

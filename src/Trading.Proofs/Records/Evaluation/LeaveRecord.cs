@@ -9,7 +9,13 @@ public sealed record LeaveRecord(string Tender, string Lot, string Bidder, strin
 {
     /// <summary>The schema of the <c>leave/1</c> statement: its lines and their formats.</summary>
     public static RecordShape Layout { get; } = new("leave/1", "退出谈判、磋商", "供应商",
-        [CommonStatementFields.Tender, CommonStatementFields.Lot, CommonStatementFields.Bidder, CommonStatementFields.OptionalText("reason", "退出原因"), CommonStatementFields.Time]);
+        [
+            CommonStatementFields.Tender,
+            CommonStatementFields.Lot,
+            CommonStatementFields.Bidder,
+            CommonStatementFields.OptionalText("reason", "退出原因"),
+            CommonStatementFields.Time
+        ]);
 
     /// <inheritdoc/>
     public override RecordShape Shape => Layout;

@@ -8,7 +8,10 @@ public sealed record MatrixQualificationRecord(string Tender, string Lot, Matrix
 {
     /// <summary>The schema of the <c>qualification/2</c> statement: its lines and their formats.</summary>
     public static RecordShape Layout { get; } = new(
-        "qualification/2", "资格审查表（逐项）", "采购人或者采购代理机构", [CommonStatementFields.Tender, CommonStatementFields.Lot, .. MatrixVerdicts.Lines, CommonStatementFields.Time])
+        "qualification/2",
+        "资格审查表（逐项）",
+        "采购人或者采购代理机构",
+        [CommonStatementFields.Tender, CommonStatementFields.Lot, .. MatrixVerdicts.Lines, CommonStatementFields.Time])
     {
         MaxBytes = 4 * RecordLimits.RecordBytes,
     };

@@ -11,7 +11,13 @@ public sealed record MatrixReviewRecord(string Tender, string Lot, Digest Member
 {
     /// <summary>The schema of the <c>review/2</c> statement: its lines and their formats.</summary>
     public static RecordShape Layout { get; } = new(
-        "review/2", "初步评审表（逐项）", "评标委员会成员", [CommonStatementFields.Tender, CommonStatementFields.Lot, CommonStatementFields.Member, .. MatrixVerdicts.Lines, CommonStatementFields.Time])
+        "review/2",
+        "初步评审表（逐项）",
+        "评标委员会成员",
+        [
+            CommonStatementFields.Tender, CommonStatementFields.Lot, CommonStatementFields.Member,
+            .. MatrixVerdicts.Lines, CommonStatementFields.Time
+        ])
     {
         MaxBytes = 4 * RecordLimits.RecordBytes,
     };

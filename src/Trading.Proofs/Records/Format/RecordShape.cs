@@ -122,7 +122,8 @@ public sealed record RecordShape(string Type, string Label, string Signers, Immu
     private static ImmutableArray<string> ReadWords(RecordField field, string line, int number)
     {
         var rest = line[(field.Name.Length + 1)..];
-        var words = !rest.Contains(' ', StringComparison.Ordinal) ? [rest] : field.Forms[^1].TakesSpaces ? rest.Split(' ', field.Forms.Length) : rest.Split(' ');
+        var words = !rest.Contains(' ', StringComparison.Ordinal) ? [rest]
+            : field.Forms[^1].TakesSpaces ? rest.Split(' ', field.Forms.Length) : rest.Split(' ');
         if (words.Length != field.Forms.Length)
         {
             throw new RecordException(

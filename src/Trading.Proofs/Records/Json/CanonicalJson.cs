@@ -116,7 +116,9 @@ public static class CanonicalJson
     {
         // Size the buffer from the input, because the canonical form is never longer.
         var capacity = 1 + (element.ValueKind == JsonValueKind.Undefined ? 0 : JsonMarshal.GetRawUtf8Value(element).Length);
-        var output = capacity > CachedBufferBytes ? new ArrayBufferWriter<byte>(capacity) : Interlocked.Exchange(ref _spare, null) ?? new ArrayBufferWriter<byte>(CachedBufferBytes);
+        var output = capacity > CachedBufferBytes
+            ? new ArrayBufferWriter<byte>(capacity)
+            : Interlocked.Exchange(ref _spare, null) ?? new ArrayBufferWriter<byte>(CachedBufferBytes);
         CanonicalJsonWriter.Write(element, output, depth: 0, keeps);
         var written = output.WrittenCount <= MaxBytes
             ? convert(output.WrittenSpan)

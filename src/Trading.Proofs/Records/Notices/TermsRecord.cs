@@ -27,7 +27,13 @@ public sealed record TermsRecord(RecordSubject Subject, string Id, Digest Terms,
     /// </summary>
     /// <exception cref="RecordException">The text is malformed or inconsistent.</exception>
     public static TermsRecord Parse(string text) => Read(
-        text, Layout, g => new TermsRecord(CommonStatementFields.SubjectIn(g).Subject, CommonStatementFields.SubjectIn(g).Id, g.Digest("terms-sm3"), g.Time("time")));
+        text,
+        Layout,
+        g => new TermsRecord(
+            CommonStatementFields.SubjectIn(g).Subject,
+            CommonStatementFields.SubjectIn(g).Id,
+            g.Digest("terms-sm3"),
+            g.Time("time")));
 
     /// <inheritdoc/>
     protected override void Write(LineWriter lines) => lines

@@ -34,7 +34,8 @@ public sealed record ActReceiptRecord(
     /// <summary>Reads the body of a receipt strictly; <see cref="ActReceipt"/> reads it with its signature.</summary>
     /// <exception cref="RecordException">The text is malformed or inconsistent.</exception>
     public static ActReceiptRecord Parse(string text) => Read(text, Layout, g => new ActReceiptRecord(
-        CommonStatementFields.SubjectIn(g).Subject, CommonStatementFields.SubjectIn(g).Id, g.Text("act"), g.Digest("event-sm3"), g.Digest("leaf-salt"), g.Time("received")));
+        CommonStatementFields.SubjectIn(g).Subject, CommonStatementFields.SubjectIn(g).Id, g.Text("act"),
+        g.Digest("event-sm3"), g.Digest("leaf-salt"), g.Time("received")));
 
     /// <inheritdoc/>
     protected override void Write(LineWriter lines) => lines

@@ -16,7 +16,9 @@ namespace Trading.Silo.Agencies.Selections;
 /// the agency pool, decrypts the quotes, and gives the default rating if the project owner misses the rating deadline.
 /// It also reports awarded, abandoned and finished services to the pool.
 /// </summary>
-internal sealed class SelectionStepRunner(IJournal journal, IGrainFactory grains, ICommandSequencer sequencer, QuoteOpener quotes, TimeProvider time, ILawProvider law,
+internal sealed class SelectionStepRunner(
+    IJournal journal, IGrainFactory grains, ICommandSequencer sequencer, QuoteOpener quotes, TimeProvider time,
+    ILawProvider law,
     IConsistentQuery<TenderSuspensionProjection> suspensions) : ITenderSuspensionPropagator<SelectionId>
 {
     /// <summary>
@@ -92,7 +94,8 @@ internal sealed class SelectionStepRunner(IJournal journal, IGrainFactory grains
                 return new CloseEntries(await StandingsOf(selection, [.. selection.Entries.Values.Select(entry => entry.Party)]));
             case SelectionStage.Opening when selection.Halves.Count == SelectionKeyShareHolders.Roles.Length:
                 return new OpenQuotes(await quotes.Open(selection, cancellation));
-            case SelectionStage.Rating when time.GetUtcNow() >= AgencyMarketRulePack.Current.Due("rating", selection.Reported!.At, law.InForce.Calendar).NotBefore:
+            case SelectionStage.Rating when time.GetUtcNow() >= AgencyMarketRulePack.Current.Due(
+                "rating", selection.Reported!.At, law.InForce.Calendar).NotBefore:
                 var stars = AgencyMarketRulePack.Current.Credit.DefaultStars;
                 return new RateService(new AgencyRating(stars, stars, stars, IsDefault: true));
             default:

@@ -44,7 +44,10 @@ internal sealed class DrawAnomalyProjection : JournalSubscriber, IReadModel
             _seats.Put($"{recorded.Stream} {recorded.Version}", new Seat(recorded.Stream, noted.Number, noted.Meeting));
         }
         else if (recorded.Body.Contains(DrawSupervisionIndicators.EndpointName, StringComparison.Ordinal)
-            && EventCodec<AccessEvent>.Instance.Decode(recorded) is AccessEvent.ContentViewed { Door: DrawSupervisionIndicators.EndpointName, Tender: { } tender, Lot: { } lot } viewed
+            && EventCodec<AccessEvent>.Instance.Decode(recorded) is AccessEvent.ContentViewed
+            {
+                Door: DrawSupervisionIndicators.EndpointName, Tender: { } tender, Lot: { } lot
+            } viewed
             && viewed.Content.GetValueOrDefault() == default)
         {
             var key = $"{tender} {lot}";

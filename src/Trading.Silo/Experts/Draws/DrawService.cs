@@ -35,7 +35,8 @@ internal sealed class DrawService(
 
     public DrawSupervisionIndicators IndicatorsOf(TenderId tender, LotId lot) => monitor.PossiblyStale.IndicatorsOf(tender, lot);
 
-    public Task<ImmutableArray<int>?> Count(DrawTerms terms, DateTimeOffset now, CancellationToken cancellation) => stepRunner.CountCandidates(terms, now, cancellation);
+    public Task<ImmutableArray<int>?> Count(DrawTerms terms, DateTimeOffset now, CancellationToken cancellation) =>
+        stepRunner.CountCandidates(terms, now, cancellation);
 
     /// <summary>Sets a timer for the end of each expert's time to answer.</summary>
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>

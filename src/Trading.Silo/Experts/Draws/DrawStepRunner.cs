@@ -22,7 +22,8 @@ namespace Trading.Silo.Experts.Draws;
 /// </summary>
 internal sealed class DrawStepRunner(
     IJournal journal, IConsistentQuery<IPartyIndex> parties, IGrainFactory grains, ICommandSequencer sequencer, Entropy entropy, DrawnNamesSealer sealer,
-    DrawPoolCache pools, IConsistentQuery<FailedLotProjection> failedLots, IConsistentQuery<TenderSuspensionProjection> suspensions) : ITenderSuspensionPropagator<DrawId>
+    DrawPoolCache pools, IConsistentQuery<FailedLotProjection> failedLots,
+    IConsistentQuery<TenderSuspensionProjection> suspensions) : ITenderSuspensionPropagator<DrawId>
 {
     private readonly DrawnExpertCache _drawn = new();
 
@@ -128,7 +129,10 @@ internal sealed class DrawStepRunner(
             _drawn.Add(draw, names, Now(draw.Id));
             await Send(draw.Id, "seal", await sealer.Seal(draw, names, await LetterOf(draw, pool, names), cancellation) with
             {
-                PassedOver = draw.Terms!.OnePerEmployer == true && OneExpertPerEmployerRule.SkippedPositions(names) is { IsEmpty: false } places ? places : null,
+                PassedOver = draw.Terms!.OnePerEmployer == true
+                    && OneExpertPerEmployerRule.SkippedPositions(names) is { IsEmpty: false } places
+                    ? places
+                    : null,
                 Contacts = ContactsOf(draw, pool, names),
             });
         }
@@ -154,7 +158,11 @@ internal sealed class DrawStepRunner(
 
         if (candidates.Eligible.IsEmpty)
         {
-            await Send(draw.Id, $"freeze-{draw.PoolLosses}", new FreezePool(0, default, candidates.Excluded.Length, null, Own: CountExactSpecialty(candidates, terms)));
+            await Send(
+                draw.Id,
+                $"freeze-{draw.PoolLosses}",
+                new FreezePool(
+                    0, default, candidates.Excluded.Length, null, Own: CountExactSpecialty(candidates, terms)));
             return;
         }
 
@@ -181,7 +189,8 @@ internal sealed class DrawStepRunner(
     /// Separates eligible from excluded experts for each specialty. Returns null if the draw would borrow experts from
     /// a region that does not share its pool.
     /// </summary>
-    private async Task<(ImmutableArray<PoolMember> Members, DrawCandidates Candidates)?> ClassifyCandidates(DrawTerms terms, PreviouslyDrawnExperts drawn, DateTimeOffset now)
+    private async Task<(ImmutableArray<PoolMember> Members, DrawCandidates Candidates)?> ClassifyCandidates(
+        DrawTerms terms, PreviouslyDrawnExperts drawn, DateTimeOffset now)
     {
         var (members, parts) = (new List<PoolMember>(), new List<DrawCandidates>());
         foreach (var part in terms.AllParts().Select(terms.Of))
@@ -264,7 +273,10 @@ internal sealed class DrawStepRunner(
         foreach (var (place, entry) in names.Names.Select(name => (name.Index, ExpertEntry.Parse(name.Entry))))
         {
             var expert = pool.Contacts[entry.Party.Value];
-            var employer = expert.Workplace ?? (entry.Employer is { } party ? (await grains.GetGrain<IPartyGrain>(party.Value).View())?.NameTold ?? party.Value : null);
+            var employer = expert.Workplace
+                ?? (entry.Employer is { } party
+                    ? (await grains.GetGrain<IPartyGrain>(party.Value).View())?.NameTold ?? party.Value
+                    : null);
             people.Add(new SealedLetterExpert(place, entry.Name, employer, expert.Phone));
         }
 

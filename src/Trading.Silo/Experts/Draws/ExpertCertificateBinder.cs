@@ -79,7 +79,10 @@ internal sealed class ExpertCertificateBinder : JournalSubscriber
     {
         using var ticket = _sequencer.IssueTicket(StreamId.Of(ExpertPoolGrain.Kind, expert.Pool).Value);
         await _grains.GetGrain<IExpertPoolGrain>(expert.Pool).Send(
-            ticket, CommandId.Create(Digest.OfUtf8($"bound {expert.Number} {expert.Person} {expert.Certificate} {ticket.ReceivedAt:O}").ToString()), Actor.Platform,
+            ticket,
+            CommandId.Create(Digest.OfUtf8(
+                $"bound {expert.Number} {expert.Person} {expert.Certificate} {ticket.ReceivedAt:O}").ToString()),
+            Actor.Platform,
             new NoteBound(expert.Number, expert.Person, expert.Certificate));
     }
 

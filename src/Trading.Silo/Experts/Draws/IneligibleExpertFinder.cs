@@ -32,7 +32,11 @@ internal static class IneligibleExpertFinder
         }
 
         var companies = await parties.Read(cancellation);
-        var bidders = ((await LotOf(terms, journal, cancellation)) is { Opening: not null } lot ? ConsortiumMembership.Companies(lot) : []).SelectMany(bidder => companies.GroupOf(bidder)).ToHashSet();
+        var bidders = ((await LotOf(terms, journal, cancellation)) is { Opening: not null } lot
+            ? ConsortiumMembership.Companies(lot)
+            : [])
+            .SelectMany(bidder => companies.GroupOf(bidder))
+            .ToHashSet();
         SeatAnswer? IneligibilityOf(ExpertEntry entry) =>
             entry.Employer is { } employer && bidders.Contains(employer) ? SeatAnswer.Recused
             : before.Has(entry, terms) ? SeatAnswer.DrawnBefore

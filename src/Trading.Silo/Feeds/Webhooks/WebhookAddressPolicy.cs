@@ -18,7 +18,8 @@ internal sealed class WebhookAddressPolicy
     [
         .. new[]
         {
-            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16",
+            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
+            "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16",
             "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/3", "2001::/23", "2001:db8::/32", "2002::/16", "3fff::/20",
         }.Select(block => IPNetwork.Parse(block)),
     ];
@@ -41,7 +42,9 @@ internal sealed class WebhookAddressPolicy
         text.Length <= FeedLimits.UrlCharacters && !text.Any(character => char.IsControl(character) || char.IsWhiteSpace(character) || character is '#' or '\\')
         && Uri.TryCreate(text, UriKind.Absolute, out var url) && url.UserInfo.Length == 0 && url.Port > 0
         && (url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && _allowed.Length > 0))
-        && (url.HostNameType == UriHostNameType.Dns || (IPAddress.TryParse(url.DnsSafeHost, out var address) && Allows(address, url.Scheme == Uri.UriSchemeHttps)));
+        && (url.HostNameType == UriHostNameType.Dns
+            || (IPAddress.TryParse(url.DnsSafeHost, out var address)
+                && Allows(address, url.Scheme == Uri.UriSchemeHttps)));
 
     private static string[] Split(string networks) => networks.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
 

@@ -72,7 +72,9 @@ internal sealed class WebhookCaller(IHttpClientFactory clients, WebhookOptions o
             return (new WebhookAttempt(at, response.IsSuccessStatusCode ? WebhookOutcome.Accepted : WebhookOutcome.Rejected, (int)response.StatusCode),
                 response.Headers.RetryAfter is { } retryAfter ? retryAfter.Delta ?? retryAfter.Date - at : null);
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or IOException or FormatException && !cancellation.IsCancellationRequested)
+        catch (Exception e)
+            when (e is HttpRequestException or OperationCanceledException or IOException or FormatException
+                && !cancellation.IsCancellationRequested)
         {
             var outcome = e switch
             {
@@ -85,10 +87,17 @@ internal sealed class WebhookCaller(IHttpClientFactory clients, WebhookOptions o
         }
     }
 
-    private static async ValueTask<Stream> Connect(WebhookAddressPolicy addresses, WebhookNetwork network, SocketsHttpConnectionContext context, CancellationToken cancellation)
+    private static async ValueTask<Stream> Connect(
+        WebhookAddressPolicy addresses,
+        WebhookNetwork network,
+        SocketsHttpConnectionContext context,
+        CancellationToken cancellation)
     {
         var url = context.InitialRequestMessage.RequestUri!;
-        var allowed = (await Resolve(network, url, cancellation)).Where(address => addresses.Allows(address, url.Scheme == Uri.UriSchemeHttps)).Take(MaxAddresses).ToArray();
+        var allowed = (await Resolve(network, url, cancellation))
+            .Where(address => addresses.Allows(address, url.Scheme == Uri.UriSchemeHttps))
+            .Take(MaxAddresses)
+            .ToArray();
         if (allowed is not [.. var others, var last])
         {
             throw new NoAddressException();

@@ -31,11 +31,19 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
         var state = attempt.Outcome == WebhookOutcome.Accepted ? WebhookDeliveryState.Delivered
             : now >= end || attempt.Status == (int)HttpStatusCode.Gone ? WebhookDeliveryState.GivenUp
             : WebhookDeliveryState.Waiting;
-        return delivery with { State = state, Attempts = delivery.Attempts + 1, Last = attempt, NextAt = state != WebhookDeliveryState.Waiting ? null : next < end ? next : end };
+        return delivery with
+        {
+            State = state,
+            Attempts = delivery.Attempts + 1,
+            Last = attempt,
+            NextAt = state != WebhookDeliveryState.Waiting ? null : next < end ? next : end
+        };
     }
 
     public Task Add(DbConnection connection, AddressedFeedItem item, DateTimeOffset now) => Add(connection, new WebhookMessage(
-        new WebhookDelivery(item.Item.Id, JsonNamingPolicy.SnakeCaseLower.ConvertName(item.Item.Kind.ToString()), item.Item.Tender, Floor(now), WebhookDeliveryState.Waiting, 0, null, null),
+        new WebhookDelivery(
+            item.Item.Id, JsonNamingPolicy.SnakeCaseLower.ConvertName(item.Item.Kind.ToString()), item.Item.Tender,
+            Floor(now), WebhookDeliveryState.Waiting, 0, null, null),
         item));
 
     public async Task Add(DbConnection connection, WebhookMessage message)
@@ -89,5 +97,7 @@ internal sealed class WebhookQueue(FeedStore store, WebhookKey hook)
 internal sealed record WebhookMessage(WebhookDelivery Delivery, AddressedFeedItem? Item)
 {
     /// <summary>Returns the request body. It has no cursor or receiver data, so a public item is byte-identical for all receivers.</summary>
-    public byte[] Body() => JsonSerializer.SerializeToUtf8Bytes(new WebhookPayload(Delivery.Type, Item?.Item.At ?? Delivery.QueuedAt, Item?.Item), GrainJson.Options);
+    public byte[] Body() =>
+        JsonSerializer.SerializeToUtf8Bytes(
+            new WebhookPayload(Delivery.Type, Item?.Item.At ?? Delivery.QueuedAt, Item?.Item), GrainJson.Options);
 }

@@ -13,7 +13,13 @@ namespace Trading.Silo.Feeds.Webhooks;
 /// exist.
 /// </summary>
 internal sealed class WebhookService(
-    FeedProjection projection, IGrainFactory grains, IAtRestKey key, WebhookAddressPolicy addresses, WebhookCaller caller, WebhookOptions options, SiloOptions silo) : IWebhookService
+    FeedProjection projection,
+    IGrainFactory grains,
+    IAtRestKey key,
+    WebhookAddressPolicy addresses,
+    WebhookCaller caller,
+    WebhookOptions options,
+    SiloOptions silo) : IWebhookService
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -48,7 +54,9 @@ internal sealed class WebhookService(
         var (found, queue) = IsOn ? await Find(owner, webhook, cancellation) : throw new FeedRefusedException(FeedRefusal.WebhooksOff);
         EnforceTestRateLimit(owner.Party);
         var test = new WebhookMessage(
-            new WebhookDelivery(RandomNumberGenerator.GetHexString(32, lowercase: true), "test", null, WebhookQueue.Floor(silo.MachineTime.GetUtcNow()), WebhookDeliveryState.Waiting, 0, null, null),
+            new WebhookDelivery(
+                RandomNumberGenerator.GetHexString(32, lowercase: true), "test", null,
+                WebhookQueue.Floor(silo.MachineTime.GetUtcNow()), WebhookDeliveryState.Waiting, 0, null, null),
             null);
         var (attempt, _) = await caller.Call(found, test.Delivery.Id, test.Body(), cancellation);
         var delivery = test.Delivery with
@@ -63,7 +71,8 @@ internal sealed class WebhookService(
 
     private async Task<(Webhook Webhook, WebhookQueue Queue)> Find(Actor owner, WebhookId id, CancellationToken cancellation)
     {
-        var webhook = (await Grain(owner).View()).WebhooksOf(owner).FirstOrDefault(one => one.Id == id) ?? throw new FeedRefusedException(FeedRefusal.WebhookUnknown);
+        var webhook = (await Grain(owner).View()).WebhooksOf(owner).FirstOrDefault(one => one.Id == id)
+            ?? throw new FeedRefusedException(FeedRefusal.WebhookUnknown);
         await projection.WaitForIndex(cancellation);
         return (webhook, new WebhookQueue(projection.Store, new WebhookKey(owner.Party, id)));
     }
@@ -81,7 +90,9 @@ internal sealed class WebhookService(
             if (_tests.Where(test => test.Party == party).ToList() is { Count: >= FeedLimits.TestsPerMinute } own)
             {
                 throw new FeedRefusedException(
-                    FeedRefusal.TooManyWebhookTests.With("retry_after_seconds", (int)Math.Ceiling((Minute - silo.MachineTime.GetElapsedTime(own[0].At)).TotalSeconds)));
+                    FeedRefusal.TooManyWebhookTests.With(
+                        "retry_after_seconds",
+                        (int)Math.Ceiling((Minute - silo.MachineTime.GetElapsedTime(own[0].At)).TotalSeconds)));
             }
 
             _tests.Enqueue((party, silo.MachineTime.GetTimestamp()));

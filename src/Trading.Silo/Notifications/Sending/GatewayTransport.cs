@@ -23,7 +23,8 @@ internal sealed class GatewayTransport(HttpClient http, MessageOptions options, 
         var (delivery, at) = (message.Delivery, time.GetUtcNow());
         var body = JsonSerializer.SerializeToUtf8Bytes(
             new GatewayMessage(
-                delivery.Id, delivery.Channel, address, delivery.IsEnglish ? "en" : "zh", delivery.Template, message.Values, delivery.Subject, delivery.Text, sender.Site() + delivery.Link,
+                delivery.Id, delivery.Channel, address, delivery.IsEnglish ? "en" : "zh", delivery.Template,
+                message.Values, delivery.Subject, delivery.Text, sender.Site() + delivery.Link,
                 message.IsUrgent, message.Until),
             GrainJson.Options);
         try
@@ -37,7 +38,12 @@ internal sealed class GatewayTransport(HttpClient http, MessageOptions options, 
             var result = response.IsSuccessStatusCode ? SendResult.Taken
                 : response.StatusCode is HttpStatusCode.Gone or HttpStatusCode.UnprocessableEntity ? SendResult.Refused
                 : SendResult.Deferred;
-            return new SendOutcome(result, $"HTTP {(int)response.StatusCode}") { RetryAfter = response.Headers.RetryAfter is { } retryAfter ? retryAfter.Delta ?? retryAfter.Date - at : null };
+            return new SendOutcome(result, $"HTTP {(int)response.StatusCode}")
+            {
+                RetryAfter = response.Headers.RetryAfter is { } retryAfter
+                    ? retryAfter.Delta ?? retryAfter.Date - at
+                    : null
+            };
         }
         catch (Exception e) when (!cancellation.IsCancellationRequested && e is HttpRequestException or OperationCanceledException or IOException)
         {
@@ -56,6 +62,7 @@ internal sealed class GatewayTransport(HttpClient http, MessageOptions options, 
     /// The body of a gateway request (docs/concepts/notifications/messages.md). It names no person and no party.
     /// </summary>
     private sealed record GatewayMessage(
-        string Id, MessageChannel Channel, string To, string Language, string Template, ImmutableSortedDictionary<string, string> Values, string Subject, string Text, string Link,
+        string Id, MessageChannel Channel, string To, string Language, string Template,
+        ImmutableSortedDictionary<string, string> Values, string Subject, string Text, string Link,
         bool Urgent, DateTimeOffset Expires);
 }

@@ -13,7 +13,8 @@ namespace Trading.Silo.Notifications.Sending;
 /// messages.
 /// </summary>
 internal sealed class MessageOutbox(
-    MessageStore store, MessageQueue queue, IConsistentQuery<IContactIndex> contacts, IFeedUserResolver readers, MessageOptions options, MessageTransportFactory transports,
+    MessageStore store, MessageQueue queue, IConsistentQuery<IContactIndex> contacts, IFeedUserResolver readers,
+    MessageOptions options, MessageTransportFactory transports,
     TimeProvider clock, IHostApplicationLifetime application, ILogger<MessageOutbox> log) : IOutbox
 {
     private ChannelDispatcher[]? _dispatchers;

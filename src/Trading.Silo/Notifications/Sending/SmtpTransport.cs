@@ -35,11 +35,17 @@ internal sealed class SmtpTransport(MessageOptions options, MessageSenderIdentit
             var isAddressRejected = e.ErrorCode == SmtpErrorCode.RecipientNotAccepted && SmtpReplies.RejectsAddress((int)e.StatusCode, e.Message);
             return new SendOutcome(isAddressRejected ? SendResult.Refused : SendResult.Deferred, $"SMTP {(int)e.StatusCode}") { Detail = e.Message };
         }
-        catch (Exception e) when (!cancellation.IsCancellationRequested && e is CommandException or ProtocolException or IOException or SocketException or TimeoutException
-            or OperationCanceledException or SslHandshakeException or AuthenticationException or ServiceNotAuthenticatedException or ServiceNotConnectedException or NotSupportedException)
+        catch (Exception e)
+            when (!cancellation.IsCancellationRequested
+                && e is CommandException or ProtocolException or IOException or SocketException or TimeoutException
+                    or OperationCanceledException or SslHandshakeException or AuthenticationException
+                    or ServiceNotAuthenticatedException or ServiceNotConnectedException or NotSupportedException)
         {
             Dispose();
-            return new SendOutcome(SendResult.Unreachable, e is SmtpCommandException command ? $"SMTP {(int)command.StatusCode}" : e is OperationCanceledException ? "no answer in time" : e.GetType().Name)
+            return new SendOutcome(
+                SendResult.Unreachable,
+                e is SmtpCommandException command ? $"SMTP {(int)command.StatusCode}"
+                    : e is OperationCanceledException ? "no answer in time" : e.GetType().Name)
             {
                 Detail = _certificateError ?? e.Message,
             };
@@ -77,7 +83,8 @@ internal sealed class SmtpTransport(MessageOptions options, MessageSenderIdentit
             MessageId = $"{delivery.Id}@{from.Domain}",
             Body = new TextPart("plain")
             {
-                Text = $"{delivery.Text}\n\n{sender.Site()}{delivery.Link}\n\n-- \n{sender.Name}\n{(delivery.IsEnglish ? "Choose what you are sent: " : "选择接收哪些通知：")}{sender.Site()}/me/messages\n",
+                Text =
+                    $"{delivery.Text}\n\n{sender.Site()}{delivery.Link}\n\n-- \n{sender.Name}\n{(delivery.IsEnglish ? "Choose what you are sent: " : "选择接收哪些通知：")}{sender.Site()}/me/messages\n",
             },
         };
         mail.Headers.Add("Auto-Submitted", "auto-generated");
@@ -94,7 +101,8 @@ internal sealed class SmtpTransport(MessageOptions options, MessageSenderIdentit
 
         Dispose();
         var server = new Uri(options.Smtp);
-        var security = server.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect : options.SmtpInClear ? SecureSocketOptions.None : SecureSocketOptions.StartTls;
+        var security = server.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
+            : options.SmtpInClear ? SecureSocketOptions.None : SecureSocketOptions.StartTls;
         _certificateError = null;
         _client = new SmtpClient { CheckCertificateRevocation = options.SmtpCheckRevocation && options.SmtpIssuers.Length == 0 };
         if (options.SmtpIssuers.Length > 0)

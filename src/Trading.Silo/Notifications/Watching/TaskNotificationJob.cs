@@ -43,7 +43,8 @@ internal sealed class TaskNotificationJob(
 
     private async Task QueueReminders(UserContactSettings person, CancellationToken cancellation)
     {
-        if (await readers.Find(person.Person!.Party, person.Person.Key, cancellation) is { } reader && reader.Roles.Any(actor => actor.Role is not (Role.Bidder or Role.Expert)))
+        if (await readers.Find(person.Person!.Party, person.Person.Key, cancellation) is { } reader
+            && reader.Roles.Any(actor => actor.Role is not (Role.Bidder or Role.Expert)))
         {
             var (due, now) = (await tasks.Of(reader, cancellation), clock.GetUtcNow());
             await queue.Enqueue(due.Select(task => task.ReminderAt(now)).OfType<Notification>().Select(news => (person, news)), cancellation);

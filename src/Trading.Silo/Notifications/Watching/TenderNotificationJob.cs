@@ -56,7 +56,9 @@ internal sealed class TenderNotificationJob(
                 await MessageStore.DeleteBefore(connection, now - MessageLimits.KeptFor);
             });
             (_checkpoint, _nextCleanup) = (next, now.AddHours(1));
-            foreach (var (id, _) in _progress.Where(progress => progress.Value.Next == DateTimeOffset.MaxValue && !snapshot.Index.Running.ContainsKey(progress.Key)).ToList())
+            foreach (var (id, _) in _progress.Where(progress =>
+                progress.Value.Next == DateTimeOffset.MaxValue && !snapshot.Index.Running.ContainsKey(progress.Key))
+                .ToList())
             {
                 _progress.Remove(id);
             }
@@ -65,13 +67,19 @@ internal sealed class TenderNotificationJob(
         run.RerunAt(_progress.Values.Select(progress => progress.Next).Append(_nextCleanup).Min());
     }
 
-    private bool NeedsProcessing(string id, IndexedTender tender, NotificationCheckpoint checkpoint, DateTimeOffset now) => _progress.TryGetValue(id, out var progress)
-        ? tender.Last.Version > progress.Version || now >= progress.Next || Array.Exists(progress.Bidders, bidder => ContactDirectory.ChangeOf(bidder) > progress.Contacts)
-        : !tender.Running.IsEmpty || tender.Last.Position > checkpoint.Position;
+    private bool NeedsProcessing(
+        string id, IndexedTender tender, NotificationCheckpoint checkpoint, DateTimeOffset now) =>
+        _progress.TryGetValue(id, out var progress)
+            ? tender.Last.Version > progress.Version
+                || now >= progress.Next
+                || Array.Exists(progress.Bidders, bidder => ContactDirectory.ChangeOf(bidder) > progress.Contacts)
+            : !tender.Running.IsEmpty || tender.Last.Position > checkpoint.Position;
 
     private async Task<NotificationCheckpoint> LoadOrCreateCheckpoint(FeedIndexSnapshot snapshot, CancellationToken cancellation)
     {
-        if (await store.Database.ReadAsync(connection => store.Find<NotificationCheckpoint>(connection, CheckpointKey), cancellation) is { } known && known.Position <= snapshot.Position)
+        if (await store.Database.ReadAsync(
+            connection => store.Find<NotificationCheckpoint>(connection, CheckpointKey), cancellation) is { } known
+            && known.Position <= snapshot.Position)
         {
             return known;
         }
@@ -104,7 +112,9 @@ internal sealed class TenderNotificationJob(
 
         var reminders = FollowerNotifications.Reminders(view).ToList();
         var events = journal.Read(StreamId.Of(TenderGrain.Kind, id.Value), read + 1, cancellation).TakeWhile(one => one.Version <= version);
-        var publicNotifications = await events.Select(one => PublicFeedItemBuilder.Of(one, tender.Name) is { } item ? FollowerNotifications.Of(item) : null).ToListAsync(cancellation);
+        var publicNotifications = await events.Select(one =>
+            PublicFeedItemBuilder.Of(one, tender.Name) is { } item ? FollowerNotifications.Of(item) : null)
+            .ToListAsync(cancellation);
         foreach (var notification in publicNotifications.OfType<Notification>().Where(notification => ShouldSend(notification, now)))
         {
             await queue.EnqueueForFollowers(Reworded(notification), Recipients(view, tender, index, notification, notification.At), cancellation);
@@ -117,7 +127,10 @@ internal sealed class TenderNotificationJob(
 
         var times = reminders.Concat(own.Select(one => one.News)).Select(notification => notification.At).Where(at => at > now)
             // Poll every minute during a bid opening, because some of its tasks become due without any event.
-            .Append(version < tender.Last.Version ? now : view.Lots.Any(lot => lot.Stage is > LotStage.Closed and < LotStage.Opened) ? now.AddMinutes(1) : DateTimeOffset.MaxValue);
+            .Append(
+                version < tender.Last.Version ? now
+                    : view.Lots.Any(lot => lot.Stage is > LotStage.Closed and < LotStage.Opened) ? now.AddMinutes(1)
+                    : DateTimeOffset.MaxValue);
         _progress[id.Value] = new TenderNotificationProgress(version, contacts, tender.Running.IsEmpty ? [] : bidders, times.Min());
 
         Notification Reworded(Notification notification) => notification.InTermsOf(view.Rules.Kind, view.Rules.Method);
@@ -131,19 +144,28 @@ internal sealed class TenderNotificationJob(
     private IEnumerable<UserContactSettings> Recipients(TenderView view, IndexedTender tender, FeedIndex index, Notification notification, DateTimeOffset at) =>
         tender.Followers.Select(party => new PartyId(party))
             .Where(party => index.Of(party).Subscriptions.Followed.TryGetValue(tender.Id, out var since) && since <= at)
-            .Union(!FollowerNotifications.IsForDocumentHolders(notification) ? [] : index.DocumentHolders(tender.Id).Where(one => one.Since <= at).Select(one => one.Party))
-            .Union(BidderNotifications.AdditionalRecipients(view, notification, at)).OrderBy(party => party.Value, StringComparer.Ordinal).SelectMany(ContactDirectory.Of);
+            .Union(
+                !FollowerNotifications.IsForDocumentHolders(notification)
+                    ? []
+                    : index.DocumentHolders(tender.Id).Where(one => one.Since <= at).Select(one => one.Party))
+            .Union(BidderNotifications.AdditionalRecipients(view, notification, at))
+            .OrderBy(party => party.Value, StringComparer.Ordinal)
+            .SelectMany(ContactDirectory.Of);
 
-    private async Task<IEnumerable<Notification>> NotificationsFor(UserContactSettings person, TenderView tender, DateTimeOffset now, CancellationToken cancellation)
+    private async Task<IEnumerable<Notification>> NotificationsFor(
+        UserContactSettings person, TenderView tender, DateTimeOffset now, CancellationToken cancellation)
     {
-        if ((await readers.Find(person.Person!.Party, person.Person.Key, cancellation))?.Roles.FirstOrDefault(actor => actor.Role == Role.Bidder) is not { } bidder)
+        if ((await readers.Find(person.Person!.Party, person.Person.Key, cancellation))?.Roles
+            .FirstOrDefault(actor => actor.Role == Role.Bidder) is not { } bidder)
         {
             return [];
         }
 
         var grain = grains.GetGrain<ITenderGrain>(tender.Id.Value);
         var status = await grain.StandingOf([bidder]).WaitAsync(cancellation);
-        var questions = status.Tasks.Any(one => one.Task.Command == "answer_clarification") ? (await grain.ViewFor(bidder).WaitAsync(cancellation))?.Clarifications : null;
+        var questions = status.Tasks.Any(one => one.Task.Command == "answer_clarification")
+            ? (await grain.ViewFor(bidder).WaitAsync(cancellation))?.Clarifications
+            : null;
         return BidderNotifications.Of(tender.Id, tender.Name, status, questions ?? [], now).Concat(BidderNotifications.Results(tender, bidder.Party));
     }
 
@@ -152,7 +174,10 @@ internal sealed class TenderNotificationJob(
     /// assumed to have been sent from an earlier store. It is sent again only if the recipient can still act on it.
     /// </summary>
     private bool ShouldSend(Notification notification, DateTimeOffset now) =>
-        notification.At <= now && notification.At > now - MaxAge && (notification.At >= _checkpoint!.Beginning.AddDays(-1) || (notification.Role is not null && notification.Until > now));
+        notification.At <= now
+        && notification.At > now - MaxAge
+        && (notification.At >= _checkpoint!.Beginning.AddDays(-1)
+            || (notification.Role is not null && notification.Until > now));
 
     /// <param name="Beginning">When the message store was created.</param>
     /// <param name="Position">The journal position up to which ended tenders have been processed.</param>

@@ -52,7 +52,11 @@ internal sealed class AlertNotificationJob(
 
         // Do not link the message to its tender. The centre's staff can list a tender's linked messages, and would then
         // see this one.
-        return at >= since ? new Notification($"card\n{alert.Id}\n{template.Name}", template, $"/cards/{alert.Id}", at.Value).With("name", alert.Matter.Name).With("tender", alert.Finding.Tender.Value) : null;
+        return at >= since
+            ? new Notification($"card\n{alert.Id}\n{template.Name}", template, $"/cards/{alert.Id}", at.Value)
+                .With("name", alert.Matter.Name)
+                .With("tender", alert.Finding.Tender.Value)
+            : null;
     }
 
     private async Task Notify(Card alert, Notification notification, CancellationToken cancellation)

@@ -27,13 +27,19 @@ internal sealed record AlertReceiverEndpoint(string Authority, Uri Url, Sm2Publi
     /// <exception cref="InvalidDataException">The setting cannot be used.</exception>
     public static ImmutableArray<AlertReceiverEndpoint> ReadAll(string setting)
     {
-        ImmutableArray<AlertReceiverEndpoint> all = [.. setting.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read)];
-        return all.DistinctBy(one => one.Authority).Count() == all.Length ? all : throw new InvalidDataException("Cards:Receivers must not list an authority more than once.");
+        ImmutableArray<AlertReceiverEndpoint> all =
+        [
+            .. setting.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read)
+        ];
+        return all.DistinctBy(one => one.Authority).Count() == all.Length
+            ? all
+            : throw new InvalidDataException("Cards:Receivers must not list an authority more than once.");
     }
 
     private static AlertReceiverEndpoint Read(string entry)
     {
-        if (entry.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var authority, var address, var key] || (authority != Others && !CreditCode.IsValid(authority)))
+        if (entry.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var authority, var address, var key]
+            || (authority != Others && !CreditCode.IsValid(authority)))
         {
             throw new InvalidDataException("Each entry of Cards:Receivers must have a credit code or *, a URL and a public key, separated by spaces.");
         }
@@ -49,7 +55,9 @@ internal sealed record AlertReceiverEndpoint(string Authority, Uri Url, Sm2Publi
         }
         catch (FormatException e)
         {
-            throw new InvalidDataException($"In Cards:Receivers the key of {authority} must be an SM2 public key, as a Base64-encoded SubjectPublicKeyInfo.", e);
+            throw new InvalidDataException(
+                $"In Cards:Receivers the key of {authority} must be an SM2 public key, as a Base64-encoded SubjectPublicKeyInfo.",
+                e);
         }
     }
 }

@@ -18,7 +18,11 @@ namespace Trading.Silo.Onsite.Cards;
 /// </summary>
 /// <param name="centre">The centre's signing key.</param>
 internal sealed class AuthorityAlertDestination(
-    AlertReceiverEndpoint receiver, ISm2PrivateKey centre, IConsistentQuery<AlertProjection> alertQuery, SupervisionAlertService alertService, IHttpClientFactory clients) : IOutboxDestination
+    AlertReceiverEndpoint receiver,
+    ISm2PrivateKey centre,
+    IConsistentQuery<AlertProjection> alertQuery,
+    SupervisionAlertService alertService,
+    IHttpClientFactory clients) : IOutboxDestination
 {
     public const string Client = "cards";
 
@@ -46,7 +50,8 @@ internal sealed class AuthorityAlertDestination(
         return
         [
             .. AuthorityAlertMessage.AllOf(alerts.Find(new CardId(subject.KeyOf(ICardGrain.Kind)!))!).Select(message => new OutboxMessage(
-                message.Key.Value, message.Version, message.Row.Zh, JsonSerializer.SerializeToUtf8Bytes(message, GrainJson.Options), "application/json", [], [])),
+                message.Key.Value, message.Version, message.Row.Zh,
+                JsonSerializer.SerializeToUtf8Bytes(message, GrainJson.Options), "application/json", [], [])),
         ];
     }
 

@@ -42,7 +42,9 @@ internal sealed class SupervisionAlertService(
         // Evaluate the rules locally before sending the command. The grain records every refusal, and automatic checks
         // raise the same alerts again after every restart.
         var command = new RaiseCard(finding, row, await subjects.Of(tender, finding.Lot, row, finding.Concerns));
-        return AlertRules.Decide(new Card(finding.Id), new CommandEnvelope<CardCommand>(NewId(), Actor.Platform, clock.GetUtcNow(), command)) is Decision<CardEvent>.Refused refused
+        return AlertRules.Decide(
+            new Card(finding.Id), new CommandEnvelope<CardCommand>(NewId(), Actor.Platform, clock.GetUtcNow(), command))
+            is Decision<CardEvent>.Refused refused
             ? refused.Refusal : (await SendSystemCommand(finding.Id, command, cancellation)).Refusal;
     }
 
@@ -125,7 +127,8 @@ internal sealed class SupervisionAlertService(
     }
 
     /// <summary>Sends a system command with a random id. The rules reject duplicates.</summary>
-    public Task<CommandOutcome> SendSystemCommand(CardId card, CardCommand command, CancellationToken cancellation) => Execute(card, Actor.Platform, NewId(), command, cancellation);
+    public Task<CommandOutcome> SendSystemCommand(CardId card, CardCommand command, CancellationToken cancellation) =>
+        Execute(card, Actor.Platform, NewId(), command, cancellation);
 
     private static CommandId NewId() => new(RandomNumberGenerator.GetHexString(32, lowercase: true));
 

@@ -168,7 +168,10 @@ internal sealed class DossierProjection : JournalSubscriber, IReadModel
 
     private static TenderId? TenderOfFirstEvent(RecordedEvent recorded) =>
         recorded.Stream.KeyOf(ILedgerGrain.Kind) is not null ? (EventCodec<LedgerEvent>.Instance.Decode(recorded) as LedgerOpened)?.Tender
-        : recorded.Stream.KeyOf(ICardGrain.Kind) is not null && EventCodec<CardEvent>.Instance.Decode(recorded) is CardRaised { Finding: { IsForAuthority: false } finding } ? finding.Tender
+        : recorded.Stream.KeyOf(ICardGrain.Kind) is not null
+            && EventCodec<CardEvent>.Instance.Decode(recorded)
+                is CardRaised { Finding: { IsForAuthority: false } finding }
+            ? finding.Tender
         : null;
 
     private sealed record ListedLot(string Tender, int Index, string Name, CentreId? Centre, int Order);

@@ -16,7 +16,8 @@ namespace Trading.Silo.Onsite.Dossiers;
 /// <summary>Builds dossier volumes one at a time, opens them and computes their retention periods.</summary>
 internal sealed class DossierService(
     IConsistentQuery<DossierProjection> index, EventuallyConsistentQuery<DossierProjection> lists,
-    LotDocumentCollector collector, OfdConverter converter, IDocumentStore documents, IJournal journal, IGrainFactory grains, ICommandSequencer sequencer, ArchiveOptions centre,
+    LotDocumentCollector collector, OfdConverter converter, IDocumentStore documents, IJournal journal,
+    IGrainFactory grains, ICommandSequencer sequencer, ArchiveOptions centre,
     IConsistentQuery<ComplaintProjection> complaintQuery, InstalledCentres centres, DocumentRenderer renderer, TimeProvider time)
     : IDossierService, IRetentionPeriodQuery, IDisposable
 {
@@ -62,12 +63,15 @@ internal sealed class DossierService(
         }
     }
 
-    public async Task<IDossierVolumeReader> Open(DossierVolume volume, CancellationToken cancellation = default) => await StoredVolume.Open(documents, volume, centre.Issuers, cancellation);
+    public async Task<IDossierVolumeReader> Open(DossierVolume volume, CancellationToken cancellation = default) =>
+        await StoredVolume.Open(documents, volume, centre.Issuers, cancellation);
 
     public SignedText Receipt(AuthorityCase of, CaseLook copy)
     {
         var terms = of.Opened!.Terms;
-        return new DossierCopyRecord(of.Id.Value, copy.Number, terms.Authority, terms.Paper!, terms.Tender.Value, copy.Lot.Value, copy.Volume, copy.Sm3, copy.At).SignWith(centre.Centre);
+        return new DossierCopyRecord(
+            of.Id.Value, copy.Number, terms.Authority, terms.Paper!, terms.Tender.Value, copy.Lot.Value, copy.Volume,
+            copy.Sm3, copy.At).SignWith(centre.Centre);
     }
 
     public async ValueTask<RetentionPeriod> Of(TenderId tender, CancellationToken cancellation = default)
@@ -124,7 +128,8 @@ internal sealed class DossierService(
         var filed = new HashSet<(DossierFolder?, string, Digest)>();
         foreach (var volume in lot.Volumes)
         {
-            filed.UnionWith((await Open(volume, cancellation)).Manifest.Files.Select(file => (DossierFolders.Of(file.Path), DossierPaths.TitleIn(file.Path), file.Sm3)));
+            filed.UnionWith((await Open(volume, cancellation)).Manifest.Files
+                .Select(file => (DossierFolders.Of(file.Path), DossierPaths.TitleIn(file.Path), file.Sm3)));
         }
 
         var collected = await collector.Gather(tender, lot.Lot, cancellation);

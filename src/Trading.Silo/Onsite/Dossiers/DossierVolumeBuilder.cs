@@ -67,7 +67,11 @@ internal sealed class DossierVolumeBuilder(
             await StoreFile(DossierPaths.Note, front.Readme(), cancellation),
             await StoreFile(DossierPaths.Catalogue, Print("招标投标现场记录卷宗　卷内目录", front.Catalogue()).Pdf, cancellation),
             await StoreFile(DossierPaths.Index, front.Index(), cancellation),
-            await StoreFile(DossierPaths.Certificates, Encoding.UTF8.GetBytes(string.Concat(centre.Issuers.Prepend(centre.CentreCertificate).Select(one => one.ToPem()))), cancellation),
+            await StoreFile(
+                DossierPaths.Certificates,
+                Encoding.UTF8.GetBytes(
+                    string.Concat(centre.Issuers.Prepend(centre.CentreCertificate).Select(one => one.ToPem()))),
+                cancellation),
         ];
         if (!centre.CodeRules.IsEmpty)
         {
@@ -77,8 +81,15 @@ internal sealed class DossierVolumeBuilder(
         var signed = new DossierRecord(
             centre.CentreCertificate.CreditCode!, collected.Tender.Id.Value, lot.Lot.Value, front.Part, front.Follows, now, collected.Missing,
             [.. files.OrderBy(file => Convert.ToHexString(Encoding.UTF8.GetBytes(file.Path)), StringComparer.Ordinal)]).SignWith(centre.Centre);
-        await documents.ClaimAll([.. filed.Where(one => one.Paper.Bytes is null).Select(one => one.Paper.Sm3)], $"{IDossierGrain.Kind}/{collected.Tender.Id}", cancellation);
-        var volumeIndex = await StoredVolume.EncryptAndStore(documents, _key, JsonSerializer.SerializeToUtf8Bytes(new StoredVolumeIndex(signed.Text, _encryptedFiles), GrainJson.Options), cancellation);
+        await documents.ClaimAll(
+            [.. filed.Where(one => one.Paper.Bytes is null).Select(one => one.Paper.Sm3)],
+            $"{IDossierGrain.Kind}/{collected.Tender.Id}",
+            cancellation);
+        var volumeIndex = await StoredVolume.EncryptAndStore(
+            documents,
+            _key,
+            JsonSerializer.SerializeToUtf8Bytes(new StoredVolumeIndex(signed.Text, _encryptedFiles), GrainJson.Options),
+            cancellation);
         return new VolumeContent(signed.Sm3(), signed.Signatures[0], volumeIndex, files.Length, files.Sum(file => file.Size));
     }
 
@@ -93,7 +104,12 @@ internal sealed class DossierVolumeBuilder(
         {
             var found = await Inspect(document.Sm3, cancellation);
             collected.AddGapIfMissing(DossierGaps.Lost, found is null);
-            return found is var (size, extension) ? new DossierVolumeEntry(document, [new ManifestFile(PathOf(document.Extension ?? extension), size, document.Sm3)], Pages: null) : null;
+            return found is var (size, extension)
+                ? new DossierVolumeEntry(
+                    document,
+                    [new ManifestFile(PathOf(document.Extension ?? extension), size, document.Sm3)],
+                    Pages: null)
+                : null;
         }
 
         var data = await StoreFile(PathOf(document.Extension!), document.Bytes, cancellation);

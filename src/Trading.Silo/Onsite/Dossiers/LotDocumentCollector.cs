@@ -23,7 +23,8 @@ namespace Trading.Silo.Onsite.Dossiers;
 /// <summary>Collects a lot's documents from all features. Stored files are referenced by digest and not read.</summary>
 internal sealed class LotDocumentCollector(
     IJournal journal, IGrainFactory grains, ITenderArchives archives, IConsistentQuery<DossierProjection> dossierQuery,
-    IDrawArchives drawArchives, IFiledDocumentQuery filedDocuments, IAlertService alerts, ISeatDirectory seats, ICommandOriginQuery origins, IRecordingQuery recordings,
+    IDrawArchives drawArchives, IFiledDocumentQuery filedDocuments, IAlertService alerts, ISeatDirectory seats,
+    ICommandOriginQuery origins, IRecordingQuery recordings,
     IRemoteBookingQuery remoteBookings, IConsistentQuery<ComplaintProjection> complaintQuery, DocumentIssuer issuer)
 {
     public async Task<DossierDocumentCollector> Gather(TenderId id, LotId lot, CancellationToken cancellation)

@@ -32,7 +32,9 @@ public sealed partial class OfdConverter(DossierOptions options, ILogger<OfdConv
                 new MemoryStream(ofd), "OFD.xml", static (zip, root) => new ZipArchive(zip).GetEntry(root) is not null, cancellation);
             return hasRoot.Value ? ofd : throw new InvalidDataException("The converter's output contains no OFD.xml.");
         }
-        catch (Exception e) when (!cancellation.IsCancellationRequested && e is Win32Exception or IOException or InvalidDataException or OperationCanceledException)
+        catch (Exception e)
+            when (!cancellation.IsCancellationRequested
+                && e is Win32Exception or IOException or InvalidDataException or OperationCanceledException)
         {
             Failed(log, options.Converter, e is OperationCanceledException ? "The converter took longer than Dossier:ConverterTime." : e.Message);
             return null;
@@ -64,7 +66,12 @@ public sealed partial class OfdConverter(DossierOptions options, ILogger<OfdConv
             var buffer = new byte[1 << 16];
             for (int read; (read = await program.StandardOutput.BaseStream.ReadAsync(buffer, cancellation)) > 0;)
             {
-                ofd.Write(buffer, 0, ofd.Length + read <= MaxOutputBytes ? read : throw new InvalidDataException($"The converter wrote more than {MaxOutputBytes} bytes."));
+                ofd.Write(
+                    buffer,
+                    0,
+                    ofd.Length + read <= MaxOutputBytes
+                        ? read
+                        : throw new InvalidDataException($"The converter wrote more than {MaxOutputBytes} bytes."));
             }
 
             await program.WaitForExitAsync(cancellation);

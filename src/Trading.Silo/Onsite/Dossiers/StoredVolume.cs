@@ -21,7 +21,11 @@ internal sealed record StoredVolumeIndex(string Text, Dictionary<string, Digest>
 /// A dossier volume in the document store. It references bids and archives instead of copying them, and its zip is
 /// assembled during download. Generated files are encrypted with a per-volume key, which the journal stores.
 /// </summary>
-internal sealed class StoredVolume(IDocumentStore documents, DossierVolume volume, StoredVolumeIndex index, IReadOnlyList<Certificate> issuers) : IDossierVolumeReader
+internal sealed class StoredVolume(
+    IDocumentStore documents,
+    DossierVolume volume,
+    StoredVolumeIndex index,
+    IReadOnlyList<Certificate> issuers) : IDossierVolumeReader
 {
     private static readonly DateTimeOffset FixedEntryTime = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -35,8 +39,17 @@ internal sealed class StoredVolume(IDocumentStore documents, DossierVolume volum
 
     /// <summary>Opens a stored dossier volume.</summary>
     /// <param name="issuers">The current CAs, which may have issued a countersigner's certificate.</param>
-    public static async Task<StoredVolume> Open(IDocumentStore documents, DossierVolume volume, IReadOnlyList<Certificate> issuers, CancellationToken cancellation) =>
-        new(documents, volume, JsonSerializer.Deserialize<StoredVolumeIndex>(await ReadAndDecrypt(documents, volume, volume.Content.Shelf, cancellation), GrainJson.Options)!, issuers);
+    public static async Task<StoredVolume> Open(
+        IDocumentStore documents,
+        DossierVolume volume,
+        IReadOnlyList<Certificate> issuers,
+        CancellationToken cancellation) =>
+        new(
+            documents,
+            volume,
+            JsonSerializer.Deserialize<StoredVolumeIndex>(
+                await ReadAndDecrypt(documents, volume, volume.Content.Shelf, cancellation), GrainJson.Options)!,
+            issuers);
 
     public async Task<Stream> Read(Digest file, CancellationToken cancellation = default) => index.Boxes.TryGetValue(file.ToString(), out var encryptedFile)
         ? new MemoryStream(await ReadAndDecrypt(documents, volume, encryptedFile, cancellation))
@@ -50,7 +63,10 @@ internal sealed class StoredVolume(IDocumentStore documents, DossierVolume volum
         await Add(DossierPaths.Manifest, new MemoryStream(Encoding.UTF8.GetBytes(signed.ToFile())));
         if (volume.Countersigned?.Certificate is { } pem)
         {
-            await Add(DossierPaths.Countersigner, new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(issuers.Prepend(Certificate.FromPem(pem)).Select(one => one.ToPem())))));
+            await Add(
+                DossierPaths.Countersigner,
+                new MemoryStream(Encoding.UTF8.GetBytes(
+                    string.Concat(issuers.Prepend(Certificate.FromPem(pem)).Select(one => one.ToPem())))));
         }
 
         foreach (var folder in DossierFolders.All)
@@ -83,7 +99,9 @@ internal sealed class StoredVolume(IDocumentStore documents, DossierVolume volum
         await using var stored = await OpenStored(documents, encryptedFile, cancellation);
         var bytes = new byte[stored.Length];
         await stored.ReadExactlyAsync(bytes, cancellation);
-        return new SoftwareAtRestKey((volume.Key ?? throw new InvalidDataException("The key of this part of the dossier was erased.")).AsSpan()).Decrypt(bytes, Context);
+        return new SoftwareAtRestKey((volume.Key
+            ?? throw new InvalidDataException("The key of this part of the dossier was erased.")).AsSpan())
+            .Decrypt(bytes, Context);
     }
 
     private static async Task<Stream> OpenStored(IDocumentStore documents, Digest document, CancellationToken cancellation) =>

@@ -25,7 +25,14 @@ namespace Trading.Silo.Onsite.Findings;
 /// addresses are each analysed only once; the findings grain records which have been analysed.
 /// </summary>
 internal sealed class AlertDetectionFactCollector(
-    IJournal journal, BidCheckFileSource files, ICommandOriginQuery origins, IOfficialRegistryCheck registry, IConsistentQuery<IContractIndex> contracts, ILawProvider law, IGrainFactory grains, TimeProvider clock)
+    IJournal journal,
+    BidCheckFileSource files,
+    ICommandOriginQuery origins,
+    IOfficialRegistryCheck registry,
+    IConsistentQuery<IContractIndex> contracts,
+    ILawProvider law,
+    IGrainFactory grains,
+    TimeProvider clock)
 {
     /// <summary>The minimum length of a name that is searched for. Shorter names would match unrelated text.</summary>
     private const int MinNameLength = 6;
@@ -34,7 +41,8 @@ internal sealed class AlertDetectionFactCollector(
     /// The tender's data, and digests that identify the inputs which this call analysed for the first time. Null if the
     /// tender is unpublished.
     /// </returns>
-    public async Task<(TenderFindingInputs Facts, ImmutableArray<Digest> Read)?> Of(TenderId id, FindingRegister findings, Action<LotId> onLotOpened, CancellationToken cancellation)
+    public async Task<(TenderFindingInputs Facts, ImmutableArray<Digest> Read)?> Of(
+        TenderId id, FindingRegister findings, Action<LotId> onLotOpened, CancellationToken cancellation)
     {
         var (tender, versions) = await Replay(id, cancellation);
         if (tender.Notice is not { } notice || !TenderTimeLimitCalculator.IsKnown(tender))
@@ -52,7 +60,9 @@ internal sealed class AlertDetectionFactCollector(
         var facts = new TenderFindingInputs(tender with { Law = law.InForce }, clock.GetUtcNow())
         {
             Versions = versions,
-            Particulars = (await journal.Replay<ProjectParticularsState, ParticularsEvent>(IParticularsGrain.Kind, id.Value, ParticularsRules.Initial, ParticularsRules.Evolve, cancellation)).Stated,
+            Particulars = (await journal.Replay<ProjectParticularsState, ParticularsEvent>(
+                IParticularsGrain.Kind, id.Value, ParticularsRules.Initial, ParticularsRules.Evolve,
+                cancellation)).Stated,
         };
         facts = facts.Judged.Any() && IsNew($"documents {versions.Length} {notice.DocumentsSm3}")
             ? facts with { Readings = await ReadDocuments(facts, cancellation) }
@@ -70,7 +80,8 @@ internal sealed class AlertDetectionFactCollector(
     private async Task<LotFindingInputs> Of(TenderFindingInputs facts, Lot lot, Func<string, bool> isNew, CancellationToken cancellation)
     {
         var (id, bidders) = (facts.Tender.Id, OpeningListQuery.Of(lot));
-        var ledger = await journal.Replay<Ledger, LedgerEvent>(ILedgerGrain.Kind, ILedgerGrain.KeyOf(id, lot.Id), LedgerRules.Initial, LedgerRules.Evolve, cancellation);
+        var ledger = await journal.Replay<Ledger, LedgerEvent>(
+            ILedgerGrain.Kind, ILedgerGrain.KeyOf(id, lot.Id), LedgerRules.Initial, LedgerRules.Evolve, cancellation);
         var found = new LotFindingInputs
         {
             Signals = lot.Cleared is { } cleared ? LotReport.Parse(await files.ReadAll(cleared.Report, cancellation)).Signals : null,
@@ -81,9 +92,17 @@ internal sealed class AlertDetectionFactCollector(
         if (isNew($"origins {lot.Id} {last.At.UtcTicks}"))
         {
             var from = await origins.OfBids(id, lot.Id, cancellation);
-            var shared = Enum.GetValues<BidStep>().SelectMany(step => CollusionFindings.SharedAddresses(lot, from, step)).Select(same => same.Value).ToHashSet();
+            var shared = Enum.GetValues<BidStep>()
+                .SelectMany(step => CollusionFindings.SharedAddresses(lot, from, step))
+                .Select(same => same.Value)
+                .ToHashSet();
             found = shared.Count == 0 ? found
-                : found with { Origins = from, Users = await origins.UsersOf(shared, last.At.AddDays(-facts.Law.CrowdedDays), last.At.AddMilliseconds(1), cancellation) };
+                : found with
+                {
+                    Origins = from,
+                    Users = await origins.UsersOf(
+                        shared, last.At.AddDays(-facts.Law.CrowdedDays), last.At.AddMilliseconds(1), cancellation)
+                };
         }
 
         return !CommitteeHints.MayBeShown(lot) ? found : found with
@@ -110,7 +129,9 @@ internal sealed class AlertDetectionFactCollector(
     private async Task<ImmutableDictionary<Digest, ExtractedDocumentFacts>> ReadDocuments(TenderFindingInputs facts, CancellationToken cancellation)
     {
         var readings = ImmutableDictionary.CreateBuilder<Digest, ExtractedDocumentFacts>();
-        foreach (var file in facts.Judged.SelectMany(version => version.Documents.Files).Where(file => PaperReader.Reads(file.Name)).DistinctBy(file => file.Digest))
+        foreach (var file in facts.Judged.SelectMany(version => version.Documents.Files)
+            .Where(file => PaperReader.Reads(file.Name))
+            .DistinctBy(file => file.Digest))
         {
             await using var document = await files.Open(file.Digest, cancellation);
             if (await ParserQueue.Public.ReadText(document, file.Name, cancellation) is { } text)
@@ -142,8 +163,17 @@ internal sealed class AlertDetectionFactCollector(
         {
             var own = ConsortiumMembership.MembersOf(lot, bidder);
             readings.Add(await ExtractedBidFacts.Of(
-                bidder, lot.PartsFound(bidder).Where(part => part.Part != DecryptionFailureAttribution.PublicPart).Select(part => part.ContentSm3).OfType<Digest>(),
-                [.. searchTerms.Where(one => !own.Contains(one.Party) && !names[bidder].Contains(one.Text, StringComparison.Ordinal)).Select(one => one.Text)], files, cancellation));
+                bidder,
+                lot.PartsFound(bidder)
+                    .Where(part => part.Part != DecryptionFailureAttribution.PublicPart)
+                    .Select(part => part.ContentSm3)
+                    .OfType<Digest>(),
+                [
+                    .. searchTerms.Where(one =>
+                        !own.Contains(one.Party) && !names[bidder].Contains(one.Text, StringComparison.Ordinal))
+                        .Select(one => one.Text)
+                ],
+                files, cancellation));
         }
 
         return readings.ToImmutable();
@@ -152,13 +182,21 @@ internal sealed class AlertDetectionFactCollector(
     private async Task<ImmutableArray<OngoingWorksProject>> RunningWorks(TenderId id, Lot lot, CancellationToken cancellation)
     {
         var (running, named) = (ImmutableArray.CreateBuilder<OngoingWorksProject>(), OpeningListQuery.Leaders(lot).Select(one => one.Bidder).ToHashSet());
-        foreach (var contract in named.Count == 0 ? [] : (await contracts.Read(cancellation)).ActiveAt(clock.GetUtcNow()).Where(one => one is { Ended: null, Entered: not null } && named.Contains(one.Basis.Winner)))
+        foreach (var contract in named.Count == 0
+            ? []
+            : (await contracts.Read(cancellation))
+                .ActiveAt(clock.GetUtcNow())
+                .Where(one => one is { Ended: null, Entered: not null } && named.Contains(one.Basis.Winner)))
         {
             if (contract.Basis is { Tender: { } other, Lot: { } won } basis && (other, won) != (id, lot.Id)
                 && !contract.InForce<AcceptancePaper>().Any(one => one.Paper is AcceptancePaper { IsPassed: true })
-                && (await Replay(other, cancellation)).Tender is var tender && TenderTimeLimitCalculator.IsKnown(tender) && !TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement)
+                && (await Replay(other, cancellation)).Tender is var tender
+                && TenderTimeLimitCalculator.IsKnown(tender)
+                && !TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement)
             {
-                running.AddRange(OpeningListQuery.Leaders(tender.Lots[won]).Where(one => one.Bidder == basis.Winner).Select(one => new OngoingWorksProject(one.Bidder, one.Name, other, won, basis.Name)));
+                running.AddRange(OpeningListQuery.Leaders(tender.Lots[won])
+                    .Where(one => one.Bidder == basis.Winner)
+                    .Select(one => new OngoingWorksProject(one.Bidder, one.Name, other, won, basis.Name)));
             }
         }
 

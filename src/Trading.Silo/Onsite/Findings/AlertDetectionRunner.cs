@@ -12,7 +12,12 @@ namespace Trading.Silo.Onsite.Findings;
 /// Runs the automatic supervision checks of one tender. It raises the alert for a rule match before recording the
 /// match. After a crash between the two steps the match is found again, so no alert is lost.
 /// </summary>
-internal sealed partial class AlertDetectionRunner(AlertDetectionFactCollector factCollector, IAlertService alerts, IGrainFactory grains, ICommandSequencer sequencer, ILogger<AlertDetectionRunner> log)
+internal sealed partial class AlertDetectionRunner(
+    AlertDetectionFactCollector factCollector,
+    IAlertService alerts,
+    IGrainFactory grains,
+    ICommandSequencer sequencer,
+    ILogger<AlertDetectionRunner> log)
 {
     private static readonly Wording CorrectedText = new("现行的公告、招标文件和登记信息中已经没有这种情形。", "Notice, documents and registration as they are now have this no more.");
 
@@ -47,11 +52,16 @@ internal sealed partial class AlertDetectionRunner(AlertDetectionFactCollector f
         if (!changes.IsEmpty || !read.IsEmpty)
         {
             using var ticket = sequencer.IssueTicket(StreamId.Of(IFindingsGrain.Kind, tender.Value).Value);
-            await grain.Send(ticket, new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)), Actor.Platform, new NoteRuleAnswers(facts.Law.Revision, changes, read));
+            await grain.Send(
+                ticket,
+                new CommandId(RandomNumberGenerator.GetHexString(32, lowercase: true)),
+                Actor.Platform,
+                new NoteRuleAnswers(facts.Law.Revision, changes, read));
         }
 
         var given = facts.Tender.LotsInOrder.Where(CommitteeHints.MayBeShown).ToArray();
-        foreach (var alert in (await alerts.Of(tender, cancellation)).Where(alert => alert.ShownAt is null && given.Any(lot => CommitteeHints.IsFor(alert, lot.Id))))
+        foreach (var alert in (await alerts.Of(tender, cancellation))
+            .Where(alert => alert.ShownAt is null && given.Any(lot => CommitteeHints.IsFor(alert, lot.Id))))
         {
             await alerts.RecordFirstDisplay(alert.Id, cancellation);
         }

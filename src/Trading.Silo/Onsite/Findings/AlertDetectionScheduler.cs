@@ -24,8 +24,10 @@ internal sealed class AlertDetectionScheduler : JournalSubscriber
     private static readonly TimeSpan CheckRetryDelay = TimeSpan.FromSeconds(5);
 
     private static readonly EventFilter TenderEvents = EventFilter.Types(
-        typeof(TenderPublished), typeof(DocumentsAmended), typeof(WrittenObjectionLodged), typeof(BidsOpened), typeof(BidsCleared), typeof(OpeningConfirmed), typeof(CommitteeFormed),
-        typeof(InterestDeclared), typeof(PlaceNoted), typeof(SheetsRevealed), typeof(BidsUnblinded), typeof(SheetAmended), typeof(ReviewClosed), typeof(ReviewReopened),
+        typeof(TenderPublished), typeof(DocumentsAmended), typeof(WrittenObjectionLodged), typeof(BidsOpened),
+        typeof(BidsCleared), typeof(OpeningConfirmed), typeof(CommitteeFormed),
+        typeof(InterestDeclared), typeof(PlaceNoted), typeof(SheetsRevealed), typeof(BidsUnblinded),
+        typeof(SheetAmended), typeof(ReviewClosed), typeof(ReviewReopened),
         typeof(LastOffersOpened), typeof(EvaluationCompleted), typeof(CandidatesPublished), typeof(LotAwarded), typeof(ContractDrafted), typeof(StopLifted));
 
     private static readonly EventFilter LedgerEvents = EventFilter.Types(typeof(StatementImported), typeof(LinesBooked), typeof(PaymentAssigned));
@@ -44,7 +46,12 @@ internal sealed class AlertDetectionScheduler : JournalSubscriber
     /// <summary>Maps the deposit ledger of each opened lot to its tender.</summary>
     private readonly ConcurrentDictionary<string, TenderId> _ledgers = [];
 
-    public AlertDetectionScheduler(SubscriptionRuntime runtime, AlertDetectionQueue queue, AlertDetectionRunner runner, ITimerScheduler timers, TimeProvider clock)
+    public AlertDetectionScheduler(
+        SubscriptionRuntime runtime,
+        AlertDetectionQueue queue,
+        AlertDetectionRunner runner,
+        ITimerScheduler timers,
+        TimeProvider clock)
         : base(runtime, "findings", version: 1, UnclosedLotsRow.Filter | TenderEvents | LedgerEvents | OtherEvents | AlertEvents)
     {
         (_queue, _runner, _timers, _clock) = (queue, runner, timers, clock);

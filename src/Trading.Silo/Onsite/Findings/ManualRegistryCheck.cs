@@ -13,7 +13,8 @@ internal sealed class ManualRegistryCheck(IJournal journal) : IOfficialRegistryC
 {
     private static readonly string ComparisonKeptType = GrainJson.NameOf(typeof(ComparisonKept));
 
-    public async Task<ImmutableArray<RegistryComparison>> Of(TenderId tender, LotId lot, ImmutableArray<PartyId> bidders, CancellationToken cancellation = default) =>
+    public async Task<ImmutableArray<RegistryComparison>> Of(
+        TenderId tender, LotId lot, ImmutableArray<PartyId> bidders, CancellationToken cancellation = default) =>
     [
         .. await journal.Read(StreamId.Of(IFindingsGrain.Kind, tender.Value), cancellation: cancellation).Where(recorded => recorded.Type == ComparisonKeptType)
             .Select(recorded => ((ComparisonKept)EventCodec<FindingEvent>.Instance.Decode(recorded)).Comparison)

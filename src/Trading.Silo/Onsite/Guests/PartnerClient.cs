@@ -23,7 +23,10 @@ internal sealed class PartnerClient(IHttpClientFactory clients, ISm2PrivateKey s
     {
         // Sign the statement again if the centre's key has changed since it was first signed.
         var signed = record.Signatures[0].Certificate == signer.PublicKey.Id ? record : new SignedText(record.Text, []).With(signer);
-        using var request = new HttpRequestMessage(HttpMethod.Post, partner.Address + PartnerCentreProtocol.Records) { Content = JsonContent.Create(signed, options: GrainJson.Options) };
+        using var request = new HttpRequestMessage(HttpMethod.Post, partner.Address + PartnerCentreProtocol.Records)
+        {
+            Content = JsonContent.Create(signed, options: GrainJson.Options)
+        };
         var (receipt, refusal) = await SendRequest<GuestReceipt>(request, cancellation);
         return refusal ?? (receipt!.Sm3 == signed.Sm3() ? null : RemoteBookingRefusal.GuestCentreSilent);
     }
@@ -39,7 +42,10 @@ internal sealed class PartnerClient(IHttpClientFactory clients, ISm2PrivateKey s
         try
         {
             return (refusal ?? partner.Check(signed!, clock.GetUtcNow())) is { } wrong ? (null, wrong)
-                : SeatsRecord.Parse(signed!.Text) is var seats && (seats.Guest, seats.Day) == (partner.Address, BeijingDay.StartOf(day)) ? (seats, null) : (null, RemoteBookingRefusal.GuestRecordWrong);
+                : SeatsRecord.Parse(signed!.Text) is var seats
+                    && (seats.Guest, seats.Day) == (partner.Address, BeijingDay.StartOf(day))
+                    ? (seats, null)
+                    : (null, RemoteBookingRefusal.GuestRecordWrong);
         }
         catch (FormatException)
         {
@@ -60,9 +66,17 @@ internal sealed class PartnerClient(IHttpClientFactory clients, ISm2PrivateKey s
             }
 
             var code = JsonSerializer.Deserialize<PartnerErrorBody>(body, LenientJson)?.Code;
-            return (null, PartnerCentreProtocol.FindPermanentRefusal(code) ?? (code is nameof(RemoteBookingRefusal.GuestCentreUnknown) or nameof(RemoteBookingRefusal.GuestCertificateEnded) ? RemoteBookingRefusal.GuestCentreUnknown : RemoteBookingRefusal.GuestCentreSilent));
+            return (
+                null,
+                PartnerCentreProtocol.FindPermanentRefusal(code)
+                    ?? (code is nameof(RemoteBookingRefusal.GuestCentreUnknown)
+                        or nameof(RemoteBookingRefusal.GuestCertificateEnded)
+                        ? RemoteBookingRefusal.GuestCentreUnknown
+                        : RemoteBookingRefusal.GuestCentreSilent));
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or FormatException && !cancellation.IsCancellationRequested)
+        catch (Exception e)
+            when (e is HttpRequestException or OperationCanceledException or JsonException or FormatException
+                && !cancellation.IsCancellationRequested)
         {
             return (null, RemoteBookingRefusal.GuestCentreSilent);
         }

@@ -45,11 +45,18 @@ internal sealed class CommandOriginQuery(
             return null;
         }
 
-        var rows = (await StoredCommandOrigin.AllOf(journal, StreamOf(tender), events, cancellation)).Select(command => OriginDisclosureRules.OfTender(state, command)).OfType<OriginRow>().ToList();
+        var rows = (await StoredCommandOrigin.AllOf(journal, StreamOf(tender), events, cancellation))
+            .Select(command => OriginDisclosureRules.OfTender(state, command))
+            .OfType<OriginRow>()
+            .ToList();
         await AddMachineDetails(state, rows, cancellation);
         foreach (var (stream, lot) in RelatedStreams(tender, await draftQuery.Read(cancellation), await drawQuery.Read(cancellation)))
         {
-            var commands = await StoredCommandOrigin.AllOf(journal, stream, await journal.Read(stream, cancellation: cancellation).ToListAsync(cancellation), cancellation);
+            var commands = await StoredCommandOrigin.AllOf(
+                journal,
+                stream,
+                await journal.Read(stream, cancellation: cancellation).ToListAsync(cancellation),
+                cancellation);
             rows.AddRange(commands.Select(command => OriginDisclosureRules.OfRelatedStream(state, command, lot)).OfType<OriginRow>());
         }
 
@@ -69,7 +76,13 @@ internal sealed class CommandOriginQuery(
     public async Task<ImmutableArray<BidOrigin>> OfBids(TenderId tender, LotId lot, CancellationToken cancellation = default)
     {
         var events = await TenderArchiveCollector.Events(journal, tender, cancellation);
-        return [.. OriginDisclosureRules.OfBids(TenderArchiveCollector.Replay(tender, events), lot, await StoredCommandOrigin.AllOf(journal, StreamOf(tender), events, cancellation))];
+        return
+        [
+            .. OriginDisclosureRules.OfBids(
+                TenderArchiveCollector.Replay(tender, events),
+                lot,
+                await StoredCommandOrigin.AllOf(journal, StreamOf(tender), events, cancellation))
+        ];
     }
 
     public async Task<ImmutableDictionary<string, ImmutableHashSet<PartyId>>> UsersOf(

@@ -26,7 +26,10 @@ internal sealed record CameraFile(CentreId? Centre, RecordingSource Source, Date
         return (centre, parts.Length is 2 or 3 && parts[..^1].All(name => name.Length <= VenueState.MaxNameLength && !name.Any(char.IsControl))
             && DateTime.TryParseExact(parts[^1].ToLowerInvariant(), "yyyyMMdd-HHmmss'.mp4'", CultureInfo.InvariantCulture, DateTimeStyles.None, out var begin)
             && begin.Year is > 1900 and < 9000
-                ? new CameraFile(centre, new RecordingSource(parts[0], Camera: parts.Length == 3 ? parts[1] : null), new DateTimeOffset(begin, BeijingDay.Offset).ToUniversalTime())
+                ? new CameraFile(
+                    centre,
+                    new RecordingSource(parts[0], Camera: parts.Length == 3 ? parts[1] : null),
+                    new DateTimeOffset(begin, BeijingDay.Offset).ToUniversalTime())
                 : null);
     }
 
@@ -41,6 +44,8 @@ internal sealed record CameraFile(CentreId? Centre, RecordingSource Source, Date
     {
         var late = written - until;
         return late < -SegmentTimeRules.MaxClockSkew
-            || (grew >= (until - From) / 2 && Math.Round(late.TotalHours) is >= 1 and var hours && (late - TimeSpan.FromHours(hours)).Duration() <= SegmentTimeRules.MaxClockSkew);
+            || (grew >= (until - From) / 2
+                && Math.Round(late.TotalHours) is >= 1 and var hours
+                && (late - TimeSpan.FromHours(hours)).Duration() <= SegmentTimeRules.MaxClockSkew);
     }
 }

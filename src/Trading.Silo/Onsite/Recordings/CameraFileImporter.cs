@@ -13,7 +13,12 @@ namespace Trading.Silo.Onsite.Recordings;
 /// was encrypted and stored, or that it was discarded because it is several days old and the room was not booked. All
 /// other files stay, and are listed with the reason.
 /// </summary>
-internal sealed class CameraFileImporter(RecordingOptions options, RecordingSegmentReceiver intake, ISeatDirectory seats, InstalledCentres centres, TimeProvider time)
+internal sealed class CameraFileImporter(
+    RecordingOptions options,
+    RecordingSegmentReceiver intake,
+    ISeatDirectory seats,
+    InstalledCentres centres,
+    TimeProvider time)
 {
     /// <summary>
     /// The maximum number of files examined in one scan. Further files are picked up once earlier ones have been
@@ -32,7 +37,12 @@ internal sealed class CameraFileImporter(RecordingOptions options, RecordingSegm
     /// </summary>
     private static readonly Refusal[] CachedRefusals = [RecordingRefusal.CamerasShareName, RecordingRefusal.TooManyPieces, CentreRefusal.CentreElsewhere];
 
-    private static readonly Refusal[] CentreWideRefusals = [RecordingRefusal.RecordingStoreFull, RecordingRefusal.RecordingStoreAway, RecordingRefusal.RecordingKeepersMissing];
+    private static readonly Refusal[] CentreWideRefusals =
+    [
+        RecordingRefusal.RecordingStoreFull,
+        RecordingRefusal.RecordingStoreAway,
+        RecordingRefusal.RecordingKeepersMissing
+    ];
 
     private Dictionary<string, ObservedFile> _seen = [];
 
@@ -68,7 +78,9 @@ internal sealed class CameraFileImporter(RecordingOptions options, RecordingSegm
 
             if (refusal is not null)
             {
-                var deleted = refusal == RecordingRefusal.RecordingUnbooked ? BeijingDay.EndOf(BeijingDay.Of(seen.Written)).AddDays(options.UnbookedDays) : (DateTimeOffset?)null;
+                var deleted = refusal == RecordingRefusal.RecordingUnbooked
+                    ? BeijingDay.EndOf(BeijingDay.Of(seen.Written)).AddDays(options.UnbookedDays)
+                    : (DateTimeOffset?)null;
                 scan.Waiting.Add((new UnimportedCameraFile(centre, path, refusal, deleted), seen, camera));
             }
         }
@@ -170,20 +182,31 @@ internal sealed class CameraFileImporter(RecordingOptions options, RecordingSegm
             // Load the room's bookings for the start day and the next day. That is enough, because a video file is at
             // most one day long.
             found = scan.Rooms[(centre, room, day)] = (
-                (await seats.Day(centre, day)).Venues.Contains(room), await seats.OfRoom(centre, room, BeijingDay.StartOf(day), BeijingDay.EndOf(day.AddDays(1))));
+                (await seats.Day(centre, day)).Venues.Contains(room),
+                await seats.OfRoom(centre, room, BeijingDay.StartOf(day), BeijingDay.EndOf(day.AddDays(1))));
         }
 
-        return (found.IsKnown, [.. found.Holders.Where(one => one.From < until && camera.From < one.Until && (one.Tender is not null || one.Use != VenueUse.Other))]);
+        return (
+            found.IsKnown,
+            [
+                .. found.Holders.Where(one =>
+                    one.From < until
+                    && camera.From < one.Until
+                    && (one.Tender is not null || one.Use != VenueUse.Other))
+            ]);
     }
 
     private async Task Discard(CameraScanState scan)
     {
         var now = time.GetUtcNow();
         var left = scan.Waiting.Where(one => !(one.Shown.Deleted <= now)).Select(one => one.Shown).ToList();
-        foreach (var day in scan.Waiting.Where(one => one.Shown.Deleted <= now).GroupBy(one => (one.Camera!.Centre, one.Camera.Source.Room, BeijingDay.Of(one.Camera.From))))
+        foreach (var day in scan.Waiting.Where(one => one.Shown.Deleted <= now)
+            .GroupBy(one => (one.Camera!.Centre, one.Camera.Source.Room, BeijingDay.Of(one.Camera.From))))
         {
             await intake.RecordDiscarded(new DiscardedCameraFiles(
-                day.Key.Centre, day.Key.Room, day.Min(one => one.Camera!.From), day.Max(one => one.Camera!.From + one.Seen.Length!.Value), day.Count(), day.Sum(one => one.Seen.File.Length)));
+                day.Key.Centre, day.Key.Room, day.Min(one => one.Camera!.From),
+                day.Max(one => one.Camera!.From + one.Seen.Length!.Value), day.Count(),
+                day.Sum(one => one.Seen.File.Length)));
             foreach (var (shown, seen, _) in day)
             {
                 try

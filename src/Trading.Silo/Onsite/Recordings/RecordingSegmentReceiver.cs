@@ -23,7 +23,8 @@ public sealed record CentreRecordingKey(Certificate Certificate, ISm2PrivateKey 
 /// is written to the journal.
 /// </summary>
 internal sealed class RecordingSegmentReceiver(
-    IGrainFactory grains, ICommandSequencer sequencer, ISeatDirectory seats, InstalledCentres centres, RecordingStore store, CentreRecordingKey centreKey, RecordingOptions options,
+    IGrainFactory grains, ICommandSequencer sequencer, ISeatDirectory seats, InstalledCentres centres,
+    RecordingStore store, CentreRecordingKey centreKey, RecordingOptions options,
     IConsistentQuery<RecordingProjection> usage, TimeProvider time) : ICallRecordingService
 {
     private readonly ConcurrentDictionary<string, bool> _keyHoldersRequested = [];
@@ -69,7 +70,11 @@ internal sealed class RecordingSegmentReceiver(
 
         // Look up the seat's occupant at both the start and the end of the segment, because a segment can start before
         // the check-in (clock skew) or end after the booking.
-        SeatOccupancy?[] occupancies = [await seats.OfSeat(sent.Centre, sent.Seat, sent.From), await seats.OfSeat(sent.Centre, sent.Seat, sent.Until.AddTicks(-1))];
+        SeatOccupancy?[] occupancies =
+        [
+            await seats.OfSeat(sent.Centre, sent.Seat, sent.From),
+            await seats.OfSeat(sent.Centre, sent.Seat, sent.Until.AddTicks(-1))
+        ];
         if (occupancies.FirstOrDefault(one => one is not null && IsCheckedIn(occupant, one)) is not { } occupancy)
         {
             return (null, occupancies.All(one => one is null) ? RecordingRefusal.RecordingUnbooked : RecordingRefusal.NotAtThisSeat);
@@ -129,7 +134,12 @@ internal sealed class RecordingSegmentReceiver(
     /// on success.
     /// </summary>
     /// <param name="occupancies">The room's bookings during the recording. Must not be empty.</param>
-    public async Task<Refusal?> Receive(CameraFile camera, DateTimeOffset until, Stream video, ImmutableArray<RoomOccupancy> occupancies, CancellationToken cancellation)
+    public async Task<Refusal?> Receive(
+        CameraFile camera,
+        DateTimeOffset until,
+        Stream video,
+        ImmutableArray<RoomOccupancy> occupancies,
+        CancellationToken cancellation)
     {
         if (await GetKeyHolders(camera.Centre) is not { } keyHolders)
         {
@@ -204,7 +214,8 @@ internal sealed class RecordingSegmentReceiver(
 
     private static bool IsCheckedIn(Actor occupant, SeatOccupancy occupancy) => occupancy.CheckIn is { } checkIn && occupant.Is(checkIn.Certificate);
 
-    private static TenderId TenderOf(CentreId? centre, SeatOccupancy occupancy) => occupancy.Booking.Tender ?? TenderRecordings.OfBooking(centre, occupancy.Booking.Number);
+    private static TenderId TenderOf(CentreId? centre, SeatOccupancy occupancy) =>
+        occupancy.Booking.Tender ?? TenderRecordings.OfBooking(centre, occupancy.Booking.Number);
 
     private static CommandId NewId() => CommandId.Create(RandomNumberGenerator.GetHexString(32, lowercase: true));
 
@@ -213,7 +224,9 @@ internal sealed class RecordingSegmentReceiver(
     /// never stored.
     /// </summary>
     private Refusal? Precheck(TenderRecordings state, RecordingCommand command) =>
-        (RecordingRules.Decide(state, new CommandEnvelope<RecordingCommand>(NewId(), Actor.Platform, time.GetUtcNow(), command)) as Decision<RecordingEvent>.Refused)?.Refusal;
+        (RecordingRules.Decide(
+            state, new CommandEnvelope<RecordingCommand>(NewId(), Actor.Platform, time.GetUtcNow(), command))
+            as Decision<RecordingEvent>.Refused)?.Refusal;
 
     private async Task<RecordingKeyShareHolders?> GetKeyHolders(CentreId? centre)
     {

@@ -28,13 +28,16 @@ internal sealed class RecordingService(
 
     public Paged<TenderRecordingSummary> Latest(CentreId? centre, int page, int size) => lists.PossiblyStale.Latest(centre, page, size);
 
-    public IEnumerable<TenderRecordingSummary> AwaitingKeyShareHolders(CentreId? centre, KeeperKeys current) => lists.PossiblyStale.AwaitingKeyHolders(centre, current);
+    public IEnumerable<TenderRecordingSummary> AwaitingKeyShareHolders(CentreId? centre, KeeperKeys current) =>
+        lists.PossiblyStale.AwaitingKeyHolders(centre, current);
 
     public bool NeedsKeyShareHolders(CentreId? centre) => Book.Of(centre) is null && receiver.HasRequestedKeyHolders(centre);
 
     public Task<(PieceTerms? Terms, Refusal? Refusal)> Terms(Actor sitter, string seat) => receiver.Terms(sitter, seat);
 
-    public Task<(RecordedPiece? Piece, Refusal? Refusal)> AcceptSegment(Actor sitter, SeatRecordingSegment piece, CancellationToken cancellation) => receiver.Receive(sitter, piece, cancellation);
+    public Task<(RecordedPiece? Piece, Refusal? Refusal)> AcceptSegment(
+        Actor sitter, SeatRecordingSegment piece, CancellationToken cancellation) =>
+        receiver.Receive(sitter, piece, cancellation);
 
     public async Task<RecordingList> Of(TenderId tender)
     {
@@ -60,7 +63,8 @@ internal sealed class RecordingService(
         }
     }
 
-    private async Task<ImmutableArray<BookedRecordingPeriod>> GetBookedPeriods(TenderView tender) => RecordingCoverageCalculator.BookedPeriodsOf(await seats.OfTender(tender.Centre, tender.Id));
+    private async Task<ImmutableArray<BookedRecordingPeriod>> GetBookedPeriods(TenderView tender) =>
+        RecordingCoverageCalculator.BookedPeriodsOf(await seats.OfTender(tender.Centre, tender.Id));
 
     private Task<TenderView?> View(TenderId tender) => grains.GetGrain<ITenderGrain>(tender.Value).View();
 }

@@ -66,7 +66,8 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
         }
 
         Interlocked.Exchange(ref _refusedSize, room == StorageSpaceLevel.Full ? size : 0);
-        return room == StorageSpaceLevel.Full ? RecordingRefusal.RecordingStoreFull : room == StorageSpaceLevel.Away ? RecordingRefusal.RecordingStoreAway : null;
+        return room == StorageSpaceLevel.Full ? RecordingRefusal.RecordingStoreFull
+            : room == StorageSpaceLevel.Away ? RecordingRefusal.RecordingStoreAway : null;
     }
 
     /// <summary>
@@ -149,10 +150,15 @@ internal sealed partial class RecordingStore(RecordingOptions options, string da
 
         var disk = new DriveInfo(_folder);
         var (free, held) = (disk.AvailableFreeSpace, used());
-        var (taken, total) = options.Capacity > 0 ? (held, options.Capacity) : (disk.TotalSize - disk.TotalFreeSpace, disk.TotalSize - disk.TotalFreeSpace + free);
+        var (taken, total) = options.Capacity > 0
+            ? (held, options.Capacity)
+            : (disk.TotalSize - disk.TotalFreeSpace, disk.TotalSize - disk.TotalFreeSpace + free);
         var percent = (int)Math.Clamp(100.0 * taken / Math.Max(total, 1), 0, 100);
         var isFull = free - incomingBytes < options.Reserve || (options.Capacity > 0 && held + incomingBytes > options.Capacity);
-        return UpdateState(new RecordingStoreState(isFull ? StorageSpaceLevel.Full : percent >= RecordingStoreState.WarningPercent ? StorageSpaceLevel.Low : StorageSpaceLevel.Enough, percent));
+        return UpdateState(new RecordingStoreState(
+            isFull ? StorageSpaceLevel.Full
+                : percent >= RecordingStoreState.WarningPercent ? StorageSpaceLevel.Low : StorageSpaceLevel.Enough,
+            percent));
     }
 
     private RecordingStoreState UpdateState(RecordingStoreState state)

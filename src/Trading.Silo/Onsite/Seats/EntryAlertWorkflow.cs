@@ -16,7 +16,13 @@ namespace Trading.Silo.Onsite.Seats;
 /// Raises and corrects supervision alerts about on-site entry control and about experts who are late for a committee
 /// meeting. Every step is idempotent.
 /// </summary>
-public sealed class EntryAlertWorkflow(IAlertService alerts, ISeatDirectory seats, IGrainFactory grains, IJournal journal, ITimerScheduler timers, TimeProvider clock)
+public sealed class EntryAlertWorkflow(
+    IAlertService alerts,
+    ISeatDirectory seats,
+    IGrainFactory grains,
+    IJournal journal,
+    ITimerScheduler timers,
+    TimeProvider clock)
     : IEntryAlertService
 {
     public async Task RaiseForEntries(DoorDay door, CancellationToken cancellation)
@@ -55,19 +61,25 @@ public sealed class EntryAlertWorkflow(IAlertService alerts, ISeatDirectory seat
         }
 
         var (centre, day) = (draw.Opened!.Centre, BeijingDay.Of(terms.Meeting));
-        var isBooked = (await seats.Day(centre, day)).Bookings.Any(one => (one.Tender, one.Lot) == (terms.Tender, terms.Lot) && one.Overlaps(terms.Meeting, terms.Meeting.AddTicks(1)));
+        var isBooked = (await seats.Day(centre, day)).Bookings.Any(one =>
+            (one.Tender, one.Lot) == (terms.Tender, terms.Lot)
+            && one.Overlaps(terms.Meeting, terms.Meeting.AddTicks(1)));
         if (!isBooked && !draw.CheckedIn.Values.Any(one => one.At <= terms.Meeting))
         {
             return;
         }
 
-        var entries = (await seats.EntriesOf(centre, day)).CheckIns.Where(one => one.Tender == terms.Tender).ToLookup(one => one.Party, one => (DateTimeOffset?)one.At);
+        var entries = (await seats.EntriesOf(centre, day)).CheckIns
+            .Where(one => one.Tender == terms.Tender)
+            .ToLookup(one => one.Party, one => (DateTimeOffset?)one.At);
         var places = (draw.Unsealed?.Names?.Names ?? []).Select(name => name.Index).Where(draw.Seated.Contains);
         foreach (var (expert, place) in draw.SeatedExperts.Zip(places))
         {
             var identity = await grains.GetGrain<IExpertPoolGrain>(expert.LentBy ?? terms.Pool).IdentityOf(expert.Number, expert.Party);
             var party = identity?.Party ?? expert.Party;
-            if (EntryControlFindings.FindLateArrival(draw, place, party, entries[party].Append(draw.CheckedIn.GetValueOrDefault(place)?.At).Min(), now) is { } late)
+            if (EntryControlFindings.FindLateArrival(
+                draw, place, party, entries[party].Append(draw.CheckedIn.GetValueOrDefault(place)?.At).Min(),
+                now) is { } late)
             {
                 // To avoid a duplicate, look for an alert already raised from the same inputs. Do not match by the
                 // expert's party id, which can change when a certificate is linked to the expert at check-in.
@@ -110,5 +122,6 @@ public sealed class ExpertAbsenceMonitor(IServiceProvider services, TimeProvider
         @event.Stream.KeyOf(DrawGrain.Kind) is { } key && @event.RecordedAt > clock.GetUtcNow() - MaxEventAge
             ? [new PlannedTimer(Kind, key, NameOf(@event.Version), @event.RecordedAt)] : [];
 
-    public Task OnTimer(string key, CancellationToken cancellation = default) => services.GetRequiredService<EntryAlertWorkflow>().RaiseForMeeting(DrawId.Create(key), cancellation);
+    public Task OnTimer(string key, CancellationToken cancellation = default) =>
+        services.GetRequiredService<EntryAlertWorkflow>().RaiseForMeeting(DrawId.Create(key), cancellation);
 }

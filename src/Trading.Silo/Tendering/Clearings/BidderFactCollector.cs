@@ -35,7 +35,10 @@ internal sealed class BidderFactCollector(
             .ToLookupAsync(one => one.By.Party, cancellationToken: cancellation);
         var addresses = await StoredCommandOutcome.AllOf(journal, StreamId.Of(TenderGrain.Kind, tender.Id.Value), cancellation)
             .Where(answer => answer is { Sender.Origin.Address: not null, Events.IsEmpty: false })
-            .ToLookupAsync(answer => (answer.Sender!.Certificate, answer.Events[0].RecordedAt), answer => answer.Sender!.Origin.Address!, cancellationToken: cancellation);
+            .ToLookupAsync(
+                answer => (answer.Sender!.Certificate, answer.Events[0].RecordedAt),
+                answer => answer.Sender!.Origin.Address!,
+                cancellationToken: cancellation);
         var limits = (lot.Terms!.Clearing?.Parameters ?? ClearingPack.Works2026.Parameters).Similarity;
         var mask = new PersonalDataMasker(entropy);
         var bidders = BidCheckInputs.OpenedBids(lot).Select(verdict => verdict.Bidder).ToImmutableArray();
@@ -81,7 +84,11 @@ internal sealed class BidderFactCollector(
         return
             from submission in submissions
             let login = logins.FindLast(login => login.Certificate == submission.By.Certificate && login.At <= submission.At)
-            select new PackageFact(FactKind.Address, addresses[(submission.By.Certificate, submission.At)].FirstOrDefault() ?? NormalizeAddress(login?.Address), submission.At);
+            select new PackageFact(
+                FactKind.Address,
+                addresses[(submission.By.Certificate, submission.At)].FirstOrDefault()
+                    ?? NormalizeAddress(login?.Address),
+                submission.At);
     }
 
     /// <summary>

@@ -33,7 +33,9 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
     /// <exception cref="InvalidDataException">The URL is invalid.</exception>
     public HttpCreditSource(CreditConnectorOptions options, IHttpClientFactory clients, ILogger<HttpCreditSource> log)
     {
-        _url = Uri.TryCreate(options.Url, UriKind.Absolute, out var url) && (url.Scheme == Uri.UriSchemeHttps || url is { IsLoopback: true, Scheme: "http" }) ? url
+        _url = Uri.TryCreate(options.Url, UriKind.Absolute, out var url)
+            && (url.Scheme == Uri.UriSchemeHttps || url is { IsLoopback: true, Scheme: "http" })
+            ? url
             : throw new InvalidDataException("Credit:Url must be a URL that begins with https://, or with http:// for a loopback address.");
         _log = log;
         _http = clients.CreateClient(Client);
@@ -62,7 +64,9 @@ public sealed partial class HttpCreditSource : ICreditSource, IDisposable
                     ? (answer.Entries, text)
                     : throw new InvalidDataException("The credit connector's response is malformed or describes a different company.");
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or InvalidDataException or FormatException or InvalidOperationException)
+        catch (Exception e)
+            when (e is HttpRequestException or OperationCanceledException or JsonException or InvalidDataException
+                or FormatException or InvalidOperationException)
         {
             CreditLookupFailed(_log, e);
             return null;

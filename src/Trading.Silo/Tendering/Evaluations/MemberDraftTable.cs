@@ -41,9 +41,11 @@ internal sealed class MemberDraftTable(IDatabases databases) : IDisposable
             : new MemberDraftAnswer(false, await Read(connection, owner));
     });
 
-    public async Task<List<DraftOwner>> OwnersIn(TenderId tender) => !await Exists() ? [] : await _database.Value.ReadAsync(connection => connection.ReadRowsAsync(
-        "select lot, seat from member_draft where tender = @tender",
-        row => new DraftOwner(tender, LotId.Create(row.GetString(0)), row.GetString(1)), ("@tender", tender.Value)));
+    public async Task<List<DraftOwner>> OwnersIn(TenderId tender) =>
+        !await Exists() ? [] : await _database.Value.ReadAsync(connection => connection.ReadRowsAsync(
+            "select lot, seat from member_draft where tender = @tender",
+            row => new DraftOwner(tender, LotId.Create(row.GetString(0)), row.GetString(1)),
+            ("@tender", tender.Value)));
 
     public Task Delete(DraftOwner owner) => _database.Value.WriteAsync(connection => connection.RunAsync(
         $"delete from member_draft where {OwnerCondition}", KeyOf(owner)));
@@ -59,7 +61,10 @@ internal sealed class MemberDraftTable(IDatabases databases) : IDisposable
     private async Task<bool> Exists() => _database.IsValueCreated || await databases.ExistsAsync(Store);
 
     private static async Task<MemberDraft> Read(DbConnection connection, DraftOwner owner) => await connection.ReadRowAsync(
-        $"select version, content from member_draft where {OwnerCondition}", row => new MemberDraft(row.GetInt64(0), row.GetString(1)), KeyOf(owner)) ?? new(0, null);
+        $"select version, content from member_draft where {OwnerCondition}",
+        row => new MemberDraft(row.GetInt64(0), row.GetString(1)),
+        KeyOf(owner))
+        ?? new(0, null);
 
     private static (string, object?)[] KeyOf(DraftOwner owner) => [("@tender", owner.Tender.Value), ("@lot", owner.Lot.Value), ("@seat", owner.Seat)];
 }

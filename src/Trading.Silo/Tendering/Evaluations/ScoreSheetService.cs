@@ -17,7 +17,12 @@ namespace Trading.Silo.Tendering.Evaluations;
 /// Validates and reveals a committee's sealed score sheets. Their scores are revealed together or not at all.
 /// </summary>
 internal sealed class ScoreSheetService(
-    OpeningOptions options, SessionKeyStore keyStore, IGrainFactory grains, ICommandSequencer sequencer, SubscriptionRuntime runtime, ILogger<ScoreSheetService> log)
+    OpeningOptions options,
+    SessionKeyStore keyStore,
+    IGrainFactory grains,
+    ICommandSequencer sequencer,
+    SubscriptionRuntime runtime,
+    ILogger<ScoreSheetService> log)
     : SessionKeyServiceBase(keyStore, "Evaluation", runtime.Jobs.Track("score-sheets", log), options), IScoreSheetService
 {
     public async ValueTask<SheetCheck> Check(
@@ -33,7 +38,8 @@ internal sealed class ScoreSheetService(
     /// Decrypts a score sheet submitted by a committee member. Returns null if the sheet is malformed, belongs to
     /// another member or is not expected. The domain rules then decide which refusal to return.
     /// </summary>
-    private async Task<(RevealedSheet Opened, MarksRecord Sheet, ScoreSheetSchema Form)?> DecryptOwnSheet(TenderId tender, LotId lot, Actor member, string envelope)
+    private async Task<(RevealedSheet Opened, MarksRecord Sheet, ScoreSheetSchema Form)?> DecryptOwnSheet(
+        TenderId tender, LotId lot, Actor member, string envelope)
     {
         var dossier = await Dossier(tender, lot) ?? throw new OpeningRefusedException(OpeningRefusal.NoSession);
         var key = Sessions.Find(tender, lot)?.Key ?? throw new OpeningRefusedException(OpeningRefusal.SessionClosed);

@@ -86,7 +86,9 @@ internal sealed class BidOpener(
         ImmutableArray<KeptSecret> usedSecrets = isCopy ? [] : [.. bid.Parts.Select(p => Secret(bid, p, releases![p.Part]))];
         if (all.FirstOrDefault(part => part.Cause is not null) is { Cause: { } cause })
         {
-            return FailedBid(bid, all, cause, DecryptionFailureAttribution.AttributionOf(cause), DecryptionFailureAttribution.IsCausedByFile(cause) ? usedSecrets : []);
+            return FailedBid(
+                bid, all, cause, DecryptionFailureAttribution.AttributionOf(cause),
+                DecryptionFailureAttribution.IsCausedByFile(cause) ? usedSecrets : []);
         }
 
         // The part with the bid summary (开标一览表) may be absent, because the first envelope of a two-envelope bid has

@@ -88,7 +88,12 @@ internal sealed partial class LotOpener(
         var command = new RecordVerdicts(
             lot, [.. opened.Select(bid => bid.Verdict)], [.. opened.SelectMany(bid => bid.Secrets)]);
         using var ticket = sequencer.IssueTicket(StreamId.Of("tender", tender.Value).Value);
-        var answer = await grains.GetGrain<ITenderGrain>(tender.Value).Send(ticket, CommandId.Create($"verdicts-{lot}{(dossier.Opens == OpeningStage.Second ? "-second" : "")}"), Actor.Platform, command);
+        var answer = await grains.GetGrain<ITenderGrain>(tender.Value)
+            .Send(
+                ticket,
+                CommandId.Create($"verdicts-{lot}{(dossier.Opens == OpeningStage.Second ? "-second" : "")}"),
+                Actor.Platform,
+                command);
         if (answer.Refusal is { } refusal)
         {
             VerdictsRefused(log, tender, lot, refusal.Code);

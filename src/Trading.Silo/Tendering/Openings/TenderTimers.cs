@@ -120,7 +120,12 @@ internal sealed class TenderTimers(
         StopOrdered { Ends: { } ends } e => [At(key, SuspensionTimerName(e.Number), ends)],
         // When a suspension is lifted, retry the commands that were refused during it. Also move the timer of each bid
         // decryption window that the suspension postponed.
-        StopLifted e => [At(key, SuspensionTimerName(e.Stop), e.At), .. e.Moved.Where(moved => moved.Clock == StoppedClock.Window).Select(moved => At(key, WindowTimerName(moved.Lot), moved.At))],
+        StopLifted e =>
+        [
+            At(key, SuspensionTimerName(e.Stop), e.At),
+            .. e.Moved.Where(moved => moved.Clock == StoppedClock.Window)
+                .Select(moved => At(key, WindowTimerName(moved.Lot), moved.At))
+        ],
         _ => [],
     };
 

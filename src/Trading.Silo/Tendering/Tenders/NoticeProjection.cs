@@ -59,10 +59,15 @@ public sealed class NoticeProjection : IProjection
                 ("$code", code), ("$name", PartyView.ToldAs(connection.ReadRow(
                     "select name from notice_party where code = $code", row => row.GetString(0), ("$code", code)) ?? code, name)));
         }
-        else if (@event.Stream.KeyOf(ICodeGrain.Kind) is not null && EventCodec<DealCodeEvent>.Instance.Decode(@event) is CodeAssigned { Subject: { Tender: { } coded, Lot: { } lot } } assigned)
+        else if (@event.Stream.KeyOf(ICodeGrain.Kind) is not null
+            && EventCodec<DealCodeEvent>.Instance.Decode(@event)
+                is CodeAssigned { Subject: { Tender: { } coded, Lot: { } lot } } assigned)
         {
             connection.Run(
-                "update notice_lot set code = $code where tender = $tender and lot = $lot", ("$code", assigned.Code.Value), ("$tender", coded.Value), ("$lot", lot.Value));
+                "update notice_lot set code = $code where tender = $tender and lot = $lot",
+                ("$code", assigned.Code.Value),
+                ("$tender", coded.Value),
+                ("$lot", lot.Value));
         }
         else if (@event.Stream.Value.StartsWith(TenderGrain.Kind + "-", StringComparison.Ordinal))
         {

@@ -11,7 +11,12 @@ public sealed class RunningTenderProjection : VisibleEventProjection, IRunningTe
     private readonly ReadTable<RunningTender> _running;
 
     public RunningTenderProjection(SubscriptionRuntime runtime)
-        : base(runtime, "running-tenders", version: 2, EventFilter.Kind(TenderGrain.Kind, typeof(TenderRegistered), typeof(DocumentsAmended), typeof(RecordClosed))) =>
+        : base(
+            runtime,
+            "running-tenders",
+            version: 2,
+            EventFilter.Kind(
+                TenderGrain.Kind, typeof(TenderRegistered), typeof(DocumentsAmended), typeof(RecordClosed))) =>
         _running = Table<RunningTender>("tenders", isOpen: _ => true);
 
     /// <summary>All unfinished tenders, ordered by id.</summary>

@@ -74,7 +74,10 @@ public sealed class SqlNoticeIndex(ProjectionRunner views) : INoticeIndex, ISubs
 
         builder.Add("n.kind = $kind", "$kind", query.Kind is { } kind ? (int)kind : null);
         builder.Add("l.stage = $stage", "$stage", query.Stage is { } stage ? (int)stage : null);
-        builder.Add("l.tender in (select value from json_each($tenders))", "$tenders", query.Tenders is { } some ? JsonSerializer.Serialize(some.Select(id => id.Value)) : null);
+        builder.Add(
+            "l.tender in (select value from json_each($tenders))",
+            "$tenders",
+            query.Tenders is { } some ? JsonSerializer.Serialize(some.Select(id => id.Value)) : null);
         const string From = "from notice n join notice_lot l on l.id = n.lot";
         return views.Read(connection => new NoticePage(
             [

@@ -12,7 +12,8 @@ namespace Trading.Silo.Tendering.Tenders;
 /// Holds the state of all unfinished tenders for the supervision dashboard. Each state is built by applying only
 /// publicly visible events with <c>Tender.Evolve</c>, so supervisors see only public information (招标投标法 第二十二条).
 /// </summary>
-public sealed class SupervisedTenderProjection(SubscriptionRuntime runtime, RunningTenderProjection running, IVisibleEventReader visibleEvents, ILawProvider law)
+public sealed class SupervisedTenderProjection(
+    SubscriptionRuntime runtime, RunningTenderProjection running, IVisibleEventReader visibleEvents, ILawProvider law)
     : VisibleEventSubscriber(runtime, "supervised-tenders", version: 1, EventFilter.Kind(TenderGrain.Kind)), ISupervisedTenders
 {
     private readonly ConcurrentDictionary<StreamId, VersionedTender> _tenders = new();

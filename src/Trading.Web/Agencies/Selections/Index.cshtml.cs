@@ -47,7 +47,9 @@ internal sealed class SelectionsModel(ISelectionIndex selections, IPartyNames na
     {
         Service = AgencyMarketRulePack.Current.FindService(service)?.Id;
         Centre = string.IsNullOrEmpty(centre) ? null : centre;
-        var all = selections.All.Where(room => (Service is null || room.Terms.Service == Service) && (Centre is null || InstalledCentre.IdentifierOf(room.Centre) == Centre)).ToList();
+        var all = selections.All.Where(room =>
+            (Service is null || room.Terms.Service == Service)
+            && (Centre is null || InstalledCentre.IdentifierOf(room.Centre) == Centre)).ToList();
         var given = all.Where(room => room.Selected is not null).ToList();
         (Total, Given) = (all.Count, (given.Count, given.Sum(room => room.Terms.BudgetFen), given.Sum(room => room.Selected!.PriceFen)));
         Shown = Math.Clamp(page, 1, Pages);

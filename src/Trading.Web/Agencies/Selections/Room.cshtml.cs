@@ -17,7 +17,13 @@ namespace Trading.Web.Agencies.Selections;
 /// The public live page of one agency selection (选取室). Shows the selection's progress and each participant's next step.
 /// </summary>
 internal sealed class SelectionRoomModel(
-    IGrainFactory grains, ISelectionIndex selections, IPartyNames names, CurrentUserAccessor visitors, EncryptionRecipientQuery recipients, TimeProvider clock, PageLocalizer texts) : PageModel
+    IGrainFactory grains,
+    ISelectionIndex selections,
+    IPartyNames names,
+    CurrentUserAccessor visitors,
+    EncryptionRecipientQuery recipients,
+    TimeProvider clock,
+    PageLocalizer texts) : PageModel
 {
     public SelectionRoom Room { get; private set; } = null!;
 

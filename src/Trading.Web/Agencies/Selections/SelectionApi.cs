@@ -26,7 +26,8 @@ internal sealed class SelectionApi(
     public Task<IResult> DownloadArchive(ApiRequestContext call) => Task.FromResult(ApiResults.File(
         call.Http, selectionRecords.Open(IdOf(call)) ?? throw new RefusedException(ApiRefusals.NotFound), "application/zip", $"{IdOf(call)}.record.zip"));
 
-    private async Task<SelectionRoom> RoomOf(ApiRequestContext call) => await Grain(call).View() ?? throw new RefusedException(SelectionRefusal.SelectionUnknown);
+    private async Task<SelectionRoom> RoomOf(ApiRequestContext call) =>
+        await Grain(call).View() ?? throw new RefusedException(SelectionRefusal.SelectionUnknown);
 
     private static SelectionId IdOf(ApiRequestContext call) => call.Route("selection", SelectionId.Create);
 

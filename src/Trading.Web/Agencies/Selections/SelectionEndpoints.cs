@@ -36,7 +36,9 @@ internal static class SelectionEndpoints
         Get("selection", "/api/selections/{selection}", RoleAccessRule.Anybody, "选取项目", "Returns a selection's public details.",
             Use<SelectionApi>(api => api.Room))
             with { Answer = typeof(SelectionRoom) },
-        Get("selection_hand", "/api/selections/{selection}/hand", RoleAccessRule.LoggedIn, "选取待办", "Returns the caller's available actions in a selection and the data they need.",
+        Get(
+            "selection_hand", "/api/selections/{selection}/hand", RoleAccessRule.LoggedIn, "选取待办",
+            "Returns the caller's available actions in a selection and the data they need.",
             Use<SelectionApi>(api => api.Actions))
             with { Answer = typeof(SelectionActions) },
         Get("selection_record", "/api/selections/{selection}/record", RoleAccessRule.Anybody, "选取档案",
@@ -48,7 +50,10 @@ internal static class SelectionEndpoints
         Commands.For<AnnounceSelectionResumption>(
             RoleAccessRule.Of(Role.Organisation, Role.Supervisor), "公告恢复时间（中介选取）",
             "Announces when the time limits that an outage stopped start again."),
-        Commands.For<ReturnSelection>(KeyShareHolders, "退回选取公告", "Ends the selection: rejects its terms or, by its authority, ends it once it has stalled.") with { IsFinal = true },
+        Commands.For<ReturnSelection>(
+            KeyShareHolders,
+            "退回选取公告",
+            "Ends the selection: rejects its terms or, by its authority, ends it once it has stalled.") with { IsFinal = true },
         Commands.For<EnterSelection>(Agencies, "报名", "An agency applies, with its sealed quote where quotes are asked for.")
             with { BodyLimit = 256 * 1024 },
         Commands.For<LeaveSelection>(Agencies, "撤回报名", "Withdraws an application before the deadline."),
@@ -66,8 +71,14 @@ internal static class SelectionEndpoints
         Commands.For<RecordContract>(Owner, "登记服务合同", "Records the contract with the selected agency."),
         Commands.For<ConfirmContract>(Agencies, "确认服务合同", "The agency confirms the contract.") with { IsFinal = true },
         Commands.For<DeclineSelection>(Agencies, "放弃中选", "The agency declines the award; the next one takes its place.") with { IsFinal = true },
-        Commands.For<PassOverAgency>(Owner, "视为放弃中选", "The owner passes over an agency that did not respond or confirm in time; the next one takes its place.") with { IsFinal = true },
-        Commands.For<ReportService>(RoleAccessRule.Of(Role.Bidder, Role.Agency, Role.Tenderee), "报告服务完成", "The agency or the owner says that the service is done."),
+        Commands.For<PassOverAgency>(
+            Owner,
+            "视为放弃中选",
+            "The owner passes over an agency that did not respond or confirm in time; the next one takes its place.") with { IsFinal = true },
+        Commands.For<ReportService>(
+            RoleAccessRule.Of(Role.Bidder, Role.Agency, Role.Tenderee),
+            "报告服务完成",
+            "The agency or the owner says that the service is done."),
         Commands.For<RateService>(Owner, "服务评价", "The owner rates the service."),
         Commands.For<MakeComplaint>(Agencies, "投诉选取结果", "An agency that applied complains about the result."),
         Commands.For<DecideComplaint>(RoleAccessRule.Of(Role.Supervisor), "处理选取投诉", "Decides on a complaint.") with { IsFinal = true },

@@ -14,7 +14,12 @@ namespace Trading.Web.Demo.Auctioning;
 /// <summary>
 /// Guides a new user through a practice auction, with a test bank and a button that advances the clock. Returns 404 outside a demo.
 /// </summary>
-internal sealed class PracticeAuctionModel(CurrentUserAccessor visitors, IServiceProvider services, IGrainFactory grains, TimeProvider clock, IHostApplicationLifetime lifetime) : PageModel
+internal sealed class PracticeAuctionModel(
+    CurrentUserAccessor visitors,
+    IServiceProvider services,
+    IGrainFactory grains,
+    TimeProvider clock,
+    IHostApplicationLifetime lifetime) : PageModel
 {
     private const string Address = "/demo/auction";
 

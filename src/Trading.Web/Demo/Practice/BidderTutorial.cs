@@ -17,7 +17,12 @@ internal sealed record BidderTutorial(TenderView Tender, bool HasBid, string? Qu
     public TutorialStep? Next => Steps.FirstOrDefault(step => !step.IsDone && step.Passed is null);
 
     /// <summary>Loads the user's tutorial progress; null until a practice tender exists.</summary>
-    public static async Task<BidderTutorial?> Of(PracticeCoordinator coordinator, IGrainFactory grains, CurrentUser? visitor, DateTimeOffset now, PageLocalizer t)
+    public static async Task<BidderTutorial?> Of(
+        PracticeCoordinator coordinator,
+        IGrainFactory grains,
+        CurrentUser? visitor,
+        DateTimeOffset now,
+        PageLocalizer t)
     {
         if (coordinator.Tender is not { } id)
         {
@@ -60,7 +65,10 @@ internal sealed record BidderTutorial(TenderView Tender, bool HasBid, string? Qu
             new(t["答复评标委员会的提问"], t["报价明显偏低或者算错时，评标委员会书面提问，只给一小时；不答复，最低价也可能被否决。"], !questions.IsEmpty && questions.All(one => one.AnsweredAt is not null))
             {
                 Act = openQuestion is null ? null : new("/desk", t["去答复"]), Due = openQuestion?.Until,
-                Passed = noBidReason ?? (openQuestion is not null ? null : !questions.IsEmpty ? t["没有在时限内答复"] : lot.Stage > LotStage.Evaluating ? t["评标委员会没有向您提问"] : null),
+                Passed = noBidReason
+                    ?? (openQuestion is not null ? null
+                        : !questions.IsEmpty ? t["没有在时限内答复"]
+                            : lot.Stage > LotStage.Evaluating ? t["评标委员会没有向您提问"] : null),
             },
             new(t["看结果，自己核验"], t["中标的话先签合同。归档后下载公开档案，不联网也能逐项重算；再对一遍自己的回执。"], lot.Stage == LotStage.RecordClosed)
             {

@@ -25,7 +25,9 @@ internal sealed class PracticeApi(TimeProvider clock) : IApiService
         var until = (await call.Body<PlayPractice>()).Until;
         var now = clock.GetUtcNow;
         return ApiResults.Json(await coordinator.RunUntil(until) && coordinator.Tender is { } tender
-            ? new PracticeView(IsBusy: false, now(), tender, DemoTenderContext.Lot, coordinator.Next is { } step ? step.Gate : PracticeGate.End, coordinator.Failure)
+            ? new PracticeView(
+                IsBusy: false, now(), tender, DemoTenderContext.Lot,
+                coordinator.Next is { } step ? step.Gate : PracticeGate.End, coordinator.Failure)
             : new PracticeView(IsBusy: true, now()));
     }
 }

@@ -9,7 +9,11 @@ namespace Trading.Web.Experts.Draws;
 /// The page for the notifier, who phones the drawn experts. It shows the calls to make and the call script. Phone
 /// numbers are decrypted in the browser with the notifier's key.
 /// </summary>
-internal sealed class DrawCallsModel(IGrainFactory grains, IExpertDrawIndex draws, CurrentUserAccessor visitors, TimeProvider clock) : DrawPage(grains, draws, clock)
+internal sealed class DrawCallsModel(
+    IGrainFactory grains,
+    IExpertDrawIndex draws,
+    CurrentUserAccessor visitors,
+    TimeProvider clock) : DrawPage(grains, draws, clock)
 {
     /// <summary>
     /// The experts to phone. Null if the visitor is not the person assigned to make this draw's calls, or if the list

@@ -59,7 +59,9 @@ internal sealed class DrawApi(
 
     /// <summary>Logs access to a pool's personal data. Call it before responding.</summary>
     internal ValueTask LogPoolAccess(ApiRequestContext call) => accessLog.Record(
-        call.Http, new AuthenticatedUser(call.Actor.Party, call.Actor.Certificate), new AccessEvent.ContentViewed(call.Actor.Role, "expert_pool") { At = default });
+        call.Http,
+        new AuthenticatedUser(call.Actor.Party, call.Actor.Certificate),
+        new AccessEvent.ContentViewed(call.Actor.Role, "expert_pool") { At = default });
 
     public async Task<IResult> List(ApiRequestContext call)
     {
@@ -132,7 +134,8 @@ internal sealed class DrawApi(
 
     private async Task<Draw> AuthorizeAndLog(ApiRequestContext call, string what) =>
         await drawnNamesAccess.AuthorizeAndLog(
-            call.Http.ToReadContext(), new AuthenticatedUser(call.Actor.Party, call.Actor.Certificate), call.Actor.Role, IdOf(call), what, (await call.Body<ViewNamesRequest>()).Reason)
+            call.Http.ToReadContext(), new AuthenticatedUser(call.Actor.Party, call.Actor.Certificate), call.Actor.Role,
+            IdOf(call), what, (await call.Body<ViewNamesRequest>()).Reason)
         ?? throw new RefusedException(ApiRefusals.NotFound);
 
     private static IResult Zip(ApiRequestContext call, Stream? record, string form) => ApiResults.File(

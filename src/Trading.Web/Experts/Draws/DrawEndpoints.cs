@@ -40,7 +40,9 @@ internal static class DrawEndpoints
         Get("expert_workbook", "/api/experts/{pool}/workbook", PoolManagers, "导出专家库", "The whole pool as a workbook; access is logged.",
             Use<ExpertPoolFileApi>(api => api.Export))
             with { MediaType = TableFile.WorkbookMedia, Query = [("template", "true for a sheet without experts")] },
-        Get("expert_json", "/api/experts/{pool}/json", PoolManagers, "导出专家库", "Exports the pool as a JSON array of Expert in the import format; access is logged.",
+        Get(
+            "expert_json", "/api/experts/{pool}/json", PoolManagers, "导出专家库",
+            "Exports the pool as a JSON array of Expert in the import format; access is logged.",
             Use<ExpertPoolFileApi>(api => api.ExportJson))
             with { MediaType = "application/json", Query = [("template", "true for one element in which every member is an empty text")] },
         Get("expert_evidence", "/api/experts/{pool}/evidence/{digest}", RoleAccessRule.Of(Role.Expert, Role.Attestation, Role.Supervisor), "考评依据",
@@ -52,7 +54,13 @@ internal static class DrawEndpoints
         Post("read_experts", "/api/experts/{pool}/workbook", RoleAccessRule.Of(Role.Reception), "读取专家表",
             "Previews a workbook or JSON array of experts and reports invalid rows; nothing is imported.",
             Use<ExpertPoolFileApi>(api => api.ParseUpload))
-            with { MediaType = TableFile.WorkbookMedia, OtherMediaTypes = ["application/json"], BodyLimit = ExpertPoolFileApi.Limit, Answer = typeof(ReadExperts) },
+            with
+        {
+            MediaType = TableFile.WorkbookMedia,
+            OtherMediaTypes = ["application/json"],
+            BodyLimit = ExpertPoolFileApi.Limit,
+            Answer = typeof(ReadExperts)
+        },
         Post("invitation", "/api/experts/invitations", RoleAccessRule.Anybody, "查看邀请", "Returns the invitation for an invitation code.",
             Use<InvitationApi>(api => api.View))
             with { Content = typeof(InvitationCodeRequest), Answer = typeof(InvitedExpert), Rate = RateLimitCategory.Door },
@@ -69,7 +77,9 @@ internal static class DrawEndpoints
             with { MediaType = TableFile.WorkbookMedia, BodyLimit = SpecialtiesApi.Limit, Answer = typeof(ReadSpecialties) },
         new CommandRoute("/api/specialties/acts/", _ => ISpecialtiesGrain.Key).For<EnterSpecialties>(),
 
-        Get("draws", "/api/draws", RoleAccessRule.Anybody, "抽取列表", "The last 500 draws, void ones too. Before its unsealing, a draw is listed only for its participants.",
+        Get(
+            "draws", "/api/draws", RoleAccessRule.Anybody, "抽取列表",
+            "The last 500 draws, void ones too. Before its unsealing, a draw is listed only for its participants.",
             Use<DrawApi>(api => api.List))
             with { Answer = typeof(ImmutableArray<DrawRoom>) },
         Get("draw", "/api/draws/{draw}", RoleAccessRule.Anybody, "抽取室", "Returns a draw's details, without names. They are public from its unsealing.",
@@ -89,7 +99,10 @@ internal static class DrawEndpoints
         Get("draw_letter", "/api/draws/{draw}/letter", RoleAccessRule.Of(Role.Attestation, Role.Printer), "待打印的密封函",
             "Returns the pending letter to the printing computer, with both key shares encrypted to its key.",
             Use<DrawApi>(api => api.Letter)) with { Answer = typeof(LetterJob) },
-        Commands.For<SendToPrinter>(RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]), "密封打印：交出一半", "Sends the caller's key share for the letter to the printing computer."),
+        Commands.For<SendToPrinter>(
+            RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]),
+            "密封打印：交出一半",
+            "Sends the caller's key share for the letter to the printing computer."),
         Commands.For<NoteLetter>(RoleAccessRule.Of(Role.Attestation, Role.Printer), "记录密封函打印", "Records the outcome of printing a copy."),
         Commands.For<HandOverLetter>(RoleAccessRule.Of(Role.Attestation), "交出密封函", "Notes to whom a printed letter was handed over."),
         Commands.For<OpenLetter>(RoleAccessRule.Of(Role.Attestation), "当场开启密封函", "Notes that a letter was opened at the door."),
@@ -109,7 +122,10 @@ internal static class DrawEndpoints
         Commands.For<OpenDraw>(RoleAccessRule.Of(Role.Organisation), "录入抽取条件", "Enters the conditions of a draw.")
             with { IsFinal = true },
         Commands.For<CountersignDraw>(RoleAccessRule.Of(Role.Supervisor), "会签抽取条件", "The supervisor agrees to the conditions.") with { IsFinal = true },
-        Commands.For<RefuseTerms>(RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]), "退回抽取条件", "Rejects the conditions, which ends the draw.") with { IsFinal = true },
+        Commands.For<RefuseTerms>(
+            RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]),
+            "退回抽取条件",
+            "Rejects the conditions, which ends the draw.") with { IsFinal = true },
         Commands.For<JoinDraw>(Parties, "参加抽取", "Joins the draw with the encryption certificate to which the other parties encrypt their envelopes."),
         Commands.For<CommitSecret>(Parties, "抽取承诺", "Round 1: commits to a secret."),
         Commands.For<HandInEnvelope>(Parties, "递交抽取信封", "Round 2: submits the envelope that was committed to."),
@@ -119,7 +135,10 @@ internal static class DrawEndpoints
             with { IsFinal = true },
         Commands.For<AskAppointment>(RoleAccessRule.Of(Role.Organisation), "提出直接确定专家",
             "Asks the supervisor to allow direct appointment instead of the drawn experts, on a statutory ground.") with { IsFinal = true },
-        Commands.For<AgreeToAppointment>(RoleAccessRule.Of(Role.Supervisor), "会签直接确定专家", "Approves direct appointment, which ends the draw.") with { IsFinal = true },
+        Commands.For<AgreeToAppointment>(
+            RoleAccessRule.Of(Role.Supervisor),
+            "会签直接确定专家",
+            "Approves direct appointment, which ends the draw.") with { IsFinal = true },
         Commands.For<RefuseAppointment>(RoleAccessRule.Of(Role.Supervisor), "不同意直接确定专家", "Rejects direct appointment; the drawn experts remain."),
         Commands.For<CancelMeeting>(RoleAccessRule.Of([.. DrawKeyShareHolders.Roles]), "取消评审",
             "Cancels the evaluation before the names are unsealed; the other key-share holder must confirm.")

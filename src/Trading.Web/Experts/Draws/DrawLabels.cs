@@ -68,5 +68,6 @@ internal static class DrawLabels
     /// Returns the description of the reason why a draw was voided. A reason code unknown to this release is shown
     /// unchanged.
     /// </summary>
-    public static string OfCause(string cause, PageLocalizer t) => DrawVoidReasons.Find(cause) is not { } known ? cause : t.IsEnglish ? known.English : known.Chinese;
+    public static string OfCause(string cause, PageLocalizer t) =>
+        DrawVoidReasons.Find(cause) is not { } known ? cause : t.IsEnglish ? known.English : known.Chinese;
 }

@@ -14,7 +14,14 @@ namespace Trading.Web.Experts.Draws;
 /// Shows the drawn experts' names after the list is unsealed, once the user has given a reason for viewing them. The
 /// page serves as the experts' attendance sheet, and later as their fee list.
 /// </summary>
-internal sealed class DrawnNamesModel(IGrainFactory grains, IExpertDrawIndex draws, DrawnNamesAccess access, SeatedExpertResolver seats, CurrentUserAccessor visitors, IPartyNames names, TimeProvider clock)
+internal sealed class DrawnNamesModel(
+    IGrainFactory grains,
+    IExpertDrawIndex draws,
+    DrawnNamesAccess access,
+    SeatedExpertResolver seats,
+    CurrentUserAccessor visitors,
+    IPartyNames names,
+    TimeProvider clock)
     : DrawPage(grains, draws, clock)
 {
     /// <summary>
@@ -49,7 +56,8 @@ internal sealed class DrawnNamesModel(IGrainFactory grains, IExpertDrawIndex dra
         try
         {
             var dossier = await access.AuthorizeAndLog(
-                HttpContext.ToReadContext(), visitor.Person, visitor.Roles.First(DrawnNamesAccess.Roles.Contains), Room.Id, DrawSupervisionIndicators.EndpointName, Reason);
+                HttpContext.ToReadContext(), visitor.Person, visitor.Roles.First(DrawnNamesAccess.Roles.Contains),
+                Room.Id, DrawSupervisionIndicators.EndpointName, Reason);
             if (dossier?.Unsealed?.Names is { Names: var list })
             {
                 var (seated, people) = (dossier.Seated.ToHashSet(), ImmutableArray.CreateBuilder<ExpertAttendanceRow>());
@@ -65,10 +73,13 @@ internal sealed class DrawnNamesModel(IGrainFactory grains, IExpertDrawIndex dra
                 foreach (var name in list)
                 {
                     var entry = ExpertEntry.Parse(name.Entry);
-                    var workplace = await seats.WorkplaceOf(dossier, entry) ?? (entry.Employer is { } employer ? await names.NameOf(employer, cancellation) : null);
+                    var workplace = await seats.WorkplaceOf(dossier, entry)
+                        ?? (entry.Employer is { } employer ? await names.NameOf(employer, cancellation) : null);
                     people.Add(new ExpertAttendanceRow(
                         name.Index, entry, workplace, seated.Contains(name.Index),
-                        dossier.Answers.GetValueOrDefault(name.Index)?.Answer, dossier.CheckedIn.GetValueOrDefault(name.Index)?.At, unbound.Contains((entry.LentBy, entry.Number))));
+                        dossier.Answers.GetValueOrDefault(name.Index)?.Answer,
+                        dossier.CheckedIn.GetValueOrDefault(name.Index)?.At,
+                        unbound.Contains((entry.LentBy, entry.Number))));
                 }
 
                 People = [.. people.OrderByDescending(one => one.Comes)];

@@ -16,7 +16,8 @@ namespace Trading.Web.Experts.Draws;
 /// appear only as positions in the pool, never by name.
 /// </summary>
 internal sealed class DrawRoomModel(
-    IGrainFactory grains, IExpertDrawIndex draws, CurrentUserAccessor visitors, EncryptionRecipientQuery recipients, IExpertPoolCounts poolCounts, TimeProvider clock, PageLocalizer texts,
+    IGrainFactory grains, IExpertDrawIndex draws, CurrentUserAccessor visitors, EncryptionRecipientQuery recipients,
+    IExpertPoolCounts poolCounts, TimeProvider clock, PageLocalizer texts,
     IPartyNames names)
     : DrawPage(grains, draws, clock)
 {

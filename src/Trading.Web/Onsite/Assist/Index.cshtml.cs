@@ -23,7 +23,13 @@ namespace Trading.Web.Onsite.Assist;
 [RequestSizeLimit(MaxUploadBytes + (64 << 10))]
 [RequestFormLimits(MemoryBufferThreshold = MaxUploadBytes + (64 << 10))]
 internal sealed class AssistModel(
-    CurrentUserAccessor visitors, IGrainFactory grains, IBidCheckFileSource files, LanguageModelAssistant assistant, AssistOptions options, TimeProvider clock, PageLocalizer texts) : PageModel
+    CurrentUserAccessor visitors,
+    IGrainFactory grains,
+    IBidCheckFileSource files,
+    LanguageModelAssistant assistant,
+    AssistOptions options,
+    TimeProvider clock,
+    PageLocalizer texts) : PageModel
 {
     /// <summary>The size limit of a document uploaded for a title suggestion.</summary>
     public const int MaxUploadBytes = 20 << 20;
@@ -73,7 +79,11 @@ internal sealed class AssistModel(
         }
 
         var input = Portions[portion].Input;
-        Portions = Portions.SetItem(portion, (input, await assistant.Ask(ModelAnswerScope.OfDraft(Draft!.Id.Value), input).WaitAsync(HttpContext.RequestAborted)));
+        Portions = Portions.SetItem(
+            portion,
+            (input,
+                await assistant.Ask(ModelAnswerScope.OfDraft(Draft!.Id.Value), input)
+                    .WaitAsync(HttpContext.RequestAborted)));
         return Page();
     }
 
@@ -91,7 +101,9 @@ internal sealed class AssistModel(
         if (options.IsOn)
         {
             var input = LanguageModelInput.Of(LanguageModelUseCase.Title, "", [new SourcePage(1, 1, new ModelInputRedactor([]).Redact(first?.Text ?? ""))]);
-            Title = await assistant.Ask(ModelAnswerScope.OfDay(LanguageModelUseCase.Title, BeijingDay.Of(clock.GetUtcNow())), input).WaitAsync(HttpContext.RequestAborted);
+            Title = await assistant.Ask(
+                ModelAnswerScope.OfDay(LanguageModelUseCase.Title, BeijingDay.Of(clock.GetUtcNow())), input)
+                .WaitAsync(HttpContext.RequestAborted);
         }
 
         return Page();
@@ -133,7 +145,15 @@ internal sealed class AssistModel(
     private async Task Read(Draft draft)
     {
         texts.Kind = RulePacks.Find(draft.Started!.RulePack)?.Kind ?? default;
-        Sources = [(null, PagedPaper.Of(string.Join("。\n", draft.Fields.Where(field => field.Value.Length > 0 && RequirementFields.Contains(field.Key.Split('/')[^1])).Select(field => field.Value))))];
+        Sources =
+        [
+            (null,
+                PagedPaper.Of(string.Join(
+                    "。\n",
+                    draft.Fields.Where(field =>
+                        field.Value.Length > 0 && RequirementFields.Contains(field.Key.Split('/')[^1]))
+                        .Select(field => field.Value))))
+        ];
         var bytes = 0L;
         foreach (var file in draft.Files.Where(one => PaperReader.Reads(one.Name)))
         {
@@ -148,7 +168,11 @@ internal sealed class AssistModel(
         IsPartial = inputs.Length > MaxPortions || Sources.Skip(1).Any(source => !source.Paper.HasText);
         foreach (var input in inputs.Take(MaxPortions))
         {
-            Portions = Portions.Add((input, await assistant.FindStored(ModelAnswerScope.OfDraft(draft.Id.Value), input) is { } stored ? new ModelAnswerResult(stored) : null));
+            Portions = Portions.Add(
+                (input,
+                    await assistant.FindStored(ModelAnswerScope.OfDraft(draft.Id.Value), input) is { } stored
+                        ? new ModelAnswerResult(stored)
+                        : null));
         }
     }
 }

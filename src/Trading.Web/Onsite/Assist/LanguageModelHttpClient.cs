@@ -13,7 +13,13 @@ internal sealed partial class LanguageModelHttpClient(AssistOptions options, ILo
 {
     public const int AnswerBytes = 256 * 1024;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false, UseCookies = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
+    private readonly HttpClient _http = new(new SocketsHttpHandler
+    {
+        AllowAutoRedirect = false,
+        UseProxy = false,
+        UseCookies = false,
+        PooledConnectionLifetime = TimeSpan.FromMinutes(5)
+    })
     {
         Timeout = options.IsOn ? options.Patience : Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerBytes,
     };
@@ -39,7 +45,11 @@ internal sealed partial class LanguageModelHttpClient(AssistOptions options, ILo
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
             ModelRequestFailed(log, e.Message);
-            return ([], e is HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } ? AssistRefusal.ModelAnswerWrong : AssistRefusal.ModelSilent);
+            return (
+                [],
+                e is HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded }
+                    ? AssistRefusal.ModelAnswerWrong
+                    : AssistRefusal.ModelSilent);
         }
     }
 

@@ -25,7 +25,13 @@ internal sealed record BidSearchCriterion(string Id, string Name, string? Requir
 /// <summary>A bid with its search results.</summary>
 /// <param name="Text">The text extracted from the bid's files; null while extraction is still running.</param>
 /// <param name="Count">The number of pages that match the search text.</param>
-internal sealed record BidWithSearchResults(MarkedBid Bid, string Name, BidText? Text, ImmutableArray<FoundPlace> Places, int Count, ImmutableArray<(LanguageModelUseCase Use, ModelAnswerResult? Asked)> Help)
+internal sealed record BidWithSearchResults(
+    MarkedBid Bid,
+    string Name,
+    BidText? Text,
+    ImmutableArray<FoundPlace> Places,
+    int Count,
+    ImmutableArray<(LanguageModelUseCase Use, ModelAnswerResult? Asked)> Help)
 {
     /// <summary>
     /// Links to the pages that the bidder marked as answering the criterion, and to the bid's files whose names match
@@ -102,7 +108,12 @@ internal sealed class SideBySideReadingModel(
     public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation) =>
         await LoadRoom(tender, lot, cancellation) ? await Show(null, cancellation) : NotFound();
 
-    public async Task<IActionResult> OnPostAsync(string tender, string lot, [FromForm] string? bid, [FromForm] LanguageModelUseCase use, CancellationToken cancellation)
+    public async Task<IActionResult> OnPostAsync(
+        string tender,
+        string lot,
+        [FromForm] string? bid,
+        [FromForm] LanguageModelUseCase use,
+        CancellationToken cancellation)
     {
         if (!await LoadRoom(tender, lot, cancellation))
         {
@@ -112,7 +123,11 @@ internal sealed class SideBySideReadingModel(
         var chosen = Room.Bids.FirstOrDefault(one => one.Bidder.Value == bid);
         var input = !MayAsk ? null
             : use == LanguageModelUseCase.Summary ? SummaryInput()
-            : chosen is not null && UsesOf(Chosen).Contains(use) && (await bids.Of([chosen], ExtractionTimeout, cancellation))[0] is { } text ? InputOf(use, text) : null;
+            : chosen is not null
+                && UsesOf(Chosen).Contains(use)
+                && (await bids.Of([chosen], ExtractionTimeout, cancellation))[0] is { } text
+                ? InputOf(use, text)
+                : null;
         if (input is not null && (await assistant.Ask(AnswerScope, input).WaitAsync(cancellation)).Refusal is { } refusal)
         {
             return await Show((use, chosen?.Bidder, refusal), cancellation);
@@ -157,7 +172,8 @@ internal sealed class SideBySideReadingModel(
     {
         Criteria =
         [
-            .. ((Room.IsBlind ? Room.Items : Terms?.Evaluation.Marking)?.Items ?? []).Select(item => new BidSearchCriterion($"item:{item.Id}", item.Label, item.Standard)),
+            .. ((Room.IsBlind ? Room.Items : Terms?.Evaluation.Marking)?.Items ?? [])
+                .Select(item => new BidSearchCriterion($"item:{item.Id}", item.Label, item.Standard)),
             .. (Room.IsBlind ? [] : Terms?.Review ?? []).Select(ground => new BidSearchCriterion($"ground:{ground.Id}", ground.Zh, ground.Zh)),
         ];
         Typed = SearchedText.Cut(SearchedText.Tidy(Request.Query["q"].ToString()), 0, MaxQueryLength);
@@ -188,7 +204,11 @@ internal sealed class SideBySideReadingModel(
 
     private async Task<IActionResult> Show((LanguageModelUseCase Use, PartyId? Bid, Refusal Refusal)? refused, CancellationToken cancellation)
     {
-        await accessLog.Record(HttpContext, _visitor.Person, new AccessEvent.ContentViewed(_role, "bid_search", Tender.Id.Value, Lot.Id.Value, Reason: Chosen?.Id ?? Typed) { At = default });
+        await accessLog.Record(
+            HttpContext,
+            _visitor.Person,
+            new AccessEvent.ContentViewed(
+                _role, "bid_search", Tender.Id.Value, Lot.Id.Value, Reason: Chosen?.Id ?? Typed) { At = default });
         var (read, found) = (await bids.Of(Room.Bids, ExtractionTimeout, cancellation), ImmutableArray.CreateBuilder<BidWithSearchResults>());
         foreach (var (at, bid) in Room.Bids.Index())
         {
@@ -200,14 +220,18 @@ internal sealed class SideBySideReadingModel(
 
             var (places, count) = text is null ? ([], 0) : Chosen is null ? PageSearch.Words(text.Papers, Typed) : (text.Find(Chosen.Name), 0);
             found.Add(await WithFiles(
-                new BidWithSearchResults(bid, Room.IsBlind ? texts["暗标 {0}", at + 1] : NameOf(bid.Bidder), text, places, count, help.ToImmutable()), cancellation));
+                new BidWithSearchResults(
+                    bid, Room.IsBlind ? texts["暗标 {0}", at + 1] : NameOf(bid.Bidder), text, places, count,
+                    help.ToImmutable()),
+                cancellation));
         }
 
         (Bids, Summary) = (found.ToImmutable(), OwnWords.IsEmpty ? null : await FindAnswer(SummaryInput(), null));
         return Page();
 
-        async Task<ModelAnswerResult?> FindAnswer(LanguageModelInput input, PartyId? bid) => refused is { } one && one.Use == input.Use && one.Bid == bid ? new ModelAnswerResult(null, one.Refusal)
-            : await assistant.FindStored(AnswerScope, input) is { } stored ? new ModelAnswerResult(stored) : null;
+        async Task<ModelAnswerResult?> FindAnswer(LanguageModelInput input, PartyId? bid) =>
+            refused is { } one && one.Use == input.Use && one.Bid == bid ? new ModelAnswerResult(null, one.Refusal)
+                : await assistant.FindStored(AnswerScope, input) is { } stored ? new ModelAnswerResult(stored) : null;
     }
 
     private async Task<BidWithSearchResults> WithFiles(BidWithSearchResults bid, CancellationToken cancellation)
@@ -242,9 +266,20 @@ internal sealed class SideBySideReadingModel(
     /// because a name with one misread character would escape redaction.
     /// </summary>
     private LanguageModelInput InputOf(LanguageModelUseCase use, BidText text) => LanguageModelInput.Of(
-        use, _redactor.Redact(use == LanguageModelUseCase.Compare || Chosen!.Name == Chosen.Requirement ? Chosen!.Requirement! : $"{Chosen.Name}：{Chosen.Requirement}".TrimEnd('：')),
+        use,
+        _redactor.Redact(
+            use == LanguageModelUseCase.Compare || Chosen!.Name == Chosen.Requirement
+                ? Chosen!.Requirement!
+                : $"{Chosen.Name}：{Chosen.Requirement}".TrimEnd('：')),
         PageSearch.Nearest(text.WithoutScans().Papers, Chosen!.Name, Chosen.Requirement ?? "").Where(one => text.Places[one.Paper].Part.Part != "price")
-            .Select(one => new SourcePage(one.Paper + 1, one.Page.Number, _redactor.Redact(SearchedText.Cut(one.Page.Text, 0, 2 * LanguageModelInput.PageCharacters)))));
+            .Select(one => new SourcePage(
+                one.Paper + 1,
+                one.Page.Number,
+                _redactor.Redact(SearchedText.Cut(one.Page.Text, 0, 2 * LanguageModelInput.PageCharacters)))));
 
-    private LanguageModelInput SummaryInput() => LanguageModelInput.Of(LanguageModelUseCase.Summary, "", OwnWords.Select((one, at) => new SourcePage(1, at + 1, _redactor.Redact(one.Words))));
+    private LanguageModelInput SummaryInput() =>
+        LanguageModelInput.Of(
+            LanguageModelUseCase.Summary,
+            "",
+            OwnWords.Select((one, at) => new SourcePage(1, at + 1, _redactor.Redact(one.Words))));
 }

@@ -21,7 +21,9 @@ internal sealed record AlertActionForm(string Act, string Title, string Sentence
         {
             Choices = [.. Enum.GetValues<CardReply>().Cast<Enum>()],
         },
-        new("respond_to_card", "反馈交易中心", "不予受理须写明理由；已责令暂停的，只填写暂停通知的文号。", "说明或者文号", (choice, text) => new RespondToCard(new((CardResponse)choice!, text.Length == 0 ? null : text)))
+        new(
+            "respond_to_card", "反馈交易中心", "不予受理须写明理由；已责令暂停的，只填写暂停通知的文号。", "说明或者文号",
+            (choice, text) => new RespondToCard(new((CardResponse)choice!, text.Length == 0 ? null : text)))
         {
             Choices = [.. Enum.GetValues<CardResponse>().Cast<Enum>()], IsTextOptional = true,
         },

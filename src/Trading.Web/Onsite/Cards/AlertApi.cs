@@ -41,7 +41,8 @@ internal sealed class AlertApi(
             "Returns totals by alert type and outcome for each past quarter, where there are at least 5 alerts.",
             ApiEndpoint.Use<AlertApi>(api => api.Totals)) with { Answer = typeof(ImmutableArray<CardTotal>) },
         ApiEndpoint.Get(
-            "card_rows_to_revise", "/api/cards/revision", Revisers, "需要修订的规则", "Lists rules with at least 30 closed alerts of which fewer than 10% were upheld.",
+            "card_rows_to_revise", "/api/cards/revision", Revisers, "需要修订的规则",
+            "Lists rules with at least 30 closed alerts of which fewer than 10% were upheld.",
             ApiEndpoint.Use<AlertApi>(api => api.RowsToRevise)) with { Answer = typeof(ImmutableArray<RowToRevise>) },
         ApiEndpoint.ForCommand<ConductNote, NoteConduct>(CreateCommandPath, ApiEndpoint.Use<AlertApi>(api => api.Create<ConductNote, NoteConduct>))
             with { Answer = typeof(CardWritten) },
@@ -72,12 +73,15 @@ internal sealed class AlertApi(
     {
         TenderId? tender = call.Query("tender") is { } named ? call.Parse("query/tender", named, TenderId.Create) : null;
         var page = call.Query("page") is not { } text ? 1
-            : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new RefusedException(ApiRefusals.Malformed("query/page", "expected a whole number"));
+            : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
+            : throw new RefusedException(ApiRefusals.Malformed("query/page", "expected a whole number"));
         return ApiResults.Json(await userAlerts.List([call.Actor], tender, AlertFilter.None, page, call.Aborted));
     }
 
     private async Task<IResult> GetAlert(ApiRequestContext call) =>
-        await userAlerts.ReadAndLog(call.Route("card", CardId.Create), [call.Actor], call.Aborted) is { } view ? ApiResults.Json(view) : ApiResults.Refused(AlertRefusal.CardUnknown);
+        await userAlerts.ReadAndLog(call.Route("card", CardId.Create), [call.Actor], call.Aborted) is { } view
+            ? ApiResults.Json(view)
+            : ApiResults.Refused(AlertRefusal.CardUnknown);
 
     private Task<IResult> Rows(ApiRequestContext call) =>
         Task.FromResult(ApiResults.Json(alerts.Pack.Rows));

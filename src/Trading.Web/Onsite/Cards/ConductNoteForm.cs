@@ -42,7 +42,12 @@ public sealed class ConductNoteForm
     internal (ConductNote? Note, Refusal? Refusal) ToNote()
     {
         var isTime = DateTime.TryParseExact(Seen, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var seen) && seen.Year > 1;
-        var bidders = (Bidders ?? "").ToUpperInvariant().Split([' ', ',', ';', '，', '；', '、'], StringSplitOptions.RemoveEmptyEntries).Distinct().Select(AlertModel.Read<PartyId>).ToImmutableArray();
+        var bidders = (Bidders ?? "")
+            .ToUpperInvariant()
+            .Split([' ', ',', ';', '，', '；', '、'], StringSplitOptions.RemoveEmptyEntries)
+            .Distinct()
+            .Select(AlertModel.Read<PartyId>)
+            .ToImmutableArray();
         if (Tender is not { } tender)
         {
             return (null, AlertRefusal.CardTenderUnknown);

@@ -16,7 +16,13 @@ namespace Trading.Web.Onsite.Cards;
 /// Works without script.
 /// </summary>
 internal sealed class AlertsModel(
-    FormCommandSender commands, CurrentUserAccessor visitors, UserAlertsQuery userAlerts, IAlertService alerts, ISupervisedTenders running, IGrainFactory grains, TimeProvider clock) : PageModel
+    FormCommandSender commands,
+    CurrentUserAccessor visitors,
+    UserAlertsQuery userAlerts,
+    IAlertService alerts,
+    ISupervisedTenders running,
+    IGrainFactory grains,
+    TimeProvider clock) : PageModel
 {
     [BindProperty(SupportsGet = true)]
     public string? Tender { get; set; }
@@ -47,7 +53,9 @@ internal sealed class AlertsModel(
     public Refusal? Refusal { get; private set; }
 
     public string Address(int page) => "/cards" + QueryString.Create(
-        new (string Name, string? Value)[] { ("tender", Tender), ("only", Only), ("at", $"{page}") }.Where(one => !string.IsNullOrEmpty(one.Value)).Select(one => KeyValuePair.Create(one.Name, one.Value)));
+        new (string Name, string? Value)[] { ("tender", Tender), ("only", Only), ("at", $"{page}") }
+            .Where(one => !string.IsNullOrEmpty(one.Value))
+            .Select(one => KeyValuePair.Create(one.Name, one.Value)));
 
     public async Task<IActionResult> OnGetAsync(int at, bool kept, CancellationToken cancellation)
     {
@@ -58,16 +66,24 @@ internal sealed class AlertsModel(
         (List, IsInForce, IsSealed) = (await userAlerts.List(readers, tender, filter, at, cancellation), Pack.IsInForceAt(clock.GetUtcNow()), kept);
         foreach (var one in IsInForce ? running.All.Where(known => known.Registration is not null) : [])
         {
-            (string, string) Place(Lot? lot) => ($"{one.Id}/{lot?.Id}", lot is null ? $"{one.Registration!.Name} · {one.Id}" : $"{one.Registration!.Name} · {one.Id} · {lot.Plan.Name}");
+            (string, string) Place(Lot? lot) =>
+                ($"{one.Id}/{lot?.Id}",
+                    lot is null
+                        ? $"{one.Registration!.Name} · {one.Id}"
+                        : $"{one.Registration!.Name} · {one.Id} · {lot.Plan.Name}");
 
             if (actors.Any(actor => Grains.Tenders.Tender.IsDepartment(actor.Role) && actor.Serves(one.Registration!.Centre)))
             {
                 Places = Places.AddRange(one.LotsInOrder.Select(Place)).AddRange(one.Lots.Count > 1 ? [Place(null)] : Enumerable.Empty<(string, string)>());
             }
 
-            foreach (var member in actors.Where(actor => actor.Role == Role.Expert || (actor.Role == Role.Tenderee && actor.Party == one.Registration!.Tenderee)))
+            foreach (var member in actors.Where(actor =>
+                actor.Role == Role.Expert
+                || (actor.Role == Role.Tenderee && actor.Party == one.Registration!.Tenderee)))
             {
-                var seats = one.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding) ? (await grains.GetGrain<ITenderGrain>(one.Id.Value).ViewFor(member))?.Seats : null;
+                var seats = one.Lots.Values.Any(lot => lot.Stage > LotStage.Bidding)
+                    ? (await grains.GetGrain<ITenderGrain>(one.Id.Value).ViewFor(member))?.Seats
+                    : null;
                 Seats = Seats.AddRange((seats ?? []).Select(seat => Place(one.Lots[seat.Lot])));
             }
         }

@@ -11,7 +11,12 @@ namespace Trading.Web.Onsite.Compliance;
 /// <summary>An article of a regulation, with the evidence of compliance that one viewer may see.</summary>
 /// <param name="Rows">The alert types that the article defines.</param>
 /// <param name="HasMore">Whether some counts are hidden from this viewer.</param>
-internal sealed record ArticleEvidence(RegulationArticle Article, ImmutableArray<ComplianceEvidenceRow> Events, ImmutableArray<ComplianceEvidenceRow> Rows, ImmutableArray<ManualDuty> ByHand, bool HasMore)
+internal sealed record ArticleEvidence(
+    RegulationArticle Article,
+    ImmutableArray<ComplianceEvidenceRow> Events,
+    ImmutableArray<ComplianceEvidenceRow> Rows,
+    ImmutableArray<ManualDuty> ByHand,
+    bool HasMore)
 {
     public bool IsByHand => !ByHand.IsEmpty || Rows.Any(row => row.IsByHand);
 
@@ -22,13 +27,21 @@ internal sealed record ArticleEvidence(RegulationArticle Article, ImmutableArray
     /// The alerts that the viewer may open; null if the viewer may not see restricted counts.
     /// </param>
     /// <param name="rows">The alert types of this article.</param>
-    public static ArticleEvidence Of(RegulationArticle article, EventCounts counts, IEnumerable<CardRow> rows, IReadOnlyCollection<Card>? alerts, IConfiguration settings)
+    public static ArticleEvidence Of(
+        RegulationArticle article,
+        EventCounts counts,
+        IEnumerable<CardRow> rows,
+        IReadOnlyCollection<Card>? alerts,
+        IConfiguration settings)
     {
         var restricted = RegulationArticle.SplitWords(article.Restricted);
         ImmutableArray<ComplianceEvidenceRow> listed = [.. rows.Select(row => RowOf(row, alerts))];
         return new ArticleEvidence(
             article,
-            [.. RegulationArticle.SplitWords(article.Public).Select(type => EventOf(type, counts.Public)), .. restricted.Where(_ => alerts is not null).Select(type => EventOf(type, counts.Restricted))],
+            [
+                .. RegulationArticle.SplitWords(article.Public).Select(type => EventOf(type, counts.Public)),
+                .. restricted.Where(_ => alerts is not null).Select(type => EventOf(type, counts.Restricted))
+            ],
             listed,
             [.. article.ByHand.Where(one => one.Unless is null || string.IsNullOrWhiteSpace(settings[one.Unless]))],
             alerts is null && (restricted.Length > 0 || !listed.IsEmpty));
@@ -43,7 +56,10 @@ internal sealed record ArticleEvidence(RegulationArticle Article, ImmutableArray
     private static ComplianceEvidenceRow RowOf(CardRow row, IReadOnlyCollection<Card>? alerts)
     {
         var found = alerts?.Where(card => card.Row.Id == row.Id).Select(card => (DateTimeOffset?)card.FoundAt).ToArray();
-        return new ComplianceEvidenceRow(row.Id, new Wording(row.Zh, row.En), found?.Length, found?.Max()) { IsByHand = FindingRules.DetectionMethodOf(row.Id) is FindingWay.Staff or FindingWay.Registry };
+        return new ComplianceEvidenceRow(row.Id, new Wording(row.Zh, row.En), found?.Length, found?.Max())
+        {
+            IsByHand = FindingRules.DetectionMethodOf(row.Id) is FindingWay.Staff or FindingWay.Registry
+        };
     }
 }
 

@@ -12,7 +12,12 @@ namespace Trading.Web.Onsite.Compliance;
 /// Development and Reform Commission. Each article is shown with the evidence that the centre complies with it
 /// (docs/operations/onsite.md).
 /// </summary>
-internal sealed class OnsiteComplianceModel(CurrentUserAccessor visitors, IEventCountQuery eventCounts, IAlertService alerts, IConfiguration settings, TimeProvider clock) : PageModel
+internal sealed class OnsiteComplianceModel(
+    CurrentUserAccessor visitors,
+    IEventCountQuery eventCounts,
+    IAlertService alerts,
+    IConfiguration settings,
+    TimeProvider clock) : PageModel
 {
     private static readonly Role[] RestrictedCountReaders = [Role.Attestation, Role.Supervisor, Role.Auditor];
 
@@ -31,7 +36,9 @@ internal sealed class OnsiteComplianceModel(CurrentUserAccessor visitors, IEvent
         Orders =
         [
             .. new[] { NdrcOrder43Articles.Whole, NdrcOrder44Articles.Whole }.Select(order => (order, order.Articles.Select(article => ArticleEvidence.Of(
-                article, counts, alerts.Pack.Rows.Where(row => order == NdrcOrder43Articles.Whole && row.Article == article.Number), visibleAlerts, settings)).ToImmutableArray())),
+                article, counts,
+                alerts.Pack.Rows.Where(row => order == NdrcOrder43Articles.Whole && row.Article == article.Number),
+                visibleAlerts, settings)).ToImmutableArray())),
         ];
     }
 

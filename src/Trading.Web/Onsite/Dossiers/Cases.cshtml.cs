@@ -15,7 +15,13 @@ namespace Trading.Web.Onsite.Dossiers;
 /// The dossier access page (卷宗调阅). It lists the access cases that the user may see, each an authority's request to read
 /// a tender's dossier, and has a form to open a new case. With <c>?case=</c>, it shows one case's files and access log.
 /// </summary>
-internal sealed class DossierAccessModel(CurrentUserAccessor visitors, UserDirectory people, IDossierService dossiers, IGrainFactory grains, ILawProvider law, TimeProvider time) : PageModel
+internal sealed class DossierAccessModel(
+    CurrentUserAccessor visitors,
+    UserDirectory people,
+    IDossierService dossiers,
+    IGrainFactory grains,
+    ILawProvider law,
+    TimeProvider time) : PageModel
 {
     public ImmutableArray<CaseRow> Rows { get; private set; } = [];
 
@@ -67,7 +73,9 @@ internal sealed class DossierAccessModel(CurrentUserAccessor visitors, UserDirec
             return Page();
         }
 
-        if (Read(@case, CaseId.Create) is not { } id || await grains.GetGrain<ICaseGrain>(id.Value).Whole() is not { Opened.Terms: { } terms } found || !person.Any(found.IsKnownTo))
+        if (Read(@case, CaseId.Create) is not { } id
+            || await grains.GetGrain<ICaseGrain>(id.Value).Whole() is not { Opened.Terms: { } terms } found
+            || !person.Any(found.IsKnownTo))
         {
             return NotFound();
         }
@@ -78,13 +86,20 @@ internal sealed class DossierAccessModel(CurrentUserAccessor visitors, UserDirec
         var looks = Paged.Of(found.Looks.Count, from, DossiersModel.RowsOfPage, found.Looks.Reverse().Skip);
         foreach (var look in Page(looks, $"/cases?case={id}&"))
         {
-            Looks.Add((look, (await people.View(look.By.Party, aborted))?.Certificates.FirstOrDefault(one => one.Id == look.By.Certificate)?.Name ?? look.By.Party.Value));
+            Looks.Add(
+                (look,
+                    (await people.View(look.By.Party, aborted))?.Certificates
+                        .FirstOrDefault(one => one.Id == look.By.Certificate)?.Name
+                        ?? look.By.Party.Value));
         }
 
-        if (Case.Dossier is { } view && person.Any(found.IsLookedAtBy) && (dossier.Lots.FirstOrDefault(one => one.Lot.Value == lot) ?? dossier.Lots.FirstOrDefault()) is { } shown)
+        if (Case.Dossier is { } view
+            && person.Any(found.IsLookedAtBy)
+            && (dossier.Lots.FirstOrDefault(one => one.Lot.Value == lot) ?? dossier.Lots.FirstOrDefault()) is { } shown)
         {
             Parts = await DossierVolumesViewModel.Of(
-                dossiers, shown, view.Lots.First(one => one.Lot == shown.Lot), terms, part, at, $"/cases?case={id}&lot={shown.Lot}", $"/api/cases/{id}/lots/{shown.Lot}", aborted);
+                dossiers, shown, view.Lots.First(one => one.Lot == shown.Lot), terms, part, at,
+                $"/cases?case={id}&lot={shown.Lot}", $"/api/cases/{id}/lots/{shown.Lot}", aborted);
         }
 
         return Page();

@@ -35,15 +35,23 @@ internal sealed class DossierAccessApi(
             "Returns an access case with its access log.", ApiEndpoint.Use<DossierAccessApi>(api => api.View)) with { Answer = typeof(CaseView) },
         DossierVolumeDownloads.WithFileMediaTypes(ApiEndpoint.Get("case_paper", BasePath + "/paper", RoleAccessRule.LoggedIn, "调阅文书",
             "The scan of the authority's written request.", ApiEndpoint.Use<DossierAccessApi>(api => api.DownloadRequestScan))),
-        ApiEndpoint.Get("case_files", BasePath + DossierVolumeDownloads.Part + "/files", RoleAccessRule.LoggedIn, "可查阅的文件", "The files of a part that an open case covers.",
+        ApiEndpoint.Get(
+            "case_files", BasePath + DossierVolumeDownloads.Part + "/files", RoleAccessRule.LoggedIn, "可查阅的文件",
+            "The files of a part that an open case covers.",
             ApiEndpoint.Use<DossierAccessApi>(api => api.Files))
             with { Answer = typeof(VolumeFiles) },
-        DossierVolumeDownloads.WithFileMediaTypes(ApiEndpoint.Get("case_file", BasePath + DossierVolumeDownloads.File, RoleAccessRule.LoggedIn, "凭调阅查看文件", "Downloads one file; access is logged in the case.",
+        DossierVolumeDownloads.WithFileMediaTypes(ApiEndpoint.Get(
+            "case_file", BasePath + DossierVolumeDownloads.File, RoleAccessRule.LoggedIn, "凭调阅查看文件",
+            "Downloads one file; access is logged in the case.",
             ApiEndpoint.Use<DossierAccessApi>(api => api.DownloadFile))),
-        ApiEndpoint.Get("case_copy", BasePath + DossierVolumeDownloads.Part, RoleAccessRule.LoggedIn, "凭调阅复制卷宗", "A whole part as a zip; the copy is recorded with the case.",
+        ApiEndpoint.Get(
+            "case_copy", BasePath + DossierVolumeDownloads.Part, RoleAccessRule.LoggedIn, "凭调阅复制卷宗",
+            "A whole part as a zip; the copy is recorded with the case.",
             ApiEndpoint.Use<DossierAccessApi>(api => api.Copy))
             with { MediaType = DossierVolumeDownloads.Zip },
-        ApiEndpoint.Get("copy_receipt", BasePath + "/looks/{look}/receipt", RoleAccessRule.LoggedIn, "卷宗复制回执", "The dossier-copy/1 of a copy, signed by the centre.",
+        ApiEndpoint.Get(
+            "copy_receipt", BasePath + "/looks/{look}/receipt", RoleAccessRule.LoggedIn, "卷宗复制回执",
+            "The dossier-copy/1 of a copy, signed by the centre.",
             ApiEndpoint.Use<DossierAccessApi>(api => api.Receipt))
             with { MediaType = "text/plain" },
         Commands.For<OpenCase>(),
@@ -78,7 +86,9 @@ internal sealed class DossierAccessApi(
     {
         var found = await RequireCase(call);
         var reader = ActorsOf(call).FirstOrDefault(found.IsLookedAtBy) ?? throw new RefusedException(DossierRefusal.DossierRoleOther);
-        return found.IsOpenAt(Now(call)) ? (found, reader, await downloads.Open(call, await DossierOf(call, found))) : throw new RefusedException(DossierRefusal.CaseEnded);
+        return found.IsOpenAt(Now(call))
+            ? (found, reader, await downloads.Open(call, await DossierOf(call, found)))
+            : throw new RefusedException(DossierRefusal.CaseEnded);
     }
 
     /// <summary>
@@ -95,7 +105,9 @@ internal sealed class DossierAccessApi(
 
         await accessLog.Record(
             call.Http, new AuthenticatedUser(looker.Party, looker.Certificate),
-            new AccessEvent.ContentViewed(looker.Role, path is null ? "case_copy" : "case_file", volume.Manifest.Tender, volume.Manifest.Lot, sm3, IdOf(call).Value) { At = default });
+            new AccessEvent.ContentViewed(
+                looker.Role, path is null ? "case_copy" : "case_file", volume.Manifest.Tender, volume.Manifest.Lot, sm3,
+                IdOf(call).Value) { At = default });
     }
 
     private Task<IResult> List(ApiRequestContext call) => Task.FromResult(ApiResults.Json(RowsFor(dossiers, ActorsOf(call), Now(call)).ReadAll()));

@@ -39,7 +39,9 @@ internal sealed class DossierApi(
             "Lists the items missing from a lot's dossier and counts the unfiled documents.",
             ApiEndpoint.Use<DossierApi>(api => api.Tasks))
             with { Answer = typeof(DossierTasks) },
-        ApiEndpoint.Get("volume_files", BasePath + DossierVolumeDownloads.Part + "/files", Readers, "卷内文件", "The files of a volume or a supplement, and its dossier/1.",
+        ApiEndpoint.Get(
+            "volume_files", BasePath + DossierVolumeDownloads.Part + "/files", Readers, "卷内文件",
+            "The files of a volume or a supplement, and its dossier/1.",
             ApiEndpoint.Use<DossierApi>(api => api.Files))
             with { Answer = typeof(VolumeFiles) },
         ApiEndpoint.Get("volume", BasePath + DossierVolumeDownloads.Part, FileReaders, "下载卷宗", "A volume or a supplement as a zip.",
@@ -53,7 +55,11 @@ internal sealed class DossierApi(
 
     /// <summary>Parses an integer path parameter.</summary>
     public static int ParseRouteNumber(ApiRequestContext call, string name) => call.Route(
-        name, text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : throw new FormatException("Expected a whole number."));
+        name,
+        text =>
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                ? number
+                : throw new FormatException("Expected a whole number."));
 
     private Task<Dossier> RequireDossier(ApiRequestContext call) => DossierLookup.Require(grains, call.Tender, call.Actor);
 
@@ -62,7 +68,8 @@ internal sealed class DossierApi(
     private async Task<IResult> Tasks(ApiRequestContext call) => ApiResults.Json(
         await dossiers.Tasks(call.Tender, (await RequireDossier(call)).Of(call.Lot) ?? throw new RefusedException(DossierRefusal.LotStillRuns), call.Aborted));
 
-    private async Task<IResult> Files(ApiRequestContext call) => ApiResults.Json(VolumeFiles.Of((await downloads.Open(call, await RequireDossier(call))).Manifest));
+    private async Task<IResult> Files(ApiRequestContext call) =>
+        ApiResults.Json(VolumeFiles.Of((await downloads.Open(call, await RequireDossier(call))).Manifest));
 
     private async Task<IResult> DownloadVolume(ApiRequestContext call)
     {

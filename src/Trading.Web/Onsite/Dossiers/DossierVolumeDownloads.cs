@@ -26,7 +26,10 @@ internal sealed class DossierVolumeDownloads(IDossierService dossiers) : IApiSer
 
     /// <summary>Opens the dossier volume whose lot and number are given in the request's route.</summary>
     public Task<IDossierVolumeReader> Open(ApiRequestContext call, Dossier dossier) =>
-        dossiers.Open(dossier.Of(call.Lot)?.Volume(DossierApi.ParseRouteNumber(call, "number")) ?? throw new RefusedException(DossierRefusal.VolumeUnknown), call.Aborted);
+        dossiers.Open(
+            dossier.Of(call.Lot)?.Volume(DossierApi.ParseRouteNumber(call, "number"))
+                ?? throw new RefusedException(DossierRefusal.VolumeUnknown),
+            call.Aborted);
 
     /// <summary>
     /// Returns the manifest entry of the file whose number, starting at 1, is given in the request's route.

@@ -24,7 +24,15 @@ internal sealed record DossierVolumesViewModel(
     /// <param name="part">The volume number; null for the latest.</param>
     /// <param name="address">The URL of the lot's page.</param>
     public static async Task<DossierVolumesViewModel> Of(
-        IDossierService dossiers, LotDossier lot, LotDossierView view, CaseTerms? terms, int? part, int page, string address, string? source, CancellationToken cancellation)
+        IDossierService dossiers,
+        LotDossier lot,
+        LotDossierView view,
+        CaseTerms? terms,
+        int? part,
+        int page,
+        string address,
+        string? source,
+        CancellationToken cancellation)
     {
         var volume = lot.Volume(part ?? 0) ?? lot.Volumes.LastOrDefault();
         var files = volume is null ? [] : VolumeFiles.Of((await dossiers.Open(volume, cancellation)).Manifest, terms).Files;

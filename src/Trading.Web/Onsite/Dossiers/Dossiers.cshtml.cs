@@ -11,7 +11,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Onsite.Dossiers;
 
 /// <summary>Dossiers (现场记录卷宗): lists the lots that have ended. With <c>?tender=</c>, shows one lot's checklist, volumes and files.</summary>
-internal sealed class DossiersModel(CurrentUserAccessor visitors, IDossierService dossiers, IRetentionPeriodQuery retention, IGrainFactory grains, ILawProvider law) : PageModel
+internal sealed class DossiersModel(
+    CurrentUserAccessor visitors,
+    IDossierService dossiers,
+    IRetentionPeriodQuery retention,
+    IGrainFactory grains,
+    ILawProvider law) : PageModel
 {
     public const int RowsOfPage = 50;
 
@@ -65,7 +70,9 @@ internal sealed class DossiersModel(CurrentUserAccessor visitors, IDossierServic
         {
             var aborted = HttpContext.RequestAborted;
             var source = actors.Any(actor => DossierApi.FileReaders.Roles.Contains(actor.Role)) ? $"/api/dossiers/{id}/lots/{shown.Lot}" : null;
-            Parts = await DossierVolumesViewModel.Of(dossiers, shown, Dossier.Lots.First(one => one.Lot == shown.Lot), terms: null, part, at, $"/dossiers?tender={id}&lot={shown.Lot}", source, aborted);
+            Parts = await DossierVolumesViewModel.Of(
+                dossiers, shown, Dossier.Lots.First(one => one.Lot == shown.Lot), terms: null, part, at,
+                $"/dossiers?tender={id}&lot={shown.Lot}", source, aborted);
             Tasks = await dossiers.Tasks(id, shown, aborted);
 
             // Show the retention hold only to supervisors and auditors. A hold can reveal a complaint, which the
@@ -79,7 +86,12 @@ internal sealed class DossiersModel(CurrentUserAccessor visitors, IDossierServic
     private void List(Actor[] actors, string search, int page)
     {
         var found = dossiers.Find(actors, search, page, RowsOfPage);
-        (Search, Pages) = (search, new PaginationLinks(other => FormattableString.Invariant($"/dossiers?q={Uri.EscapeDataString(search)}&at={other}"), found.Page, found.Pages));
+        (Search, Pages) = (
+            search,
+            new PaginationLinks(
+                other => FormattableString.Invariant($"/dossiers?q={Uri.EscapeDataString(search)}&at={other}"),
+                found.Page,
+                found.Pages));
         Rows = [.. from row in found.Rows let view = DossierView.Of(row.Dossier, law.InForce.Calendar) select (view, view.Lots[row.Lot])];
     }
 }

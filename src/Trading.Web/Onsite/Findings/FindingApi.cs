@@ -18,15 +18,21 @@ internal sealed class FindingApi(TenderFindingsQuery access, OpenedBidFileReader
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("findings", "/api/tenders/{tender}/findings", Staff, "自动核查", "Which rules could be computed for a tender, and what was compared with registries.",
+        ApiEndpoint.Get(
+            "findings", "/api/tenders/{tender}/findings", Staff, "自动核查",
+            "Which rules could be computed for a tender, and what was compared with registries.",
             ApiEndpoint.Use<FindingApi>(api => api.Findings))
             with { Answer = typeof(TenderFindings) },
         new CommandRoute("/api/tenders/{tender}/findings/acts/", call => call.Tender.Value).For<KeepComparison>(),
-        ApiEndpoint.Get("hints", "/api/tenders/{tender}/lots/{lot}/hints", RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Supervisor), "交易中心的提示", "Lists the hints presented to a committee.",
+        ApiEndpoint.Get(
+            "hints", "/api/tenders/{tender}/lots/{lot}/hints",
+            RoleAccessRule.Of(Role.Expert, Role.Tenderee, Role.Supervisor), "交易中心的提示",
+            "Lists the hints presented to a committee.",
             ApiEndpoint.Use<FindingApi>(api => api.Hints))
             with { Answer = typeof(LotHints) },
         ApiEndpoint.Get(
-            "registry_page", "/api/tenders/{tender}/lots/{lot}/registry-pages/{digest}", RoleAccessRule.Of([.. FindingRegisterRules.Staff, Role.Expert, Role.Tenderee]), "留存的查询页面",
+            "registry_page", "/api/tenders/{tender}/lots/{lot}/registry-pages/{digest}",
+            RoleAccessRule.Of([.. FindingRegisterRules.Staff, Role.Expert, Role.Tenderee]), "留存的查询页面",
             "A registry's page that was kept; for members, one that a hint rests on.",
             ApiEndpoint.Use<FindingApi>(api => api.DownloadRegistryPage)) with { MediaType = "application/octet-stream" },
     ];

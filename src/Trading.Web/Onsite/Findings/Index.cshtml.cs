@@ -21,7 +21,14 @@ namespace Trading.Web.Onsite.Findings;
 [RequestSizeLimit(RequestBytes)]
 [RequestFormLimits(MemoryBufferThreshold = RequestBytes)]
 internal sealed class FindingsModel(
-    FormCommandSender commands, IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, TenderFindingsQuery access, IAlertService alerts, IDocumentStore store)
+    FormCommandSender commands,
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    TenderFindingsQuery access,
+    IAlertService alerts,
+    IDocumentStore store)
     : TenderPage(grains, names, clock)
 {
     /// <summary>
@@ -48,7 +55,8 @@ internal sealed class FindingsModel(
     /// <summary>The reason why the submitted comparison was refused, if it was.</summary>
     public Refusal? Refusal { get; private set; }
 
-    public async Task<IActionResult> OnGetAsync(string tender, CancellationToken cancellation) => await LoadFindings(tender, cancellation) ? Page() : NotFound();
+    public async Task<IActionResult> OnGetAsync(string tender, CancellationToken cancellation) =>
+        await LoadFindings(tender, cancellation) ? Page() : NotFound();
 
     public async Task<IActionResult> OnPostAsync(string tender, IFormFile? file, CancellationToken cancellation)
     {
@@ -60,7 +68,12 @@ internal sealed class FindingsModel(
         Refusal = file is not { Length: > 0 and <= RegistryComparison.PageBytes } ? FindingRefusal.ComparisonPageWrong
             : Bidders.Where(one => $"{one.Lot} {one.Bidder}" == Form.Bid).ToArray() is not [var bid] ? FindingRefusal.ComparedBidUnopened
             : Form is not { Subject: { } subject, Differs: { } differs } ? FindingRefusal.ComparisonMalformed
-            : await SaveComparison(file, new(bid.Lot, bid.Bidder, subject, Form.Registry?.Trim() ?? "", Form.Stated?.Trim() ?? "", Form.Published?.Trim() ?? "", differs, default), cancellation);
+            : await SaveComparison(
+                file,
+                new(
+                    bid.Lot, bid.Bidder, subject, Form.Registry?.Trim() ?? "", Form.Stated?.Trim() ?? "",
+                    Form.Published?.Trim() ?? "", differs, default),
+                cancellation);
         if (Refusal is null)
         {
             return LocalRedirect($"{Address}/findings#compared");
@@ -90,13 +103,18 @@ internal sealed class FindingsModel(
     private async Task<bool> LoadFindings(string tender, CancellationToken cancellation)
     {
         var visitor = (await visitors.Find())!;
-        if (!await Load(tender, null, cancellation) || FindingRegisterRules.Staff.Where(visitor.Is).Select(visitor.As).LastOrDefault(actor => actor.Serves(Tender.Centre)) is not { } actor)
+        if (!await Load(tender, null, cancellation)
+            || FindingRegisterRules.Staff.Where(visitor.Is)
+                .Select(visitor.As)
+                .LastOrDefault(actor => actor.Serves(Tender.Centre)) is not { } actor)
         {
             return false;
         }
 
         (_actor, Findings) = (actor, await access.Of(Tender, actor));
-        Bidders = Tender.Schedule is { } schedule && AlertDetectionRulePack.Current.IsInForceAt(schedule.Opening) ? [.. Tender.Lots.SelectMany(lot => (lot.Opening?.Rows ?? []).Select(row => (lot.Id, row.Bidder)))] : [];
+        Bidders = Tender.Schedule is { } schedule && AlertDetectionRulePack.Current.IsInForceAt(schedule.Opening)
+            ? [.. Tender.Lots.SelectMany(lot => (lot.Opening?.Rows ?? []).Select(row => (lot.Id, row.Bidder)))]
+            : [];
         await LoadPartyNames(Bidders.Select(one => one.Bidder).Concat(Findings.Comparisons.Select(kept => kept.Comparison.Bidder)).Distinct(), cancellation);
         return true;
     }

@@ -20,9 +20,13 @@ internal sealed class TenderFindingsQuery(IGrainFactory grains, IAlertService al
     public async Task<TenderFindings> Of(TenderView tender, Actor actor)
     {
         var register = await Grain(tender.Id).Book();
-        var defaultGap = tender.Documents is not null && (!AlertDetectionRulePack.Current.IsInForceAt(clock.GetUtcNow()) || tender.Lots.All(lot => lot.Stage == LotStage.RecordClosed))
+        var defaultGap = tender.Documents is not null
+            && (!AlertDetectionRulePack.Current.IsInForceAt(clock.GetUtcNow())
+                || tender.Lots.All(lot => lot.Stage == LotStage.RecordClosed))
             ? RuleGap.BeforeOrder : RuleGap.NotYet;
-        return new TenderFindings(RuleCoverage.Of(register, actor.Role, defaultGap), [.. register.Comparisons.Select(kept => new KeptComparison(kept.Comparison, kept.At, kept.By.Role))]);
+        return new TenderFindings(
+            RuleCoverage.Of(register, actor.Role, defaultGap),
+            [.. register.Comparisons.Select(kept => new KeptComparison(kept.Comparison, kept.At, kept.By.Role))]);
     }
 
     /// <summary>
@@ -49,9 +53,10 @@ internal sealed class TenderFindingsQuery(IGrainFactory grains, IAlertService al
     /// request's URL.
     /// </summary>
     /// <exception cref="RefusedException">The caller has no access to this evaluation room.</exception>
-    public async Task<ImmutableArray<CommitteeHint>> Hints(ApiRequestContext call) => await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
-        ? await Hints(call.Tender, room, call.Actor.Role, call.Aborted)
-        : throw new RefusedException(ApiRefusals.NotFound);
+    public async Task<ImmutableArray<CommitteeHint>> Hints(ApiRequestContext call) =>
+        await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is { } room
+            ? await Hints(call.Tender, room, call.Actor.Role, call.Aborted)
+            : throw new RefusedException(ApiRefusals.NotFound);
 
     private IFindingsGrain Grain(TenderId tender) => grains.GetGrain<IFindingsGrain>(tender.Value);
 }

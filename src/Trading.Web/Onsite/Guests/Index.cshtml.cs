@@ -36,7 +36,14 @@ internal sealed record RemoteBookingViewModel(RemoteBooking Stay, SeatBooking? O
 /// seats that it provides to them. It shows no expert's name and works without JavaScript.
 /// </summary>
 internal sealed class RemoteEvaluationModel(
-    CurrentUserAccessor visitors, PartnerCentreRegistry partners, RemoteBookingDirectory directory, GuestSeatService seatService, IGuestOutbox outbox, IPartnerSeats partnerSeats, ISeatDirectory seats, ISupervisedTenders running) : PageModel
+    CurrentUserAccessor visitors,
+    PartnerCentreRegistry partners,
+    RemoteBookingDirectory directory,
+    GuestSeatService seatService,
+    IGuestOutbox outbox,
+    IPartnerSeats partnerSeats,
+    ISeatDirectory seats,
+    ISupervisedTenders running) : PageModel
 {
     /// <summary>The number of past days whose bookings are listed.</summary>
     public const int DaysShown = 30;
@@ -105,19 +112,27 @@ internal sealed class RemoteEvaluationModel(
         : await seatService.RequestSeats(actor, Partner, purpose, begins, ends, count, chance ?? ""));
 
     public Task<IActionResult> OnPostOfferAsync(string[] seat, string? fee) => RunAndRedirect(async actor =>
-        decimal.TryParse(fee, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var yuan) && yuan <= OfferSeats.MostFen && decimal.Round(yuan, 2) == yuan
+        decimal.TryParse(fee, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var yuan)
+        && yuan <= OfferSeats.MostFen
+        && decimal.Round(yuan, 2) == yuan
             ? await seatService.Offer(actor, new OfferSeats([.. seat.Distinct()], (long)(yuan * 100))) : RemoteBookingRefusal.GuestOfferWrong);
 
     public Task<IActionResult> OnPostAcceptAsync(string? number) => RunAndRedirect(number, isHost: false, seatService.Accept);
 
-    public Task<IActionResult> OnPostDeclineAsync(string? number) => RunAndRedirect(number, isHost: false, (actor, booking) => seatService.SendRecord(actor, booking, RemoteBookingAnswer.Declined));
+    public Task<IActionResult> OnPostDeclineAsync(string? number) =>
+        RunAndRedirect(
+            number,
+            isHost: false,
+            (actor, booking) => seatService.SendRecord(actor, booking, RemoteBookingAnswer.Declined));
 
     public Task<IActionResult> OnPostReleaseAsync(string? number) => RunAndRedirect(number, isHost: false, seatService.Release);
 
     public Task<IActionResult> OnPostCancelAsync(string? number) => RunAndRedirect(number, isHost: true, seatService.Cancel);
 
     private DateTimeOffset? TimeOf(string? text) =>
-        TimeOnly.TryParseExact(text, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? BeijingDay.StartOf(Day) + time.ToTimeSpan() : null;
+        TimeOnly.TryParseExact(text, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
+            ? BeijingDay.StartOf(Day) + time.ToTimeSpan()
+            : null;
 
     private Actor? OrganiserOf(CentreId? centre) => IsOrganiser && _visitor.As(Role.Organisation) is var actor && actor.Serves(centre) ? actor : null;
 
@@ -155,7 +170,9 @@ internal sealed class RemoteEvaluationModel(
     }
 
     private Task<IActionResult> RunAndRedirect(string? number, bool isHost, Func<Actor, RemoteBooking, Task<Refusal?>> action) => RunAndRedirect(async actor =>
-        RemoteBookingId.DayOf(number) is { } day && (await directory.Day(day)).Stays.FirstOrDefault(one => (one.Id.Number, one.IsHost(), one.Partner()) == (number, isHost, SubmittedValue("with"))) is { } booking
+        RemoteBookingId.DayOf(number) is { } day
+        && (await directory.Day(day)).Stays.FirstOrDefault(one =>
+            (one.Id.Number, one.IsHost(), one.Partner()) == (number, isHost, SubmittedValue("with"))) is { } booking
             ? await action(actor, booking) : RemoteBookingRefusal.GuestBookingUnknown);
 
     private async Task<IActionResult> RunAndRedirect(Func<Actor, Task<Refusal?>> action)

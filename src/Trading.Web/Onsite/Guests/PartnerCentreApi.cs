@@ -17,10 +17,14 @@ internal sealed class PartnerCentreApi(GuestSeatService guests, PartnerCentreReg
 {
     public static IEnumerable<ApiEndpoint> All =>
     [
-        ApiEndpoint.Get("shared_seats", PartnerCentreProtocol.Seats, RoleAccessRule.Anybody, "共享工位目录", "The signed seats/1 of one day; not found where the centre shares seats with nobody.",
+        ApiEndpoint.Get(
+            "shared_seats", PartnerCentreProtocol.Seats, RoleAccessRule.Anybody, "共享工位目录",
+            "The signed seats/1 of one day; not found where the centre shares seats with nobody.",
             ApiEndpoint.Use<PartnerCentreApi>(api => api.Catalogue))
             with { Answer = typeof(SignedText), Query = [("day", "yyyy-MM-dd in Beijing; today where nothing is said")] },
-        ApiEndpoint.Post("guest_record", PartnerCentreProtocol.Records, RoleAccessRule.Anybody, "异地评标的往来记录", "Accepts booking/1, booked/1, arrival/1 or held/1 from a registered centre; idempotent.",
+        ApiEndpoint.Post(
+            "guest_record", PartnerCentreProtocol.Records, RoleAccessRule.Anybody, "异地评标的往来记录",
+            "Accepts booking/1, booked/1, arrival/1 or held/1 from a registered centre; idempotent.",
             ApiEndpoint.Use<PartnerCentreApi>(api => api.ReceiveRecord))
             with { Content = typeof(SignedText), Answer = typeof(GuestReceipt) },
     ];

@@ -19,7 +19,8 @@ public sealed record RemoteEvaluationOptions
     /// </summary>
     public string Partners { get; init; } = "";
 
-    internal static RemoteEvaluationOptions Of(IConfiguration configuration) => configuration.GetSection(Section).Get<RemoteEvaluationOptions>() ?? new RemoteEvaluationOptions();
+    internal static RemoteEvaluationOptions Of(IConfiguration configuration) =>
+        configuration.GetSection(Section).Get<RemoteEvaluationOptions>() ?? new RemoteEvaluationOptions();
 
     /// <summary>Parses the configured partner centres.</summary>
     /// <exception cref="InvalidDataException">The setting cannot be used.</exception>
@@ -52,7 +53,8 @@ public sealed record RemoteEvaluationOptions
     {
         if (entry.Split(' ', 2, StringSplitOptions.TrimEntries) is not [var address, var file] || OriginOf(address) is not { } origin)
         {
-            throw new InvalidDataException("Guests:Partners must give each centre a URL and a certificate file, separated by a space. The URL must have no path and begin with https://, or with http:// for a loopback address.");
+            throw new InvalidDataException(
+                "Guests:Partners must give each centre a URL and a certificate file, separated by a space. The URL must have no path and begin with https://, or with http:// for a loopback address.");
         }
 
         try
@@ -66,6 +68,8 @@ public sealed record RemoteEvaluationOptions
     }
 
     private static string? OriginOf(string? text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { PathAndQuery: "/", UserInfo: "", Fragment: "" } and ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
+        Uri.TryCreate(text, UriKind.Absolute, out var url)
+        && url is { PathAndQuery: "/", UserInfo: "", Fragment: "" }
+            and ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
         && url.GetLeftPart(UriPartial.Authority) is var origin && RecordForm.Origin.Matches(origin) ? origin : null;
 }

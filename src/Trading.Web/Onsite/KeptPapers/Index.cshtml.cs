@@ -72,14 +72,20 @@ internal sealed class FiledDocumentsModel(IGrainFactory grains, IFiledDocumentIn
         {
             Number = Math.Clamp(p ?? 1, 1, int.MaxValue / PageRows);
             var page = folders.VisibleTo(actors).Skip((Number - 1) * PageRows).Take(PageRows + 1).ToList();
-            (Listed, HasMore, Keeper) = ([.. page.Take(PageRows).Select(one => (one, KeptPaperView.AllOf(one, actors)))], page.Count > PageRows, filers.FirstOrDefault());
+            (Listed, HasMore, Keeper) = (
+                [.. page.Take(PageRows).Select(one => (one, KeptPaperView.AllOf(one, actors)))],
+                page.Count > PageRows,
+                filers.FirstOrDefault());
             return;
         }
 
         var folder = await grains.GetGrain<IKeptPapersGrain>(tender.Value).Folder();
         Registered = await grains.GetGrain<ITenderGrain>(tender.Value).View();
         Papers = KeptPaperView.AllOf(folder, actors);
-        Keeper = filers.FirstOrDefault(actor => Registered is { } registered ? actor.Serves(registered.Centre) : folder.Project is null || actor.Serves(folder.Centre));
+        Keeper = filers.FirstOrDefault(actor =>
+            Registered is { } registered
+                ? actor.Serves(registered.Centre)
+                : folder.Project is null || actor.Serves(folder.Centre));
         Project = Registered?.Name ?? (Papers.IsEmpty && Keeper is null ? null : folder.Project);
     }
 

@@ -8,7 +8,11 @@ using Trading.Web.Tendering;
 namespace Trading.Web.Onsite.Origins;
 
 /// <summary>Data sources (数据来源): lists a tender's events with user, time, IP address and session.</summary>
-internal sealed class ProvenanceModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class ProvenanceModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
 {
     public const int PageRows = 100;
 
@@ -27,7 +31,9 @@ internal sealed class ProvenanceModel(IGrainFactory grains, IPartyNames names, T
     public ImmutableArray<OriginRow> Rows { get; private set; } = [];
 
     public string AddressOf(string? from, int number = 1) =>
-        $"{Address}/sources" + (string.IsNullOrEmpty(from) ? QueryString.Empty : QueryString.Create("from", from)).Add(number > 1 ? QueryString.Create("p", $"{number}") : default);
+        $"{Address}/sources"
+        + (string.IsNullOrEmpty(from) ? QueryString.Empty : QueryString.Create("from", from))
+            .Add(number > 1 ? QueryString.Create("p", $"{number}") : default);
 
     public async Task<IActionResult> OnGetAsync(string tender, int? p, CancellationToken cancellation)
     {

@@ -43,7 +43,9 @@ internal sealed class ProvenanceApi(IGrainFactory grains) : IApiService
 
         var content = Digest.Of(JsonSerializer.SerializeToUtf8Bytes(rows, GrainJson.Options));
         await http.RequestServices.GetRequiredService<AccessLog>().Record(
-            http, new AuthenticatedUser(reader.Party, reader.Certificate), new AccessEvent.ContentViewed(reader.Role, EndpointName, tender.Value, Content: content) { At = default });
+            http,
+            new AuthenticatedUser(reader.Party, reader.Certificate),
+            new AccessEvent.ContentViewed(reader.Role, EndpointName, tender.Value, Content: content) { At = default });
         return new TenderOrigins(IsSealed: false, rows);
     }
 

@@ -18,7 +18,13 @@ namespace Trading.Web.Onsite.Recordings;
 /// The recordings overview page (录音录像). It shows who holds the key shares for a centre's recordings, the storage
 /// status, the camera files not yet imported and the most recently recorded tenders.
 /// </summary>
-internal sealed class RecordingsModel(CurrentUserAccessor visitors, IRecordingService desk, KeyShareHolderCandidateQuery candidates, ICompanyTrackRecords parties, InstalledCentres centres, IGrainFactory grains) : PageModel
+internal sealed class RecordingsModel(
+    CurrentUserAccessor visitors,
+    IRecordingService desk,
+    KeyShareHolderCandidateQuery candidates,
+    ICompanyTrackRecords parties,
+    InstalledCentres centres,
+    IGrainFactory grains) : PageModel
 {
     /// <summary>The number of rows in each list.</summary>
     public const int Rows = 50;
@@ -123,8 +129,15 @@ internal sealed class RecordingsModel(CurrentUserAccessor visitors, IRecordingSe
 
         if (Keepers is { Keys: var currentKeys })
         {
-            int[] fewest = [.. tenders.Select(one => one.Takes.Keys.Select(keys => keys.SharedWith(currentKeys).Length).DefaultIfEmpty(RecordingKeyShareHolders.Roles.Length).Min())];
-            (Unrenewed, Closed) = (fewest.Count(count => count == RecordingKeyShareHolders.Needed), fewest.Count(count => count < RecordingKeyShareHolders.Needed));
+            int[] fewest =
+            [
+                .. tenders.Select(one => one.Takes.Keys.Select(keys => keys.SharedWith(currentKeys).Length)
+                    .DefaultIfEmpty(RecordingKeyShareHolders.Roles.Length)
+                    .Min())
+            ];
+            (Unrenewed, Closed) = (
+                fewest.Count(count => count == RecordingKeyShareHolders.Needed),
+                fewest.Count(count => count < RecordingKeyShareHolders.Needed));
             Keeper = RecordingKeyTasks.KeyHolderNumberOf(visitor, Keepers);
             ToRenew = [.. RecordingKeyTasks.Renewals(tenders, Keepers, Keeper).Take(RenewalBatchSize)];
         }

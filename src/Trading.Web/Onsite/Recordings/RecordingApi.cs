@@ -46,15 +46,25 @@ internal sealed class RecordingApi(
             ApiEndpoint.Use<RecordingApi>(api => api.UploadSegment)) with
         {
             Answer = typeof(RecordedPiece), MediaType = SealedMediaType, BodyLimit = PieceTerms.SeatBytes,
-            Query = [SeatQuery, ("from", "when it begins, as 2027-01-21T02:00:00.000Z"), ("until", "when it ends"), ("centre", "as the terms name it; the first one where nothing is said")],
+            Query =
+            [
+                SeatQuery,
+                ("from", "when it begins, as 2027-01-21T02:00:00.000Z"),
+                ("until", "when it ends"),
+                ("centre", "as the terms name it; the first one where nothing is said")
+            ],
         },
         ApiEndpoint.Get("recordings", BasePath, Readers, "录音录像清单",
             "A tender's recording segments with their digests, and the gaps between them.",
             ApiEndpoint.Use<RecordingApi>(api => api.List)) with { Answer = typeof(RecordingList) },
-        ApiEndpoint.Get("recording_root", BasePath + "/root", RoleAccessRule.Anybody, "录音录像校验码", "After the result: the root digest of all segments, and the seconds recorded and missing.",
+        ApiEndpoint.Get(
+            "recording_root", BasePath + "/root", RoleAccessRule.Anybody, "录音录像校验码",
+            "After the result: the root digest of all segments, and the seconds recorded and missing.",
             ApiEndpoint.Use<RecordingApi>(api => api.Root))
             with { Answer = typeof(PublishedRoot) },
-        ApiEndpoint.Get("recording_kit", BasePath + "/kit", KeyHolders, "调阅与换封所需数据", "Returns a key-share holder's envelopes, active playbacks and next re-encryption step.",
+        ApiEndpoint.Get(
+            "recording_kit", BasePath + "/kit", KeyHolders, "调阅与换封所需数据",
+            "Returns a key-share holder's envelopes, active playbacks and next re-encryption step.",
             ApiEndpoint.Use<RecordingApi>(api => api.Kit))
             with { Answer = typeof(RecordingKit) },
         ApiEndpoint.Get("sealed_piece", BasePath + "/pieces/{digest}", KeyHolders, "取得密封的片段",
@@ -62,7 +72,8 @@ internal sealed class RecordingApi(
             ApiEndpoint.Use<RecordingApi>(api => api.DownloadSegment)) with { MediaType = SealedMediaType },
         Commands.For<RequestPlayback>(),
         Commands.For<AllowPlayback>(),
-        ApiEndpoint.ForCommand<PlaybackPiece, PlayPiece>(BasePath + "/acts/", ApiEndpoint.Use<RecordingApi>(api => api.Play)) with { Answer = typeof(KeptPiece) },
+        ApiEndpoint.ForCommand<PlaybackPiece, PlayPiece>(
+            BasePath + "/acts/", ApiEndpoint.Use<RecordingApi>(api => api.Play)) with { Answer = typeof(KeptPiece) },
         Commands.For<OfferShares>(),
         Commands.For<RenewEnvelopes>(),
         .. CallRecordingApi.All,
@@ -143,6 +154,7 @@ internal sealed class RecordingApi(
     private static string SeatOf(ApiRequestContext call) => call.Query("seat") is { } code && Workstation.IsCode(code) ? code
         : throw new RefusedException(ApiRefusals.Malformed("query/seat", "expected the code of a seat"));
 
-    private static DateTimeOffset TimeOf(ApiRequestContext call, string name) => UtcTime.TryParse(call.Query(name), out var time) && time.Year is >= 2000 and <= 2100 ? time
-        : throw new RefusedException(ApiRefusals.Malformed($"query/{name}", "expected a time from 2000 to 2100 as 2027-01-21T02:00:00.000Z"));
+    private static DateTimeOffset TimeOf(ApiRequestContext call, string name) =>
+        UtcTime.TryParse(call.Query(name), out var time) && time.Year is >= 2000 and <= 2100 ? time
+            : throw new RefusedException(ApiRefusals.Malformed($"query/{name}", "expected a time from 2000 to 2100 as 2027-01-21T02:00:00.000Z"));
 }

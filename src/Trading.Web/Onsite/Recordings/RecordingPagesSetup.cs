@@ -23,7 +23,9 @@ internal static class RecordingPagesSetup
             recordings.Find(tender)?.Published?.Sum is { } sum ? (sum.Root, sum.Seconds, sum.SecondsMissing) : null;
 
         public string? SegmentListUrlFor(CurrentUser? visitor, TenderView tender) =>
-            visitor is not null && RecordingApi.MayRead(visitor, tender.Centre) && (OnsiteRulePack.National.IsInForceAt(time.GetUtcNow()) || recordings.Find(tender.Id) is not null)
+            visitor is not null
+            && RecordingApi.MayRead(visitor, tender.Centre)
+            && (OnsiteRulePack.National.IsInForceAt(time.GetUtcNow()) || recordings.Find(tender.Id) is not null)
                 ? $"/recordings/{tender.Id}" : null;
     }
 }

@@ -66,7 +66,12 @@ internal sealed class TenderRecordingsModel(CurrentUserAccessor visitors, IRecor
         }
 
         (List, Playbacks) = (await recordings.Of(id), state.Playbacks);
-        Track = Track >= 1 && Track <= List.Tracks.Length ? Track : List.Tracks.Index().Where(one => !one.Item.Pieces.IsEmpty).Select(one => (int?)one.Index + 1).FirstOrDefault();
+        Track = Track >= 1 && Track <= List.Tracks.Length
+            ? Track
+            : List.Tracks.Index()
+                .Where(one => !one.Item.Pieces.IsEmpty)
+                .Select(one => (int?)one.Index + 1)
+                .FirstOrDefault();
         var holders = state.Takes.IsEmpty ? null : (await grains.GetGrain<IKeepersGrain>(IKeepersGrain.Key).Book()).Of(state.Centre);
         Keeper = RecordingKeyTasks.KeyHolderNumberOf(visitor, holders);
         if (Keeper > 0)

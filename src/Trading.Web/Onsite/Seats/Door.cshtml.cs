@@ -14,7 +14,12 @@ namespace Trading.Web.Onsite.Seats;
 /// The page of a day's entry list (入场名单), on which attestation staff check people in to and out of the evaluation area.
 /// It also offers live video of each workstation.
 /// </summary>
-internal sealed class EntryControlModel(CurrentUserAccessor visitors, EntryListBuilder lists, SeatConnectionRegistry connections, InstalledCentres centres, TimeProvider clock) : PageModel
+internal sealed class EntryControlModel(
+    CurrentUserAccessor visitors,
+    EntryListBuilder lists,
+    SeatConnectionRegistry connections,
+    InstalledCentres centres,
+    TimeProvider clock) : PageModel
 {
     public DateTimeOffset Now { get; private set; }
 

@@ -18,7 +18,13 @@ namespace Trading.Web.Onsite.Seats;
 /// Builds the list of people who may enter the evaluation area for each seat booking. A drawn expert appears only after
 /// the draw's list of names has been unsealed.
 /// </summary>
-internal sealed class EntryListBuilder(ISeatDirectory seats, IGrainFactory grains, IExpertDrawIndex draws, EntryListQuery expectedPeople, UserDirectory people, AccessLog accessLog)
+internal sealed class EntryListBuilder(
+    ISeatDirectory seats,
+    IGrainFactory grains,
+    IExpertDrawIndex draws,
+    EntryListQuery expectedPeople,
+    UserDirectory people,
+    AccessLog accessLog)
 {
     /// <summary>The name under which viewing an entry list appears in the access log.</summary>
     public const string AccessLogName = "door_list";
@@ -47,7 +53,10 @@ internal sealed class EntryListBuilder(ISeatDirectory seats, IGrainFactory grain
             {
                 var shown = Digest.OfUtf8(string.Join('\n', group.People.Select(one => one.Certificate)));
                 await accessLog.Record(
-                    http, new AuthenticatedUser(reader.Party, reader.Certificate), new AccessEvent.ContentViewed(reader.Role, AccessLogName, tender.Value, booking.Lot?.Value, shown) { At = default });
+                    http,
+                    new AuthenticatedUser(reader.Party, reader.Certificate),
+                    new AccessEvent.ContentViewed(
+                        reader.Role, AccessLogName, tender.Value, booking.Lot?.Value, shown) { At = default });
             }
 
             groups.Add(group);
@@ -94,7 +103,14 @@ internal sealed class EntryListBuilder(ISeatDirectory seats, IGrainFactory grain
         }
 
         return new DoorGroup(
-            booking, tender?.Name ?? booking.Note ?? "", tender?.Agency, EntryListQuery.DrawsOf(booking, draws).Any(room => room.Stage is not (DrawStage.Unsealed or DrawStage.Void)), listed.ToImmutable(),
-            [.. entryLog.Entries.Where(one => one.Entry.Booking == booking.Number).Select(one => new OtherEntry(one.At, one.Entry.Note, one.Entry.Party, one.IsAgency, one.Entry.IsPermitted == true))]);
+            booking, tender?.Name ?? booking.Note ?? "", tender?.Agency,
+            EntryListQuery.DrawsOf(booking, draws)
+                .Any(room => room.Stage is not (DrawStage.Unsealed or DrawStage.Void)),
+            listed.ToImmutable(),
+            [
+                .. entryLog.Entries.Where(one => one.Entry.Booking == booking.Number)
+                    .Select(one => new OtherEntry(
+                        one.At, one.Entry.Note, one.Entry.Party, one.IsAgency, one.Entry.IsPermitted == true))
+            ]);
     }
 }

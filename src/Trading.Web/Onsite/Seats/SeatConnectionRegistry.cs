@@ -87,7 +87,12 @@ internal sealed class SeatConnectionRegistry(TimeProvider clock) : ISeatConnecti
     {
         lock (_gate)
         {
-            return [.. Where((_, seatConnection) => seatConnection.Connection == connection).Select(one => Set(one.Key, null)), .. EndViewings((_, viewing) => viewing.Connection == connection)];
+            return
+            [
+                .. Where((_, seatConnection) => seatConnection.Connection == connection)
+                    .Select(one => Set(one.Key, null)),
+                .. EndViewings((_, viewing) => viewing.Connection == connection)
+            ];
         }
     }
 

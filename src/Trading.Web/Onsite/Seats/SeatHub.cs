@@ -20,7 +20,8 @@ namespace Trading.Web.Onsite.Seats;
 /// outlive its session, so status and viewing calls authorize the user again.
 /// </summary>
 internal sealed class SeatHub(
-    SeatConnectionRegistry connections, EntryListBuilder lists, SessionManager sessions, UserDirectory people, AccessLog accessLog, ITimerScheduler timers, InstalledCentres centres, CentreOrigin centreOrigin,
+    SeatConnectionRegistry connections, EntryListBuilder lists, SessionManager sessions, UserDirectory people,
+    AccessLog accessLog, ITimerScheduler timers, InstalledCentres centres, CentreOrigin centreOrigin,
     IOptions<SeatVideoRelayOptions> options, TimeProvider clock) : SignallingHub(sessions, people, centreOrigin)
 {
     /// <summary>
@@ -53,7 +54,10 @@ internal sealed class SeatHub(
             return new SeatHubResponse(person is null ? ApiRefusals.LoginNeeded : EntryControlRefusal.SeatNotYours);
         }
 
-        if (connections.Occupy(seat, new SeatConnection(Context.ConnectionId, page, person, occupancy.Booking, sign), occupancy.CheckIn is not null) is not { } change)
+        if (connections.Occupy(
+            seat,
+            new SeatConnection(Context.ConnectionId, page, person, occupancy.Booking, sign),
+            occupancy.CheckIn is not null) is not { } change)
         {
             return new SeatHubResponse(EntryControlRefusal.SeatOpenElsewhere);
         }
@@ -73,8 +77,12 @@ internal sealed class SeatHub(
     /// <summary>
     /// Returns the status of each connected evaluation seat in a centre; empty if the caller may not watch the seats.
     /// </summary>
-    public async Task<ImmutableArray<SeatStatusMessage>> Signs(string centre) => KeyOf(centre, "") is not { } any || await Authorize(Session, Watchers, any) is null ? []
-        : [.. connections.Where((seat, _) => seat.Centre == any.Centre).Select(one => new SeatStatusMessage(one.Key.Code, one.Value.Sign, one.Value.Looks.Length))];
+    public async Task<ImmutableArray<SeatStatusMessage>> Signs(string centre) =>
+        KeyOf(centre, "") is not { } any || await Authorize(Session, Watchers, any) is null ? []
+            : [
+                .. connections.Where((seat, _) => seat.Centre == any.Centre)
+                    .Select(one => new SeatStatusMessage(one.Key.Code, one.Value.Sign, one.Value.Looks.Length))
+            ];
 
     /// <summary>Starts watching a seat. The access is logged before the seat is notified and sends its WebRTC offer.</summary>
     public async Task<SeatHubResponse> Watch(string centre, string code)
@@ -96,22 +104,31 @@ internal sealed class SeatHub(
 
         await accessLog.Record(
             Context.GetHttpContext()!, Session!.Person,
-            new AccessEvent.ContentViewed(watcher.Role, AccessLogName, connection.Booking.Tender?.Value, connection.Booking.Lot?.Value, Digest.OfUtf8(code), $"工位 {code}") { At = default });
+            new AccessEvent.ContentViewed(
+                watcher.Role, AccessLogName, connection.Booking.Tender?.Value, connection.Booking.Lot?.Value,
+                Digest.OfUtf8(code), $"工位 {code}") { At = default });
         var (change, refusal) = connections.StartViewing(seat, Context.ConnectionId, Session);
         await NotifyChanges(change is null ? [] : [change]);
         return new SeatHubResponse(refusal);
     }
 
-    public Task Unwatch(string code) => NotifyChanges(connections.EndViewings((seat, viewing) => seat.Code == code && viewing.Connection == Context.ConnectionId));
+    public Task Unwatch(string code) =>
+        NotifyChanges(connections.EndViewings((seat, viewing) =>
+            seat.Code == code && viewing.Connection == Context.ConnectionId));
 
     /// <summary>Relays a WebRTC offer or ICE candidate from a seat to a viewer.</summary>
     public Task ToWatcher(string centre, string code, long number, string signal) =>
-        ConnectionOf(centre, code) is { } connection && connection.Connection == Context.ConnectionId && connection.Looks.FirstOrDefault(one => one.Number == number) is { } viewing && viewing.TryCountSignal()
+        ConnectionOf(centre, code) is { } connection
+        && connection.Connection == Context.ConnectionId
+        && connection.Looks.FirstOrDefault(one => one.Number == number) is { } viewing
+        && viewing.TryCountSignal()
             ? Clients.Client(viewing.Connection).SendAsync("signal", code, signal, options.Value.CurrentServer()) : Task.CompletedTask;
 
     /// <summary>Relays a WebRTC answer or ICE candidate from a viewer to a seat.</summary>
     public Task ToSeat(string centre, string code, string signal) =>
-        ConnectionOf(centre, code) is { } connection && connection.Looks.FirstOrDefault(one => one.Connection == Context.ConnectionId) is { } viewing && viewing.TryCountSignal()
+        ConnectionOf(centre, code) is { } connection
+        && connection.Looks.FirstOrDefault(one => one.Connection == Context.ConnectionId) is { } viewing
+        && viewing.TryCountSignal()
             ? Clients.Client(connection.Connection).SendAsync("signal", viewing.Number, signal) : Task.CompletedTask;
 
     /// <summary>

@@ -20,10 +20,15 @@ internal sealed record SeatVideoRelayOptions
     /// </summary>
     public string RelaySecret { get; init; } = "";
 
-    public static SeatVideoRelayOptions Of(IConfiguration configuration) => configuration.GetSection(Section).Get<SeatVideoRelayOptions>() ?? new SeatVideoRelayOptions();
+    public static SeatVideoRelayOptions Of(IConfiguration configuration) =>
+        configuration.GetSection(Section).Get<SeatVideoRelayOptions>() ?? new SeatVideoRelayOptions();
 
-    public bool IsValid() => Relay.Length == 0 || Relay.Split(':', 2) is [var scheme, { Length: > 0 } host] && !host.StartsWith('/') && !host.Any(char.IsWhiteSpace)
-        && (scheme is "stun" or "stuns" || scheme is "turn" or "turns" && RelaySecret.Length > 0);
+    public bool IsValid() =>
+        Relay.Length == 0
+        || Relay.Split(':', 2) is [var scheme, { Length: > 0 } host]
+            && !host.StartsWith('/')
+            && !host.Any(char.IsWhiteSpace)
+            && (scheme is "stun" or "stuns" || scheme is "turn" or "turns" && RelaySecret.Length > 0);
 
     /// <summary>The relay checks the expiry against real time, from which a demo's clock differs.</summary>
     public RelayServer? CurrentServer() => ServerAt(TimeProvider.System.GetUtcNow());
@@ -34,7 +39,13 @@ internal sealed record SeatVideoRelayOptions
     {
         var name = FormattableString.Invariant($"{now.AddDays(1).ToUnixTimeSeconds()}:seat");
         return Relay.Length == 0 ? null
-            : new RelayServer(Relay, name, RelaySecret.Length == 0 ? "" : Convert.ToBase64String(HMACSHA1.HashData(Encoding.UTF8.GetBytes(RelaySecret), Encoding.UTF8.GetBytes(name))));
+            : new RelayServer(
+                Relay,
+                name,
+                RelaySecret.Length == 0
+                    ? ""
+                    : Convert.ToBase64String(
+                        HMACSHA1.HashData(Encoding.UTF8.GetBytes(RelaySecret), Encoding.UTF8.GetBytes(name))));
     }
 }
 

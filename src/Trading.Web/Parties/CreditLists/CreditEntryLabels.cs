@@ -28,11 +28,17 @@ internal static class CreditEntryLabels
     /// given kind of transaction, plus informational notices.
     /// </summary>
     public static ImmutableArray<CreditEntryKind> ReportableKindsFor(TransactionKind transaction) =>
-        [.. Enum.GetValues<CreditEntryKind>().Where(kind => kind == CreditEntryKind.Notice || CreditRulePack.Current.ExclusionArticle(transaction, kind) is not null)];
+        [
+            .. Enum.GetValues<CreditEntryKind>().Where(kind =>
+                kind == CreditEntryKind.Notice
+                || CreditRulePack.Current.ExclusionArticle(transaction, kind) is not null)
+        ];
 
     /// <summary>
     /// Returns the labels of all credit entry kinds as a JSON object for the browser. Each key is the name by which the
     /// credit lists identify the kind.
     /// </summary>
-    public static string ToJson(PageLocalizer texts) => JsonSerializer.Serialize(Enum.GetValues<CreditEntryKind>().ToDictionary(CreditRowSerializer.NameOf, kind => texts[Of(kind)]));
+    public static string ToJson(PageLocalizer texts) =>
+        JsonSerializer.Serialize(
+            Enum.GetValues<CreditEntryKind>().ToDictionary(CreditRowSerializer.NameOf, kind => texts[Of(kind)]));
 }

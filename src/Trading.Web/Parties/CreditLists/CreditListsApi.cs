@@ -22,13 +22,17 @@ internal sealed class CreditListsApi(ICreditLists creditLists, TimeProvider cloc
 
     public static IEnumerable<ApiEndpoint> All =>
     [
-        Get("credit_lists", "/api/credit", RoleAccessRule.Anybody, "信用名单与处罚", "The lists of public credit that the centre loaded, with their days, and penalties that are shown.",
+        Get(
+            "credit_lists", "/api/credit", RoleAccessRule.Anybody, "信用名单与处罚",
+            "The lists of public credit that the centre loaded, with their days, and penalties that are shown.",
             Use<CreditListsApi>(api => api.View))
             with { Answer = typeof(PublicCredit) },
         Get("credit_entries", "/api/credit/entries", RoleAccessRule.Anybody, "信用名单全文",
             "Downloads all entries as one text, identical for every caller, so that a company can be looked up privately.",
             Use<CreditListsApi>(api => api.Entries)) with { MediaType = "text/plain", HasETag = true },
-        Get("credit_list_template", "/api/credit/templates/{list}", RoleAccessRule.Anybody, "信用名单模板", "The columns that a list is read from, as a workbook.", Template)
+        Get(
+            "credit_list_template", "/api/credit/templates/{list}", RoleAccessRule.Anybody, "信用名单模板",
+            "The columns that a list is read from, as a workbook.", Template)
             with { MediaType = TableFile.WorkbookMedia },
         .. new CommandRoute(CommandPath, _ => ICreditBookGrain.Key).ForAll<CreditCommand>(),
     ];
@@ -64,9 +68,10 @@ internal sealed class CreditListsApi(ICreditLists creditLists, TimeProvider cloc
         return Task.FromResult(Results.Bytes(text.Packed, Media));
     }
 
-    private static Task<IResult> Template(ApiRequestContext call) => CreditRulePack.Current.FindList(call.Http.Request.RouteValues["list"] as string ?? "") is { } list
-        ? Task.FromResult(Results.Bytes(CreditListParser.Template(list).ToWorkbook(), TableFile.WorkbookMedia, $"{list.Id}.xlsx"))
-        : throw new RefusedException(ApiRefusals.NotFound);
+    private static Task<IResult> Template(ApiRequestContext call) =>
+        CreditRulePack.Current.FindList(call.Http.Request.RouteValues["list"] as string ?? "") is { } list
+            ? Task.FromResult(Results.Bytes(CreditListParser.Template(list).ToWorkbook(), TableFile.WorkbookMedia, $"{list.Id}.xlsx"))
+            : throw new RefusedException(ApiRefusals.NotFound);
 
     private DateOnly Today(ApiRequestContext call) => BeijingDay.Of(clock.GetUtcNow());
 

@@ -29,7 +29,10 @@ internal sealed class CreditListsModel(IGrainFactory grains, CurrentUserAccessor
     public bool MayPunish => Visitor?.Is(Role.Supervisor) == true;
 
     /// <summary>Penalties against which the visitor's company can appeal.</summary>
-    public ImmutableArray<Penalty> ToAppeal => Visitor is null || Trader is null ? [] : [.. Credit.Penalties.Where(one => one.Given.Company == Visitor.Id && one.Appeal is null)];
+    public ImmutableArray<Penalty> ToAppeal =>
+        Visitor is null || Trader is null
+            ? []
+            : [.. Credit.Penalties.Where(one => one.Given.Company == Visitor.Id && one.Appeal is null)];
 
     /// <summary>
     /// The penalties with an open appeal that the user may decide. Penalties that the user imposed are excluded.

@@ -14,7 +14,12 @@ namespace Trading.Web.Parties.Duties;
 /// Shows any version of the notice of rights and duties for one audience, such as bidders or experts. Reception staff
 /// can revise the notice on this page.
 /// </summary>
-internal sealed class DutiesModel(IGrainFactory grains, CurrentUserAccessor visitors, InstalledCentres centres, IVisibleEventReader events, PageLocalizer t) : PageModel
+internal sealed class DutiesModel(
+    IGrainFactory grains,
+    CurrentUserAccessor visitors,
+    InstalledCentres centres,
+    IVisibleEventReader events,
+    PageLocalizer t) : PageModel
 {
     public DutyNoticeState Lists { get; private set; } = null!;
 

@@ -47,7 +47,10 @@ internal sealed class LoginModel(CurrentUserAccessor visitors, UserDirectory peo
     public async Task OnGetAsync()
     {
         Visitor = await visitors.Find();
-        Former = CreditCode.IsValid(Party) && await people.View(new PartyId(Party!), HttpContext.RequestAborted) is { Successors: not null } former ? former : null;
+        Former = CreditCode.IsValid(Party)
+            && await people.View(new PartyId(Party!), HttpContext.RequestAborted) is { Successors: not null } former
+            ? former
+            : null;
     }
 
     /// <summary>
@@ -56,7 +59,10 @@ internal sealed class LoginModel(CurrentUserAccessor visitors, UserDirectory peo
     /// generated.
     /// </summary>
     public IActionResult OnGetTypingKey(string? slip, bool lasting, [FromServices] IDataProtectionProvider protection) =>
-        AuthenticatedUser.Of(User) is { } person && (slip is null ? FormRecoveryKey.New(protection, person, lasting) : FormRecoveryKey.Of(protection, person, slip)) is { } key
+        AuthenticatedUser.Of(User) is { } person
+        && (slip is null
+            ? FormRecoveryKey.New(protection, person, lasting)
+            : FormRecoveryKey.Of(protection, person, slip)) is { } key
             ? new JsonResult(key) : NotFound();
 
     /// <summary>

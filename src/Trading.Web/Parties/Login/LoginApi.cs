@@ -52,7 +52,8 @@ internal sealed class LoginApi(
     /// Verifies a login request. A refused login is written to the access log, and is attributed to the certificate's
     /// holder if this centre accepts the certificate.
     /// </summary>
-    private async Task<(AuthenticatedUser Person, DateTimeOffset NotAfter, LoginAssuranceLevel Level)> VerifyLogin(ApiRequestContext call, LoginRequest request, string origin)
+    private async Task<(AuthenticatedUser Person, DateTimeOffset NotAfter, LoginAssuranceLevel Level)> VerifyLogin(
+        ApiRequestContext call, LoginRequest request, string origin)
     {
         try
         {

@@ -11,7 +11,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Parties.Login;
 
 /// <summary>The user's account page: party, certificates, roles, sessions and access history.</summary>
-internal sealed class MyAccountModel(CurrentUserAccessor visitors, AccessLog accessLog, SessionManager sessions, IPartyIndex parties, EndpointDataSource endpoints, TimeProvider clock) : PageModel
+internal sealed class MyAccountModel(
+    CurrentUserAccessor visitors,
+    AccessLog accessLog,
+    SessionManager sessions,
+    IPartyIndex parties,
+    EndpointDataSource endpoints,
+    TimeProvider clock) : PageModel
 {
     public CurrentUser Visitor { get; private set; } = null!;
 
@@ -30,7 +36,8 @@ internal sealed class MyAccountModel(CurrentUserAccessor visitors, AccessLog acc
     /// Returns what the user accessed in an access log entry: the title of an API endpoint or the name of a page.
     /// </summary>
     public string? TargetOf(AccessEntry entry, bool english) =>
-        endpoints.Endpoints.Select(one => one.Metadata.GetMetadata<ApiEndpoint>()).FirstOrDefault(one => one is not null && one.Name == entry.Door) is { } endpoint
+        endpoints.Endpoints.Select(one => one.Metadata.GetMetadata<ApiEndpoint>())
+            .FirstOrDefault(one => one is not null && one.Name == entry.Door) is { } endpoint
             ? english ? endpoint.English : endpoint.Chinese
             : entry.Door;
 

@@ -29,11 +29,14 @@ internal sealed class ConfirmedCredentialMatcher(IGrainFactory grains)
     public async Task<ImmutableDictionary<int, CompanyPaper>> FindInBid(
         PartyId bidder, Digest content, IEnumerable<(int Number, long Length)> files, Func<int, Task<Stream?>> open, CancellationToken cancellation)
     {
-        var confirmed = (await grains.GetGrain<IPapersGrain>(bidder.Value).View()).Where(credential => credential.ConfirmedAt is not null).ToLookup(credential => credential.Size);
+        var confirmed = (await grains.GetGrain<IPapersGrain>(bidder.Value).View())
+            .Where(credential => credential.ConfirmedAt is not null)
+            .ToLookup(credential => credential.Size);
         var found = ImmutableDictionary.CreateBuilder<int, CompanyPaper>();
         foreach (var (number, length) in files.Where(file => confirmed.Contains(file.Length)))
         {
-            if (await DigestOf(content, number, open, cancellation) is { } digest && confirmed[length].FirstOrDefault(credential => credential.File == digest) is { } credential)
+            if (await DigestOf(content, number, open, cancellation) is { } digest
+                && confirmed[length].FirstOrDefault(credential => credential.File == digest) is { } credential)
             {
                 found[number] = credential;
             }

@@ -44,5 +44,7 @@ internal static class CredentialLabels
 
     /// <summary>Returns a descriptive download name. Its extension is always .pdf, whatever the content.</summary>
     public static string FileName(CompanyPaper credential) =>
-        string.Concat($"{credential.Number:000}-{credential.Words?.Title}{(credential.Words?.Person is { } person ? "-" + person : "")}".Select(letter => "\\/:*?\"<>|".Contains(letter, StringComparison.Ordinal) ? '_' : letter)) + ".pdf";
+        string.Concat($"{credential.Number:000}-{credential.Words?.Title}{(credential.Words?.Person is { } person ? "-" + person : "")}"
+            .Select(letter => "\\/:*?\"<>|".Contains(letter, StringComparison.Ordinal) ? '_' : letter))
+        + ".pdf";
 }

@@ -11,7 +11,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Parties.Papers;
 
 /// <summary>A company's credentials (企业资料), which the company maintains and reception verifies on this page.</summary>
-internal sealed class CompanyCredentialsModel(IGrainFactory grains, CurrentUserAccessor visitors, UserDirectory people, IPendingCredentialIndex waiting, TimeProvider clock) : PageModel
+internal sealed class CompanyCredentialsModel(
+    IGrainFactory grains,
+    CurrentUserAccessor visitors,
+    UserDirectory people,
+    IPendingCredentialIndex waiting,
+    TimeProvider clock) : PageModel
 {
     public PartyId Company { get; private set; }
 

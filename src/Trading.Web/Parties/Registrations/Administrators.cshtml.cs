@@ -49,7 +49,11 @@ internal sealed class AdministratorsModel(CurrentUserAccessor visitors, TimeProv
     /// The people who could take over an administrator role: centre staff with a valid certificate and no role yet.
     /// </summary>
     public ImmutableArray<CertificateView> Candidates =>
-        [.. Centre.Certificates.Where(c => Centre.IsPerson(c.Id) && c.Roles.IsEmpty && c.IsGoodAt(Now) && c.Name != Centre.Name).OrderBy(c => c.Name, StringComparer.Ordinal)];
+        [
+            .. Centre.Certificates.Where(c =>
+                Centre.IsPerson(c.Id) && c.Roles.IsEmpty && c.IsGoodAt(Now) && c.Name != Centre.Name)
+                .OrderBy(c => c.Name, StringComparer.Ordinal)
+        ];
 
     public string NameOf(Digest certificate) => Centre.Certificates.FirstOrDefault(c => c.Id == certificate)?.Name ?? certificate.ToString()[..16];
 

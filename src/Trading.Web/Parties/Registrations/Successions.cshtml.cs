@@ -11,7 +11,12 @@ namespace Trading.Web.Parties.Registrations;
 
 /// <summary>Lists the requests to replace a key (密钥接替) that await the user's confirmation.</summary>
 internal sealed class KeySuccessionsModel(
-    CurrentUserAccessor visitors, IPendingKeySuccessionIndex waiting, IRunningTenders running, IGrainFactory grains, UserDirectory people, TimeProvider clock) : PageModel
+    CurrentUserAccessor visitors,
+    IPendingKeySuccessionIndex waiting,
+    IRunningTenders running,
+    IGrainFactory grains,
+    UserDirectory people,
+    TimeProvider clock) : PageModel
 {
     public CurrentUser Visitor { get; private set; } = null!;
 

@@ -15,7 +15,13 @@ namespace Trading.Web.Parties.Traders;
 /// Lists a company's traders, the people authorised to act for it in bids, auctions or contracts. The company can edit
 /// the list, and supervisors and auditors can read it.
 /// </summary>
-internal sealed class TradersModel(IGrainFactory grains, CurrentUserAccessor visitors, UserDirectory people, AccessLog log, TimeProvider clock, PageLocalizer t) : PageModel
+internal sealed class TradersModel(
+    IGrainFactory grains,
+    CurrentUserAccessor visitors,
+    UserDirectory people,
+    AccessLog log,
+    TimeProvider clock,
+    PageLocalizer t) : PageModel
 {
     public string Company { get; private set; } = "";
 

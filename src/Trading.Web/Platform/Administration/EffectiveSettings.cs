@@ -15,7 +15,8 @@ internal sealed partial class EffectiveSettings(IConfiguration configuration)
     /// </summary>
     private static readonly string[] Hidden =
     [
-        "Centre:Data", "Centre:Database", "Centre:KeyFolder", "Centre:Issuers", "Issuing:Templates", "Documents:Place", "Documents:Access", "Telemetry:MetricsToken", "Credit:Token",
+        "Centre:Data", "Centre:Database", "Centre:KeyFolder", "Centre:Issuers", "Issuing:Templates", "Documents:Place",
+        "Documents:Access", "Telemetry:MetricsToken", "Credit:Token",
         "Messages:SmtpUser", "Messages:SmtpPassword", "Messages:Gateway", "Messages:GatewaySecret", "Seats:RelaySecret", "Assist:Token",
         "Engine:Certificate", "Engine:Key", "Engine:Issuers", "Exchange:Token", "Centre:Methods",
         "Messages:SmtpIssuers", "Messages:SmsKeyId", "Messages:SmsSecret", "Messages:WeComSecret", "Revocations:Folder", "Backups:Folder",

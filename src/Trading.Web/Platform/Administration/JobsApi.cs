@@ -12,7 +12,8 @@ internal sealed class JobsApi(IFailingJobs failingJobs) : IApiService
     public static IEnumerable<ApiEndpoint> All =>
     [
         ApiEndpoint.Get("failing_jobs", "/api/house/jobs", RoleAccessRule.Of(Role.SystemAdministrator), "持续失败的后台任务",
-            "Lists up to 200 background jobs that keep failing.", ApiEndpoint.Use<JobsApi>(api => api.List)) with { Answer = typeof(ImmutableArray<FailingJob>) },
+            "Lists up to 200 background jobs that keep failing.",
+            ApiEndpoint.Use<JobsApi>(api => api.List)) with { Answer = typeof(ImmutableArray<FailingJob>) },
         ApiEndpoint.Post("retry_jobs", "/api/house/jobs/retry", RoleAccessRule.Of(Role.SystemAdministrator), "重试后台任务",
             "Retries all failed background jobs at once.", ApiEndpoint.Use<JobsApi>(api => api.Retry)),
     ];

@@ -13,7 +13,8 @@ namespace Trading.Web.Platform.Administration;
 
 /// <summary>The system administrator's page: system notices, contact details, effective settings and node status.</summary>
 internal sealed class SystemModel(
-    IGrainFactory grains, IVisibleEventReader events, INodeStatusProvider house, IHealthProvider health, IPublicLog log, EffectiveSettings settings, ILawProvider law, TimeProvider clock,
+    IGrainFactory grains, IVisibleEventReader events, INodeStatusProvider house, IHealthProvider health, IPublicLog log,
+    EffectiveSettings settings, ILawProvider law, TimeProvider clock,
     IFailingJobs jobs) : PageModel
 {
     /// <summary>The maximum number of changes listed. The stream keeps all of them.</summary>

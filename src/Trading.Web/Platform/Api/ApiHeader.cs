@@ -7,7 +7,8 @@ internal sealed record ApiHeader(string Name, Type Type, string Meaning, bool Is
     public static readonly ApiHeader UploadOffset = new(
         UploadApi.OffsetHeader, typeof(long), "How many bytes of the upload are durable; the next chunk begins there.", IsRequired: true);
 
-    public static readonly ApiHeader RetryAfter = new("Retry-After", typeof(int), "Seconds until it is worth asking again; left out where waiting does not help.");
+    public static readonly ApiHeader RetryAfter = new(
+        "Retry-After", typeof(int), "Seconds until it is worth asking again; left out where waiting does not help.");
 
     public static readonly ApiHeader ETag = new("ETag", typeof(string), "Send it as If-None-Match to hear 304 while nothing has changed.", IsRequired: true);
 

@@ -66,7 +66,11 @@ internal static class ApiResults
         public Task ExecuteAsync(HttpContext httpContext)
         {
             RetryAfter.SetHeader(httpContext.Response, RetryAfter.Of(refusal));
-            var problem = ProblemOf(refusal) with { Receipt = receipt, Next = LegacyCliCompatibility.IsLegacyCli(httpContext.Request) ? null : RefusalAdvice.Of(refusal) };
+            var problem = ProblemOf(refusal) with
+            {
+                Receipt = receipt,
+                Next = LegacyCliCompatibility.IsLegacyCli(httpContext.Request) ? null : RefusalAdvice.Of(refusal)
+            };
             return Results.Json(problem, GrainJson.Options, "application/problem+json", problem.Status).ExecuteAsync(httpContext);
         }
     }

@@ -39,7 +39,10 @@ internal sealed class BidDownloadNames(OpenedBidFileReader bidFiles, IGrainFacto
     private async Task<string?> BidLabelOf(ApiRequestContext call, OpenedPart part)
     {
         if (await grains.GetGrain<ITenderGrain>(call.Tender.Value).EvaluationFor(call.Lot, call.Actor) is not { } room
-            || room.OfItem(part.Source?.Item).Bids.Index().Where(one => one.Item.Parts.Any(other => other.Content == part.Content)).ToArray() is not [var (at, bid)])
+            || room.OfItem(part.Source?.Item).Bids
+                .Index()
+                .Where(one => one.Item.Parts.Any(other => other.Content == part.Content))
+                .ToArray() is not [var (at, bid)])
         {
             return null;
         }

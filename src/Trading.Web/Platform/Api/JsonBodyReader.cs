@@ -66,7 +66,11 @@ internal static class JsonBodyReader
     private static string? FindNullElement(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Array => value.EnumerateArray()
-            .Select((item, index) => (item.ValueKind == JsonValueKind.Null ? "" : FindNullElement(item)) is { } rest ? $"[{index}]{rest}" : null).FirstOrDefault(place => place is not null),
+            .Select((item, index) =>
+                (item.ValueKind == JsonValueKind.Null ? "" : FindNullElement(item)) is { } rest
+                    ? $"[{index}]{rest}"
+                    : null)
+            .FirstOrDefault(place => place is not null),
         JsonValueKind.Object => value.EnumerateObject()
             .Select(member => FindNullElement(member.Value) is { } rest ? $".{member.Name}{rest}" : null).FirstOrDefault(place => place is not null),
         _ => null,

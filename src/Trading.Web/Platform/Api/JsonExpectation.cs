@@ -79,7 +79,9 @@ internal sealed partial record JsonExpectation(string? Missing, string Expected)
         {
             var family = info.PolymorphismOptions!;
             var tag = family.TypeDiscriminatorPropertyName;
-            return new(value.TryGetProperty(tag, out _) ? null : tag, $"{tag}: one of {string.Join(", ", family.DerivedTypes.Select(member => member.TypeDiscriminator))}");
+            return new(
+                value.TryGetProperty(tag, out _) ? null : tag,
+                $"{tag}: one of {string.Join(", ", family.DerivedTypes.Select(member => member.TypeDiscriminator))}");
         }
 
         JsonPropertyInfo[] missing = [.. chosen.Properties.Where(member => member.IsRequired && !value.TryGetProperty(member.Name, out _))];
@@ -97,7 +99,10 @@ internal sealed partial record JsonExpectation(string? Missing, string Expected)
     private static string Describe(JsonTypeInfo info) => info switch
     {
         { PolymorphismOptions: { } family } => $"an object that says its {family.TypeDiscriminatorPropertyName}",
-        { Kind: JsonTypeInfoKind.Object } => info.Properties.Any(IsDeserialized) ? $"an object with {Names(info.Properties.Where(IsDeserialized))}" : "an empty object",
+        { Kind: JsonTypeInfoKind.Object } =>
+            info.Properties.Any(IsDeserialized)
+                ? $"an object with {Names(info.Properties.Where(IsDeserialized))}"
+                : "an empty object",
         { Kind: JsonTypeInfoKind.Enumerable } => $"a list, each {Describe(InfoOf(info.ElementType!))}",
         { Kind: JsonTypeInfoKind.Dictionary } => $"an object, each value {Describe(InfoOf(info.ElementType!))}",
         _ => Describe(info.Type),

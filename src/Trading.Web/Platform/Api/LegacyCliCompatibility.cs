@@ -34,7 +34,8 @@ internal static class LegacyCliCompatibility
     /// <summary>Returns the response without the members that the CLI does not know.</summary>
     public static IResult TrimResponse(ApiEndpoint endpoint, IResult answer)
     {
-        if (answer is not (IValueHttpResult { Value: { } value } and IStatusCodeHttpResult { StatusCode: < StatusCodes.Status300MultipleChoices and var status })
+        if (answer is not (IValueHttpResult { Value: { } value }
+            and IStatusCodeHttpResult { StatusCode: < StatusCodes.Status300MultipleChoices and var status })
             || KnownMembers.Value[""].GetValueOrDefault(endpoint.Name) is not { } type)
         {
             return answer;

@@ -16,7 +16,8 @@ internal static partial class RefusalAdvice
     /// HTTP status, or null if the refusal's message already tells the user what to do.
     /// </summary>
     public static NextAction? Of(Refusal refusal) =>
-        RefusalNextActions.ByCode.GetValueOrDefault(refusal.Code) ?? (Instruction().IsMatch(refusal.Chinese) ? null : OfStatus(RefusalStatusCodes.Of(refusal.Code)));
+        RefusalNextActions.ByCode.GetValueOrDefault(refusal.Code)
+        ?? (Instruction().IsMatch(refusal.Chinese) ? null : OfStatus(RefusalStatusCodes.Of(refusal.Code)));
 
     private static NextAction OfStatus(int status) => status switch
     {

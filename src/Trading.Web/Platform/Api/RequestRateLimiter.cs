@@ -41,7 +41,9 @@ internal sealed class RequestRateLimiter(ApiLimits limits, IEnumerable<IRateLimi
         lock (_gate)
         {
             var second = Machine.GetTimestamp() / Machine.TimestampFrequency;
-            var wait = Math.Max(_byPerson.SecondsToWait(key, limit, second), isOffer ? 0 : _byAddress.SecondsToWait(address, limits.AddressRequestsPerMinute, second));
+            var wait = Math.Max(
+                _byPerson.SecondsToWait(key, limit, second),
+                isOffer ? 0 : _byAddress.SecondsToWait(address, limits.AddressRequestsPerMinute, second));
             if (wait == 0)
             {
                 _byPerson.Add(key, second);

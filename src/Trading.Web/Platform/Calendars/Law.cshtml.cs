@@ -13,7 +13,11 @@ internal sealed class TimeLimitCalculatorModel(ILawProvider law, TimeProvider cl
     /// The procurement methods whose time limits the page lists first. The time limits for auctions and agencies are on
     /// a separate tab.
     /// </summary>
-    private static readonly ImmutableArray<RulePackSubject> Methods = [.. RulePackCatalog.Subjects.TakeWhile(subject => AuctionRulePack.All.All(pack => !pack.Name.StartsWith(subject.Id + "/", StringComparison.Ordinal)))];
+    private static readonly ImmutableArray<RulePackSubject> Methods =
+    [
+        .. RulePackCatalog.Subjects.TakeWhile(subject =>
+            AuctionRulePack.All.All(pack => !pack.Name.StartsWith(subject.Id + "/", StringComparison.Ordinal)))
+    ];
 
     private TimeLimitQuery _question = new("", null);
 
@@ -49,16 +53,29 @@ internal sealed class TimeLimitCalculatorModel(ILawProvider law, TimeProvider cl
 
     public string Day => DayOf(IsBack ? _question.End : _question.Start) is { Length: > 0 } day ? day : CalendarsModel.Iso(Today);
 
-    public string Time => TimeLimitQuery.ParseTime(_question.Start ?? "") is { TimeOfDay: { Ticks: > 0 } time } ? time.ToString(@"hh\:mm", CultureInfo.InvariantCulture) : "";
+    public string Time =>
+        TimeLimitQuery.ParseTime(_question.Start ?? "") is { TimeOfDay: { Ticks: > 0 } time }
+            ? time.ToString(@"hh\:mm", CultureInfo.InvariantCulture)
+            : "";
 
-    public (string From, string To) Pause => _question.Pauses is [var pause, ..] && pause.Split("..") is [var from, var to] ? (DayOf(from), DayOf(to)) : ("", "");
+    public (string From, string To) Pause =>
+        _question.Pauses is [var pause, ..] && pause.Split("..") is [var from, var to]
+            ? (DayOf(from), DayOf(to))
+            : ("", "");
 
     /// <summary>The query string of a permalink. It pins the pack's version, so the result stays the same when a new pack takes effect.</summary>
     public string Permanent => string.Concat(
-        $"?clock={Answer!.Question}", QueryPart("start", _question.Start), QueryPart("end", _question.End), string.Concat(_question.Pauses.Select(pause => QueryPart("pause", pause))));
+        $"?clock={Answer!.Question}",
+        QueryPart("start", _question.Start),
+        QueryPart("end", _question.End),
+        string.Concat(_question.Pauses.Select(pause => QueryPart("pause", pause))));
 
     /// <summary>The equivalent CLI command.</summary>
-    public string CommandLine => string.Join(' ', new[] { "trading clock", Answer!.Question, IsBack ? $"--end {Day}" : Day }.Concat(_question.Pauses.Select(pause => $"--pause {pause}")));
+    public string CommandLine =>
+        string.Join(
+            ' ',
+            new[] { "trading clock", Answer!.Question, IsBack ? $"--end {Day}" : Day }
+                .Concat(_question.Pauses.Select(pause => $"--pause {pause}")));
 
     public void OnGet()
     {
@@ -74,7 +91,9 @@ internal sealed class TimeLimitCalculatorModel(ILawProvider law, TimeProvider cl
         var day = TimeLimitQuery.ParseTime(_question.Start ?? _question.End ?? "") is { } asked ? BeijingDay.Of(asked) : Today;
         var named = query["pack"].ToString() is { Length: > 0 } pack ? pack : NameOf(_question.Clock);
         var found = named.Length == 0 ? null : catalog.Find(named, day) ?? catalog.Find(named, Today);
-        Subject = RulePackCatalog.Subjects.FirstOrDefault(subject => subject.Id == query["method"]) is { } method && (found is null || method.Has(found) || method.Beside.Contains(found.Name)) ? method
+        Subject = RulePackCatalog.Subjects.FirstOrDefault(subject => subject.Id == query["method"]) is { } method
+            && (found is null || method.Has(found) || method.Beside.Contains(found.Name))
+            ? method
             : found is not null ? RulePackCatalog.SubjectOf(found) : Subject;
         var current = catalog.Of(Subject, day);
         if (current.IsEmpty)
@@ -84,7 +103,13 @@ internal sealed class TimeLimitCalculatorModel(ILawProvider law, TimeProvider cl
 
         Chosen = found is not null && named.Contains('@', StringComparison.Ordinal) && !current.Contains(found) ? found : null;
         Packs = Chosen is null ? current : [Chosen];
-        Others = [.. catalog.Packs.Where(one => (Subject.Has(one) || Subject.Beside.Contains(one.Name)) && !Packs.Contains(one)).OrderByDescending(one => one.Name, StringComparer.Ordinal).ThenByDescending(one => one.Revision)];
+        Others =
+        [
+            .. catalog.Packs.Where(one =>
+                (Subject.Has(one) || Subject.Beside.Contains(one.Name)) && !Packs.Contains(one))
+                .OrderByDescending(one => one.Name, StringComparer.Ordinal)
+                .ThenByDescending(one => one.Revision)
+        ];
     }
 
     /// <summary>

@@ -70,5 +70,6 @@ internal sealed class SecurityHeaders(RequestDelegate next, IOptions<PagesOption
     }
 
     /// <summary>Lets this page play the media that its script has decrypted into a <c>blob:</c> URL.</summary>
-    public static void AllowMediaPlayback(HttpResponse response) => response.Headers.ContentSecurityPolicy = $"{response.Headers.ContentSecurityPolicy}; media-src blob:";
+    public static void AllowMediaPlayback(HttpResponse response) =>
+        response.Headers.ContentSecurityPolicy = $"{response.Headers.ContentSecurityPolicy}; media-src blob:";
 }

@@ -56,10 +56,12 @@ public sealed record AdditionalCentreOptions
             all.Add(!CentreId.IsCode(code) || !Regions.IsPrefix(code[..6]) || code == division
                     ? throw new InvalidDataException($"{section} is not a valid additional centre: expected a unique division code of 6, 9 or 12 digits.")
                 : string.IsNullOrWhiteSpace(one.Name) ? throw new InvalidDataException($"{section}:Name is missing. Every centre needs a name.")
-                : one.Operator.Length > 0 && !CreditCode.IsValid(one.Operator) ? throw new InvalidDataException($"{section}:Operator is not a valid credit code.")
+                : one.Operator.Length > 0 && !CreditCode.IsValid(one.Operator)
+                    ? throw new InvalidDataException($"{section}:Operator is not a valid credit code.")
                 : new InstalledCentre(new CentreId(code), code, one.Name, one.Phone)
                 {
-                    Authority = AuthorityOf(section, one.Authority), Account = AccountOf(one.Account, one.AccountName, one.Bank, one.Name), Operator = one.Operator,
+                    Authority = AuthorityOf(section, one.Authority),
+                    Account = AccountOf(one.Account, one.AccountName, one.Bank, one.Name), Operator = one.Operator,
                 });
         }
 

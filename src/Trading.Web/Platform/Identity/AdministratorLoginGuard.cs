@@ -22,7 +22,8 @@ internal enum LoginAssuranceLevel
 internal sealed class AdministratorLoginGuard(SessionLimits options, AdministratorNetworks networks, TotpVerifier secondFactor, UserDirectory people)
 {
     private LoginAssuranceLevel Required =>
-        options.AdministratorSecondFactor ? LoginAssuranceLevel.SecondFactor : networks.AreLimited ? LoginAssuranceLevel.Network : LoginAssuranceLevel.Certificate;
+        options.AdministratorSecondFactor ? LoginAssuranceLevel.SecondFactor
+            : networks.AreLimited ? LoginAssuranceLevel.Network : LoginAssuranceLevel.Certificate;
 
     /// <summary>Checks a login whose signature has been verified.</summary>
     /// <exception cref="RefusedException">The address is not allowed, or the code is missing or wrong.</exception>

@@ -14,7 +14,14 @@ namespace Trading.Web.Platform.Identity;
 /// each role. The command ids are fixed, so the next start completes an interrupted registration.
 /// </summary>
 internal sealed partial class CentreBootstrapper(
-    CentreKeys keys, CentreOptions options, IGrainFactory grains, ICommandSequencer sequencer, CommandSender sender, Entropy entropy, TimeProvider time, ILogger<CentreBootstrapper> logger) : IHostedService
+    CentreKeys keys,
+    CentreOptions options,
+    IGrainFactory grains,
+    ICommandSequencer sequencer,
+    CommandSender sender,
+    Entropy entropy,
+    TimeProvider time,
+    ILogger<CentreBootstrapper> logger) : IHostedService
 {
     public async Task StartAsync(CancellationToken cancellationToken)
     {

@@ -59,7 +59,10 @@ internal sealed class CentreKeys : ICentreKeys
     public ImmutableArray<Certificate> Former { get; private init; } = [];
 
     /// <summary>The public keys that the public log used before its current key.</summary>
-    public IEnumerable<Sm2PublicKey> FormerLogKeys => LogCertificateHistory.Where(one => one.Id != LogCertificate.Id).DistinctBy(one => one.Id).Select(one => one.PublicKey);
+    public IEnumerable<Sm2PublicKey> FormerLogKeys =>
+        LogCertificateHistory.Where(one => one.Id != LogCertificate.Id)
+            .DistinctBy(one => one.Id)
+            .Select(one => one.PublicKey);
 
     /// <summary>
     /// The signed statements that record each replacement of the centre's signing key. They link the current key to the
@@ -102,7 +105,10 @@ internal sealed class CentreKeys : ICentreKeys
         var testCa = options.TestCa ? OpenTestCa(folder, entropy, now) : null;
         var code = TestCreditCode();
         var centre = OpenPair(folder, "centre", options.Name, code, testCa, entropy, now);
-        var log = Renew(folder, Log, testCa, now, folder.LoadOrCreate(Log, () => Issue(testCa, "log", options.Name, code, CertificateUsage.Sign, entropy, now)));
+        var log = Renew(
+            folder, Log, testCa, now,
+            folder.LoadOrCreate(
+                Log, () => Issue(testCa, "log", options.Name, code, CertificateUsage.Sign, entropy, now)));
         folder.ArchiveCertificate(Signing, centre.Signing);
         folder.ArchiveCertificate(Log, log.Certificate);
         var issuers = (testCa?.Issuers ?? []).Concat(ReadIssuers(options.Issuers));
@@ -153,15 +159,23 @@ internal sealed class CentreKeys : ICentreKeys
         var former = folder.LoadOrCreate(name, () => throw new InvalidOperationException());
         var ca = options.TestCa ? OpenTestCa(folder, entropy, now) : null;
         var next = folder.StageNext(name, from, () => Issue(ca, name, options.Name, former.Certificate.CreditCode!, CertificateUsage.Sign, entropy, now));
-        if (next.Certificate.CreditCode != former.Certificate.CreditCode || !next.Certificate.Usage.HasFlag(CertificateUsage.Sign) || next.Certificate.Id == former.Certificate.Id)
+        if (next.Certificate.CreditCode != former.Certificate.CreditCode
+            || !next.Certificate.Usage.HasFlag(CertificateUsage.Sign)
+            || next.Certificate.Id == former.Certificate.Id)
         {
             folder.DropNext(name);
-            throw new InvalidDataException($"The new {name} must be a different key, with a signing certificate issued to {former.Certificate.CreditCode}. Nothing was changed.");
+            throw new InvalidDataException(
+                $"The new {name} must be a different key, with a signing certificate issued to {former.Certificate.CreditCode}. Nothing was changed.");
         }
 
         beforeInstall?.Invoke(former.Key.PublicKey, next.Key);
         folder.ArchiveCertificate(name, former.Certificate);
-        folder.SaveSuccession(name, new SucceedRecord(former.Certificate.CreditCode!, former.Certificate.Id, next.Certificate.Id, now).SignWith(next.Key).With(former.Key), next.Certificate);
+        folder.SaveSuccession(
+            name,
+            new SucceedRecord(former.Certificate.CreditCode!, former.Certificate.Id, next.Certificate.Id, now)
+                .SignWith(next.Key)
+                .With(former.Key),
+            next.Certificate);
         folder.CompleteRotation(name);
     }
 
@@ -185,7 +199,9 @@ internal sealed class CentreKeys : ICentreKeys
         // Replace the test timestamp authority if its certificate has expired. The timestamps that it issued were
         // renewed before the expiry.
         var stored = folder.LoadTimestampAuthority();
-        return stored is not null && stored.Certificate.HeldAt(now) ? stored : folder.SaveTimestampAuthority(TestStampAuthority.Create(entropy, now.AddDays(-1)));
+        return stored is not null && stored.Certificate.HeldAt(now)
+            ? stored
+            : folder.SaveTimestampAuthority(TestStampAuthority.Create(entropy, now.AddDays(-1)));
     }
 
     private static TestCa OpenTestCa(KeyFolder folder, Entropy entropy, DateTimeOffset now)

@@ -16,7 +16,8 @@ internal sealed class EncryptionRecipientQuery(UserDirectory people, CentreKeys 
     /// <param name="centre">
     /// The centre whose staff to list. Staff of another centre cannot open this centre's data.
     /// </param>
-    public Task<ImmutableArray<EncryptionRecipient>> Attestation(CentreId? centre, CancellationToken cancellation) => Of(keys.Party, Role.Attestation, centre, cancellation);
+    public Task<ImmutableArray<EncryptionRecipient>> Attestation(CentreId? centre, CancellationToken cancellation) =>
+        Of(keys.Party, Role.Attestation, centre, cancellation);
 
     /// <summary>
     /// Lists the encryption certificates of the printing computers. A centre without any may still print with an
@@ -28,13 +29,15 @@ internal sealed class EncryptionRecipientQuery(UserDirectory people, CentreKeys 
     /// <summary>
     /// Lists the encryption certificates of the notifiers, the staff who call the experts selected by a draw.
     /// </summary>
-    public Task<ImmutableArray<EncryptionRecipient>> Notifiers(CentreId? centre, CancellationToken cancellation) => Of(keys.Party, Role.Notifier, centre, cancellation);
+    public Task<ImmutableArray<EncryptionRecipient>> Notifiers(CentreId? centre, CancellationToken cancellation) =>
+        Of(keys.Party, Role.Notifier, centre, cancellation);
 
     /// <summary>
     /// Lists the encryption certificates of supervisors whose authority is a key custodian for the tender. If no
     /// authority is a custodian, lists those at the authority that the notice names, or else at all registered ones.
     /// </summary>
-    public Task<ImmutableArray<EncryptionRecipient>> Supervisors(TenderView tender, CancellationToken cancellation) => Supervisors(tender, tender.Centre, cancellation);
+    public Task<ImmutableArray<EncryptionRecipient>> Supervisors(TenderView tender, CancellationToken cancellation) =>
+        Supervisors(tender, tender.Centre, cancellation);
 
     public async Task<ImmutableArray<EncryptionRecipient>> Supervisors(TenderView? tender, CentreId? centre, CancellationToken cancellation)
     {
@@ -49,7 +52,10 @@ internal sealed class EncryptionRecipientQuery(UserDirectory people, CentreKeys 
 
         if (authorities.Length == 0)
         {
-            authorities = services.GetService<ICompanyTrackRecords>()?.Find(null, PartyKind.Supervisor, page: 1, count: 100).Rows.Select(row => row.Party).ToArray() ?? [];
+            authorities = services.GetService<ICompanyTrackRecords>()
+                ?.Find(null, PartyKind.Supervisor, page: 1, count: 100).Rows
+                .Select(row => row.Party)
+                .ToArray() ?? [];
         }
 
         var found = ImmutableArray.CreateBuilder<EncryptionRecipient>();
@@ -74,7 +80,8 @@ internal sealed class EncryptionRecipientQuery(UserDirectory people, CentreKeys 
     /// parties are the centre, the owner that is buying or selling, and a supervisor.
     /// </summary>
     /// <param name="centre">The hosting centre; <see cref="CentreId.All"/> if it has not been chosen yet.</param>
-    public async Task<ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>> ForOwner(PartyId owner, CentreId? centre, CancellationToken cancellation) =>
+    public async Task<ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>> ForOwner(
+        PartyId owner, CentreId? centre, CancellationToken cancellation) =>
         await ByDrawParty(await Of(owner, Role.Tenderee, centre, cancellation), tender: null, centre, cancellation);
 
     private async Task<ImmutableDictionary<int, ImmutableArray<EncryptionRecipient>>> ByDrawParty(

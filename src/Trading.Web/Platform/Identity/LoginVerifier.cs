@@ -15,7 +15,13 @@ namespace Trading.Web.Platform.Identity;
 /// fails. The checks follow the order of <see cref="LoginRefusal"/>.
 /// </summary>
 internal sealed class LoginVerifier(
-    LoginChallenges challenges, CentreKeys keys, CertificateHolderLookup holders, FailedLoginCounter failures, CertificateRenewalService renewals, ICertificateRevocations revocations, TimeProvider time)
+    LoginChallenges challenges,
+    CentreKeys keys,
+    CertificateHolderLookup holders,
+    FailedLoginCounter failures,
+    CertificateRenewalService renewals,
+    ICertificateRevocations revocations,
+    TimeProvider time)
 {
     public async Task<(AuthenticatedUser Person, DateTimeOffset NotAfter)> Check(LoginRequest request, string origin, CancellationToken cancellation)
     {

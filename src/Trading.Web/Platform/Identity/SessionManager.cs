@@ -40,7 +40,12 @@ internal sealed class SessionManager(
     /// </param>
     /// <param name="level">The level of additional administrator checks that the login passed.</param>
     public async Task<SessionTicket> Begin(
-        HttpContext http, AuthenticatedUser person, string scheme, DateTimeOffset notAfter, int? dutiesVersion = null, LoginAssuranceLevel level = LoginAssuranceLevel.Certificate)
+        HttpContext http,
+        AuthenticatedUser person,
+        string scheme,
+        DateTimeOffset notAfter,
+        int? dutiesVersion = null,
+        LoginAssuranceLevel level = LoginAssuranceLevel.Certificate)
     {
         var since = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
         var until = since + (scheme == IdentitySetup.CookieScheme ? options.Lifetime : options.TokenLifetime);

@@ -16,7 +16,9 @@ internal static class InboxTable
     {
         var words = ToHalfWidth(search).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return words.Length == 0 ? items
-            : items.Where(item => ToHalfWidth(string.Join(' ', Row(item, texts))) is var row && words.All(word => row.Contains(word, StringComparison.OrdinalIgnoreCase)));
+            : items.Where(item =>
+                ToHalfWidth(string.Join(' ', Row(item, texts))) is var row
+                && words.All(word => row.Contains(word, StringComparison.OrdinalIgnoreCase)));
     }
 
     /// <summary>Builds the table for exporting inbox items.</summary>

@@ -39,7 +39,8 @@ internal sealed record ApiDescription(byte[] Json, string Version, ImmutableArra
             path[endpoint.Method.ToLowerInvariant()] = operations.Of(endpoint, areas.FirstOrDefault(area => area.Segments.Contains(first))?.Name ?? first);
         }
 
-        var calls = new JsonObject(webhooks.Select(webhook => KeyValuePair.Create(webhook.Name, (JsonNode?)new JsonObject { ["post"] = operations.Of(webhook) })));
+        var calls = new JsonObject(webhooks.Select(webhook =>
+            KeyValuePair.Create(webhook.Name, (JsonNode?)new JsonObject { ["post"] = operations.Of(webhook) })));
         var components = operations.SharedComponents();
         components["securitySchemes"] = SecuritySchemes();
         var named = components["schemas"] = schemas.All();

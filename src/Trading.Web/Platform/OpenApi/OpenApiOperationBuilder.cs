@@ -31,7 +31,8 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
             ["operationId"] = endpoint.Name,
             ["tags"] = OpenApiSchemaBuilder.StringArray([tag]),
             ["summary"] = endpoint.Chinese,
-            ["description"] = $"{endpoint.English} For: {endpoint.Access}." + (endpoint.IsFinal ? " Final: needs step_up, a step-up/1 signature (step_up_challenge)." : ""),
+            ["description"] = $"{endpoint.English} For: {endpoint.Access}."
+                + (endpoint.IsFinal ? " Final: needs step_up, a step-up/1 signature (step_up_challenge)." : ""),
         };
         if (endpoint.Access == RoleAccessRule.Anybody)
         {
@@ -83,7 +84,10 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
         ["parameters"] = new JsonObject
         {
             ["TradingRole"] = Parameter(
-                ApiRouteMapper.RoleHeader, "header", schemas.Of(typeof(Role), SchemaDirection.Request), "The role in which a person acts who holds several that may."),
+                ApiRouteMapper.RoleHeader,
+                "header",
+                schemas.Of(typeof(Role), SchemaDirection.Request),
+                "The role in which a person acts who holds several that may."),
             ["IfNoneMatch"] = Parameter("If-None-Match", "header", Text(), "The ETag of the answer that the caller has."),
         },
         ["responses"] = new JsonObject
@@ -125,7 +129,9 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
         }
     }
 
-    private JsonObject Parameter(ApiHeader header) => Parameter(header.Name, "header", schemas.Of(header.Type, SchemaDirection.Request), header.Meaning, header.IsRequired);
+    private JsonObject Parameter(ApiHeader header) =>
+        Parameter(
+            header.Name, "header", schemas.Of(header.Type, SchemaDirection.Request), header.Meaning, header.IsRequired);
 
     private JsonObject? Body(ApiEndpoint endpoint) =>
         endpoint.Content is { } content ? Content(Json, schemas.OfBody(content, endpoint.Name))
@@ -145,7 +151,8 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
 
         if (endpoint.Events.Count > 0)
         {
-            success["x-events"] = new JsonObject(endpoint.Events.Select(one => KeyValuePair.Create(one.Name, (JsonNode?)schemas.Of(one.Data, SchemaDirection.Answer))));
+            success["x-events"] = new JsonObject(endpoint.Events.Select(one =>
+                KeyValuePair.Create(one.Name, (JsonNode?)schemas.Of(one.Data, SchemaDirection.Answer))));
         }
 
         if (endpoint.AnswerHeaders.Concat(endpoint.HasETag ? [ApiHeader.ETag] : []).ToArray() is { Length: > 0 } headers)
@@ -176,7 +183,11 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
         if (endpoint.IsLive)
         {
             responses["404"] = endpoint.Path.StartsWith("/api/", StringComparison.Ordinal)
-                ? new JsonObject { ["description"] = "No such room.", ["content"] = Content(ProblemJson, schemas.Of(typeof(RoomProblem), SchemaDirection.Answer)) }
+                ? new JsonObject
+                {
+                    ["description"] = "No such room.",
+                    ["content"] = Content(ProblemJson, schemas.Of(typeof(RoomProblem), SchemaDirection.Answer))
+                }
                 : new JsonObject { ["description"] = "No such thing; a body is a page for people." };
         }
         else
@@ -198,7 +209,11 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
 
     private JsonObject Refusal(string description, bool isTransient = false)
     {
-        var response = new JsonObject { ["description"] = description, ["content"] = Content(ProblemJson, schemas.Of(typeof(Problem), SchemaDirection.Answer)) };
+        var response = new JsonObject
+        {
+            ["description"] = description,
+            ["content"] = Content(ProblemJson, schemas.Of(typeof(Problem), SchemaDirection.Answer))
+        };
         if (isTransient)
         {
             response["headers"] = Headers([ApiHeader.RetryAfter]);
@@ -222,8 +237,14 @@ internal sealed class OpenApiOperationBuilder(OpenApiSchemaBuilder schemas)
     /// Describes a request or response body that is a file. A JSON file gets an empty schema, because its format is
     /// defined elsewhere, for example by the OCDS standard.
     /// </summary>
-    private static JsonObject BinaryContent(ApiEndpoint endpoint) => new(endpoint.OtherMediaTypes.Prepend(endpoint.MediaType!).Select(media => KeyValuePair.Create(
-        media, (JsonNode?)new JsonObject { ["schema"] = media == Json ? [] : media is "text/plain" or "application/xml" ? Text() : ScalarSchemas.Formatted("string", "binary") })));
+    private static JsonObject BinaryContent(ApiEndpoint endpoint) => new(
+        endpoint.OtherMediaTypes.Prepend(endpoint.MediaType!).Select(media => KeyValuePair.Create(
+            media,
+            (JsonNode?)new JsonObject
+            {
+                ["schema"] = media == Json ? []
+                    : media is "text/plain" or "application/xml" ? Text() : ScalarSchemas.Formatted("string", "binary")
+            })));
 
     private static JsonObject Parameter(string name, string location, JsonObject schema, string? description, bool isRequired = false)
     {

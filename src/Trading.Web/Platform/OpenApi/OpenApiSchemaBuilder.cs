@@ -66,7 +66,14 @@ internal sealed class OpenApiSchemaBuilder(XmlComments comments)
             case JsonTypeInfoKind.Dictionary:
                 return new() { ["type"] = "object", ["additionalProperties"] = Element(contract, direction, nullability) };
             case JsonTypeInfoKind.Object:
-                return RegisterNamed(SchemaNames.Of(type), type, direction, usage => contract.PolymorphismOptions is { } family ? PolymorphicSchema(type, family, usage) : ObjectSchema(type, usage));
+                return RegisterNamed(
+                    SchemaNames.Of(type),
+                    type,
+                    direction,
+                    usage =>
+                        contract.PolymorphismOptions is { } family
+                            ? PolymorphicSchema(type, family, usage)
+                            : ObjectSchema(type, usage));
             case JsonTypeInfoKind.None when type.IsEnum:
                 return RegisterNamed(SchemaNames.Of(type), type, direction, _ => EnumSchema(type));
             default:
@@ -154,7 +161,11 @@ internal sealed class OpenApiSchemaBuilder(XmlComments comments)
         foreach (var member in family.DerivedTypes)
         {
             var word = $"{member.TypeDiscriminator}";
-            mapping[word] = (string?)RegisterNamed(name + SchemaNames.Pascal(word), (type, member.DerivedType), direction, usage => DerivedSchema(name, member.DerivedType, usage))["$ref"];
+            mapping[word] = (string?)RegisterNamed(
+                name + SchemaNames.Pascal(word),
+                (type, member.DerivedType),
+                direction,
+                usage => DerivedSchema(name, member.DerivedType, usage))["$ref"];
         }
 
         return WithDescription(comments.Of(type), new()
@@ -234,11 +245,15 @@ internal sealed class OpenApiSchemaBuilder(XmlComments comments)
         return Of(member.PropertyType, direction, isCollection && member.AttributeProvider is PropertyInfo property ? _nullability.Create(property) : null);
     }
 
-    private JsonObject EnumSchema(Type type) => WithDescription(comments.Of(type), type.IsDefined(typeof(FlagsAttribute)) ? new() { ["type"] = "string" } : new()
-    {
-        ["type"] = "string",
-        ["enum"] = StringArray(Enum.GetValues(type).Cast<object>().Distinct().Select(value => JsonSerializer.SerializeToElement(value, type, GrainJson.Options).GetString()!)),
-    });
+    private JsonObject EnumSchema(Type type) => WithDescription(
+        comments.Of(type), type.IsDefined(typeof(FlagsAttribute)) ? new() { ["type"] = "string" } : new()
+        {
+            ["type"] = "string",
+            ["enum"] = StringArray(Enum.GetValues(type)
+                .Cast<object>()
+                .Distinct()
+                .Select(value => JsonSerializer.SerializeToElement(value, type, GrainJson.Options).GetString()!)),
+        });
 
     private static bool IsOmittedWhenDefault(JsonPropertyInfo member) =>
         (member.AttributeProvider as MemberInfo)?.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.WhenWritingDefault };

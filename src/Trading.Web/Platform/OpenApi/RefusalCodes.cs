@@ -19,7 +19,8 @@ internal static class RefusalCodes
     public static JsonObject Schema() => new()
     {
         ["type"] = "string",
-        ["description"] = "A stable code that identifies why the request was refused. Later releases add codes: treat one that you do not know by its status. x-codes lists today's by status.",
+        ["description"] =
+            "A stable code that identifies why the request was refused. Later releases add codes: treat one that you do not know by its status. x-codes lists today's by status.",
         ["x-codes"] = new JsonObject(All().Distinct().Order(StringComparer.Ordinal).GroupBy(RefusalStatusCodes.Of).OrderBy(same => same.Key)
             .Select(same => KeyValuePair.Create($"{same.Key}", (JsonNode?)OpenApiSchemaBuilder.StringArray(same)))),
     };

@@ -95,10 +95,17 @@ public sealed partial class PageLocalizer
         }
 
         var text = IsEnglish && English.TryGetValue(chinese, out var english) ? english : chinese;
-        return ShortlistTerminology.Of(Kind.IsProcurement() ? NonTenderTerminology.Of(GovernmentProcurementTerminology.Of(text, IsEnglish), Method, IsEnglish) : text, Method, IsEnglish);
+        return ShortlistTerminology.Of(
+            Kind.IsProcurement()
+                ? NonTenderTerminology.Of(GovernmentProcurementTerminology.Of(text, IsEnglish), Method, IsEnglish)
+                : text,
+            Method,
+            IsEnglish);
     }
 
-    private string PhoneSuffix(string chinese) => string.IsNullOrEmpty(Phone) || !ContactCentrePattern().IsMatch(chinese) ? "" : IsEnglish ? $" Telephone: {Phone}" : $"电话：{Phone}";
+    private string PhoneSuffix(string chinese) =>
+        string.IsNullOrEmpty(Phone) || !ContactCentrePattern().IsMatch(chinese) ? ""
+            : IsEnglish ? $" Telephone: {Phone}" : $"电话：{Phone}";
 
     /// <summary>Matches sentences that refer the user to the centre. Keep it in sync with <c>say.ts</c>.</summary>
     [GeneratedRegex("打电话(给|告知)|(联系|告知|先问|或询问)(交易)?中心|告知主持人")]

@@ -21,7 +21,8 @@ public static class RoomsSetup
         services.TryAddSingleton(UpdateThrottle.Default);
         services.TryAddSingleton(new CentreOrigin(null));
         services.TryAddSingleton<ILawProvider, BuiltInLawProvider>();
-        services.TryAddSingleton<Func<TenderId, ITenderStateReducer>>(provider => tender => TenderStateReducer.Empty(tender, provider.GetRequiredService<ILawProvider>()));
+        services.TryAddSingleton<Func<TenderId, ITenderStateReducer>>(provider =>
+            tender => TenderStateReducer.Empty(tender, provider.GetRequiredService<ILawProvider>()));
         services.AddSingleton<ChangeNotificationStream>();
         services.AddSingleton<OpeningRoomRegistry>();
         services.AddSignalR(options =>

@@ -13,7 +13,12 @@ namespace Trading.Web.Portal.Departments;
 
 /// <summary>A department's queue: current and incoming tenders, with deadlines and their legal basis.</summary>
 internal sealed class QueueModel(
-    DepartmentQueueBuilder queueBuilder, DashboardTaskBuilder tasks, TenderTaskItems items, IAuctionIndex auctions, InstalledCentres centres, TimeProvider clock)
+    DepartmentQueueBuilder queueBuilder,
+    DashboardTaskBuilder tasks,
+    TenderTaskItems items,
+    IAuctionIndex auctions,
+    InstalledCentres centres,
+    TimeProvider clock)
 {
     public static readonly ImmutableArray<Role> Departments = [Role.Reception, Role.Organisation, Role.Attestation];
 

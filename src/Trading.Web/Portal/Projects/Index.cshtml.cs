@@ -12,7 +12,12 @@ namespace Trading.Web.Portal.Projects;
 
 /// <summary>The "My projects" page (我的项目): the visitor's projects in all roles, and a bidder's receipts.</summary>
 internal sealed class ProjectsModel(
-    CurrentUserAccessor visitors, UserProjectsQuery projects, QueueModel queue, BidsModel bids, BidderLotsQuery tenders, PartyReceiptsQuery receipts) : PageModel
+    CurrentUserAccessor visitors,
+    UserProjectsQuery projects,
+    QueueModel queue,
+    BidsModel bids,
+    BidderLotsQuery tenders,
+    PartyReceiptsQuery receipts) : PageModel
 {
     public CurrentUser Visitor { get; private set; } = null!;
 

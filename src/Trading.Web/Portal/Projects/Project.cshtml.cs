@@ -19,7 +19,13 @@ namespace Trading.Web.Portal.Projects;
 
 /// <summary>The page of a tender: its stage, who acts next, the visitor's own tasks and documents, and the public notice.</summary>
 internal sealed class ProjectModel(
-    IGrainFactory grains, IPartyNames names, TimeProvider clock, DraftPreviews previews, IExpertDrawIndex draws, IDealCodeIndex codes, CurrentUserAccessor visitors)
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    DraftPreviews previews,
+    IExpertDrawIndex draws,
+    IDealCodeIndex codes,
+    CurrentUserAccessor visitors)
     : TenderModel(grains, names, clock, previews, draws, codes)
 {
     public CurrentUser? Visitor { get; private set; }

@@ -10,7 +10,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Portal.Venues;
 
 /// <summary>The venue calendar (场地日程): a week's openings, evaluations and conflicts, with booking forms. Works without script.</summary>
-internal sealed class VenuesModel(CurrentUserAccessor visitors, VenueQueries venues, FormCommandSender commands, InstalledCentres centres, TimeProvider clock) : VenuePage(visitors, venues, commands, centres, clock)
+internal sealed class VenuesModel(
+    CurrentUserAccessor visitors,
+    VenueQueries venues,
+    FormCommandSender commands,
+    InstalledCentres centres,
+    TimeProvider clock) : VenuePage(visitors, venues, commands, centres, clock)
 {
     /// <summary>The room to filter by; empty for all.</summary>
     [BindProperty(SupportsGet = true)]

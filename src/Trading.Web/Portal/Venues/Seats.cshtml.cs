@@ -11,7 +11,12 @@ namespace Trading.Web.Portal.Venues;
 /// <summary>
 /// Seat booking (工位预约): a day's seats and bookings, with forms to add and book seats. Shows no member's name and works without script.
 /// </summary>
-internal sealed class VenueSeatsModel(CurrentUserAccessor visitors, VenueQueries venues, FormCommandSender commands, InstalledCentres centres, TimeProvider clock) : VenuePage(visitors, venues, commands, centres, clock)
+internal sealed class VenueSeatsModel(
+    CurrentUserAccessor visitors,
+    VenueQueries venues,
+    FormCommandSender commands,
+    InstalledCentres centres,
+    TimeProvider clock) : VenuePage(visitors, venues, commands, centres, clock)
 {
     public SeatDayView Booked { get; private set; } = null!;
 
@@ -35,7 +40,12 @@ internal sealed class VenueSeatsModel(CurrentUserAccessor visitors, VenueQueries
     /// </summary>
     public string AddressToExtend(SeatBooking booking) => Address + string.Concat(
         booking.Seats.Select(seat => ("seats", (string?)seat.Code))
-            .Concat([("from", BookingForm.TextOf(booking.From)), ("lot", booking.Tender is null ? null : $"{booking.Tender}/{booking.Lot}"), ("note", booking.Note)])
+            .Concat(
+                [
+                    ("from", BookingForm.TextOf(booking.From)),
+                    ("lot", booking.Tender is null ? null : $"{booking.Tender}/{booking.Lot}"),
+                    ("note", booking.Note)
+                ])
             .Append(("withRooms", Booked.Rooms.Any(room => room.SeatBooking == booking.Number) ? "true" : null))
             .Where(one => one.Item2 is not null).Select(one => $"&{one.Item1}={Uri.EscapeDataString(one.Item2!)}")) + "#book";
 

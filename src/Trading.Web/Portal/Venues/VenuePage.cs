@@ -12,7 +12,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Portal.Venues;
 
 /// <summary>Base class of the room and seat pages. It selects the centre and day, and sends commands from forms without script.</summary>
-internal abstract class VenuePage(CurrentUserAccessor visitors, VenueQueries desk, FormCommandSender commands, InstalledCentres centres, TimeProvider clock) : PageModel
+internal abstract class VenuePage(
+    CurrentUserAccessor visitors,
+    VenueQueries desk,
+    FormCommandSender commands,
+    InstalledCentres centres,
+    TimeProvider clock) : PageModel
 {
     /// <summary>The booking form. Its date also selects the day or week shown.</summary>
     [BindProperty(SupportsGet = true, Name = "")]

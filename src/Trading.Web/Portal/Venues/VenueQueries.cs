@@ -19,7 +19,10 @@ internal sealed class VenueQueries(IGrainFactory grains, ISupervisedTenders runn
 
     /// <summary>Returns the id and name of each of the centre's tenders that may still need a room.</summary>
     public ImmutableArray<(TenderId Id, string Name)> RunningTenders(CentreId? centre) =>
-        [.. running.All.Where(tender => tender.Registration is { } registered && registered.Centre == centre).Select(tender => (tender.Id, tender.Registration!.Name))];
+        [
+            .. running.All.Where(tender => tender.Registration is { } registered && registered.Centre == centre)
+                .Select(tender => (tender.Id, tender.Registration!.Name))
+        ];
 
     /// <summary>
     /// Returns the lots whose evaluation committees may still need seats. Each lot is identified as TENDER/LOT.

@@ -36,21 +36,42 @@ internal sealed record VenueWeekCalendar(DateOnly Monday, ImmutableArray<string>
             {
                 Venue = week.Venues.Where(venue => schedule.Place.Contains(venue, StringComparison.Ordinal)).MaxBy(venue => venue.Length),
             };
-        var evaluations = meetings.Where(one => tenders.ContainsKey(one.Tender)).Select(one => new VenueCalendarEntry(VenueUse.Evaluation, one.At, one.At + EvaluationDuration, tenders[one.Tender]));
+        var evaluations = meetings.Where(one => tenders.ContainsKey(one.Tender))
+            .Select(one =>
+                new VenueCalendarEntry(VenueUse.Evaluation, one.At, one.At + EvaluationDuration, tenders[one.Tender]));
         VenueCalendarEntry[] scheduled = [.. openings.Concat(evaluations)];
         var times = scheduled.ToLookup(one => ((TenderId?)one.Tender!.Id, one.Use), one => one.From);
         var bookings = week.Bookings.ToLookup(one => (one.Tender, one.Use));
 
-        var booked = week.Bookings.Select(one => new VenueCalendarEntry(one.Use, one.From, one.Until, one.Tender is { } id ? tenders.GetValueOrDefault(id) : null)
+        var booked = week.Bookings.Select(one => new VenueCalendarEntry(
+            one.Use, one.From, one.Until, one.Tender is { } id ? tenders.GetValueOrDefault(id) : null)
         {
             Venue = one.Venue,
             Booking = one,
-            MovedTo = one.Use == VenueUse.Opening && !times[(one.Tender, one.Use)].Any(at => Covers(one, at)) ? times[(one.Tender, one.Use)].Select(at => (DateTimeOffset?)at).Max() : null,
+            MovedTo = one.Use == VenueUse.Opening && !times[(one.Tender, one.Use)].Any(at => Covers(one, at))
+                ? times[(one.Tender, one.Use)].Select(at => (DateTimeOffset?)at).Max()
+                : null,
         });
-        var unbooked = scheduled.Where(one => one.Tender!.Centre == centre && one.From >= begins && one.From < ends && !bookings[(one.Tender.Id, one.Use)].Any(booking => Covers(booking, one.From)));
-        VenueCalendarEntry[] all = [.. booked.Concat(unbooked).OrderBy(one => one.From).ThenBy(one => one.Venue, StringComparer.Ordinal).ThenBy(one => one.Tender?.Id.Value, StringComparer.Ordinal)];
+        var unbooked = scheduled.Where(one =>
+            one.Tender!.Centre == centre
+            && one.From >= begins
+            && one.From < ends
+            && !bookings[(one.Tender.Id, one.Use)].Any(booking => Covers(booking, one.From)));
+        VenueCalendarEntry[] all =
+        [
+            .. booked.Concat(unbooked)
+                .OrderBy(one => one.From)
+                .ThenBy(one => one.Venue, StringComparer.Ordinal)
+                .ThenBy(one => one.Tender?.Id.Value, StringComparer.Ordinal)
+        ];
         var rooms = all.Where(one => one.Venue is not null).ToLookup(one => (one.Venue, one.Day));
-        return new VenueWeekCalendar(week.Monday, week.Venues, [.. all.Select(one => one with { Clash = rooms[(one.Venue, one.Day)].FirstOrDefault(other => Clashes(one, other)) })]);
+        return new VenueWeekCalendar(
+            week.Monday,
+            week.Venues,
+            [
+                .. all.Select(one =>
+                    one with { Clash = rooms[(one.Venue, one.Day)].FirstOrDefault(other => Clashes(one, other)) })
+            ]);
     }
 
     private static bool Covers(VenueBooking booking, DateTimeOffset at) => booking.From <= at && at < booking.Until;

@@ -95,7 +95,10 @@ internal sealed class AuditModel(AuditHistoryReader history, IJournalIntegrityCh
     private AuditTrailQuery? ReadQuery()
     {
         var query = Form.Read(IsWhole ? AuditTrailScope.Audit : AuditTrailScope.Supervision, out var errors);
-        Faults = !IsWhole || Form.HasReason ? errors : errors.Add(new AuditFormError("reason", AuditForm.LookNeedsReason.Chinese, AuditForm.LookNeedsReason.English));
+        Faults = !IsWhole || Form.HasReason
+            ? errors
+            : errors.Add(new AuditFormError(
+                "reason", AuditForm.LookNeedsReason.Chinese, AuditForm.LookNeedsReason.English));
         return Faults.IsEmpty ? AuditHistoryReader.LimitTo(Visitor.InEachRole, query) : null;
     }
 

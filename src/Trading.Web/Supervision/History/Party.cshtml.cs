@@ -20,7 +20,13 @@ internal sealed record PastFinding(OpenedLot Lot, string Title, ImmutableArray<P
 
 /// <summary>The history of a company, tenderee or expert across tenders. It states facts and raises no alert.</summary>
 internal sealed class HistoryModel(
-    CurrentUserAccessor visitors, IOpenedLotIndex lots, IAlertService alertService, InstalledCentres centres, AccessLog accessLog, PageLocalizer texts, TimeProvider clock)
+    CurrentUserAccessor visitors,
+    IOpenedLotIndex lots,
+    IAlertService alertService,
+    InstalledCentres centres,
+    AccessLog accessLog,
+    PageLocalizer texts,
+    TimeProvider clock)
     : PageModel
 {
     public const int PageSize = 20;

@@ -60,10 +60,16 @@ internal sealed class BidderApi(
     private async Task<IResult> Letters(ApiRequestContext call) => ApiResults.Json((await (await Find(call)).StandingOf([call.Actor])).Letters);
 
     private static IResult Issued(IEnumerable<IReceipt> receipts) =>
-        ApiResults.Json<ImmutableArray<IssuedReceipt>>([.. receipts.Select(receipt => new IssuedReceipt(receipt.Event!.Value, receipt.Received, receipt.ToText()))]);
+        ApiResults.Json<ImmutableArray<IssuedReceipt>>(
+            [
+                .. receipts.Select(receipt =>
+                    new IssuedReceipt(receipt.Event!.Value, receipt.Received, receipt.ToText()))
+            ]);
 
     private async Task<CurrentUser> VisitorOf(ApiRequestContext call) => await visitors.Find() ?? throw new RefusedException(ApiRefusals.LoginNeeded);
 
     private async Task<ITenderGrain> Find(ApiRequestContext call) =>
-        grains.GetGrain<ITenderGrain>(call.Tender.Value) is var grain && await grain.View() is not null ? grain : throw new RefusedException(ApiRefusals.NotFound);
+        grains.GetGrain<ITenderGrain>(call.Tender.Value) is var grain && await grain.View() is not null
+            ? grain
+            : throw new RefusedException(ApiRefusals.NotFound);
 }

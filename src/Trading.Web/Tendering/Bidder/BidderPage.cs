@@ -29,7 +29,10 @@ internal abstract class BidderPage(IGrainFactory grains, IPartyNames names, Time
         && !Tender.Stops.Any(stop => stop.Holds(Lot.Id, TenderPhase.Bidding));
 
     /// <summary>The expiry time of the visitor's certificate if it expires by the opening; otherwise null.</summary>
-    public DateTimeOffset? EndsBeforeOpening => Visitor.Party.Live(Visitor.Person.Certificate) is { } own && own.NotAfter <= Tender.Schedule?.Opening ? own.NotAfter : null;
+    public DateTimeOffset? EndsBeforeOpening =>
+        Visitor.Party.Live(Visitor.Person.Certificate) is { } own && own.NotAfter <= Tender.Schedule?.Opening
+            ? own.NotAfter
+            : null;
 
     /// <summary>
     /// The bidder's own certificates for which its bid is encrypted: up to four valid encryption certificates, in order

@@ -13,7 +13,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Bidder;
 
 /// <summary>A printable list of the visitor's accepted offers in one auction, with their prices and signed receipts (报价回执).</summary>
-internal sealed class OfferReceiptsModel(IAuctionIndex auctions, IGrainFactory grains, CurrentUserAccessor visitors, IJournal journal, ReceiptSigner signer) : PageModel
+internal sealed class OfferReceiptsModel(
+    IAuctionIndex auctions,
+    IGrainFactory grains,
+    CurrentUserAccessor visitors,
+    IJournal journal,
+    ReceiptSigner signer) : PageModel
 {
     private const int PageSize = 100;
 
@@ -59,8 +64,16 @@ internal sealed class OfferReceiptsModel(IAuctionIndex auctions, IGrainFactory g
         }
 
         var (stream, type) = (StreamId.Of(AuctionGrain.Kind, auction), GrainJson.NameOf(typeof(OfferAccepted)));
-        var recorded = await journal.Read(stream, cancellation: cancellation).Where(one => one.Type == type).ElementAtAsync((int)shown.Room.AcceptedBefore(height), cancellation);
-        var receipt = signer.Issue(stream, new RecordedAct(recorded.Type, EventHashChain.DigestOf(recorded), EventHashChain.LeafSalt(recorded.Salt), recorded.RecordedAt))!;
+        var recorded = await journal.Read(stream, cancellation: cancellation)
+            .Where(one => one.Type == type)
+            .ElementAtAsync((int)shown.Room.AcceptedBefore(height), cancellation);
+        var receipt = signer.Issue(
+            stream,
+            new RecordedAct(
+                recorded.Type,
+                EventHashChain.DigestOf(recorded),
+                EventHashChain.LeafSalt(recorded.Salt),
+                recorded.RecordedAt))!;
         return File(
             Encoding.UTF8.GetBytes(receipt.ToText()), "text/plain; charset=utf-8",
             string.Create(CultureInfo.InvariantCulture, $"{auction}-{offer.Price.Fen / 100m:0.00}-{height}.receipt.txt"));

@@ -22,7 +22,9 @@ internal sealed record OwnAuctionOffers(AuctionRoom Room, int Number, ImmutableA
     public static async Task<(ImmutableArray<OwnAuctionOffers> Rows, ActPlace? Next)> Page(
         IAuctionIndex auctions, IAuditTrail history, IGrainFactory grains, CurrentUser visitor, DateTimeOffset now, ActPlace? before)
     {
-        var past = history.Find(new AuditTrailQuery(AuditTrailScope.Supervision, Type: AppliedEventType, Party: visitor.Id, Before: before, Count: BidderLotsQuery.PageSize));
+        var past = history.Find(new AuditTrailQuery(
+            AuditTrailScope.Supervision, Type: AppliedEventType, Party: visitor.Id, Before: before,
+            Count: BidderLotsQuery.PageSize));
         var current = before is null ? auctions.Recent.Where(room => IsRunningOrRecent(room, now)).Select(room => room.Id) : [];
         var found = ImmutableArray.CreateBuilder<OwnAuctionOffers>();
         foreach (var id in current.Union(past.Rows.Select(row => AuctionId.Create(StreamId.Create(row.Source.Stream).KeyOf(AuctionGrain.Kind)!))))

@@ -29,6 +29,9 @@ internal sealed record OwnBidOutcome(bool? HasWon, int? Rank, string? Points)
         var ranked = result.Evaluation?.Ranking.FirstOrDefault(one => one.Bid.Bidder == party.Value);
         var hasPoints = tender.Documents?.Lots.FirstOrDefault(terms => terms.Lot == lot.Id)?.Evaluation.HasTotals() == true;
         return new OwnBidOutcome(
-            result.Winner is { } winner ? winner == party : result.PassedOver.Any(one => one.Party == party) ? false : null, result.Evaluation?.Opinions is null ? ranked?.Rank : null, hasPoints ? ranked?.Total.ToFixed(2) : null);
+            result.Winner is { } winner ? winner == party
+                : result.PassedOver.Any(one => one.Party == party) ? false : null,
+            result.Evaluation?.Opinions is null ? ranked?.Rank : null,
+            hasPoints ? ranked?.Total.ToFixed(2) : null);
     }
 }

@@ -19,7 +19,15 @@ namespace Trading.Web.Tendering.Bidder;
 /// log's proof. Auction offers and all other commands get a generic receipt in the <c>act-receipt/1</c> format.
 /// </summary>
 internal sealed class PartyReceiptsQuery(
-    BidderLotsQuery tenders, IBidHistory bids, IGrainFactory grains, IAuditTrail history, IJournal journal, IPublicLog log, ReceiptSigner signer, TimeProvider clock, IAuctionIndex auctions)
+    BidderLotsQuery tenders,
+    IBidHistory bids,
+    IGrainFactory grains,
+    IAuditTrail history,
+    IJournal journal,
+    IPublicLog log,
+    ReceiptSigner signer,
+    TimeProvider clock,
+    IAuctionIndex auctions)
 {
     /// <summary>
     /// The maximum number of audit trail pages read to find the event streams in which the party acted.
@@ -101,11 +109,15 @@ internal sealed class PartyReceiptsQuery(
         streams.UnionWith((await tenders.Current(visitor)).Where(row => row.Own is not null || row.HasEnquired).Select(row => row.Notice.Tender)
             .Concat(bids.Of(visitor.Id, 1, int.MaxValue).Rows.Select(bid => bid.Tender)).Concat(bids.MayHaveEnquired(visitor.Id))
             .Select(tender => StreamId.Of(TenderGrain.Kind, tender.Value)));
-        streams.UnionWith((await OwnAuctionOffers.Page(auctions, history, grains, visitor, clock.GetUtcNow(), before: null)).Rows.Select(own => StreamId.Of(AuctionGrain.Kind, own.Room.Id.Value)));
+        streams.UnionWith(
+            (await OwnAuctionOffers.Page(auctions, history, grains, visitor, clock.GetUtcNow(), before: null)).Rows
+                .Select(own => StreamId.Of(AuctionGrain.Kind, own.Room.Id.Value)));
         ActPlace? before = null;
         for (var page = 0; page < MaxHistoryPages; page++)
         {
-            var acts = history.Find(new AuditTrailQuery(AuditTrailScope.Supervision, Party: visitor.Id, Result: ActRow.Done, Before: before, Count: AuditTrailQuery.MaximumCount));
+            var acts = history.Find(new AuditTrailQuery(
+                AuditTrailScope.Supervision, Party: visitor.Id, Result: ActRow.Done, Before: before,
+                Count: AuditTrailQuery.MaximumCount));
             streams.UnionWith(acts.Rows.Select(row => StreamId.Create(row.Source.Stream)));
             if ((before = acts.Next) is null)
             {

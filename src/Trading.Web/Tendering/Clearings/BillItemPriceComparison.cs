@@ -57,23 +57,36 @@ internal sealed class BillItemPriceComparison(ClearedLot lot, ImmutableArray<int
     /// threshold for unbalanced prices, or the default threshold if the tender sets none.
     /// </summary>
     public decimal Threshold { get; } = decimal.TryParse(
-        (lot.Report.Method.Unbalanced ?? UnbalancedMethod.Customary).Share.ToString(), CultureInfo.InvariantCulture, out var share) ? Math.Min(share, MaxPrice) : MaxPrice;
+        (lot.Report.Method.Unbalanced ?? UnbalancedMethod.Customary).Share.ToString(),
+        CultureInfo.InvariantCulture,
+        out var share)
+        ? Math.Min(share, MaxPrice)
+        : MaxPrice;
 
     public ImmutableArray<PriceSpread> Find(PriceComparisonFilter filter)
     {
         var found = lot.Spreads.Where(spread => (filter.Unit is null || spread.Unit == filter.Unit)
-            && (spread.Code.Contains(filter.Words, StringComparison.OrdinalIgnoreCase) || NameOf(spread).Contains(filter.Words, StringComparison.OrdinalIgnoreCase))
+            && (spread.Code.Contains(filter.Words, StringComparison.OrdinalIgnoreCase)
+                || NameOf(spread).Contains(filter.Words, StringComparison.OrdinalIgnoreCase))
             && (!filter.IsMarkedOnly || Compare(spread).Prices.Any(price => price.IsMarked)));
-        return filter.IsByWorth ? [.. found] : [.. found.OrderBy(spread => spread.Unit, StringComparer.Ordinal).ThenBy(spread => spread.Code, StringComparer.Ordinal)];
+        return filter.IsByWorth
+            ? [.. found]
+            : [
+                .. found.OrderBy(spread => spread.Unit, StringComparer.Ordinal)
+                    .ThenBy(spread => spread.Code, StringComparer.Ordinal)
+            ];
     }
 
     public ComparedItem Compare(PriceSpread spread)
     {
         var sorted = spread.Prices.OfType<decimal>().Order().ToArray();
         var median = (sorted[(sorted.Length - 1) / 2] / 2) + (sorted[sorted.Length / 2] / 2);
-        var quantities = _changes[(spread.Unit, spread.Code)].Where(one => one.Finding.Case == "quantity").ToLookup(one => one.Bid, one => one.Finding.Found ?? "");
+        var quantities = _changes[(spread.Unit, spread.Code)]
+            .Where(one => one.Finding.Case == "quantity")
+            .ToLookup(one => one.Bid, one => one.Finding.Found ?? "");
         return new ComparedItem(
-            spread, NameOf(spread), TenderValueOf(spread, "unit") ?? spread.MeasuredIn, TenderValueOf(spread, "quantity") ?? FormattableString.Invariant($"{spread.Quantity}"), median,
+            spread, NameOf(spread), TenderValueOf(spread, "unit") ?? spread.MeasuredIn,
+            TenderValueOf(spread, "quantity") ?? FormattableString.Invariant($"{spread.Quantity}"), median,
             [.. bids.Select(bid => new ItemPrice(spread.Prices[bid], DeviationOf(spread.Prices[bid], median), quantities[bid].FirstOrDefault()))]);
     }
 

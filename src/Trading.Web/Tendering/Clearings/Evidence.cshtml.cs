@@ -19,7 +19,8 @@ namespace Trading.Web.Tendering.Clearings;
 
 /// <summary>Shows the evidence of collusion found in a lot, and compares the bids of two implicated bidders.</summary>
 internal sealed class CollusionEvidenceModel(
-    CurrentUserAccessor visitors, BidCheckReportAccess access, IOpenedLotIndex lots, IBidComparisonService comparisons, IAlertService alertService, AccessLog accessLog,
+    CurrentUserAccessor visitors, BidCheckReportAccess access, IOpenedLotIndex lots, IBidComparisonService comparisons,
+    IAlertService alertService, AccessLog accessLog,
     IPartyNames names, IGrainFactory grains, TimeProvider clock) : TenderPage(grains, names, clock)
 {
     private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(15);

@@ -11,7 +11,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Clearings;
 
 /// <summary>The price comparison by item (按清单项目比价), for readers of the lot's bid checking reports. Filters come from the query string.</summary>
-internal sealed class PriceComparisonModel(CurrentUserAccessor visitors, BidCheckReportAccess access, IBidCheckService bidChecks, IPartyNames names, IGrainFactory grains, TimeProvider clock)
+internal sealed class PriceComparisonModel(
+    CurrentUserAccessor visitors,
+    BidCheckReportAccess access,
+    IBidCheckService bidChecks,
+    IPartyNames names,
+    IGrainFactory grains,
+    TimeProvider clock)
     : TenderPage(grains, names, clock)
 {
     /// <summary>Items per page.</summary>
@@ -87,7 +93,10 @@ internal sealed class PriceComparisonModel(CurrentUserAccessor visitors, BidChec
     public bool IsRejected(int index) => Rejected.Any(one => one.Value == Cleared!.Report.Bidders[index].Bidder);
 
     /// <summary>Returns the URL of another page with the same filters.</summary>
-    public string PageOf(int number) => Here + QueryString.Create(Request.Query.Where(one => one.Key != "at")).Add("at", number.ToString(CultureInfo.InvariantCulture));
+    public string PageOf(int number) =>
+        Here
+        + QueryString.Create(Request.Query.Where(one => one.Key != "at"))
+            .Add("at", number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Formats a price with two to eight decimals.</summary>
     public static string Yuan(decimal price) => price.ToString("#,##0.00######", CultureInfo.InvariantCulture);
@@ -100,7 +109,10 @@ internal sealed class PriceComparisonModel(CurrentUserAccessor visitors, BidChec
         var (words, unit, indexes) = (query["q"].ToString(), query["unit"].ToString(), Enumerable.Range(0, lot.Report.Bidders.Length).ToArray());
         Units = [.. lot.Spreads.Select(spread => spread.Unit).Distinct().Order(StringComparer.Ordinal)];
         Filter = new PriceComparisonFilter(
-            words[..Math.Min(words.Length, MaximumWords)].Trim(), unit.Length > 0 && Units.Contains(unit) ? unit : null, query["only"] == "marked", query["order"] == "worth");
+            words[..Math.Min(words.Length, MaximumWords)].Trim(),
+            unit.Length > 0 && Units.Contains(unit) ? unit : null,
+            query["only"] == "marked",
+            query["order"] == "worth");
         var asked = query["bidder"].ToHashSet(StringComparer.Ordinal);
         Chosen = [.. indexes.Where(index => asked.Contains(lot.Report.Bidders[index].Bidder))];
         Columns = [.. indexes.Where(index => Chosen.IsEmpty || Chosen.Contains(index)).Take(MaximumColumns)];

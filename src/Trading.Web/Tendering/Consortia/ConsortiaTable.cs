@@ -9,10 +9,16 @@ internal sealed record ConsortiaTable(ImmutableArray<ConsortiaTable.Bid> Bids, b
 {
     /// <summary>Builds the table from the viewer's view of an opening; empty before the opening.</summary>
     public static ConsortiaTable Of(OpeningView? opening, Func<Grains.Shell.PartyId, string> nameOf) =>
-        new([.. from row in opening?.Rows ?? [] where row.Members is not null || row.Invalid is not null select new Bid(nameOf(row.Bidder), row.Members ?? [], row.Invalid)]);
+        new(
+            [
+                .. from row in opening?.Rows ?? []
+                    where row.Members is not null || row.Invalid is not null
+                    select new Bid(nameOf(row.Bidder), row.Members ?? [], row.Invalid)
+            ]);
 
     /// <summary>Builds the table for the award candidates.</summary>
-    public static ConsortiaTable Of(ResultView result, Func<Grains.Shell.PartyId, string> nameOf) => new([.. result.Consortia.Select(one => new Bid(nameOf(one.Bidder), one.Members, null))]);
+    public static ConsortiaTable Of(ResultView result, Func<Grains.Shell.PartyId, string> nameOf) =>
+        new([.. result.Consortia.Select(one => new Bid(nameOf(one.Bidder), one.Members, null))]);
 
     /// <summary>
     /// Returns the names of a bid's other consortium members on one line, to be shown beside the bidder's name at the

@@ -12,7 +12,13 @@ namespace Trading.Web.Tendering.Credit;
 /// The credit check page (信用查询), where the tenderee, agency and committee check each bidder whose bid was opened,
 /// automatically or manually.
 /// </summary>
-internal sealed class CreditModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, BidderCreditCheckService creditChecks, ICreditLists lists)
+internal sealed class CreditModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    BidderCreditCheckService creditChecks,
+    ICreditLists lists)
     : TenderPage(grains, names, clock)
 {
     public Role Role { get; private set; }

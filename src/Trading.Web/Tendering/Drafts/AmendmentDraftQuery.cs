@@ -21,7 +21,13 @@ internal static class AmendmentDraftQuery
         && (await PublishedTenderReader.Read(reader, tender, cancellation)).Notice?.Schedules.Any(one => one.Text == signed.Schedule.Text) == true;
 
     /// <summary>Returns the tender's amendment that is being written or awaits publication, if any.</summary>
-    public static async Task<DraftRow?> FindInProgress(IGrainFactory grains, IVisibleEventReader reader, IDraftIndex drafts, TenderId tender, Actor actor, CancellationToken cancellation)
+    public static async Task<DraftRow?> FindInProgress(
+        IGrainFactory grains,
+        IVisibleEventReader reader,
+        IDraftIndex drafts,
+        TenderId tender,
+        Actor actor,
+        CancellationToken cancellation)
     {
         foreach (var row in drafts.FindFor(actor, tender).Where(row => row is { Kind: DraftKind.Amendment, State: DraftState.Writing or DraftState.Signed }))
         {

@@ -37,7 +37,9 @@ internal sealed class DraftApi(
         var request = await call.Body<DraftCheckRequest>();
         var draft = await Find(call);
         if (request.Fields.Count > DraftFields.MaximumFields
-            || request.Fields.FirstOrDefault(field => !DraftFields.IsKnown(field.Key) || !DraftFields.IsValidValue(field.Key, field.Value)) is { Key: not null })
+            || request.Fields.FirstOrDefault(field =>
+                !DraftFields.IsKnown(field.Key) || !DraftFields.IsValidValue(field.Key, field.Value))
+                    is { Key: not null })
         {
             throw new RefusedException(DraftRefusal.FieldMalformed);
         }

@@ -40,7 +40,8 @@ internal static class DraftCopySources
     /// has no draft.
     /// </param>
     /// <param name="published">The tenders of the visitor's drafts, newest first.</param>
-    public static async Task<ImmutableArray<DraftCopySource>> FromEarlierTenders(IGrainFactory grains, CurrentUser visitor, string? requested, IEnumerable<TenderId> published)
+    public static async Task<ImmutableArray<DraftCopySource>> FromEarlierTenders(
+        IGrainFactory grains, CurrentUser visitor, string? requested, IEnumerable<TenderId> published)
     {
         var sources = ImmutableArray.CreateBuilder<DraftCopySource>();
         foreach (var id in IdOf(requested).Concat(published).Distinct().Take(MaxEarlierTenders))
@@ -48,7 +49,9 @@ internal static class DraftCopySources
             if (await grains.GetGrain<ITenderGrain>(id.Value).View() is { Documents: not null } tender
                 && (tender.Tenderee == visitor.Id || tender.Agency == visitor.Id) && DraftTemplates.For(tender.RulePack) is { } template)
             {
-                sources.Add(new DraftCopySource(tender.Name, id, template.Id, tender.Centre, tender.Tenderee, tender.Tenderee == visitor.Id ? tender.Agency : tender.Tenderee));
+                sources.Add(new DraftCopySource(
+                    tender.Name, id, template.Id, tender.Centre, tender.Tenderee,
+                    tender.Tenderee == visitor.Id ? tender.Agency : tender.Tenderee));
             }
         }
 

@@ -77,7 +77,9 @@ internal sealed class DraftFieldApplicability(DraftView draft, RulePack pack, (s
     /// </summary>
     public FieldSpec WithChoices(FieldSpec spec, string field) => spec.Kind != FieldKind.Choice ? spec : spec with
     {
-        Choices = field == OptionalTermsFieldMapper.Plan ? plans : [.. spec.Choices.Where(choice => choice.Word == Value(field) || Allows(spec.Name, choice.Word))],
+        Choices = field == OptionalTermsFieldMapper.Plan
+            ? plans
+            : [.. spec.Choices.Where(choice => choice.Word == Value(field) || Allows(spec.Name, choice.Word))],
     };
 
     /// <summary>Returns the field with the hint for this procurement method.</summary>

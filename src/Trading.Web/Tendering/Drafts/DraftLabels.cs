@@ -105,8 +105,11 @@ internal static class DraftLabels
         new("name", "标段名称", "如 施工一标段。", FieldKind.Text),
         new("estimate", "估算价（元）", "投标保证金上限按此计算。", FieldKind.Money),
         new("category", "标的类别", "投标保证金的最高额因此不同；不选即按工程施工。", FieldKind.Choice,
-            ("construction", "工程施工"), ("buildings", "房屋建筑和市政基础设施工程施工"), ("goods", "货物"), ("survey_design", "勘察、设计"), ("services", "监理和其他服务")) { Methods = WorksMethods },
-        new("class", "交易分类", "写在统一交易标识码里；不选时由标的类别确定。", FieldKind.Choice, [.. TransactionClass.OfWorks.Select(one => (one.Code, one.Zh))]) { Methods = WorksMethods },
+            ("construction", "工程施工"), ("buildings", "房屋建筑和市政基础设施工程施工"), ("goods", "货物"), ("survey_design", "勘察、设计"),
+            ("services", "监理和其他服务")) { Methods = WorksMethods },
+        new(
+            "class", "交易分类", "写在统一交易标识码里；不选时由标的类别确定。", FieldKind.Choice,
+            [.. TransactionClass.OfWorks.Select(one => (one.Code, one.Zh))]) { Methods = WorksMethods },
         new("large", "评标委员会人数更多的情形", "技术复杂、社会影响较大的，或者以其他方式采购而达到公开招标数额标准的；没有的不选。", FieldKind.Choice,
             ("no", "没有"), ("complex", "技术复杂"), ("effect", "社会影响较大"), ("threshold", "非招标方式，达到公开招标数额标准")) { Methods = PricedProcurementMethods },
     ];
@@ -180,9 +183,15 @@ internal static class DraftLabels
     ];
 
     private static readonly FieldSpec[] TenderFields =
-        [.. DraftOptionalFieldSpecs.Plan, .. DraftOptionalFieldSpecs.Limit, .. Project, .. DraftNoticeFieldSpecs.Fields, .. Fairness, .. Times, .. Opening, Explanation, Generated];
+        [
+            .. DraftOptionalFieldSpecs.Plan, .. DraftOptionalFieldSpecs.Limit, .. Project,
+            .. DraftNoticeFieldSpecs.Fields, .. Fairness, .. Times, .. Opening, Explanation, Generated
+        ];
 
-    private static readonly FieldSpec[] LotFields = [.. LotPlan, .. LotTerms, .. LotMethod, .. DraftNegotiationFieldSpecs.Fields, .. DraftOptionalFieldSpecs.Lot];
+    private static readonly FieldSpec[] LotFields =
+    [
+        .. LotPlan, .. LotTerms, .. LotMethod, .. DraftNegotiationFieldSpecs.Fields, .. DraftOptionalFieldSpecs.Lot
+    ];
 
     private static readonly Dictionary<string, FieldSpec> ByKey =
         TenderFields.Select(spec => (spec.Name, spec)).Concat(LotFields.Select(spec => ($"/{spec.Name}", spec))).ToDictionary();
@@ -234,7 +243,8 @@ internal static class DraftLabels
         return isProcurement && ProcurementFieldLabels.All.TryGetValue(key, out var own) ? spec! with { Label = own.Label, Hint = own.Hint } : spec;
     }
 
-    public static string OfValue(string field, string value, PageLocalizer texts) => DraftValueFormatter.Format(Find(field, texts.Kind.IsProcurement()), value, texts);
+    public static string OfValue(string field, string value, PageLocalizer texts) =>
+        DraftValueFormatter.Format(Find(field, texts.Kind.IsProcurement()), value, texts);
 
     /// <summary>Returns a field's label, prefixed with the lot's code if the field belongs to a lot.</summary>
     public static string OfField(string field, PageLocalizer texts) => field switch

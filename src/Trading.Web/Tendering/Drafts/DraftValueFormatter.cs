@@ -43,12 +43,13 @@ internal static class DraftValueFormatter
     private static string LabelOf(FieldSpec spec, string word, PageLocalizer texts) =>
         spec.Choices.FirstOrDefault(choice => choice.Word == word).Label is { } label ? texts[label] : word;
 
-    private static string Cell(string column, string cell, PageLocalizer texts) => Cells.TryGetValue($"{column} {cell}", out var label) ? texts[label] : column switch
-    {
-        "code" => "",
-        "criterion" => cell.Split(' ', 2)[^1],
-        "weight" => cell is "" or "1" ? "" : $"× {cell}",
-        "option" => cell.Split('=', 2) is [var key, var value] && Cells.TryGetValue($"option {key}", out var name) ? $"{texts[name]} {value}" : "",
-        _ => cell.Replace('↵', ' '),
-    };
+    private static string Cell(string column, string cell, PageLocalizer texts) =>
+        Cells.TryGetValue($"{column} {cell}", out var label) ? texts[label] : column switch
+        {
+            "code" => "",
+            "criterion" => cell.Split(' ', 2)[^1],
+            "weight" => cell is "" or "1" ? "" : $"× {cell}",
+            "option" => cell.Split('=', 2) is [var key, var value] && Cells.TryGetValue($"option {key}", out var name) ? $"{texts[name]} {value}" : "",
+            _ => cell.Replace('↵', ' '),
+        };
 }

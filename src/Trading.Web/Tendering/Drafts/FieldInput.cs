@@ -20,7 +20,11 @@ internal sealed record FieldInput(FieldSpec Spec, string Name, string Value, boo
     public static FieldInput Of(DraftModel page, string name, FieldSpec spec)
     {
         var problem = Array.Find(page.Outline.Problems, one => one.Field == name);
-        return new FieldInput(problem is null || page.Scope.IsUsed(spec, page.Lot) ? spec : spec with { Methods = "" }, name, page.Value(name), page.MayChange(name))
+        return new FieldInput(
+            problem is null || page.Scope.IsUsed(spec, page.Lot) ? spec : spec with { Methods = "" },
+            name,
+            page.Value(name),
+            page.MayChange(name))
         {
             Error = problem is { IsWrong: true } ? $"{page.Localize(problem.Check)} {page.ArticleOf(problem.Check)}".Trim() : null,
             IsHidden = problem is null && !page.Scope.IsActive(spec, name, page.Lot),

@@ -11,7 +11,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Drafts;
 
 /// <summary>Lists the drafts of the visitor's party or department, each with its next step and waiting time.</summary>
-internal sealed class DraftsModel(CurrentUserAccessor visitors, IDraftIndex drafts, ICentreTemplates templates, IGrainFactory grains, IVisibleEventReader reader, TimeProvider clock) : PageModel
+internal sealed class DraftsModel(
+    CurrentUserAccessor visitors,
+    IDraftIndex drafts,
+    ICentreTemplates templates,
+    IGrainFactory grains,
+    IVisibleEventReader reader,
+    TimeProvider clock) : PageModel
 {
     private const int PageSize = 20;
 
@@ -68,7 +74,10 @@ internal sealed class DraftsModel(CurrentUserAccessor visitors, IDraftIndex draf
         }
 
         Lines = [.. lines.OrderBy(line => line.IsMine ? 0 : 1).ThenByDescending(line => line.Row.ChangedAt)];
-        Earlier = !MayStart ? [] : await DraftCopySources.FromEarlierTenders(grains, Visitor, Copied, Lines.Where(line => line.IsPublished).Select(line => line.Row.Tender!.Value));
+        Earlier = !MayStart
+            ? []
+            : await DraftCopySources.FromEarlierTenders(
+                grains, Visitor, Copied, Lines.Where(line => line.IsPublished).Select(line => line.Row.Tender!.Value));
         return Page();
     }
 

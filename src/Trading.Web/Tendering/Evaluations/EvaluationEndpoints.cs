@@ -18,7 +18,9 @@ internal static class EvaluationEndpoints
             "The evaluation of a lot as far as it is open to the caller.",
             Use<EvaluationApi>(api => api.Room)) with { Answer = typeof(EvaluationView) },
         .. MemberDraftApi.Endpoints,
-        Get("answer_file", "/api/tenders/{tender}/lots/{lot}/answer-files/{digest}", RoleAccessRule.Of(Role.Bidder, Role.Expert, Role.Tenderee, Role.Supervisor), "澄清答复附件",
+        Get(
+            "answer_file", "/api/tenders/{tender}/lots/{lot}/answer-files/{digest}",
+            RoleAccessRule.Of(Role.Bidder, Role.Expert, Role.Tenderee, Role.Supervisor), "澄清答复附件",
             "A file that a bidder submitted with its answer, for itself, the lot's committee and the supervisor; access is logged.",
             Use<ClarificationAttachmentApi>(api => api.Download))
             with { MediaType = "application/octet-stream", OtherMediaTypes = ["application/pdf"] },

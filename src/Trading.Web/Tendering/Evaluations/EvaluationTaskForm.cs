@@ -116,7 +116,12 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         Offer(new ReportForms(t, lot).Offers(page));
         Add("talks", room.Talks is not null && room.Stage > EvaluationStage.Review);
         Add("closed_sheet", room.Stage == EvaluationStage.Scoring && room.Own is not null && !due.Contains("commit_sheet") && room.Bids.Length > 0);
-        Add("correct_score", cards.Any(card => card.Name == "closed_sheet") && room.AllowsSealedCorrections() && room.Seats.Any(seat => !seat.HasCommitted), canWait: true);
+        Add(
+            "correct_score",
+            cards.Any(card => card.Name == "closed_sheet")
+                && room.AllowsSealedCorrections()
+                && room.Seats.Any(seat => !seat.HasCommitted),
+            canWait: true);
         Add("amend_sheet", mayAmend && !isRecheck, canWait: !due.Contains("amend_sheet"));
         Offer(scoring.OfferChallenge(page));
         Add("credit", page.Credit is not null);
@@ -138,7 +143,14 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         Add("calculation", page.Calculation is not null && room.Report is not null);
         // Omit the summary panel while the chair is closing the review, because the closing form already shows the
         // summary.
-        Add("summary", room.Report is null && !due.Contains("close_review") && (room.AwaitsClearing || room.Marks.Length > 0 || room.Stage >= EvaluationStage.Summary && room.Findings.Length > 0 || room.Rejections.Length > 0));
+        Add(
+            "summary",
+            room.Report is null
+                && !due.Contains("close_review")
+                && (room.AwaitsClearing
+                    || room.Marks.Length > 0
+                    || room.Stage >= EvaluationStage.Summary && room.Findings.Length > 0
+                    || room.Rejections.Length > 0));
         Offer(members.OfferReplacement(page));
         Add("deposit_list", page.Deposits is not null);
         Add("consortium_list", !room.IsBlind && !page.Consortia.Bids.IsEmpty);
@@ -173,7 +185,11 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
                         || (isClosing && ReportFinding.IsAnsweredInReview(one.Finding.Id)))).Take(ListPage.Size)],
             _ => [],
         };
-        var byOutlier = asked.Where(one => one.Answer is null && one.AcceptsTextAnswer() && room.Own is not null && (one.Finding.Member ?? room.Leader) == room.Own)
+        var byOutlier = asked.Where(one =>
+            one.Answer is null
+            && one.AcceptsTextAnswer()
+            && room.Own is not null
+            && (one.Finding.Member ?? room.Leader) == room.Own)
             .Select(one => one.Finding).OrderByDescending(finding => finding.Weight).ToLookup(finding => page.OwnScoreOf(finding) is not null);
         var cards = byOutlier[true].Select(finding => new EvaluationTaskForm("answer_finding", finding));
         var list = new EvaluationTaskForm("answer_finding") { Listed = [.. byOutlier[false]], DueIn = isClosing ? room.Stage : null };

@@ -32,7 +32,8 @@ namespace Trading.Web.Tendering.Evaluations;
 /// </summary>
 internal sealed class CommitteeModel(
     CurrentUserAccessor visitors, IGrainFactory grains, IPartyNames names, TimeProvider clock, CommitteeCandidatesQuery people, ReportAccess reports,
-    MemberLocationMonitor locationMonitor, CommitteePresenceTracker attendance, IPartyIndex parties, PageLocalizer texts, AlertReader alertReader, BlindBidAnonymityCheck blindCheck,
+    MemberLocationMonitor locationMonitor, CommitteePresenceTracker attendance, IPartyIndex parties,
+    PageLocalizer texts, AlertReader alertReader, BlindBidAnonymityCheck blindCheck,
     IBidCheckService bidChecks, ReviewFlagReader flags, IOpenedLotIndex openedLots, BidTextExtractor bidTexts)
     : TenderPage(grains, names, clock)
 {
@@ -154,9 +155,15 @@ internal sealed class CommitteeModel(
     /// Whether the rejections would leave so few bids that the committee must state whether there is still enough
     /// competition (评标委员会和评标方法暂行规定 第二十七条).
     /// </summary>
-    public bool MustArgue => Room.Talks is { } talks ? Room.Bids.Select(bid => bid.Bidder).Except(Room.Rejections.Select(one => one.Bidder)).Count() < talks.Fewest
-        : Room.Entering is not { IsEmpty: false }
-            && !Pack.Check(EvaluationThresholdIds.CompetingBids, Room.Bids.ExceptBy(Room.Rejections.Select(one => one.Bidder), bid => bid.Bidder).Count()).IsKept;
+    public bool MustArgue =>
+        Room.Talks is { } talks
+            ? Room.Bids.Select(bid => bid.Bidder)
+                .Except(Room.Rejections.Select(one => one.Bidder))
+                .Count() < talks.Fewest
+            : Room.Entering is not { IsEmpty: false }
+                && !Pack.Check(
+                    EvaluationThresholdIds.CompetingBids,
+                    Room.Bids.ExceptBy(Room.Rejections.Select(one => one.Bidder), bid => bid.Bidder).Count()).IsKept;
 
     private EvaluationRulePack Pack => EvaluationRulePack.For(Rules.Kind);
 
@@ -188,7 +195,11 @@ internal sealed class CommitteeModel(
                 || (former is not null && Visitor.InEachRole.Any(former.Reconvenes)) ? Page() : NotFound();
         }
 
-        Version = _versions.GetValue(Room, room => room.ToVersion().ToString()[..16]) + Digest.OfUtf8(string.Join(' ', Tasks.Select(task => task.Command).Concat(Credit?.Bidders.Select(one => $"{one.Answer?.At:O}") ?? []))).ToString()[..8];
+        Version = _versions.GetValue(Room, room => room.ToVersion().ToString()[..16])
+            + Digest.OfUtf8(string.Join(
+                ' ',
+                Tasks.Select(task => task.Command)
+                    .Concat(Credit?.Bidders.Select(one => $"{one.Answer?.At:O}") ?? []))).ToString()[..8];
         var alerts = await alertReader.Read(openedLots.Find(Tender.Id, Lot.Id), cancellation);
         Hints = [.. CommitteeHints.Visible(Room, Role, alerts).Select(alert => EvaluationRoomHint.Of(Tender.Id, Room, alert, texts))];
         // To detect changes when the browser polls, compare only the deposits of the bids shown on this page.
@@ -236,7 +247,9 @@ internal sealed class CommitteeModel(
     /// Each bidder, with the companies that control it and the people that it named at the bid opening. Committee
     /// members use this list to decide whether to recuse themselves.
     /// </summary>
-    public IEnumerable<(PartyId Bidder, ImmutableArray<RowField> People, ImmutableArray<PartyId> Group, ImmutableArray<ConsortiumMember> Members)> Competitors =>
+    public IEnumerable<(
+        PartyId Bidder, ImmutableArray<RowField> People, ImmutableArray<PartyId> Group,
+        ImmutableArray<ConsortiumMember> Members)> Competitors =>
         from row in Lot.Opening?.Rows ?? []
         let texts = Terms!.OpeningList.Fields.Where(one => one.Kind == OpeningListFieldKind.Text).Select(one => one.Name).ToHashSet()
         select (row.Bidder, row.Fields.Where(one => texts.Contains(one.Name)).ToImmutableArray(), ControllersOf(row.Bidder), row.Members ?? []);

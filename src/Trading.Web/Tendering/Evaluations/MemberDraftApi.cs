@@ -46,7 +46,10 @@ internal sealed class MemberDraftApi(IMemberDraftStore memberDrafts) : IApiServi
             throw new RefusedException(ApiRefusals.TooLarge("draft", MemberDraft.MaximumLength));
         }
 
-        var ciphertext = call.Parse("content", content ?? "", text => text.Length > 0 && Base64.IsValid(text) ? text : throw new FormatException("Expected Base64."));
+        var ciphertext = call.Parse(
+            "content",
+            content ?? "",
+            text => text.Length > 0 && Base64.IsValid(text) ? text : throw new FormatException("Expected Base64."));
         return ApiResults.Json(
             await memberDrafts.Save(call.Tender, call.Lot, call.Actor, version, ciphertext) ?? throw new RefusedException(ApiRefusals.NotFound));
     }

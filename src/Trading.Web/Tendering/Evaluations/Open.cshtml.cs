@@ -15,7 +15,15 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Evaluations;
 
 /// <summary>The officer's form for entering draw conditions (录入抽取条件), prefilled with known values.</summary>
-internal sealed class OpenDrawModel(IGrainFactory grains, IPartyNames names, IExpertDrawIndex draws, EncryptionRecipientQuery recipients, SpecialtyNames specialties, SystemNoticeProjection centre, TimeProvider clock, CurrentUserAccessor visitors)
+internal sealed class OpenDrawModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    IExpertDrawIndex draws,
+    EncryptionRecipientQuery recipients,
+    SpecialtyNames specialties,
+    SystemNoticeProjection centre,
+    TimeProvider clock,
+    CurrentUserAccessor visitors)
     : TenderPage(grains, names, clock)
 {
     /// <summary>This lot's draws, oldest first.</summary>

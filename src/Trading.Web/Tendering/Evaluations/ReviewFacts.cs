@@ -80,7 +80,12 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
                from field in row.Fields
                where field.Name == name
                let isLong = ReviewCriteria.IsTooLong(requirement, field.Value)
-               select new ReviewFact([row.Bidder], isLong ? texts["{0}，超过 {1} 天", field.Value, ReviewCriteria.DaysAllowed(requirement)!] : $"{field.Label} {field.Value}", isLong);
+               select new ReviewFact(
+                   [row.Bidder],
+                   isLong
+                       ? texts["{0}，超过 {1} 天", field.Value, ReviewCriteria.DaysAllowed(requirement)!]
+                       : $"{field.Label} {field.Value}",
+                   isLong);
     }
 
     private IEnumerable<ReviewFact> Prices() =>

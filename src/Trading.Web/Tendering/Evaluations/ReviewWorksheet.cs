@@ -15,7 +15,11 @@ internal static class ReviewWorksheet
     /// <summary>Builds a worksheet row for each review criterion.</summary>
     /// <param name="shown">The bidders of the current page.</param>
     public static IEnumerable<WorksheetRow> RowsOf(
-        ReviewMatrix matrix, IEnumerable<PartyId> shown, PageLocalizer texts, Func<ReviewRow, IEnumerable<ReviewFact>> factsOf, Func<ReviewRow, IEnumerable<string?>> notesOf)
+        ReviewMatrix matrix,
+        IEnumerable<PartyId> shown,
+        PageLocalizer texts,
+        Func<ReviewRow, IEnumerable<ReviewFact>> factsOf,
+        Func<ReviewRow, IEnumerable<string?>> notesOf)
     {
         var places = matrix.Bidders.Index().ToDictionary(one => one.Item, one => one.Index);
         var onPage = shown.ToDictionary(bidder => bidder, bidder => places[bidder]);

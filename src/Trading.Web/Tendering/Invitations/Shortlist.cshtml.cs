@@ -15,7 +15,12 @@ namespace Trading.Web.Tendering.Invitations;
 /// tenderee reads proposals, determines the shortlist and starts the follow-up tender. Each participant reads its own
 /// letter.
 /// </summary>
-internal sealed class ShortlistModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, OpenedBidFileReader fileReader) : TenderPage(grains, names, clock)
+internal sealed class ShortlistModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    OpenedBidFileReader fileReader) : TenderPage(grains, names, clock)
 {
     public ProcurementMethodDefinition Plan => ProcurementMethodDefinition.Of(Rules);
 
@@ -43,7 +48,9 @@ internal sealed class ShortlistModel(IGrainFactory grains, IPartyNames names, Ti
     /// The draft templates offered for the follow-up tender, which must be under the same law as this procedure.
     /// </summary>
     public IEnumerable<DraftTemplate> Templates => DraftTemplates.All.Where(template =>
-        RulePacks.Find(template.RulePack) is { } pack && pack.Kind == Rules.Kind && ProcurementMethodDefinition.Of(pack) is { Shortlists: null, HasPublicOpening: true });
+        RulePacks.Find(template.RulePack) is { } pack
+        && pack.Kind == Rules.Kind
+        && ProcurementMethodDefinition.Of(pack) is { Shortlists: null, HasPublicOpening: true });
 
     public async Task<IActionResult> OnGetAsync(string tender, string lot, CancellationToken cancellation)
     {

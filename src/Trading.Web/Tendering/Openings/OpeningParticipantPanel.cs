@@ -75,7 +75,9 @@ internal sealed record OpeningParticipantPanel(
 
     /// <summary>Returns a fingerprint of a form's content. An unchanged form is not replaced, so it keeps the user's input.</summary>
     public static string FingerprintOf(DashboardTask task) =>
-        string.Create(CultureInfo.InvariantCulture, $"{task.Task.Due:O} {task.Task.Wait?.Code} {task.Task.Wait?.From:O} {task.Opening?.SuspendedAt:O} {string.Join(' ', GetDisplayedData(task))}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{task.Task.Due:O} {task.Task.Wait?.Code} {task.Task.Wait?.From:O} {task.Opening?.SuspendedAt:O} {string.Join(' ', GetDisplayedData(task))}");
 
     /// <summary>Builds the visitor's panel; null if none of the visitor's roles takes part in openings.</summary>
     public static async Task<OpeningParticipantPanel?> Of(

@@ -47,18 +47,20 @@ internal static class OpeningWaitMessages
         texts["系统已重启，等待见证人员与监督人员恢复开标"], null, texts["请主持人电话联系这两人。恢复之前，投标人和保管人都无法解密。"]);
 
     /// <summary>Returns the waiting message during the opening; null once the opening record is confirmed.</summary>
-    public static WaitingStatusMessage? DuringOpening(OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts) => opening.Phase switch
-    {
-        OpeningPhase.BidderRelease => ForBidders(opening, nameOf, now, texts),
-        OpeningPhase.WindowShutting => ForCustodians(opening, one => one.SignedWindowShut, texts),
-        OpeningPhase.CustodianRelease => ForCustodians(opening, one => one.Released, texts),
-        OpeningPhase.Confirmed => null,
-        _ when opening.Objections.Any(one => one.Answer is null) =>
-            new(texts["等待招标人答复异议"], null, texts["招标人不在场的，由招标代理机构或者主持人答复。"]),
-        _ => new(
-            texts["等待{0}确认开标记录", WaitingStatusMessage.Join(Unconfirmed(opening).Select(one => texts[one]), texts)], null,
-            texts["本人不在的，由有同一角色的同事签字。投标人不签字，不影响开标。"]),
-    };
+    public static WaitingStatusMessage? DuringOpening(
+        OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts) =>
+        opening.Phase switch
+        {
+            OpeningPhase.BidderRelease => ForBidders(opening, nameOf, now, texts),
+            OpeningPhase.WindowShutting => ForCustodians(opening, one => one.SignedWindowShut, texts),
+            OpeningPhase.CustodianRelease => ForCustodians(opening, one => one.Released, texts),
+            OpeningPhase.Confirmed => null,
+            _ when opening.Objections.Any(one => one.Answer is null) =>
+                new(texts["等待招标人答复异议"], null, texts["招标人不在场的，由招标代理机构或者主持人答复。"]),
+            _ => new(
+                texts["等待{0}确认开标记录", WaitingStatusMessage.Join(Unconfirmed(opening).Select(one => texts[one]), texts)], null,
+                texts["本人不在的，由有同一角色的同事签字。投标人不签字，不影响开标。"]),
+        };
 
     private static WaitingStatusMessage ForBidders(OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts)
     {

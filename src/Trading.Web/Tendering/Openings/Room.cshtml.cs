@@ -20,7 +20,13 @@ namespace Trading.Web.Tendering.Openings;
 /// reloading. Participants get a private panel, and every earlier state of the opening can be viewed again.
 /// </summary>
 internal sealed class OpeningRoomModel(
-    IGrainFactory grains, IPartyNames names, TimeProvider clock, OpeningRoomRegistry rooms, PageLocalizer texts, CurrentUserAccessor visitors, IServiceProvider services)
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    OpeningRoomRegistry rooms,
+    PageLocalizer texts,
+    CurrentUserAccessor visitors,
+    IServiceProvider services)
     : TenderPage(grains, names, clock)
 {
     private static readonly Role[] DepositReaders = [Role.Tenderee, Role.Agency, Role.Organisation, Role.Attestation, Role.Supervisor];

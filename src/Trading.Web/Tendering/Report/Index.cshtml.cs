@@ -31,8 +31,14 @@ internal sealed class ReportModel(CurrentUserAccessor visitors, ReportAccess acc
         }
 
         (Named, Sheet) = (report, await ViewModelOf(document));
-        Reevaluation = former is null && (await Grain.ViewFor(visitor.As(report.Reader)))?.Offered.Contains(new OfferedAct(Lot.Id, "order_reevaluation")) == true
-                ? new DashboardTask(Tender.Id, Tender.Name, Lot.Name, report.Reader, new OpenTask(Lot.Id, "order_reevaluation", null, null, null) { IsOptional = true }) { Kind = Rules.Kind, Now = Now }
+        Reevaluation = former is null
+            && (await Grain.ViewFor(visitor.As(report.Reader)))?.Offered
+                .Contains(new OfferedAct(Lot.Id, "order_reevaluation")) == true
+                ? new DashboardTask(
+                    Tender.Id, Tender.Name, Lot.Name, report.Reader,
+                    new OpenTask(
+                        Lot.Id, "order_reevaluation", null, null,
+                        null) { IsOptional = true }) { Kind = Rules.Kind, Now = Now }
                 : null;
         return Page();
     }

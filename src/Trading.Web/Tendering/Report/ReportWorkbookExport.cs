@@ -18,7 +18,8 @@ internal static class ReportWorkbookExport
 {
     public static byte[] Workbook(ReportWithPartyNames report) => TableFile.ToWorkbook(
     [
-        Basics(report), Members(report), Bids(report), .. Negotiation(report), Method(report), Ranking(report), Scores(report), Amendments(report), Clarifications(report),
+        Basics(report), Members(report), Bids(report), .. Negotiation(report), Method(report), Ranking(report),
+        Scores(report), Amendments(report), Clarifications(report),
         .. Demonstrations(report), Findings(report), .. ModelUsage(report), .. Deposits(report), .. Deductions(report),
     ]);
 
@@ -50,7 +51,11 @@ internal static class ReportWorkbookExport
             "最后报价", ["供应商", "状态", "响应次数", "首次报价", "最后报价"],
             from one in talks.Suppliers
             select (object?[])[named.NameOf(one.Bidder), NegotiationLabels.Of(one.Standing), one.Responses, one.First, one.Last]),
-        Table("实质性变动", ["序号", "项目", "内容", "告知时间（北京时间）"], from one in talks.Changes select (object?[])[one.Number, one.Subject, one.Text, BeijingTime.Second(one.At)]),
+        Table(
+            "实质性变动",
+            ["序号", "项目", "内容", "告知时间（北京时间）"],
+            from one in talks.Changes
+                select (object?[])[one.Number, one.Subject, one.Text, BeijingTime.Second(one.At)]),
     ];
 
     private static TableFile Basics(ReportWithPartyNames named)
@@ -122,7 +127,8 @@ internal static class ReportWorkbookExport
         let candidate = named.View.Report.Candidates.IndexOf(bidder)
         select (object?[])
         [
-            named.Terms?.Decision is null ? place.Rank : null, named.NameOf(bidder), bidder.Value, place.Bid.Price, Number(place.WeightedTechnical), Number(place.WeightedBusiness),
+            named.Terms?.Decision is null ? place.Rank : null, named.NameOf(bidder), bidder.Value, place.Bid.Price,
+            Number(place.WeightedTechnical), Number(place.WeightedBusiness),
             Number(place.WeightedPrice), Number(place.Total), candidate < 0 ? null : named.Terms?.Decision is null ? (object)(candidate + 1) : "是（不排序）",
         ]);
 

@@ -10,7 +10,12 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Seats;
 
 /// <summary>A committee member's dashboard: pending evaluations, signed score sheets and legal duties.</summary>
-internal sealed class ExpertModel(CurrentUserAccessor visitors, CommitteeSeatsQuery seats, IGrainFactory grains, IExpertDrawIndex draws, TimeProvider clock) : PageModel
+internal sealed class ExpertModel(
+    CurrentUserAccessor visitors,
+    CommitteeSeatsQuery seats,
+    IGrainFactory grains,
+    IExpertDrawIndex draws,
+    TimeProvider clock) : PageModel
 {
     public CurrentUser Visitor { get; private set; } = null!;
 

@@ -11,7 +11,13 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Signing;
 
 /// <summary>The contract page (合同). Everyone can compare the contract with the winning bid; its parties draft, sign and publish it here.</summary>
-internal sealed class ContractModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, IVisibleEventReader eventReader, ILawProvider law)
+internal sealed class ContractModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    IVisibleEventReader eventReader,
+    ILawProvider law)
     : TenderPage(grains, names, clock)
 {
     /// <summary>The contract's signing state; null until it is drafted.</summary>
@@ -66,7 +72,13 @@ internal sealed class ContractModel(IGrainFactory grains, IPartyNames names, Tim
     }
 
     /// <summary>The role in which the visitor can publish the signed contract now, or null.</summary>
-    public Role? Publisher => Contract is { Day: not null, Published: null } && Lot.Stage == LotStage.Awarded && MayRead && Publishing is { } role ? role : null;
+    public Role? Publisher =>
+        Contract is { Day: not null, Published: null }
+        && Lot.Stage == LotStage.Awarded
+        && MayRead
+        && Publishing is { } role
+            ? role
+            : null;
 
     private Role? Publishing => Drafter ?? (Tasks.TryGetValue("publish_contract", out var task) ? task.Role : null);
 

@@ -54,13 +54,19 @@ internal sealed class SiteVisitsModel(
         await TryLoadPage(tender, lot, cancellation) ? Page() : NotFound();
 
     public Task<IActionResult> OnPostAnnounceAsync(string tender, string lot, IFormFile? file, CancellationToken cancellation) =>
-        Send(tender, lot, () => Organiser, file, attached => new AnnounceSiteVisit(Lot.Id, Form.Time(), Form.Place?.Trim() ?? "", Form.Paragraphs(), attached), cancellation);
+        Send(
+            tender, lot, () => Organiser, file,
+            attached =>
+                new AnnounceSiteVisit(Lot.Id, Form.Time(), Form.Place?.Trim() ?? "", Form.Paragraphs(), attached),
+            cancellation);
 
     public async Task<IActionResult> OnPostRecordAsync(string tender, string lot, IFormFile? file, CancellationToken cancellation)
     {
         NeedsConfirmation = Form.MayNameParticipants() && !Form.NamesNobody;
         return NeedsConfirmation ? await OnGetAsync(tender, lot, cancellation)
-            : await Send(tender, lot, () => Organiser, file, attached => new RecordSiteVisit(Lot.Id, Form.Visit ?? 0, Form.Paragraphs(), attached), cancellation);
+            : await Send(
+                tender, lot, () => Organiser, file,
+                attached => new RecordSiteVisit(Lot.Id, Form.Visit ?? 0, Form.Paragraphs(), attached), cancellation);
     }
 
     public Task<IActionResult> OnPostAttendAsync(string tender, string lot, CancellationToken cancellation) =>

@@ -10,7 +10,11 @@ namespace Trading.Web.Tendering.Sources;
 /// A lot's single-source procurement page (单一来源). Everyone sees the legal justification, opinions, objections and
 /// approval. Participants also see the actions available to them.
 /// </summary>
-internal sealed class SingleSourceModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class SingleSourceModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
 {
     public SourceView View => Lot.Invitation!.Source!;
 

@@ -9,7 +9,11 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Tendering.Talks;
 
 /// <summary>A supplier's private negotiation page: the panel's messages to it, the notices to all suppliers, and its next step.</summary>
-internal sealed class SupplierNegotiationModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class SupplierNegotiationModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
 {
     private static readonly ImmutableArray<string> Commands = ["answer_round", "seal_last_offer", "release_last_offer"];
 
@@ -51,7 +55,11 @@ internal sealed class SupplierNegotiationModel(IGrainFactory grains, IPartyNames
         Talks = mine?.Talks.FirstOrDefault(one => one.Lot == Lot.Id);
         IsAsked = tasks.Any(task => task.Command == "answer_clarification");
         Acts = tasks.RemoveAll(task => !Commands.Contains(task.Command));
-        Acts = Talks?.MayLeave == true ? Acts.Add(new OpenTask(Lot.Id, "leave_talks", null, null, ProcurementMethodDefinition.Of(Rules).Cite(NegotiationCitations.Leaving))) : Acts;
+        Acts = Talks?.MayLeave == true
+            ? Acts.Add(new OpenTask(
+                Lot.Id, "leave_talks", null, null,
+                ProcurementMethodDefinition.Of(Rules).Cite(NegotiationCitations.Leaving)))
+            : Acts;
         return Page();
     }
 }

@@ -17,7 +17,14 @@ namespace Trading.Web.Tendering.Tasks;
 /// representatives.
 /// </summary>
 internal sealed class CommitteeCandidatesQuery(
-    UserDirectory people, IRegisteredExperts experts, SeatedExpertResolver seats, IExpertDrawIndex draws, DrawnNamesAccess access, CurrentUserAccessor visitors, IHttpContextAccessor accessor, TimeProvider clock)
+    UserDirectory people,
+    IRegisteredExperts experts,
+    SeatedExpertResolver seats,
+    IExpertDrawIndex draws,
+    DrawnNamesAccess access,
+    CurrentUserAccessor visitors,
+    IHttpContextAccessor accessor,
+    TimeProvider clock)
 {
     /// <summary>Lists the people who may be appointed to a lot's committee.</summary>
     /// <param name="role">
@@ -45,14 +52,17 @@ internal sealed class CommitteeCandidatesQuery(
     }
 
     /// <summary>Adjusts the choices for a re-evaluation (重新评审): either the former members, preselected, or everyone except them.</summary>
-    public static ImmutableArray<CommitteeCandidate> ForReevaluation(FormerCommittee? former, ImmutableArray<CommitteeCandidate> choices) => former is null ? choices
-        : former.IsNew ? choices.RemoveAll(one => former.Members.Any(member => member.Certificate == one.Certificate))
-        : [
-            .. from one in choices
-               from member in former.Members
-               where member.Certificate == one.Certificate
-               select one with { IsDrawn = true, Employer = member.Employer },
-        ];
+    public static ImmutableArray<CommitteeCandidate> ForReevaluation(
+        FormerCommittee? former, ImmutableArray<CommitteeCandidate> choices) =>
+        former is null ? choices
+            : former.IsNew
+                ? choices.RemoveAll(one => former.Members.Any(member => member.Certificate == one.Certificate))
+            : [
+                .. from one in choices
+                   from member in former.Members
+                   where member.Certificate == one.Certificate
+                   select one with { IsDrawn = true, Employer = member.Employer },
+            ];
 
     public ImmutableArray<CommitteeDraw> DrawsOf(TenderId tender, LotId lot) => [.. draws.FindEffectiveDraws(tender, lot)];
 
@@ -65,7 +75,9 @@ internal sealed class CommitteeCandidatesQuery(
         var seated = new List<CommitteeCandidate>();
         foreach (var room in draws.OfTender(tender).Where(room => room.Stage == DrawStage.Unsealed && room.Terms.Lot == lot))
         {
-            var draw = await access.AuthorizeAndLog(accessor.HttpContext!.ToReadContext(), (await visitors.Find())!.Person, role, room.Id, DrawSupervisionIndicators.EndpointName, reason);
+            var draw = await access.AuthorizeAndLog(
+                accessor.HttpContext!.ToReadContext(), (await visitors.Find())!.Person, role, room.Id,
+                DrawSupervisionIndicators.EndpointName, reason);
             foreach (var one in await seats.Of(draw))
             {
                 seated.Add(new CommitteeCandidate(one.Name, one.Party, one.Certificate, MemberKind.Expert)

@@ -8,7 +8,8 @@ namespace Trading.Web.Tendering.Tasks;
 internal static class CommitteeSizes
 {
     public static Limit Of(ISupervisedTenders tenders, TenderView view, LotId lot) =>
-        tenders.All.FirstOrDefault(one => one.Id == view.Id) is { Registration: not null } tender && TenderViews.LargeCommittee(tender, tender.Lots[lot]) is { } large
+        tenders.All.FirstOrDefault(one => one.Id == view.Id) is { Registration: not null } tender
+        && TenderViews.LargeCommittee(tender, tender.Lots[lot]) is { } large
             ? large
             : view.Rules.Limit(RuleIds.CommitteeMembers);
 }

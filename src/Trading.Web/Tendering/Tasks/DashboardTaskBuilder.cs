@@ -36,7 +36,9 @@ internal sealed class DashboardTaskBuilder(
 
     /// <summary>Adds the task's form data.</summary>
     public async Task<DashboardTask> AddFormData(DashboardTask task, CancellationToken cancellation) =>
-        task.Form != TaskInputKind.Page && await grains.GetGrain<ITenderGrain>(task.Tender.Value).View() is { } view ? await AddFormData(task, view, cancellation) : task;
+        task.Form != TaskInputKind.Page && await grains.GetGrain<ITenderGrain>(task.Tender.Value).View() is { } view
+            ? await AddFormData(task, view, cancellation)
+            : task;
 
     private async Task<DashboardTask> AddFormData(DashboardTask task, TenderView tender, CancellationToken cancellation) => task.Form switch
     {
@@ -71,7 +73,9 @@ internal sealed class DashboardTaskBuilder(
         },
         TaskInputKind.Close => task with
         {
-            LacksContract = tender.Lots.FirstOrDefault(lot => lot.Id == task.Task.Lot) is { Stage: LotStage.Awarded } lot && lot.Result?.Contract is not { Day: not null },
+            LacksContract = tender.Lots.FirstOrDefault(lot => lot.Id == task.Task.Lot)
+                is { Stage: LotStage.Awarded } lot
+                && lot.Result?.Contract is not { Day: not null },
         },
         _ => task,
     };

@@ -27,7 +27,14 @@ internal sealed record PostAwardStep(PostAwardKind Kind, BondOwners? To, string 
         return
         [
             .. OfReport(tender, lot),
-            .. award.Awarded is null ? [] : new[] { new PostAwardStep(PostAwardKind.Contract, null, "签订合同", award.Contract?.Day, contract?.At, contract?.Article) { CanBeHeld = true } },
+            .. award.Awarded is null
+                ? []
+                : new[]
+                {
+                    new PostAwardStep(
+                        PostAwardKind.Contract, null, "签订合同", award.Contract?.Day, contract?.At,
+                        contract?.Article) { CanBeHeld = true }
+                },
             .. OfFiling(tender, lot),
             .. from to in Enum.GetValues<BondOwners>()
                let done = award.Refunds.FirstOrDefault(one => one.To == to)
@@ -54,9 +61,17 @@ internal sealed record PostAwardStep(PostAwardKind Kind, BondOwners? To, string 
     /// </summary>
     private static IEnumerable<PostAwardStep> OfReport(Tender tender, Lot lot)
     {
-        var since = lot.Award.Awarded?.At ?? (lot.Stage == LotStage.CandidatesPublished && TenderDeadlines.RequiresReportBeforeAward(tender, lot) ? lot.Award.Published?.Until : null);
+        var since = lot.Award.Awarded?.At
+            ?? (lot.Stage == LotStage.CandidatesPublished && TenderDeadlines.RequiresReportBeforeAward(tender, lot)
+                ? lot.Award.Published?.Until
+                : null);
         return since is { } start && TenderDeadlines.Due(tender, RuleIds.SupervisorReport, start) is { } due
-            ? [new PostAwardStep(PostAwardKind.Report, null, "向监督部门书面报告", lot.Award.Report?.Day, due.At, due.Article) { Since = lot.Award.Published?.Until }] : [];
+            ? [
+                new PostAwardStep(
+                    PostAwardKind.Report, null, "向监督部门书面报告", lot.Award.Report?.Day, due.At,
+                    due.Article) { Since = lot.Award.Published?.Until }
+            ]
+            : [];
     }
 }
 

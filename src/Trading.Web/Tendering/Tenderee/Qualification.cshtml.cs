@@ -18,7 +18,13 @@ namespace Trading.Web.Tendering.Tenderee;
 /// list of qualified bidders (政府采购货物和服务招标投标管理办法 第四十四条).
 /// </summary>
 internal sealed class QualificationModel(
-    IGrainFactory grains, OpenedBidFileReader fileReader, ConfirmedCredentialMatcher confirmed, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, PageLocalizer texts)
+    IGrainFactory grains,
+    OpenedBidFileReader fileReader,
+    ConfirmedCredentialMatcher confirmed,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    PageLocalizer texts)
     : TenderPage(grains, names, clock)
 {
     public Role Role { get; private set; }
@@ -80,7 +86,8 @@ internal sealed class QualificationModel(
             {
                 var listed = await fileReader.List(part, cancellation);
                 var known = await confirmed.FindInBid(
-                    bid.Bidder, part.Content, listed.Select(paper => (paper.Number, paper.Length)), number => fileReader.Open(part, number, cancellation), cancellation);
+                    bid.Bidder, part.Content, listed.Select(paper => (paper.Number, paper.Length)),
+                    number => fileReader.Open(part, number, cancellation), cancellation);
                 all.AddRange(listed.Select(paper => (part, paper, known.GetValueOrDefault(paper.Number))));
             }
 
@@ -98,5 +105,6 @@ internal sealed record BidderQualificationRow(PartyId Party, ImmutableArray<(Ope
     /// The bidder's files, excluding the opening list (the bid summary). The page shows that list separately as a
     /// table.
     /// </summary>
-    public IEnumerable<(OpenedPart Part, OpenedBidFile Paper, CompanyPaper? Confirmed)> Files => Papers.Where(one => one.Part.Part != DecryptionFailureAttribution.PublicPart);
+    public IEnumerable<(OpenedPart Part, OpenedBidFile Paper, CompanyPaper? Confirmed)> Files =>
+        Papers.Where(one => one.Part.Part != DecryptionFailureAttribution.PublicPart);
 }

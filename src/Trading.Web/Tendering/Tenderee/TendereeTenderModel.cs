@@ -116,7 +116,10 @@ internal sealed class TendereeTenderModel(
     /// the consequence. In works tenders the award is refused instead.
     /// </summary>
     public (PartyId Party, CreditEntry Entry, string Article)? FindNewlyBarredCandidate(LotView lot) =>
-        Rules.Kind.IsProcurement() && Choices(lot) is [var first, ..] && Credit.FirstOrDefault(one => one.Lot == lot.Id)?.Bidders.FirstOrDefault(one => one.Bidder == first.Party)?.Answer is { } answer
+        Rules.Kind.IsProcurement()
+            && Choices(lot) is [var first, ..]
+            && Credit.FirstOrDefault(one => one.Lot == lot.Id)?.Bidders
+                .FirstOrDefault(one => one.Bidder == first.Party)?.Answer is { } answer
             && answer.BarredAt(Rules.Kind, Now) is { } entry ? (first.Party, entry, CreditRulePack.Current.ExclusionArticle(Rules.Kind, entry.Kind)!) : null;
 
     /// <summary>

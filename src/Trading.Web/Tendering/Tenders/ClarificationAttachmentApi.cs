@@ -25,7 +25,9 @@ internal sealed class ClarificationAttachmentApi(IGrainFactory grains, IDocument
         var own = call.Roles.Contains(Role.Bidder) ? await tender.ViewFor(call.Actor with { Role = Role.Bidder }) : null;
         var suppliers = (room?.Talks?.Suppliers ?? []).Concat(own?.Talks.Where(one => one.Lot == call.Lot).Select(one => one.Own) ?? []);
         var file = (room?.Clarifications ?? []).Concat<IClarification>(own?.Clarifications.Where(one => one.Lot == call.Lot) ?? [])
-            .SelectMany(one => one.Files).Concat(suppliers.SelectMany(one => one.Talks).SelectMany(talk => talk.Files)).FirstOrDefault(one => one.Sm3 == digest);
+            .SelectMany(one => one.Files)
+            .Concat(suppliers.SelectMany(one => one.Talks).SelectMany(talk => talk.Files))
+            .FirstOrDefault(one => one.Sm3 == digest);
         return await Send(call, call.Lot, file);
     }
 

@@ -14,7 +14,13 @@ namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>Displays or downloads a file from any version of a tender's documents.</summary>
 internal sealed class DocumentModel(
-    IGrainFactory grains, IVisibleEventReader eventReader, IDocumentStore store, IPartyNames names, TimeProvider clock, Trading.Web.Platform.Identity.CurrentUserAccessor visitors, DocumentDownloadRecorder downloads)
+    IGrainFactory grains,
+    IVisibleEventReader eventReader,
+    IDocumentStore store,
+    IPartyNames names,
+    TimeProvider clock,
+    Trading.Web.Platform.Identity.CurrentUserAccessor visitors,
+    DocumentDownloadRecorder downloads)
     : TenderPage(grains, names, clock)
 {
     /// <summary>An upper bound on the page number of a worksheet.</summary>

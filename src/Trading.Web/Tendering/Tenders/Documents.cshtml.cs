@@ -14,7 +14,12 @@ namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>The documents of a tender in all their published versions.</summary>
 internal sealed class DocumentsModel(
-    IGrainFactory grains, IVisibleEventReader eventReader, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors, Trading.Web.Platform.Api.DocumentDownloadRecorder downloads)
+    IGrainFactory grains,
+    IVisibleEventReader eventReader,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors,
+    Trading.Web.Platform.Api.DocumentDownloadRecorder downloads)
     : DocumentPage(grains, names, clock)
 {
     private readonly IGrainFactory _grains = grains;
@@ -52,7 +57,8 @@ internal sealed class DocumentsModel(
         }
 
         Versions = await NoticeVersions.Read(eventReader, Tender.Id, cancellation);
-        if (Versions.FirstOrDefault(one => one.Number == (version ?? Versions.Length)) is not { } asked || !await store.ArePublic(asked.Published, cancellation))
+        if (Versions.FirstOrDefault(one => one.Number == (version ?? Versions.Length)) is not { } asked
+            || !await store.ArePublic(asked.Published, cancellation))
         {
             return NotFound();
         }
@@ -63,7 +69,10 @@ internal sealed class DocumentsModel(
         }
 
         var texts = new PageLocalizer(Language.Chinese) { Kind = Rules.Kind, Method = Rules.Method };
-        return new DocumentsZip(store, asked with { Files = [.. await GetGeneratedFiles(asked, cancellation), .. asked.Files] }, $"{Tender.Id} {texts["招标文件"]} 第{asked.Number}版.zip");
+        return new DocumentsZip(
+            store,
+            asked with { Files = [.. await GetGeneratedFiles(asked, cancellation), .. asked.Files] },
+            $"{Tender.Id} {texts["招标文件"]} 第{asked.Number}版.zip");
     }
 
     public static string Of(FileChangeKind change) => change switch

@@ -8,7 +8,11 @@ using Trading.Web.Platform.Components;
 namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>Lists a tender's official documents, or shows one: by its id, or the latest of a kind.</summary>
-internal sealed class OfficialDocumentsModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, Trading.Web.Platform.Api.DocumentDownloadRecorder downloads)
+internal sealed class OfficialDocumentsModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    Trading.Web.Platform.Api.DocumentDownloadRecorder downloads)
     : DocumentPage(grains, names, clock)
 {
     public ListPage<PlannedDocument> Documents { get; private set; } = null!;

@@ -25,7 +25,11 @@ internal sealed class ResultLettersModel(IGrainFactory grains, IPartyNames names
     public bool IsProcured => Rules.IsProcurement;
 
     /// <summary>Adapts a letter's text to the procurement method's terminology. Letters stay Chinese whatever the page's language.</summary>
-    public string AdaptTerminology(string text) => IsProcured ? NonTenderTerminology.Of(GovernmentProcurementTerminology.Of(text, isEnglish: false), Rules.Method, isEnglish: false) : text;
+    public string AdaptTerminology(string text) =>
+        IsProcured
+            ? NonTenderTerminology.Of(
+                GovernmentProcurementTerminology.Of(text, isEnglish: false), Rules.Method, isEnglish: false)
+            : text;
 
     public async Task<IActionResult> OnGetAsync(string tender, string lot, int? withdrawn, CancellationToken cancellation)
     {
@@ -61,7 +65,9 @@ internal sealed class ResultLettersModel(IGrainFactory grains, IPartyNames names
 
     /// <summary>The sentence that states a failed lot's refund deadline; null if no bond was required.</summary>
     public string? FailedRefund => Terms?.Bond is not { Fen: > 0 } || Lot.Failure is not { } failure ? null
-        : EnquiryRulePack.For(Rules.Kind).DueIfDefined(EnquiryTimeLimitIds.FailedRefund, failure.At, law.InForce.Calendar) is { IsKept: true, Before: { } at } check
+        : EnquiryRulePack.For(Rules.Kind)
+            .DueIfDefined(EnquiryTimeLimitIds.FailedRefund, failure.At, law.InForce.Calendar)
+            is { IsKept: true, Before: { } at } check
             ? $"投标保证金最迟于 {BeijingTime.Deadline(at)}退还（{check.Article}）。" : "投标保证金依法及时退还。";
 
     /// <summary>Finds the visitor's bid. Each bidder gets its own letter, so that it does not learn who else bid.</summary>

@@ -24,7 +24,8 @@ internal static class PublishedFiles
     /// Whether the file can be displayed only in the JavaScript document viewer. Workbooks and text files can also be
     /// shown without it.
     /// </summary>
-    public static bool NeedsViewer(this PublishedFile file) => !file.IsParsedOnServer() && Trading.Web.Tendering.Viewer.ViewerFile.FormatOf(file.Kind()) is not null;
+    public static bool NeedsViewer(this PublishedFile file) =>
+        !file.IsParsedOnServer() && Trading.Web.Tendering.Viewer.ViewerFile.FormatOf(file.Kind()) is not null;
 
     /// <summary>Whether the server parses the file to display it as a workbook or text.</summary>
     public static bool IsParsedOnServer(this PublishedFile file) => file.Kind() is "xlsx" or "xls" or "txt" or "md" or "csv";

@@ -19,7 +19,12 @@ internal sealed class SuspensionNoticeApi(
 
     public async Task<IResult> Notice(ApiRequestContext call)
     {
-        var number = call.Route("stop", text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read) ? read : throw new FormatException("A stop has a whole number."));
+        var number = call.Route(
+            "stop",
+            text =>
+                int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var read)
+                    ? read
+                    : throw new FormatException("A stop has a whole number."));
         var view = await grains.GetGrain<ITenderGrain>(call.Tender.Value).View();
         var stop = view?.Stops.FirstOrDefault(one => one.Number == number);
         var isOpen = view is not null && call.InEachRole.Any(actor => TenderAccessRules.Includes(view, actor));

@@ -8,7 +8,13 @@ using Trading.Web.Tendering.Drafts;
 namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>The public part of a project page: the notice, its lots and documents, and the opening policy.</summary>
-internal abstract class TenderModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, DraftPreviews previews, IExpertDrawIndex draws, IDealCodeIndex codes)
+internal abstract class TenderModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    DraftPreviews previews,
+    IExpertDrawIndex draws,
+    IDealCodeIndex codes)
     : TenderPage(grains, names, clock)
 {
     /// <summary>The id of the draft being previewed (<c>/drafts/…/preview</c>); null for an actual tender.</summary>

@@ -12,7 +12,11 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Tendering.Trouble;
 
 /// <summary>A lot's exception handling page (异常处理), with one form for each action that the visitor's roles allow.</summary>
-internal sealed class LotIncidentModel(IGrainFactory grains, IPartyNames names, TimeProvider clock, CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
+internal sealed class LotIncidentModel(
+    IGrainFactory grains,
+    IPartyNames names,
+    TimeProvider clock,
+    CurrentUserAccessor visitors) : TenderPage(grains, names, clock)
 {
     private static readonly Role[] Roles = [Role.Tenderee, Role.Agency, Role.Bidder, Role.Organisation, Role.Supervisor];
 
@@ -54,7 +58,9 @@ internal sealed class LotIncidentModel(IGrainFactory grains, IPartyNames names, 
     /// documents lack. It matches the new procurement method if a change was approved, and the current method
     /// otherwise.
     /// </summary>
-    public string Template => DraftTemplates.All.Select(template => (template.Id, Pack: RulePack.Load(template.RulePack))).Where(one => one.Pack.Kind == Rules.Kind)
+    public string Template => DraftTemplates.All.Select(template =>
+        (template.Id, Pack: RulePack.Load(template.RulePack)))
+        .Where(one => one.Pack.Kind == Rules.Kind)
         .OrderBy(one => one.Pack.Method != Lot.Failure?.Method?.Method).ThenBy(one => one.Pack.Method != Rules.Method).First().Id;
 
     /// <summary>Objections that were upheld and concern this lot.</summary>
@@ -73,7 +79,8 @@ internal sealed class LotIncidentModel(IGrainFactory grains, IPartyNames names, 
             var mine = await Grain.ViewFor(visitor.As(role));
             Hearings = [.. Hearings.Union((mine?.Hearings ?? []).Where(one => one.Lot == Lot.Id))];
             Validities = [.. Validities.Union((mine?.Validities ?? []).Where(one => one.Lot == Lot.Id))];
-            foreach (var action in (mine?.Offered ?? []).Where(one => one.Lot == Lot.Id && one.Command != "order_reevaluation" && !Offered.ContainsKey(one.Command)))
+            foreach (var action in (mine?.Offered ?? []).Where(one =>
+                one.Lot == Lot.Id && one.Command != "order_reevaluation" && !Offered.ContainsKey(one.Command)))
             {
                 Offered = Offered.Add(action.Command, role);
             }

@@ -20,7 +20,8 @@ namespace Trading.Web.Tendering.Viewer;
 /// <summary>Shows one opened bid to its committee, the purchaser that checks qualifications, or the supervisor.</summary>
 internal sealed partial class BidViewerModel(
     IGrainFactory grains, IPartyNames names, TimeProvider clock, ViewerResources resources, CurrentUserAccessor visitors, OpenedBidFileReader fileReader,
-    BidTextExtractor bidTexts, ConfirmedCredentialMatcher confirmed, BidCheckReportAccess checkReports, AccessLog accessLog, CentreOptions centre, PageLocalizer texts,
+    BidTextExtractor bidTexts, ConfirmedCredentialMatcher confirmed, BidCheckReportAccess checkReports,
+    AccessLog accessLog, CentreOptions centre, PageLocalizer texts,
     CentreKeys keys)
     : ViewerPage(grains, names, clock, ParserQueue.Requests)
 {

@@ -42,13 +42,17 @@ public sealed record AuthorityCase(CaseId Id)
     /// Whether the user may read the dossier under this access request. The requesting authority's own users may read
     /// it. So may the centre's attestation staff, who show it to the authority's visiting officers.
     /// </summary>
-    public bool IsLookedAtBy(Actor actor) => Opened is not null && (actor.Party == Opened.Terms.Reader || (actor.Role == Role.Attestation && actor.Serves(Opened.Centre)));
+    public bool IsLookedAtBy(Actor actor) =>
+        Opened is not null
+        && (actor.Party == Opened.Terms.Reader || (actor.Role == Role.Attestation && actor.Serves(Opened.Centre)));
 
     /// <summary>
     /// Whether the caller may see this case, in which an authority requests a tender's dossier, and the case's access
     /// log.
     /// </summary>
-    public bool IsKnownTo(Actor actor) => IsLookedAtBy(actor) || (Opened is not null && actor.Role is Role.Supervisor or Role.Auditor && actor.Serves(Opened.Centre));
+    public bool IsKnownTo(Actor actor) =>
+        IsLookedAtBy(actor)
+        || (Opened is not null && actor.Role is Role.Supervisor or Role.Auditor && actor.Serves(Opened.Centre));
 }
 
 /// <summary>The details of an authority's written request to access a tender's dossier.</summary>

@@ -17,7 +17,8 @@ public interface ICaseGrain : IDecidingGrain<CaseCommand>
     Task<AuthorityCase> Whole();
 }
 
-public sealed class CaseGrain(GrainServices services) : DecidingGrain<AuthorityCase, CaseCommand, CaseEvent, AuthorityCaseRules>(services, ICaseGrain.Kind), ICaseGrain
+public sealed class CaseGrain(GrainServices services)
+    : DecidingGrain<AuthorityCase, CaseCommand, CaseEvent, AuthorityCaseRules>(services, ICaseGrain.Kind), ICaseGrain
 {
     public Task<AuthorityCase> Whole() => Task.FromResult(State);
 }

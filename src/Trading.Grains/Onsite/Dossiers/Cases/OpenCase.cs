@@ -33,7 +33,10 @@ public sealed record OpenCase(CaseTerms Terms, string Name, CentreId? Centre, An
             : CentreRefusal.Check(Centre, act.Actor)
             ?? (state.Opened is not null ? DossierRefusal.CaseNumberTaken
                 : !DossierSchedule.Clock.IsInForceOn(today) ? DossierRefusal.CaseBeforeLaw
-                : !IsLine(Terms.Paper) || Scan is not { Size: > 0 and <= AnswerFile.MaximumBytes } || !ScanKinds.Contains(Scan.Kind) ? DossierRefusal.CaseWithoutPaper
+                : !IsLine(Terms.Paper)
+                    || Scan is not { Size: > 0 and <= AnswerFile.MaximumBytes }
+                    || !ScanKinds.Contains(Scan.Kind)
+                    ? DossierRefusal.CaseWithoutPaper
                 : !IsLine(Terms.Authority) || !IsLine(Terms.Purpose, AuthorityCase.PurposeCharacters) ? DossierRefusal.CaseUnexplained
                 : !IsLine(Terms.Officer) || !IsLine(Terms.SecondOfficer) || Terms.Officer == Terms.SecondOfficer ? DossierRefusal.CaseOfficersWrong
                 : Terms.Until < today || Terms.Until > today.AddDays(AuthorityCase.LongestDays) ? DossierRefusal.CaseEndWrong

@@ -22,7 +22,8 @@ public static class DossierVerifier
         ("files-listed", "目录列明全部文件，不多不少", "the manifest lists every file, and no other", (dossier, _) => Task.FromResult(VerifyFileList(dossier))),
         ("files-digests", "每个文件的大小与摘要与目录一致", "each file has the size and SM3 the manifest says", VerifyFileDigests),
         ("centre-signed", "目录由交易中心签名", "the centre signed the manifest", (dossier, _) => Task.FromResult(VerifyCentreSignature(dossier))),
-        ("countersigned", "目录经见证人员会签", "a member of the centre's staff countersigned the manifest", (dossier, _) => Task.FromResult(VerifyCountersignature(dossier))),
+        ("countersigned", "目录经见证人员会签", "a member of the centre's staff countersigned the manifest",
+            (dossier, _) => Task.FromResult(VerifyCountersignature(dossier))),
         ("records", "卷内档案通过全部核验", "the enclosed archives are valid and belong to this tender", VerifyArchives),
     ];
 
@@ -39,11 +40,16 @@ public static class DossierVerifier
             }
             catch (Exception e) when (ArchiveAssert.IsCausedByArchive(e))
             {
-                (outcome, detail) = (e is CheckDeferredException ? CheckOutcome.NotYet : e is CheckNotApplicableException ? CheckOutcome.NotApplicable : CheckOutcome.Failed, e.Message);
+                (outcome, detail) = (
+                    e is CheckDeferredException ? CheckOutcome.NotYet
+                        : e is CheckNotApplicableException ? CheckOutcome.NotApplicable : CheckOutcome.Failed,
+                    e.Message);
             }
 
             // Replace control characters: file names are untrusted, and the detail is printed to a terminal.
-            results.Add(new ArchiveCheckResult(results.Count + 1, id, chinese, english, outcome, string.Concat(detail.Select(letter => char.IsControl(letter) ? '?' : letter))));
+            results.Add(new ArchiveCheckResult(
+                results.Count + 1, id, chinese, english, outcome,
+                string.Concat(detail.Select(letter => char.IsControl(letter) ? '?' : letter))));
         }
 
         return results.ToImmutable();
@@ -61,7 +67,12 @@ public static class DossierVerifier
 
     private static string VerifyFileList(DossierZipReader dossier)
     {
-        string[] listed = [.. dossier.Manifest.Files.Select(file => file.Path), DossierPaths.Manifest, .. dossier.Signed.Signatures.Skip(1).Take(1).Select(_ => DossierPaths.Countersigner)];
+        string[] listed =
+        [
+            .. dossier.Manifest.Files.Select(file => file.Path),
+            DossierPaths.Manifest,
+            .. dossier.Signed.Signatures.Skip(1).Take(1).Select(_ => DossierPaths.Countersigner)
+        ];
         AssertNoErrors(
         [
             .. listed.Where(path => !dossier.ByPath.Contains(path)).Select(path => $"missing: {path}"),
@@ -180,12 +191,18 @@ public static class DossierVerifier
 
         ArchiveAssert.Same(dossier.Manifest.Tender, record.Manifest.Head.Project, "the archive's tender");
         ArchiveAssert.Same(dossier.Manifest.Centre, record.Centre, "the archive's centre");
-        ArchiveAssert.That(!record.IsOfficer(dossier.CentreCertificate().Id), () => "the dossier was signed by an officer who acted in this archive, not by the centre");
+        ArchiveAssert.That(
+            !record.IsOfficer(dossier.CentreCertificate().Id),
+            () => "the dossier was signed by an officer who acted in this archive, not by the centre");
         return checks;
     }
 
     private static void AssertNoErrors(IReadOnlyList<string> errors) =>
-        ArchiveAssert.That(errors.Count == 0, () => string.Join("; ", errors.Take(MaxListedErrors)) + (errors.Count > MaxListedErrors ? Invariant($"; and {errors.Count - MaxListedErrors} more") : ""));
+        ArchiveAssert.That(
+            errors.Count == 0,
+            () =>
+                string.Join("; ", errors.Take(MaxListedErrors))
+                + (errors.Count > MaxListedErrors ? Invariant($"; and {errors.Count - MaxListedErrors} more") : ""));
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

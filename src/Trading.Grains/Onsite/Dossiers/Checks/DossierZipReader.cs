@@ -56,9 +56,13 @@ public sealed class DossierZipReader : IDisposable
             ZipDirectory.Check(zip);
             var archive = new ZipArchive(zip, ZipArchiveMode.Read, leaveOpen: false, Encoding.UTF8);
             ArchiveVersion.RequireKnown(archive.Comment);
-            return archive.Entries.Any(entry => entry.Length > ArchiveLimits.FileBytes || entry.CompressedLength > zip.Length || entry.Length > Math.Max(entry.CompressedLength, 64) * ArchiveLimits.Ratio)
+            return archive.Entries.Any(entry =>
+                entry.Length > ArchiveLimits.FileBytes
+                || entry.CompressedLength > zip.Length
+                || entry.Length > Math.Max(entry.CompressedLength, 64) * ArchiveLimits.Ratio)
                 || archive.Entries.Sum(entry => entry.CompressedLength) > zip.Length
-                    ? throw new InvalidDataException("The dossier's entries exceed the size or compression ratio limit, or declare more compressed data than the zip file contains.")
+                    ? throw new InvalidDataException(
+                        "The dossier's entries exceed the size or compression ratio limit, or declare more compressed data than the zip file contains.")
                     : new DossierZipReader(archive, spool, pinned);
         }
         catch
@@ -93,12 +97,16 @@ public sealed class DossierZipReader : IDisposable
         ByPath.Contains(CreditCodeRules.FileName) ? CreditCodeRules.Parse(ReadText(CreditCodeRules.FileName)) : CreditCodeRules.None;
 
     internal Stream OpenFile(string path) =>
-        ByPath[path].FirstOrDefault() is { } entry ? new ExactLengthStream(entry.Open(), entry.Length, path) : throw new InvalidDataException($"{path} is missing");
+        ByPath[path].FirstOrDefault() is { } entry
+            ? new ExactLengthStream(entry.Open(), entry.Length, path)
+            : throw new InvalidDataException($"{path} is missing");
 
     private string ReadText(string path)
     {
         using var file = OpenFile(path);
         using var reader = new StreamReader(file, new UTF8Encoding(false, throwOnInvalidBytes: true), detectEncodingFromByteOrderMarks: false);
-        return file.Length <= ArchiveLimits.TextBytes ? reader.ReadToEnd() : throw new InvalidDataException($"{path} is larger than {ArchiveLimits.TextBytes} bytes");
+        return file.Length <= ArchiveLimits.TextBytes
+            ? reader.ReadToEnd()
+            : throw new InvalidDataException($"{path} is larger than {ArchiveLimits.TextBytes} bytes");
     }
 }

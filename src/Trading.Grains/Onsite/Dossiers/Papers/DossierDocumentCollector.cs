@@ -27,7 +27,10 @@ public sealed class DossierDocumentCollector(Tender tender, LotId lot, IReadOnly
     public Lot Lot => tender.Lots[lot];
 
     /// <summary>The collected documents without duplicates, ordered by folder and date.</summary>
-    public IEnumerable<DossierDocument> Papers => _documents.DistinctBy(document => (document.Folder, document.Title, document.Sm3)).OrderBy(document => document.Folder).ThenBy(document => document.Day);
+    public IEnumerable<DossierDocument> Papers =>
+        _documents.DistinctBy(document => (document.Folder, document.Title, document.Sm3))
+            .OrderBy(document => document.Folder)
+            .ThenBy(document => document.Day);
 
     public ImmutableArray<DossierGap> Missing => [.. DossierGaps.All.Where(_missing.Contains)];
 
@@ -69,7 +72,10 @@ public sealed class DossierDocumentCollector(Tender tender, LotId lot, IReadOnly
     /// Describes who performed an action, by role and party name. The platform, and potential bidders whose identity is
     /// withheld, are described by role only.
     /// </summary>
-    public string DescribeActor(Actor actor) => actor.Role == Role.Platform || actor == Actor.Withheld ? RoleOf(actor.Role) : $"{RoleOf(actor.Role)}：{NameOf(actor.Party)}";
+    public string DescribeActor(Actor actor) =>
+        actor.Role == Role.Platform || actor == Actor.Withheld
+            ? RoleOf(actor.Role)
+            : $"{RoleOf(actor.Role)}：{NameOf(actor.Party)}";
 
     /// <summary>Adds a required item to the dossier's list of missing items, if <c>isMissing</c> is true.</summary>
     public void AddGapIfMissing(DossierGap gap, bool isMissing = true) => _missing.UnionWith(isMissing ? [gap] : []);

@@ -25,11 +25,19 @@ internal static class EventDocumentRenderer
         var lot = tender.Lots[collector.Lot.Id];
         return tenderEvent switch
         {
-            TenderRegistered e => ([eventTitle], [Facts(null, ("招标人", collector.NameOf(e.Tenderee)), ("招标代理机构", NameOf(collector, e.Agency)), ("批准文号", e.Approval), ("适用规则", e.RulePack), ("估算价（元）", lot.Plan.Estimate.ToString()))]),
+            TenderRegistered e =>
+                ([eventTitle],
+                    [
+                        Facts(
+                            null, ("招标人", collector.NameOf(e.Tenderee)), ("招标代理机构", NameOf(collector, e.Agency)),
+                            ("批准文号", e.Approval), ("适用规则", e.RulePack), ("估算价（元）", lot.Plan.Estimate.ToString()))
+                    ]),
             AnswersPublished e when !HasOnlyReplies(tender) => (["答疑书", Number(e.Number)], [StatementTable(e.Statement)]),
             SiteVisitAnnounced e => (["踏勘通知", Number(e.Number)], [Facts(null, ("踏勘时间", Time(e.Begins)), ("集合地点", e.Place), ("内容", e.Text))]),
             SiteVisitRecorded e => (["踏勘记录", Number(e.Visit)], [Facts(null, ("内容", e.Text))]),
-            ClarificationAsked e => (["澄清要求", collector.NameOf(e.Bidder)], [Facts(null, ("内容", e.Text), ("答复期限", Time(e.Until)), ("修正后报价（元）", e.Corrected?.ToString()))]),
+            ClarificationAsked e =>
+                (["澄清要求", collector.NameOf(e.Bidder)],
+                    [Facts(null, ("内容", e.Text), ("答复期限", Time(e.Until)), ("修正后报价（元）", e.Corrected?.ToString()))]),
             ClarificationAnswered e => (["澄清答复", collector.NameOf(e.By.Party)], [StatementTable(e.Statement)]),
             RoundAnswered e => (["谈判、磋商响应", collector.NameOf(e.Bidder)], [StatementTable(e.Statement)]),
             QualificationsChecked e => (["资格审查表"], [StatementTable(e.Statement)]),
@@ -73,7 +81,10 @@ internal static class EventDocumentRenderer
         .. lookup.Answers.Select(one => new[]
         {
             collector.NameOf(one.Bidder), Time(one.At), one.Source ?? "",
-            one.Missing is { } why ? $"未能查询：{why}" : one.Entries.IsEmpty ? "无记录" : string.Join('\n', one.Entries.Select(entry => $"{entry.Reference} {Day(entry.From)} 至 {Day(entry.Until)}")),
+            one.Missing is { } why ? $"未能查询：{why}"
+                : one.Entries.IsEmpty ? "无记录"
+                : string.Join(
+                    '\n', one.Entries.Select(entry => $"{entry.Reference} {Day(entry.From)} 至 {Day(entry.Until)}")),
         }),
     ]);
 

@@ -27,7 +27,9 @@ public static class ExternalDocumentFiler
         var own = ForLot(collector, all);
         foreach (var kept in own.Where(one => one.Withdrawn is null))
         {
-            collector.AddFile(FolderOf(kept.Paper.Kind), [], $"{kept.Paper.Title}.{kept.Extension}", kept.Paper.File, BeijingDay.StartOf(kept.Paper.Dated), RoleOf(kept.By.Role));
+            collector.AddFile(
+                FolderOf(kept.Paper.Kind), [], $"{kept.Paper.Title}.{kept.Extension}", kept.Paper.File,
+                BeijingDay.StartOf(kept.Paper.Dated), RoleOf(kept.By.Role));
         }
 
         foreach (var folder in own.GroupBy(one => FolderOf(one.Paper.Kind)))
@@ -36,15 +38,22 @@ public static class ExternalDocumentFiler
             [
                 .. folder.Select(one => new[]
                 {
-                    Number(one.Number), one.Paper.Title, Time(one.At), one.Paper.Original is { } original ? $"{original.ComparedBy} 核对，存于 {original.Place}" : "电子原件",
+                    Number(one.Number), one.Paper.Title, Time(one.At),
+                    one.Paper.Original is { } original ? $"{original.ComparedBy} 核对，存于 {original.Place}" : "电子原件",
                     one.Withdrawn is { } withdrawal ? $"{Time(withdrawal.At)} {withdrawal.Reason}" : "",
                 }),
             ]);
-            collector.AddSheet(folder.Key, ["留存材料清单", DossierFolders.TitleOf(folder.Key)], folder.Max(one => one.Withdrawn?.At ?? one.At), DossierDocumentCollector.Centre, [list]);
+            collector.AddSheet(
+                folder.Key, ["留存材料清单", DossierFolders.TitleOf(folder.Key)],
+                folder.Max(one => one.Withdrawn?.At ?? one.At), DossierDocumentCollector.Centre, [list]);
         }
 
         collector.AddGapIfMissing(DossierGaps.Plan, !HasPlan(collector.Tender.Notice?.Documents.Plan, own));
-        collector.AddGapIfMissing(DossierGaps.Contract, collector.Lot is { Failed: null, Award.Awarded: not null } && !ContractSigningRules.IsOnFile(collector.Lot) && !Has(own, KeptKind.Contract));
+        collector.AddGapIfMissing(
+            DossierGaps.Contract,
+            collector.Lot is { Failed: null, Award.Awarded: not null }
+                && !ContractSigningRules.IsOnFile(collector.Lot)
+                && !Has(own, KeptKind.Contract));
 
         // Project approvals have the same kind as the agency's credit report, so only the title tells them apart.
         var isAgencyUnchecked = collector.Tender.Registration?.AgencyCredit?.Missing is not null;
@@ -99,7 +108,13 @@ public static class ExternalDocumentFiler
                 }),
             ]),
             new("保函", ["投标人", "出函机构", "编号", "金额（元）", "有效至"],
-                [.. guarantees.Select(one => new[] { collector.NameOf(one.Bidder), one.Guarantor ?? "", one.Number ?? "", one.Amount.ToString(), Time(one.Until) })]),
+                [
+                    .. guarantees.Select(one => new[]
+                    {
+                        collector.NameOf(one.Bidder), one.Guarantor ?? "", one.Number ?? "", one.Amount.ToString(),
+                        Time(one.Until)
+                    })
+                ]),
         ]);
     }
 
@@ -117,7 +132,11 @@ public static class ExternalDocumentFiler
         string[] title = ["投诉处理决定", ruling.Number];
         collector.AddSheet(
             DossierFolder.Supervision, title, ruling.At, RoleOf(Role.Supervisor),
-            [Facts(null, ("文号", ruling.Number), ("作出时间", Time(ruling.At)), ("公开时间", Time(published.At)), ("决定", ruling.Text), ("执行情况", complaint.CarriedOut?.Text))],
+            [
+                Facts(
+                    null, ("文号", ruling.Number), ("作出时间", Time(ruling.At)), ("公开时间", Time(published.At)),
+                    ("决定", ruling.Text), ("执行情况", complaint.CarriedOut?.Text))
+            ],
             JsonSerializer.Serialize<ComplaintEvent>(published, GrainJson.Options));
         if (ruling.File is { } file)
         {
@@ -125,7 +144,8 @@ public static class ExternalDocumentFiler
         }
     }
 
-    private static KeptPaper[] ForLot(DossierDocumentCollector collector, ImmutableArray<KeptPaper> all) => [.. all.Where(one => one.Paper.Lot is null || one.Paper.Lot == collector.Lot.Id)];
+    private static KeptPaper[] ForLot(DossierDocumentCollector collector, ImmutableArray<KeptPaper> all) =>
+        [.. all.Where(one => one.Paper.Lot is null || one.Paper.Lot == collector.Lot.Id)];
 
     private static bool Has(KeptPaper[] papers, KeptKind kind) => papers.Any(one => one.Paper.Kind == kind && one.Withdrawn is null);
 

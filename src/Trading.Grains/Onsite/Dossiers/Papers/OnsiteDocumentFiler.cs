@@ -43,10 +43,17 @@ public static class OnsiteDocumentFiler
                 DossierFolder.Cards, [kind, card.Row.Zh], card.FoundAt, DossierDocumentCollector.Centre,
                 [
                     Facts(
-                        null, ("编号", card.Id.ToString()), ("情形", card.Row.Zh), ("依据", card.Row.Source), ("涉及", string.Join('、', card.Concerned.Select(collector.NameOf))),
+                        null, ("编号", card.Id.ToString()), ("情形", card.Row.Zh), ("依据", card.Row.Source),
+                        ("涉及", string.Join('、', card.Concerned.Select(collector.NameOf))),
                         ("事实", card.Finding.Fact.Chinese), ("发现时间", Time(card.FoundAt))),
                     new("经过", ["时间", "事项", "办理", "内容"],
-                        [.. history.Select(one => new[] { Time(one.At), AuditTrailTitles.InDossier(GrainJson.NameOf(one.GetType())), RoleOf(one.By.Role), TextOf(one) ?? "" })]),
+                        [
+                            .. history.Select(one => new[]
+                            {
+                                Time(one.At), AuditTrailTitles.InDossier(GrainJson.NameOf(one.GetType())),
+                                RoleOf(one.By.Role), TextOf(one) ?? ""
+                            })
+                        ]),
                 ],
                 history.Select(one => JsonSerializer.Serialize(one, GrainJson.Options)));
         }
@@ -63,7 +70,11 @@ public static class OnsiteDocumentFiler
             var (one, maker) = (kept.Comparison, RoleOf(kept.By.Role));
             collector.AddSheet(
                 DossierFolder.Cards, ["比对记录", collector.NameOf(one.Bidder)], kept.At, maker,
-                [Facts(null, ("时间", Time(kept.At)), ("投标人", collector.NameOf(one.Bidder)), ("投标文件所载", one.Stated), (one.Registry, one.Published), ("结果", one.Differs ? "不一致" : "一致"))]);
+                [
+                    Facts(
+                        null, ("时间", Time(kept.At)), ("投标人", collector.NameOf(one.Bidder)), ("投标文件所载", one.Stated),
+                        (one.Registry, one.Published), ("结果", one.Differs ? "不一致" : "一致"))
+                ]);
             collector.AddFile(DossierFolder.Cards, ["比对页面", collector.NameOf(one.Bidder), one.Registry], name: null, one.Page, kept.At, maker);
         }
     }
@@ -78,13 +89,16 @@ public static class OnsiteDocumentFiler
             return;
         }
 
-        collector.AddSheet(DossierFolder.Evaluation, ["签到与出入记录"], checkIns.Select(one => one.At).Concat(entries.Select(one => one.At)).Min(), RoleOf(Role.Attestation),
+        collector.AddSheet(
+        DossierFolder.Evaluation, ["签到与出入记录"],
+        checkIns.Select(one => one.At).Concat(entries.Select(one => one.At)).Min(), RoleOf(Role.Attestation),
         [
             new("签到", ["人员", "工位", "签到", "签退", "通讯设备"],
             [
                 .. checkIns.Select(one => new[]
                 {
-                    one.Party is { } party ? collector.NameOf(party) : one.Certificate.ToString(), $"{one.Seat.Venue} {one.Seat.Code}", Time(one.At), Time(one.LeftAt),
+                    one.Party is { } party ? collector.NameOf(party) : one.Certificate.ToString(),
+                    $"{one.Seat.Venue} {one.Seat.Code}", Time(one.At), Time(one.LeftAt),
                     one.KeepsDevice ? "未寄存" : one.Locker is { } locker ? $"寄存于 {locker}" : "未携带",
                 }),
             ]),
@@ -119,11 +133,15 @@ public static class OnsiteDocumentFiler
         [
             .. rows.Select(row => new[]
             {
-                Time(row.At), AuditTrailTitles.InDossier(row.Type), string.Join('\n', new[] { RoleOf(row.Role), row.PartyName, row.Person }.OfType<string>().Distinct()), row.Address ?? "",
+                Time(row.At), AuditTrailTitles.InDossier(row.Type),
+                string.Join('\n', new[] { RoleOf(row.Role), row.PartyName, row.Person }.OfType<string>().Distinct()),
+                row.Address ?? "",
                 row.IsUnread == true ? "投标文件未能读取" : string.Join('\n', row.FileIds.Concat(row.MachineCodes)),
             }),
         ]);
-        collector.AddSheet(DossierFolder.Sources, ["数据来源表"], rows[^1].At, DossierDocumentCollector.Centre, [table], rows.Select(row => JsonSerializer.Serialize(row, GrainJson.Options)));
+        collector.AddSheet(
+            DossierFolder.Sources, ["数据来源表"], rows[^1].At, DossierDocumentCollector.Centre, [table],
+            rows.Select(row => JsonSerializer.Serialize(row, GrainJson.Options)));
     }
 
     /// <summary>
@@ -139,13 +157,29 @@ public static class OnsiteDocumentFiler
             return;
         }
 
-        collector.AddSheet(DossierFolder.Recordings, ["录音录像清单"], list.Tracks.SelectMany(track => track.Pieces).Max(piece => piece.Until), DossierDocumentCollector.Centre,
+        collector.AddSheet(
+        DossierFolder.Recordings, ["录音录像清单"], list.Tracks.SelectMany(track => track.Pieces).Max(piece => piece.Until),
+        DossierDocumentCollector.Centre,
         [
-            Facts(null, ("片段数", Number(list.Sum.Pieces)), ("录制（秒）", Number(list.Sum.Seconds)), ("缺失（秒）", Number(list.Sum.SecondsMissing)), ("全部片段的根摘要", list.Sum.Root.ToString())),
+            Facts(
+                null, ("片段数", Number(list.Sum.Pieces)), ("录制（秒）", Number(list.Sum.Seconds)),
+                ("缺失（秒）", Number(list.Sum.SecondsMissing)), ("全部片段的根摘要", list.Sum.Root.ToString())),
             new("缺失的时段", ["场地或工位", "自", "至", "秒"],
-                [.. from track in list.Tracks from gap in track.Gaps select new[] { track.Source.ToString(), Time(gap.From), Time(gap.Until), Number(gap.Seconds) }]),
+                [
+                    .. from track in list.Tracks
+                        from gap in track.Gaps
+                        select new[] { track.Source.ToString(), Time(gap.From), Time(gap.Until), Number(gap.Seconds) }
+                ]),
             new("片段", ["场地或工位", "自", "至", "字节数", "密封文件的 SM3"],
-                [.. from track in list.Tracks from piece in track.Pieces select new[] { track.Source.ToString(), Time(piece.From), Time(piece.Until), Number(piece.Size), piece.Sm3.ToString() }]),
+                [
+                    .. from track in list.Tracks
+                        from piece in track.Pieces
+                        select new[]
+                        {
+                            track.Source.ToString(), Time(piece.From), Time(piece.Until), Number(piece.Size),
+                            piece.Sm3.ToString()
+                        }
+                ]),
         ]);
     }
 
@@ -160,7 +194,9 @@ public static class OnsiteDocumentFiler
             collector.AddGapIfMissing(DossierGaps.GuestRecordings, booking is { Held: null, Arrivals.IsEmpty: false });
             foreach (var record in booking.Records)
             {
-                collector.AddBytes(DossierFolder.Recordings, ["异地评标", booking.Id.Number, record.Type()], "txt", Encoding.UTF8.GetBytes(record.Signed.ToFile()), record.At);
+                collector.AddBytes(
+                    DossierFolder.Recordings, ["异地评标", booking.Id.Number, record.Type()], "txt",
+                    Encoding.UTF8.GetBytes(record.Signed.ToFile()), record.At);
             }
         }
     }

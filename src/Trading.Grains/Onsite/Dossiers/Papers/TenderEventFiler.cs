@@ -30,7 +30,11 @@ public static class TenderEventFiler
             var folder = FolderOf(tenderEvent, stage);
             if (EventDocumentRenderer.Of(collector, tender, tenderEvent, AuditTrailTitles.InDossier(recorded.Type)) is var (title, tables))
             {
-                var eventFacts = DossierDocumentCollector.Facts(null, ("时间", DossierDocumentCollector.Time(tenderEvent.At)), ("办理", collector.DescribeActor(tenderEvent.By)), ("事件摘要", EventHashChain.DigestOf(recorded).ToString()));
+                var eventFacts = DossierDocumentCollector.Facts(
+                    null,
+                    ("时间", DossierDocumentCollector.Time(tenderEvent.At)),
+                    ("办理", collector.DescribeActor(tenderEvent.By)),
+                    ("事件摘要", EventHashChain.DigestOf(recorded).ToString()));
                 collector.AddSheet(folder, title, tenderEvent.At, ResponsiblePartyOf(tenderEvent), tables.Prepend(eventFacts), recorded.Body);
             }
             else
@@ -45,12 +49,21 @@ public static class TenderEventFiler
         {
             var table = new TextTable(null, ["时间", "事项", "办理", "事件摘要"],
             [
-                .. log.Select(one => new[] { DossierDocumentCollector.Time(one.Happened.At), AuditTrailTitles.InDossier(one.Recorded.Type), collector.DescribeActor(one.Happened.By), EventHashChain.DigestOf(one.Recorded).ToString() }),
+                .. log.Select(one => new[]
+                {
+                    DossierDocumentCollector.Time(one.Happened.At), AuditTrailTitles.InDossier(one.Recorded.Type),
+                    collector.DescribeActor(one.Happened.By), EventHashChain.DigestOf(one.Recorded).ToString()
+                }),
             ]);
-            collector.AddSheet(log.Key, ["办理记录", DossierFolders.TitleOf(log.Key)], log.Last().Happened.At, DossierDocumentCollector.Centre, [table], log.Select(one => one.Recorded.Body));
+            collector.AddSheet(
+                log.Key, ["办理记录", DossierFolders.TitleOf(log.Key)], log.Last().Happened.At,
+                DossierDocumentCollector.Centre, [table], log.Select(one => one.Recorded.Body));
         }
 
-        collector.AddGapIfMissing(DossierGaps.Credit, collector.Lot is { Evaluation: { Review: not null } evaluation, Credit.IsEmpty: true } && CreditCheckRules.RuleOn(collector.Tender, evaluation.Formed.At) is not null);
+        collector.AddGapIfMissing(
+            DossierGaps.Credit,
+            collector.Lot is { Evaluation: { Review: not null } evaluation, Credit.IsEmpty: true }
+                && CreditCheckRules.RuleOn(collector.Tender, evaluation.Formed.At) is not null);
     }
 
     /// <summary>
@@ -71,7 +84,9 @@ public static class TenderEventFiler
         collector.AddGapIfMissing(DossierGaps.Issued, file is null);
         if (file is { } issued)
         {
-            collector.AddFile(folder, [document.Title], document.Id + extension, issued, document.At, maker ?? DossierDocumentCollector.RoleOf(Shell.Role.Tenderee));
+            collector.AddFile(
+                folder, [document.Title], document.Id + extension, issued, document.At,
+                maker ?? DossierDocumentCollector.RoleOf(Shell.Role.Tenderee));
         }
     }
 
@@ -102,10 +117,13 @@ public static class TenderEventFiler
         TenderPublished or InviteesListed or InviteeListClosed or InviteesDrawn or InvitationAnswered => DossierFolder.Notices,
         DocumentsAmended or AnswersPublished or SiteVisitAnnounced or SiteVisitRecorded or SiteAttendanceNoted => DossierFolder.Documents,
         AmendmentConfirmed or ClarificationAsked or ClarificationAnswered or RoundAnswered => DossierFolder.Bids,
-        ContractDrafted or ContractSigned or ContractNoted or ContractPublished or ContractFilingNoted or ContractRefused or ContractEndNoted or ContractKept => DossierFolder.Contract,
+        ContractDrafted or ContractSigned or ContractNoted or ContractPublished or ContractFilingNoted
+            or ContractRefused or ContractEndNoted or ContractKept =>
+            DossierFolder.Contract,
         RefundNoted => DossierFolder.Bonds,
         CreditLookedUp => DossierFolder.Credit,
-        WrittenObjectionLodged or WrittenObjectionStated or WrittenObjectionTakenBack or WrittenObjectionWithdrawn or StopOrdered or StopLifted or RulingBound or LotAnnulled =>
+        WrittenObjectionLodged or WrittenObjectionStated or WrittenObjectionTakenBack or WrittenObjectionWithdrawn
+            or StopOrdered or StopLifted or RulingBound or LotAnnulled =>
             DossierFolder.Supervision,
         CommitteeEvent or BidsCleared or DrawRequested => DossierFolder.Evaluation,
         LotFailed or LotTerminated => DossierFolder.Award,
@@ -124,7 +142,10 @@ public static class TenderEventFiler
     /// Returns who the dossier's table of contents lists as responsible for an event. This is the centre or a role,
     /// never a committee member's name.
     /// </summary>
-    private static string ResponsiblePartyOf(TenderEvent tenderEvent) => tenderEvent.By.Role == Shell.Role.Platform ? DossierDocumentCollector.Centre : DossierDocumentCollector.RoleOf(tenderEvent.By.Role);
+    private static string ResponsiblePartyOf(TenderEvent tenderEvent) =>
+        tenderEvent.By.Role == Shell.Role.Platform
+            ? DossierDocumentCollector.Centre
+            : DossierDocumentCollector.RoleOf(tenderEvent.By.Role);
 
     private static void AddFiles(DossierDocumentCollector collector, DossierFolder folder, TenderEvent tenderEvent)
     {
@@ -136,7 +157,14 @@ public static class TenderEventFiler
 
         foreach (var file in ContractTerms.FilesIn(tenderEvent, restricted: true))
         {
-            collector.AddFile(folder, [tenderEvent is ContractDrafted draft ? $"合同第{DossierDocumentCollector.Number(draft.Number)}稿" : "合同公告"], file.Name, file.Digest, at, maker);
+            collector.AddFile(
+                folder,
+                [
+                    tenderEvent is ContractDrafted draft
+                        ? $"合同第{DossierDocumentCollector.Number(draft.Number)}稿"
+                        : "合同公告"
+                ],
+                file.Name, file.Digest, at, maker);
         }
 
         if (((tenderEvent as ClarificationAnswered)?.Statement ?? (tenderEvent as RoundAnswered)?.Statement) is { } answer)
@@ -150,7 +178,8 @@ public static class TenderEventFiler
         switch (tenderEvent)
         {
             case BidsOpened opened:
-                foreach (var (bidder, part) in opened.Verdicts.Where(verdict => verdict.IsOpened).SelectMany(verdict => verdict.Parts, (verdict, part) => (verdict.Bidder, part)))
+                foreach (var (bidder, part) in opened.Verdicts.Where(verdict => verdict.IsOpened)
+                    .SelectMany(verdict => verdict.Parts, (verdict, part) => (verdict.Bidder, part)))
                 {
                     Add(DossierFolder.Bids, ["投标文件", collector.NameOf(bidder), PartOf(part.Part)], part.ContentSm3, collector.NameOf(bidder));
                 }

@@ -23,7 +23,14 @@ public sealed record DossierVolumeEntry(DossierDocument Paper, ImmutableArray<Ma
 /// </summary>
 /// <param name="Centre">The archiving centre's name.</param>
 /// <param name="Follows">The SM3 digest of the previous volume's manifest; null for the main volume.</param>
-public sealed record VolumeFrontMatter(DossierDocumentCollector Pile, string Centre, int Part, DateOnly Ended, DateTimeOffset MadeAt, Digest? Follows, IReadOnlyList<DossierVolumeEntry> Papers)
+public sealed record VolumeFrontMatter(
+    DossierDocumentCollector Pile,
+    string Centre,
+    int Part,
+    DateOnly Ended,
+    DateTimeOffset MadeAt,
+    Digest? Follows,
+    IReadOnlyList<DossierVolumeEntry> Papers)
 {
     /// <summary>
     /// Returns a dossier part's Chinese name: main volume (正卷) for part 1, otherwise a numbered supplement (补充卷).
@@ -65,7 +72,8 @@ public sealed record VolumeFrontMatter(DossierDocumentCollector Pile, string Cen
     /// <summary>Generates index.xml, the machine-readable index of the volume.</summary>
     public byte[] Index() => Write(new XElement(
         "dossier",
-        Attribute("format", "dossier/1"), Attribute("centre", Centre), Attribute("tender", Pile.Tender.Id.Value), Attribute("name", Pile.Tender.Registration!.Name),
+        Attribute("format", "dossier/1"), Attribute("centre", Centre), Attribute("tender", Pile.Tender.Id.Value),
+        Attribute("name", Pile.Tender.Registration!.Name),
         Attribute("lot", Pile.Lot.Id.Value), Attribute("number", Number(Part)), Attribute("follows", Follows?.ToString()), Attribute("ended", Day(Ended)),
         Attribute("made", Day(BeijingDay.Of(MadeAt))), Attribute("kept-through", Day(KeptThrough)),
         Pile.Missing.Select(gap => new XElement("missing", Attribute("code", gap.Code), gap.Text)),
@@ -74,9 +82,14 @@ public sealed record VolumeFrontMatter(DossierDocumentCollector Pile, string Cen
             Attribute("name", DossierFolders.NameOf(folder)), Attribute("article", DossierFolders.ArticleOf(folder)),
             Papers.Where(one => one.Paper.Folder == folder).Select(one => new XElement(
                 "paper",
-                Attribute("title", one.Paper.Title), Attribute("kind", one.Pages is null ? "file" : "sheet"), Attribute("day", Day(one.Paper.Day)), Attribute("maker", one.Paper.Maker),
+                Attribute("title", one.Paper.Title), Attribute("kind", one.Pages is null ? "file" : "sheet"),
+                Attribute("day", Day(one.Paper.Day)), Attribute("maker", one.Paper.Maker),
                 Attribute("pages", one.Pages is { } pages ? Number(pages) : null),
-                one.Files.Select(file => new XElement("file", Attribute("path", file.Path), Attribute("size", Number(file.Size)), Attribute("sm3", file.Sm3.ToString())))))))));
+                one.Files.Select(file => new XElement(
+                    "file",
+                    Attribute("path", file.Path),
+                    Attribute("size", Number(file.Size)),
+                    Attribute("sm3", file.Sm3.ToString())))))))));
 
     private DateOnly KeptThrough => BeijingDay.Of(MadeAt).AddYears(OnsiteRulePack.National.DossierYears);
 

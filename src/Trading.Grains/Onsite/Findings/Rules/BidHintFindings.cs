@@ -16,17 +16,20 @@ internal static partial class BidHintFindings
     /// Flags a bidder whose bid letter is unsigned, but only if another bidder's letter is signed. If no letter is
     /// signed, that may be normal, because each bid is digitally signed as a whole on submission.
     /// </summary>
-    public static RuleCheckOutcome UnsignedBidLetters(TenderFindingInputs facts, Lot lot) => !facts.Of(lot).Papers.Any(bid => bid.Letters.Any(letter => letter.IsSigned)) ? RuleGap.NoLetter : new RuleCheckOutcome(
-        from bid in facts.Of(lot).Papers
-        where !bid.Letters.IsEmpty && !bid.Letters.Any(letter => letter.IsSigned)
-        select new RuleHit(
-            RuleCheckOutcome.KeyOf(bid.Bidder), [bid.Bidder],
-            new("投标函中没有电子签名，也没有印章或者签字的图像；整份投标文件在递交时已用投标人的数字证书签名。",
-                "The letter of the bid has no digital signature and no picture of a seal or signature; the bid as a whole was signed with the bidder's certificate when it was handed in."),
-            FileLocation(bid.Letters[0].Paper))
-        {
-            Question = "贵单位的投标函中未见单位盖章和单位负责人签字。请说明签章所在的位置；不得补充或者替换投标文件。",
-        });
+    public static RuleCheckOutcome UnsignedBidLetters(TenderFindingInputs facts, Lot lot) =>
+        !facts.Of(lot).Papers.Any(bid => bid.Letters.Any(letter => letter.IsSigned))
+            ? RuleGap.NoLetter
+            : new RuleCheckOutcome(
+                from bid in facts.Of(lot).Papers
+                where !bid.Letters.IsEmpty && !bid.Letters.Any(letter => letter.IsSigned)
+                select new RuleHit(
+                    RuleCheckOutcome.KeyOf(bid.Bidder), [bid.Bidder],
+                    new("投标函中没有电子签名，也没有印章或者签字的图像；整份投标文件在递交时已用投标人的数字证书签名。",
+                        "The letter of the bid has no digital signature and no picture of a seal or signature; the bid as a whole was signed with the bidder's certificate when it was handed in."),
+                    FileLocation(bid.Letters[0].Paper))
+                {
+                    Question = "贵单位的投标函中未见单位盖章和单位负责人签字。请说明签章所在的位置；不得补充或者替换投标文件。",
+                });
 
     /// <summary>
     /// Finds consortium bids that lack a consortium agreement. No question is suggested for a bid that the opening
@@ -42,7 +45,10 @@ internal static partial class BidHintFindings
                && (entry.Field.Label.Contains("联合体", StringComparison.Ordinal) && entry.Text.Trim() == "是" || ConsortiumPattern().IsMatch(entry.Text))
            select new RuleHit(
                RuleCheckOutcome.KeyOf(entry.Bidder), [entry.Bidder],
-               new($"“{entry.Field.Label}”一栏写明是联合体，开标时没有找到共同投标协议。", $"The row “{entry.Field.Label}” speaks of a consortium, and the opening found no agreement."), OpeningList)
+               new(
+                   $"“{entry.Field.Label}”一栏写明是联合体，开标时没有找到共同投标协议。",
+                   $"The row “{entry.Field.Label}” speaks of a consortium, and the opening found no agreement."),
+               OpeningList)
            {
                Question = "贵单位的开标一览表写明是联合体，未见共同投标协议。请说明是否以联合体投标，以及协议在投标文件中的位置。",
            }]);
@@ -50,10 +56,16 @@ internal static partial class BidHintFindings
     /// <summary>Finds similar bids, ignoring text and images from a shared manufacturer.</summary>
     public static RuleCheckOutcome SimilarBids(TenderFindingInputs facts, Lot lot) => new(
         [
-            .. BidSimilarityLink.Hits("papers", BidSimilarityLink.Of(facts.Of(lot), signal => signal is { Rule: "S11", Case: not ("same_brand" or "common_material") } or { Rule: "S12", Case: "image" })).Select(hit => hit with
-            {
-                Question = "贵单位的技术文件与其他投标文件有雷同的文字或者图片。请说明这些内容的来源和编制人，例如是否取自厂家资料、公开范本，或者委托他人编制。",
-            }),
+            .. BidSimilarityLink.Hits(
+                "papers",
+                BidSimilarityLink.Of(
+                    facts.Of(lot),
+                    signal => signal is { Rule: "S11", Case: not ("same_brand" or "common_material") }
+                        or { Rule: "S12", Case: "image" }))
+                .Select(hit => hit with
+                {
+                    Question = "贵单位的技术文件与其他投标文件有雷同的文字或者图片。请说明这些内容的来源和编制人，例如是否取自厂家资料、公开范本，或者委托他人编制。",
+                }),
             .. BidSimilarityLink.Hits("bills", BidSimilarityLink.Of(facts.Of(lot), signal => signal.Rule is "S8" or "S9")).Select(hit => hit with
             {
                 IsOfPrices = true,

@@ -14,12 +14,16 @@ internal sealed record BidSimilarityLink(ImmutableArray<PartyId> Bidders, HitWor
     /// explanations are a cheap network card, a manufacturer's text and images, round prices, and three evenly spaced
     /// prices.
     /// </summary>
-    public static IEnumerable<BidSimilarityLink> FindSevere(LotFindingInputs lot, Func<Signal, bool> predicate) => Of(lot, signal => signal.Severity == Severity.Red && predicate(signal));
+    public static IEnumerable<BidSimilarityLink> FindSevere(LotFindingInputs lot, Func<Signal, bool> predicate) =>
+        Of(lot, signal => signal.Severity == Severity.Red && predicate(signal));
 
     public static IEnumerable<BidSimilarityLink> Of(LotFindingInputs lot, Func<Signal, bool> predicate) =>
         from signal in lot.Signals ?? []
         where predicate(signal)
-        select new BidSimilarityLink([.. signal.Bidders.Select(bidder => new PartyId(bidder))], new(signal.Zh, signal.En), new($"清标报告 {signal.Rule}", $"Clearing report {signal.Rule}"));
+        select new BidSimilarityLink(
+            [.. signal.Bidders.Select(bidder => new PartyId(bidder))],
+            new(signal.Zh, signal.En),
+            new($"清标报告 {signal.Rule}", $"Clearing report {signal.Rule}"));
 
     /// <summary>
     /// Returns one hit per connected group of bidders, so ten copies of a bid give one hit rather than forty-five

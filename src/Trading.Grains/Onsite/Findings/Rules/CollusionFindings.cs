@@ -17,17 +17,31 @@ internal static class CollusionFindings
 
     public static RuleCheckOutcome SharedSource(TenderFindingInputs facts, Lot lot) => ToOutcome(facts, lot, [
         .. BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal.Rule is "S1" or "S2" or "S4"),
-        .. FindAddressLinks(facts, lot, BidStep.Upload, new("投标文件从同一网络地址上传，该地址很少有其他单位使用。", "The bids were uploaded from one network address, which few others use."))]);
+        .. FindAddressLinks(
+            facts,
+            lot,
+            BidStep.Upload,
+            new(
+                "投标文件从同一网络地址上传，该地址很少有其他单位使用。",
+                "The bids were uploaded from one network address, which few others use."))]);
 
     public static RuleCheckOutcome SharedAuthor(TenderFindingInputs facts, Lot lot) => ToOutcome(facts, lot, [
         .. BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal is { Rule: "S3" } or { Rule: "S12", Case: "camera" }),
-        .. FindAddressLinks(facts, lot, BidStep.Release, new("投标文件从同一网络地址解密，该地址很少有其他单位使用。", "The bids were released from one network address, which few others use."))]);
+        .. FindAddressLinks(
+            facts,
+            lot,
+            BidStep.Release,
+            new(
+                "投标文件从同一网络地址解密，该地址很少有其他单位使用。",
+                "The bids were released from one network address, which few others use."))]);
 
     public static RuleCheckOutcome SharedStaff(TenderFindingInputs facts, Lot lot) => ToOutcome(facts, lot, [
         .. BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal.Rule == "S13"),
-        .. FindSharedValues(OpeningListQuery.Leaders(lot)).Select(same => new BidSimilarityLink(same.Bidders, new("载明的项目负责人姓名相同。", "The bids name a project leader of the same name."), OpeningList))]);
+        .. FindSharedValues(OpeningListQuery.Leaders(lot)).Select(same => new BidSimilarityLink(
+            same.Bidders, new("载明的项目负责人姓名相同。", "The bids name a project leader of the same name."), OpeningList))]);
 
-    public static RuleCheckOutcome SharedAgent(TenderFindingInputs facts, Lot lot) => ToOutcome(facts, lot, BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal.Rule == "S6"));
+    public static RuleCheckOutcome SharedAgent(TenderFindingInputs facts, Lot lot) =>
+        ToOutcome(facts, lot, BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal.Rule == "S6"));
 
     public static RuleCheckOutcome RelatedPrices(TenderFindingInputs facts, Lot lot) => ToOutcome(facts, lot, [
         .. BidSimilarityLink.FindSevere(facts.Of(lot), signal => signal.Rule is "S8" or "S9" or "S10" or "S11"), .. SameTotals(lot)]);
@@ -42,7 +56,10 @@ internal static class CollusionFindings
             .. from shared in facts.Of(lot).Payers ?? []
                let bidders = shared.Parties.Intersect(OpeningListQuery.Of(lot)).ToImmutableArray()
                where shared.Name.Length > 0 && bidders.Length > 1
-               select new BidSimilarityLink(bidders, new("投标保证金从同一账户转出。", "The bid bonds came from the same account."), new("保证金台账", "The ledger of deposits"))]),
+               select new BidSimilarityLink(
+                   bidders,
+                   new("投标保证金从同一账户转出。", "The bid bonds came from the same account."),
+                   new("保证金台账", "The ledger of deposits"))]),
         facts.Of(lot).Payers is null && lot.Terms!.Bond.Fen > 0 ? RuleGap.NoStatement : null);
 
     /// <summary>
@@ -54,7 +71,10 @@ internal static class CollusionFindings
         var (limits, opened) = ((lot.Terms!.Clearing?.Parameters ?? ClearingPack.Works2026.Parameters).Similarity, OpeningListQuery.Of(lot).ToHashSet());
         return FindSharedValues(
             from origin in origins
-            where origin.Step == step && origin.Address.Length > 0 && opened.Contains(origin.Bidder) && !limits.Ignores(new PackageFact(FactKind.Address, origin.Address))
+            where origin.Step == step
+                && origin.Address.Length > 0
+                && opened.Contains(origin.Bidder)
+                && !limits.Ignores(new PackageFact(FactKind.Address, origin.Address))
             select (origin.Bidder, origin.Address));
     }
 
@@ -73,15 +93,26 @@ internal static class CollusionFindings
     /// </summary>
     private static IEnumerable<BidSimilarityLink> SameTotals(Lot lot)
     {
-        var prices = (from verdict in BidCheckInputs.OpenedBids(lot) let price = EvaluatedBidSelector.PriceOf(lot, verdict) where price is not null select (verdict.Bidder, Price: price.Value)).ToArray();
+        var prices = (from verdict in BidCheckInputs.OpenedBids(lot)
+            let price = EvaluatedBidSelector.PriceOf(lot, verdict)
+            where price is not null
+            select (verdict.Bidder, Price: price.Value)).ToArray();
         return prices.DistinctBy(one => one.Price).Count() < 2 ? []
             : from same in FindSharedValues(prices)
               where !RoundPrices.Are([same.Value], lot.Terms!.Ceiling)
-              select new BidSimilarityLink(same.Bidders, new("投标总价完全相同，精确到分，且不是整数。", "The totals are equal to the fen, and are no round numbers."), OpeningList);
+              select new BidSimilarityLink(
+                  same.Bidders,
+                  new("投标总价完全相同，精确到分，且不是整数。", "The totals are equal to the fen, and are no round numbers."),
+                  OpeningList);
     }
 
     private static IEnumerable<(T Value, ImmutableArray<PartyId> Bidders)> FindSharedValues<T>(IEnumerable<(PartyId Bidder, T Value)> values) =>
-        values.Distinct().GroupBy(one => one.Value, one => one.Bidder).Select(same => (same.Key, Bidders: same.ToImmutableArray())).Where(same => same.Bidders.Length > 1);
+        values.Distinct()
+            .GroupBy(one => one.Value, one => one.Bidder)
+            .Select(same => (same.Key, Bidders: same.ToImmutableArray()))
+            .Where(same => same.Bidders.Length > 1);
 
-    private static RuleCheckOutcome ToOutcome(TenderFindingInputs facts, Lot lot, IEnumerable<BidSimilarityLink> links) => new(BidSimilarityLink.Hits("", links), facts.Of(lot).Signals is null ? RuleGap.NotCleared : null);
+    private static RuleCheckOutcome ToOutcome(
+        TenderFindingInputs facts, Lot lot, IEnumerable<BidSimilarityLink> links) =>
+        new(BidSimilarityLink.Hits("", links), facts.Of(lot).Signals is null ? RuleGap.NotCleared : null);
 }

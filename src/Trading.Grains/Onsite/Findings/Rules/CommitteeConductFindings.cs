@@ -41,11 +41,14 @@ internal static class CommitteeConductFindings
         ScoresGap(facts, lot));
 
     public static RuleCheckOutcome DecisiveOutlierScores(TenderFindingInputs facts, Lot lot) => new(
-        FindWarnings(facts, lot).Where(sign => sign.Rule == "one_member_decides").Select(sign => CreateMemberHit(lot, sign.Finding.Member!.Value, sign.Rule, new(
-            "这名评委的评分表单独决定了第一名，且其评分明显偏离全体评委的中位数。", "This member's sheet alone decides the first place, with a mark far from the median of all members."))),
+        FindWarnings(facts, lot)
+            .Where(sign => sign.Rule == "one_member_decides")
+            .Select(sign => CreateMemberHit(lot, sign.Finding.Member!.Value, sign.Rule, new(
+                "这名评委的评分表单独决定了第一名，且其评分明显偏离全体评委的中位数。", "This member's sheet alone decides the first place, with a mark far from the median of all members."))),
         ScoresGap(facts, lot));
 
-    private static IEnumerable<EvaluationSign> FindWarnings(TenderFindingInputs facts, Lot lot) => EvaluationWarnings.Of(facts.Tender, lot).Where(sign => facts.Law.IsInForceAt(sign.Since));
+    private static IEnumerable<EvaluationSign> FindWarnings(TenderFindingInputs facts, Lot lot) =>
+        EvaluationWarnings.Of(facts.Tender, lot).Where(sign => facts.Law.IsInForceAt(sign.Since));
 
     /// <summary>
     /// Creates a finding about a committee member. It identifies the person instead of the seat number, so that someone
@@ -54,7 +57,11 @@ internal static class CommitteeConductFindings
     private static RuleHit CreateMemberHit(Lot lot, int number, string rule, HitWords fact)
     {
         var member = lot.Evaluation!.Seats[number - 1].Member;
-        return new(RuleCheckOutcome.KeyOf(rule, member.Certificate), [member.Party], fact, Room) { Person = member.Kind == MemberKind.Expert ? null : member.Certificate };
+        return new(
+            RuleCheckOutcome.KeyOf(rule, member.Certificate),
+            [member.Party],
+            fact,
+            Room) { Person = member.Kind == MemberKind.Expert ? null : member.Certificate };
     }
 
     private static RuleGap? Gap(TenderFindingInputs facts, Lot lot) => lot.Evaluation is not { } evaluation ? RuleGap.NotYet

@@ -21,7 +21,9 @@ internal static class DocumentFindings
     /// because a tender cannot be published without them.
     /// </summary>
     public static RuleCheckOutcome Omissions(TenderFindingInputs facts) => GapOf(facts) is { } gap ? gap : new RuleCheckOutcome(
-        NoticeFindings.OmissionHits(facts, "招标文件中没有找到", "The documents hold no", new("招标文件", "The tender documents"), documents => AreAllFilesRead(facts, documents) ? FindMissingContent(facts, documents) : []),
+        NoticeFindings.OmissionHits(
+            facts, "招标文件中没有找到", "The documents hold no", new("招标文件", "The tender documents"),
+            documents => AreAllFilesRead(facts, documents) ? FindMissingContent(facts, documents) : []),
         facts.Judged.Last().Documents is var last && FindMissingContent(facts, last).Any() && !AreAllFilesRead(facts, last) ? RuleGap.NoText : null);
 
     /// <summary>
@@ -29,7 +31,11 @@ internal static class DocumentFindings
     /// version that contains a match not found in an earlier version.
     /// </summary>
     public static RuleCheckOutcome Conditions(TenderFindingInputs facts, params string[] conditions) => GapOf(facts) is { } gap ? gap : new RuleCheckOutcome(
-        FindPassageHits(facts, conditions), facts.Judged.Last().Documents.Files.Any(file => ExtractedDocumentFacts.MayHoldText(file.Name) && !facts.Readings.ContainsKey(file.Digest)) ? RuleGap.NoText : null);
+        FindPassageHits(facts, conditions),
+        facts.Judged.Last().Documents.Files
+            .Any(file => ExtractedDocumentFacts.MayHoldText(file.Name) && !facts.Readings.ContainsKey(file.Digest))
+            ? RuleGap.NoText
+            : null);
 
     private static RuleGap? GapOf(TenderFindingInputs facts) => facts.NoticeGap ?? (facts.WereFilesReadBefore ? RuleGap.NoText : null);
 
@@ -39,13 +45,18 @@ internal static class DocumentFindings
         foreach (var version in facts.Judged)
         {
             var found = Words(facts, version.Documents)
-                .Where(one => conditions.Contains(one.Words.Condition) && (one.Words.Condition != Abolished || FindAbolition(facts, one.Words, version) is not null) && reported.Add(one.Words.Words))
+                .Where(one =>
+                    conditions.Contains(one.Words.Condition)
+                    && (one.Words.Condition != Abolished || FindAbolition(facts, one.Words, version) is not null)
+                    && reported.Add(one.Words.Words))
                 .ToArray();
             if (found.Length > 0)
             {
                 var quotes = string.Join("、", found.Take(MaxQuotes).Select(one =>
                     $"“{one.Words.Words}”{(one.Words.Condition == Abolished && FindAbolition(facts, one.Words, version) is { } by ? $"（{by.Source}）" : "")}"));
-                var (condition, places) = (RestrictiveCondition.Find(found[0].Words.Condition)!, found.Take(MaxQuotes).Select(one => one.Place).Distinct().ToArray());
+                var (condition, places) = (
+                    RestrictiveCondition.Find(found[0].Words.Condition)!,
+                    found.Take(MaxQuotes).Select(one => one.Place).Distinct().ToArray());
                 yield return new RuleHit(
                     RuleCheckOutcome.KeyOf(found.Select(one => one.Words.Words)), [facts.Registration.Tenderee],
                     new($"似乎{condition.Zh}，共 {found.Length} 处：{quotes}。", $"{condition.En}, it seems; {found.Length} in all: {quotes}."),
@@ -64,26 +75,37 @@ internal static class DocumentFindings
             (documents.Particulars?.Scope, NoticeFindings.Notice),
             (documents.Particulars?.Qualifications, NoticeFindings.Notice),
             .. from terms in documents.Lots
-               from text in (terms.Review ?? []).Select(ground => ground.Zh).Concat((terms.Evaluation.Marking?.Items ?? []).Select(item => item.Label)).Append(terms.TieRule)
+               from text in (terms.Review ?? [])
+                   .Select(ground => ground.Zh)
+                   .Concat((terms.Evaluation.Marking?.Items ?? []).Select(item => item.Label))
+                   .Append(terms.TieRule)
                select (text, new HitWords($"标段 {terms.Lot} 的评标办法", $"The method of lot {terms.Lot}")),
         ];
         return texts.SelectMany(one => RestrictiveConditionDetector.Find(one.Text ?? "").Select(words => (words, one.Place)))
-            .Concat(documents.Files.SelectMany(file => (facts.Readings.GetValueOrDefault(file.Digest)?.Excluding ?? []).Select(words => (words, new HitWords($"《{file.Name}》", file.Name)))));
+            .Concat(documents.Files.SelectMany(file => (facts.Readings.GetValueOrDefault(file.Digest)?.Excluding ?? [])
+                .Select(words => (words, new HitWords($"《{file.Name}》", file.Name)))));
     }
 
     private static IEnumerable<HitWords> FindMissingContent(TenderFindingInputs facts, TenderDocuments documents)
     {
-        var read = documents.Files.SelectMany(file => new[] { ExtractedDocumentFacts.Of(file.Name), facts.Readings.GetValueOrDefault(file.Digest) }).OfType<ExtractedDocumentFacts>().ToArray();
+        var read = documents.Files.SelectMany(file =>
+            new[] { ExtractedDocumentFacts.Of(file.Name), facts.Readings.GetValueOrDefault(file.Digest) })
+            .OfType<ExtractedDocumentFacts>()
+            .ToArray();
         if (!read.Any(one => one.HasTechnicalDemands) && !ProcurementMethodDefinition.Of(facts.Tender).IsUnpriced)
         {
             yield return new("技术要求", "technical demands");
         }
 
-        if (!read.Any(one => one.HasQualificationStandards) && documents.Particulars?.Qualifications is null && !documents.Lots.All(terms => terms.Review is [_, ..]))
+        if (!read.Any(one => one.HasQualificationStandards)
+            && documents.Particulars?.Qualifications is null
+            && !documents.Lots.All(terms => terms.Review is [_, ..]))
         {
             yield return new("资格审查的标准", "standards of qualification");
         }
     }
 
-    private static bool AreAllFilesRead(TenderFindingInputs facts, TenderDocuments documents) => documents.Files.All(file => !ExtractedDocumentFacts.MayHoldText(file.Name) || facts.Readings.ContainsKey(file.Digest));
+    private static bool AreAllFilesRead(TenderFindingInputs facts, TenderDocuments documents) =>
+        documents.Files.All(file =>
+            !ExtractedDocumentFacts.MayHoldText(file.Name) || facts.Readings.ContainsKey(file.Digest));
 }

@@ -26,26 +26,38 @@ internal static class MissedDeadlineFindings
 
     public static RuleCheckOutcome Result(TenderFindingInputs facts, Lot lot) => new(Hits(facts, lot, ResultRuleTexts), ResultFindings.Gap(facts, lot));
 
-    public static RuleCheckOutcome Others(TenderFindingInputs facts, Lot lot) => new(Hits(facts, lot, OtherRuleTexts), facts.Tender.Notice is null ? RuleGap.NotYet : null);
+    public static RuleCheckOutcome Others(TenderFindingInputs facts, Lot lot) =>
+        new(Hits(facts, lot, OtherRuleTexts), facts.Tender.Notice is null ? RuleGap.NotYet : null);
 
     /// <summary>
     /// Returns when these checks must next run: one second after the next warning threshold is crossed. The end of the
     /// award candidates' public notice period also triggers a run, because it starts a new time limit.
     /// </summary>
     public static DateTimeOffset? NextRunAt(TenderFindingInputs facts) => facts.Tender.LotsInOrder
-        .SelectMany(lot => MeasureRules(facts, lot, ResultRuleTexts).Concat(MeasureRules(facts, lot, OtherRuleTexts)).Where(one => !one.IsCrossed).Select(one => (DateTimeOffset?)one.Crossing)
+        .SelectMany(lot => MeasureRules(facts, lot, ResultRuleTexts)
+            .Concat(MeasureRules(facts, lot, OtherRuleTexts))
+            .Where(one => !one.IsCrossed)
+            .Select(one => (DateTimeOffset?)one.Crossing)
             .Append(lot.Stage == LotStage.CandidatesPublished ? lot.Award.Published?.Until : null))
         .Where(moment => moment >= facts.Now).Min()?.AddSeconds(1);
 
     private static IEnumerable<RuleHit> Hits(TenderFindingInputs facts, Lot lot, Dictionary<string, HitWords> rules) =>
         from one in MeasureRules(facts, lot, rules)
         where one.IsCrossed && facts.Law.IsInForceAt(one.Crossing)
-        select new RuleHit(RuleCheckOutcome.KeyOf(one.Rule.Id, one.Since.UtcTicks), [facts.Registration.Tenderee], rules[one.Rule.Id], new(one.Rule.Article, one.Rule.Article));
+        select new RuleHit(
+            RuleCheckOutcome.KeyOf(one.Rule.Id, one.Since.UtcTicks),
+            [facts.Registration.Tenderee],
+            rules[one.Rule.Id],
+            new(one.Rule.Article, one.Rule.Article));
 
-    private static IEnumerable<(WarningRule Rule, DateTimeOffset Since, bool IsCrossed, DateTimeOffset Crossing)> MeasureRules(TenderFindingInputs facts, Lot lot, Dictionary<string, HitWords> rules)
+    private static IEnumerable<(WarningRule Rule, DateTimeOffset Since, bool IsCrossed, DateTimeOffset Crossing)> MeasureRules(
+        TenderFindingInputs facts, Lot lot, Dictionary<string, HitWords> rules)
     {
         var inputs = new WarningRuleInputs(facts.Tender, lot, facts.Now);
-        foreach (var rule in WarningRulePack.All.Where(pack => pack.Kind == TenderTimeLimitCalculator.FindRulePack(facts.Tender).Kind).SelectMany(pack => pack.Rules).Where(rule => rules.ContainsKey(rule.Id)))
+        foreach (var rule in WarningRulePack.All.Where(pack =>
+            pack.Kind == TenderTimeLimitCalculator.FindRulePack(facts.Tender).Kind)
+            .SelectMany(pack => pack.Rules)
+            .Where(rule => rules.ContainsKey(rule.Id)))
         {
             if (rule.Red is { } bound && !WarningMeasures.IsBlockedBySuspension(inputs, rule.Id) && WarningMeasures.All[rule.Id](inputs) is { } measure)
             {

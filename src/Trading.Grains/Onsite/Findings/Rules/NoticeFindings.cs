@@ -44,28 +44,34 @@ internal static class NoticeFindings
     /// because a notice cannot be published without them. A government procurement notice must state requirements and
     /// budget instead of the project's size, funding, site and period of performance.
     /// </summary>
-    public static RuleCheckOutcome Omissions(TenderFindingInputs facts) => facts.NoticeGap is { } gap ? gap : new RuleCheckOutcome(OmissionHits(facts, "招标公告未载明", "The notice does not state", Notice, documents =>
-    {
-        var (stated, isWorks) = (documents.Particulars, !facts.IsProcurement);
-        (bool Lacks, HitWords Part)[] parts =
-        [
-            (stated?.Scope is null, new("内容和范围", "content and scope")),
-            (isWorks && stated?.Size is null, new("数量或者规模", "quantity or size")),
-            (isWorks && stated?.Funding is null, new("资金来源", "the source of funds")),
-            (isWorks && stated?.Site is null, new("实施地点", "the place of performance")),
-            (isWorks && stated?.Period is null, new("实施时间", "the time of performance")),
-            (stated?.Qualifications is null, new("投标人资格条件", "bidders' qualifications")),
-            (documents.Authority is null, new("行政监督部门", "the supervising authority")),
-        ];
-        return parts.Where(one => one.Lacks).Select(one => one.Part);
-    }));
+    public static RuleCheckOutcome Omissions(TenderFindingInputs facts) =>
+        facts.NoticeGap is { } gap
+            ? gap
+            : new RuleCheckOutcome(OmissionHits(facts, "招标公告未载明", "The notice does not state", Notice, documents =>
+            {
+                var (stated, isWorks) = (documents.Particulars, !facts.IsProcurement);
+                (bool Lacks, HitWords Part)[] parts =
+                [
+                    (stated?.Scope is null, new("内容和范围", "content and scope")),
+                    (isWorks && stated?.Size is null, new("数量或者规模", "quantity or size")),
+                    (isWorks && stated?.Funding is null, new("资金来源", "the source of funds")),
+                    (isWorks && stated?.Site is null, new("实施地点", "the place of performance")),
+                    (isWorks && stated?.Period is null, new("实施时间", "the time of performance")),
+                    (stated?.Qualifications is null, new("投标人资格条件", "bidders' qualifications")),
+                    (documents.Authority is null, new("行政监督部门", "the supervising authority")),
+                ];
+                return parts.Where(one => one.Lacks).Select(one => one.Part);
+            }));
 
     /// <summary>
     /// Checks that the notice names the agency's project leader. In government procurement, a project contact (项目联系人)
     /// is enough. The agency's own name needs no check, because the notice page always shows it.
     /// </summary>
     public static RuleCheckOutcome Agency(TenderFindingInputs facts) => facts.Registration.Agency is not { } agency ? RuleGap.NoAgency : new RuleCheckOutcome(
-        facts.Judged.Where(version => version.Documents.Particulars is var stated && stated?.AgencyLeader is null && !(facts.IsProcurement && stated?.Agency?.Person is not null))
+        facts.Judged.Where(version =>
+            version.Documents.Particulars is var stated
+            && stated?.AgencyLeader is null
+            && !(facts.IsProcurement && stated?.Agency?.Person is not null))
             .Select(_ => new RuleHit("leader", [agency], new("招标公告未载明招标代理机构的项目负责人姓名。", "The notice does not name the agency's project leader."), Notice)),
         facts.NoticeGap);
 
@@ -87,11 +93,19 @@ internal static class NoticeFindings
             where known is not null && !TransactionClass.OfWorks.Contains(known) && !(facts.IsProcurement && known.Code[0] == 'D')
             select new RuleHit(
                 RuleCheckOutcome.KeyOf("class", plan.Id), [agency],
-                new($"标段 {plan.Id} 的交易分类是 {known.Code}（{known.Zh}），不属于本项目的交易类别。", $"Lot {plan.Id} has the class {known.Code} ({known.En}), which is of another kind of trade."),
+                new(
+                    $"标段 {plan.Id} 的交易分类是 {known.Code}（{known.Zh}），不属于本项目的交易类别。",
+                    $"Lot {plan.Id} has the class {known.Code} ({known.En}), which is of another kind of trade."),
                 Registration);
         var stated = facts.Judged.Last().Documents.Lots.Select(terms => terms.TakesConsortia).Distinct().ToArray();
         return new(stated is [{ } takes] && facts.Particulars?.TakesConsortia == !takes
-            ? classes.Append(new("consortia", [agency], new("报送信息中是否允许联合体投标，与招标文件不一致。", "Whether consortia may bid is reported otherwise than the documents say."), Particulars))
+            ? classes.Append(new(
+                "consortia",
+                [agency],
+                new(
+                    "报送信息中是否允许联合体投标，与招标文件不一致。",
+                    "Whether consortia may bid is reported otherwise than the documents say."),
+                Particulars))
             : classes);
     }
 
@@ -99,7 +113,12 @@ internal static class NoticeFindings
     /// Returns a finding for each published version of the notice or tender documents that omits required content.
     /// Omissions already reported for an earlier version are not repeated.
     /// </summary>
-    public static IEnumerable<RuleHit> OmissionHits(TenderFindingInputs facts, string zh, string en, HitWords place, Func<TenderDocuments, IEnumerable<HitWords>> findMissing)
+    public static IEnumerable<RuleHit> OmissionHits(
+        TenderFindingInputs facts,
+        string zh,
+        string en,
+        HitWords place,
+        Func<TenderDocuments, IEnumerable<HitWords>> findMissing)
     {
         var reported = new HashSet<HitWords>();
         foreach (var version in facts.Judged)

@@ -12,7 +12,8 @@ internal static class RegistryFindings
         facts, lot, subject => subject is not (RegistrySubject.Leader or RegistrySubject.Permit),
         one => $"贵单位的投标文件载明“{one.Stated}”，{one.Registry}公布的是“{one.Published}”。请说明不一致的原因。");
 
-    public static RuleCheckOutcome Permits(TenderFindingInputs facts, Lot lot) => FindDiscrepancies(facts, lot, subject => subject == RegistrySubject.Permit, _ => null);
+    public static RuleCheckOutcome Permits(TenderFindingInputs facts, Lot lot) =>
+        FindDiscrepancies(facts, lot, subject => subject == RegistrySubject.Permit, _ => null);
 
     /// <summary>
     /// Finds bidders whose project leader also leads another unfinished construction project. Leaders' names are
@@ -36,7 +37,11 @@ internal static class RegistryFindings
         return new(localHits.Concat(compared.Hits), OpeningListQuery.Leaders(lot).Any() || compared.Gap is null ? null : RuleGap.NoLeader);
     }
 
-    private static RuleCheckOutcome FindDiscrepancies(TenderFindingInputs facts, Lot lot, Func<RegistrySubject, bool> predicate, Func<RegistryComparison, string?> question)
+    private static RuleCheckOutcome FindDiscrepancies(
+        TenderFindingInputs facts,
+        Lot lot,
+        Func<RegistrySubject, bool> predicate,
+        Func<RegistryComparison, string?> question)
     {
         var compared = facts.Of(lot).Comparisons.Where(one => predicate(one.Subject)).ToArray();
         return new(
@@ -44,7 +49,10 @@ internal static class RegistryFindings
             where one.Differs
             select new RuleHit(
                 RuleCheckOutcome.KeyOf(one.Bidder, one.Subject, one.Stated, one.Published), [one.Bidder],
-                new($"投标文件载明“{one.Stated}”，主管部门公布的是“{one.Published}”。", $"The bid says “{one.Stated}”; the registry shows “{one.Published}”."), new(one.Registry, one.Registry))
+                new(
+                    $"投标文件载明“{one.Stated}”，主管部门公布的是“{one.Published}”。",
+                    $"The bid says “{one.Stated}”; the registry shows “{one.Published}”."),
+                new(one.Registry, one.Registry))
             {
                 Question = question(one),
                 Page = one.Page,

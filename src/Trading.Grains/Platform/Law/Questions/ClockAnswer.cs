@@ -24,11 +24,15 @@ namespace Trading.Grains.Law;
 /// The days that are counted specially, each with its reason: days that are skipped, and weekend days that do count.
 /// </param>
 public sealed record ClockAnswer(
-    string Question, string Pack, string Calendar, string Article, LawSentence Asked, LawSentence Said, LawSentence Rule, DateOnly LastDay, DateTimeOffset? NotBefore, DateTimeOffset? Before,
+    string Question, string Pack, string Calendar, string Article, LawSentence Asked, LawSentence Said,
+    LawSentence Rule, DateOnly LastDay, DateTimeOffset? NotBefore, DateTimeOffset? Before,
     bool IsProvisional, ImmutableArray<CountedDay> Days)
 {
     /// <summary>The events in which a party exercises a time-limited right, such as raising an objection.</summary>
-    private static readonly string[] LapsingRightEvents = ["objection_raised", "complaint_lodged", "complaint", "card_contested", "letter_signed", "contract_signed"];
+    private static readonly string[] LapsingRightEvents =
+    [
+        "objection_raised", "complaint_lodged", "complaint", "card_contested", "letter_signed", "contract_signed"
+    ];
 
     /// <summary>
     /// The last day on which the platform still lets a party exercise the right, because days off may extend the
@@ -51,7 +55,8 @@ public sealed record ClockAnswer(
             : new($"{start.Zh}之后，{end.Zh}最迟在何时？", $"After {start.En}: when is {end.En} at the latest?");
     }
 
-    internal static (ClockAnswer? Answer, Refusal? Refusal) From(LawPack pack, Clock clock, DateTimeOffset start, WorkingCalendar calendar, ImmutableArray<ClockPause> pauses)
+    internal static (ClockAnswer? Answer, Refusal? Refusal) From(
+        LawPack pack, Clock clock, DateTimeOffset start, WorkingCalendar calendar, ImmutableArray<ClockPause> pauses)
     {
         var due = ClockCheck.Due(clock, start, calendar, pack.Version, null, pauses);
         var day = BeijingDay.Of(start);
@@ -83,7 +88,8 @@ public sealed record ClockAnswer(
         }, null);
     }
 
-    internal static (ClockAnswer? Answer, Refusal? Refusal) CountBackFrom(LawPack pack, Clock clock, DateOnly end, WorkingCalendar calendar, ImmutableArray<ClockPause> pauses)
+    internal static (ClockAnswer? Answer, Refusal? Refusal) CountBackFrom(
+        LawPack pack, Clock clock, DateOnly end, WorkingCalendar calendar, ImmutableArray<ClockPause> pauses)
     {
         if (!clock.IsMinimum)
         {
@@ -101,17 +107,31 @@ public sealed record ClockAnswer(
         }
 
         var (begin, until) = GetEventLabels(pack, clock);
-        var check = new ClockCheck(clock, ClockOutcome.Kept, pack.Version, calendar.VersionOf(start, end), IsProvisional: clock.LatestStart(end, calendar, Outlook.Earliest, pauses) != start);
+        var check = new ClockCheck(
+            clock, ClockOutcome.Kept, pack.Version, calendar.VersionOf(start, end),
+            IsProvisional: clock.LatestStart(end, calendar, Outlook.Earliest, pauses) != start);
         return (Make(
-            pack, clock, check, new LawSentence($"{begin.Zh}最迟在{Zh(start)}。", $"{Capitalize(begin.En)} is on {En(start)} at the latest."), start, start, last, calendar, pauses) with
+            pack, clock, check,
+            new LawSentence($"{begin.Zh}最迟在{Zh(start)}。", $"{Capitalize(begin.En)} is on {En(start)} at the latest."),
+            start, start, last, calendar, pauses) with
         {
             Asked = new LawSentence($"{until.Zh}已定，{begin.Zh}最迟在何时？", $"{Capitalize(until.En)} is set: when is {begin.En} at the latest?"),
         }, null);
     }
 
     private static ClockAnswer Make(
-        LawPack pack, Clock clock, ClockCheck check, LawSentence answerText, DateOnly answer, DateOnly start, DateOnly last, WorkingCalendar calendar, ImmutableArray<ClockPause> pauses) => new(
-            $"{pack.Version}/{clock.Id}", pack.Version, check.Calendar, check.Article, QuestionOf(pack, clock), answerText, new LawSentence(clock.Zh, clock.En), answer,
+        LawPack pack,
+        Clock clock,
+        ClockCheck check,
+        LawSentence answerText,
+        DateOnly answer,
+        DateOnly start,
+        DateOnly last,
+        WorkingCalendar calendar,
+        ImmutableArray<ClockPause> pauses) =>
+        new(
+            $"{pack.Version}/{clock.Id}", pack.Version, check.Calendar, check.Article, QuestionOf(pack, clock),
+            answerText, new LawSentence(clock.Zh, clock.En), answer,
             check.NotBefore, check.Before, check.IsProvisional, CountedDay.Of(clock, start, last, calendar, clock.Outlook, pauses));
 
     private static ((string Zh, string En) Start, (string Zh, string En) End) GetEventLabels(LawPack pack, Clock clock) =>
@@ -119,7 +139,10 @@ public sealed record ClockAnswer(
 
     private static string Capitalize(string phrase) => char.ToUpperInvariant(phrase[0]) + phrase[1..];
 
-    private static string Zh(DateOnly day) => string.Create(CultureInfo.InvariantCulture, $" {day.Year} 年 {day.Month} 月 {day.Day} 日（星期{"日一二三四五六"[(int)day.DayOfWeek]}）");
+    private static string Zh(DateOnly day) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $" {day.Year} 年 {day.Month} 月 {day.Day} 日（星期{"日一二三四五六"[(int)day.DayOfWeek]}）");
 
     private static string En(DateOnly day) => day.ToString("dddd, d MMMM yyyy", CultureInfo.InvariantCulture);
 }

@@ -37,7 +37,13 @@ public sealed record CountedDay(DateOnly Day, DayReason Reason, string Zh, strin
     /// Returns the days of a time limit that are counted specially, such as holidays and paused days, each with its
     /// reason. It covers the days after the start, up to the day returned by <see cref="Clock.LastDay"/>.
     /// </summary>
-    public static ImmutableArray<CountedDay> Of(Clock clock, DateOnly start, DateOnly last, WorkingCalendar calendar, Outlook outlook, IReadOnlyCollection<ClockPause> pauses)
+    public static ImmutableArray<CountedDay> Of(
+        Clock clock,
+        DateOnly start,
+        DateOnly last,
+        WorkingCalendar calendar,
+        Outlook outlook,
+        IReadOnlyCollection<ClockPause> pauses)
     {
         var days = ImmutableArray.CreateBuilder<CountedDay>();
         var length = clock.Unit == ClockUnit.Months ? start.AddMonths(clock.Length).DayNumber - start.DayNumber : clock.Length;
@@ -57,7 +63,9 @@ public sealed record CountedDay(DateOnly Day, DayReason Reason, string Zh, strin
             }
             else if (pauses.Any(pause => pause.Contains(day)))
             {
-                days.Add(new CountedDay(day, DayReason.Paused, "程序暂停，不计", "the procedure stood still", IsCounted: false, IsRolled: false, IsProvisional: false));
+                days.Add(new CountedDay(
+                    day, DayReason.Paused, "程序暂停，不计", "the procedure stood still", IsCounted: false, IsRolled: false,
+                    IsProvisional: false));
             }
             else if (clock.Unit != ClockUnit.WorkingDays || kind == DayKind.Working)
             {
@@ -115,14 +123,18 @@ public sealed record CountedDay(DateOnly Day, DayReason Reason, string Zh, strin
                 ? (DayReason.WorkedInExchange, $"为{holiday.Zh}调休上班，计入", $"worked in exchange for {holiday.En}: it counts")
                 : (DayReason.WorkedInExchange, "可能调休上班，计入", "possibly worked in exchange: it counts"),
             DayKind.Weekend => (DayReason.Weekend, "周末", "weekend"),
-            _ => HolidayOf(day, calendar) is { } free ? (DayReason.Holiday, free.Zh, free.En) : (DayReason.PossiblyFree, "放假通知公布前按放假计", "free until the notice of holidays says otherwise"),
+            _ =>
+                HolidayOf(day, calendar) is { } free
+                    ? (DayReason.Holiday, free.Zh, free.En)
+                    : (DayReason.PossiblyFree, "放假通知公布前按放假计", "free until the notice of holidays says otherwise"),
         };
         return isRolled
             ? new CountedDay(day, reason, $"{zh}，最后一日顺延", $"{en}: the last day moves on", isCounted, isRolled, isProvisional)
             : new CountedDay(day, reason, zh, en, isCounted, isRolled, isProvisional);
     }
 
-    private static Holiday? FindExchangedHoliday(DateOnly day, WorkingCalendar calendar) => GetAnnouncedHolidays(day, calendar).FirstOrDefault(holiday => holiday.Work.Contains(day));
+    private static Holiday? FindExchangedHoliday(DateOnly day, WorkingCalendar calendar) =>
+        GetAnnouncedHolidays(day, calendar).FirstOrDefault(holiday => holiday.Work.Contains(day));
 
     private static Holiday? HolidayOf(DateOnly day, WorkingCalendar calendar) =>
         GetAnnouncedHolidays(day, calendar).FirstOrDefault(holiday => holiday.Contains(day))

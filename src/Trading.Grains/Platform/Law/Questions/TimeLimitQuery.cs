@@ -32,7 +32,9 @@ public sealed record TimeLimitQuery(string Clock, string? Start, string? End = n
     /// Returns null if the text is invalid.
     /// </summary>
     public static DateTimeOffset? ParseTime(string text) => DateTime.TryParseExact(
-        text.Trim(), [.. DateFormats.SelectMany(day => TimeFormats.Select(time => day + time))], CultureInfo.InvariantCulture, DateTimeStyles.None, out var read) && read.Year > 1
+        text.Trim(), [.. DateFormats.SelectMany(day => TimeFormats.Select(time => day + time))],
+        CultureInfo.InvariantCulture, DateTimeStyles.None, out var read)
+        && read.Year > 1
             ? new DateTimeOffset(read, BeijingDay.Offset) : null;
 
     /// <summary>Returns the answer or a refusal.</summary>
@@ -74,7 +76,9 @@ public sealed record TimeLimitQuery(string Clock, string? Start, string? End = n
         }
 
         ImmutableArray<ClockPause> parsedPauses = [.. pauses.Select(pause => ReadPause(pause)!)];
-        return string.IsNullOrWhiteSpace(Start) ? ClockAnswer.CountBackFrom(pack, found, day, law.Calendar, parsedPauses) : ClockAnswer.From(pack, found, moment, law.Calendar, parsedPauses);
+        return string.IsNullOrWhiteSpace(Start)
+            ? ClockAnswer.CountBackFrom(pack, found, day, law.Calendar, parsedPauses)
+            : ClockAnswer.From(pack, found, moment, law.Calendar, parsedPauses);
     }
 
     private static ClockPause? ReadPause(string text) =>

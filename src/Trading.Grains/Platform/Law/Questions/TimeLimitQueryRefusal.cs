@@ -28,7 +28,10 @@ public static class TimeLimitQueryRefusal
         nameof(StartNotAsked), "This time limit sets a latest date, so it can only be counted forward from its start.", "这个时限规定最迟何时办理，只能从开始的日期计算，不能倒推。");
 
     /// <summary>All refusals, for callers that map their codes to responses.</summary>
-    public static IReadOnlyList<Refusal> All { get; } = [OneDayNeeded, DayUnreadable, PauseUnreadable, LawPackUnknown, ClockUnknown, ClockNotInForce, StartNotAsked];
+    public static IReadOnlyList<Refusal> All { get; } =
+    [
+        OneDayNeeded, DayUnreadable, PauseUnreadable, LawPackUnknown, ClockUnknown, ClockNotInForce, StartNotAsked
+    ];
 
     internal static Refusal NoSuchDay(string text) => DayUnreadable with
     {
@@ -38,14 +41,20 @@ public static class TimeLimitQueryRefusal
 
     internal static Refusal Beyond(DateOnly day, WorkingCalendar calendar) => TimeLimitRefusal.BeyondCalendar with
     {
-        English = string.Create(CultureInfo.InvariantCulture, $"{day:yyyy-MM-dd} is out of range: calendars cover {calendar.FirstYear} to {WorkingCalendar.LastYear}."),
+        English = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{day:yyyy-MM-dd} is out of range: calendars cover {calendar.FirstYear} to {WorkingCalendar.LastYear}."),
         Chinese = string.Create(CultureInfo.InvariantCulture, $"{day:yyyy-MM-dd} 无法推算：工作日历从 {calendar.FirstYear} 年到 {WorkingCalendar.LastYear} 年。"),
     };
 
     internal static Refusal NoSuchPack(string name, DateOnly day) => LawPackUnknown with
     {
-        English = string.Create(CultureInfo.InvariantCulture, $"No rules named “{name}” are in force on {day:yyyy-MM-dd}. Available: {string.Join(", ", RulePackCatalog.Subjects.Select(subject => subject.Id))}."),
-        Chinese = string.Create(CultureInfo.InvariantCulture, $"{day:yyyy-MM-dd} 没有名为“{name}”的有效规则。现有：{string.Join("、", RulePackCatalog.Subjects.Select(subject => subject.Id))}。"),
+        English = string.Create(
+            CultureInfo.InvariantCulture,
+            $"No rules named “{name}” are in force on {day:yyyy-MM-dd}. Available: {string.Join(", ", RulePackCatalog.Subjects.Select(subject => subject.Id))}."),
+        Chinese = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{day:yyyy-MM-dd} 没有名为“{name}”的有效规则。现有：{string.Join("、", RulePackCatalog.Subjects.Select(subject => subject.Id))}。"),
     };
 
     internal static Refusal NoSuchClock(string id, LawPack pack) => ClockUnknown with
@@ -56,8 +65,12 @@ public static class TimeLimitQueryRefusal
 
     internal static Refusal NotInForce(Clock clock, DateOnly day) => (ClockNotInForce with
     {
-        English = string.Create(CultureInfo.InvariantCulture, $"The rule is not in force on {day:yyyy-MM-dd}: it applies from {clock.EffectiveFrom:yyyy-MM-dd}{(clock.EffectiveTo is { } end ? $" to before {end:yyyy-MM-dd}" : "")}."),
-        Chinese = string.Create(CultureInfo.InvariantCulture, $"该规定在 {day:yyyy-MM-dd} 没有生效：自 {clock.EffectiveFrom:yyyy-MM-dd} 起{(clock.EffectiveTo is { } last ? $"至 {last:yyyy-MM-dd} 前" : "")}有效。"),
+        English = string.Create(
+            CultureInfo.InvariantCulture,
+            $"The rule is not in force on {day:yyyy-MM-dd}: it applies from {clock.EffectiveFrom:yyyy-MM-dd}{(clock.EffectiveTo is { } end ? $" to before {end:yyyy-MM-dd}" : "")}."),
+        Chinese = string.Create(
+            CultureInfo.InvariantCulture,
+            $"该规定在 {day:yyyy-MM-dd} 没有生效：自 {clock.EffectiveFrom:yyyy-MM-dd} 起{(clock.EffectiveTo is { } last ? $"至 {last:yyyy-MM-dd} 前" : "")}有效。"),
         Article = clock.Source,
     });
 }

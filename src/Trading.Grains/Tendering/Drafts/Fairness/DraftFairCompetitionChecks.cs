@@ -15,7 +15,11 @@ internal static class DraftFairCompetitionChecks
     public const string ReviewedDigestField = "fair_of";
 
     /// <summary>The fields that state requirements for bidders or scoring criteria.</summary>
-    private static readonly string[] ScannedFields = ["attend", "explanation", "scope", "qualifications", "list", "marks", ItemListFieldMapper.Field, RequirementsFieldMapper.Field, ReviewCriteriaFieldMapper.Grounds, "tie_rule"];
+    private static readonly string[] ScannedFields =
+    [
+        "attend", "explanation", "scope", "qualifications", "list", "marks", ItemListFieldMapper.Field,
+        RequirementsFieldMapper.Field, ReviewCriteriaFieldMapper.Grounds, "tie_rule"
+    ];
 
     public static IEnumerable<DraftCheck> Of(Draft draft, IReadOnlyDictionary<string, string> fields, bool isProcurement)
     {
@@ -92,7 +96,9 @@ internal static class DraftFairCompetitionChecks
             yield return new DraftCheck(
                 "fair_review", [ResultField], isRequired ? CheckOutcome.Open : CheckOutcome.Note,
                 isRequired ? "请写明公平竞争审查的情况。" : $"{law.AskedFrom:yyyy-MM-dd} 起发布的招标文件须写明公平竞争审查的情况。",
-                isRequired ? "Enter the result of the fair competition review." : $"From {law.AskedFrom:yyyy-MM-dd}, tender documents must state the result of the fair competition review.",
+                isRequired
+                    ? "Enter the result of the fair competition review."
+                    : $"From {law.AskedFrom:yyyy-MM-dd}, tender documents must state the result of the fair competition review.",
                 law.Source);
         }
         else if (review.Result != FairResult.NotBound && FairReview.IsKept(tender, documents))
@@ -115,7 +121,8 @@ internal static class DraftFairCompetitionChecks
                 coversCurrent ? "公平竞争审查针对的就是现在的招标文件。"
                     : review.Documents is null ? "审查完毕之后，确认所审查的就是现在的招标文件。" : "公平竞争审查之后招标文件又有修改，请重新审查，再确认。",
                 coversCurrent ? "The fair competition review covers the current documents."
-                    : review.Documents is null ? "After the review, confirm that it covered the current documents." : "The documents changed after their review: review them again, then confirm.",
+                    : review.Documents is null ? "After the review, confirm that it covered the current documents."
+                    : "The documents changed after their review: review them again, then confirm.",
                 law.Source)
             {
                 Suggestions = coversCurrent ? [] : [new DraftSuggestion(ReviewedDigestField, digest.ToString())],

@@ -51,7 +51,10 @@ public static partial class RestrictiveConditionDetector
             var sentence = text.Substring(range.Index, range.Length);
             foreach (var (condition, pattern, unless) in Patterns)
             {
-                if (pattern.Match(sentence) is not { Success: true } match || unless?.IsMatch(sentence) == true || Negation().IsMatch(sentence[..match.Index]) || Negation().IsMatch(match.Value))
+                if (pattern.Match(sentence) is not { Success: true } match
+                    || unless?.IsMatch(sentence) == true
+                    || Negation().IsMatch(sentence[..match.Index])
+                    || Negation().IsMatch(match.Value))
                 {
                     continue;
                 }
@@ -144,7 +147,8 @@ public static partial class RestrictiveConditionDetector
     [GeneratedRegex("中小企业|小微|小型|微型|中型|划型|合同|工程造价|[(（][XYZ][)）]\\s*(?:万元|人)\\s*[XYZ]\\s*≥")]
     private static partial Regex SmallFirms();
 
-    [GeneratedRegex("(?:公司|企业|投标人|供应商|单位)?(?:注册)?成立(?:时间|年限)?(?:须|应当?|必须)?(?:在|已)?(?:满|达到?|不少于|不低于|超过|大于)\\s*(?:[0-9]{1,2}|[一二两三四五六七八九十]{1,2})\\s*(?:周)?年|成立\\s*(?:[0-9]{1,2}|[一二两三四五六七八九十]{1,2})\\s*(?:周)?年(?:及|\\(含\\)|（含）)?以上")]
+    [GeneratedRegex(
+        "(?:公司|企业|投标人|供应商|单位)?(?:注册)?成立(?:时间|年限)?(?:须|应当?|必须)?(?:在|已)?(?:满|达到?|不少于|不低于|超过|大于)\\s*(?:[0-9]{1,2}|[一二两三四五六七八九十]{1,2})\\s*(?:周)?年|成立\\s*(?:[0-9]{1,2}|[一二两三四五六七八九十]{1,2})\\s*(?:周)?年(?:及|\\(含\\)|（含）)?以上")]
     private static partial Regex Age();
 
     [GeneratedRegex(

@@ -83,7 +83,8 @@ internal static class TieKeysField
         return criteria.Contains(null) || named.Faults().Any(fault => fault.Parameter is "tie_breaks" or "tie_criteria")
             ? reader.AddError(
                 fieldName(Name), "请用“>”连接报价、价格分、技术分、商务分或评分项的名称，不要重复；评分项不得重名，须连续排列，最多 10 个。",
-                "Join price, price score, technical, commercial or unique names of criteria with “>”, each once. List up to 10 criteria, next to each other.", ranking)
+                "Join price, price score, technical, commercial or unique names of criteria with “>”, each once. List up to 10 criteria, next to each other.",
+                ranking)
             : named with
             {
                 TieBreaks = [.. named.TieBreaks, .. ranking.TieBreaks.Where(one => one == TieBreak.Lottery)],

@@ -47,7 +47,9 @@ public sealed record CheckQualifications(LotId Lot, SignedText Statement, string
 
         var done = new QualificationsChecked(act.Id, Statement, Certificate, RejectionsOf(act.Tender, act.Lot, record)) { At = act.At, By = act.Actor };
         var qualifiedCount = SameBrandRules.Count(act.Lot, record.Qualified.Select(one => new PartyId(one)));
-        return (ShortlistRules.CheckMinimumSize(act.Tender, qualifiedCount) ?? pack.Check(EvaluationThresholdIds.QualifiedBidders, qualifiedCount)).IsKept ? done
+        return (ShortlistRules.CheckMinimumSize(act.Tender, qualifiedCount)
+            ?? pack.Check(EvaluationThresholdIds.QualifiedBidders, qualifiedCount)).IsKept
+            ? done
             : ImmutableArray.Create<TenderEvent>(done, new LotFailed(act.Id, QualificationRules.TooFewQualified) { At = act.At, By = act.Actor });
     }
 

@@ -47,7 +47,10 @@ public sealed record FormCommittee(
             ?? CheckDrawn(this with { Drawn = ReevaluationRules.DrawnExperts(act.Lot, Drawn) })
             // From edition 5 of the committee rules, wait for the purchaser's qualification check. Under earlier
             // editions the committee checked qualifications itself.
-            ?? (new CommitteeSwitches(Edition).AwaitsQualificationCheck && QualificationRules.IsAwaited(act.Tender, act.Lot) ? EvaluationRefusal.QualificationsAwaited : null);
+            ?? (new CommitteeSwitches(Edition).AwaitsQualificationCheck
+                && QualificationRules.IsAwaited(act.Tender, act.Lot)
+                ? EvaluationRefusal.QualificationsAwaited
+                : null);
         return refusal is not null ? refusal
             : new CommitteeFormed(
                 act.Id, PartialReevaluation.InSeatOrder(act.Lot, members), Session!, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws)
@@ -132,7 +135,8 @@ public sealed record CommitteeFormed(
         Evaluation = ReevaluationRules.Inherit(
             new Evaluation(this)
             {
-                IsMarked = lot.Terms?.Evaluation.Marking is not null, HasNamedItems = lot.Terms is { IsBlind: true } terms && ScoreSheetSchema.HasNonBlindItems(terms),
+                IsMarked = lot.Terms?.Evaluation.Marking is not null,
+                HasNamedItems = lot.Terms is { IsBlind: true } terms && ScoreSheetSchema.HasNonBlindItems(terms),
                 Talks = HasTalks == true ? new Talks() : null,
             },
             lot),

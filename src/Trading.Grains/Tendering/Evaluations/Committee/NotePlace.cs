@@ -14,9 +14,10 @@ namespace Trading.Grains.Evaluations;
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record NotePlace(LotId Lot, SeatPlace Place) : CommitteeCommand(Lot)
 {
-    internal override Decision<TenderEvent> Decide(LotCommandContext act) => MemberLocationRules.SeatOf(act.Lot, act.Actor) is not { } seat ? TenderRefusal.NotCommitteeMember
-        : !MemberLocationRules.IsNew(seat, act.Actor, Place) ? ImmutableArray<TenderEvent>.Empty
-        : new PlaceNoted(act.Id, seat.Number, Place) { At = act.At, By = act.Actor };
+    internal override Decision<TenderEvent> Decide(LotCommandContext act) =>
+        MemberLocationRules.SeatOf(act.Lot, act.Actor) is not { } seat ? TenderRefusal.NotCommitteeMember
+            : !MemberLocationRules.IsNew(seat, act.Actor, Place) ? ImmutableArray<TenderEvent>.Empty
+            : new PlaceNoted(act.Id, seat.Number, Place) { At = act.At, By = act.Actor };
 }
 
 /// <summary>An evaluation committee member's change of location was recorded.</summary>

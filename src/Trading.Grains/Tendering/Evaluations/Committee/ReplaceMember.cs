@@ -28,10 +28,14 @@ public sealed record ReplaceMember(
 
         var members = act.Lot.Evaluation!.Seats.Select(seat => seat.Number == Number ? Member : seat.Member).ToImmutableArray();
         var refusal = !Enum.IsDefined(Cause) || !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : CommitteeRules.CheckForm(members) ?? CommitteeRules.CheckSize(act.Tender, act.Lot, members) ?? CommitteeRules.CheckConflicts(act.Tender, act.Lot, [Member])
-                ?? CommitteeRules.CheckReaders(act.Lot, act.Lot.Evaluation.Formed.Readers, [Member]) ?? CheckReserve(act.Lot.Evaluation!.Formed)
-                ?? (Blinding is not null == BlindScoringRules.NeedsCodes(act.Lot.Evaluation) ? null : TenderRefusal.SessionMalformed.With("field", "blinding"))
-                ?? (Blinding is null ? null : BlindBidOrdering.CheckKeyLeft(act.Lot));
+            : CommitteeRules.CheckForm(members)
+                ?? CommitteeRules.CheckSize(act.Tender, act.Lot, members)
+                ?? CommitteeRules.CheckConflicts(act.Tender, act.Lot, [Member])
+                    ?? CommitteeRules.CheckReaders(act.Lot, act.Lot.Evaluation.Formed.Readers, [Member]) ?? CheckReserve(act.Lot.Evaluation!.Formed)
+                    ?? (Blinding is not null == BlindScoringRules.NeedsCodes(act.Lot.Evaluation)
+                        ? null
+                        : TenderRefusal.SessionMalformed.With("field", "blinding"))
+                    ?? (Blinding is null ? null : BlindBidOrdering.CheckKeyLeft(act.Lot));
         return refusal is not null ? refusal
             : new MemberReplaced(act.Id, Number, Member, Cause, Reason, Drawn, Blinding) { At = act.At, By = act.Actor };
     }
@@ -41,7 +45,13 @@ public sealed record ReplaceMember(
     /// next reserve who was called and accepted.
     /// </summary>
     private Refusal? CheckReserve(CommitteeFormed formed) =>
-        formed.Drawn is { } before && (formed.Draws is { IsEmpty: false } ? before.Contains(formed.Members[Number - 1].Certificate) : formed.Appointed is null) && Member.Kind == MemberKind.Expert && Drawn is { } drawn && !drawn.Contains(Member.Certificate)
+        formed.Drawn is { } before
+        && (formed.Draws is { IsEmpty: false }
+            ? before.Contains(formed.Members[Number - 1].Certificate)
+            : formed.Appointed is null)
+        && Member.Kind == MemberKind.Expert
+        && Drawn is { } drawn
+        && !drawn.Contains(Member.Certificate)
             ? TenderRefusal.CommitteeNotDrawn : null;
 }
 

@@ -22,8 +22,10 @@ public sealed record VoteForLeader(LotId Lot, int Leader) : CommitteeCommand(Lot
             ?? (evaluation!.Leader is not null ? EvaluationRefusal.LeaderIsElected
             // Bar the purchaser's representative from chairing only where the law requires experts on the panel,
             // because other panels may consist entirely of the purchaser's staff.
-            : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative && TenderTimeLimitCalculator.FindRulePack(act.Tender).HasLimit(RuleIds.CommitteeExpertShare)
-                && CommitteeRules.RulePackOf(act.Tender).LeadingRepresentative is { } limit ? EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source }
+            : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative
+                && TenderTimeLimitCalculator.FindRulePack(act.Tender).HasLimit(RuleIds.CommitteeExpertShare)
+                && CommitteeRules.RulePackOf(act.Tender).LeadingRepresentative is { } limit
+                    ? EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source }
             : !evaluation.Rules.VotesForPeople ? null
             : evaluation.Seats[Leader - 1].Declared is { HasInterest: true } ? EvaluationRefusal.MemberWithdrew.With("member", Leader)
             : member.Seat.Vote == Leader ? EvaluationRefusal.VotedAlready

@@ -26,7 +26,11 @@ internal static class DemonstrationRules
     /// </summary>
     public static ImmutableArray<PartyId> Awaited(Tender tender, Lot lot) =>
         lot.Evaluation is { Stage: EvaluationStage.Scoring, MarksBlind: false } evaluation && ItemsOf(lot).Any()
-            ? [.. EvaluatedBidSelector.BiddersToScore(tender, lot).Except(evaluation.Demonstrations.Where(one => one.Outcome is not null).Select(one => one.Bidder))] : [];
+            ? [
+                .. EvaluatedBidSelector.BiddersToScore(tender, lot)
+                    .Except(evaluation.Demonstrations.Where(one => one.Outcome is not null).Select(one => one.Bidder))
+            ]
+            : [];
 
     /// <summary>
     /// Returns the scores that the tender documents prescribe for bidders who missed their demonstration.

@@ -21,7 +21,9 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
     /// is allowed until any member has signed the report or been recorded as refusing to sign.
     /// </summary>
     internal static bool MayReplaceReport(Tender tender, Lot lot) =>
-        tender.Rules.CorrectsUnsignedReport && lot.Evaluation is { Stage: EvaluationStage.Signing } evaluation && !evaluation.Seats.Any(EvaluationReportRules.HasSignedOrRefused);
+        tender.Rules.CorrectsUnsignedReport
+        && lot.Evaluation is { Stage: EvaluationStage.Signing } evaluation
+        && !evaluation.Seats.Any(EvaluationReportRules.HasSignedOrRefused);
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
@@ -52,7 +54,9 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
         var refusal = form.ErrorOf(number, counted) is { } fault ? ScoreSheetRules.Malformed(fault)
             : Cause is not (AmendmentCause.Abnormal or AmendmentCause.ObjectiveDiffers) || changed.Length == 0
                 ? EvaluationRefusal.AmendmentNotLawful.With("cause", Cause)
-            : (scope is null ? CheckChanged(act, [.. OpenedScoreSheets.ResolveBlindCodes(act.Tender, act.Lot, changed)]) : CheckReopened(act, member.Seat, scope, changed))
+            : (scope is null
+                ? CheckChanged(act, [.. OpenedScoreSheets.ResolveBlindCodes(act.Tender, act.Lot, changed)])
+                : CheckReopened(act, member.Seat, scope, changed))
                 ?? (evaluation.Rules.RestrictsScoreAmendments && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing : null);
         if (refusal is not null)
         {
@@ -85,7 +89,10 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
     private Refusal? CheckReopened(LotCommandContext act, Seat seat, ReevaluationScope scope, ExpertMark[] changed)
     {
         var (earlier, valid) = (PartialReevaluation.ScoredBefore(act.Lot, seat), ScoreSheetSchema.Of(act.Tender, act.Lot).Bidders);
-        var undecided = MajorityScoreRules.Disputes(act.Tender, act.Lot).Where(one => one.Majority is null).Select(one => (one.Bidder, one.Item.Id)).ToHashSet();
+        var undecided = MajorityScoreRules.Disputes(act.Tender, act.Lot)
+            .Where(one => one.Majority is null)
+            .Select(one => (one.Bidder, one.Item.Id))
+            .ToHashSet();
         ImmutableArray<ExpertMark> others = [.. changed.Where(mark => !scope.Covers(mark.Bidder, mark.Item) || !valid.Contains(mark.Bidder))];
         return others.FirstOrDefault(mark => earlier.Contains(mark.Bidder) && !undecided.Contains((mark.Bidder, mark.Item))) is { } final
             ? EvaluationRefusal.NotReopened.With("bidder", final.Bidder).With("item", final.Item)
@@ -108,7 +115,9 @@ public sealed record AmendSheet(LotId Lot, AmendmentCause Cause, SignedText Stat
         }
 
         var valid = ScoreSheetSchema.Of(act.Tender, act.Lot).Bidders;
-        var subjective = MajorityScoreRules.Subjective(act.Terms.Evaluation.Marking, changed).Union(changed.Where(mark => !valid.Contains(mark.Bidder))).ToArray();
+        var subjective = MajorityScoreRules.Subjective(act.Terms.Evaluation.Marking, changed)
+            .Union(changed.Where(mark => !valid.Contains(mark.Bidder)))
+            .ToArray();
         var pack = CommitteeRules.RulePackOf(act.Tender, act.Lot);
         var outliers = EvaluationFindings.FindOutliers(
                 pack, act.Terms.Evaluation.Marking, OpenedScoreSheets.ScoresOf(act.Tender, act.Lot), AbnormalScoreVotes.Decided(act.Lot.Evaluation!))

@@ -90,8 +90,10 @@ public sealed record OpenedScoreCorrection(Digest Salt, string Text, string Reas
     /// Whether the decrypted score corrections are all valid, and match the sealed ones that the member submitted, one
     /// for one and in order.
     /// </summary>
-    internal static bool MatchSealedCorrections(Seat seat, ImmutableArray<OpenedScoreCorrection> opened, ScoreSheetSchema form) => opened.Select(one => one.CheckAgainst(form))
-        .SequenceEqual(seat.SealedCorrections.Select(one => new SheetCheck(one.Commitment(), null)));
+    internal static bool MatchSealedCorrections(
+        Seat seat, ImmutableArray<OpenedScoreCorrection> opened, ScoreSheetSchema form) =>
+        opened.Select(one => one.CheckAgainst(form))
+            .SequenceEqual(seat.SealedCorrections.Select(one => new SheetCheck(one.Commitment(), null)));
 }
 
 /// <summary>A correction made before the sheets were opened.</summary>

@@ -49,8 +49,15 @@ public sealed record RevealSheets(LotId Lot, ImmutableArray<RevealedSheet> Sheet
         }
 
         var revealed = new SheetsRevealed(act.Id, sheets) { At = act.At, By = act.Actor };
-        return !evaluation.IsBlind || (evaluation.HasFinalBlindSheet ? !evaluation.MarksBlind : !evaluation.Unblinded.IsEmpty) ? revealed : ImmutableArray.Create<TenderEvent>(
-            revealed, new BidsUnblinded(act.Id, BlindCodeAssigner.CodesOf(act.Tender, act.Lot), BlindBidOrdering.KeyOf(act.Lot)) { At = act.At, By = act.Actor });
+        return !evaluation.IsBlind
+            || (evaluation.HasFinalBlindSheet ? !evaluation.MarksBlind : !evaluation.Unblinded.IsEmpty)
+            ? revealed
+            : ImmutableArray.Create<TenderEvent>(
+                revealed,
+                new BidsUnblinded(
+                    act.Id,
+                    BlindCodeAssigner.CodesOf(act.Tender, act.Lot),
+                    BlindBidOrdering.KeyOf(act.Lot)) { At = act.At, By = act.Actor });
     }
 
     /// <summary>

@@ -37,6 +37,7 @@ internal static class ScoreReasonThresholds
                 $"reason {sheet.Key} {bid.Bidder} {row.Id}", given.Length == 0 ? FindingWeight.Grave : FindingWeight.Notice, member,
                 [new PartyId(bid.Bidder)], "招标文件",
                 $"第 {sheet.Key} 号评委对 {bid.Bidder} 的 {row.Label} 评 {extreme.Value.Points} 分（满分 {extreme.Value.Maximum}），按评标办法须说明理由。{given}",
-                $"Member {sheet.Key} gave {bid.Bidder} {extreme.Value.Points} of {extreme.Value.Maximum} for {row.Label}, which requires a reason. {given}".TrimEnd());
+                $"Member {sheet.Key} gave {bid.Bidder} {extreme.Value.Points} of {extreme.Value.Maximum} for {row.Label}, which requires a reason. {given}"
+                    .TrimEnd());
     }
 }

@@ -23,7 +23,9 @@ public sealed record AnswerFinding(LotId Lot, string Finding, string Text) : Com
         var kind = EvaluationFinding.KindOf(Finding);
         var isQuestion = kind == AlertKind.Question;
         var member = isQuestion
-            ? MemberCommandContext.Of(act, MemberCommandContext.CheckText(Text), EvaluationStage.Recusal, EvaluationStage.Review, EvaluationStage.Scoring, EvaluationStage.Summary)
+            ? MemberCommandContext.Of(
+                act, MemberCommandContext.CheckText(Text), EvaluationStage.Recusal, EvaluationStage.Review,
+                EvaluationStage.Scoring, EvaluationStage.Summary)
             : ReportFinding.IsAnsweredInReview(Finding) ? MemberCommandContext.Of(
                 act, MemberCommandContext.CheckText(Text), EvaluationStage.Review, EvaluationStage.Summary)
             : MemberCommandContext.Of(act, MemberCommandContext.CheckText(Text), EvaluationStage.Summary);

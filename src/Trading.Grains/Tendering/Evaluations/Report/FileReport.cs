@@ -37,7 +37,10 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var member = MemberCommandContext.Of(
-            act, MemberCommandContext.CheckText(Matters ?? PlaceholderText) ?? MemberCommandContext.CheckText(Uncleared ?? PlaceholderText), EvaluationStage.Summary);
+            act,
+            MemberCommandContext.CheckText(Matters ?? PlaceholderText)
+                ?? MemberCommandContext.CheckText(Uncleared ?? PlaceholderText),
+            EvaluationStage.Summary);
         var isAwaited = act.Lot.Evaluation is not null && BidCheckRules.IsAwaited(act.Lot);
         var changedAlerts = ExternalAlerts.IfChanged(act.Lot, Alerts);
         var lot = act.Lot.With(changedAlerts);

@@ -9,7 +9,8 @@ namespace Trading.Grains.Evaluations;
 /// <summary>The tenderee, agency or trading centre records the fee (评审费) to be paid to each committee member.</summary>
 [Act("登记评审费", "Records each member's fee for a finished evaluation.")]
 [Within]
-[By(Role.Tenderee, Role.Agency, Role.Organisation), During(LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
+[By(Role.Tenderee, Role.Agency, Role.Organisation), During(
+    LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
 public sealed record NoteFees(LotId Lot, ImmutableArray<MemberFee> Fees) : CommitteeCommand(Lot)
 {
     /// <summary>The maximum fee per member, in yuan. A higher amount is taken as a typing error.</summary>
@@ -25,8 +26,9 @@ public sealed record NoteFees(LotId Lot, ImmutableArray<MemberFee> Fees) : Commi
             : new FeesNoted(act.Id, fees) { At = act.At, By = act.Actor };
     }
 
-    private bool PaysRepresentative(LotCommandContext act) => act.Tender.Rules.RefusesRepresentativeFee && TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
-        && Fees.Any(fee => fee.Amount > Money.Zero && act.Lot.Evaluation!.Seats[fee.Member - 1].Member.Kind != MemberKind.Expert);
+    private bool PaysRepresentative(LotCommandContext act) =>
+        act.Tender.Rules.RefusesRepresentativeFee && TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
+            && Fees.Any(fee => fee.Amount > Money.Zero && act.Lot.Evaluation!.Seats[fee.Member - 1].Member.Kind != MemberKind.Expert);
 }
 
 /// <summary>The committee members' fees were recorded (评审费发放表), replacing any earlier list.</summary>

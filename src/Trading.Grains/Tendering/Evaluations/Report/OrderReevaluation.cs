@@ -46,7 +46,10 @@ public sealed record OrderReevaluation(LotId Lot, string Cause, string Reason, i
     }
 
     private static bool IsAnswered(Tender tender, Lot lot, int? objection) =>
-        objection is { } number && tender.Enquiries.Objections.TryGetValue(number, out var found) && found.Lodged?.Lot == lot.Id && found.AnsweredIn is not null;
+        objection is { } number
+        && tender.Enquiries.Objections.TryGetValue(number, out var found)
+        && found.Lodged?.Lot == lot.Id
+        && found.AnsweredIn is not null;
 }
 
 /// <summary>A re-evaluation was ordered before the result was published.</summary>

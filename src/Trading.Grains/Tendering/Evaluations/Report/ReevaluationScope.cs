@@ -87,6 +87,12 @@ public sealed record ReevaluationChoices(ImmutableArray<ScoreItem> Criteria, Imm
         var isConfidential = lot.Award.Published is not null && !ProcurementMethodDefinition.Of(tender).HasPublicOpening;
         return new(
             evaluation.IsMarked ? ScoreSheetSchema.Of(tender, lot).Items.Items : [],
-            isConfidential ? [] : [.. EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => bid.Bidder).Union(review.Rejections.Select(one => one.Bidder))]);
+            isConfidential
+                ? []
+                : [
+                    .. EvaluatedBidSelector.BeforeCommittee(tender, lot)
+                        .Select(bid => bid.Bidder)
+                        .Union(review.Rejections.Select(one => one.Bidder))
+                ]);
     }
 }

@@ -19,7 +19,9 @@ public sealed record SignReport(LotId Lot, SignedText Statement, string Certific
         var member = MemberCommandContext.Of(act, Statement, Certificate, ReportRecord.Parse, EvaluationStage.Signing);
         var refusal = member.Refusal
             ?? SignedStatementVerifier.CheckFieldsMatch(("report-sm3", act.Lot.Evaluation!.Report!.Report.HasDigest(member.Record.ReportSm3)))
-            ?? (EvaluationReportRules.HasSignedOrRefused(member.Seat) && !CanStillSign(act.Lot.Evaluation, member.Seat) ? EvaluationRefusal.ReportSignedAlready : null);
+            ?? (EvaluationReportRules.HasSignedOrRefused(member.Seat) && !CanStillSign(act.Lot.Evaluation, member.Seat)
+                ? EvaluationRefusal.ReportSignedAlready
+                : null);
         return refusal is not null ? refusal
             : EvaluationReportRules.Finish(act, new ReportSigned(act.Id, member.Seat.Number, Statement, Certificate) { At = act.At, By = act.Actor });
     }

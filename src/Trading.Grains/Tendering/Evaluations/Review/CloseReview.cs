@@ -52,7 +52,10 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
 
         var rejections = PreliminaryReviewRules.RejectionsOf(act.Tender, act.Lot, act.At);
         var conforming = SameBrandRules.Count(
-            act.Lot, EvaluatedBidSelector.BeforeCommittee(act.Tender, act.Lot).Select(bid => bid.Bidder).Where(bidder => rejections.All(one => one.Bidder != bidder)));
+            act.Lot,
+            EvaluatedBidSelector.BeforeCommittee(act.Tender, act.Lot)
+                .Select(bid => bid.Bidder)
+                .Where(bidder => rejections.All(one => one.Bidder != bidder)));
         var byPack = evaluation.Talks is null ? ShortlistRules.CheckMinimumSize(act.Tender, conforming)
             : TenderTimeLimitCalculator.FindRulePack(act.Tender).CheckSuppliers(conforming, areLastOffers: true, act.Terms.Talks?.TwoSuffice);
         var competes = byPack ?? CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.CompetingBids, conforming);
@@ -69,7 +72,10 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
             : !entrants.IsEmpty ? null
             : !competes.IsKept && !EnquiryRules.IsValidText(competition?.Reasons) ? EvaluationRefusal.CompetitionNotArgued.With("conforming", conforming)
             : competes.IsKept && competition is not null ? EvaluationRefusal.CompetitionNotAsked
-            : competition is { IsSufficient: true } && (byPack ?? CommitteeRules.RulePackOf(act.Tender, act.Lot).CheckIfDefined(EvaluationThresholdIds.ConformingBids, conforming)) is { IsKept: false } few
+            : competition is { IsSufficient: true }
+                && (byPack
+                    ?? CommitteeRules.RulePackOf(act.Tender, act.Lot)
+                        .CheckIfDefined(EvaluationThresholdIds.ConformingBids, conforming)) is { IsKept: false } few
                 ? EvaluationRefusal.TooFewConform with { Article = few.Article }
             : competition is { IsSufficient: true } && act.Terms.Reservation is not null
                 ? EvaluationRefusal.TooFewConform with { Article = $"{SmeReservation.Source} 第十条" }
@@ -86,11 +92,14 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
         var corrections = PriceCorrectionRules.Confirmed(act.Tender, act.Lot).RemoveAll(one => rejections.Any(rejected => rejected.Bidder.Value == one.Bidder));
         refusal ??= competition is { IsSufficient: false } ? null : FigureRules.CheckComplete(act.Tender, act.Lot);
         return refusal is not null ? refusal
-            : StepMethodRules.Complete(act.Tender, act.Lot, new ReviewClosed(act.Id, rejections, conforming, competition, corrections.IsEmpty ? null : corrections)
-            {
-                At = act.At, By = act.Actor, Denials = PreliminaryReviewRules.DenialsOf(act.Tender, act.Lot, rejections),
-                Alerts = ExternalAlerts.IfChanged(act.Lot, Alerts),
-            });
+            : StepMethodRules.Complete(
+                act.Tender,
+                act.Lot,
+                new ReviewClosed(act.Id, rejections, conforming, competition, corrections.IsEmpty ? null : corrections)
+                {
+                    At = act.At, By = act.Actor, Denials = PreliminaryReviewRules.DenialsOf(act.Tender, act.Lot, rejections),
+                    Alerts = ExternalAlerts.IfChanged(act.Lot, Alerts),
+                });
     }
 
     private static bool HadChanceToClarify(Evaluation evaluation, PartyId bidder, DateTimeOffset now) =>

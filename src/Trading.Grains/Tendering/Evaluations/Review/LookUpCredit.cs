@@ -22,18 +22,23 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
     {
         // Caps the time of each credit result at the command's receive time, because a result can arrive while the
         // command is being processed.
-        ImmutableArray<CreditAnswer> answers = Answers.IsDefault ? [] : [.. Answers.Select(answer => answer?.At > act.At ? answer with { At = act.At } : answer!)];
+        ImmutableArray<CreditAnswer> answers = Answers.IsDefault
+            ? []
+            : [.. Answers.Select(answer => answer?.At > act.At ? answer with { At = act.At } : answer!)];
         if (CreditCheckRules.RuleOn(act.Tender, act.At) is null)
         {
             return EvaluationRefusal.CreditNotAsked;
         }
 
-        var seat = act.Lot.Stage == LotStage.Evaluating && CreditCheckRules.IsCheckedByCommittee(act.Tender) ? MemberCommandContext.SeatOf(act.Lot, act.Actor) : null;
+        var seat = act.Lot.Stage == LotStage.Evaluating && CreditCheckRules.IsCheckedByCommittee(act.Tender)
+            ? MemberCommandContext.SeatOf(act.Lot, act.Actor)
+            : null;
         var refusal = (seat is not null ? MemberCommandContext.Of(act, null, EvaluationStage.Review).Refusal
                 : act.Actor.Role == Role.Expert ? TenderRefusal.NotCommitteeMember : null)
             ?? (answers.IsEmpty || answers.Any(answer => answer is null) || answers.DistinctBy(answer => answer.Bidder).Count() != answers.Length
                     ? EvaluationRefusal.CreditMalformed
-                : answers.FirstOrDefault(answer => !CreditCheckRules.IsOpened(act.Lot, answer.Bidder)) is { } unknown ? EvaluationRefusal.BidUnknown.With("bidder", unknown.Bidder)
+                : answers.FirstOrDefault(answer => !CreditCheckRules.IsOpened(act.Lot, answer.Bidder)) is { } unknown
+                    ? EvaluationRefusal.BidUnknown.With("bidder", unknown.Bidder)
                 : answers.FirstOrDefault(answer => FindInvalidField(act.Lot, answer) is not null) is { } wrong
                     ? EvaluationRefusal.CreditMalformed.With("bidder", wrong.Bidder).With("field", FindInvalidField(act.Lot, wrong))
                 : null);

@@ -15,7 +15,9 @@ public sealed record QuestionReview(LotId Lot, string Reason) : CommitteeCommand
     /// </summary>
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var member = MemberCommandContext.Of(act, MemberCommandContext.CheckText(Reason), EvaluationStage.Scoring, EvaluationStage.Summary, EvaluationStage.Signing);
+        var member = MemberCommandContext.Of(
+            act, MemberCommandContext.CheckText(Reason), EvaluationStage.Scoring, EvaluationStage.Summary,
+            EvaluationStage.Signing);
         var evaluation = act.Lot.Evaluation;
         var refusal = member.Refusal
             ?? (evaluation!.Review is null ? EvaluationRefusal.EvaluationStageOther.With("stage", evaluation.Stage)

@@ -60,7 +60,9 @@ public sealed record ReviewBids(LotId Lot, SignedText Statement, string Certific
                 ? EvaluationRefusal.GroundUnknown.With("ground", unknownGround.Ground) : null)
             ?? PartialReevaluation.CheckReview(act, seat, faults)
             ?? PriceDeductionDeclarations.Check(act.Lot, faults)
-            ?? (faults.FirstOrDefault(fault => fault.Ground == CreditCheckRules.Ground && !CreditCheckRules.IsBarred(act.Tender, act.Lot, new PartyId(fault.Bidder), act.At)) is { } clean
+            ?? (faults.FirstOrDefault(fault =>
+                fault.Ground == CreditCheckRules.Ground
+                && !CreditCheckRules.IsBarred(act.Tender, act.Lot, new PartyId(fault.Bidder), act.At)) is { } clean
                 ? EvaluationRefusal.CreditUnfounded.With("bidder", clean.Bidder) : null);
     }
 }

@@ -155,7 +155,8 @@ public static partial class ReviewCriteria
     /// <summary>Returns the name of the first qualification in a text, without its grade; null if it names none.</summary>
     internal static string? QualificationIn(string text)
     {
-        if (Certificates.FirstOrDefault(text.Contains) is { } known && !text[..text.IndexOf(known, StringComparison.Ordinal)].Contains("资质", StringComparison.Ordinal))
+        if (Certificates.FirstOrDefault(text.Contains) is { } known
+            && !text[..text.IndexOf(known, StringComparison.Ordinal)].Contains("资质", StringComparison.Ordinal))
         {
             return known;
         }
@@ -179,7 +180,12 @@ public static partial class ReviewCriteria
     {
         if (Statutory.TryGetValue(ground.Id, out var known))
         {
-            return new ReviewRow(ground.Id, ground, known.Zh) { RequirementEn = known.En, Find = known.Find, Checks = known.Check is null ? [] : [known.Check] };
+            return new ReviewRow(ground.Id, ground, known.Zh)
+            {
+                RequirementEn = known.En,
+                Find = known.Find,
+                Checks = known.Check is null ? [] : [known.Check]
+            };
         }
 
         string[] CheckIfMentioned(string check, params string[] words) => words.Any(ground.Zh.Contains) ? [check] : [];

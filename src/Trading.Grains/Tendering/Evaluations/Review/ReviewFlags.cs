@@ -49,7 +49,10 @@ internal sealed class ReviewFlags(Tender tender, Lot lot)
 
     private IEnumerable<PartyId> AboveCeiling()
     {
-        Money ceiling = TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement && lot.Plan.Estimate < lot.Terms!.Ceiling ? lot.Plan.Estimate : lot.Terms!.Ceiling;
+        Money ceiling = TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement
+            && lot.Plan.Estimate < lot.Terms!.Ceiling
+            ? lot.Plan.Estimate
+            : lot.Terms!.Ceiling;
         return EvaluatedBidSelector.BeforeCommittee(tender, lot).Where(bid => ceiling.Fen > 0 && bid.Price?.Fen > ceiling.Fen).Select(bid => bid.Bidder);
     }
 

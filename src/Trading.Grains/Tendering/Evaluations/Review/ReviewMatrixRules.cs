@@ -20,7 +20,12 @@ internal static class ReviewMatrixRules
     private const int LabelLength = 40;
 
     public static ImmutableArray<ReviewRow> CommitteeRows(Tender tender, Lot lot) => RowsOf(
-        tender, lot, [.. Grounds(tender, lot).Where(one => lot.Qualification is null || one.Kind != GroundKind.Qualification), .. PriceDeductionDeclarations.GroundsOf(lot)]);
+        tender,
+        lot,
+        [
+            .. Grounds(tender, lot).Where(one => lot.Qualification is null || one.Kind != GroundKind.Qualification),
+            .. PriceDeductionDeclarations.GroundsOf(lot)
+        ]);
 
     public static ImmutableArray<ReviewRow> PurchaserRows(Tender tender, Lot lot) =>
         RowsOf(tender, lot, [.. Grounds(tender, lot).Where(one => one.Kind == GroundKind.Qualification)]);
@@ -45,7 +50,11 @@ internal static class ReviewMatrixRules
     /// </summary>
     public static string ReviewText(Tender tender, Lot lot, Digest member, DateTimeOffset now) => lot.Terms!.RequiresReviewMatrix == true
         ? new MatrixReviewRecord(
-            tender.Id.Value, lot.Id.Value, member, AllPass(CommitteeRows(tender, lot), EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => bid.Bidder)), now).ToText()
+            tender.Id.Value, lot.Id.Value, member,
+            AllPass(
+                CommitteeRows(tender, lot),
+                EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => bid.Bidder)),
+            now).ToText()
         : new ReviewRecord(tender.Id.Value, lot.Id.Value, member, [], now).ToText();
 
     /// <summary>
@@ -121,14 +130,20 @@ internal static class ReviewMatrixRules
     public static IEnumerable<EvaluationSign> OmissionsOf(Lot lot)
     {
         EvaluationSign Omission(int? member, DateTimeOffset at, string chinese, string english) => new(
-            lot.Id, "reviews_without_matrix", 1, at, new($"matrix {member ?? 0}", FindingWeight.Notice, member, [], EvaluationThresholdIds.PlatformDefault, chinese, english));
+            lot.Id, "reviews_without_matrix", 1, at,
+            new(
+                $"matrix {member ?? 0}", FindingWeight.Notice, member, [], EvaluationThresholdIds.PlatformDefault,
+                chinese, english));
 
         if (lot.Qualification is { } check && !HasShape(MatrixQualificationRecord.Layout, check.Statement))
         {
             yield return Omission(null, check.At, "资格审查没有逐项作出结论。", "The qualification check gave no verdict on each requirement.");
         }
 
-        foreach (var review in (lot.Evaluation?.Seats ?? []).Select(seat => seat.Reviewed).OfType<BidsReviewed>().Where(one => !HasShape(MatrixReviewRecord.Layout, one.Statement)))
+        foreach (var review in (lot.Evaluation?.Seats ?? [])
+            .Select(seat => seat.Reviewed)
+            .OfType<BidsReviewed>()
+            .Where(one => !HasShape(MatrixReviewRecord.Layout, one.Statement)))
         {
             yield return Omission(
                 review.Member, review.At, $"第 {review.Member} 号评委的初步评审没有逐项作出结论。", $"Member {review.Member} gave no verdict on each requirement.");

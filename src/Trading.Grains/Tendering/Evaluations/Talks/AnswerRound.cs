@@ -23,7 +23,10 @@ public sealed record AnswerRound(LotId Lot, SignedText Statement, string Certifi
         var read = SignedStatementVerifier.Read(act.Act, Statement, Certificate, ResponseRecord.Parse);
         var (supplier, record, talks) = (act.Actor.Party, read.Record, act.Lot.Evaluation?.Talks);
         var refusal = NegotiationRules.CheckSupplier(act) ?? read.Refusal
-            ?? SignedStatementVerifier.CheckFieldsMatch(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? SignedStatementVerifier.CheckFieldsMatch(
+                ("tender", record.Tender == act.Tender.Id.Value),
+                ("lot", record.Lot == act.Id.Value),
+                ("bidder", record.Bidder == supplier.Value))
             ?? (!talks!.AwaitedSuppliers().Contains(supplier) || record.Round != talks.Rounds.Length ? EvaluationRefusal.RoundUnknown
                 : act.At >= talks.Rounds[^1].Opened.Until ? EvaluationRefusal.RoundOver.With("until", UtcText.Of(talks.Rounds[^1].Opened.Until))
                 : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
@@ -37,7 +40,12 @@ public sealed record AnswerRound(LotId Lot, SignedText Statement, string Certifi
 /// <param name="Files">The attachments, in order; null if none.</param>
 [Title("提交本轮响应", "Negotiation response submitted")]
 [ReplayCheck("talks")]
-public sealed record RoundAnswered(LotId Lot, PartyId Bidder, SignedText Statement, string Certificate, ImmutableArray<AnswerFile>? Files = null) : TalkEvent(Lot), IReferencesDocuments
+public sealed record RoundAnswered(
+    LotId Lot,
+    PartyId Bidder,
+    SignedText Statement,
+    string Certificate,
+    ImmutableArray<AnswerFile>? Files = null) : TalkEvent(Lot), IReferencesDocuments
 {
     public IEnumerable<Digest> ReferencedDocuments() => (Files ?? []).Select(file => file.Sm3);
 

@@ -19,7 +19,9 @@ public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : Committee
     /// since it began.
     /// </summary>
     internal static bool HaveAllTalked(Tender tender, Lot lot) => lot.Evaluation!.Talks is { Rounds: [.., { Opened: var round }] } talks
-        && round.Changes == talks.Changes.Length && NegotiationRules.Remaining(tender, lot).All(supplier => round.Letters.Any(letter => letter.Bidder == supplier));
+        && round.Changes == talks.Changes.Length
+        && NegotiationRules.Remaining(tender, lot)
+            .All(supplier => round.Letters.Any(letter => letter.Bidder == supplier));
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {

@@ -21,7 +21,9 @@ public sealed record CloseLastOffers(LotId Lot) : CommitteeCommand(Lot)
 
         var talks = act.Lot.Evaluation!.Talks!;
         var offering = NegotiationRules.Remaining(act.Tender, act.Lot).Intersect(talks.Sealed.Select(one => one.Bidder));
-        return act.At < talks.Called!.Until ? NegotiationRules.Cite(act.Tender, EvaluationRefusal.LastOffersRunning.With("until", UtcText.Of(talks.Called.Until)))
+        return act.At < talks.Called!.Until
+            ? NegotiationRules.Cite(
+                act.Tender, EvaluationRefusal.LastOffersRunning.With("until", UtcText.Of(talks.Called.Until)))
             : new LastOffersClosed(act.Id, NegotiationRules.AreTooFew(act, offering)) { At = act.At, By = act.Actor };
     }
 }

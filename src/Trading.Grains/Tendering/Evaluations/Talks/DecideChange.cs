@@ -26,7 +26,9 @@ public sealed record ChangeDecided(LotId Lot, int Number, bool IsConfirmed) : Ta
     internal override Talks Evolve(Talks talks) => talks with
     {
         Proposed = null,
-        Changes = IsConfirmed && talks.Proposed is { } one ? talks.Changes.Add(new NeedsChange(talks.Changes.Length + 1, one.Subject, one.Text, At)) : talks.Changes,
+        Changes = IsConfirmed && talks.Proposed is { } one
+            ? talks.Changes.Add(new NeedsChange(talks.Changes.Length + 1, one.Subject, one.Text, At))
+            : talks.Changes,
     };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new DecideChange(Lot, Number, IsConfirmed);

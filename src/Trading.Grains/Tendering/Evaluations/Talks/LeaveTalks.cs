@@ -20,12 +20,17 @@ public sealed record LeaveTalks(LotId Lot, SignedText Statement, string Certific
         var read = SignedStatementVerifier.Read(act.Act, Statement, Certificate, LeaveRecord.Parse);
         var (supplier, record) = (act.Actor.Party, read.Record);
         var refusal = NegotiationRules.CheckSupplier(act) ?? read.Refusal
-            ?? SignedStatementVerifier.CheckFieldsMatch(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? SignedStatementVerifier.CheckFieldsMatch(
+                ("tender", record.Tender == act.Tender.Id.Value),
+                ("lot", record.Lot == act.Id.Value),
+                ("bidder", record.Bidder == supplier.Value))
             ?? (act.Lot.Evaluation!.Talks!.Sealed.Any(one => one.Bidder == supplier) ? EvaluationRefusal.LastOfferMade
                 : !NegotiationRules.MayLeave(act.Tender, act.Lot, supplier) ? EvaluationRefusal.TalksNotOpen
                 : null);
         return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
-            : new TalksLeft(act.Id, supplier, Statement, Certificate, NegotiationRules.AreTooFew(act, NegotiationRules.Remaining(act.Tender, act.Lot).Remove(supplier)))
+            : new TalksLeft(
+                act.Id, supplier, Statement, Certificate,
+                NegotiationRules.AreTooFew(act, NegotiationRules.Remaining(act.Tender, act.Lot).Remove(supplier)))
             {
                 At = act.At, By = act.Actor,
             };

@@ -43,8 +43,9 @@ internal static class NegotiationRules
         Remaining(tender, lot).Where(supplier => lot.Evaluation!.Talks!.Released.All(one => one.Bidder != supplier));
 
     /// <summary>Refuses unless the caller chairs the panel and the negotiation is at the given stage.</summary>
-    public static Refusal? CheckChair(LotCommandContext act, Refusal? malformed, EvaluationStage stage) => MemberCommandContext.Of(act, malformed, stage) is var member
-        && (member.Refusal ?? MemberCommandContext.CheckLeader(act.Lot.Evaluation!, member.Seat)) is { } refusal ? Cite(act.Tender, refusal) : null;
+    public static Refusal? CheckChair(LotCommandContext act, Refusal? malformed, EvaluationStage stage) =>
+        MemberCommandContext.Of(act, malformed, stage) is var member
+            && (member.Refusal ?? MemberCommandContext.CheckLeader(act.Lot.Evaluation!, member.Seat)) is { } refusal ? Cite(act.Tender, refusal) : null;
 
     /// <summary>
     /// Refuses while a supplier still has time to respond, or a change awaits the purchaser's decision.
@@ -58,7 +59,8 @@ internal static class NegotiationRules
 
     /// <summary>Checks a deadline against the time limits for written clarifications.</summary>
     public static Refusal? CheckTime(LotCommandContext act, DateTimeOffset until) =>
-        CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.ClarificationMinutes, new((until - act.At).Ticks, TimeSpan.TicksPerMinute)).IsKept
+        CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(
+            EvaluationThresholdIds.ClarificationMinutes, new((until - act.At).Ticks, TimeSpan.TicksPerMinute)).IsKept
             ? null : EvaluationRefusal.TalkTime;
 
     /// <summary>Refuses unless there is a negotiation, and the supplier has a live bid and has not withdrawn.</summary>
@@ -94,5 +96,8 @@ internal static class NegotiationRules
     /// Makes a refusal cite the legal article for the tender's own procurement method. If that method has no equivalent
     /// article, the citation is unchanged.
     /// </summary>
-    public static Refusal Cite(Tender tender, Refusal refusal) => refusal.Article is { } article ? refusal with { Article = ProcurementMethodDefinition.Of(tender).Cite(article) } : refusal;
+    public static Refusal Cite(Tender tender, Refusal refusal) =>
+        refusal.Article is { } article
+            ? refusal with { Article = ProcurementMethodDefinition.Of(tender).Cite(article) }
+            : refusal;
 }

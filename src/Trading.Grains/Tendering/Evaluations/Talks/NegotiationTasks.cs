@@ -46,7 +46,8 @@ internal static class NegotiationTasks
         { Leader: var leader } when leader != seat.Number => [],
         { Stage: EvaluationStage.Talks, Talks: { } talks } when !talks.IsRunning(now) => CallLastOffers.HaveAllTalked(tender, lot)
             ? [Task(tender, lot, "call_last_offers", NegotiationCitations.LastOffers)] : [Task(tender, lot, "open_round", NegotiationCitations.Rounds)],
-        { Stage: EvaluationStage.LastOffers, Talks.Called.Until: var deadline } when now >= deadline => [Task(tender, lot, "close_last_offers", NegotiationCitations.LastOffers)],
+        { Stage: EvaluationStage.LastOffers, Talks.Called.Until: var deadline } when now >= deadline =>
+            [Task(tender, lot, "close_last_offers", NegotiationCitations.LastOffers)],
         { Stage: EvaluationStage.OfferRelease } when now >= NegotiationRules.ReleaseEnds(tender, lot) || !NegotiationRules.Unreleased(tender, lot).Any() =>
             [Task(tender, lot, "open_last_offers", NegotiationCitations.LastOffers)],
         _ => [],

@@ -46,7 +46,14 @@ public sealed record TalkingSupplier(PartyId Bidder, TalkStanding Standing, Immu
 /// <param name="Changes">The number of requirement changes issued so far.</param>
 /// <param name="Response">The paragraphs of the supplier's response; null if the supplier has not responded.</param>
 public sealed record Talk(
-    int Round, int Changes, string Text, DateTimeOffset At, DateTimeOffset Until, ImmutableArray<string>? Response, DateTimeOffset? RespondedAt, ImmutableArray<AnsweredFile> Files);
+    int Round,
+    int Changes,
+    string Text,
+    DateTimeOffset At,
+    DateTimeOffset Until,
+    ImmutableArray<string>? Response,
+    DateTimeOffset? RespondedAt,
+    ImmutableArray<AnsweredFile> Files);
 
 /// <summary>
 /// A supplier's view of a negotiation: its own exchanges with the panel, and the requirement changes sent to all
@@ -81,7 +88,8 @@ internal static class NegotiationViews
         lot.Terms!.Talks?.Changeable ?? [], MinimumSupplierRules.FewestOffers(tender, lot),
         [.. SuppliersOf(lot, talks).Select(one => evaluation.HidesLastOffers ? one with { Last = null } : one)], talks.Changes,
         talks.Proposed is { } proposed ? new ProposedChange(proposed.Number, proposed.Subject, proposed.Text) : null,
-        talks.Called is { AreTooFew: false } called ? called.Until : null, NegotiationRules.ReleaseEnds(tender, lot), talks.Opened is not null, talks.AreTooFew);
+        talks.Called is { AreTooFew: false } called ? called.Until : null, NegotiationRules.ReleaseEnds(tender, lot),
+        talks.Opened is not null, talks.AreTooFew);
 
     public static ImmutableArray<OwnTalks> OfSupplier(Tender tender, Actor actor) => actor.Role != Role.Bidder ? [] :
     [
@@ -95,7 +103,8 @@ internal static class NegotiationViews
            select new OwnTalks(
                lot.Id, own with { Last = talks.Released.FirstOrDefault(one => one.Bidder == actor.Party)?.Price }, talks.Changes[..known],
                talks.Called is { AreTooFew: false } called && called.Suppliers.Contains(actor.Party) ? called.Until : null,
-               NegotiationRules.MayLeave(tender, lot, actor.Party), lot.Stage != LotStage.Evaluating || talks.Opened is not null || lot.Evaluation is { IsScored: false })
+               NegotiationRules.MayLeave(tender, lot, actor.Party),
+               lot.Stage != LotStage.Evaluating || talks.Opened is not null || lot.Evaluation is { IsScored: false })
            {
                Faults =
                [
@@ -111,13 +120,18 @@ internal static class NegotiationViews
 
     public static ReportTalks? OfReport(Lot lot) => lot.Evaluation?.Talks is not { } talks ? null : new(
         talks.Rounds.Length, talks.Changes,
-        [.. SuppliersOf(lot, talks).Select(one => new ReportSupplier(one.Bidder, one.Standing, one.Talks.Count(talk => talk.Response is not null), one.First, one.Last))]);
+        [
+            .. SuppliersOf(lot, talks).Select(one => new ReportSupplier(
+                one.Bidder, one.Standing, one.Talks.Count(talk => talk.Response is not null), one.First, one.Last))
+        ]);
 
     private static IEnumerable<TalkingSupplier> SuppliersOf(Lot lot, Talks talks, PartyId? only = null) =>
         from verdict in lot.Opening!.Verdicts!.Verdicts
         let supplier = verdict.Bidder
         where verdict.IsOpened && (only is null || only == supplier)
-        select new TalkingSupplier(supplier, NegotiationRules.StatusOf(lot, supplier), [.. TalksOf(talks, supplier)], EvaluatedBidSelector.PriceOf(lot, verdict), talks.OfferOf(supplier))
+        select new TalkingSupplier(
+            supplier, NegotiationRules.StatusOf(lot, supplier), [.. TalksOf(talks, supplier)],
+            EvaluatedBidSelector.PriceOf(lot, verdict), talks.OfferOf(supplier))
         {
             IsCurrent = talks.IsCurrent(supplier),
             SealedAt = talks.Sealed.FirstOrDefault(one => one.Bidder == supplier)?.At,

@@ -29,7 +29,9 @@ public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, Da
         var (talks, remaining) = (act.Lot.Evaluation!.Talks!, NegotiationRules.Remaining(act.Tender, act.Lot));
         var refusal = NegotiationRules.CheckNothingPending(act)
             ?? (Letters.FirstOrDefault(letter => talks.Out(letter.Bidder) is not null) is { } gone ? EvaluationRefusal.SupplierLeft.With("bidder", gone.Bidder)
-                : Letters.Length != remaining.Length || !remaining.ToHashSet().SetEquals(Letters.Select(letter => letter.Bidder)) ? EvaluationRefusal.ChancesUnequal
+                : Letters.Length != remaining.Length
+                    || !remaining.ToHashSet().SetEquals(Letters.Select(letter => letter.Bidder))
+                    ? EvaluationRefusal.ChancesUnequal
                 : talks.Rounds.Length >= RecordLimits.TalkRounds ? EvaluationRefusal.TooManyRounds
                 : NegotiationRules.CheckTime(act, Until));
         return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)

@@ -20,7 +20,9 @@ public sealed record ProposeChange(LotId Lot, string Subject, string Text) : Com
         // further round to respond to each change.
         var refusal = NegotiationRules.CheckChair(act, MemberCommandContext.CheckText(Text), EvaluationStage.Talks) ?? NegotiationRules.CheckNothingPending(act)
             ?? (act.Terms.Talks?.Changeable.Contains(Subject) != true ? EvaluationRefusal.NotChangeable
-                : act.Lot.Evaluation!.Talks is { Proposals: >= RecordLimits.TalkRounds } or { Rounds.Length: >= RecordLimits.TalkRounds } ? EvaluationRefusal.TooManyRounds
+                : act.Lot.Evaluation!.Talks is { Proposals: >= RecordLimits.TalkRounds }
+                    or { Rounds.Length: >= RecordLimits.TalkRounds }
+                    ? EvaluationRefusal.TooManyRounds
                 : null);
         return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
             : new ChangeProposed(act.Id, act.Lot.Evaluation!.Talks!.Proposals + 1, Subject, Text) { At = act.At, By = act.Actor };

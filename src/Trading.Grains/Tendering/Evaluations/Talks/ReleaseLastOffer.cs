@@ -20,11 +20,18 @@ public sealed record ReleaseLastOffer(LotId Lot, Money Price, Digest Salt) : Com
     {
         var (supplier, evaluation) = (act.Actor.Party, act.Lot.Evaluation);
         var refusal = NegotiationRules.CheckSupplier(act)
-            ?? (evaluation!.Stage != EvaluationStage.OfferRelease || !NegotiationRules.Unreleased(act.Tender, act.Lot).Contains(supplier) ? EvaluationRefusal.OfferReleaseNotAsked
-                : Price <= Money.Zero || !LastOfferRecord.Parse(evaluation.Talks!.Sealed.First(one => one.Bidder == supplier).Statement.Text).Holds(Salt, Price.Fen)
+            ?? (evaluation!.Stage != EvaluationStage.OfferRelease
+                || !NegotiationRules.Unreleased(act.Tender, act.Lot).Contains(supplier)
+                ? EvaluationRefusal.OfferReleaseNotAsked
+                : Price <= Money.Zero
+                    || !LastOfferRecord.Parse(
+                        evaluation.Talks!.Sealed.First(one => one.Bidder == supplier).Statement.Text)
+                        .Holds(Salt, Price.Fen)
                     ? EvaluationRefusal.OfferNotAsSealed
                 : null);
-        return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal) : new LastOfferReleased(act.Id, supplier, Price, Salt) { At = act.At, By = act.Actor };
+        return refusal is not null
+            ? NegotiationRules.Cite(act.Tender, refusal)
+            : new LastOfferReleased(act.Id, supplier, Price, Salt) { At = act.At, By = act.Actor };
     }
 }
 

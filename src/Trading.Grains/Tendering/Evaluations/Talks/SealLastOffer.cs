@@ -31,12 +31,18 @@ public sealed record SealLastOffer(LotId Lot, SignedText Statement, string Certi
         var read = SignedStatementVerifier.Read(act.Act, Statement, Certificate, LastOfferRecord.Parse);
         var (supplier, record, talks) = (act.Actor.Party, read.Record, act.Lot.Evaluation?.Talks);
         var refusal = NegotiationRules.CheckSupplier(act) ?? read.Refusal
-            ?? SignedStatementVerifier.CheckFieldsMatch(("tender", record.Tender == act.Tender.Id.Value), ("lot", record.Lot == act.Id.Value), ("bidder", record.Bidder == supplier.Value))
+            ?? SignedStatementVerifier.CheckFieldsMatch(
+                ("tender", record.Tender == act.Tender.Id.Value),
+                ("lot", record.Lot == act.Id.Value),
+                ("bidder", record.Bidder == supplier.Value))
             ?? (talks!.Sealed.Any(one => one.Bidder == supplier) ? EvaluationRefusal.LastOfferMade
-                : talks.Called is { } called && (talks.IsClosed || act.At >= called.Until) ? EvaluationRefusal.LastOffersOver.With("until", UtcText.Of(called.Until))
+                : talks.Called is { } called && (talks.IsClosed || act.At >= called.Until)
+                    ? EvaluationRefusal.LastOffersOver.With("until", UtcText.Of(called.Until))
                 : !IsAwaited(act.Lot, supplier) ? EvaluationRefusal.LastOfferNotAsked
                 : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
-                : Envelope is not null && (Envelope.Length is 0 or > MaximumEnvelope || !System.Buffers.Text.Base64.IsValid(Envelope)) ? EvaluationRefusal.OfferEnvelopeMalformed
+                : Envelope is not null
+                    && (Envelope.Length is 0 or > MaximumEnvelope || !System.Buffers.Text.Base64.IsValid(Envelope))
+                    ? EvaluationRefusal.OfferEnvelopeMalformed
                 : null);
         return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
             : new LastOfferSealed(act.Id, supplier, Statement, Certificate, Envelope) { At = act.At, By = act.Actor };

@@ -10,7 +10,13 @@ namespace Trading.Grains.Tenders;
 /// </summary>
 /// <param name="Decision">The number of the written decision.</param>
 [Act("依决定认定标段无效", "Ends a lot by a decision of the authority; it is tendered again.", IsFinal = true)]
-[By(Role.Tenderee, Role.Agency, Role.Supervisor), During(LotStage.Opened, LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Shortlisted)]
+[By(Role.Tenderee, Role.Agency, Role.Supervisor), During(
+    LotStage.Opened,
+    LotStage.Evaluating,
+    LotStage.Evaluated,
+    LotStage.CandidatesPublished,
+    LotStage.Awarded,
+    LotStage.Shortlisted)]
 public sealed record AnnulLot(LotId Lot, string Decision, string Reason) : LotCommand(Lot)
 {
     private const string WorksArticle = "招标投标法实施条例 第八十一条";

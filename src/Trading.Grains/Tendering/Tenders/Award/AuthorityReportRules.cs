@@ -11,7 +11,9 @@ namespace Trading.Grains.Tenders;
 internal static class AuthorityReportRules
 {
     /// <summary>Whether the written report must be sent to the authority before the award notice is issued.</summary>
-    public static bool PrecedesAward(Tender tender, Lot lot) => lot.Plan.Category == LotCategory.Buildings && TenderTimeLimitCalculator.ReportWaitingPeriod(tender, default) is not null;
+    public static bool PrecedesAward(Tender tender, Lot lot) =>
+        lot.Plan.Category == LotCategory.Buildings
+        && TenderTimeLimitCalculator.ReportWaitingPeriod(tender, default) is not null;
 
     /// <summary>
     /// Refuses the award notice if the authority must first review the tenderee's written report, and that review

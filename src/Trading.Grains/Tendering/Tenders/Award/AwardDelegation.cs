@@ -27,9 +27,11 @@ public static class AwardDelegation
     /// </summary>
     internal static bool HasChosen(Lot lot) => lot is { Terms.IsAwardDelegated: true, Award: { Published: null, PassedOver.IsEmpty: true } };
 
-    internal static string ArticleOf(Tender tender) => TenderTimeLimitCalculator.FindRulePack(tender) is var pack && pack.Method is ProcurementMethod.OpenTender or ProcurementMethod.InvitedTender
-        ? pack.Article("招标投标法 第四十条", "政府采购货物和服务招标投标管理办法 第四十六条")
-        : ProcurementMethodDefinition.Of(tender).Measures ?? "招标投标法 第四十条";
+    internal static string ArticleOf(Tender tender) =>
+        TenderTimeLimitCalculator.FindRulePack(tender) is var pack
+        && pack.Method is ProcurementMethod.OpenTender or ProcurementMethod.InvitedTender
+            ? pack.Article("招标投标法 第四十条", "政府采购货物和服务招标投标管理办法 第四十六条")
+            : ProcurementMethodDefinition.Of(tender).Measures ?? "招标投标法 第四十条";
 
     internal static MethodSentence Describe(LotTerms terms) => terms.Evaluation.Transaction.IsProcurement()
         ? new("采购人授权评审委员会（小组）直接确定中标（成交）供应商：评审报告中排名第一的即为中标（成交）供应商，不再另行确认。",

@@ -27,10 +27,13 @@ public static class AwardLifecycle
         [AwardStep.Award] = new(
             [Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, PanelChoice, IfStrict(Eligibility), CurrentList,
             DisqualifiedContender, TooFewQualified, PendingDisqualification, PausedPublicity),
-        [AwardStep.Shortlist] = new([NotEvaluated, Evaluated, Published], NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, CheckShortlistCandidates),
+        [AwardStep.Shortlist] = new(
+            [NotEvaluated, Evaluated, Published], NotSuspended(TenderPhase.Award), ObjectionToAward,
+            CheckUpheldChallenges, CheckShortlistCandidates),
         [AwardStep.Draft] = new([Awarded, Contracted, .. _contractEndedStates], NotSuspended(TenderPhase.Contract)),
         [AwardStep.Sign] = new(
-            [Awarded], If(rules => rules.ObjectionDelaysContract, ObjectionToContract), NotSuspended(TenderPhase.Contract), UpheldBeforeSigning, IfStrict(Eligibility),
+            [Awarded], If(rules => rules.ObjectionDelaysContract, ObjectionToContract),
+            NotSuspended(TenderPhase.Contract), UpheldBeforeSigning, IfStrict(Eligibility),
             PendingDisqualification),
         [AwardStep.RefuseContract] = new([Awarded], NotSuspended(TenderPhase.Contract), IfStrict(CheckUpheldChallenges)),
         [AwardStep.Perform] = new(

@@ -36,7 +36,9 @@ public sealed record AwardLot(
     /// instead.
     /// </summary>
     public static bool RenewsNotice(Tender tender, Lot lot) =>
-        tender.Rules.HasStrictAwardSteps && !TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity && ProcurementMethodDefinition.Of(tender).HasPublicOpening
+        tender.Rules.HasStrictAwardSteps
+        && !TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity
+        && ProcurementMethodDefinition.Of(tender).HasPublicOpening
         && lot.Award.Published is not null
         && (AwardLifecycle.LeadingCandidate(lot) != TieRules.Places(lot)[0] || (tender.Rules.RenewsNoticeAfterDraw && lot.Award.Draw.Result is not null));
 

@@ -35,7 +35,10 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
     }
 
     /// <summary>Whether archiving the awarded lot requires a reason for its missing contract.</summary>
-    private static bool IsReasonRequired(LotCommandContext act) => act.Lot.Stage == LotStage.Awarded && ContractSigningRules.IsContractRequired(act.Tender) && !ContractSigningRules.IsOnFile(act.Lot);
+    private static bool IsReasonRequired(LotCommandContext act) =>
+        act.Lot.Stage == LotStage.Awarded
+        && ContractSigningRules.IsContractRequired(act.Tender)
+        && !ContractSigningRules.IsOnFile(act.Lot);
 
     private Refusal? CheckContract(LotCommandContext act)
     {

@@ -124,7 +124,8 @@ public sealed record CandidatePassedOver(LotId Lot, PartyId Candidate, string Re
         {
             PassedOver = lot.Award.PassedOver.Add(this),
             Decided = lot.Award.Decided?.Winner == Candidate ? null : lot.Award.Decided,
-            Panel = lot.Award.Panel?.Candidates.Contains(Candidate) == true ? null : lot.Award.Panel, HasLostWinner = lot.Award.HasLostWinner || lot.Award.Awarded is not null,
+            Panel = lot.Award.Panel?.Candidates.Contains(Candidate) == true ? null : lot.Award.Panel,
+            HasLostWinner = lot.Award.HasLostWinner || lot.Award.Awarded is not null,
             Awarded = null, Contract = null, ContractEnd = null, Kept = null, Signing = null, Filing = null, Report = null,
         },
     };

@@ -58,7 +58,9 @@ public sealed record PublishCandidates(
         var determined = pack.HasClock(RuleIds.Determination)
             ? Determined ?? WinnerConfirmation.DayOf(act.Tender, act.Lot) ?? BeijingDay.Of(act.At) : (DateOnly?)null;
         var start = determined is null && !isRevised ? ClockCheck.Of(
-            pack.Clock(RuleIds.PublicityStart), completed.At, act.At, act.Tender.Law.Calendar, pack.Version, null, SuspensionRules.Pauses(act.Tender, act.Id, TenderPhase.Award)) : null;
+            pack.Clock(RuleIds.PublicityStart), completed.At, act.At, act.Tender.Law.Calendar, pack.Version, null,
+            SuspensionRules.Pauses(act.Tender, act.Id, TenderPhase.Award))
+            : null;
 
         // Late publication is accepted and marked as late. The duty to publish remains after the deadline, and refusing
         // would leave the lot stuck.
@@ -68,10 +70,13 @@ public sealed record PublishCandidates(
             ? TenderTimeLimitCalculator.Refuse(beyond, TenderRefusal.BeyondCalendar)
             : determined < BeijingDay.Of(completed.At) || determined > BeijingDay.Of(act.At) ? TenderRefusal.DayImpossible
             : CandidateDetails.Check(act.Tender, Details, completed.Result) is { } malformed ? malformed
-            : (start is null || isLate ? null : TenderTimeLimitCalculator.Refuse(start, TenderRefusal.PublicityTooLate)) ?? TenderTimeLimitCalculator.Refuse(length, TenderRefusal.PublicityTooShort)
-                ?? TieRules.Check(act, Ties)
-                ?? AwardRules.CheckNames(pack, CommitteeDisclosureNotice.Result, Committee)
-                ?? (Notice?.FindInvalidField() is { } field ? TenderRefusal.NameMissing.With("field", field) : null);
+            : (start is null || isLate ? null : TenderTimeLimitCalculator.Refuse(start, TenderRefusal.PublicityTooLate))
+                ?? TenderTimeLimitCalculator.Refuse(length, TenderRefusal.PublicityTooShort)
+                    ?? TieRules.Check(act, Ties)
+                    ?? AwardRules.CheckNames(pack, CommitteeDisclosureNotice.Result, Committee)
+                    ?? (Notice?.FindInvalidField() is { } field
+                        ? TenderRefusal.NameMissing.With("field", field)
+                        : null);
         refusal ??= AwardLifecycle.Check(act, AwardStep.Publish) ?? WinnerConfirmation.Check(act.Tender, act.Lot, act.Actor, act.At);
         if (refusal is not null)
         {

@@ -45,7 +45,8 @@ public sealed record ResultNotice(
 
     internal static bool IsValidLine(string? text) => text is { Length: > 0 and <= FieldLimit } && !text.Any(char.IsControl) && text.Trim().Length > 0;
 
-    private static string? CheckContact(ContactPlace? place, string name) => place is not null && IsValidLine(place.Address) && IsValidLine(place.Contact) ? null : name;
+    private static string? CheckContact(ContactPlace? place, string name) =>
+        place is not null && IsValidLine(place.Address) && IsValidLine(place.Contact) ? null : name;
 }
 
 /// <summary>An organisation's address and contact.</summary>

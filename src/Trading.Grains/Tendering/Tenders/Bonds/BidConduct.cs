@@ -77,7 +77,10 @@ internal static class BidConductClassifier
             _ when unopened is not null && lot.Opening?.Verdicts?.VerdictOf(bid.Bidder)?.Cause == DecryptionFailureAttribution.OpeningListMalformed
                 && !tender.Notice!.IsCurrent(bid.SignedDocuments()) => (BidConduct.None, null),
             _ when unopened == Attribution.Bidder || lot.Evaluation?.Talks?.Out(bid.Bidder) == TalkStanding.NotReleased => (BidConduct.Revoked, null),
-            _ when NegotiationRules.HasLeft(lot, bid.Bidder) || lot.Former.Any(one => one.Evaluation?.Talks?.Out(bid.Bidder) is TalkStanding.Left or TalkStanding.NoOffer) =>
+            _
+                when NegotiationRules.HasLeft(lot, bid.Bidder)
+                    || lot.Former.Any(one =>
+                        one.Evaluation?.Talks?.Out(bid.Bidder) is TalkStanding.Left or TalkStanding.NoOffer) =>
                 (BidConduct.LeftTalks, null),
             _ when droppedOut is not null && !(passed?.At < droppedOut) => (BidConduct.Released, droppedOut),
             PassOverGround.ValidityEnded or PassOverGround.ForceMajeure => (BidConduct.Released, passed!.At),

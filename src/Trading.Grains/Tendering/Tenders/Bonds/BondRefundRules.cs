@@ -56,9 +56,14 @@ public static class BondRefundRules
     /// Returns the period within which the winner's or the other bidders' bid bonds must be refunded after an award.
     /// </summary>
     internal static DueRefund DueAfterAward(Tender tender, AwardPeriod award, BondOwners to) =>
-        to == BondOwners.Others && TenderTimeLimitCalculator.EarlyRefundTimeLimit(tender, award.Awarded.At) is { } early ? new DueRefund(to, award.Awarded.At, early)
+        to == BondOwners.Others && TenderTimeLimitCalculator.EarlyRefundTimeLimit(tender, award.Awarded.At) is { } early
+            ? new DueRefund(to, award.Awarded.At, early)
         : award.ContractDay is { } day
-            ? new DueRefund(to, BeijingDay.StartOf(day), TenderTimeLimitCalculator.FindRulePack(tender).Due(RuleIds.BondRefund, BeijingDay.StartOf(day), tender.Law.Calendar))
+            ? new DueRefund(
+                to,
+                BeijingDay.StartOf(day),
+                TenderTimeLimitCalculator.FindRulePack(tender)
+                    .Due(RuleIds.BondRefund, BeijingDay.StartOf(day), tender.Law.Calendar))
         : new DueRefund(to, null, null);
 
     /// <summary>
@@ -78,7 +83,15 @@ public static class BondRefundRules
 
     private static IEnumerable<DueRefund> OfCurrentResult(Tender tender, Lot lot) =>
         lot is { Stage: LotStage.Failed, Failed: { } failed, Terms.Bond: { Fen: > 0 } } && TenderTimeLimitCalculator.IsKnown(tender)
-            ? IsRecorded(lot, BondOwners.Others) || (!lot.LiveBids.Any() && ProcurementMethodDefinition.Of(tender).HasPublicOpening) ? [] : [new DueRefund(BondOwners.Others, failed.At, TenderTimeLimitCalculator.FailedLotRefundTimeLimit(tender, failed.At))]
+            ? IsRecorded(lot, BondOwners.Others)
+                || (!lot.LiveBids.Any() && ProcurementMethodDefinition.Of(tender).HasPublicOpening)
+                ? []
+                : [
+                    new DueRefund(
+                        BondOwners.Others,
+                        failed.At,
+                        TenderTimeLimitCalculator.FailedLotRefundTimeLimit(tender, failed.At))
+                ]
             : OfAwarded(tender, lot);
 
     private static IEnumerable<DueRefund> OfAwarded(Tender tender, Lot lot) =>

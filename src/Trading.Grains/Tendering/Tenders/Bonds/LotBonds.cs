@@ -80,7 +80,13 @@ public sealed record LotBond(PartyId Bidder, bool IsNeeded, bool IsWithdrawn, Da
 /// The status of each bidder's bond. Null until the opening begins or, if there is no public opening, until the result
 /// is published.
 /// </param>
-public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, TransactionKind Kind, DateOnly Valid, ImmutableArray<PartyId> Sides, ImmutableArray<LotBond>? Bonds)
+public sealed record LotBonds(
+    DateTimeOffset Deadline,
+    Money Needed,
+    TransactionKind Kind,
+    DateOnly Valid,
+    ImmutableArray<PartyId> Sides,
+    ImmutableArray<LotBond>? Bonds)
 {
     /// <summary>Whose bid bonds have yet to be refunded: the winner's, the other bidders', or both.</summary>
     public ImmutableArray<BondOwners> Awaited { get; init; } = [];
@@ -106,7 +112,10 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
     /// </param>
     internal static LotBonds? Of(Tender tender, LotId id, DateTimeOffset now, Func<PartyId, bool>? reveal = null)
     {
-        if (!tender.Lots.TryGetValue(id, out var lot) || lot.Terms is not { } terms || tender.Notice is not { } notice || !TenderTimeLimitCalculator.IsKnown(tender))
+        if (!tender.Lots.TryGetValue(id, out var lot)
+            || lot.Terms is not { } terms
+            || tender.Notice is not { } notice
+            || !TenderTimeLimitCalculator.IsKnown(tender))
         {
             return null;
         }
@@ -213,7 +222,13 @@ public sealed record LotBonds(DateTimeOffset Deadline, Money Needed, Transaction
             Partners = ConsortiumMembership.PartnersOf(lot, bid.Bidder),
             Article = due.Article,
             PassedOver = lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bid.Bidder)?.Reason,
-            Parts = [.. from part in lot.PartsFound(bid.Bidder) where part.ContentSm3 is not null && !(lot.Terms!.IsBlind == true && part.Part == BlindCodeAssigner.Part) select new OpenedPart(part.Part, part.ContentSm3!.Value)],
+            Parts =
+            [
+                .. from part in lot.PartsFound(bid.Bidder)
+                    where part.ContentSm3 is not null
+                        && !(lot.Terms!.IsBlind == true && part.Part == BlindCodeAssigner.Part)
+                    select new OpenedPart(part.Part, part.ContentSm3!.Value)
+            ],
         };
         if (awaitsForfeiture || (!tender.Rules.AwaitsForfeitureWithinRefundPeriod && !bond.ProvenGrounds.IsEmpty))
         {

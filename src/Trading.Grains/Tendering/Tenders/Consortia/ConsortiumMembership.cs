@@ -79,7 +79,8 @@ public static class ConsortiumMembership
     /// </summary>
     internal static OpeningView Hide(OpeningView view) => view with { Rows = [.. view.Rows.Select(row => row with { Members = null, Invalid = null })] };
 
-    internal static IEnumerable<PartyId> PartnersIn(OpenedConsortium? consortium) => consortium?.Members.Skip(1).Where(one => one.HasSigned).Select(one => one.Party) ?? [];
+    internal static IEnumerable<PartyId> PartnersIn(OpenedConsortium? consortium) =>
+        consortium?.Members.Skip(1).Where(one => one.HasSigned).Select(one => one.Party) ?? [];
 
     private static BidsOpened? FirstOpeningResults(Lot lot) => (lot.FirstOpening ?? lot.Opening)?.Verdicts;
 }

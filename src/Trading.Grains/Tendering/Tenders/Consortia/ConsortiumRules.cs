@@ -89,9 +89,18 @@ public static class ConsortiumRules
 
         // A company may take part in only one bid for the lot. Count unopened bids too, so that it cannot evade this
         // rule by leaving one of its bids sealed.
-        var duplicates = opened.Verdicts.SelectMany(verdict => CompaniesOf(verdict.Bidder)).CountBy(company => company).Where(one => one.Value > 1).Select(one => one.Key).ToHashSet();
+        var duplicates = opened.Verdicts.SelectMany(verdict => CompaniesOf(verdict.Bidder))
+            .CountBy(company => company)
+            .Where(one => one.Value > 1)
+            .Select(one => one.Key)
+            .ToHashSet();
         ImmutableArray<OpenedConsortium> consortia = [.. opened.Verdicts.Select(verdict => found.GetValueOrDefault(verdict.Bidder)).OfType<OpenedConsortium>()];
-        ImmutableArray<InvalidBid> invalid = [.. opened.Verdicts.Where(verdict => verdict.IsOpened).Select(verdict => CheckBid(verdict.Bidder)).OfType<InvalidBid>()];
+        ImmutableArray<InvalidBid> invalid =
+        [
+            .. opened.Verdicts.Where(verdict => verdict.IsOpened)
+                .Select(verdict => CheckBid(verdict.Bidder))
+                .OfType<InvalidBid>()
+        ];
         return opened with { Consortia = consortia.IsEmpty ? null : consortia, Invalid = invalid.IsEmpty ? null : invalid };
 
         // Returns the bidder and its consortium partners. A partner counts only if it signed the consortium agreement.
@@ -100,7 +109,9 @@ public static class ConsortiumRules
 
         InvalidBid? CheckBid(PartyId bidder) =>
             (found.TryGetValue(bidder, out var consortium) ? CheckAgreement(act, bidder, consortium) : null)
-            ?? (CompaniesOf(bidder).FirstOrDefault(duplicates.Contains) is { Value: not null } company ? Invalid(act, bidder, ConsortiumFault.BidsTwice, company) : null)
+            ?? (CompaniesOf(bidder).FirstOrDefault(duplicates.Contains) is { Value: not null } company
+                ? Invalid(act, bidder, ConsortiumFault.BidsTwice, company)
+                : null)
             ?? (InvitationRules.HaveMembersChanged(act.Lot, bidder, CompaniesOf(bidder).Skip(1)) ? Invalid(act, bidder, ConsortiumFault.MembersChanged) : null);
     }
 
@@ -109,7 +120,10 @@ public static class ConsortiumRules
     /// was decrypted at the lot's first opening.
     /// </summary>
     internal static bool IsConsistent(Lot lot, BidVerdict verdict) => verdict.Agreement is not { } found
-        || (verdict.IsOpened && lot.FirstOpening is null && found.File is not null && (found.File.Length == 0 || ConsortiumAgreement.TryRead(found.File, out _)));
+        || (verdict.IsOpened
+            && lot.FirstOpening is null
+            && found.File is not null
+            && (found.File.Length == 0 || ConsortiumAgreement.TryRead(found.File, out _)));
 
     private static InvalidBid? CheckAgreement(LotCommandContext act, PartyId bidder, OpenedConsortium? consortium)
     {
@@ -148,16 +162,25 @@ public static class ConsortiumRules
     {
         var (found, received) = (verdict.Agreement!, act.Lot.Bids[verdict.Bidder].ReceivedAt);
         if (!ConsortiumAgreement.TryRead(found.File, out var agreement)
-            || agreement.Record.Tender != act.Tender.Id.Value || agreement.Record.Lot != act.Id.Value || agreement.Record.Members[0].Code != verdict.Bidder.Value)
+            || agreement.Record.Tender != act.Tender.Id.Value
+            || agreement.Record.Lot != act.Id.Value
+            || agreement.Record.Members[0].Code != verdict.Bidder.Value)
         {
             return null;
         }
 
         return new OpenedConsortium(
-            verdict.Bidder, [.. agreement.Record.Members.Select(one => new ConsortiumMember(new PartyId(one.Code), one.Name, one.Share, one.Work, HasSigned(one.Code)))]);
+            verdict.Bidder,
+            [
+                .. agreement.Record.Members.Select(one =>
+                    new ConsortiumMember(new PartyId(one.Code), one.Name, one.Share, one.Work, HasSigned(one.Code)))
+            ]);
 
-        bool HasSigned(string code) => CreditCode.IsValid(code) && agreement.SignerOf(code) is { } certificate && found.Distrusted?.Contains(certificate.Id) != true
-            && SignedStatementVerifier.CheckHolder(certificate, new PartyId(code), CertificateUsage.Sign, received) is null;
+        bool HasSigned(string code) =>
+            CreditCode.IsValid(code)
+                && agreement.SignerOf(code) is { } certificate
+                && found.Distrusted?.Contains(certificate.Id) != true
+                && SignedStatementVerifier.CheckHolder(certificate, new PartyId(code), CertificateUsage.Sign, received) is null;
     }
 
     private static InvalidBid Invalid(LotCommandContext act, PartyId bidder, ConsortiumFault fault, PartyId? member = null)

@@ -24,7 +24,12 @@ public sealed record FoundAgreement(string File, ImmutableArray<Digest>? Distrus
     /// <param name="file">The agreement as found in the bid.</param>
     /// <param name="isTrusted">Whether a certificate was trusted when the bid was received.</param>
     public static FoundAgreement Of(string file, Func<Certificate, bool> isTrusted) => !ConsortiumAgreement.TryRead(file, out var agreement) ? new("")
-        : new(agreement.ToFile(), agreement.Certificates.Where(one => !isTrusted(one)).Select(one => one.Id).Distinct().ToImmutableArray() is { IsEmpty: false } ids ? ids : null);
+        : new(
+            agreement.ToFile(),
+            agreement.Certificates.Where(one => !isTrusted(one)).Select(one => one.Id).Distinct().ToImmutableArray()
+                is { IsEmpty: false } ids
+                ? ids
+                : null);
 }
 
 /// <summary>
@@ -52,7 +57,9 @@ public static class SealedConsortiumAgreement
     /// opening. A part that is scored anonymously is never picked. Returns null if there is no other part.
     /// </summary>
     public static string? PartOf(LotTerms terms, IEnumerable<string> parts) =>
-        parts.Where(part => !(terms.IsBlind == true && part == BlindCodeAssigner.Part)).OrderBy(part => part != DecryptionFailureAttribution.PublicPart).FirstOrDefault();
+        parts.Where(part => !(terms.IsBlind == true && part == BlindCodeAssigner.Part))
+            .OrderBy(part => part != DecryptionFailureAttribution.PublicPart)
+            .FirstOrDefault();
 
     /// <summary>
     /// Reads the consortium agreement from a decrypted part of a bid, without validating it. Returns null if there is
@@ -74,10 +81,12 @@ public static class SealedConsortiumAgreement
     /// not a string, it is left in place and treated as an unknown field.
     /// </summary>
     internal static JsonElement RemoveFrom(JsonElement list) => list.TryGetProperty(Name, out var file) && file.ValueKind == JsonValueKind.String
-        ? JsonSerializer.Deserialize<JsonElement>(CanonicalJson.Write(JsonSerializer.SerializeToElement(Fields(list).Where(one => one.Key != Name).ToDictionary())))
+        ? JsonSerializer.Deserialize<JsonElement>(CanonicalJson.Write(
+            JsonSerializer.SerializeToElement(Fields(list).Where(one => one.Key != Name).ToDictionary())))
         : list;
 
-    private static IEnumerable<KeyValuePair<string, JsonElement>> Fields(JsonElement list) => list.EnumerateObject().Select(one => KeyValuePair.Create(one.Name, one.Value));
+    private static IEnumerable<KeyValuePair<string, JsonElement>> Fields(JsonElement list) =>
+        list.EnumerateObject().Select(one => KeyValuePair.Create(one.Name, one.Value));
 
     /// <summary>Reads the agreement from an opening list that has passed schema validation.</summary>
     private static string? ReadFromOpeningList(Stream content)

@@ -50,7 +50,14 @@ public sealed record ContractRow(string Name, string Label, string? Bid, string?
         [
             Row(StandardContractTerms.Price, "合同价（元）", awarded.Price.ToString(), terms?.Price.ToString()),
             .. ConsortiumMembership.FormatForContract(lot, awarded.Winner) is { } members
-                ? [Row(ConsortiumMembership.ContractRow, "联合体成员", members, items.GetValueOrDefault(ConsortiumMembership.ContractRow))] : ImmutableArray<ContractRow>.Empty,
+                ? [
+                    Row(
+                        ConsortiumMembership.ContractRow,
+                        "联合体成员",
+                        members,
+                        items.GetValueOrDefault(ConsortiumMembership.ContractRow))
+                ]
+                : ImmutableArray<ContractRow>.Empty,
             .. lot.Terms.Reservation is { } reserved
                 ? [Row(ReservedRow, "预留合同", $"{reserved.Name}预留合同", items.GetValueOrDefault(ReservedRow))]
                 : ImmutableArray<ContractRow>.Empty,
@@ -58,7 +65,8 @@ public sealed record ContractRow(string Name, string Label, string? Bid, string?
                where field != price
                select Row(field.Name, field.Label, stated.GetValueOrDefault(field.Name), items.GetValueOrDefault(field.Name)),
             .. from item in StandardContractTerms.All
-               where lot.Terms.OpeningList.Fields.All(field => field.Name != item.Name) && (terms is null || StandardContractTerms.IsNeeded(item.Name) || items.ContainsKey(item.Name))
+               where lot.Terms.OpeningList.Fields.All(field => field.Name != item.Name)
+                   && (terms is null || StandardContractTerms.IsNeeded(item.Name) || items.ContainsKey(item.Name))
                select Row(item.Name, item.Label, null, items.GetValueOrDefault(item.Name)),
         ];
 

@@ -43,8 +43,9 @@ internal static class ContractSigningRules
     /// <summary>
     /// Returns the statement that the tenderee and the winner sign; null if no draft awaits signatures.
     /// </summary>
-    public static ContractRecord? StatementToSign(Tender tender, Lot lot, DateTimeOffset time) => lot.Award is not { Contract: null, Signing.Draft: { } draft } ? null
-        : new ContractRecord(tender.Id.Value, lot.Id.Value, draft.Number, draft.Terms.Price.Fen, CanonicalJson.DigestOf(draft.Terms), time);
+    public static ContractRecord? StatementToSign(Tender tender, Lot lot, DateTimeOffset time) =>
+        lot.Award is not { Contract: null, Signing.Draft: { } draft } ? null
+            : new ContractRecord(tender.Id.Value, lot.Id.Value, draft.Number, draft.Terms.Price.Fen, CanonicalJson.DigestOf(draft.Terms), time);
 
     /// <summary>Returns the roles that have yet to sign.</summary>
     public static IEnumerable<Role> PendingSigners(Lot lot) => lot.Award is not { Contract: null, Signing: { } signing } ? []
@@ -64,7 +65,8 @@ internal static class ContractSigningRules
     public static LegalTime? FilingDue(Tender tender, Lot lot) => lot.Award.Filing is null ? DueSinceSigned(tender, lot, ContractRuleIds.Filing) : null;
 
     /// <summary>Whether the law asks for the contract's publication (政府采购法实施条例 第五十条).</summary>
-    public static bool RequiresPublication(Tender tender) => ContractPack.For(TenderTimeLimitCalculator.FindRulePack(tender).Kind).HasClock(ContractRuleIds.Publication);
+    public static bool RequiresPublication(Tender tender) =>
+        ContractPack.For(TenderTimeLimitCalculator.FindRulePack(tender).Kind).HasClock(ContractRuleIds.Publication);
 
     private static LegalTime? DueSinceSigned(Tender tender, Lot lot, string clock) =>
         lot is { Stage: LotStage.Awarded, Award.Contract: { } signed } && TenderTimeLimitCalculator.IsKnown(tender)

@@ -24,7 +24,9 @@ public static class TenderDates
 
         (TenderDateKind Kind, DateTimeOffset? At)[] common =
         [
-            (TenderDateKind.DocumentsEnd, schedule.SaleTo), (TenderDateKind.QuestionsEnd, tender.Enquiries.QuestionsUntil?.At), (TenderDateKind.Deadline, schedule.Deadline),
+            (TenderDateKind.DocumentsEnd, schedule.SaleTo),
+            (TenderDateKind.QuestionsEnd, tender.Enquiries.QuestionsUntil?.At),
+            (TenderDateKind.Deadline, schedule.Deadline),
         ];
         IEnumerable<TenderDate> OfLots(TenderDateKind kind, Func<LotView, DateTimeOffset?> time) =>
             lots.GroupBy(time).Where(same => same.Key is not null && !PausedClock.IsStopped(same.Key))

@@ -42,10 +42,14 @@ public static class TenderDeadlines
     /// </summary>
     public static LegalTime? EarliestAwardTime(Tender tender, Lot lot) =>
         TenderTimeLimitCalculator.IsKnown(tender) && AuthorityReportRules.PrecedesAward(tender, lot) && lot.Award.Report is { } report
-        && TenderTimeLimitCalculator.ReportWaitingPeriod(tender, BeijingDay.StartOf(report.Day)) is { NotBefore: { } from } check ? new LegalTime(from.ToUniversalTime(), check.Article) : null;
+        && TenderTimeLimitCalculator.ReportWaitingPeriod(
+            tender, BeijingDay.StartOf(report.Day)) is { NotBefore: { } from } check
+            ? new LegalTime(from.ToUniversalTime(), check.Article)
+            : null;
 
     /// <summary>Whether the written report must reach the authority before the award notice is issued.</summary>
-    public static bool RequiresReportBeforeAward(Tender tender, Lot lot) => TenderTimeLimitCalculator.IsKnown(tender) && AuthorityReportRules.PrecedesAward(tender, lot);
+    public static bool RequiresReportBeforeAward(Tender tender, Lot lot) =>
+        TenderTimeLimitCalculator.IsKnown(tender) && AuthorityReportRules.PrecedesAward(tender, lot);
 
     /// <summary>
     /// Returns the deadline for objecting to a lot's failure; null if the law provides no such objection.

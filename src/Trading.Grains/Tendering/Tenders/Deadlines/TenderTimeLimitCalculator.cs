@@ -26,7 +26,12 @@ internal static class TenderTimeLimitCalculator
     /// Returns the rule pack under which the tender was registered, in the revision that applied at publication.
     /// </summary>
     public static RulePack FindRulePack(Tender tender) =>
-        LawParameterOverrides.ApplyTo(RulePacks.Of(tender.Registration!.RulePack, (tender.Notice?.Deadlines ?? []).Select(one => one.Pack), tender.Law.Rules), ParametersOf(tender));
+        LawParameterOverrides.ApplyTo(
+            RulePacks.Of(
+                tender.Registration!.RulePack,
+                (tender.Notice?.Deadlines ?? []).Select(one => one.Pack),
+                tender.Law.Rules),
+            ParametersOf(tender));
 
     /// <summary>
     /// Returns null if the time limit is met. Otherwise returns a refusal, which for a violation states the article of
@@ -52,7 +57,9 @@ internal static class TenderTimeLimitCalculator
         return
         [
             Of(pack.Check(RuleIds.Preparation, NoticeTermsValidator.PreparationStart(pack, offered, schedule.SaleTo), deadline, tender.Law.Calendar)),
-            .. pack.HasClock(RuleIds.DocumentSale) ? [Of(pack.Check(RuleIds.DocumentSale, offered, deadline, tender.Law.Calendar))] : ImmutableArray<ComputedDeadline>.Empty,
+            .. pack.HasClock(RuleIds.DocumentSale)
+                ? [Of(pack.Check(RuleIds.DocumentSale, offered, deadline, tender.Law.Calendar))]
+                : ImmutableArray<ComputedDeadline>.Empty,
             ObjectionsEnd(tender, schedule, published) is { Before: { } end } late
                 ? new(late.Clock.Id, late.Article, late.Pack, late.Calendar, end.ToUniversalTime())
                 : LastDay(pack.Check(RuleIds.DocumentObjection, offered, deadline, tender.Law.Calendar), deadline, tender),
@@ -78,7 +85,9 @@ internal static class TenderTimeLimitCalculator
     /// <param name="lot">The lot whose suspensions extend the time limit; null to ignore suspensions.</param>
     public static LegalTime? Due(Tender tender, string clock, DateTimeOffset start, LotId? lot = null) =>
         FindRulePack(tender) is var pack && pack.HasClock(clock) ? LegalTime.Of(ClockCheck.Due(
-            pack.Clock(clock), start, tender.Law.Calendar, pack.Version, null, lot is { } one ? SuspensionRules.Pauses(tender, one, TenderPhase.Award) : [])) : null;
+            pack.Clock(clock), start, tender.Law.Calendar, pack.Version, null,
+            lot is { } one ? SuspensionRules.Pauses(tender, one, TenderPhase.Award) : []))
+            : null;
 
     /// <summary>
     /// Returns the longest duration that the law allows for a suspension ordered at this time; null if the law sets no
@@ -116,9 +125,13 @@ internal static class TenderTimeLimitCalculator
     /// In procedures without prices, such as prequalification, questions have the same deadline as objections to the
     /// documents. The usual deadline, ten days before submissions close, could leave no time to ask.
     /// </remarks>
-    public static ClockCheck? QuestionTimeLimit(Tender tender, DateTimeOffset at) => !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.Question) ? null
-        : ProcurementMethodDefinition.Of(tender).IsUnpriced ? DocumentObjectionTimeLimit(tender, at)
-        : LongestAcrossCalendars(tender, calendar => EnquiryRulePackOf(tender).Check(EnquiryTimeLimitIds.Question, at, tender.Notice!.Schedule.Deadline, calendar, Outlook.Earliest));
+    public static ClockCheck? QuestionTimeLimit(Tender tender, DateTimeOffset at) =>
+        !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.Question) ? null
+            : ProcurementMethodDefinition.Of(tender).IsUnpriced ? DocumentObjectionTimeLimit(tender, at)
+            : LongestAcrossCalendars(
+                tender,
+                calendar => EnquiryRulePackOf(tender).Check(
+                    EnquiryTimeLimitIds.Question, at, tender.Notice!.Schedule.Deadline, calendar, Outlook.Earliest));
 
     /// <summary>
     /// Returns the deadline for answering a question; null if the law sets none or it cannot be computed.
@@ -178,7 +191,10 @@ internal static class TenderTimeLimitCalculator
     {
         var notice = tender.Notice!;
         var own = LastDay(tender, DocumentObjectionTimeLimit(tender, notice.Schedule.Issued));
-        return own is null || FindRulePack(tender).HasClock(RuleIds.NoticePeriod) || RulePacks.Find(FindRulePack(tender).Name) is not { } last || !last.HasClock(RuleIds.NoticePeriod)
+        return own is null
+            || FindRulePack(tender).HasClock(RuleIds.NoticePeriod)
+            || RulePacks.Find(FindRulePack(tender).Name) is not { } last
+            || !last.HasClock(RuleIds.NoticePeriod)
             || LegalTime.Of(ObjectionsEnd(last, notice.Schedule.SaleTo, notice.PublishedAt, tender.Law.Calendar)) is not { } lawful || lawful.At >= own.At
                 ? own : lawful with { TakenUntil = own.TakenUntil ?? own.At };
     }
@@ -191,16 +207,18 @@ internal static class TenderTimeLimitCalculator
     /// </summary>
     /// <param name="until">The end of the notice period.</param>
     /// <returns>Null if the deadline cannot be computed; objections are then accepted.</returns>
-    public static LegalTime? ResultObjectionsEnd(Tender tender, DateTimeOffset until) => !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.LateObjection)
-        ? new LegalTime(until, FindRulePack(tender).Clock(RuleIds.Publicity).Source)
-        : LegalTime.Of(LongestAcrossCalendars(tender, calendar => EnquiryRulePackOf(tender).Due(EnquiryTimeLimitIds.LateObjection, until, calendar)));
+    public static LegalTime? ResultObjectionsEnd(Tender tender, DateTimeOffset until) =>
+        !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.LateObjection)
+            ? new LegalTime(until, FindRulePack(tender).Clock(RuleIds.Publicity).Source)
+            : LegalTime.Of(LongestAcrossCalendars(tender, calendar => EnquiryRulePackOf(tender).Due(EnquiryTimeLimitIds.LateObjection, until, calendar)));
 
     /// <summary>
     /// Returns the deadline for objecting to a lot's failure; null if the law provides no such objection, as for works,
     /// or it cannot be computed.
     /// </summary>
-    public static LegalTime? FailureObjectionsEnd(Tender tender, DateTimeOffset failed) => !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.FailureObjection) ? null
-        : LegalTime.Of(LongestAcrossCalendars(tender, calendar => EnquiryRulePackOf(tender).Due(EnquiryTimeLimitIds.FailureObjection, failed, calendar)));
+    public static LegalTime? FailureObjectionsEnd(Tender tender, DateTimeOffset failed) =>
+        !EnquiryRulePackOf(tender).HasTimeLimit(EnquiryTimeLimitIds.FailureObjection) ? null
+            : LegalTime.Of(LongestAcrossCalendars(tender, calendar => EnquiryRulePackOf(tender).Due(EnquiryTimeLimitIds.FailureObjection, failed, calendar)));
 
     /// <summary>
     /// Whether suppliers may object to any step of the procedure, including a lot's failure (政府采购法 第五十二条).
@@ -214,7 +232,9 @@ internal static class TenderTimeLimitCalculator
     /// </summary>
     public static ClockCheck? ContractTimeLimit(Tender tender, Lot lot)
     {
-        if (lot.Award.Awarded is not { } awarded || EnquiryRules.FindObjectionBlockingContract(tender, lot.Id) is not null || SuspensionRules.FindActive(tender, lot.Id, TenderPhase.Contract) is not null)
+        if (lot.Award.Awarded is not { } awarded
+            || EnquiryRules.FindObjectionBlockingContract(tender, lot.Id) is not null
+            || SuspensionRules.FindActive(tender, lot.Id, TenderPhase.Contract) is not null)
         {
             return null;
         }
@@ -228,17 +248,20 @@ internal static class TenderTimeLimitCalculator
                select new ClockPause(BeijingDay.Of(one.Lodged!.At), BeijingDay.Of(settled)),
         ];
         return ClockCheck.Due(
-            pack.Clock(RuleIds.Contract), awarded.At, tender.Law.Calendar, pack.Version, null, [.. pauses, .. SuspensionRules.Pauses(tender, lot.Id, TenderPhase.Contract)]);
+            pack.Clock(RuleIds.Contract), awarded.At, tender.Law.Calendar, pack.Version, null,
+            [.. pauses, .. SuspensionRules.Pauses(tender, lot.Id, TenderPhase.Contract)]);
     }
 
     /// <summary>
     /// Returns how long the award notice must wait after the written report to the authority; null if no waiting period
     /// applies.
     /// </summary>
-    public static ClockCheck? ReportWaitingPeriod(Tender tender, DateTimeOffset reported) => EnquiryRulePackOf(tender).DueIfDefined(EnquiryTimeLimitIds.ReportSilence, reported, tender.Law.Calendar);
+    public static ClockCheck? ReportWaitingPeriod(Tender tender, DateTimeOffset reported) =>
+        EnquiryRulePackOf(tender).DueIfDefined(EnquiryTimeLimitIds.ReportSilence, reported, tender.Law.Calendar);
 
     /// <summary>Returns the time limit for refunding a failed lot's bonds.</summary>
-    public static ClockCheck? FailedLotRefundTimeLimit(Tender tender, DateTimeOffset failed) => EnquiryRulePackOf(tender).DueIfDefined(EnquiryTimeLimitIds.FailedRefund, failed, tender.Law.Calendar);
+    public static ClockCheck? FailedLotRefundTimeLimit(Tender tender, DateTimeOffset failed) =>
+        EnquiryRulePackOf(tender).DueIfDefined(EnquiryTimeLimitIds.FailedRefund, failed, tender.Law.Calendar);
 
     /// <summary>
     /// Returns the time limit, counted from the award, for refunding unsuccessful bidders' bonds; null if their refund
@@ -266,13 +289,17 @@ internal static class TenderTimeLimitCalculator
         : BeijingDay.Of(tender.Notice!.Schedule.Deadline) is var end && check.Clock.LatestStart(end, tender.Law.Calendar) is { } day
             ? new LegalTime(BeijingDay.EndOf(day).ToUniversalTime(), ArticleOf(tender, check.Clock, end, day))
             {
-                TakenUntil = check.Clock.LatestStart(end, tender.Law.Calendar, Outlook.Earliest) is { } open && open > day ? BeijingDay.EndOf(open).ToUniversalTime() : null,
+                TakenUntil = check.Clock.LatestStart(end, tender.Law.Calendar, Outlook.Earliest) is { } open
+                    && open > day
+                    ? BeijingDay.EndOf(open).ToUniversalTime()
+                    : null,
             }
             : null;
 
     private static string ObjectionTimeLimitId(LotId? lot) => lot is null ? EnquiryTimeLimitIds.DocumentObjection : EnquiryTimeLimitIds.ResultObjection;
 
-    private static EnquiryRulePack EnquiryRulePackOf(Tender tender) => LawParameterOverrides.ApplyTo(EnquiryRulePack.For(FindRulePack(tender).Kind), ParametersOf(tender));
+    private static EnquiryRulePack EnquiryRulePackOf(Tender tender) =>
+        LawParameterOverrides.ApplyTo(EnquiryRulePack.For(FindRulePack(tender).Kind), ParametersOf(tender));
 
     private static string? ParametersOf(Tender tender) => tender.Notice is { } notice ? notice.LawParameters : tender.Law.Parameters;
 

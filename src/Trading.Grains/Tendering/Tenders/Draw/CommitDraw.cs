@@ -13,7 +13,10 @@ namespace Trading.Grains.Tenders;
 public sealed record CommitDraw(LotId Lot, SignedText Statement, string Certificate, string EncryptionCertificate) : LotCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act) =>
-        LotDrawRules.Of(act.Tender, act.Lot) is { } draw && draw.Voids.Length >= LotDrawRules.MaximumVoids && draw.Rounds.Commits.IsEmpty && act.Actor.Role != Role.Supervisor
+        LotDrawRules.Of(act.Tender, act.Lot) is { } draw
+        && draw.Voids.Length >= LotDrawRules.MaximumVoids
+        && draw.Rounds.Commits.IsEmpty
+        && act.Actor.Role != Role.Supervisor
             ? TenderRefusal.DrawNeedsAuthority
             : LotDrawRules.DecideStep(act, (round, currentDraw) => DrawRoundRules.Commit(
                 round, new DrawRoundCommitment(Statement, Certificate, EncryptionCertificate),

@@ -56,7 +56,10 @@ internal static class LotDrawRules
             return act.Lot.Stage == LotStage.Registered ? TenderRefusal.WrongStage.With("stage", LotStage.Registered) : TenderRefusal.DrawNotNeeded;
         }
 
-        var decision = decide(new DrawRoundCommandContext(draw.Rounds, draw.IdOf(act.Tender.Id, act.Id), act.Actor, act.At) { Rules = act.Tender.Law.Rules }, draw);
+        var decision = decide(
+            new DrawRoundCommandContext(
+                draw.Rounds, draw.IdOf(act.Tender.Id, act.Id), act.Actor, act.At) { Rules = act.Tender.Law.Rules },
+            draw);
         var after = decision is Decision<RoundEvent>.Accepted accepted ? accepted.Events.Aggregate(draw.Rounds, DrawRounds.Evolve) : draw.Rounds;
         var events = decision.Select(step => LotDraw.EventOf(act.Id, step));
         return after.IsDone && events is Decision<TenderEvent>.Accepted steps ? steps.Events.Add(CreateResultEvent(act, draw, after)) : events;

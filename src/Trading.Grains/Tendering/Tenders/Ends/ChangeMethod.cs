@@ -32,7 +32,14 @@ public sealed record MethodOpinion(ImmutableArray<string>? Experts, string Text)
 /// <param name="Notice">Where and when the failed tender's notice was published, as proof of publication.</param>
 [Act("转为其他采购方式", "Records approval to use another procurement method after a failed tender.", IsFinal = true)]
 [By(Role.Tenderee, Role.Agency), During(LotStage.Failed)]
-public sealed record ChangeMethod(LotId Lot, ProcurementMethod Method, string Approval, DateOnly Day, string Reason, MethodOpinion Opinion, string Notice) : LotCommand(Lot)
+public sealed record ChangeMethod(
+    LotId Lot,
+    ProcurementMethod Method,
+    string Approval,
+    DateOnly Day,
+    string Reason,
+    MethodOpinion Opinion,
+    string Notice) : LotCommand(Lot)
 {
     /// <summary>
     /// The number of consecutive failures after which works need not be tendered again (工程建设项目施工招标投标办法
@@ -43,7 +50,9 @@ public sealed record ChangeMethod(LotId Lot, ProcurementMethod Method, string Ap
     private const int MaximumNotice = 300;
 
     /// <summary>Whether the law now allows another procurement method for the failed lot.</summary>
-    internal static bool IsAllowed(Tender tender, Lot lot) => TenderTimeLimitCalculator.FindRulePack(tender).Kind.IsProcurement() || FailureView.FailuresOf(lot) >= WorksFailureThreshold;
+    internal static bool IsAllowed(Tender tender, Lot lot) =>
+        TenderTimeLimitCalculator.FindRulePack(tender).Kind.IsProcurement()
+        || FailureView.FailuresOf(lot) >= WorksFailureThreshold;
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
@@ -95,7 +104,14 @@ public sealed record ChangeMethod(LotId Lot, ProcurementMethod Method, string Ap
 /// <summary>Another procurement method was approved.</summary>
 [Title("转为其他采购方式", "Another method approved")]
 [ReplayCheck("award-signed")]
-public sealed record MethodChanged(LotId Lot, ProcurementMethod Method, string Approval, DateOnly Day, string Reason, MethodOpinion Opinion, string Notice) : LotEvent(Lot)
+public sealed record MethodChanged(
+    LotId Lot,
+    ProcurementMethod Method,
+    string Approval,
+    DateOnly Day,
+    string Reason,
+    MethodOpinion Opinion,
+    string Notice) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot with { Method = this };
 

@@ -53,8 +53,11 @@ public sealed record TerminateLot(LotId Lot, string Ground, string Reason, int? 
 
     private bool IsMet(LotCommandContext act, LotTerminationGround ground) => ground.Needs switch
     {
-        TerminationPrecondition.UpheldObjection => Objection is { } number && act.Tender.Enquiries.Objections.GetValueOrDefault(number) is { UpheldAt: not null, Lodged: { } lodged }
-            && (lodged.Lot is null || lodged.Lot == act.Id),
+        TerminationPrecondition.UpheldObjection =>
+            Objection is { } number
+                && act.Tender.Enquiries.Objections.GetValueOrDefault(number)
+                    is { UpheldAt: not null, Lodged: { } lodged }
+                && (lodged.Lot is null || lodged.Lot == act.Id),
         TerminationPrecondition.PassedOverWinner => act.Lot.Award.HasLostWinner,
         _ => Objection is null,
     };

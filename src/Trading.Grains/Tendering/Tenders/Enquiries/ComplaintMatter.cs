@@ -21,7 +21,8 @@ namespace Trading.Grains.Tenders;
 /// </param>
 public sealed record ComplaintMatter(
     TenderId Tender, string Name, LotId? Lot, TransactionKind Kind, PartyId Tenderee, PartyId? Agency, PartyId? Authority, ComplaintSubject Subject,
-    int? Objection = null, DateTimeOffset? KnownAt = null, DateTimeOffset? ObjectedAt = null, DateTimeOffset? AnsweredAt = null, DateOnly? AnswerDue = null, CentreId? Centre = null)
+    int? Objection = null, DateTimeOffset? KnownAt = null, DateTimeOffset? ObjectedAt = null,
+    DateTimeOffset? AnsweredAt = null, DateOnly? AnswerDue = null, CentreId? Centre = null)
 {
     public const string JointArticle = "政府采购质疑和投诉办法 第九条";
 
@@ -44,15 +45,23 @@ public sealed record ComplaintMatter(
             return null;
         }
 
-        var own = objection is { } number && complainant is not null && tender.Enquiries.Objections.GetValueOrDefault(number) is { Stated: { } stated, Lodged: not null, WithdrawnAt: null } found
+        var own = objection is { } number
+            && complainant is not null
+            && tender.Enquiries.Objections.GetValueOrDefault(number)
+                is { Stated: { } stated, Lodged: not null, WithdrawnAt: null } found
             && stated.Objector == complainant ? found : null;
         var answered = own?.AnsweredIn is { } answer ? tender.Enquiries.Answers.First(one => one.Event.Number == answer).Event.At : (DateTimeOffset?)null;
         var published = lot is { } at ? tender.Lots[at] : null;
         return new ComplaintMatter(
-            tender.Id, registration.Name, lot, TenderTimeLimitCalculator.FindRulePack(tender).Kind, registration.Tenderee, registration.Agency, tender.Notice?.Documents.Authority?.Code, subject, own is null ? null : objection,
+            tender.Id, registration.Name, lot, TenderTimeLimitCalculator.FindRulePack(tender).Kind,
+            registration.Tenderee, registration.Agency, tender.Notice?.Documents.Authority?.Code, subject,
+            own is null ? null : objection,
             subject == ComplaintSubject.Result ? published?.Award.Published?.At ?? own?.Lodged!.At : own?.Lodged!.At,
             own?.Lodged!.At, answered,
-            own is not null && TenderTimeLimitCalculator.AnswerDue(tender, own.Lodged!.Lot, own.Lodged.At) is { } due ? BeijingDay.Of(due.At.AddTicks(-1)) : null, registration.Centre)
+            own is not null && TenderTimeLimitCalculator.AnswerDue(tender, own.Lodged!.Lot, own.Lodged.At) is { } due
+                ? BeijingDay.Of(due.At.AddTicks(-1))
+                : null,
+            registration.Centre)
         {
             Partners = complainant is { } party && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? PartnersOf(tender, lot, party) : null,
         };

@@ -88,7 +88,9 @@ public static class EnquiryViews
 {
     /// <summary>Builds the public view, which omits unanswered questions and their number.</summary>
     public static EnquiriesView Of(Tender tender) => new(
-        tender.Notice is { } notice && TenderTimeLimitCalculator.IsKnown(tender) && TenderTimeLimitCalculator.QuestionTimeLimit(tender, notice.Schedule.Issued) is { } question
+        tender.Notice is { } notice
+            && TenderTimeLimitCalculator.IsKnown(tender)
+            && TenderTimeLimitCalculator.QuestionTimeLimit(tender, notice.Schedule.Issued) is { } question
             ? TenderTimeLimitCalculator.LastDay(tender, question) : null,
         tender.Notice is not null && TenderTimeLimitCalculator.IsKnown(tender) ? TenderTimeLimitCalculator.DisplayedObjectionDeadline(tender) : null,
         [.. tender.Enquiries.Answers.Select(Of)],

@@ -11,7 +11,9 @@ public sealed record ObjectToDocuments(SignedText Statement, string Certificate)
 {
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act) =>
         (EnquiryRules.CheckNotice(tender, act)
-            ?? TenderTimeLimitCalculator.Refuse(TenderTimeLimitCalculator.DocumentObjectionTimeLimit(tender, act.ReceivedAt), TenderRefusal.ObjectionTooLate)) is { } refusal
+            ?? TenderTimeLimitCalculator.Refuse(
+                TenderTimeLimitCalculator.DocumentObjectionTimeLimit(tender, act.ReceivedAt),
+                TenderRefusal.ObjectionTooLate)) is { } refusal
             ? refusal
             : EnquiryRules.DecideObjection(tender, act, null, Statement, Certificate, null, ObjectionSubject.Documents);
 }

@@ -11,7 +11,14 @@ namespace Trading.Grains.Tenders;
 /// government procurement it can challenge the process, the award or the lot's failure (质疑, 政府采购法 第五十二条).
 /// </summary>
 [Act("对评标结果提出异议", "Objects in writing to a result; the award pauses.")]
-[By(Role.Bidder), During(LotStage.Opened, LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished, LotStage.Awarded, LotStage.Failed, LotStage.Shortlisted)]
+[By(Role.Bidder), During(
+    LotStage.Opened,
+    LotStage.Evaluating,
+    LotStage.Evaluated,
+    LotStage.CandidatesPublished,
+    LotStage.Awarded,
+    LotStage.Failed,
+    LotStage.Shortlisted)]
 public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
 {
     /// <summary>The uploaded files that the signed objection lists. The server fills this in.</summary>

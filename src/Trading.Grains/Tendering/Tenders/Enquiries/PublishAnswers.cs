@@ -50,7 +50,8 @@ public sealed record PublishAnswers(SignedText Statement, string Certificate, Im
                     ? TenderRefusal.AnswerTooLate.With("deadline", UtcText.Of(notice.Schedule.Deadline))
                 : read.Record.Amendment > notice.Schedule.Number
                     ? TenderRefusal.AmendmentUnknown.With("last", notice.Schedule.Number)
-                : (Upheld ?? []).FirstOrDefault(one => !read.Record.Items.Any(item => item.Enquiry == Enquiry.Objection && item.Number == one)) is > 0 and var unmatched
+                : (Upheld ?? []).FirstOrDefault(one => !read.Record.Items.Any(item =>
+                    item.Enquiry == Enquiry.Objection && item.Number == one)) is > 0 and var unmatched
                     ? TenderRefusal.NothingToAnswer.With("item", $"objection {unmatched}")
                 : ObjectionFinding.Check(tender, Findings ?? [], Upheld ?? []));
         return refusal is not null ? refusal : new AnswersPublished(number, Statement, Certificate, Upheld is { IsDefaultOrEmpty: false } ? Upheld : null)

@@ -13,9 +13,14 @@ namespace Trading.Grains.Tenders;
 public sealed record WithdrawObjection(int Number) : TenderCommand
 {
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act) =>
-        tender.Enquiries.Objections.GetValueOrDefault(Number) is not { IsOpen: true, Stated: { } stated } || stated.Objector != act.Actor.Party ? TenderRefusal.NothingToWithdraw
+        tender.Enquiries.Objections.GetValueOrDefault(Number) is not { IsOpen: true, Stated: { } stated }
+        || stated.Objector != act.Actor.Party
+            ? TenderRefusal.NothingToWithdraw
         : ImmutableArray.Create<TenderEvent>(
-            new WrittenObjectionTakenBack(Number, tender.Rules.NamesLotOfWithdrawnObjection ? stated.Lot : null) { At = act.ReceivedAt, By = act.Actor }, new WrittenObjectionWithdrawn(Number) { At = act.ReceivedAt, By = Actor.Withheld });
+            new WrittenObjectionTakenBack(
+                Number,
+                tender.Rules.NamesLotOfWithdrawnObjection ? stated.Lot : null) { At = act.ReceivedAt, By = act.Actor },
+            new WrittenObjectionWithdrawn(Number) { At = act.ReceivedAt, By = Actor.Withheld });
 }
 
 /// <summary>

@@ -66,7 +66,11 @@ public sealed record Invitation
     {
         null => [],
         { Take: null } all => all.Parties,
-        { Take: { } take, Parties: var parties } => (Draw.Result?.Order ?? []).Where(place => place >= 1 && place <= parties.Length).Take(take).Select(place => parties[place - 1]),
+        { Take: { } take, Parties: var parties } =>
+            (Draw.Result?.Order ?? [])
+                .Where(place => place >= 1 && place <= parties.Length)
+                .Take(take)
+                .Select(place => parties[place - 1]),
     };
 }
 

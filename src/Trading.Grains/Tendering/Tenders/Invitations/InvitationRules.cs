@@ -19,18 +19,20 @@ internal static class InvitationRules
         : [InviteeSource.Chosen];
 
     /// <summary>Returns the article that limits bidding to invitees.</summary>
-    public static string ArticleOf(Tender tender, Lot lot) => ProcurementMethodDefinition.Of(tender).HasSingleSource ? SingleSourceRefusal.SourceNotStated.Article!
-        : TenderTimeLimitCalculator.FindRulePack(tender) is var pack && pack.HasLimit(RuleIds.InviteePool) ? pack.Limit(RuleIds.InviteePool).Source
-        : lot.Plan.Follows?.After switch
-        {
-            ProcurementMethod.Proposals => "招标投标法实施条例 第三十条",
-            null => pack.Limit(RuleIds.Invitees).Source,
-            _ => pack.Article("招标投标法实施条例 第三十六条", "政府采购货物和服务招标投标管理办法 第二十一条"),
-        };
+    public static string ArticleOf(Tender tender, Lot lot) =>
+        ProcurementMethodDefinition.Of(tender).HasSingleSource ? SingleSourceRefusal.SourceNotStated.Article!
+            : TenderTimeLimitCalculator.FindRulePack(tender) is var pack && pack.HasLimit(RuleIds.InviteePool) ? pack.Limit(RuleIds.InviteePool).Source
+            : lot.Plan.Follows?.After switch
+            {
+                ProcurementMethod.Proposals => "招标投标法实施条例 第三十条",
+                null => pack.Limit(RuleIds.Invitees).Source,
+                _ => pack.Article("招标投标法实施条例 第三十六条", "政府采购货物和服务招标投标管理办法 第二十一条"),
+            };
 
     /// <summary>Whether the party may bid, under its own credit code or a successor's.</summary>
-    public static bool MayBid(Tender tender, Lot lot, Actor actor) => ProcurementMethodDefinition.Of(tender).HasSingleSource ? SingleSourceRules.IsSupplier(tender, lot, actor)
-        : !IsNeeded(tender, lot) || EntryOf(lot, actor) is not null;
+    public static bool MayBid(Tender tender, Lot lot, Actor actor) =>
+        ProcurementMethodDefinition.Of(tender).HasSingleSource ? SingleSourceRules.IsSupplier(tender, lot, actor)
+            : !IsNeeded(tender, lot) || EntryOf(lot, actor) is not null;
 
     /// <summary>
     /// Returns the entry for the user's company, or its legal successor, in the lot's list of invitees; null if there
@@ -46,8 +48,9 @@ internal static class InvitationRules
     /// <summary>
     /// Whether a consortium's members differ from those that prequalified together (招标投标法实施条例 第三十七条).
     /// </summary>
-    public static bool HaveMembersChanged(Lot lot, PartyId bidder, IEnumerable<PartyId> partners) => lot.Plan.Follows?.After == ProcurementMethod.Prequalification
-        && lot.Invitation.Invited().FirstOrDefault(one => one.Party == bidder) is { } applied && !partners.ToHashSet().SetEquals(applied.Partners ?? []);
+    public static bool HaveMembersChanged(Lot lot, PartyId bidder, IEnumerable<PartyId> partners) =>
+        lot.Plan.Follows?.After == ProcurementMethod.Prequalification
+            && lot.Invitation.Invited().FirstOrDefault(one => one.Party == bidder) is { } applied && !partners.ToHashSet().SetEquals(applied.Partners ?? []);
 
     /// <summary>Refuses to publish a notice until its invitees are determined.</summary>
     public static Refusal? CheckNotice(Tender tender) =>
@@ -60,7 +63,8 @@ internal static class InvitationRules
     /// </summary>
     public static Refusal? CheckFollowUpTender(RulePack pack, ImmutableArray<LotPlan> lots) =>
         lots.FirstOrDefault(plan => plan.Follows?.After is { } after
-            && (ProcurementMethodDefinition.Of(pack) is not { Shortlists: null, HasPublicOpening: true } || after is not (ProcurementMethod.Prequalification or ProcurementMethod.Proposals)))
+            && (ProcurementMethodDefinition.Of(pack) is not { Shortlists: null, HasPublicOpening: true }
+                || after is not (ProcurementMethod.Prequalification or ProcurementMethod.Proposals)))
             is { } wrong ? TenderRefusal.NotOfThisMethod.With("lot", wrong.Id) : null;
 
     /// <summary>

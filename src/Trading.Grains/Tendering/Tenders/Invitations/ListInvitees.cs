@@ -20,7 +20,12 @@ namespace Trading.Grains.Tenders;
 /// <param name="Witnesses">The purchaser's staff who watch the draw, by name; null if nothing is drawn.</param>
 [Act("确定受邀名单", "Sets the invited bidders or the list to draw them from; the list is secret until the opening.", IsFinal = true)]
 [By(Role.Tenderee, Role.Agency), During(LotStage.Registered)]
-public sealed record ListInvitees(LotId Lot, InviteeSource Source, ImmutableArray<Invitee>? Parties = null, int? Take = null, ImmutableArray<string>? Witnesses = null)
+public sealed record ListInvitees(
+    LotId Lot,
+    InviteeSource Source,
+    ImmutableArray<Invitee>? Parties = null,
+    int? Take = null,
+    ImmutableArray<string>? Witnesses = null)
     : LotCommand(Lot)
 {
     /// <summary>The maximum number of companies on a list of invitees.</summary>
@@ -83,7 +88,10 @@ public sealed record ListInvitees(LotId Lot, InviteeSource Source, ImmutableArra
         // factor does not apply to a shortlist from prequalification.
         var multiple = Source == InviteeSource.Shortlist ? Rational.One : pack.Limit(RuleIds.InviteePool).AtLeast!.Value;
         return CheckMinimum(pack, take)
-            ?? (listed < multiple * take ? (TenderRefusal.InviteePoolTooSmall with { Article = pack.Limit(RuleIds.InviteePool).Source }).With("needed", multiple * take).With("found", listed)
+            ?? (listed < multiple * take
+                ? (TenderRefusal.InviteePoolTooSmall with { Article = pack.Limit(RuleIds.InviteePool).Source })
+                    .With("needed", multiple * take)
+                    .With("found", listed)
                 : witnesses.Length > MaximumWitnesses || !witnesses.All(name => IsLine(name, MaximumName))
                     || !pack.Check(RuleIds.InviteeWitnesses, witnesses.Distinct(StringComparer.Ordinal).Count()).IsKept ? TenderRefusal.InviteeWitnessesMissing
                 : null);
@@ -104,7 +112,12 @@ public sealed record ListInvitees(LotId Lot, InviteeSource Source, ImmutableArra
 [Title("确定受邀名单", "Invitees listed")]
 [Visible(Visibility.AtOpening)]
 [ReplayCheck("invitations")]
-public sealed record InviteesListed(LotId Lot, InviteeSource Source, ImmutableArray<Invitee> Parties, int? Take = null, ImmutableArray<string>? Witnesses = null)
+public sealed record InviteesListed(
+    LotId Lot,
+    InviteeSource Source,
+    ImmutableArray<Invitee> Parties,
+    int? Take = null,
+    ImmutableArray<string>? Witnesses = null)
     : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) => lot with { Invitation = lot.Invitation with { Listed = this } };

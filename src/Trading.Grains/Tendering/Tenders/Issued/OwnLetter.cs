@@ -68,11 +68,17 @@ internal static class BidderLetterViews
     public static ImmutableArray<OwnLetter> Of(Tender tender, Actor actor) => actor.Role != Role.Bidder ? [] :
     [
         .. InvitationViews.For(tender, actor).Select(list => Invitation(tender, tender.Lots[list.Lot])),
-        .. TenderViews.OwnBids(tender, actor).Where(bid => !bid.IsWithdrawn).Select(bid => OutcomeLetter(tender, tender.Lots[bid.Lot], bid, actor)).OfType<OwnLetter>(),
+        .. TenderViews.OwnBids(tender, actor)
+            .Where(bid => !bid.IsWithdrawn)
+            .Select(bid => OutcomeLetter(tender, tender.Lots[bid.Lot], bid, actor))
+            .OfType<OwnLetter>(),
     ];
 
     private static OwnLetter Invitation(Tender tender, Lot lot) => Letter(
-        tender, lot, OwnLetterKind.Invitation, lot.Invitation.Closed?.At is { } closed && closed > tender.Notice!.PublishedAt ? closed : tender.Notice!.PublishedAt,
+        tender, lot, OwnLetterKind.Invitation,
+        lot.Invitation.Closed?.At is { } closed && closed > tender.Notice!.PublishedAt
+            ? closed
+            : tender.Notice!.PublishedAt,
         tender.Sources.ContainsKey(lot.Id) ? "source" : "invitation");
 
     private static OwnLetter? OutcomeLetter(Tender tender, Lot lot, OwnBid bid, Actor actor)

@@ -40,5 +40,6 @@ internal static class BudgetRules
     private static Refusal? Check(Tender tender, Lot lot, Money amount, Refusal refusal) =>
         tender.Rules.EnforcesBudget && Exceeds(tender, lot, amount) ? refusal.With("lot", lot.Id).With("maximum", lot.Plan.Estimate) : null;
 
-    private static bool Exceeds(Tender tender, Lot lot, Money amount) => amount > lot.Plan.Estimate && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement;
+    private static bool Exceeds(Tender tender, Lot lot, Money amount) =>
+        amount > lot.Plan.Estimate && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement;
 }

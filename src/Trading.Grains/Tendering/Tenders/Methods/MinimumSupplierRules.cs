@@ -19,7 +19,8 @@ internal static class MinimumSupplierRules
     /// Whether the tender documents invoke a legal exception that allows two suppliers, and enough responses were
     /// received under that exception.
     /// </summary>
-    public static bool AreEnoughByGround(Tender tender, Lot lot, int responses) => lot.Terms?.Talks?.TwoSuffice is not null && responses >= FewestResponses(tender, lot);
+    public static bool AreEnoughByGround(Tender tender, Lot lot, int responses) =>
+        lot.Terms?.Talks?.TwoSuffice is not null && responses >= FewestResponses(tender, lot);
 
     /// <summary>
     /// If only the two bidders of an earlier, failed lot may take part in this lot, returns that failed lot; otherwise

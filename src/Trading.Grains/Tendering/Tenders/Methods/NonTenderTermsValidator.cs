@@ -11,8 +11,11 @@ internal static class NonTenderTermsValidator
     /// Returns the first field of the terms that the law does not allow, with the article that it violates; null if all
     /// fields are lawful.
     /// </summary>
-    public static (string Field, string Article)? ErrorOf(Tender tender, LotTerms terms) => ProcurementMethodDefinition.Of(tender) is var definition && definition.HasTalks
-        ? CheckNegotiation(definition, TenderTimeLimitCalculator.FindRulePack(tender), tender.Lots[terms.Lot].Plan, terms) : CheckQuotation(definition, terms);
+    public static (string Field, string Article)? ErrorOf(Tender tender, LotTerms terms) =>
+        ProcurementMethodDefinition.Of(tender) is var definition && definition.HasTalks
+            ? CheckNegotiation(
+                definition, TenderTimeLimitCalculator.FindRulePack(tender), tender.Lots[terms.Lot].Plan, terms)
+            : CheckQuotation(definition, terms);
 
     private static (string Field, string Article)? CheckNegotiation(ProcurementMethodDefinition definition, RulePack pack, LotPlan lot, LotTerms terms)
     {

@@ -30,7 +30,8 @@ internal static class ConfidentialOpeningViews
         : actor.Role switch
         {
             Role.Bidder when lot.LiveBidOf(actor.Party) is not null => OfSupplier(OpeningViews.Of(tender, lot), actor.Party),
-            Role.Organisation or Role.Attestation or Role.Supervisor when TenderPreconditions.IsOpenTo(tender, actor) => ConsortiumMembership.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
+            Role.Organisation or Role.Attestation or Role.Supervisor when TenderPreconditions.IsOpenTo(tender, actor) =>
+                ConsortiumMembership.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             Role.Agency when TenderPreconditions.IsOpenTo(tender, actor) && Mandate.Grants(tender, MandatePower.Opening) =>
                 ConsortiumMembership.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),
             Role.Custodian when tender.Notice?.CustodianOf(actor) is not null => ConsortiumMembership.Hide(WithoutOffers(OpeningViews.Of(tender, lot))),

@@ -9,7 +9,11 @@ namespace Trading.Grains.Tenders;
 internal static class ProcurementCitations
 {
     public static string? For(Tender tender, string? article) =>
-        Replacement(article) is { } own && TenderTimeLimitCalculator.IsKnown(tender) && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? own : article;
+        Replacement(article) is { } own
+        && TenderTimeLimitCalculator.IsKnown(tender)
+        && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement
+            ? own
+            : article;
 
     public static Decision<TenderEvent> ApplyTo(Tender tender, Decision<TenderEvent> decision) =>
         decision is Decision<TenderEvent>.Refused { Refusal: var refusal } && ArticleOf(tender, refusal) is var own && own != refusal.Article

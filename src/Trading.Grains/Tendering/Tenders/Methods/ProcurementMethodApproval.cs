@@ -16,7 +16,10 @@ internal static class ProcurementMethodApproval
     /// approval.
     /// </summary>
     public static Refusal? CheckFollowUpTender(RulePack pack, IEnumerable<LotPlan> lots) => !pack.Method.MayFollowFailedTender() ? null
-        : lots.FirstOrDefault(plan => plan.Follows is { Was: ProcurementMethod.OpenTender or ProcurementMethod.InvitedTender, Approval: null } follows && follows.Was != pack.Method) is { } lot
+        : lots.FirstOrDefault(plan =>
+            plan.Follows
+                is { Was: ProcurementMethod.OpenTender or ProcurementMethod.InvitedTender, Approval: null } follows
+            && follows.Was != pack.Method) is { } lot
             ? (TenderRefusal.MethodNotApproved with { Article = pack.Article("工程建设项目施工招标投标办法 第三十八条", "政府采购法 第三十七条") }).With("lot", lot.Id) : null;
 
     /// <summary>

@@ -15,40 +15,54 @@ public sealed record ProcurementMethodDefinition
 
     private static readonly ProcurementMethodDefinition _openTender = new();
 
-    private static readonly FrozenDictionary<ProcurementMethod, ProcurementMethodDefinition> _definitions = new Dictionary<ProcurementMethod, ProcurementMethodDefinition>
-    {
-        [ProcurementMethod.OpenTender] = _openTender,
-        [ProcurementMethod.InvitedTender] = new() { IsByInvitation = true },
-        [ProcurementMethod.Prequalification] = new() { HasPublicOpening = false, Shortlists = ShortlistKind.Qualified },
-        [ProcurementMethod.Proposals] = new() { HasPublicOpening = false, Shortlists = ShortlistKind.Proposers },
-        [ProcurementMethod.Framework] = new() { Shortlists = ShortlistKind.Ranked },
-        [ProcurementMethod.Quotation] = new()
+    private static readonly FrozenDictionary<ProcurementMethod, ProcurementMethodDefinition> _definitions =
+        new Dictionary<ProcurementMethod, ProcurementMethodDefinition>
         {
-            HasPublicOpening = false, GroupQualifies = true, TakesLowestPrice = true, IsForGoodsAlone = true,
-            Measures = Order74,
-        },
-        [ProcurementMethod.Negotiation] = new() { HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, Measures = Order74 },
-        [ProcurementMethod.SingleSource] = new()
-        {
-            HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, HasSingleSource = true, Measures = Order74,
-            Articles = new Dictionary<string, string>
+            [ProcurementMethod.OpenTender] = _openTender,
+            [ProcurementMethod.InvitedTender] = new() { IsByInvitation = true },
+            [ProcurementMethod.Prequalification] = new() { HasPublicOpening = false, Shortlists = ShortlistKind.Qualified },
+            [ProcurementMethod.Proposals] = new() { HasPublicOpening = false, Shortlists = ShortlistKind.Proposers },
+            [ProcurementMethod.Framework] = new() { Shortlists = ShortlistKind.Ranked },
+            [ProcurementMethod.Quotation] = new()
             {
-                [NegotiationCitations.Group] = $"{Order74} 第四十一条", [NegotiationCitations.Rounds] = $"{Order74} 第四十一条", [NegotiationCitations.Changes] = $"{Order74} 第四十一条",
-                [NegotiationCitations.LastOffers] = $"{Order74} 第四十一条", [NegotiationCitations.Leaving] = $"{Order74} 第四十三条", [NegotiationCitations.Ranking] = $"{Order74} 第四十二条",
-                [NegotiationCitations.Ending] = $"{Order74} 第四十三条",
-            }.ToFrozenDictionary(),
-        },
-        [ProcurementMethod.Consultation] = new()
-        {
-            HasPublicOpening = false, GroupQualifies = true, HasTalks = true, Measures = Notice214,
-            Articles = new Dictionary<string, string>
+                HasPublicOpening = false, GroupQualifies = true, TakesLowestPrice = true, IsForGoodsAlone = true,
+                Measures = Order74,
+            },
+            [ProcurementMethod.Negotiation] = new()
             {
-                [NegotiationCitations.Changeable] = $"{Notice214} 第九条", [NegotiationCitations.Group] = $"{Notice214} 第十四条", [NegotiationCitations.Rounds] = $"{Notice214} 第十九条",
-                [NegotiationCitations.Changes] = $"{Notice214} 第二十条", [NegotiationCitations.LastOffers] = $"{Notice214} 第二十一条", [NegotiationCitations.Leaving] = $"{Notice214} 第二十二条",
-                [NegotiationCitations.Ranking] = $"{Notice214} 第二十三条、第二十五条", [NegotiationCitations.Ending] = $"{Notice214} 第三十四条",
-            }.ToFrozenDictionary(),
-        },
-    }.ToFrozenDictionary();
+                HasPublicOpening = false,
+                GroupQualifies = true,
+                HasTalks = true,
+                TakesLowestPrice = true,
+                Measures = Order74
+            },
+            [ProcurementMethod.SingleSource] = new()
+            {
+                HasPublicOpening = false, GroupQualifies = true, HasTalks = true, TakesLowestPrice = true, HasSingleSource = true, Measures = Order74,
+                Articles = new Dictionary<string, string>
+                {
+                    [NegotiationCitations.Group] = $"{Order74} 第四十一条", [NegotiationCitations.Rounds] = $"{Order74} 第四十一条",
+                    [NegotiationCitations.Changes] = $"{Order74} 第四十一条",
+                    [NegotiationCitations.LastOffers] = $"{Order74} 第四十一条",
+                    [NegotiationCitations.Leaving] = $"{Order74} 第四十三条",
+                    [NegotiationCitations.Ranking] = $"{Order74} 第四十二条",
+                    [NegotiationCitations.Ending] = $"{Order74} 第四十三条",
+                }.ToFrozenDictionary(),
+            },
+            [ProcurementMethod.Consultation] = new()
+            {
+                HasPublicOpening = false, GroupQualifies = true, HasTalks = true, Measures = Notice214,
+                Articles = new Dictionary<string, string>
+                {
+                    [NegotiationCitations.Changeable] = $"{Notice214} 第九条",
+                    [NegotiationCitations.Group] = $"{Notice214} 第十四条", [NegotiationCitations.Rounds] = $"{Notice214} 第十九条",
+                    [NegotiationCitations.Changes] = $"{Notice214} 第二十条",
+                    [NegotiationCitations.LastOffers] = $"{Notice214} 第二十一条",
+                    [NegotiationCitations.Leaving] = $"{Notice214} 第二十二条",
+                    [NegotiationCitations.Ranking] = $"{Notice214} 第二十三条、第二十五条", [NegotiationCitations.Ending] = $"{Notice214} 第三十四条",
+                }.ToFrozenDictionary(),
+            },
+        }.ToFrozenDictionary();
 
     /// <summary>
     /// Whether submissions are opened in public (开标). Otherwise only the panel reads them, and no supplier learns

@@ -15,9 +15,11 @@ public static class ResponseConfidentialityRules
     /// <summary>The events that stay public: the lot's site visits, end, result and contract.</summary>
     private static readonly FrozenSet<Type> _publicTypes = new[]
     {
-        typeof(LotFailed), typeof(LotAnnulled), typeof(LotTerminated), typeof(MethodChanged), typeof(OpeningCalled), typeof(OpeningPostponed), typeof(CustodyDecided),
+        typeof(LotFailed), typeof(LotAnnulled), typeof(LotTerminated), typeof(MethodChanged), typeof(OpeningCalled),
+        typeof(OpeningPostponed), typeof(CustodyDecided),
         typeof(CandidatesPublished), typeof(ResultWithdrawn), typeof(CandidatePassedOver),
-        typeof(LotAwarded), typeof(ContractRefused), typeof(WrittenReportNoted), typeof(ContractDrafted), typeof(ContractSigned), typeof(ContractNoted), typeof(ContractPublished),
+        typeof(LotAwarded), typeof(ContractRefused), typeof(WrittenReportNoted), typeof(ContractDrafted),
+        typeof(ContractSigned), typeof(ContractNoted), typeof(ContractPublished),
         typeof(ContractFilingNoted), typeof(RefundNoted), typeof(RecordClosed), typeof(ShortlistNotified),
         typeof(ValidityExtensionRequested), typeof(ContractEndNoted), typeof(ContractKept), typeof(SiteVisitAnnounced), typeof(SiteVisitRecorded),
     }.ToFrozenSet();

@@ -24,10 +24,17 @@ public sealed record TalkTerms(ImmutableArray<string> Changeable, TwoSuffice? Tw
     private static readonly ImmutableArray<string> _nonNegotiable = ["资格条件", "资格要求", "评审标准", "评分标准", "评审方法", "评审办法", "评审因素", "权重", "分值", "预算", "最高限价"];
 
     /// <summary>Whether a term with this name may be negotiable.</summary>
-    public static bool MayChange(string? name) => !string.IsNullOrWhiteSpace(name) && name.Length <= MaximumName && name == name.Trim() && !name.Any(char.IsControl)
-        && !_nonNegotiable.Any(word => name.Contains(word, StringComparison.Ordinal));
+    public static bool MayChange(string? name) =>
+        !string.IsNullOrWhiteSpace(name)
+            && name.Length <= MaximumName
+            && name == name.Trim()
+            && !name.Any(char.IsControl)
+            && !_nonNegotiable.Any(word => name.Contains(word, StringComparison.Ordinal));
 
-    internal bool IsValid() => Changeable is { IsDefault: false, Length: <= MaximumChangeable } && Changeable.All(MayChange) && Changeable.Distinct().Count() == Changeable.Length;
+    internal bool IsValid() =>
+        Changeable is { IsDefault: false, Length: <= MaximumChangeable }
+        && Changeable.All(MayChange)
+        && Changeable.Distinct().Count() == Changeable.Length;
 }
 
 /// <summary>

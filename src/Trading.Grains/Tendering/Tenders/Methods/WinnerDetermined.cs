@@ -45,8 +45,17 @@ public sealed record WinnerDetermined(
 
         var remaining = result.Candidates;
         return ImmutableArray.Create<TenderEvent>(
-            new WinnerDetermined(act.Id, remaining, result.Until, result.Committee, result.Ties, result.Determined, result.Notice) { Skipped = result.Skipped, At = act.At, By = act.Actor },
-            result with { Candidates = [remaining[0]], Result = Redact(result.Result, remaining[0]), Ties = null, Skipped = null, Consortium = ConsortiumMembership.Of(act.Lot, remaining[0]) });
+            new WinnerDetermined(
+                act.Id, remaining, result.Until, result.Committee, result.Ties, result.Determined,
+                result.Notice) { Skipped = result.Skipped, At = act.At, By = act.Actor },
+            result with
+            {
+                Candidates = [remaining[0]],
+                Result = Redact(result.Result, remaining[0]),
+                Ties = null,
+                Skipped = null,
+                Consortium = ConsortiumMembership.Of(act.Lot, remaining[0])
+            });
     }
 
     /// <summary>Returns the public part of a result: the winner, its price and any score.</summary>

@@ -45,7 +45,8 @@ public sealed record ConfirmCustodianKey(
         }
 
         if (custodian is null || Succession is not { Offices: not null } succession || SignedStatementVerifier.ReadCertificate(Successor) is not { } successor
-            || !IsInKeyChain(notice, custodian, Earlier, succession.Former) || succession.Fault(new PartyId(custodian.Code), successor, former: null) is not null
+            || !IsInKeyChain(notice, custodian, Earlier, succession.Former)
+            || succession.Fault(new PartyId(custodian.Code), successor, former: null) is not null
             || SignedStatementVerifier.CheckHolder(successor, new PartyId(custodian.Code), CertificateUsage.Sign, act.ReceivedAt, Successors) is not null)
         {
             return TenderRefusal.CustodianKeyUnknown;
@@ -91,7 +92,10 @@ public sealed record ConfirmCustodianKey(
         foreach (var one in earlier ?? [])
         {
             var next = SignedStatementVerifier.ReadCertificate(one.Certificate);
-            if (known is null || next is null || one.Succession.Former != known.Id || one.Succession.Fault(new PartyId(custodian.Code), next, known) is not null)
+            if (known is null
+                || next is null
+                || one.Succession.Former != known.Id
+                || one.Succession.Fault(new PartyId(custodian.Code), next, known) is not null)
             {
                 return false;
             }

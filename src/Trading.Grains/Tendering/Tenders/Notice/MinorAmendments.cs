@@ -20,7 +20,8 @@ internal static class MinorAmendments
         tender.Rules.HasMinorAmendments && KeepsTerms(tender, documents) && schedule.ReleaseWindowMinutes >= tender.Notice!.Schedule.ReleaseWindowMinutes
         && !AmendmentImpact.CallsForNewBids(explanation)
         && (schedule.Deadline > tender.Notice.Schedule.Deadline ? IsShortPostponement(tender, schedule)
-            : FactsOf(tender.Registration!, tender.Notice.Documents, tender.Notice.Schedule) != FactsOf(tender.Registration!.CorrectedBy(documents), documents, schedule));
+            : FactsOf(tender.Registration!, tender.Notice.Documents, tender.Notice.Schedule)
+                != FactsOf(tender.Registration!.CorrectedBy(documents), documents, schedule));
 
     /// <summary>
     /// Whether the amended documents place the same requirements on bidders as the documents in force.
@@ -42,7 +43,11 @@ internal static class MinorAmendments
     /// </summary>
     private static bool IsShortPostponement(Tender tender, ScheduleRecord schedule) =>
         tender.Rules.ShortPostponementIsMinor && !SuspensionRules.IsDeadlineSuspended(tender) && !TenderOutages.IsDeadlineHeld(tender)
-        && TenderTimeLimitCalculator.FindRulePack(tender).Check(RuleIds.Clarification, schedule.Issued, schedule.Deadline, tender.Law.Calendar).Outcome == ClockOutcome.TooEarly;
+        && TenderTimeLimitCalculator.FindRulePack(tender).Check(
+            RuleIds.Clarification,
+            schedule.Issued,
+            schedule.Deadline,
+            tender.Law.Calendar).Outcome == ClockOutcome.TooEarly;
 
     private static (Digest, DateTimeOffset, int, string) FactsOf(
         TenderRegistered registered, TenderDocuments documents, ScheduleRecord schedule) => (

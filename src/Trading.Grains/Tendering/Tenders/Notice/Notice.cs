@@ -129,7 +129,10 @@ public sealed record Notice(
         : this with
         {
             AskedKeys = AskedKeys.SetItem(e.Custodian, new AskedCustodianKey(
-                e.Successor, AskedKeys.GetValueOrDefault(e.Custodian) is { } asked && asked.Successor == e.Successor ? asked.Confirmed.Add(e.Confirmer) : [e.Confirmer])),
+                e.Successor,
+                AskedKeys.GetValueOrDefault(e.Custodian) is { } asked && asked.Successor == e.Successor
+                    ? asked.Confirmed.Add(e.Confirmer)
+                    : [e.Confirmer])),
         };
 
     /// <summary>

@@ -23,7 +23,11 @@ internal static class NoticeCompletenessRules
 
         // Pass isOnsite: false to skip the extra notice fields that the on-site management regulation requires. Whether
         // that regulation applies depends on the date, and the fields cannot be added after the draft is registered.
-        return NoticeFieldMapper.MissingFields(fields, tender.Registration!.Agency is not null, TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement, isOnsite: false)
+        return NoticeFieldMapper.MissingFields(
+            fields,
+            tender.Registration!.Agency is not null,
+            TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement,
+            isOnsite: false)
             .Concat(documents.Files.IsEmpty ? ["files"] : [])
             .Concat(documents.Lots.Where(terms => terms is { Reservation: not null, Industry: null })
                 .Select(terms => DraftFields.Of(terms.Lot.Value, "industry")));
@@ -49,7 +53,9 @@ internal static class NoticeCompletenessRules
 
     public static Refusal? Check(LotCommandContext act, CandidatesPublished result) => Refuse(
         act.Notice.Documents, MissingFields(act.Tender, act.Lot, result),
-        TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement ? ProcurementMethodDefinition.Of(act.Tender).Cite(ResultArticle) : CandidateDetails.Article);
+        TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
+            ? ProcurementMethodDefinition.Of(act.Tender).Cite(ResultArticle)
+            : CandidateDetails.Article);
 
     /// <summary>
     /// Checks the completeness of the new result notice that is issued when the lot goes to a replacement candidate or

@@ -106,12 +106,16 @@ internal static class NoticeRules
         var isAfterSuspension = at >= notice.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(tender);
         var isAfterOutage = TenderOutages.IsDeadlineHeld(tender);
 
-        var needsNoNoticePeriod = isAfterSuspension || isAfterOutage ? MinorAmendments.KeepsTerms(tender, documents) : MinorAmendments.IsMinor(tender, documents, schedule, explanation);
+        var needsNoNoticePeriod = isAfterSuspension || isAfterOutage
+            ? MinorAmendments.KeepsTerms(tender, documents)
+            : MinorAmendments.IsMinor(tender, documents, schedule, explanation);
         var period = TenderTimeLimitCalculator.FindRulePack(tender).Check(RuleIds.Clarification, at, schedule.Deadline, tender.Law.Calendar);
         return isAfterSuspension && schedule.Deadline < SuspensionRules.EarliestDeadline(tender, at)
             ? TenderRefusal.DeadlineAfterStop.With("not_before", UtcText.Of(SuspensionRules.EarliestDeadline(tender, at)))
             : isAfterOutage && TenderOutages.CheckExtension(tender, schedule.Deadline, at) is { } tooEarly ? tooEarly
-            : (needsNoNoticePeriod && period.Outcome == ClockOutcome.TooEarly ? null : TenderTimeLimitCalculator.Refuse(period, TenderRefusal.ClarificationTooLate))
+            : (needsNoNoticePeriod && period.Outcome == ClockOutcome.TooEarly
+                ? null
+                : TenderTimeLimitCalculator.Refuse(period, TenderRefusal.ClarificationTooLate))
             ?? NoticeTermsValidator.CheckObjections(tender, schedule, at);
     }
 
@@ -157,7 +161,9 @@ internal static class NoticeRules
         foreach (var certificate in certificates)
         {
             var holder = parties.FirstOrDefault(party => IsOf(certificate!, party), parties[0]);
-            if (SignedStatementVerifier.CheckHolder(certificate!, holder, CertificateUsage.Sign, act.ReceivedAt, holder == parties[1] ? successors : null) is { } refusal)
+            if (SignedStatementVerifier.CheckHolder(
+                certificate!, holder, CertificateUsage.Sign, act.ReceivedAt,
+                holder == parties[1] ? successors : null) is { } refusal)
             {
                 return refusal;
             }

@@ -51,7 +51,9 @@ internal static class NoticeTermsValidator
         }
 
         if (documents.Authority is { } authority
-            && (!IsLine(authority.Name) || (authority.Contact is { } contact && !IsLine(contact)) || (authority.Code is { } code && !CreditCode.IsValid(code.Value))))
+            && (!IsLine(authority.Name)
+                || (authority.Contact is { } contact && !IsLine(contact))
+                || (authority.Code is { } code && !CreditCode.IsValid(code.Value))))
         {
             return TenderRefusal.TermsMalformed.With("field", "authority");
         }
@@ -84,7 +86,9 @@ internal static class NoticeTermsValidator
                 return (TenderRefusal.TermsMalformed with { Article = "docs/sealing.md D.8" }).With("lot", terms.Lot).With("field", "is_blind_by_item");
             }
 
-            var ofProcurement = !pack.IsProcurement || plan.IsUnpriced ? null : plan.HasPublicOpening ? ProcurementTermsValidator.ErrorOf(terms) : NonTenderTermsValidator.ErrorOf(tender, terms);
+            var ofProcurement = !pack.IsProcurement || plan.IsUnpriced ? null
+                : plan.HasPublicOpening ? ProcurementTermsValidator.ErrorOf(terms)
+                : NonTenderTermsValidator.ErrorOf(tender, terms);
             if ((ShortlistRules.ErrorOf(pack, plan, terms) ?? ofProcurement) is { } wrong)
             {
                 return (TenderRefusal.TermsMalformed with { Article = wrong.Article }).With("lot", terms.Lot).With("field", wrong.Field);

@@ -91,7 +91,12 @@ public sealed record TenderPublished(
     internal override Tender Evolve(Tender tender) =>
         tender.Publish(Notice.Of(this) is { } notice ? notice with { LawParameters = (Law ?? tender.NotedLaw)?.Parameters } : null);
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new PublishTender(Documents, Policy, Schedule, Certificates, AsRead) { Successors = Successors, LinkedPlan = LinkedPlan };
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new PublishTender(Documents, Policy, Schedule, Certificates, AsRead)
+        {
+            Successors = Successors,
+            LinkedPlan = LinkedPlan
+        };
 }
 
 /// <summary>

@@ -112,5 +112,6 @@ public sealed record TenderRegistered(
 
     internal override Tender Evolve(Tender tender) => tender.Register(this);
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new RegisterTender(Name, Tenderee, Agency, RulePack, StateControlled, Approval, Lots, Centre, AgencyCredit);
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new RegisterTender(Name, Tenderee, Agency, RulePack, StateControlled, Approval, Lots, Centre, AgencyCredit);
 }

@@ -33,15 +33,22 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
         var refusal = act.Lot.Stage == LotStage.Evaluating && !act.Lot.AwaitsSecondOpening
                 ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
             : TenderOutages.IsDeadlineHeld(act.Tender) ? TenderRefusal.DeadlineHeld
-            : (act.Lot.AwaitsSecondOpening && act.Lot.Called is null) || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot) ? TenderRefusal.OpeningNotCalled
+            : (act.Lot.AwaitsSecondOpening && act.Lot.Called is null)
+                || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot)
+                ? TenderRefusal.OpeningNotCalled
             : act.Lot.Called is { Opening: var called } && act.At < called ? TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(called))
             : act.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding) ? TenderRefusal.LotsStillOpen
             : act.At < schedule.Opening ? TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(schedule.Opening))
-            : EnquiryRules.CheckNotPaused(act.Tender, lot: null) ?? UpheldChallengeRules.Check(act.Tender, act.Lot) ?? (!AbsentCustodianRules.IsQuorum(act.Notice, act.Lot, act.Lot.LiveSetSignatures.Count)
-                ? TenderRefusal.QuorumMissing
-                    .With("needed", act.Notice.Policy.Threshold.Needed).With("found", act.Lot.LiveSetSignatures.Count)
-                : DecryptionWindowRules.CheckSession(act.Tender, act.Id, Session));
-        refusal ??= (BlindBidOrdering.NeedsKeys(act.Lot) ? BlindKeys?.Last is not null : BlindKeys is null) ? null : TenderRefusal.SessionMalformed.With("field", "blind_keys");
+            : EnquiryRules.CheckNotPaused(act.Tender, lot: null)
+                ?? UpheldChallengeRules.Check(act.Tender, act.Lot)
+                ?? (!AbsentCustodianRules.IsQuorum(act.Notice, act.Lot, act.Lot.LiveSetSignatures.Count)
+                    ? TenderRefusal.QuorumMissing
+                        .With("needed", act.Notice.Policy.Threshold.Needed)
+                        .With("found", act.Lot.LiveSetSignatures.Count)
+                    : DecryptionWindowRules.CheckSession(act.Tender, act.Id, Session));
+        refusal ??= (BlindBidOrdering.NeedsKeys(act.Lot) ? BlindKeys?.Last is not null : BlindKeys is null)
+            ? null
+            : TenderRefusal.SessionMalformed.With("field", "blind_keys");
         if (refusal is not null)
         {
             return refusal;
@@ -52,7 +59,9 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
             At = act.At, By = act.Actor, AcceptDamage = AcceptDamage,
         };
         return BlindKeys is not { Last: { } last } ? began : ImmutableArray.Create<TenderEvent>(
-            began, new BlindKeyCommitted(act.Id, BlindKeys.Commitment) { At = act.At, By = act.Actor }, new BlindKeyKept(act.Id, last) { At = act.At, By = act.Actor });
+            began,
+            new BlindKeyCommitted(act.Id, BlindKeys.Commitment) { At = act.At, By = act.Actor },
+            new BlindKeyKept(act.Id, last) { At = act.At, By = act.Actor });
     }
 }
 

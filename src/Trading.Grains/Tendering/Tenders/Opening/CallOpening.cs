@@ -18,7 +18,10 @@ public sealed record CallOpening(LotId Lot, DateTimeOffset Opening) : LotCommand
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var refusal = !act.Lot.AwaitsSecondOpening && !(act.Lot.Stage == LotStage.Closed && (act.Lot.Called is not null || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot))) ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
+        var refusal = !act.Lot.AwaitsSecondOpening
+            && !(act.Lot.Stage == LotStage.Closed
+                && (act.Lot.Called is not null || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot)))
+            ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
             : Opening <= act.At || Opening > act.At.AddDays(DecryptionWindowRules.MaxNoticeDays) ? TenderRefusal.ScheduleMalformed.With("field", "opening")
             : null;
         return refusal is not null ? refusal : new OpeningCalled(act.Id, Opening) { At = act.At, By = act.Actor };

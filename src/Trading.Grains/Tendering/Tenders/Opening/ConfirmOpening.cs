@@ -63,7 +63,9 @@ public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Cert
         var opened = lot.Opening!.Verdicts!.Verdicts.Count(verdict => verdict.IsOpened);
         // The minimum number of opened bids does not apply to the second-envelope opening, because the evaluation
         // committee decides how many bids reach that opening.
-        return opened < (ProcurementMethodDefinition.Of(tender) is { HasTalks: true } or { Shortlists: not null } ? MinimumSupplierRules.FewestResponses(tender, lot) : MinOpenedBids)
+        return opened < (ProcurementMethodDefinition.Of(tender) is { HasTalks: true } or { Shortlists: not null }
+            ? MinimumSupplierRules.FewestResponses(tender, lot)
+            : MinOpenedBids)
             && lot is { Terms.FewOpened: FewOpened.Retender, Opening.Stage: not OpeningStage.Second }
                 ? "docs/specification.md 开启少于三家"
             : !EvaluatedBidSelector.BeforeCommittee(tender, lot).Any() ? "招标投标法 第四十二条"
@@ -80,7 +82,12 @@ public sealed record OpeningConfirmed(LotId Lot, SignedText Statement, string Ce
 {
     internal override Lot Evolve(Lot lot) => lot
         .InOpening(this, opening => opening with { Confirmations = opening.Confirmations.Add(this) })
-        .InEvaluation(this, evaluation => IsComplete && evaluation.First is { } first ? evaluation with { First = first with { ArePricesOpen = true } } : evaluation)
+        .InEvaluation(
+            this,
+            evaluation =>
+                IsComplete && evaluation.First is { } first
+                    ? evaluation with { First = first with { ArePricesOpen = true } }
+                    : evaluation)
         with { Stage = IsComplete ? LotStage.Evaluating : lot.Stage };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new ConfirmOpening(Lot, Statement, Certificate);

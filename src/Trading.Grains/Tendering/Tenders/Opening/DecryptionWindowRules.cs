@@ -68,7 +68,8 @@ internal static class DecryptionWindowRules
         var field = record.Tender != tender.Id.Value ? "tender"
             : record.Lot != lot.Value ? "lot"
             : !key.PublicKey.Spki.SequenceEqual(record.Session.AsSpan()) ? "session"
-            : session.Announcement!.Check(SucceededKey.Reached(tender.Notice!.CentreCertificates, session.Successors).Select(certificate => certificate.PublicKey)) is not null
+            : session.Announcement!.Check(SucceededKey.Reached(tender.Notice!.CentreCertificates, session.Successors)
+                .Select(certificate => certificate.PublicKey)) is not null
                 ? "signature"
             : session.Kept.IsDefault
                 || !session.Kept.Select(half => half.Role).Order().SequenceEqual([Role.Attestation, Role.Supervisor])

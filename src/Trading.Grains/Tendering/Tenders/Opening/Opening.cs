@@ -96,7 +96,13 @@ public sealed record Opening(OpeningBegan Begun)
     {
         WindowEnds = WindowEnds > stopped ? WindowEnds + (lifted - stopped) : WindowEnds,
         Releases = Releases.ToImmutableDictionary(
-            pair => pair.Key, pair => pair.Value with { WindowEnds = pair.Value.WindowEnds > stopped ? pair.Value.WindowEnds + (lifted - stopped) : pair.Value.WindowEnds }),
+            pair => pair.Key,
+            pair => pair.Value with
+            {
+                WindowEnds = pair.Value.WindowEnds > stopped
+                    ? pair.Value.WindowEnds + (lifted - stopped)
+                    : pair.Value.WindowEnds
+            }),
         Draw = Draw with { Rounds = Draw.Rounds.Resume(lifted) },
         OrderDraw = OrderDraw with { Rounds = OrderDraw.Rounds.Resume(lifted) },
     };

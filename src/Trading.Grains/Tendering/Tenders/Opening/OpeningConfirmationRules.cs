@@ -30,7 +30,9 @@ internal static class OpeningConfirmationRules
     /// either the benchmark price's random inputs or the order of bids for blind scoring. Returns null if none is
     /// required.
     /// </summary>
-    public static LotDraw? DrawOf(Lot lot) => BenchmarkDrawInputs.IsDrawn(lot) ? lot.Opening!.Draw : BlindBidOrdering.HasOwnDraw(lot) ? lot.Opening!.OrderDraw : null;
+    public static LotDraw? DrawOf(Lot lot) =>
+        BenchmarkDrawInputs.IsDrawn(lot) ? lot.Opening!.Draw
+            : BlindBidOrdering.HasOwnDraw(lot) ? lot.Opening!.OrderDraw : null;
 
     /// <summary>Whether the user signed this version of the opening record.</summary>
     public static bool HasConfirmed(Opening opening, Digest recordDigest, Actor actor) =>

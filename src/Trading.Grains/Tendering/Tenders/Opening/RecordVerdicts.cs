@@ -38,7 +38,9 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
         }
 
         ImmutableArray<BidVerdict> ordered = [.. bids.Join(verdicts, bid => bid.Bidder, one => one.Bidder, (_, one) => one)];
-        var wrong = bids.Zip(ordered).FirstOrDefault(pair => !DecryptionFailureAttribution.MatchesEvidence(act.Tender, act.Lot, pair.First, pair.Second) || !ConsortiumRules.IsConsistent(act.Lot, pair.Second));
+        var wrong = bids.Zip(ordered).FirstOrDefault(pair =>
+            !DecryptionFailureAttribution.MatchesEvidence(act.Tender, act.Lot, pair.First, pair.Second)
+            || !ConsortiumRules.IsConsistent(act.Lot, pair.Second));
         if (wrong.First is not null)
         {
             return TenderRefusal.VerdictNotByRule.With("bidder", wrong.First.Bidder).With("cause", wrong.Second.Cause ?? "none");
@@ -50,14 +52,17 @@ public sealed record RecordVerdicts(LotId Lot, ImmutableArray<BidVerdict> Verdic
             return TenderRefusal.VerdictsIncomplete.With("field", "secrets");
         }
 
-        var opened = ConsortiumRules.Judge(act, new BidsOpened(act.Id, ordered, [.. secrets.Where(secret => secret.Part == DecryptionFailureAttribution.PublicPart)])
-        {
-            // Use the revision of the rules that the tender's stream last recorded, even if a newer one exists. A
-            // confidential event cannot record a change of revision, so a replay would not know about the newer one.
-            UnclearSizes = act.Tender.RecordedRules.ReportsUnclearFirmSize ? act.Terms.Reservation?.Unclear(ordered) : null,
-            At = act.At,
-            By = act.Actor,
-        });
+        var opened = ConsortiumRules.Judge(
+            act,
+            new BidsOpened(
+                act.Id, ordered, [.. secrets.Where(secret => secret.Part == DecryptionFailureAttribution.PublicPart)])
+            {
+                // Use the revision of the rules that the tender's stream last recorded, even if a newer one exists. A
+                // confidential event cannot record a change of revision, so a replay would not know about the newer one.
+                UnclearSizes = act.Tender.RecordedRules.ReportsUnclearFirmSize ? act.Terms.Reservation?.Unclear(ordered) : null,
+                At = act.At,
+                By = act.Actor,
+            });
         var kept = secrets.RemoveAll(secret => secret.Part == DecryptionFailureAttribution.PublicPart);
         return kept.IsEmpty ? opened : ImmutableArray.Create<TenderEvent>(
             opened, new SecretsKept(act.Id, kept) { At = act.At, By = act.Actor });
@@ -102,7 +107,8 @@ public sealed record BidsOpened(
 
     internal override Lot Evolve(Lot lot) => lot.InOpening(this, opening => opening with { Verdicts = this }) with { Stage = LotStage.Opened };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new RecordVerdicts(Lot, Verdicts, [.. SummarySecrets, .. replay.SecretsStoredAfter(this)]);
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new RecordVerdicts(Lot, Verdicts, [.. SummarySecrets, .. replay.SecretsStoredAfter(this)]);
 }
 
 /// <summary>

@@ -153,7 +153,8 @@ public static class OptionalTermsValidator
 
     private static Refusal? CheckReservation(LotTerms terms) => terms.Reservation switch
     {
-        _ when !NoticeParticulars.IsLine(terms.Industry) => FieldError("industry", "所属行业写成一行，不超过 200 字。", "Name the industry in one line of up to 200 characters."),
+        _ when !NoticeParticulars.IsLine(terms.Industry) =>
+            FieldError("industry", "所属行业写成一行，不超过 200 字。", "Name the industry in one line of up to 200 characters."),
         null => null,
         var one when !Enum.IsDefined(one.Firms) || one.SharePercent is < 1 or > 100 => FieldError(
             "reserved_share", "预留份额须为 1% 至 100%。", "The reserved share must be from 1% to 100%."),

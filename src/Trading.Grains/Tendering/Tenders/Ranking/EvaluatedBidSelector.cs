@@ -46,7 +46,9 @@ internal static class EvaluatedBidSelector
     public static IEnumerable<(PartyId Bidder, Money? Price)> BeforeCommittee(Tender tender, Lot lot) =>
         lot.Opening is { Stage: OpeningStage.First } ? BiddersToScore(tender, lot).Select(bidder => (bidder, (Money?)null))
         : lot.Terms?.OtherMethod is PassOrFail
-            ? (lot.Opening?.Verdicts?.Verdicts ?? []).Where(one => one.IsOpened && IsConforming(tender, lot, one.Bidder)).Select(one => (one.Bidder, (Money?)null))
+            ? (lot.Opening?.Verdicts?.Verdicts ?? [])
+                .Where(one => one.IsOpened && IsConforming(tender, lot, one.Bidder))
+                .Select(one => (one.Bidder, (Money?)null))
         : Of(tender, lot).Select(bid => (bid.Bidder, (Money?)bid.Price));
 
     /// <summary>
@@ -120,7 +122,10 @@ internal static class EvaluatedBidSelector
     /// published result.
     /// </summary>
     public static bool IsRejected(Lot lot, PartyId bidder) =>
-        ((lot.Evaluation?.Review ?? lot.Evaluation?.First?.Review)?.Rejections ?? lot.Award.Published?.Result.Rejections ?? []).Any(rejection => rejection.Bidder == bidder)
+        ((lot.Evaluation?.Review ?? lot.Evaluation?.First?.Review)?.Rejections
+            ?? lot.Award.Published?.Result.Rejections
+            ?? [])
+            .Any(rejection => rejection.Bidder == bidder)
         || lot.Evaluation?.StandingRejections.Any(rejection => rejection.Bidder == bidder) == true;
 
     private static bool IsExcluded(Lot lot, PartyId bidder) =>

@@ -129,7 +129,15 @@ internal static class TieRules
 
     /// <summary>Whether a draw must still decide the first place.</summary>
     public static bool NeedsDraw(Tender tender, Lot lot) =>
-        lot is { Stage: LotStage.CandidatesPublished, Award: { Draw.Result: null, Determined: null, Published: { Ties: null, Result: { Rules.ResolvesTies: true, Ties: null } } published } }
+        lot is
+        {
+            Stage: LotStage.CandidatesPublished,
+            Award:
+            {
+                Draw.Result: null, Determined: null,
+                Published: { Ties: null, Result: { Rules.ResolvesTies: true, Ties: null } } published
+            }
+        }
         && TenderTimeLimitCalculator.FindRulePack(tender).DrawsTies && Order(lot) is [var first, var next, ..]
         && RankedOf(published.Result, first).Rank == RankedOf(published.Result, next).Rank;
 

@@ -32,7 +32,9 @@ internal static class ShortlistRules
     /// <summary>Whether the tender's procurement method excludes this command.</summary>
     public static bool ExcludesCommand(Tender tender, Type command) => ProcurementMethodDefinition.Of(tender) is var plan && plan.Shortlists is null
         ? command == typeof(DetermineShortlist)
-        : command == typeof(AwardLot) || (plan.IsUnpriced && command == typeof(PublishCandidates)) || (command == typeof(FormCommittee) && !HasCommittee(tender));
+        : command == typeof(AwardLot)
+            || (plan.IsUnpriced && command == typeof(PublishCandidates))
+            || (command == typeof(FormCommittee) && !HasCommittee(tender));
 
     /// <summary>
     /// Returns the shortlist as it would be issued now; null until the review or ranking is complete.
@@ -63,7 +65,10 @@ internal static class ShortlistRules
     /// minimum is higher for equipment selected by quality.
     /// </summary>
     public static Limit EliminatedByLaw(RulePack pack, LotTerms terms) => pack.Limit(
-        terms.OtherMethod is ProcurementComposite { Price.Object: Trading.Evaluation.PriceMethods.ProcurementObject.Goods } ? RuleIds.EliminatedEquipment : RuleIds.Eliminated);
+        terms.OtherMethod
+            is ProcurementComposite { Price.Object: Trading.Evaluation.PriceMethods.ProcurementObject.Goods }
+            ? RuleIds.EliminatedEquipment
+            : RuleIds.Eliminated);
 
     /// <summary>
     /// Returns the committee's result of a pass-or-fail review, such as a prequalification, which has no ranking.
@@ -137,7 +142,8 @@ internal static class ShortlistRules
     private static ImmutableArray<Shortlisted> QualifiedParties(Tender tender, Lot lot) =>
         [.. EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => ToShortlisted(lot, bid.Bidder, null))];
 
-    private static Shortlisted ToShortlisted(Lot lot, PartyId party, Money? price) => new(party, price, ConsortiumMembership.PartnersOf(lot, party) is { IsEmpty: false } partners ? partners : null);
+    private static Shortlisted ToShortlisted(Lot lot, PartyId party, Money? price) =>
+        new(party, price, ConsortiumMembership.PartnersOf(lot, party) is { IsEmpty: false } partners ? partners : null);
 
     /// <summary>
     /// Returns the best-ranked suppliers, which are admitted to a framework agreement. The number of places is the
@@ -147,7 +153,9 @@ internal static class ShortlistRules
     private static ImmutableArray<Shortlisted> AdmittedSuppliers(Tender tender, Lot lot)
     {
         var (terms, ranking) = (lot.Terms!, lot.Award.Published!.Result.Ranking);
-        var share = terms.EliminatedPercent is { } percent ? new Rational(percent, 100) : EliminatedByLaw(TenderTimeLimitCalculator.FindRulePack(tender), terms).AtLeast!.Value;
+        var share = terms.EliminatedPercent is { } percent
+            ? new Rational(percent, 100)
+            : EliminatedByLaw(TenderTimeLimitCalculator.FindRulePack(tender), terms).AtLeast!.Value;
         return
         [
             .. TieRules.Order(lot).Take(Math.Max(1, AdmittedCount(TieRules.Places(lot).Length, share)))

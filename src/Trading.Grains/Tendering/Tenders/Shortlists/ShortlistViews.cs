@@ -63,7 +63,11 @@ internal static class ShortlistViews
                 .. from bid in lot.LiveBids
                    where !listed.Contains(bid.Bidder)
                    select new NotShortlisted(
-                       bid.Bidder, [.. rejections[bid.Bidder].SelectMany(one => one.Grounds).Select(ground => new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]))]),
+                       bid.Bidder,
+                       [
+                           .. rejections[bid.Bidder].SelectMany(one => one.Grounds)
+                               .Select(ground => new OwnFault(ground.Source, [.. ground.Reasons.Distinct()]))
+                       ]),
             ],
             lot.Shortlist?.At);
         if (isOwner)

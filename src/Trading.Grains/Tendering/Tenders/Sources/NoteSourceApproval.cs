@@ -27,8 +27,12 @@ public sealed record NoteSourceApproval(LotId Lot, string Authority, string Appr
         var isEarly = new[] { source.Stated.Until, source.Arguments.LastOrDefault()?.At }.Max() is { } earliest && Day < BeijingDay.Of(earliest);
         var refusal = !SingleSourceRules.IsLine(Authority) ? SingleSourceRefusal.SourceMalformed.With("field", "authority")
             : !SingleSourceRules.IsLine(Approval) ? SingleSourceRefusal.SourceMalformed.With("field", "approval")
-            : source.StageAt(act.At) != SourceStage.AwaitsApproval ? SingleSourceRules.CheckPendingStep(source, act.At) ?? SingleSourceRefusal.SourceNeedsNoApproval
-            : isEarly || Day > BeijingDay.Of(act.At) || Day < TenderTimeLimitCalculator.FindRulePack(act.Tender).Clock(RuleIds.SourcePublicity).EffectiveFrom ? SingleSourceRefusal.SourceApprovalDay
+            : source.StageAt(act.At) != SourceStage.AwaitsApproval
+                ? SingleSourceRules.CheckPendingStep(source, act.At) ?? SingleSourceRefusal.SourceNeedsNoApproval
+            : isEarly
+                || Day > BeijingDay.Of(act.At)
+                || Day < TenderTimeLimitCalculator.FindRulePack(act.Tender).Clock(RuleIds.SourcePublicity).EffectiveFrom
+                ? SingleSourceRefusal.SourceApprovalDay
             : null;
         return refusal is not null ? refusal : new SourceApproved(act.Id, Authority, Approval, Day) { At = act.At, By = act.Actor };
     }

@@ -21,7 +21,8 @@ public static class SingleSourceRules
     /// Whether a single-source purchase needs a public notice period before the finance department approves it
     /// (政府采购法实施条例 第三十八条).
     /// </summary>
-    internal static bool NeedsPublicity(LotPlan plan, SourceCase justification) => NeedsApproval(plan, justification) && justification.Ground == SourceGround.OnlySupplier;
+    internal static bool NeedsPublicity(LotPlan plan, SourceCase justification) =>
+        NeedsApproval(plan, justification) && justification.Ground == SourceGround.OnlySupplier;
 
     /// <summary>
     /// Builds the public view of the sole supplier invited to a single-source lot; null for other procurement methods.
@@ -30,7 +31,9 @@ public static class SingleSourceRules
     {
         var source = tender.Sources.GetValueOrDefault(lot.Id);
         return !ProcurementMethodDefinition.Of(tender).HasSingleSource ? null
-            : new(InvitationRules.ArticleOf(tender, lot), [], null, null, [], source is null ? null : new InviteeList(lot.Id, [new(source.Stated.Case.Supplier, null, true)], []))
+            : new(
+                InvitationRules.ArticleOf(tender, lot), [], null, null, [],
+                source is null ? null : new InviteeList(lot.Id, [new(source.Stated.Case.Supplier, null, true)], []))
             {
                 Source = new SourceView(source, source is null ? null : ArgumentDue(tender, source)),
             };
@@ -42,14 +45,17 @@ public static class SingleSourceRules
     /// only after any public notice period has ended.
     /// </summary>
     internal static Refusal? CheckNotice(Tender tender) => !ProcurementMethodDefinition.Of(tender).HasSingleSource ? null : tender.LotsInOrder
-        .Select(lot => (tender.Sources.TryGetValue(lot.Id, out var source) ? CheckPendingStep(source, DateTimeOffset.MaxValue) : SingleSourceRefusal.SourceNotStated)?.With("lot", lot.Id))
+        .Select(lot => (tender.Sources.TryGetValue(lot.Id, out var source)
+            ? CheckPendingStep(source, DateTimeOffset.MaxValue)
+            : SingleSourceRefusal.SourceNotStated)?.With("lot", lot.Id))
         .FirstOrDefault(refusal => refusal is not null);
 
     /// <summary>
     /// Whether the actor's company, or its legal successor, is the supplier named for this single-source lot.
     /// </summary>
     internal static bool IsSupplier(Tender tender, Lot lot, Actor actor) =>
-        tender.Sources.GetValueOrDefault(lot.Id)?.Stated.Case.Supplier is { } supplier && (supplier == actor.Party || actor.Successors?.Contains(supplier) == true);
+        tender.Sources.GetValueOrDefault(lot.Id)?.Stated.Case.Supplier is { } supplier
+        && (supplier == actor.Party || actor.Successors?.Contains(supplier) == true);
 
     /// <summary>Returns the next tasks of the purchaser and the agency.</summary>
     internal static IEnumerable<OpenTask> TasksOf(Tender tender, Lot lot, Actor actor, DateTimeOffset now) =>

@@ -31,7 +31,12 @@ public sealed record SourceOpinion(string Name, string Employer, string Title, s
     /// <summary>Whether the opinions are valid and from different people. Null is valid and means none.</summary>
     internal static bool AreValid(ImmutableArray<SourceOpinion>? opinions) => opinions is not { } all
         || (all is { IsDefaultOrEmpty: false, Length: <= Limit }
-            && all.All(one => one is not null && SingleSourceRules.IsLine(one.Name) && SingleSourceRules.IsLine(one.Employer) && SingleSourceRules.IsLine(one.Title) && EnquiryRules.IsValidText(one.Text))
+            && all.All(one =>
+                one is not null
+                && SingleSourceRules.IsLine(one.Name)
+                && SingleSourceRules.IsLine(one.Employer)
+                && SingleSourceRules.IsLine(one.Title)
+                && EnquiryRules.IsValidText(one.Text))
             && all.DistinctBy(one => (one.Name, one.Employer)).Count() == all.Length);
 }
 

@@ -19,7 +19,11 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var (before, pack, plan, registration) = (act.Tender.Sources.GetValueOrDefault(act.Id), TenderTimeLimitCalculator.FindRulePack(act.Tender), act.Lot.Plan, act.Tender.Registration!);
+        var (before, pack, plan, registration) = (
+            act.Tender.Sources.GetValueOrDefault(act.Id),
+            TenderTimeLimitCalculator.FindRulePack(act.Tender),
+            act.Lot.Plan,
+            act.Tender.Registration!);
         if (!ProcurementMethodDefinition.Of(act.Tender).HasSingleSource)
         {
             return SingleSourceRefusal.SourceNotAsked;
@@ -67,7 +71,9 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
 
         var publicity = SingleSourceRules.NeedsPublicity(plan, Case) ? pack.Due(RuleIds.SourcePublicity, act.At, act.Tender.Law.Calendar) : null;
         return publicity is not null && TenderTimeLimitCalculator.Refuse(publicity, TenderRefusal.BeyondCalendar) is { } calendarRefusal ? calendarRefusal
-            : new SourceStated(act.Id, $"{registration.Name} · {plan.Name}", Case, SingleSourceRules.NeedsApproval(plan, Case), publicity?.NotBefore?.ToUniversalTime(), publicity?.Article)
+            : new SourceStated(
+                act.Id, $"{registration.Name} · {plan.Name}", Case, SingleSourceRules.NeedsApproval(plan, Case),
+                publicity?.NotBefore?.ToUniversalTime(), publicity?.Article)
             {
                 At = act.At,
                 By = act.Actor,
@@ -125,7 +131,8 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
         return null;
     }
 
-    private static bool IsValidContract(FirstContract first) => SingleSourceRules.IsLine(first.Number) && first.Amount > Money.Zero && !(first.Added < Money.Zero);
+    private static bool IsValidContract(FirstContract first) =>
+        SingleSourceRules.IsLine(first.Number) && first.Amount > Money.Zero && !(first.Added < Money.Zero);
 
     /// <summary>
     /// Checks that additional purchases stay within the permitted share of the original contract's amount. The total
@@ -139,9 +146,12 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             return null;
         }
 
-        var otherLotsFen = act.Tender.Sources.Where(one => one.Key != act.Id && one.Value.Stated.Case.First?.Number == first.Number).Sum(one => act.Tender.Lots[one.Key].Plan.Estimate.Fen);
+        var otherLotsFen = act.Tender.Sources.Where(one =>
+            one.Key != act.Id && one.Value.Stated.Case.First?.Number == first.Number)
+            .Sum(one => act.Tender.Lots[one.Key].Plan.Estimate.Fen);
         var share = pack.Check(
-            Case.Emergency is null ? RuleIds.Additions : RuleIds.EmergencyAdditions, new Rational((first.Added?.Fen ?? 0) + otherLotsFen + act.Lot.Plan.Estimate.Fen, first.Amount.Fen));
+            Case.Emergency is null ? RuleIds.Additions : RuleIds.EmergencyAdditions,
+            new Rational((first.Added?.Fen ?? 0) + otherLotsFen + act.Lot.Plan.Estimate.Fen, first.Amount.Fen));
         return share.IsKept ? null : SingleSourceRefusal.AdditionsTooHigh with { Article = share.Article };
     }
 }
@@ -157,7 +167,10 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
 [ReplayCheck("single-source")]
 public sealed record SourceStated(LotId Lot, string Name, SourceCase Case, bool NeedsApproval, DateTimeOffset? Until, string? Article) : SourceEvent(Lot)
 {
-    internal override Source? Evolve(Source? source) => source is null ? new Source(this) : source with { Stated = this, Statements = source.Statements + 1, Approved = null };
+    internal override Source? Evolve(Source? source) =>
+        source is null
+            ? new Source(this)
+            : source with { Stated = this, Statements = source.Statements + 1, Approved = null };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new StateSource(Lot, Case);
 }

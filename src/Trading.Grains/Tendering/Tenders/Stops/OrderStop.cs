@@ -105,7 +105,14 @@ public sealed record OrderStop(
 [Title("暂停招标投标活动", "Tender suspended")]
 [ReplayCheck("stops")]
 public sealed record StopOrdered(
-    int Number, string Notice, string Reason, ImmutableArray<LotId>? Lots, ImmutableArray<TenderPhase>? Phases, DateOnly? Until, DateTimeOffset? Ends, Digest? File)
+    int Number,
+    string Notice,
+    string Reason,
+    ImmutableArray<LotId>? Lots,
+    ImmutableArray<TenderPhase>? Phases,
+    DateOnly? Until,
+    DateTimeOffset? Ends,
+    Digest? File)
     : TenderEvent, IReferencesDocuments
 {
     /// <summary>The pause that stopped the running time limits; null in events of earlier releases.</summary>

@@ -53,7 +53,8 @@ internal static class SuspensionRules
         TenderRefusal.Stopped.With("notice", stop.Ordered.Notice).With("ordered", UtcText.Of(stop.Ordered.At));
 
     /// <summary>Whether the text is a valid one-line notice number.</summary>
-    public static bool IsValidNoticeNumber(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= MaxNoticeNumberLength && !text.Any(char.IsControl);
+    public static bool IsValidNoticeNumber(string? text) =>
+        !string.IsNullOrWhiteSpace(text) && text.Length <= MaxNoticeNumberLength && !text.Any(char.IsControl);
 
     /// <summary>
     /// Whether a suspension that blocks the bid opening is in force at the bid deadline. A suspension that has not been
@@ -74,7 +75,10 @@ internal static class SuspensionRules
     public static DateTimeOffset EarliestDeadline(Tender tender, DateTimeOffset published)
     {
         var notice = tender.Notice!;
-        var began = tender.Stops.Where(stop => stop.Covers(null, TenderPhase.Opening) && stop.Ordered.At < notice.Schedule.Deadline && !(stop.Lifted?.At < notice.Schedule.Deadline))
+        var began = tender.Stops.Where(stop =>
+            stop.Covers(null, TenderPhase.Opening)
+            && stop.Ordered.At < notice.Schedule.Deadline
+            && !(stop.Lifted?.At < notice.Schedule.Deadline))
             .Min(stop => stop.Ordered.At);
         return notice.Schedule.Deadline.AddDays(Days(began > notice.PublishedAt ? began : notice.PublishedAt, published));
     }
@@ -83,7 +87,11 @@ internal static class SuspensionRules
     public static bool NeedsNewOpeningTime(Tender tender, Lot lot) =>
         (lot.Stage == LotStage.Closed || (lot.AwaitsSecondOpening && lot.Called is not null))
         && (lot.Called?.Opening ?? tender.Notice!.Schedule.Opening) is var due
-        && tender.Stops.Any(stop => stop is { Lifted.At: var lifted } && stop.Covers(lot.Id, TenderPhase.Opening) && due < lifted && !(lot.Called?.At >= lifted));
+        && tender.Stops.Any(stop =>
+            stop is { Lifted.At: var lifted }
+            && stop.Covers(lot.Id, TenderPhase.Opening)
+            && due < lifted
+            && !(lot.Called?.At >= lifted));
 
     /// <summary>
     /// Returns the days on which this phase of the lot was suspended, which do not count towards statutory time limits.
@@ -97,7 +105,9 @@ internal static class SuspensionRules
     /// cannot run out.
     /// </summary>
     public static bool IsPublicityHeld(Tender tender, Lot lot) =>
-        lot.Award.Published is { } published && tender.Stops.Any(stop => stop.Lifted is null && stop.Covers(lot.Id, TenderPhase.Award) && stop.Ordered.At < published.Until);
+        lot.Award.Published is { } published
+        && tender.Stops.Any(stop =>
+            stop.Lifted is null && stop.Covers(lot.Id, TenderPhase.Award) && stop.Ordered.At < published.Until);
 
     /// <summary>
     /// Returns the deadlines extended when a suspension is lifted. Notice periods gain whole days, and decryption
@@ -108,7 +118,9 @@ internal static class SuspensionRules
 
     private static IEnumerable<MovedEnd> ExtendedDeadlines(Tender tender, Lot lot, TenderStop stop, DateTimeOffset lifted, DateTimeOffset from)
     {
-        if (lot is { Stage: LotStage.CandidatesPublished, Award.Published: { } published } && stop.Covers(lot.Id, TenderPhase.Award) && stop.Ordered.At < published.Until)
+        if (lot is { Stage: LotStage.CandidatesPublished, Award.Published: { } published }
+            && stop.Covers(lot.Id, TenderPhase.Award)
+            && stop.Ordered.At < published.Until)
         {
             var pauses = Pauses(tender, lot.Id, TenderPhase.Award).Add(new ClockPause(BeijingDay.Of(stop.Ordered.At), BeijingDay.Of(lifted), StoodStill: true));
             var pack = TenderTimeLimitCalculator.FindRulePack(tender);

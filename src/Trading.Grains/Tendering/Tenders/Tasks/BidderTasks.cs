@@ -32,7 +32,9 @@ internal static class BidderTasks
 
         if (lot.LiveBidOf(actor.Party) is not null)
         {
-            foreach (var task in OpeningTasks.OfConfirmation(tender, lot, actor, now).Concat(EvaluationTasks.OfBidder(tender, lot, actor, now)).Concat(ContractTasks.Of(tender, lot, actor, now)))
+            foreach (var task in OpeningTasks.OfConfirmation(tender, lot, actor, now)
+                .Concat(EvaluationTasks.OfBidder(tender, lot, actor, now))
+                .Concat(ContractTasks.Of(tender, lot, actor, now)))
             {
                 yield return task;
             }

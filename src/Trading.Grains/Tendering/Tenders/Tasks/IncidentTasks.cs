@@ -35,7 +35,10 @@ internal static class IncidentTasks
         }
 
         if (TenderPreconditions.Allows<NoteContractRefusal>(tender, lot, actor) && AwardLifecycle.Allows(tender, lot, AwardStep.RefuseContract, now)
-            && (actor.Role == Role.Tenderee || (actor.Role == Role.Bidder ? lot.Award.Awarded!.Winner == actor.Party : now >= TenderTimeLimitCalculator.ContractTimeLimit(tender, lot)?.Before)))
+            && (actor.Role == Role.Tenderee
+                || (actor.Role == Role.Bidder
+                    ? lot.Award.Awarded!.Winner == actor.Party
+                    : now >= TenderTimeLimitCalculator.ContractTimeLimit(tender, lot)?.Before)))
         {
             yield return "note_contract_refusal";
         }

@@ -128,7 +128,9 @@ internal static class OpeningTasks
 
     public static IEnumerable<OpenTask> OfConfirmation(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {
-        if (lot.Stage != LotStage.Opened || OpeningConfirmationRules.NeedsDraw(lot) || (actor.Role == Role.Bidder && !ProcurementMethodDefinition.Of(tender).HasPublicOpening)
+        if (lot.Stage != LotStage.Opened
+            || OpeningConfirmationRules.NeedsDraw(lot)
+            || (actor.Role == Role.Bidder && !ProcurementMethodDefinition.Of(tender).HasPublicOpening)
             || lot.Opening!.Objections.Any(one => one.Answered is null))
         {
             return [];

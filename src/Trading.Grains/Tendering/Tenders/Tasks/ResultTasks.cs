@@ -40,7 +40,9 @@ internal static class ResultTasks
             yield return new(lot.Id, "look_up_credit", null, null, CreditCheckRules.RuleOn(tender, now)!.Source);
         }
 
-        if (lot is { Stage: LotStage.CandidatesPublished, Award.Report: null } && AuthorityReportRules.PrecedesAward(tender, lot) && now >= lot.Award.Published!.Until)
+        if (lot is { Stage: LotStage.CandidatesPublished, Award.Report: null }
+            && AuthorityReportRules.PrecedesAward(tender, lot)
+            && now >= lot.Award.Published!.Until)
         {
             yield return new(lot.Id, "note_written_report", null, null, TenderRefusal.ReportFirst.Article);
         }
@@ -56,7 +58,9 @@ internal static class ResultTasks
             var awardDue = TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity
                 ? TenderDeadlines.NoticeEnd(lot) : AwardNoticeDue(tender, lot);
             yield return new(lot.Id, "award_lot", null, awardDue,
-                TenderTimeLimitCalculator.FindRulePack(tender).AlwaysTakesFirst ? TenderTimeLimitCalculator.FindRulePack(tender).Limit(RuleIds.Candidates).Source : "招标投标法实施条例 第五十五条");
+                TenderTimeLimitCalculator.FindRulePack(tender).AlwaysTakesFirst
+                    ? TenderTimeLimitCalculator.FindRulePack(tender).Limit(RuleIds.Candidates).Source
+                    : "招标投标法实施条例 第五十五条");
         }
     }
 

@@ -35,7 +35,11 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
             "form_award_panel" or AwardPanel.Declare or AwardPanel.Seal or AwardPanel.Release =>
                 By(AwardLifecycle.Check(tender, lot, AwardStep.Decide, now)),
             "award_lot" => By(AwardLifecycle.Check(tender, lot, AwardStep.Award, now))
-                ?? Before(TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity ? lot.Award.Published!.Until : null, TenderRefusal.PublicityRunning)
+                ?? Before(
+                    TenderTimeLimitCalculator.FindRulePack(tender).AwardsAfterPublicity
+                        ? lot.Award.Published!.Until
+                        : null,
+                    TenderRefusal.PublicityRunning)
                 ?? AfterReport(tender, lot, now),
             _ => null,
         };

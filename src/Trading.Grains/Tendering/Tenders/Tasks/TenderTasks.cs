@@ -46,7 +46,8 @@ public static class TenderTasks
 
     /// <summary>Whether a suspension blocks the task or the procurement method excludes it.</summary>
     private static bool IsBlocked(Tender tender, OpenTask task) => TenderCommandDefinition.Find(task.Command) is { } act
-        && (ShortlistRules.ExcludesCommand(tender, act.Command) || SuspensionRules.FindActive(tender, task.Lot is { } lot ? tender.Lots[lot] : null, act) is not null);
+        && (ShortlistRules.ExcludesCommand(tender, act.Command)
+            || SuspensionRules.FindActive(tender, task.Lot is { } lot ? tender.Lots[lot] : null, act) is not null);
 
     private static IEnumerable<OpenTask> TenderWideTasks(Tender tender, Actor actor, DateTimeOffset now)
     {
@@ -79,11 +80,16 @@ public static class TenderTasks
         {
             if (actor.Role == Role.Supervisor && actor.Party == stop.Ordered.By.Party)
             {
-                yield return new(null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends, ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
+                yield return new(
+                    null, "lift_stop", null, stop.Ordered.Pause?.Due ?? stop.Ordered.Ends,
+                    ProcurementCitations.For(tender, TenderRefusal.Stopped.Article));
             }
         }
 
-        if (actor.Role == Role.Organisation && tender.Desk == actor.Role && now >= tender.Notice?.Schedule.Deadline && SuspensionRules.IsDeadlineSuspended(tender)
+        if (actor.Role == Role.Organisation
+            && tender.Desk == actor.Role
+            && now >= tender.Notice?.Schedule.Deadline
+            && SuspensionRules.IsDeadlineSuspended(tender)
             && SuspensionRules.FindActive(tender, null, TenderPhase.Opening) is null)
         {
             yield return new(null, "amend_documents", null, null, TenderRefusal.DeadlineSuspended.Article);

@@ -7,9 +7,13 @@ namespace Trading.Grains.Tenders;
 /// <param name="LastDay">The last valid day under the tender documents.</param>
 public sealed record ValidityView(DateOnly LastDay, string Article, ImmutableArray<ValidityRequestView> Requests)
 {
-    internal static ValidityView? Of(Tender tender, Lot lot) => tender.Notice is null || lot.Terms is null || !TenderTimeLimitCalculator.IsKnown(tender) ? null : new(
-        BidValidity.OriginalLastDay(tender, lot), BidValidity.Article(tender),
-        [.. lot.Validity.Requests.Select(one => new ValidityRequestView(one.At, one.Until, one.Reason, one.SentOn))]);
+    internal static ValidityView? Of(Tender tender, Lot lot) =>
+        tender.Notice is null || lot.Terms is null || !TenderTimeLimitCalculator.IsKnown(tender) ? null : new(
+            BidValidity.OriginalLastDay(tender, lot), BidValidity.Article(tender),
+            [
+                .. lot.Validity.Requests.Select(one =>
+                    new ValidityRequestView(one.At, one.Until, one.Reason, one.SentOn))
+            ]);
 }
 
 /// <summary>A request to extend bid validity.</summary>
