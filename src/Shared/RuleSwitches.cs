@@ -13,7 +13,7 @@ namespace Trading;
 internal readonly struct RuleSwitches(int? revision)
 {
     /// <summary>The revision of this release. There is no revision 11, because committees had an edition 11.</summary>
-    public const int CurrentRevision = 12;
+    public const int CurrentRevision = 13;
 
     /// <summary>A stream records the calendar and the revision whenever they change.</summary>
     public bool RecordsLaw => revision >= 1;

@@ -14,7 +14,7 @@ public sealed class CommandLinePreflightTests
 {
     [Theory]
     [InlineData("--help", 0, "--backup DIR")]
-    [InlineData("--version", 0, "1.5.0")]
+    [InlineData("--version", 0, "1.6.0")]
     [InlineData("--dta x", 2, "Unknown option --dta. Did you mean --data?")]
     [InlineData("--bakup x", 2, "Did you mean --backup?")]
     [InlineData("backup x", 2, "Did you mean --backup?")]
