@@ -203,6 +203,7 @@ public static class CentreHostBuilder
         });
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = NodeLifetime.ShutdownTimeout);
         var options = OptionsOf(builder.Configuration);
+        var proxies = new TrustedProxies(options.TrustedProxies);
         var joins = isJoined ?? options.Join is not null;
         var given = clock(options);
         var time = given == TimeProvider.System && !joins ? new JumpGuardedClock(given) : given;
@@ -234,6 +235,7 @@ public static class CentreHostBuilder
         made?.Invoke(app);
         app.Services.GetRequiredService<OperatorCreditCodeRules>();
         NodeLifetime.EndStreams(app);
+        proxies.ResolveClientAddress(app);
         app.UseTradingTelemetry(TelemetryOf(app.Configuration));
         app.UsePublicCompression();
         if (joins)
@@ -393,8 +395,7 @@ public static class CentreHostBuilder
         builder.Services.AddSingleton<PartySubscriptionsQuery>();
         builder.Services.AddMessages().AddTradingMessages(options);
         builder.Services.AddSingleton<ISavedSearchSummarizer, SavedSearchSummarizer>();
-        builder.Services.AddTradingIdentity(
-            options, sessions, keys, limits, trustsProxy: "true".Equals(configuration["ForwardedHeaders_Enabled"], StringComparison.OrdinalIgnoreCase));
+        builder.Services.AddTradingIdentity(options, sessions, keys, limits);
         builder.Services.AddTradingApi(limits);
         builder.Services.AddTradingPages();
         builder.Services.AddPageReadModels().AddEvidenceReadModels()

@@ -32,11 +32,16 @@ internal sealed class LeaderProxy(IHttpForwarder forwarder, ITransformBuilder tr
         ConnectTimeout = TimeSpan.FromSeconds(3),
     });
 
-    private readonly HttpTransformer _transformer = transforms.Create(request => request.AddOriginalHost().AddXForwarded().AddRequestTransform(context =>
-    {
-        context.ProxyRequest.Headers.Via.Add(ProxiedMarker);
-        return default;
-    }));
+    // Keep the entries of X-Forwarded-For that this node did not trust. They tell the leader that the address may be a
+    // proxy's.
+    private readonly HttpTransformer _transformer = transforms.Create(request => request.AddOriginalHost()
+        .AddXForwardedFor(action: ForwardedTransformActions.Append)
+        .AddXForwardedHost().AddXForwardedProto().AddXForwardedPrefix()
+        .AddRequestTransform(context =>
+        {
+            context.ProxyRequest.Headers.Via.Add(ProxiedMarker);
+            return default;
+        }));
 
     /// <param name="http">The request.</param>
     /// <param name="leader">The leader's URL; null if unknown.</param>

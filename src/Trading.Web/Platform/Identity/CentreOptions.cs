@@ -32,6 +32,12 @@ public sealed record CentreOptions
     /// </summary>
     public bool ProbeOrigin { get; init; }
 
+    /// <summary>
+    /// The addresses and networks of gateways in front of the reverse proxy, such as <c>10.0.0.2,10.0.1.0/28</c>. Each
+    /// must append its client's address to <c>X-Forwarded-For</c>.
+    /// </summary>
+    public string TrustedProxies { get; init; } = "";
+
     /// <summary>The centre's name, in its certificate and on its pages.</summary>
     public string Name { get; init; } = "测试公共资源交易中心";
 

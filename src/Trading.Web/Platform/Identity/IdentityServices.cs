@@ -8,7 +8,7 @@ namespace Trading.Web.Platform.Identity;
 internal static class IdentityServices
 {
     public static IServiceCollection AddTradingIdentity(
-        this IServiceCollection services, CentreOptions options, SessionLimits sessions, CentreKeys keys, ApiLimits limits, bool trustsProxy)
+        this IServiceCollection services, CentreOptions options, SessionLimits sessions, CentreKeys keys, ApiLimits limits)
     {
         if (sessions.PerUser < 0)
         {
@@ -28,7 +28,8 @@ internal static class IdentityServices
         services.AddSingleton<AccessLog>();
         services.AddSingleton<MemberLocationMonitor>();
         services.AddSingleton(sessions);
-        services.AddSingleton(new AdministratorNetworks(sessions.AdministratorNetworks, trustsProxy));
+        services.AddSingleton(
+            new AdministratorNetworks(sessions.AdministratorNetworks, new TrustedProxies(options.TrustedProxies)));
         services.AddSingleton<TotpVerifier>();
         services.AddSingleton<AdministratorLoginGuard>();
         services.AddSingleton<SessionManager>();

@@ -49,6 +49,7 @@ public sealed class LoginRestrictionTests
     [InlineData("10.1.3.0", false, false)]
     [InlineData("192.0.2.8", false, false)]
     [InlineData("10.1.2.3", true, false)]
+    [InlineData("10.1.2.9", false, false)]
     public void Administrators_are_allowed_only_from_listed_IP_addresses_and_never_through_an_untrusted_proxy(string address, bool isProxied, bool isAllowed)
     {
         var http = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
@@ -57,8 +58,9 @@ public sealed class LoginRestrictionTests
             http.Request.Headers["X-Forwarded-For"] = "10.1.2.4";
         }
 
-        Assert.Equal(isAllowed, new AdministratorNetworks("10.1.2.0/24, 192.0.2.7,2001:db8::/32", trustsProxy: false).Allow(http));
-        Assert.True(new AdministratorNetworks("", trustsProxy: false).Allow(http));
+        var gateway = new TrustedProxies("10.1.2.9");
+        Assert.Equal(isAllowed, new AdministratorNetworks("10.1.2.0/24, 192.0.2.7,2001:db8::/32", gateway).Allow(http));
+        Assert.True(new AdministratorNetworks("", gateway).Allow(http));
     }
 
     [Theory]
@@ -66,7 +68,7 @@ public sealed class LoginRestrictionTests
     [InlineData("10.1")]
     [InlineData("10.1.2.0/33")]
     public void The_error_for_a_malformed_network_setting_quotes_the_invalid_entry(string network) => Assert.Contains(
-        $"'{network}'", Assert.Throws<InvalidDataException>(() => new AdministratorNetworks($"::1,{network}", trustsProxy: false)).Message,
+        $"'{network}'", Assert.Throws<InvalidDataException>(() => new AdministratorNetworks($"::1,{network}", new(""))).Message,
         StringComparison.Ordinal);
 
     [Fact]
@@ -151,7 +153,9 @@ public sealed class LoginRestrictionTests
     [Fact]
     public async Task Behind_a_proxy_an_administrator_is_refused_unless_the_real_client_address_is_in_an_allowed_network()
     {
-        await using var host = await CentreHost.StartNew("--Sessions:AdministratorNetworks=127.0.0.1,10.1.2.0/24", "--ForwardedHeaders_Enabled=true");
+        await using var host = await CentreHost.StartNew(
+            "--Sessions:AdministratorNetworks=127.0.0.1,10.1.2.0/24", "--ForwardedHeaders_Enabled=true",
+            "--Centre:TrustedProxies=10.1.2.9,10.9.0.0/28");
         var bidder = await host.NewParty("测试投标人一公司", CentreHost.Code(1), PartyKind.Bidder);
         using var browser = BrowserLikeHttpClient.Of(host);
 
@@ -161,6 +165,16 @@ public sealed class LoginRestrictionTests
         Assert.Null(await browser.LogIn(bidder.Identity));
         Assert.Equal(HttpStatusCode.OK, await browser.Get("api/me"));
 
+        // Behind a listed gateway, behind an unlisted one, with a forged entry, and behind one that names no client.
+        foreach (var chain in (string[])
+            ["203.0.113.7, 10.1.2.9", "203.0.113.7, 10.1.2.8", "10.1.2.3, 203.0.113.7, 10.1.2.9", "10.1.2.9"])
+        {
+            From(chain);
+            Assert.Equal("AdministratorAddressRefused", await browser.LogIn(Administrator(host)));
+        }
+
+        From("10.1.2.3, 10.9.0.1, 10.1.2.9");
+        Assert.Null(await browser.LogIn(Administrator(host)));
         From("10.1.2.3");
         Assert.Null(await browser.LogIn(Administrator(host)));
         Assert.Equal(HttpStatusCode.OK, await browser.Get("admin/parties"));
