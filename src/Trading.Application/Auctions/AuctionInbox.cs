@@ -335,7 +335,8 @@ internal sealed class AuctionInbox(
             var (item, number) = (Item("admit_bidder", "确认竞买资格：{0} 号"), bidder.Number.ToString(CultureInfo.InvariantCulture));
             return item with
             {
-                Part = number, TitleWord = number, Address = item.Address + number, Or = ["turn_away_bidder"], Due = Room.Moments.Quiet,
+                Part = number, TitleWord = number, Address = item.Address + number, Or = ["turn_away_bidder"],
+                Due = HasPaid(bidder) ? Room.Moments.Quiet : Room.Moments.PayUntil,
                 Wait = bidder.AwaitsPartners ? InboxBlockReason.Of(AuctionRefusal.JointBidUnconfirmed)
                     : HasPaid(bidder) ? null : InboxBlockReason.Of(AuctionRefusal.DepositMissing),
             };
@@ -349,7 +350,7 @@ internal sealed class AuctionInbox(
         {
             if (Applicants.Any(one => !HasPaid(one)))
             {
-                yield return Item("enter_deposit", "登记保证金到账") with { Due = Room.Moments.Quiet, Sentence = "有人已经报名，登记到账之后才能确认资格。" };
+                yield return Item("enter_deposit", "登记保证金到账") with { Due = Room.Moments.PayUntil, Sentence = "有人已经报名，登记到账之后才能确认资格。" };
             }
 
             if (Deposits.Values.Any(one => AuctionTaskConditions.SeemsLate(Room, one)))

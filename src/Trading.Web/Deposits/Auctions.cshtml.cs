@@ -109,7 +109,7 @@ internal sealed class AuctionDepositsModel(
         [
             .. found.OrderBy(one => !one.Waits)
                 .ThenBy(one => one.IsSettled)
-                .ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.Quiet)
+                .ThenBy(one => one.IsSettled ? DateTimeOffset.MaxValue : one.Due ?? one.Room.Moments.PayUntil)
         ];
     }
 
