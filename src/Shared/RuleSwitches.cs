@@ -416,5 +416,8 @@ internal static class ReaderSwitches
 
         /// <summary>The bid letter's price is compared with the opening list.</summary>
         public bool ComparesBidLetter => edition >= ReaderEdition.Fifth;
+
+        /// <summary>An irregularity of the tender's bill is excused however the bid spaces or punctuates the name.</summary>
+        public bool ExcusesRewordedIrregularities => edition >= ReaderEdition.Sixth;
     }
 }

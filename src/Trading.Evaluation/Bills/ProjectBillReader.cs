@@ -17,7 +17,7 @@ public static class ProjectBillReader
     private const int TemplateHeadingRows = 50;
 
     /// <summary>Reads a workbook with the default edition of the reader.</summary>
-    public static ProjectBillReading Read(Stream workbook) => Read(workbook, ReaderEdition.Fifth);
+    public static ProjectBillReading Read(Stream workbook) => Read(workbook, ReaderEdition.Sixth);
 
     /// <summary>Reads a workbook from a stream that can seek; the stream is left open.</summary>
     /// <param name="edition">

@@ -29,4 +29,7 @@ public enum ReaderEdition
 
     /// <summary>Also reads how cells are displayed: hidden content, number formats, formulas and remarks.</summary>
     Fifth,
+
+    /// <summary>Also recognizes an irregularity of the tender's bill in a bid that words the item's name differently.</summary>
+    Sixth,
 }

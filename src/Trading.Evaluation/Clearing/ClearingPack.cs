@@ -144,13 +144,14 @@ public sealed record ClearingPack(
     private static readonly ClearingPack _ninth = ApplyRevision(_eighth, 9);
     private static readonly ClearingPack _tenth = ApplyRevision(_ninth, 10);
     private static readonly ClearingPack _eleventh = ApplyRevision(_tenth, 11);
+    private static readonly ClearingPack _twelfth = ApplyRevision(_eleventh, 12);
 
     /// <summary>The current rule pack for construction works.</summary>
-    public static ClearingPack Works2026 { get; } = ApplyRevision(_eleventh, 12);
+    public static ClearingPack Works2026 { get; } = ApplyRevision(_twelfth, 13);
 
     /// <summary>Earlier revisions, kept to verify published records.</summary>
     private static readonly ImmutableArray<ClearingPack> _earlierRevisions =
-        [_eleventh, _tenth, _ninth, _eighth, _seventh,
+        [_twelfth, _eleventh, _tenth, _ninth, _eighth, _seventh,
             .. EarlyRevisions(_seventh with { Revision = 6, HandsPrices = false })];
 
     /// <summary>Finds a pack by the version in a report; null if this release does not include it.</summary>

@@ -77,12 +77,28 @@ internal sealed class TenderBillBaseline
     /// </summary>
     public IEnumerable<Finding> WithoutCopied(IEnumerable<Finding> findings)
     {
-        var copied = OwnFindings.Where(finding => !finding.PreventsCorrection()).CountBy(WithoutCell).ToDictionary();
+        var copied = OwnFindings.Where(finding => !finding.PreventsCorrection()).CountBy(KeyOf).ToDictionary();
         return copied.Count == 0 ? findings
-            : findings.Where(finding => WithoutCell(finding) is var key && (!copied.ContainsKey(key) || copied[key]-- <= 0));
+            : findings.Where(finding => KeyOf(finding) is var key && (!copied.ContainsKey(key) || copied[key]-- <= 0));
     }
 
-    // Clears a finding's cell reference before comparison, because rows move when a bill is exported again. A finding
-    // about a whole sheet keeps its reference, because nothing else identifies it.
-    private static Finding WithoutCell(Finding finding) => finding.Found is null ? finding : finding with { Cell = null };
+    /// <summary>Reduces a finding to what stays the same when an honest bidder copies the bill.</summary>
+    private object KeyOf(Finding finding)
+    {
+        // Rows move when a bill is exported again. A finding about a whole sheet keeps its reference, because nothing
+        // else identifies it.
+        var unplaced = finding.Found is null ? finding : finding with { Cell = null };
+        if (!_reader.ExcusesRewordedIrregularities)
+        {
+            return unplaced;
+        }
+
+        // The code is the tender's whatever the bid calls the item. Other rules report a changed name.
+        if (finding is { Rule: "F1", Found: { } code })
+        {
+            return (finding.Case, finding.Unit, CellText.Heading(code));
+        }
+
+        return unplaced with { Subject = BillWording.WithoutPunctuation(finding.Subject ?? "") };
+    }
 }

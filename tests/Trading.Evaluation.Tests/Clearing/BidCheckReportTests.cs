@@ -28,7 +28,7 @@ public sealed class BidCheckReportTests
 
         Assert.Equal(document.RootElement.EnumerateObject().Select(one => one.Name).Order(StringComparer.Ordinal),
             document.RootElement.EnumerateObject().Select(one => one.Name));
-        Assert.Equal("clearing/works-2026@12", document.RootElement.GetProperty("pack").GetString());
+        Assert.Equal("clearing/works-2026@13", document.RootElement.GetProperty("pack").GetString());
         Assert.DoesNotContain("null", Encoding.UTF8.GetString(json), StringComparison.Ordinal);
     }
 

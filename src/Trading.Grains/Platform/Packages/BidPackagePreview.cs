@@ -55,7 +55,7 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
         }
 
         using var spool = new MemoryStream();
-        var bill = PricedBillLocator.Copy(package, WholePackageName, spool, ReaderEdition.Fifth);
+        var bill = PricedBillLocator.Copy(package, WholePackageName, spool, ReaderEdition.Sixth);
         var reading = bill is null ? null : ProjectBillReader.Read(spool);
         if (reading?.Bill is null && isSingleFile)
         {
