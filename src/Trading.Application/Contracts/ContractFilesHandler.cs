@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Trading.Application.Pipeline;
 using Trading.Application.Platform;
 using Trading.Grains.Contracts;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 
 namespace Trading.Application.Contracts;
@@ -35,7 +34,7 @@ internal sealed class ContractFilesHandler(CallerUploads uploads)
         foreach (var file in files is { IsDefault: false } named ? named.Take(ContractFile.Limit) : [])
         {
             var stored = (await uploads.Hold(caller, "file", file.Digest, cancellation))!;
-            if (command is PublishSupplement && (stored.Class != DocumentClass.Public || stored.Size != file.Size))
+            if (command is PublishSupplement && stored.Size != file.Size)
             {
                 throw new RefusedException(ApiRefusals.NotFound.With("file", file.Name));
             }

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 using Trading.Client;
 using Trading.Evaluation;
 using Trading.Grains.Contracts;
+using Trading.Grains.Documents;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
@@ -161,6 +162,9 @@ public sealed class ContractScenarioTests
         await user.Page.FillAsync("#note_invoice-1-invoice", "00000001");
         await user.DoubleClick("#note_invoice-1 [data-do]");
         await user.Page.GetByText("原则上最晚").WaitForAsync();
+
+        // The same file may already be a restricted attachment of the signed supplement.
+        await scenario.Tenderee.Client.Upload(new MemoryStream("%PDF-1.4 change"u8.ToArray()), DocumentClass.Restricted);
         await user.Page.GetByText("公告合同变更").First.ClickAsync();
         await user.Page.FillAsync("#publish_supplement-1-clauses", "第三条 数量");
         await user.Page.SetInputFilesAsync(
@@ -174,6 +178,7 @@ public sealed class ContractScenarioTests
         await DraftAcceptance(user, scenario.Tenderee);
         await DisputePayment(await UserBrowser.Open(browser, host, width: 360), supplier);
 
+        await host.WaitUntilIdle();
         var visitor = await UserBrowser.Open(browser, host, width: 360);
         await visitor.GoTo($"/contracts/{Id}");
         await visitor.AssertNoOverflow("contract-changed-phone");

@@ -1,10 +1,9 @@
-using System.Text;
 using Trading.Client;
 using Trading.Grains.Contracts;
-using Trading.Grains.Documents;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Tenders;
+using Trading.Web.Tests.Contracts;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Deposits;
@@ -35,7 +34,7 @@ public sealed class DepositsAfterAwardTests
         var winner = bidders.Single(one => one.Party == won.Winner);
         var use = new UseDeposit(winner.Party, DepositUse.PerformanceBond);
         Assert.Equal("DepositWithoutContract", await GetRefusalCode(() => scenario.Tenderee.Client.Execute(ledger.Key, use)));
-        await Sign(scenario, winner);
+        await scenario.SignContract(winner);
         await host.WaitUntilIdle();
         Assert.NotNull(await winner.Client.PublicContract(Id));
 
@@ -61,25 +60,6 @@ public sealed class DepositsAfterAwardTests
         }
 
         Assert.True((await ledger.View()).Agrees);
-    }
-
-    /// <summary>Both sides sign a contract on the terms of the winning bid.</summary>
-    private static async Task Sign(TenderApiScenario scenario, TestUser winner)
-    {
-        var view = await scenario.Tenderee.Client.Tender(scenario.Tender);
-        var stated = view.Lots[0].Opening!.Rows.Single(row => row.Bidder == winner.Party).Fields;
-        var price = view.Documents!.Lots[0].OpeningList.Fields.Single(field => field.Kind == OpeningListFieldKind.Price).Name;
-        var text = Encoding.UTF8.GetBytes("%PDF-1.7 合同");
-        var digest = await scenario.Tenderee.Client.Upload(new MemoryStream(text), DocumentClass.Restricted);
-        await scenario.Tenderee.Client.Execute(scenario.Tender, new DraftContract(TenderApiScenario.Lot, new ContractTerms(
-            view.Lots[0].Result!.Price!.Value,
-            [
-                .. stated.Where(field => field.Name != price).Select(field => new ContractItem(field.Name, field.Value)),
-                new ContractItem(StandardContractTerms.Subject, view.Lots[0].Name), new ContractItem(StandardContractTerms.Payment, "按月计量支付。"),
-            ],
-            [new PublishedFile("合同.pdf", digest, text.Length, "application/pdf")])));
-        await scenario.Tenderee.Client.SignContract(scenario.Tender, TenderApiScenario.Lot);
-        await winner.Client.SignContract(scenario.Tender, TenderApiScenario.Lot);
     }
 
     private static async Task<string> GetRefusalCode(Func<Task> act) => (await Assert.ThrowsAsync<CentreRefusedException>(act)).Problem.Code!;

@@ -25,15 +25,18 @@ internal sealed class ContractTextHandler(IGrainFactory grains, CallerUploads up
         var previous = await grains.GetGrain<ITenderGrain>(context.Key).View() is { } tender && TenderAccessRules.Includes(tender, context.Actor)
             ? tender.Lots.FirstOrDefault(one => one.Id == request.Lot)?.Result?.Contract?.Files ?? []
             : [];
-        var files = await Hold(context.Actor, request.Terms.Files, isPublic: false, previous, cancellation);
+        var files = await Hold(context.Actor, request.Terms.Files, previous, cancellation);
         return request with { Terms = request.Terms with { Files = files } };
     }
 
+    /// <summary>
+    /// Accepts the caller's restricted uploads too, such as the signed text. They become public with the event.
+    /// </summary>
     public async Task<PublishContract> Prepare(CommandContext context, PublishContract request, CancellationToken cancellation) =>
-        request with { Files = await Hold(context.Actor, request.Files, isPublic: true, [], cancellation) };
+        request with { Files = await Hold(context.Actor, request.Files, [], cancellation) };
 
     private async Task<ImmutableArray<PublishedFile>> Hold(
-        Actor caller, ImmutableArray<PublishedFile> files, bool isPublic, ImmutableArray<PublishedFile> previous, CancellationToken cancellation)
+        Actor caller, ImmutableArray<PublishedFile> files, ImmutableArray<PublishedFile> previous, CancellationToken cancellation)
     {
         // A missing or overlong file list is left for the grain's rules to refuse.
         if (files.IsDefault || files.Length > ContractTerms.FileLimit)
@@ -47,7 +50,7 @@ internal sealed class ContractTextHandler(IGrainFactory grains, CallerUploads up
             var document = previous.Any(one => one.Digest == file.Digest)
                 ? await documents.Describe(file.Digest, cancellation)
                 : await uploads.Find(caller, file.Digest, cancellation);
-            if (document is null || (isPublic && document.Class != DocumentClass.Public))
+            if (document is null)
             {
                 throw new RefusedException(ApiRefusals.NotFound.With("file", file.Name));
             }

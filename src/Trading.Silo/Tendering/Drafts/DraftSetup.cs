@@ -11,5 +11,5 @@ public static class DraftSetup
         .AddSubscriber<DraftProjection>()
         .AddSingleton<IDraftIndex>(provider => provider.GetRequiredService<DraftProjection>())
         .AddSingleton<ICentreTemplates>(provider => provider.GetRequiredService<DraftProjection>())
-        .AddSubscriber<DraftFilePublisher>();
+        .AddSubscriber<FilePublisher>();
 }

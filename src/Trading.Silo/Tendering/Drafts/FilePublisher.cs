@@ -1,3 +1,4 @@
+using Trading.Grains.Contracts;
 using Trading.Grains.Documents;
 using Trading.Grains.Drafts;
 using Trading.Grains.Journal;
@@ -9,21 +10,23 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Tendering.Drafts;
 
 /// <summary>
-/// Makes a file of a tender draft public once a published notice or amendment lists it. Restricted files that were not
-/// uploaded to a draft stay restricted, even if a notice lists them.
+/// Makes a restricted file public once an event publishes it: a draft's file that a notice or amendment lists, and the
+/// text of a published contract or supplement. Other restricted files stay restricted, even if a notice lists them. An
+/// upload alone never changes a file's class, and a refused command discloses nothing.
 /// </summary>
-internal sealed class DraftFilePublisher : JournalSubscriber
+internal sealed class FilePublisher : JournalSubscriber
 {
     private static readonly EventFilter Events = EventFilter.Kind(DraftProjection.Kind, typeof(DraftEvent.FilePut))
-        | EventFilter.Kind(TenderGrain.Kind, typeof(TenderPublished), typeof(DocumentsAmended));
+        | EventFilter.Kind(TenderGrain.Kind, typeof(TenderPublished), typeof(DocumentsAmended), typeof(ContractPublished))
+        | EventFilter.Kind(ContractGrain.Kind, typeof(SupplementPublished));
 
     private readonly IDocumentStore _store;
     private readonly ReadTable<string> _drafts;
     private readonly ReadTable<string> _tenders;
     private readonly WorkQueue _files;
 
-    public DraftFilePublisher(SubscriptionRuntime runtime, IDocumentStore store)
-        : base(runtime, "draft-files", version: 1, Events) =>
+    public FilePublisher(SubscriptionRuntime runtime, IDocumentStore store)
+        : base(runtime, "draft-files", version: 2, Events) =>
         (_store, _drafts, _tenders, _files) =
             (store, Table<string>("draft-by-file"), Table<string>("tender-by-file"), Queue("files", Publish));
 
@@ -41,15 +44,35 @@ internal sealed class DraftFilePublisher : JournalSubscriber
             return ValueTask.CompletedTask;
         }
 
-        var happened = EventCodec<TenderEvent>.Instance.Decode(recorded);
-        var documents = happened is TenderPublished published ? published.Documents : ((DocumentsAmended)happened).Documents;
-        foreach (var file in documents.Files.Select(file => file.Digest.ToString()).Where(file => _drafts.Get(file) is not null))
+        foreach (var file in FilesPublishedBy(recorded).Select(digest => digest.ToString()))
         {
-            _tenders.Put(file, recorded.Stream.KeyOf(TenderGrain.Kind)!);
+            if (recorded.Stream.KeyOf(TenderGrain.Kind) is { } tender)
+            {
+                _tenders.Put(file, tender);
+            }
+
             _files.Add(file);
         }
 
         return ValueTask.CompletedTask;
+    }
+
+    private IEnumerable<Digest> FilesPublishedBy(RecordedEvent recorded)
+    {
+        // The handlers of the contract commands have checked that the sender uploaded these files.
+        if (recorded.Stream.KeyOf(ContractGrain.Kind) is not null)
+        {
+            return ((SupplementPublished)EventCodec<ContractEvent>.Instance.Decode(recorded)).ReferencedDocuments();
+        }
+
+        var happened = EventCodec<TenderEvent>.Instance.Decode(recorded);
+        if (happened is ContractPublished contract)
+        {
+            return contract.ReferencedDocuments();
+        }
+
+        var documents = happened is TenderPublished published ? published.Documents : ((DocumentsAmended)happened).Documents;
+        return documents.Files.Select(file => file.Digest).Where(file => _drafts.Get(file.ToString()) is not null);
     }
 
     private async Task Publish(string key, CancellationToken cancellation)
