@@ -290,6 +290,12 @@ public sealed record EvaluationView(
     /// <summary>Whether the report awaits bid checking.</summary>
     public bool AwaitsClearing { get; init; }
 
+    /// <summary>True if bid checking has compared the bids with each other. Only members are told.</summary>
+    public bool? HasComparedBids { get; init; }
+
+    /// <summary>True if bid checking has compared the bids with the tender's bill. Only members are told.</summary>
+    public bool? HasCheckedBills { get; init; }
+
     /// <summary>The report as filed; members sign its digest.</summary>
     public EvaluationReport? Report { get; init; }
 

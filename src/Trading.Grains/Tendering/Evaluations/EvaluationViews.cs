@@ -203,6 +203,8 @@ internal static class EvaluationViews
                     lot, BillColumnMappingRules.NumberOf(lot)).Terms!.Clearing?.Columns ?? new()
                 : null,
             AwaitsClearing = BillColumnMappingRules.IsPending(lot) || BidCheckRules.IsAwaited(lot),
+            HasComparedBids = lot.Cleared is not null ? true : null,
+            HasCheckedBills = lot is { Cleared: not null, Evaluation.Formed.HasBill: true } ? true : null,
             Bids =
             [
                 .. from bid in EvaluatedBidSelector.BeforeCommittee(tender, lot)

@@ -14,9 +14,6 @@ namespace Trading.Web.Tendering.Evaluations;
 /// </param>
 internal sealed record ReviewFact(ImmutableArray<PartyId> Bidders, string Text, bool IsFlagged = false, string? Evidence = null)
 {
-    /// <summary>Whether nothing has checked these bids, so that each needs its own verdict, though no reason.</summary>
-    public bool IsUnchecked { get; init; }
-
     /// <summary>The cell of the priced bill that the fact is about.</summary>
     public string? Cell { get; init; }
 }
@@ -48,7 +45,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         var answers = (lookUps?.Bidders ?? []).ToLookup(one => one.Bidder, one => one.Answer);
         return matrix.Bidders.Select(bidder => answers[bidder].FirstOrDefault() switch
         {
-            null => new ReviewFact([bidder], texts["尚未查询"]) { IsUnchecked = true },
+            null => new ReviewFact([bidder], texts["尚未查询"]),
             { Missing: not null } => new([bidder], texts["未能查询信用记录，请人工核对"], true),
             var answer when answer.BarredAt(page.Rules.Kind, page.Now) is { } entry =>
                 new([bidder], $"{texts["有限制投标的信息"]} · {entry.Reference}", true),
@@ -56,10 +53,12 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         });
     }
 
+    public static bool IsAboutFiles(EvaluationFinding gap) => gap.Id.Split(' ') is [_, "files" or "unread", ..];
+
     private IEnumerable<ReviewFact> PendingBidCheck(ReviewRow row) =>
         page.Room.AwaitsClearing
         && row.Checks.Any(check => check is ReviewCheckKinds.Bill or ReviewCheckKinds.Correction or ReviewCheckKinds.Collusion)
-            ? [new ReviewFact(page.Room.Matrix!.Bidders, texts["清标还没有结果"]) { IsUnchecked = true }]
+            ? [new ReviewFact(page.Room.Matrix!.Bidders, texts["清标还没有结果"])]
             : [];
 
     private IEnumerable<ReviewFact> Deposits()
@@ -69,8 +68,8 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
             ? new ReviewFact(
                 [bid.Bidder],
                 $"{texts[DepositLabels.Of(one)]} · {(one.Guarantee is null ? texts["到账 {0} 元", one.Paid] : texts["保函"])}",
-                one.State != DepositState.Valid) { IsUnchecked = one.IsAccountUnchecked == true }
-            : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]) { IsUnchecked = true });
+                one.State != DepositState.Valid)
+            : new ReviewFact([bid.Bidder], texts["尚无银行对账结果"]));
     }
 
     private IEnumerable<ReviewFact> Durations(ReviewRow requirement)
@@ -130,8 +129,6 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         let gap = alert.Finding
         where alert.Kind == AlertKind.Unchecked && isRelevant(gap)
         select new ReviewFact(gap.Bidders, $"{texts["未能检查"]} · {(texts.IsEnglish ? gap.English : gap.Chinese)}", SkippedBidCheckAlerts.IsUncheckedBill(gap));
-
-    private static bool IsAboutFiles(EvaluationFinding gap) => gap.Id.Split(' ') is [_, "files" or "unread", ..];
 
     /// <summary>
     /// Flags the bids that contain files that no automatic check could read. A committee member can pass all bids on a

@@ -14,11 +14,13 @@ internal static class ReviewWorksheet
 
     /// <summary>Builds a worksheet row for each review criterion.</summary>
     /// <param name="shown">The bidders of the current page.</param>
+    /// <param name="examinedOf">The bids that an automatic check has examined for a row, on all pages.</param>
     public static IEnumerable<WorksheetRow> RowsOf(
         ReviewMatrix matrix,
         IEnumerable<PartyId> shown,
         PageLocalizer texts,
         Func<ReviewRow, IEnumerable<ReviewFact>> factsOf,
+        Func<ReviewRow, IEnumerable<PartyId>> examinedOf,
         Func<ReviewRow, IEnumerable<string?>> notesOf)
     {
         var places = matrix.Bidders.Index().ToDictionary(one => one.Item, one => one.Index);
@@ -28,12 +30,9 @@ internal static class ReviewWorksheet
         foreach (var row in matrix.Rows)
         {
             var facts = factsOf(row).ToList();
-            if (NeedsDocuments(row) && facts.Count == 0)
-            {
-                facts.Add(new(matrix.Bidders, texts["请查阅证明材料"]));
-            }
-
-            var notChecked = NeedsDocuments(row) ? matrix.Bidders : facts.Where(fact => fact.IsUnchecked).SelectMany(fact => fact.Bidders);
+            var examined = matrix.Bidders.Intersect(examinedOf(row)).ToList();
+            var unexplained = matrix.Bidders.Except(examined).Except(facts.SelectMany(fact => fact.Bidders));
+            facts.Add(new([.. unexplained], NeedsDocuments(row) ? texts["请查阅证明材料"] : texts["请查阅投标文件"]));
 
             // A reviewer must give a reason to pass a bid in row.Flagged, so add a generic warning for each such bid
             // that has no specific warning yet.
@@ -44,7 +43,7 @@ internal static class ReviewWorksheet
                 IsDeduction = ReviewCriteria.IsDeduction(row) ? true : null,
                 Notes = notes.OfType<string>(),
                 Flags = facts.Where(fact => fact.IsFlagged).SelectMany(fact => In(places, fact)),
-                Checked = notChecked.Any() ? matrix.Bidders.Except(notChecked).Select(bidder => places[bidder]) : null,
+                Checked = examined.Select(bidder => places[bidder]),
                 Facts = from fact in facts
                         from bid in In(onPage, fact)
                         group bid by (fact.Text, fact.IsFlagged, fact.Evidence, fact.Cell) into alike

@@ -75,7 +75,8 @@ internal sealed record Worksheet(
     }
 
     private static IEnumerable<WorksheetRow> ReviewRows(CommitteeModel page, PageLocalizer texts) => ReviewWorksheet.RowsOf(
-        page.Room.Matrix!, page.Bids.Items.Select(bid => bid.Bidder), texts, new ReviewFacts(page, texts).Of, row =>
+        page.Room.Matrix!, page.Bids.Items.Select(bid => bid.Bidder), texts, new ReviewFacts(page, texts).Of,
+        new ReviewCoverage(page).Of, row =>
         [
             row.Checks.Contains(ReviewCheckKinds.Deposit) && page.Terms!.Bond.Fen > 0 ? texts["应缴 {0} 元", page.Terms.Bond] : null,
             row.Checks.Contains(ReviewCheckKinds.Ceiling) && page.Ceiling.Fen > 0 ? texts["最高限价 {0} 元", page.Ceiling] : null,
@@ -97,8 +98,8 @@ internal sealed record WorksheetRow(string Id, string Group, string Label, strin
 
     public IEnumerable<int> Flags { get; init; } = [];
 
-    /// <summary>The only bids that confirming the row may pass; null for all.</summary>
-    public IEnumerable<int>? Checked { get; init; }
+    /// <summary>The only bids that confirming the row may pass.</summary>
+    public IEnumerable<int> Checked { get; init; } = [];
 
     public IEnumerable<WorksheetFact> Facts { get; init; } = [];
 }

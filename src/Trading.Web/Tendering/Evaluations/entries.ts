@@ -13,7 +13,7 @@ export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): 
   const remaining = make('p', { class: 'small soft', 'data-left-to-do': '', role: 'status' });
   const lines = sheet.shown.map((bid) => entry(sheet, bid, panes, open));
   const confirm = sheet instanceof ReviewSheet
-    ? [confirmation(sheet, row, (cells) => rowAction(sheet.row, cells))] : [];
+    ? [confirmation(sheet, row, (cells) => rowAction(sheet.row, cells, sheet.bidders.length))] : [];
   const node = make(
     'div', {}, make('h3', {}, row.label), ...row.notes.map((note) => make('p', { class: 'small soft' }, note)),
     ...confirm.map((one) => one.node), make('ul', {}, ...lines.map((one) => one.node)), remaining);
@@ -23,12 +23,12 @@ export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): 
   }]);
 }
 
-function rowAction(row: Row, cells: number): string {
-  if (cells === 0 && row.checked !== undefined) {
+function rowAction(row: Row, cells: number, bids: number): string {
+  if (cells === 0 && row.checked.length < bids) {
     return say('系统未核验，请逐家判定', 'Not checked: decide each bid');
   }
 
-  return cells === 0 ? say('无提示的均已评', 'No unflagged cells left') : say(`其余无提示的 ${cells} 家均通过`, `Pass the ${cells} unflagged`);
+  return cells === 0 ? say('无提示的均已评', 'No unflagged cells left') : say(`系统已核验的 ${cells} 家均通过`, `Pass the ${cells} checked`);
 }
 
 function entry(sheet: Worksheet, bid: number, panes: Panes | null, open: OpenCell): Control {

@@ -53,7 +53,7 @@ export function matrix(sheet: Worksheet, open: OpenCell): Control {
   return combine(make('table', {}, make('thead', {}, columns), make('tbody', {}, ...lines)), updates);
 }
 
-const rowAction = (row: Row): string => (row.checked?.length === 0 ? say('逐家', 'Each') : say('确认', 'Pass'));
+const rowAction = (row: Row): string => (row.checked.length === 0 ? say('逐家', 'Each') : say('确认', 'Pass'));
 
 /** The button that passes a row's unflagged cells. */
 export function confirmation(sheet: ReviewSheet, row: Row, label: (cells: number) => string): Control {

@@ -12,7 +12,7 @@ type Verdict = 'pass' | 'fail';
 /** A page reference is shortened to this, so that it fits beside the longest reason in the statement's 1,000 bytes. */
 const file_name_length = 60;
 
-const wasChecked = (row: Row, bid: number): boolean => row.checked?.includes(bid) ?? true;
+const wasChecked = (row: Row, bid: number): boolean => row.checked.includes(bid);
 
 export class ReviewSheet extends Worksheet {
   public readonly reasonLimit = 250;

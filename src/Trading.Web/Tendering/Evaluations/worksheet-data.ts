@@ -49,8 +49,8 @@ export interface Row {
   readonly claims?: readonly (number | null)[];
   /** The flagged bids of all pages, once for each flag. */
   readonly flags: readonly number[];
-  /** The only bids that confirming the row may pass; absent for all. */
-  readonly checked?: readonly number[];
+  /** The only bids that confirming the row may pass. */
+  readonly checked: readonly number[];
   readonly facts: readonly Fact[];
 }
 

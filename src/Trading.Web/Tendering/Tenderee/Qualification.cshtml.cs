@@ -69,10 +69,13 @@ internal sealed class QualificationModel(
             ? ReviewFacts.Credit(credit, matrix, this, texts)
             : bids.Select(bid => new ReviewFact(
                 [bid.Bidder], texts["请查阅证明材料"], Evidence: $"{LotAddress}/viewer?bid={bid.Bidder}&find={Uri.EscapeDataString(row.Find)}"));
+        IEnumerable<PartyId> ExaminedOf(ReviewRow row) => ReviewCoverage.Of(
+            row, check => check == ReviewCheckKinds.Credit ? ReviewCoverage.WithCreditRecord(credit) : []);
 
         return new Trading.Web.Tendering.Evaluations.Worksheet(
             "check_qualifications", matrix.RowsSm3.ToString()[..8], string.Join(' ', matrix.Bidders), Bids.Offset, ListPage.Size,
-            bids.Select(bid => NameOf(bid.Bidder)), ReviewWorksheet.RowsOf(matrix, bids.Select(bid => bid.Bidder), texts, FactsOf, _ => []),
+            bids.Select(bid => NameOf(bid.Bidder)),
+            ReviewWorksheet.RowsOf(matrix, bids.Select(bid => bid.Bidder), texts, FactsOf, ExaminedOf, _ => []),
             ReviewWorksheet.Of(matrix), Decimals: null, IsByItem: false, Added: null, Sections: null).ToJson();
     }
 

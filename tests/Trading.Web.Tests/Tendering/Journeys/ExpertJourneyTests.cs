@@ -149,6 +149,11 @@ public sealed class ExpertJourneyTests
         await page.Cell(Licence, Unlicensed).AssertContainsText("待评 请查阅证明材料");
         await page.Cell(Licence, _bidders[3].Party).AssertContainsText("待评 请查阅证明材料");
         Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Licence}']"));
+        await page.Cell("law.signed", Unlicensed).AssertContainsText("待评 请查阅投标文件");
+        Assert.Equal(
+            ["law.consortium", "law.correction", "law.price", "law.response", Collusion, Deposit, "terms:duration"],
+            await page.Locator("[data-matrix] [data-confirm]").EvaluateAllAsync<string[]>(
+                "(all) => all.filter((one) => one.textContent === '确认').map((one) => one.dataset.confirm).sort()"));
         await page.Locator("[data-sign-count]").AssertVisible();
 
         // Clicking the licence criterion opens that bid's licence in the viewer. For the next bid, no licence is found.

@@ -122,8 +122,10 @@ public static partial class ReviewCriteria
     /// Whether the duration that a bid offers, as read out at the opening, exceeds the maximum that this review
     /// requirement allows.
     /// </summary>
-    public static bool IsTooLong(ReviewRow row, string duration) =>
-        (int.TryParse(duration, NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var days) ? days : DaysIn(duration)) > DaysAllowed(row);
+    public static bool IsTooLong(ReviewRow row, string duration) => DaysOffered(duration) > DaysAllowed(row);
+
+    /// <summary>Whether both the offered duration and the row's limit could be read, and the limit is kept.</summary>
+    public static bool IsShortEnough(ReviewRow row, string duration) => DaysOffered(duration) <= DaysAllowed(row);
 
     /// <summary>
     /// Inserts the row that checks the SME (small and medium enterprise) declaration before the
@@ -175,6 +177,11 @@ public static partial class ReviewCriteria
 
         return null;
     }
+
+    private static int? DaysOffered(string duration) =>
+        int.TryParse(duration, NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var days)
+            ? days
+            : DaysIn(duration);
 
     private static ReviewRow Of(ReviewGround ground)
     {
