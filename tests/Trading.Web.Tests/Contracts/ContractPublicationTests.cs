@@ -3,7 +3,6 @@ using Trading.Grains.Documents;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Primitives;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Contracts;
 

@@ -2,7 +2,6 @@ using Trading.Grains.Documents;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
-using Trading.Web.Tests.Tendering.Journeys;
 
 namespace Trading.Web.Tests.Contracts;
 

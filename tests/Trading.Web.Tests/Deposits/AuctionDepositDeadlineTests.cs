@@ -23,7 +23,7 @@ public sealed class AuctionDepositDeadlineTests
         var shown = page.QuerySelector("[data-deposit-deadline] time")!.GetAttribute("datetime")!;
 
         Assert.Equal(deadline, DateTimeOffset.Parse(shown, System.Globalization.CultureInfo.InvariantCulture));
-        Assert.Equal(deadline, (await auction.Finance.Client.Inbox()).Single(one => one.Command == "enter_deposit").Due);
-        Assert.Equal(deadline, (await auction.Reception.Client.Inbox()).Single(one => one.Command == "admit_bidder").Due);
+        Assert.Equal(deadline, (await host.InboxOf(auction.Finance)).Single(one => one.Command == "enter_deposit").Due);
+        Assert.Equal(deadline, (await host.InboxOf(auction.Reception)).Single(one => one.Command == "admit_bidder").Due);
     }
 }

@@ -260,13 +260,8 @@ public sealed partial class AlertScenarioTests
     private static async Task<string> GetRefusalCode(Task request) => (await Assert.ThrowsAsync<CentreRefusedException>(() => request)).Problem.Code;
 
     /// <summary>Returns the user's inbox item for an alert, or null.</summary>
-    private static async Task<InboxItem?> FindInboxItem(TestUser someone, CentreHost host, CardId card)
-    {
-        await using var scope = host.App.Services.CreateAsyncScope();
-        var (party, key) = ((await scope.ServiceProvider.GetRequiredService<UserDirectory>().View(someone.Party, CancellationToken.None))!, someone.Identity.Certificate.Id);
-        var items = await scope.ServiceProvider.GetRequiredService<Inbox>().Of(new CurrentUser(new AuthenticatedUser(someone.Party, key), party, party.RolesOf(key)), CancellationToken.None);
-        return items.SingleOrDefault(item => item.Part == card.Value);
-    }
+    private static async Task<InboxItem?> FindInboxItem(TestUser someone, CentreHost host, CardId card) =>
+        (await host.InboxOf(someone)).SingleOrDefault(item => item.Part == card.Value);
 
     [GeneratedRegex(@"\d{6}")]
     private static partial Regex Code();
