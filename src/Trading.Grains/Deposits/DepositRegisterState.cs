@@ -99,7 +99,8 @@ public sealed record Deposit(PartyId Party, Money Amount, string Reference, Date
                 return DepositStatus.Forfeited;
             }
 
-            if (Taken is not null || Returned?.Contains(" 用于合同 ", StringComparison.Ordinal) == true)
+            var isSetOff = Taken is not null || Returned?.Contains(" 用于合同 ", StringComparison.Ordinal) == true;
+            if (isSetOff)
             {
                 return DepositStatus.SetOff;
             }

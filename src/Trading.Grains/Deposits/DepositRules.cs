@@ -24,7 +24,8 @@ public sealed class DepositRules : IDecider<DepositRegisterState, DepositCommand
     /// Calls <c>decide</c> with the party's deposit. Returns a refusal instead if there is no deposit, or if it was
     /// already refunded, forfeited or credited towards the price.
     /// </summary>
-    internal static Decision<DepositEvent> DecideForDeposit(DepositRegisterState state, PartyId party, Func<Deposit, Decision<DepositEvent>> decide)
+    internal static Decision<DepositEvent> DecideForDeposit(
+        DepositRegisterState state, PartyId party, Func<Deposit, Decision<DepositEvent>> decide)
     {
         if (!state.Deposits.TryGetValue(party, out var deposit))
         {

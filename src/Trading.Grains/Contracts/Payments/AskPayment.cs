@@ -21,15 +21,26 @@ public sealed record AskPayment(Money Amount, PaymentGround Ground, DateOnly Sin
 
     internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
     {
-        if (Amount <= Money.Zero
-            || !Enum.IsDefined(Ground)
-            || Ground == PaymentGround.Instalment
-            || !ContractRules.IsText(Text)
-            || !ContractRules.IsBetweenSigningAndToday(contract, Since, act.ReceivedAt) || contract.Basis.WinnerPays
-            // If the payment period runs from acceptance of the work or goods, it must start on a day on which an
-            // acceptance report was signed.
-            || (Ground == PaymentGround.Acceptance
-                && !contract.InForce<AcceptancePaper>().Any(one => BeijingDay.Of(one.SignedAt!.Value) == Since)))
+        var isWellFormed = Amount > Money.Zero
+            && Enum.IsDefined(Ground)
+            && Ground != PaymentGround.Instalment
+            && ContractRules.IsText(Text)
+            && ContractRules.IsBetweenSigningAndToday(contract, Since, act.ReceivedAt);
+        if (!isWellFormed)
+        {
+            return ContractRefusal.PaymentMalformed;
+        }
+
+        if (contract.Basis.WinnerPays)
+        {
+            return ContractRefusal.PaymentMalformed;
+        }
+
+        // If the payment period runs from acceptance of the work or goods, it must start on a day on which an
+        // acceptance report was signed.
+        var lacksAcceptanceReport = Ground == PaymentGround.Acceptance
+            && !contract.InForce<AcceptancePaper>().Any(one => BeijingDay.Of(one.SignedAt!.Value) == Since);
+        if (lacksAcceptanceReport)
         {
             return ContractRefusal.PaymentMalformed;
         }

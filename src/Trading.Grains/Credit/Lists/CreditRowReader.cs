@@ -55,7 +55,9 @@ internal sealed partial class CreditRowReader(SourceRow row, CreditListColumnMap
             return From;
         }
 
-        if (HasEnd && Text(Until) is not ("" or "长期" or "永久") && !(ReadDate(Until) > from))
+        var hasEndDate = HasEnd && Text(Until) is not ("" or "长期" or "永久");
+        var isEndDateInvalid = hasEndDate && !(ReadDate(Until) > from);
+        if (isEndDateInvalid)
         {
             return Until;
         }
@@ -111,17 +113,19 @@ internal sealed partial class CreditRowReader(SourceRow row, CreditListColumnMap
 
     private static CreditEntryKind ClassifyViolation(string text)
     {
-        if (new[] { "串通", "围标", "串标", "行贿" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        bool MentionsAny(params string[] words) => words.Any(word => text.Contains(word, StringComparison.Ordinal));
+
+        if (MentionsAny("串通", "围标", "串标", "行贿"))
         {
             return CreditEntryKind.Collusion;
         }
 
-        if (new[] { "弄虚作假", "他人名义", "虚假", "骗取中标", "挂靠" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        if (MentionsAny("弄虚作假", "他人名义", "虚假", "骗取中标", "挂靠"))
         {
             return CreditEntryKind.Fraud;
         }
 
-        if (new[] { "合同", "履约" }.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        if (MentionsAny("合同", "履约"))
         {
             return CreditEntryKind.Breach;
         }

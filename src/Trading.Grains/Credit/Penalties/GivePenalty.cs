@@ -28,8 +28,9 @@ public sealed record GivePenalty(PenaltyDecision Penalty) : CreditCommand
                 .With("months", $"{ban.LeastMonths}–{ban.MostMonths}");
         }
 
-        if (book.Running(today)
-            .Any(one => one.Given.Decision == Penalty.Decision && one.Given.Company == Penalty.Company))
+        var isRecordedAlready = book.Running(today)
+            .Any(one => one.Given.Decision == Penalty.Decision && one.Given.Company == Penalty.Company);
+        if (isRecordedAlready)
         {
             return CreditRefusal.PenaltyTwice;
         }
@@ -44,12 +45,15 @@ public sealed record GivePenalty(PenaltyDecision Penalty) : CreditCommand
             return "penalty";
         }
 
-        if (!CreditCode.IsValid(one.Company.Value) || CitizenIdNumber.Matches(one.Company.Value))
+        var isOrganisation = CreditCode.IsValid(one.Company.Value) && !CitizenIdNumber.Matches(one.Company.Value);
+        if (!isOrganisation)
         {
             return "company";
         }
 
-        if (one.Kind != CreditEntryKind.Notice && CreditUseRegulation.Bans.All(ban => ban.Kind != one.Kind))
+        var isPenaltyKind = one.Kind == CreditEntryKind.Notice
+            || CreditUseRegulation.Bans.Any(ban => ban.Kind == one.Kind);
+        if (!isPenaltyKind)
         {
             return "kind";
         }

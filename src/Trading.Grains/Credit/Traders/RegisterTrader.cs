@@ -45,19 +45,31 @@ public sealed record RegisterTrader(string Name, string Identity, ImmutableArray
         var person = new TraderPersonalData(Name.Trim(), TraderPersonalData.IdentityOf(number), number[^4..]);
         var current = register.Traders.Where(trader => trader.IsInForce(now)).ToList();
         var replaced = current.Find(trader => trader.Person?.Identity == person.Identity);
-        if ((replaced is null && current.Count >= Limit) || register.Traders.Count(one => one.From > now.AddYears(-1)) >= YearlyLimit)
+        var exceedsLimit = replaced is null && current.Count >= Limit;
+        if (exceedsLimit)
         {
             return TraderRefusal.TradersFull;
         }
 
-        var registered = new TraderRegistered(register.Traders.Length + 1, [.. Scopes.Distinct().Order()], Until, person)
+        var registeredInPastYear = register.Traders.Count(one => one.From > now.AddYears(-1));
+        if (registeredInPastYear >= YearlyLimit)
+        {
+            return TraderRefusal.TradersFull;
+        }
+
+        var registered = new TraderRegistered(
+            register.Traders.Length + 1, [.. Scopes.Distinct().Order()], Until, person)
         {
             At = now,
             By = act.Actor,
         };
-        return replaced is null
-            ? registered
-            : ImmutableArray.Create<TraderEvent>(new TraderRemoved(replaced.Number) { At = now, By = act.Actor }, registered);
+        if (replaced is null)
+        {
+            return registered;
+        }
+
+        return ImmutableArray.Create<TraderEvent>(
+            new TraderRemoved(replaced.Number) { At = now, By = act.Actor }, registered);
     }
 
     private static bool IsIdentity(string number) => number.All(char.IsAsciiLetterOrDigit)

@@ -52,7 +52,9 @@ public sealed record ClaimGuarantee(
             return LedgerRefusal.GuaranteeOver.With("until", UtcText.Of(letter.Until!.Value));
         }
 
-        if (ledger.Claims.Any(claim => claim.File == letter.File && claim.Answer is not { Paid.Fen: 0 }))
+        var hasOpenOrPaidClaim = ledger.Claims
+            .Any(claim => claim.File == letter.File && claim.Answer is not { Paid.Fen: 0 });
+        if (hasOpenOrPaidClaim)
         {
             return LedgerRefusal.GuaranteeClaimedAlready;
         }

@@ -76,11 +76,23 @@ public static class DepositValidityRules
         {
             Guarantee = ledger.GuaranteeOf(party),
             IsAccountUnchecked = guarantee is { Fault: null } ? null : money.IsAccountUnchecked,
-            State = guarantee is null || money.State == DepositState.Valid ? money.State
-                : guarantee.Fault is null ? DepositState.Valid
-                : money.State == DepositState.NotPaid ? DepositState.GuaranteeWrong
-                : money.State,
+            State = CombinedState(money.State, guarantee),
         };
+    }
+
+    private static DepositState CombinedState(DepositState transfers, FoundGuarantee? guarantee)
+    {
+        if (guarantee is null || transfers == DepositState.Valid)
+        {
+            return transfers;
+        }
+
+        if (guarantee.Fault is null)
+        {
+            return DepositState.Valid;
+        }
+
+        return transfers == DepositState.NotPaid ? DepositState.GuaranteeWrong : transfers;
     }
 
     /// <summary>Whether the law requires the deposit to come from the bidder's basic account (基本账户).</summary>

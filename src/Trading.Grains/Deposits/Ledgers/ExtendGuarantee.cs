@@ -30,16 +30,14 @@ public sealed record ExtendGuarantee(Digest File, FoundGuarantee? Letter = null)
             return LedgerRefusal.GuaranteeNotTaken.With("fault", fault);
         }
 
-        if (!(Letter.Until > last.Until))
+        var expiresLater = Letter.Until > last.Until;
+        if (!expiresLater)
         {
             return LedgerRefusal.GuaranteeNotTaken.With("until", UtcText.Of(last.Until!.Value));
         }
 
-        return new GuaranteeExtended(Letter with
-        {
-            Bidder = act.Actor.Party,
-            File = File
-        }) { At = act.ReceivedAt, By = act.Actor };
+        var extended = Letter with { Bidder = act.Actor.Party, File = File };
+        return new GuaranteeExtended(extended) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

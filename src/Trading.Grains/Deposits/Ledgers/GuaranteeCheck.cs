@@ -104,28 +104,85 @@ public static class GuaranteeCheck
     {
         if (!GuaranteeLetter.TryRead(text, out var letter))
         {
-            return new FoundGuarantee(bidder, file, null, null, null, Money.Zero, null, null, GuaranteeFault.Unreadable);
+            return new FoundGuarantee(
+                bidder, file, null, null, null, Money.Zero, null, null, GuaranteeFault.Unreadable);
         }
 
         var content = letter.Record;
-        GuaranteeFault? fault =
-            !letter.IsSigned ? GuaranteeFault.SignatureWrong
-            : letter.Issuer.CreditCode != content.Guarantor || isRevoked(letter.Issuer, content.Time)
-                || CertificateChain.Check(letter.Issuer, issuers, content.Time, CertificateUsage.Sign, allowTestOnly)
-                    is not null
-                    ? GuaranteeFault.IssuerNotTrusted
-            : content.Tender != terms.Tender.Value || content.Lot != terms.Lot.Value ? GuaranteeFault.LotOther
-            : !terms.Beneficiaries.Contains(new PartyId(content.Beneficiary)) ? GuaranteeFault.BeneficiaryOther
-            : content.Applicant != bidder.Value && !terms.Partners.Contains(new PartyId(content.Applicant)) ? GuaranteeFault.ApplicantOther
-            : content.Payable != GuaranteePayable.OnDemand ? GuaranteeFault.Conditional
-            : content.AmountFen < terms.Needed.Fen ? GuaranteeFault.AmountShort
-            : (previousExpiry is null && content.Time > terms.Deadline)
-                || content.From > (previousExpiry ?? terms.Deadline)
-                || BeijingDay.Of(content.Until.AddMilliseconds(-1)) < terms.LastDay
-                ? GuaranteeFault.PeriodShort
-            : null;
+        var fault = CheckIssuer(letter, issuers, allowTestOnly, isRevoked)
+            ?? CheckContent(content, bidder, terms, previousExpiry);
         return new FoundGuarantee(
             bidder, file, content.Number, content.GuarantorName, content.Kind, new Money(content.AmountFen),
             content.Until, content.PremiumAccount, fault);
+    }
+
+    private static GuaranteeFault? CheckIssuer(
+        GuaranteeLetter letter, IReadOnlyCollection<Certificate> issuers, bool allowTestOnly,
+        Func<Certificate, DateTimeOffset, bool> isRevoked)
+    {
+        if (!letter.IsSigned)
+        {
+            return GuaranteeFault.SignatureWrong;
+        }
+
+        var (issuer, content) = (letter.Issuer, letter.Record);
+        var isIssuerTrusted = issuer.CreditCode == content.Guarantor
+            && !isRevoked(issuer, content.Time)
+            && CertificateChain.Check(issuer, issuers, content.Time, CertificateUsage.Sign, allowTestOnly) is null;
+        if (!isIssuerTrusted)
+        {
+            return GuaranteeFault.IssuerNotTrusted;
+        }
+
+        return null;
+    }
+
+    private static GuaranteeFault? CheckContent(
+        GuaranteeRecord content, PartyId bidder, GuaranteeTerms terms, DateTimeOffset? previousExpiry)
+    {
+        if (content.Tender != terms.Tender.Value || content.Lot != terms.Lot.Value)
+        {
+            return GuaranteeFault.LotOther;
+        }
+
+        if (!terms.Beneficiaries.Contains(new PartyId(content.Beneficiary)))
+        {
+            return GuaranteeFault.BeneficiaryOther;
+        }
+
+        if (content.Applicant != bidder.Value && !terms.Partners.Contains(new PartyId(content.Applicant)))
+        {
+            return GuaranteeFault.ApplicantOther;
+        }
+
+        if (content.Payable != GuaranteePayable.OnDemand)
+        {
+            return GuaranteeFault.Conditional;
+        }
+
+        if (content.AmountFen < terms.Needed.Fen)
+        {
+            return GuaranteeFault.AmountShort;
+        }
+
+        var isIssuedLate = previousExpiry is null && content.Time > terms.Deadline;
+        if (isIssuedLate)
+        {
+            return GuaranteeFault.PeriodShort;
+        }
+
+        var beginsLate = content.From > (previousExpiry ?? terms.Deadline);
+        if (beginsLate)
+        {
+            return GuaranteeFault.PeriodShort;
+        }
+
+        var endsEarly = BeijingDay.Of(content.Until.AddMilliseconds(-1)) < terms.LastDay;
+        if (endsEarly)
+        {
+            return GuaranteeFault.PeriodShort;
+        }
+
+        return null;
     }
 }

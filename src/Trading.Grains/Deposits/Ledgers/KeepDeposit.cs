@@ -46,7 +46,9 @@ public sealed record KeepDeposit(PartyId Party, string Ground, string Reason) : 
             return LedgerRefusal.NothingToKeep;
         }
 
-        if (ledger.Claims.Any(claim => claim.Party == Party && claim.Answer is not { Paid.Fen: 0 }))
+        var hasOpenOrPaidClaim = ledger.Claims
+            .Any(claim => claim.Party == Party && claim.Answer is not { Paid.Fen: 0 });
+        if (hasOpenOrPaidClaim)
         {
             return LedgerRefusal.GuaranteeClaimedAlready;
         }

@@ -39,7 +39,8 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
             return elsewhere;
         }
 
-        if (act.Actor.Role == Role.Platform && ledger.Account is not null)
+        var platformReplacesAccount = act.Actor.Role == Role.Platform && ledger.Account is not null;
+        if (platformReplacesAccount)
         {
             return LedgerRefusal.LedgerInUse;
         }
@@ -49,7 +50,8 @@ public sealed record OpenLedger(TenderId? Tender, LotId? Lot, string? Auction, B
             return LedgerRefusal.LotAsksNoDeposit;
         }
 
-        if (HasSharedStatement == true && ledger.Account?.Number != Account.Number)
+        var switchesFromSharedAccount = HasSharedStatement == true && ledger.Account?.Number != Account.Number;
+        if (switchesFromSharedAccount)
         {
             return LedgerRefusal.LedgerInUse;
         }

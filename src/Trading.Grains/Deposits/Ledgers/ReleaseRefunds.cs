@@ -46,7 +46,8 @@ public sealed record ReleaseRefunds(int Number) : LedgerCommand
             return LedgerRefusal.PaymentRefundedManually.With("payment", repeated.Payment);
         }
 
-        if (act.Actor.Is(batch.By.Certificate) || batch.By.Is(act.Actor.Certificate))
+        var isPreparedByCaller = act.Actor.Is(batch.By.Certificate) || batch.By.Is(act.Actor.Certificate);
+        if (isPreparedByCaller)
         {
             return LedgerRefusal.BatchOfOwn;
         }

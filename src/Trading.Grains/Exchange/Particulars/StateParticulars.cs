@@ -36,7 +36,8 @@ public abstract record ParticularsEvent : IActEvent
 [By(Role.Reception, Role.Organisation)]
 public sealed record StateParticulars(ProjectParticulars Particulars) : ParticularsCommand
 {
-    internal override Decision<ParticularsEvent> Decide(ProjectParticularsState book, CommandEnvelope<ParticularsCommand> act)
+    internal override Decision<ParticularsEvent> Decide(
+        ProjectParticularsState book, CommandEnvelope<ParticularsCommand> act)
     {
         if (AuctionParticularsKey.Of(book.Key) is not null)
         {
