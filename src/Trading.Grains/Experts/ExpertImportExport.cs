@@ -45,11 +45,29 @@ public sealed record ReadExperts(ImmutableArray<Expert> Experts, ImmutableArray<
     /// <param name="companies">The registered companies, by name.</param>
     public ReadExperts ResolveEmployers(IReadOnlyDictionary<string, PartyId> companies) => this with
     {
-        Experts = [.. Experts.Select(expert => !Workplaces.TryGetValue(expert.Number, out var name) ? expert
-            : companies.TryGetValue(name, out var company) ? expert with { Employer = company }
-            : Expert.IsLine(name) ? expert with { Workplace = name } : expert)],
-        UnknownEmployers = [.. Workplaces.Values.Distinct(StringComparer.Ordinal).Where(name => !companies.ContainsKey(name)).Order(StringComparer.Ordinal)],
+        Experts = [.. Experts.Select(expert => ResolveEmployer(expert, companies))],
+        UnknownEmployers =
+        [
+            .. Workplaces.Values.Distinct(StringComparer.Ordinal)
+                .Where(name => !companies.ContainsKey(name))
+                .Order(StringComparer.Ordinal)
+        ],
     };
+
+    private Expert ResolveEmployer(Expert expert, IReadOnlyDictionary<string, PartyId> companies)
+    {
+        if (!Workplaces.TryGetValue(expert.Number, out var name))
+        {
+            return expert;
+        }
+
+        if (companies.TryGetValue(name, out var company))
+        {
+            return expert with { Employer = company };
+        }
+
+        return Expert.IsLine(name) ? expert with { Workplace = name } : expert;
+    }
 
     /// <summary>Fills in missing columns from the experts' existing pool entries.</summary>
     public ReadExperts FillMissingColumns(IEnumerable<Expert> pool)
@@ -196,7 +214,8 @@ public static class ExpertImportExport
             return Number;
         }
 
-        if (row[Party].Length + row[Key].Length > 0 && !IsId<PartyId>(row[Party]))
+        var needsParty = row[Party].Length + row[Key].Length > 0;
+        if (needsParty && !IsId<PartyId>(row[Party]))
         {
             return Party;
         }
@@ -217,7 +236,8 @@ public static class ExpertImportExport
             return wrong;
         }
 
-        if (ExpertOf(row) is var expert && !expert.Specialties.All(Expert.IsSpecialty) || expert.Specialties.IsEmpty)
+        var expert = ExpertOf(row);
+        if (!expert.Specialties.All(Expert.IsSpecialty) || expert.Specialties.IsEmpty)
         {
             return Specialties;
         }

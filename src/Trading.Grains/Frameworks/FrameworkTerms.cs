@@ -55,7 +55,8 @@ public sealed record FrameworkTerms(
             return FrameworkRefusal.FrameworkMalformed.With("field", field);
         }
 
-        var months = (int)pack.Limit(IsOfGoods ? FrameworkRuleIds.TermOfGoods : FrameworkRuleIds.TermOfServices).AtMost!.Value.Floor();
+        var termRule = IsOfGoods ? FrameworkRuleIds.TermOfGoods : FrameworkRuleIds.TermOfServices;
+        var months = (int)pack.Limit(termRule).AtMost!.Value.Floor();
         if (!pack.Grounds.Any(ground => ground.Id == Ground && ground.IsOpen == isOpen))
         {
             return FrameworkRefusal.FrameworkGroundUnknown;

@@ -35,12 +35,14 @@ public sealed record BindExpert(Digest Code, string Name) : ExpertCommand
             return ExpertRefusal.InvitationOver;
         }
 
-        if (member.BoundAt is not null && member.Expert.Party == person)
+        var isRetry = member.BoundAt is not null && member.Expert.Party == person;
+        if (isRetry)
         {
             return ImmutableArray<ExpertEvent>.Empty;
         }
 
-        if (!(act.ReceivedAt < member.InvitedUntil))
+        var isInvitationOpen = act.ReceivedAt < member.InvitedUntil;
+        if (!isInvitationOpen)
         {
             return ExpertRefusal.InvitationOver;
         }
@@ -50,8 +52,9 @@ public sealed record BindExpert(Digest Code, string Name) : ExpertCommand
             return ExpertRefusal.InvitationOfOther.With("expert", member.Expert.Name);
         }
 
-        if (pool.Members.Values.Any(one =>
-            one.Expert.Number != number && (one.Expert.Party == person || one.Expert.Certificate == certificate)))
+        var isInPoolUnderOtherNumber = pool.Members.Values.Any(one =>
+            one.Expert.Number != number && (one.Expert.Party == person || one.Expert.Certificate == certificate));
+        if (isInPoolUnderOtherNumber)
         {
             return ExpertRefusal.ExpertTwice.With("expert", number);
         }

@@ -159,16 +159,20 @@ public sealed record DrawCandidates(ImmutableArray<ExpertEntry> Eligible, Immuta
     }
 
     private static string? FindConflictExclusion(
-        PoolMember member, DrawTerms terms, HashSet<PartyId> recused, PreviouslyDrawnExperts drawn, ImmutableHashSet<PartyId> drawnEmployers)
+        PoolMember member, DrawTerms terms, HashSet<PartyId> recused, PreviouslyDrawnExperts drawn,
+        ImmutableHashSet<PartyId> drawnEmployers)
     {
-        bool WorksForOneOf(IReadOnlySet<PartyId> employers) => member.Expert.Employer is { } employer && employers.Contains(employer);
+        bool WorksForOneOf(IReadOnlySet<PartyId> employers) =>
+            member.Expert.Employer is { } employer && employers.Contains(employer);
+
         if (recused.Contains(member.Expert.Party) || WorksForOneOf(recused))
         {
             return Recused;
         }
 
-        if (drawn.Has(member.Expert.Party, member.LentBy ?? terms.Pool, member.Expert.Number)
-            || member.FormerParty is { } former && drawn.Persons.Contains(former))
+        var wasDrawnBefore = drawn.Has(member.Expert.Party, member.LentBy ?? terms.Pool, member.Expert.Number)
+            || (member.FormerParty is { } former && drawn.Persons.Contains(former));
+        if (wasDrawnBefore)
         {
             return Drawn;
         }
@@ -181,22 +185,25 @@ public sealed record DrawCandidates(ImmutableArray<ExpertEntry> Eligible, Immuta
         return null;
     }
 
-    private static string? FindFrequencyExclusion(PoolMember member, MeetingLimit? limit, HeldMeeting? last, DateTimeOffset now)
+    private static string? FindFrequencyExclusion(
+        PoolMember member, MeetingLimit? limit, HeldMeeting? last, DateTimeOffset now)
     {
         if (limit is null)
         {
             return null;
         }
 
-        if (limit is { Count: { } count, Days: { } days }
-            && member.Meetings.Count(one => one.At > now.AddDays(-days)) >= count)
+        var hasReachedMeetingLimit = limit is { Count: { } count, Days: { } days }
+            && member.Meetings.Count(one => one.At > now.AddDays(-days)) >= count;
+        if (hasReachedMeetingLimit)
         {
             return MetOften;
         }
 
-        if (limit.Tenderee is not null
+        var attendedLastMeeting = limit.Tenderee is not null
             && last is not null
-            && member.Meetings.Any(one => one.IsOf(last.Tender, last.Lot)))
+            && member.Meetings.Any(one => one.IsOf(last.Tender, last.Lot));
+        if (attendedLastMeeting)
         {
             return MetLast;
         }

@@ -232,8 +232,8 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             return DrawRefusal.DrawPartyOther;
         }
 
-        if (CentreRefusal.Check(act.Command is OpenDraw open ? open.Centre : state.Opened!.Centre, act.Actor)
-            is { } wrongCentre)
+        var centre = act.Command is OpenDraw open ? open.Centre : state.Opened!.Centre;
+        if (CentreRefusal.Check(centre, act.Actor) is { } wrongCentre)
         {
             return wrongCentre;
         }
@@ -279,7 +279,8 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             return refusal;
         }
 
-        var from = EvaluationRulePack.For(terms.Kind).EarliestDrawTime(terms.Meeting, (act.Law ?? LawInForce.OfRelease).Calendar);
+        var from = EvaluationRulePack.For(terms.Kind)
+            .EarliestDrawTime(terms.Meeting, (act.Law ?? LawInForce.OfRelease).Calendar);
         if (terms.Fault() is { } field)
         {
             return DrawRefusal.DrawTermsMalformed.With("field", field);
@@ -321,8 +322,7 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
 
         var from = EvaluationRulePack.For(state.Terms!.Kind)
             .EarliestDrawTime(meeting, (act.Law ?? LawInForce.OfRelease).Calendar);
-        if (act.ReceivedAt < from
-            && state.Terms.IsForTalks != true)
+        if (act.ReceivedAt < from && state.Terms.IsForTalks != true)
         {
             return DrawRefusal.DrawTooEarly.With("from", UtcText.Of(from));
         }
@@ -338,18 +338,21 @@ public sealed class DrawRules : IDecider<Draw, DrawCommand, DrawEvent>
             return new DrawEnded(WideningNeedless, c.Own) { At = act.ReceivedAt, By = act.Actor };
         }
 
-        if (terms.Parts is { } parts && CountsOf(parts, c.Parts) is var counts)
+        if (terms.Parts is { } parts)
         {
-            if (parts.Select((part, i) => (Needed: terms.Of(part).LeastPool(), Count: counts[i]))
-                .FirstOrDefault(one => one.Count < one.Needed)
-                is { Needed: > 0, Count: var few })
+            var counts = CountsOf(parts, c.Parts);
+            var firstShortPart = parts.Select((part, i) => (Needed: terms.Of(part).LeastPool(), Count: counts[i]))
+                .FirstOrDefault(one => one.Count < one.Needed);
+            if (firstShortPart is { Needed: > 0, Count: var few })
             {
                 return new DrawEnded(PoolTooSmall, few, Parts: counts) { At = act.ReceivedAt, By = act.Actor };
             }
 
-            return new PoolFrozen(
-                c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown,
-                Parts: c.Parts) { At = act.ReceivedAt, By = act.Actor };
+            return new PoolFrozen(c.Size, c.Root, c.Excluded, c.ExcludedRoot, c.Unknown, Parts: c.Parts)
+            {
+                At = act.ReceivedAt,
+                By = act.Actor,
+            };
         }
 
         if (c.Size < terms.LeastPool())

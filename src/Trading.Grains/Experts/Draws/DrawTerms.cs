@@ -176,12 +176,13 @@ public sealed record DrawTerms(
             return "meetings";
         }
 
-        if (Lent is { } lent
+        var isLentMalformed = Lent is { } lent
             && (lent.IsDefault
                 || lent.Length is 0 or > LentLimit
                 || lent.Distinct(StringComparer.Ordinal).Count() != lent.Length
-                || lent.Any(region => region is not { Length: > 0 and <= 64 } || region == Pool))
-            || LentAlone == true && Lent is null)
+                || lent.Any(region => region is not { Length: > 0 and <= 64 } || region == Pool));
+        var isLentMissing = LentAlone == true && Lent is null;
+        if (isLentMalformed || isLentMissing)
         {
             return "lent";
         }

@@ -21,7 +21,8 @@ internal static class ExpertCallRules
     {
         var isSystem = act.Actor.Role == Role.Platform;
         var isTimeout = isSystem && c.Answer == SeatAnswer.Silent;
-        if (!isTimeout && (c.Answer is SeatAnswer.Recused or SeatAnswer.DrawnBefore) != isSystem)
+        var isSystemOnlyAnswer = c.Answer is SeatAnswer.Recused or SeatAnswer.DrawnBefore;
+        if (!isTimeout && isSystemOnlyAnswer != isSystem)
         {
             return DrawRefusal.DrawRoleOther.With("role", act.Actor.Role);
         }
@@ -31,10 +32,13 @@ internal static class ExpertCallRules
             return DrawRefusal.SeatNotCalled;
         }
 
-        if (state.Answers.GetValueOrDefault(c.Place) is { } before
-            && (isTimeout || before.Answer != SeatAnswer.Accepts || c.Answer == SeatAnswer.Accepts))
+        if (state.Answers.GetValueOrDefault(c.Place) is { } before)
         {
-            return DrawRefusal.SeatAnsweredAlready;
+            var cancelsAcceptance = !isTimeout && before.Answer == SeatAnswer.Accepts && c.Answer != SeatAnswer.Accepts;
+            if (!cancelsAcceptance)
+            {
+                return DrawRefusal.SeatAnsweredAlready;
+            }
         }
 
         if (isTimeout && !state.Awaited.Any(one => one.Place == c.Place && one.Until <= act.ReceivedAt))
@@ -42,7 +46,8 @@ internal static class ExpertCallRules
             return DrawRefusal.AnswerTimeRuns;
         }
 
-        if ((c.Answer == SeatAnswer.Declines) != DrawRules.IsReason(c.Reason))
+        var needsReason = c.Answer == SeatAnswer.Declines;
+        if (needsReason != DrawRules.IsReason(c.Reason))
         {
             return DrawRefusal.DrawReasonNeeded;
         }

@@ -19,10 +19,11 @@ public sealed record EnterExperts(ImmutableArray<Expert> Experts) : ExpertComman
             return ExpertRefusal.TooManyExperts;
         }
 
-        var malformed = Experts.Select((expert, i) => (expert, Row: i + 1)).FirstOrDefault(one => one.expert is not { IsWellFormed: true }).Row;
-        if (malformed > 0)
+        var malformedRow = Experts.Select((expert, i) => (expert, Row: i + 1))
+            .FirstOrDefault(one => one.expert is not { IsWellFormed: true }).Row;
+        if (malformedRow > 0)
         {
-            return ExpertRefusal.ExpertMalformed.With("row", malformed);
+            return ExpertRefusal.ExpertMalformed.With("row", malformedRow);
         }
 
         var experts = ExpertIdentityBindingRules.WithKnownIdentities(pool, Experts);
@@ -31,17 +32,18 @@ public sealed record EnterExperts(ImmutableArray<Expert> Experts) : ExpertComman
             return ExpertRefusal.ExpertTwice.With("expert", duplicate.Number);
         }
 
-        if (experts.FirstOrDefault(expert =>
+        bool HasNumberOfOther(Expert expert) =>
             pool.Members.GetValueOrDefault(expert.Number) is { Expert.HasCertificate: true } known
-            && known.Expert.Party != expert.Party)
-            is { } other)
+            && known.Expert.Party != expert.Party;
+
+        if (experts.FirstOrDefault(HasNumberOfOther) is { } other)
         {
             return ExpertRefusal.NumberOfOther.With("expert", other.Number);
         }
 
-        if (experts.FirstOrDefault(expert =>
-            pool.Former.GetValueOrDefault(expert.Party)?.MayReturn(act.ReceivedAt) == false)
-            is { } barred)
+        bool IsBarred(Expert expert) => pool.Former.GetValueOrDefault(expert.Party)?.MayReturn(act.ReceivedAt) == false;
+
+        if (experts.FirstOrDefault(IsBarred) is { } barred)
         {
             return ExpertRefusal.ExpertBarred.With("expert", barred.Number)
                 .With("until", pool.Former[barred.Party].Until?.ToString("u") ?? "");

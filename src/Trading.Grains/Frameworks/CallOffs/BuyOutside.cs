@@ -28,24 +28,57 @@ public sealed record BuyOutside(Demand Demand, Outsider Outsider, DateOnly Day, 
 {
     internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
     {
-        var (terms, lowest) = (framework.Terms, framework.EntrantsOf(Demand.Item).Min(one => (Money?)framework.LineOf(one, Demand.Item)!.Price));
-        var refusal = !terms.MayBuyOutside ? FrameworkRefusal.OutsideNotAllowed : Demand.Check(framework, act.Actor)
-            ?? (!CreditCode.IsValid(Outsider.Party.Value)
-                || !FrameworkRules.IsLine(Outsider.Name)
-                || !FrameworkRules.IsLine(Outsider.Product)
-                || !FrameworkRules.IsPrice(Outsider.Price)
-                    ? FrameworkRefusal.Malformed("outsider")
-                : Day < terms.From || Day > terms.Until || Day > BeijingDay.Of(act.ReceivedAt) ? FrameworkRefusal.Malformed("day")
-                : Proof == default ? FrameworkRefusal.Malformed("proof")
-                : Demand.CheckSize(framework, Outsider.Price))
-            ?? ((lowest ?? terms.Item(Demand.Item)!.Ceiling) is var limit
-                && (Outsider.Price >= limit || framework.LineOf(Outsider.Party, Demand.Item) is not null)
-                ? FrameworkRefusal.OutsideNotCheaper.With("lowest", limit) : null);
-        return refusal is not null ? refusal : new BoughtOutside(
-            framework.CallOffs + 1, Demand, Outsider, Day, Proof,
-            act.ReceivedAt >= framework.Due(FrameworkRuleIds.Outside, BeijingDay.StartOf(Day), FrameworkRules.Calendar(act), act.ReceivedAt).LateFrom)
+        var terms = framework.Terms;
+        var lowest = framework.EntrantsOf(Demand.Item).Min(one => (Money?)framework.LineOf(one, Demand.Item)!.Price);
+        if (!terms.MayBuyOutside)
         {
-            At = act.ReceivedAt, By = act.Actor,
+            return FrameworkRefusal.OutsideNotAllowed;
+        }
+
+        if (Demand.Check(framework, act.Actor) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var isOutsiderWellFormed = CreditCode.IsValid(Outsider.Party.Value)
+            && FrameworkRules.IsLine(Outsider.Name)
+            && FrameworkRules.IsLine(Outsider.Product)
+            && FrameworkRules.IsPrice(Outsider.Price);
+        if (!isOutsiderWellFormed)
+        {
+            return FrameworkRefusal.Malformed("outsider");
+        }
+
+        var isOutsideTerm = Day < terms.From || Day > terms.Until;
+        if (isOutsideTerm || Day > BeijingDay.Of(act.ReceivedAt))
+        {
+            return FrameworkRefusal.Malformed("day");
+        }
+
+        if (Proof == default)
+        {
+            return FrameworkRefusal.Malformed("proof");
+        }
+
+        if (Demand.CheckSize(framework, Outsider.Price) is { } tooLarge)
+        {
+            return tooLarge;
+        }
+
+        var limit = lowest ?? terms.Item(Demand.Item)!.Ceiling;
+        var isCheaperAndNotAdmitted = Outsider.Price < limit && framework.LineOf(Outsider.Party, Demand.Item) is null;
+        if (!isCheaperAndNotAdmitted)
+        {
+            return FrameworkRefusal.OutsideNotCheaper.With("lowest", limit);
+        }
+
+        var due = framework.Due(
+            FrameworkRuleIds.Outside, BeijingDay.StartOf(Day), FrameworkRules.Calendar(act), act.ReceivedAt);
+        var isLate = act.ReceivedAt >= due.LateFrom;
+        return new BoughtOutside(framework.CallOffs + 1, Demand, Outsider, Day, Proof, isLate)
+        {
+            At = act.ReceivedAt,
+            By = act.Actor,
         };
     }
 }

@@ -27,10 +27,7 @@ public sealed record CloseSecondRound(int Number) : FrameworkCommand
             return new CallOffEnded(Number, null) { At = act.ReceivedAt, By = act.Actor };
         }
 
-        return new CallOffAwarded(
-            Number,
-            best.Supplier,
-            framework.LineOf(best.Supplier, callOff.Item)!.Product,
-            best.Price) { At = act.ReceivedAt, By = act.Actor };
+        var product = framework.LineOf(best.Supplier, callOff.Item)!.Product;
+        return new CallOffAwarded(Number, best.Supplier, product, best.Price) { At = act.ReceivedAt, By = act.Actor };
     }
 }

@@ -31,24 +31,56 @@ public sealed record OfferInRound(RoundOffer Offer, SignedTerms Signed) : Framew
             return FrameworkRefusal.CallOffUnknown;
         }
 
-        var (party, now) = (act.Actor.Party, act.ReceivedAt);
-        var refusal = Offer.Price <= Money.Zero ? FrameworkRefusal.Malformed("price")
-            : round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited
-                || framework.LineOf(party, callOff.Item) is null
-                ? FrameworkRefusal.EntrantUnknown
-            : now >= round.Until || callOff.Award is not null ? FrameworkRefusal.RoundIsOver.With("ended", UtcText.Of(round.Until))
-            : Offer.Price > invited.Cap ? FrameworkRefusal.AboveAgreedPrice.With("agreed", invited.Cap)
-            : round.Offers.Count(offer => offer.Supplier == party) >= FrameworkLimits.Offers ? FrameworkRefusal.FrameworkFull
-            : round.Ladder.Check(Offer.Price, round.Leading(framework, callOff.Item)?.Price, isReverse: true)
+        var now = act.ReceivedAt;
+        var refusal = CheckOffer(framework, callOff, round, act);
+        var earliestEnd = now.AddMinutes(
+            (long)framework.Pack.Limit(FrameworkRuleIds.LastMinutes).AtLeast!.Value.Floor());
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var until = earliestEnd > round.Until ? earliestEnd : round.Until;
+        return new RoundOfferMade(Offer.Number, Offer.Price, until, Signed) { At = now, By = act.Actor };
+    }
+
+    private Refusal? CheckOffer(
+        Framework framework, CallOff callOff, SecondRound round, CommandEnvelope<FrameworkCommand> act)
+    {
+        var party = act.Actor.Party;
+        if (Offer.Price <= Money.Zero)
+        {
+            return FrameworkRefusal.Malformed("price");
+        }
+
+        if (round.Invited.FirstOrDefault(one => one.Supplier == party) is not { } invited)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        var isStillAdmitted = framework.LineOf(party, callOff.Item) is not null;
+        if (!isStillAdmitted)
+        {
+            return FrameworkRefusal.EntrantUnknown;
+        }
+
+        if (act.ReceivedAt >= round.Until || callOff.Award is not null)
+        {
+            return FrameworkRefusal.RoundIsOver.With("ended", UtcText.Of(round.Until));
+        }
+
+        if (Offer.Price > invited.Cap)
+        {
+            return FrameworkRefusal.AboveAgreedPrice.With("agreed", invited.Cap);
+        }
+
+        if (round.Offers.Count(offer => offer.Supplier == party) >= FrameworkLimits.Offers)
+        {
+            return FrameworkRefusal.FrameworkFull;
+        }
+
+        return round.Ladder.Check(Offer.Price, round.Leading(framework, callOff.Item)?.Price, isReverse: true)
             ?? FrameworkRules.CheckSigned(framework, act, Signed, Offer.ToDigest());
-        var earliestEnd = now.AddMinutes((long)framework.Pack.Limit(FrameworkRuleIds.LastMinutes).AtLeast!.Value.Floor());
-        return refusal is not null
-            ? refusal
-            : new RoundOfferMade(
-                Offer.Number,
-                Offer.Price,
-                earliestEnd > round.Until ? earliestEnd : round.Until,
-                Signed) { At = now, By = act.Actor };
     }
 }
 

@@ -51,9 +51,14 @@ public sealed record OpenSecondRound(Demand Demand, Money Step, DateTimeOffset U
 {
     internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
     {
-        if ((Demand.Check(framework, act.Actor) ?? (framework.Terms.Way != CallOffWay.SecondRound ? FrameworkRefusal.CallOffWayOther : null)) is { } wrong)
+        if (Demand.Check(framework, act.Actor) is { } wrong)
         {
             return wrong;
+        }
+
+        if (framework.Terms.Way != CallOffWay.SecondRound)
+        {
+            return FrameworkRefusal.CallOffWayOther;
         }
 
         var round = new SecondRound(

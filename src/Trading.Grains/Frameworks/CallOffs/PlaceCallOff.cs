@@ -69,9 +69,14 @@ public sealed record PlaceCallOff(Demand Demand, PartyId? Supplier = null, Money
     internal override Decision<FrameworkEvent> Decide(Framework framework, CommandEnvelope<FrameworkCommand> act)
     {
         var way = framework.Terms.Way;
-        if ((Demand.Check(framework, act.Actor) ?? (way == CallOffWay.SecondRound ? FrameworkRefusal.CallOffWayOther : null)) is { } wrong)
+        if (Demand.Check(framework, act.Actor) is { } wrong)
         {
             return wrong;
+        }
+
+        if (way == CallOffWay.SecondRound)
+        {
+            return FrameworkRefusal.CallOffWayOther;
         }
 
         var turn = way == CallOffWay.Rotation ? framework.TurnOf(Demand.Item) : null;
@@ -80,10 +85,15 @@ public sealed record PlaceCallOff(Demand Demand, PartyId? Supplier = null, Money
             return FrameworkRefusal.EntrantUnknown;
         }
 
+        var (price, number) = (Price ?? line.Price, framework.CallOffs + 1);
+        if (price <= Money.Zero)
+        {
+            return FrameworkRefusal.Malformed("price");
+        }
+
         // When suppliers take turns, the price may not be below the agreed price, because a lower price could force a
         // supplier to decline and lose its turn.
-        var (price, number) = (Price ?? line.Price, framework.CallOffs + 1);
-        if (price <= Money.Zero || (turn is not null && price < line.Price))
+        if (turn is not null && price < line.Price)
         {
             return FrameworkRefusal.Malformed("price");
         }

@@ -38,7 +38,9 @@ public sealed record SignCallOff(int Number, SignedTerms Signed) : FrameworkComm
             return FrameworkRefusal.FrameworkPartyOther;
         }
 
-        if (framework.Suppliers.GetValueOrDefault(callOff.Award!.Supplier)?.Gone?.Ground is not null)
+        var isSupplierRemoved = framework.Suppliers.GetValueOrDefault(callOff.Award!.Supplier)?.Gone?.Ground
+            is not null;
+        if (isSupplierRemoved)
         {
             return FrameworkRefusal.EntrantUnknown;
         }

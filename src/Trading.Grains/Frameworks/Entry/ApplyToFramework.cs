@@ -37,9 +37,10 @@ public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, D
             return FrameworkRefusal.Malformed(field);
         }
 
-        if (entrant is null
+        var isLimitReached = entrant is null
             ? framework.Suppliers.Count >= FrameworkLimits.Suppliers
-            : entrant.Applications >= FrameworkLimits.Applications)
+            : entrant.Applications >= FrameworkLimits.Applications;
+        if (isLimitReached)
         {
             return FrameworkRefusal.FrameworkFull;
         }
@@ -97,9 +98,10 @@ public sealed record ApplyToFramework(Agreement Agreement, SignedTerms Signed, D
             return "contact";
         }
 
-        if (Agreement.Lines is not { IsDefaultOrEmpty: false, Length: <= FrameworkLimits.Items } lines
-            || !lines.All(line => FrameworkRules.IsLine(line?.Product))
-            || lines.DistinctBy(line => line.Item).Count() < lines.Length)
+        var areLinesValid = Agreement.Lines is { IsDefaultOrEmpty: false, Length: <= FrameworkLimits.Items } lines
+            && lines.All(line => FrameworkRules.IsLine(line?.Product))
+            && lines.DistinctBy(line => line.Item).Count() == lines.Length;
+        if (!areLinesValid)
         {
             return "lines";
         }

@@ -58,7 +58,11 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
             return FrameworkRefusal.FrameworkBegunAlready;
         }
 
-        var begun = new FrameworkBegun(Admission?.Organiser ?? act.Actor.Party, Terms, Pack, Admission, Centre) { At = act.ReceivedAt, By = act.Actor };
+        var begun = new FrameworkBegun(Admission?.Organiser ?? act.Actor.Party, Terms, Pack, Admission, Centre)
+        {
+            At = act.ReceivedAt,
+            By = act.Actor,
+        };
         if (!(framework with { Begun = begun }).IsOrganiser(act.Actor))
         {
             return FrameworkRefusal.FrameworkPartyOther;
@@ -79,9 +83,10 @@ public sealed record BeginFramework(FrameworkTerms Terms, string Pack, Admission
             return FrameworkRefusal.Malformed("pack");
         }
 
-        if ((Terms.Check(pack, isOpen: Admission is null, BeijingDay.Of(act.ReceivedAt))
+        var refusal = Terms.Check(pack, isOpen: Admission is null, BeijingDay.Of(act.ReceivedAt))
             ?? CheckItems()
-            ?? CheckChoice(act)) is { } refusal)
+            ?? CheckChoice(act);
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -31,10 +31,20 @@ public sealed record SupplementFramework(LotId Item, string Reason, Admission Ad
             return FrameworkRefusal.FrameworkPartyOther;
         }
 
-        if (Admission.Lots is not [var lot]
-            || lot.At <= framework.Begun.At
-            || framework.Supplements.Any(one =>
-                one.Admission.Tender == Admission.Tender && one.Admission.Lots[0].Lot == lot.Lot))
+        if (Admission.Lots is not [var lot])
+        {
+            return FrameworkRefusal.FrameworkNotShortlisted;
+        }
+
+        var predatesAgreement = lot.At <= framework.Begun.At;
+        if (predatesAgreement)
+        {
+            return FrameworkRefusal.FrameworkNotShortlisted;
+        }
+
+        var isUsedAlready = framework.Supplements.Any(one =>
+            one.Admission.Tender == Admission.Tender && one.Admission.Lots[0].Lot == lot.Lot);
+        if (isUsedAlready)
         {
             return FrameworkRefusal.FrameworkNotShortlisted;
         }
@@ -42,15 +52,41 @@ public sealed record SupplementFramework(LotId Item, string Reason, Admission Ad
         // Skip suppliers that left or were removed, because article 19 bars them from rejoining. Also skip the item's
         // existing suppliers, so that they keep their rank and price.
         ImmutableArray<PartyId> skipped = [.. lot.Places.Select(place => place.Party).Where(party =>
-            framework.Suppliers.GetValueOrDefault(party) is { } known && (known.Gone is not null || known.Places.Any(place => place.Item == Item)))];
-        var refusal = framework.Terms.Item(Item) is not { } item || framework.IsOpen ? FrameworkRefusal.Malformed("item")
-            : !FrameworkRules.IsLine(Reason) ? FrameworkRefusal.Malformed("reason")
-            : BeginFramework.CheckPrices(item, lot)
-            ?? (framework.Suppliers.Count + lot.Places.Length > FrameworkLimits.Suppliers ? FrameworkRefusal.FrameworkFull
-                : skipped.Length == lot.Places.Length ? FrameworkRefusal.EntrantNoReturn
-                : !framework.IsShortOf(Item) ? FrameworkRefusal.EnoughEntrantsLeft.With("left", framework.LeftOf(Item)).With("of", framework.Rotas[Item].First)
-                : null);
-        return refusal is not null ? refusal : new FrameworkSupplemented(Item, Reason, Admission, skipped) { At = act.ReceivedAt, By = act.Actor };
+            framework.Suppliers.GetValueOrDefault(party) is { } known
+            && (known.Gone is not null || known.Places.Any(place => place.Item == Item)))];
+        if (framework.Terms.Item(Item) is not { } item || framework.IsOpen)
+        {
+            return FrameworkRefusal.Malformed("item");
+        }
+
+        if (!FrameworkRules.IsLine(Reason))
+        {
+            return FrameworkRefusal.Malformed("reason");
+        }
+
+        if (BeginFramework.CheckPrices(item, lot) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (framework.Suppliers.Count + lot.Places.Length > FrameworkLimits.Suppliers)
+        {
+            return FrameworkRefusal.FrameworkFull;
+        }
+
+        var areAllSkipped = skipped.Length == lot.Places.Length;
+        if (areAllSkipped)
+        {
+            return FrameworkRefusal.EntrantNoReturn;
+        }
+
+        if (!framework.IsShortOf(Item))
+        {
+            return FrameworkRefusal.EnoughEntrantsLeft.With("left", framework.LeftOf(Item))
+                .With("of", framework.Rotas[Item].First);
+        }
+
+        return new FrameworkSupplemented(Item, Reason, Admission, skipped) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 
